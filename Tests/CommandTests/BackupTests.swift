@@ -50,6 +50,10 @@ import Testing
     #expect(try await copy.easel("audit", "verify").status == 0)
     let audit = try await copy.easel("audit", "list").output
     #expect(audit.contains("backup site") && audit.contains("restore site"), "\(audit)")
+    let original = try JSON(try await site.easel("get", "tasks", "-o", "json").output)["items"]?.array ?? []
+    let copied = try JSON(try await copy.easel("get", "tasks", "-o", "json").output)["items"]?.array ?? []
+    let open = copied.filter { $0["status.state"] != .string("Succeeded") }
+    #expect(!open.isEmpty && !open.contains { task in original.contains { $0["spec.key"] == task["spec.key"] } })
     // It looks, and ends; nothing moves.
     #expect(try await copy.easel("engine", "--until-idle").status == 0)
     #expect(try await phase("create-edge-1", of: copy) == .string("Stopped"))

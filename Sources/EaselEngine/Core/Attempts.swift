@@ -72,7 +72,7 @@ extension DecisionState {
     if let reconciler {
       if let last = lastTask(of: reconciler) { forget(last) }
       cause = .reconciler(reconciler)
-      // Hosts know a task by its name, and a reconciler does the same again and again: its time tells one from another.
+      // A reconciler does the same again and again: its time tells one from another.
       name = "\(DurableTask.reconcilerPrefix)\(reconciler)/\(path)/\(now.milliseconds / 1000)"
       uid = (cluster?.uid ?? site.uid).derived(name)
     } else if let operation {
@@ -81,12 +81,13 @@ extension DecisionState {
     } else {
       preconditionFailure("a task is started by an operation or a reconciler")
     }
-    let task = DurableTask(
+    var task = DurableTask(
       metadata: Metadata(name: name, uid: uid, createdAt: now),
       spec: DurableTask.Spec(
         cause: cause, scope: cluster?.uid, target: request.target, item: item, step: stage, attempt: attempt,
         verb: request.verb, context: request.context, secrets: request.secrets,
         timeLimitSeconds: request.timeLimit ?? request.verb.type.timeLimitSeconds))
+    task.assignKey(epoch: before.epoch, at: now)
     add(task)
     let on = request.target.host.map { $0.name == item ? "" : " on \($0.name)" } ?? ""
     decision.reasons.append("\(item): \(reason)\(on)" + (attempt > 1 ? ", attempt \(attempt)" : ""))

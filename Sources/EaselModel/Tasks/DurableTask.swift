@@ -4,7 +4,7 @@ package struct DurableTask: Resource {
   package static let words = ["task", "tasks"]
   package var object: Object<Spec, Status>
   package init(_ object: Object<Spec, Status>) { self.object = object }
-  /// The name is the task key, `operation/machine or host/step/attempt`, derived by the engine.
+  /// The name is `operation/machine or host/step/attempt`, derived by the engine.
   package var scope: UID? { spec.scope }
 
   /// Where the work is done.
@@ -49,11 +49,13 @@ package struct DurableTask: Resource {
     package var secrets: [String]
     /// The timeout of the whole task, in seconds.
     package var timeLimitSeconds: Int
+    /// See `DurableTask.key`. Nil in tasks that Easel 0.1 stored.
+    package var key: String?
 
     private enum CodingKeys: String, CodingKey {
       case operation, reconciler, scope, target, item, step, attempt, verb
       case boxedContext = "context"
-      case secrets, timeLimitSeconds
+      case secrets, timeLimitSeconds, key
     }
 
     package init(
@@ -165,6 +167,15 @@ package struct DurableTask: Resource {
 extension DurableTask {
   /// What the names of reconcilers' tasks begin with, where others have the name of their operation.
   package static let reconcilerPrefix = "reconciler/"
+
+  /// The idempotency key: an agent answers a known one with the recorded result. Easel 0.1 sent the name, so its tasks keep that.
+  package var key: String { spec.key ?? name }
+
+  /// Assigns a key that no copy of the site can repeat. A restored site repeats names, and also uids for an operation that was in
+  /// progress in the backup; it never leads under the same epoch at the same time.
+  package mutating func assignKey(epoch: Int64, at time: Timestamp) {
+    spec.key = "\(name)@\(uid.derived("\(epoch)/\(time.milliseconds)"))"
+  }
 
   /// The name of the operation or the reconciler that it belongs to.
   package var causeName: String { spec.operation?.name ?? spec.reconciler ?? "" }

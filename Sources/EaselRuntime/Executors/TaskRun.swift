@@ -89,9 +89,10 @@ struct TaskRun: Sendable {
       let report = try await client.query(plan, secrets: plainSecrets, fence: fence)
       return try finish(report, distribution, context, [:])
     }
+    try await requireMembership(client)
     try await supply(plan, over: client, started)
     let request = RunRequest(
-      key: task.name, digest: try plan.digest(), fence: fence, plan: plan, secrets: AgentClient.encode(plainSecrets))
+      key: task.key, digest: try plan.digest(), fence: fence, plan: plan, secrets: AgentClient.encode(plainSecrets))
     let sent = logs.noteSent(request.digest, of: task)
     let copier = Task { await copyLog(over: client) }
     let throttle = ProgressThrottle { note in self.show(note, started) }
@@ -113,6 +114,16 @@ struct TaskRun: Sendable {
       }
     }
     try finish(report, distribution, context, facts)
+  }
+
+  /// A restored site can remember a cluster whose hosts have joined another one since.
+  private func requireMembership(_ client: AgentClient) async throws {
+    guard let cluster = task.scope, let actual = try await client.inventory().ownerCluster, actual != cluster else {
+      return
+    }
+    throw EaselError(
+      .refused, "HostInOtherCluster", "\(host.name) is a member of another cluster (uid \(actual)) and was not changed",
+      advice: "skip this host, or abort")
   }
 
   /// After the last plan that places something, what no plan of the host needs any more is deleted from its content store, before
@@ -262,7 +273,7 @@ struct TaskRun: Sendable {
     // A host that has always more to say does not hold up the task's end.
     let end = MonotonicClock.milliseconds() + 20_000
     for _ in 0..<200 where MonotonicClock.milliseconds() < end {
-      guard let reply = try? await client.taskLog(task.name, from: line + 1), !reply.lines.isEmpty else { return }
+      guard let reply = try? await client.taskLog(task.key, from: line + 1), !reply.lines.isEmpty else { return }
       logs.append(reply.lines, toTask: task.name)
       line += reply.lines.count
       logs.noteCopied(line, ofTask: task.name)

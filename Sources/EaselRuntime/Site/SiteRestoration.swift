@@ -58,6 +58,11 @@ package enum SiteRestoration {
       try writer.put(site, expecting: nil)
       let epoch = try writer.lease().epoch + epochs + max(0, Int64(now.seconds(since: madeAt)))
       try writer.setLease(Lease(epoch: epoch, holder: "", expiresAt: .zero))
+      // What the original achieved under these keys may have been undone since.
+      for var task in try writer.objects(DurableTask.self) where !task.status.state.isFinal {
+        task.assignKey(epoch: epoch, at: now)
+        try writer.put(task, expecting: nil)
+      }
       try writer.append(
         AuditRecord(
           at: now, actor: actor.name, verb: "restore-site", object: ObjectReference(site),

@@ -75,9 +75,11 @@ import Testing
         profile: Profile.Spec(version: "1.0.0", distribution: "kubeadm"), deleteData: ["web"], masked: ["key"]))
     try check(context)
     func spec(_ cause: DurableTask.Cause) -> DurableTask.Spec {
-      DurableTask.Spec(
+      var spec = DurableTask.Spec(
         cause: cause, scope: "c", target: .host(reference), item: "h1", step: "reboot", attempt: 2,
         verb: TaskVerb("reboot"), context: context, secrets: ["s"], timeLimitSeconds: 9)
+      spec.key = "k"
+      return spec
     }
     try check(spec(.operation(reference)), without: "reconciler")
     try check(spec(.reconciler("backup-etcd")), without: "operation")

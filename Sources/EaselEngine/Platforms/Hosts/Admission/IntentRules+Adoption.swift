@@ -136,7 +136,7 @@ extension IntentRules {
     let cluster = try self.cluster(name)
     let isAdopted = cluster.status.adopted != nil
     if isAdopted { try requireIdle(ObjectReference(cluster)) }
-    guard isAdopted || cluster.status.conditions[Host.owned]?.status == .no else {
+    guard isAdopted || hasLeftItsHosts(cluster.uid) || cluster.status.conditions[Host.owned]?.status == .no else {
       throw EaselError(
         .refused, "StillOwned", "cluster \(name) is owned by this site and cannot be forgotten",
         advice:
@@ -145,7 +145,9 @@ extension IntentRules {
     let machines = site.machines.filter { $0.spec.cluster.uid == cluster.uid }
     var admitted = nothing(
       ObjectReference(cluster), "forget",
-      "forget cluster \(name); \(isAdopted ? "Cluster API" : "its owner") keeps it")
+      hasLeftItsHosts(cluster.uid)
+        ? "forget cluster \(name); none of its hosts runs it any more"
+        : "forget cluster \(name); \(isAdopted ? "Cluster API" : "its owner") keeps it")
     if isAdopted { admitted.forgottenSecrets = [ObjectReference(cluster).secret("")] }
     admitted.leastEpoch = 0
     admitted.writes = closeOpen(on: cluster.uid)
@@ -169,6 +171,12 @@ extension IntentRules {
   }
 
   // MARK: Rules
+
+  /// Whether every host of a cluster reports that it is not a member: the cluster was deleted after the site's backup.
+  private func hasLeftItsHosts(_ cluster: UID) -> Bool {
+    let machines = site.machines.filter { $0.spec.cluster.uid == cluster }
+    return !machines.isEmpty && machines.allSatisfy { $0.status.conditions["HostOwned"]?.status == .no }
+  }
 
   /// The highest epoch or generation that is believed: sites count one by one, and a host may say anything.
   private static let highest: Int64 = 1 << 52
@@ -198,13 +206,9 @@ extension IntentRules {
     if let other = site.clusters.first(named: wanted.name), other.uid != wanted.uid {
       throw EaselError(
         .conflict, "ClusterExists", "this site already has another cluster \"\(wanted.name)\"",
-        advice: "adopt it into a new site: choose another --state")
-    }
-    guard wanted.owner.site != site.site.uid || site.clusters.first(wanted.uid) != nil else {
-      // A state directory that lost the cluster but kept its identity was put back from a copy: it must not go on as if nothing was.
-      throw EaselError(
-        .refused, "OwnCluster", "cluster \(wanted.name) belongs to this site, which does not know it",
-        advice: "the state directory is older than the cluster: create a new site and adopt it there")
+        advice: hasLeftItsHosts(other.uid)
+          ? "no host runs that one any more: easel forget cluster \(other.name)"
+          : "adopt it into a new site: choose another --state")
     }
     let planes = wanted.members.filter { $0.role == .controlPlane }
     let present = planes.filter { !adoption.absent.contains($0.host.name) }
@@ -238,7 +242,9 @@ extension IntentRules {
         throw EaselError(
           .refused, "HostClaimed",
           "host \(host.name) is in use by cluster \(host.status.cluster ?? claim.cluster.text)",
-          advice: "remove it from there first")
+          advice: hasLeftItsHosts(claim.cluster)
+            ? "no host runs that one any more: easel forget cluster \(host.status.cluster ?? "NAME")"
+            : "remove it from there first")
       }
       try requireIdle(ObjectReference(host), orWith: .adoptHost)
     } else {
