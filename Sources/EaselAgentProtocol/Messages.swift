@@ -3,8 +3,10 @@ import EaselHostPlan
 /// The agent protocol: JSON-RPC 2.0 over any byte stream, with one message per line of up to 1 MiB. The site sends
 /// requests; the agent replies and sends notifications about running plans.
 package enum AgentProtocol {
-  /// Exchanged in `hello`; both sides refuse another major version.
+  /// Exchanged in `hello`; both sides refuse another one. An addition is an `AgentCapability`, not a new version.
   package static let version = 1
+  /// Easel's version, for both programs. Raise it after each release.
+  package static let release = "0.2.0"
   /// The maximum length of a line in bytes, including the line feed. A longer one closes the connection with
   /// `LineTooLong`.
   package static let maximumLine = 1 << 20
@@ -39,10 +41,12 @@ package struct HelloReply: Codable, Sendable, Hashable {
   package var running: String?
   /// The agent's clock, milliseconds since 1970.
   package var clockMilliseconds: Int64
+  /// The names of its `AgentCapability` values, possibly of newer ones too; nil from agents of Easel 0.1.
+  package var capabilities: [String]?
 
   package init(
     protocolVersion: Int, build: String, architecture: String, bootID: String, hostname: String, fence: Fence?,
-    owner: OwnerNote? = nil, running: String?, clockMilliseconds: Int64
+    owner: OwnerNote? = nil, running: String?, clockMilliseconds: Int64, capabilities: [String]? = nil
   ) {
     self.protocolVersion = protocolVersion
     self.build = build
@@ -53,6 +57,7 @@ package struct HelloReply: Codable, Sendable, Hashable {
     self.owner = owner
     self.running = running
     self.clockMilliseconds = clockMilliseconds
+    self.capabilities = capabilities
   }
 }
 

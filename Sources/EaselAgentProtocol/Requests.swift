@@ -246,8 +246,3 @@ package struct InventoryReply: Codable, Sendable, Hashable {
 
   package init() {}
 }
-
-extension AgentProtocol {
-  /// Easel's version, here alone. Both sides state it; the console's side upgrades an agent that states another.
-  package static let build = "0.1.0"
-}

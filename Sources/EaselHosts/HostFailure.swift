@@ -58,7 +58,8 @@ package enum HostFailure: String, Sendable, Hashable, CaseIterable {
         .failed, rawValue, "there is no easel-agent on \(host)\(why)", advice: "install it with: easel host add")
     case .agentOutdated:
       return EaselError(
-        .failed, rawValue, "the agent on \(host) is too old or too new\(why)", advice: "upgrade the agent")
+        .failed, rawValue, "the agent on \(host) is too old or too new\(why)",
+        advice: "upgrade it with: easel host upgrade \(host); if it is newer, upgrade Easel here")
     case .agentNotRunning:
       return EaselError(
         .failed, rawValue, "the agent's runner does not respond on \(host)\(why)",

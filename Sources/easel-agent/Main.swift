@@ -95,7 +95,7 @@ import Glibc
       try Sandbox.leave(toWrite: prefix + Installation.binary, raw)
       try await Installation(prefix: prefix).uninstall(purge: arguments.flags.contains("--purge"))
     case "version", "--version":
-      print("easel-agent \(AgentProtocol.build) protocol \(AgentProtocol.version) \(HostInventory.architecture())")
+      print("easel-agent \(AgentBuild.current) protocol \(AgentProtocol.version) \(HostInventory.architecture())")
     case "help", "--help", "-h": print(usage, terminator: "")
     default: throw Arguments.Wrong(message: "unknown command \"\(arguments.command)\"")
     }

@@ -80,7 +80,7 @@ package struct Installation: Sendable {
     // one.
     if await askToRestart() { say("the runner restarts when no plan is running") }
     try await systemctl("start", "easel-agent.service")
-    say("installed \(AgentProtocol.build)")
+    say("installed \(AgentBuild.current)")
   }
 
   /// Stops the runner and deletes what `install` wrote; `purge` also deletes the state: owner, journals, content.

@@ -154,10 +154,12 @@ final class Connection: Sendable {
 
   private func hello() async -> HelloReply {
     HelloReply(
-      protocolVersion: AgentProtocol.version, build: AgentProtocol.build, architecture: HostInventory.architecture(),
+      protocolVersion: AgentProtocol.version, build: AgentBuild.current.description,
+      architecture: HostInventory.architecture(),
       bootID: runner.bootID, hostname: HostInventory.hostname(), fence: await runner.fence,
       owner: await runner.ownerNote,
-      running: await runner.runningKey, clockMilliseconds: csys_wall_milliseconds())
+      running: await runner.runningKey, clockMilliseconds: csys_wall_milliseconds(),
+      capabilities: AgentCapability.allNames)
   }
 
   /// Replies with the plan's report, and sends its events until it has finished.

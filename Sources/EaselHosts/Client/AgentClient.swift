@@ -37,9 +37,6 @@ package actor AgentClient {
     return try await connection.call(.hello, AgentClient.greeting, as: HelloReply.self, seconds: 30).bounded
   }
 
-  /// Whether the agent has another build and should be upgraded between plans.
-  package func isOutdated() async throws -> Bool { try await hello().build != AgentProtocol.build }
-
   /// Runs a plan, or attaches to it, and waits for its result. After a lost connection, or for `needsSecrets`, the same
   /// request is sent again, which the key makes safe.
   ///
@@ -155,7 +152,7 @@ package actor AgentClient {
     report.secretOutputs.compactMapValues { Data(base64Encoded: $0).map { Secret(Array($0)) } }
   }
 
-  private static let greeting = HelloRequest(protocolVersion: AgentProtocol.version, build: AgentProtocol.build)
+  private static let greeting = HelloRequest(protocolVersion: AgentProtocol.version, build: AgentProtocol.release)
 
   private func call<Reply: Decodable & Sendable>(
     _ method: AgentMethod, _ parameters: some Encodable & Sendable, as type: Reply.Type, seconds: Double = 60

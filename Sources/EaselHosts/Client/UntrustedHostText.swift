@@ -33,6 +33,7 @@ enum UntrustedHostText {
 extension HelloReply {
   var bounded: HelloReply {
     var reply = self
+    reply.capabilities = capabilities?.prefix(UntrustedHostText.most).map { UntrustedHostText.plain($0) }
     reply.build = UntrustedHostText.plain(build)
     reply.architecture = UntrustedHostText.plain(architecture)
     reply.bootID = UntrustedHostText.plain(bootID)

@@ -84,6 +84,8 @@ package struct Host: Resource {
     private var boxedInventory: Boxed<Inventory>?
     /// The version and build that the agent reported.
     package var agentVersion: String?
+    /// The capabilities that the agent reported; nil before it has.
+    package var agentCapabilities: [String]?
     /// When the host answered last, as far as it was written: see `SiteSnapshot.lastSeen`.
     package var lastSeen: Timestamp?
     /// The epoch of the engine that has seen it then, and goes on looking at it. Nil on a simulated site.
@@ -98,7 +100,7 @@ package struct Host: Resource {
     private enum CodingKeys: String, CodingKey {
       case phase, conditions, cluster, machine
       case boxedInventory = "inventory"
-      case agentVersion, lastSeen, seenBy, bootID, absence, leftover
+      case agentVersion, agentCapabilities, lastSeen, seenBy, bootID, absence, leftover
     }
 
     package init() { self.init(phase: .unknown) }

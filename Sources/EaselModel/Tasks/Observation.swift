@@ -31,6 +31,8 @@ package struct HostObservation: Codable, Sendable, Hashable {
   package var message: String
   package var bootID: String?
   package var agentVersion: String?
+  /// Nil if they were not observed.
+  package var agentCapabilities: [String]?
   package var inventory: Inventory? {
     get { boxedInventory?.value }
     set { boxedInventory = newValue.map { Boxed($0) } }
@@ -42,13 +44,14 @@ package struct HostObservation: Codable, Sendable, Hashable {
   package var owner: HostOwner?
 
   private enum CodingKeys: String, CodingKey {
-    case reachable, reason, message, bootID, agentVersion
+    case reachable, reason, message, bootID, agentVersion, agentCapabilities
     case boxedInventory = "inventory"
     case ownerCluster, owner
   }
 
   package init(
     reachable: Bool, reason: String = "", message: String = "", bootID: String? = nil, agentVersion: String? = nil,
+    agentCapabilities: [String]? = nil,
     inventory: Inventory? = nil, ownerCluster: UID? = nil, owner: HostOwner? = nil
   ) {
     self.reachable = reachable
@@ -56,6 +59,7 @@ package struct HostObservation: Codable, Sendable, Hashable {
     self.message = message
     self.bootID = bootID
     self.agentVersion = agentVersion
+    self.agentCapabilities = agentCapabilities
     boxedInventory = inventory.map { Boxed($0) }
     self.ownerCluster = ownerCluster
     self.owner = owner

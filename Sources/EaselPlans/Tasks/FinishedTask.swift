@@ -36,6 +36,7 @@ extension Host {
     status.bootID = seen.bootID
     if status.absence?.bootID != seen.bootID { status.absence = nil }
     status.agentVersion = seen.agentVersion
+    status.agentCapabilities = seen.agentCapabilities
     status.inventory = seen.inventory
   }
 }

@@ -96,16 +96,7 @@ package struct HostAccess: Sendable {
     try await trust(host)
     let client = try client(for: host)
     // Where sudo asks, whoever added the host has installed the agent: nobody is here to type the password.
-    if host.spec.privilege == .sudoPassword {
-      if try await client.isOutdated() {
-        throw EaselError(
-          .failed, "SudoPasswordNeeded",
-          "the agent on \(host.name) has another build, and sudo there asks for a password",
-          advice: "add the host again, which asks for it")
-      }
-    } else {
-      try await install(on: host)
-    }
+    if host.spec.privilege != .sudoPassword { try await install(on: host) }
     _ = try await client.adopt(fence, force: force, name: name, by: by)
     let seen = try await HostAccess.observe(client)
     await client.close()
@@ -152,7 +143,8 @@ package struct HostAccess: Sendable {
     let hello = try await client.hello()
     let facts = try await client.inventory()
     return HostObservation(
-      reachable: true, bootID: facts.bootID, agentVersion: hello.build, inventory: facts.inventory,
+      reachable: true, bootID: facts.bootID, agentVersion: hello.build, agentCapabilities: hello.capabilities ?? [],
+      inventory: facts.inventory,
       ownerCluster: facts.ownerCluster, owner: hello.hostOwner)
   }
 }

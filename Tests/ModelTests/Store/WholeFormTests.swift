@@ -34,6 +34,7 @@ import Testing
     (status.cluster, status.machine, status.inventory) = ("edge", "edge-cp-1", inventory)
     (status.agentVersion, status.lastSeen, status.bootID) = ("0.1.0", now, "boot")
     status.seenBy = 3
+    status.agentCapabilities = ["send-files"]
     status.absence = Host.Absence(reason: "ShutDown", actor: "alice", since: now, bootID: "boot", until: nil)
     status.leftover = "c"
     try check(status)
@@ -94,7 +95,8 @@ import Testing
   @Test func `an observation is stored whole`() throws {
     try check(
       HostObservation(
-        reachable: true, reason: "r", message: "m", bootID: "boot", agentVersion: "0.1.0", inventory: inventory,
+        reachable: true, reason: "r", message: "m", bootID: "boot", agentVersion: "0.1.0",
+        agentCapabilities: ["send-files"], inventory: inventory,
         ownerCluster: "c", owner: HostOwner(site: "s", name: "plant", epoch: 3, by: "alice", since: now)))
     try check(
       ClusterObservation.Node(name: "h1", ready: true, cordoned: true, kubeletVersion: "v1.31.4", bootID: "boot"))

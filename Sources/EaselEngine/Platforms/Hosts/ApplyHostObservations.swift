@@ -41,6 +41,7 @@ extension DecisionState {
       if let boot = seen.bootID { $0.status.bootID = boot }
       $0.endAbsence(at: time, patience: rules.patience)
       if let version = seen.agentVersion { $0.status.agentVersion = version }
+      if let capabilities = seen.agentCapabilities { $0.status.agentCapabilities = capabilities }
       if let inventory = seen.inventory { $0.status.inventory = inventory }
       $0.status.lastSeen = time
       $0.status.seenBy = watcher

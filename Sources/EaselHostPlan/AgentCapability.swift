@@ -1,0 +1,11 @@
+/// What an agent can do beyond the first release of its protocol. A site decides by these, never by version: a host can come back
+/// with an older agent than it had.
+package enum AgentCapability: String, Sendable, CaseIterable {
+  /// `easel-agent send` copies files, such as etcd snapshots, to the site.
+  case sendFiles = "send-files"
+  /// Only the owner can run commands in a query that are not known to be read-only.
+  case ownerOnlyQueries = "owner-only-queries"
+
+  /// What an agent of this build reports.
+  package static let allNames: [String] = allCases.map(\.rawValue)
+}
