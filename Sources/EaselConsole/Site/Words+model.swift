@@ -35,7 +35,7 @@ extension Words {
     "reboot-machines": tr("reboot machines"), "shut-down-machines": tr("shut down machines"),
     "power-on-machines": tr("power on machines"), "reboot-host": tr("reboot host"),
     "shut-down-host": tr("shut down host"), "power-on-host": tr("power on host"), "reset-host": tr("reset host"),
-    "adopt-cluster": tr("adopt cluster"), "adopt-host": tr("adopt host"),
+    "adopt-cluster": tr("adopt cluster"), "adopt-host": tr("adopt host"), "upgrade-host": tr("upgrade host"),
     "change-profile": tr("change profile"), "upgrade-agent": tr("upgrade agent"),
     "Installing": tr("Installing"), "Healthy": tr("Healthy"), "Degraded": tr("Degraded"), "Removing": tr("Removing"),
     "network": tr("network"), "storage": tr("storage"), "addon": tr("add-on"),

@@ -3,7 +3,9 @@ internal import EaselPlans
 
 extension TaskVerb {
   /// After them a cluster's nodes are as they were before.
-  fileprivate static let leavingNodesAlone: Set<TaskVerb> = [.publish, .packAgent, .importImages, .installAgent]
+  fileprivate static let leavingNodesAlone: Set<TaskVerb> = [
+    .publish, .packAgent, .importImages, .installAgent, .upgradeHostAgent,
+  ]
 }
 
 /// Fresh words from the cluster itself: what a rule may rely on, and how to get it when it is not there.

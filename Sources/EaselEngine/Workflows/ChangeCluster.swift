@@ -13,6 +13,7 @@ extension Workflow {
       .fetchContent,
       .chooseHosts,
       .checkCluster,
+      .upgradeHostAgents(while: \.isUpgradeBackupDue),
       .backupEtcd,
       .stageContent,
       .upgradeControlPlanes,

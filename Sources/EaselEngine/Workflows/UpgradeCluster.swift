@@ -12,6 +12,7 @@ extension Workflow {
     steps: [
       .fetchContent,
       .checkCluster,
+      .upgradeHostAgents(while: \.isUpgradeBackupDue),
       .backupEtcd,
       .stageContent,
       .upgradeControlPlanes,

@@ -12,6 +12,7 @@ extension Workflow {
     .removeMachine,
     .deleteCluster,
     .addHost,
+    .upgradeHost,
     .removeHost,
     .cordonMachine,
     .uncordonMachine,

@@ -77,6 +77,7 @@ package struct TaskType: Sendable {
   package static let all: [TaskType] = [
     .adopt,
     .takeOver,
+    .upgradeHostAgent,
     .dismiss,
     .fetchContent,
     .preflight,

@@ -62,6 +62,7 @@ struct TaskRun: Sendable {
       log(["adopt the host and read the inventory"])
       let seen = try await session.ways.adopt(host, fence: fence, name: siteName, by: actor, force: true)
       end(.succeeded, outcome: DurableTask.Outcome(host: seen))
+    case .upgradeHostAgent: try await upgradeAgent(started)
     case .dismiss:
       await session.close()
       try await session.ways.dismiss(host, site: fence.site)
@@ -91,6 +92,19 @@ struct TaskRun: Sendable {
     }
     try await requireMembership(client)
     try await supply(plan, over: client, started)
+    let report = try await send(plan, over: client, started)
+    var facts: [String: String] = [:]
+    if report.state == .succeeded {
+      if let freed = await prune(over: client, distribution, context) { facts["freedBytes"] = "\(freed)" }
+      if task.spec.verb == .backup {
+        facts["backupBytes"] = "\(try await takeBackup(report, distribution, context, client))"
+      }
+    }
+    try finish(report, distribution, context, facts)
+  }
+
+  /// Runs a plan under the task's key, or attaches to it, and copies its log.
+  private func send(_ plan: HostPlan, over client: AgentClient, _ started: Timestamp) async throws -> RunReport {
     let request = RunRequest(
       key: task.key, digest: try plan.digest(), fence: fence, plan: plan, secrets: AgentClient.encode(plainSecrets))
     let sent = logs.noteSent(request.digest, of: task)
@@ -106,14 +120,30 @@ struct TaskRun: Sendable {
     await copier.value
     let report = try end.get()
     await copyLines(over: client)
-    var facts: [String: String] = [:]
-    if report.state == .succeeded {
-      if let freed = await prune(over: client, distribution, context) { facts["freedBytes"] = "\(freed)" }
-      if task.spec.verb == .backup {
-        facts["backupBytes"] = "\(try await takeBackup(report, distribution, context, client))"
+    return report
+  }
+
+  private func upgradeAgent(_ started: Timestamp) async throws {
+    let upgrade = try await AgentUpgrade(binary: session.ways.connection.agentBinary)
+    let client = try await session.client()
+    let installed = AgentBuild(try await client.hello().build)
+    if upgrade.build.replaces(installed) {
+      log(["upgrade the agent from \(installed) to \(upgrade.build)"])
+      if host.spec.transport == .local, session.ways.connection.localState != nil {
+        // It is not installed: it exits with its last connection, and the next one starts this build.
+        await client.close()
+      } else {
+        _ = try await ContentPush(client).push([upgrade.file]) { _ in }
+        if let failure = try await send(upgrade.plan(), over: client, started).failure {
+          return end(
+            .failed, failure: .init(code: failure.code, message: failure.message, retryable: failure.retryable))
+        }
       }
+      try await upgrade.waitForRestart(client)
+    } else {
+      log(["the agent stays at \(installed)"])
     }
-    try finish(report, distribution, context, facts)
+    end(.succeeded, outcome: DurableTask.Outcome(host: try await HostAccess.observe(client)))
   }
 
   /// A restored site can remember a cluster whose hosts have joined another one since.

@@ -18,7 +18,7 @@ struct HostErrorMeaning {
       let advice = error.advice.isEmpty ? "" : " (\(error.advice))"
       failure = DurableTask.Failure(
         code: kind?.passes == true ? "HostUnreachable" : error.code, message: error.message + advice,
-        retryable: isToBeAskedAgain || kind == .diskFull)
+        retryable: isToBeAskedAgain || kind == .diskFull || kind == .agentOutdated)
     case is CancellationError:
       isToBeAskedAgain = true
       failure = DurableTask.Failure(code: "Cancelled", message: "the request was cancelled", retryable: true)

@@ -30,7 +30,7 @@ let hostCommand = CommandDefinition(
         .flag("sudo-password-stdin", "Read the sudo password from standard input"),
         .value("label", "KEY=VALUE", "A label of the host", short: "l", repeats: true),
       ] + changeOptions, formats: OutputFormat.all, run: addHosts),
-    hostKeyCommand,
+    hostKeyCommand, hostUpgradeCommand,
     CommandDefinition(name: "list", aliases: ["ls"], summary: "List hosts", formats: OutputFormat.all) { invocation in
       let snapshot = try SiteOpening.open(invocation, startsEngine: false).snapshot()
       try printObjects(

@@ -16,7 +16,7 @@ extension IntentRules {
       try requireOwned(host)
     }
     if action == .powerOn { try requirePowerButton(hosts) }
-    guard let claim = claims[0] else { return try free(hosts, action, operationUID: operationUID) }
+    guard let claim = claims[0], action != .upgrade else { return try free(hosts, action, operationUID: operationUID) }
     if let index = claims.firstIndex(where: { $0?.cluster != claim.cluster }) {
       let other = hosts[index].status.cluster.map { "a member of \($0)" } ?? "free"
       throw EaselError(
@@ -63,7 +63,7 @@ extension IntentRules {
       case .uncordon: .uncordonMachine
       case .drain: .drainMachine
       case .powerOn: .powerOnMachines
-      case .cordon, .reset: .cordonMachine
+      case .cordon, .reset, .upgrade: .cordonMachine
       }
     let operation = makeOperation(
       verb, action.rawValue, on: ObjectReference(cluster), subjects: machines.map { ObjectReference($0) },
@@ -108,6 +108,7 @@ extension IntentRules {
     case .reboot: verb = .rebootHost
     case .shutDown: verb = .shutDownHost
     case .reset: verb = .resetHost
+    case .upgrade: verb = .upgradeHost
     case .powerOn: verb = .powerOnHost
     case .cordon, .uncordon, .drain:
       throw EaselError(
@@ -154,6 +155,7 @@ extension IntentRules {
     switch action {
     case .shutDown: "shut down"
     case .powerOn: "power on"
+    case .upgrade: "upgrade the agent on"
     default: action.rawValue
     }
   }

@@ -12,7 +12,7 @@ extension WorkflowStep {
       Stage(
         name: "backup", title: "saving etcd and the keys",
         skip: .stage("there is no new snapshot to restore"),
-        isDone: { state, item in state.outdated.isEmpty || state.succeeded(item: item.name, stage: "backup") },
+        isDone: { state, _ in !state.isUpgradeBackupDue },
         act: { state, _ in state.speaker().map { state.request(.backup, on: $0) } ?? .done })
     ])
 
@@ -170,6 +170,8 @@ extension Stage {
 
 extension DecisionState {
   var version: KubernetesVersion? { cluster?.spec.kubernetesVersion }
+
+  var isUpgradeBackupDue: Bool { !outdated.isEmpty && !succeeded(item: cluster?.name ?? "", stage: "backup") }
 
   func isUpgraded(_ machine: Machine) -> Bool { machine.status.kubeletVersion == version }
 

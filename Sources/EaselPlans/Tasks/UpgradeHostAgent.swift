@@ -1,0 +1,22 @@
+internal import EaselHostPlan
+package import EaselModel
+
+extension TaskVerb {
+  /// Replace a host's agent by the site's own build, unless it has that or a later release.
+  package static let upgradeHostAgent = TaskVerb("upgrade-host-agent")
+}
+
+extension TaskType {
+  static let upgradeHostAgent = TaskType(
+    .upgradeHostAgent, words: "upgrade the agent on", impact: .none, timeLimitSeconds: 900,
+    simulation: Simulation((4, 2), parts: ["copy the agent", "restart the agent"]),
+    succeeded: { task, site in site.updateHost { $0.takeIn(task) } })
+}
+
+extension Host {
+  /// Whether its agent lacks a capability that this build's has. A simulated host has all, unless it reports otherwise.
+  package var lacksAgentCapabilities: Bool {
+    guard let reported = status.agentCapabilities else { return spec.transport != .simulated }
+    return !AgentCapability.allNames.allSatisfy(reported.contains)
+  }
+}

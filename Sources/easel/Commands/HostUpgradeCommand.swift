@@ -1,0 +1,35 @@
+import EaselModel
+import EaselRuntime
+
+let hostUpgradeCommand = CommandDefinition(
+  name: "upgrade", summary: "Upgrade the agent on hosts to this build",
+  discussion:
+    "Nodes and pods keep running, and no sudo password is needed. An agent of this build or of a later release stays.\n"
+    + "With --all, hosts that are unreachable, busy or another site's are left out and named; the exit status is then 1.",
+  arguments: [
+    ArgumentDefinition(name: "NAME", help: "The hosts' names", required: false, repeats: true, completes: .hosts)
+  ],
+  options: [.flag("all", "All hosts of the site")] + changeOptions, formats: OutputFormat.all
+) { invocation in
+  guard invocation.has("all") == invocation.arguments.isEmpty else {
+    throw invocation.usage("give either the names of hosts or --all")
+  }
+  let change = try Change(invocation)
+  var names = Set(invocation.arguments)
+  var omitted: [String] = []
+  if invocation.has("all") {
+    let site = try change.gate.snapshot()
+    if site.hosts.isEmpty { return Terminal.err("the site has no hosts") }
+    let busy = Set(site.operations.filter { !$0.status.phase.isFinal }.map(\.spec.target.uid))
+    names = Set(site.hosts.filter { $0.takesChanges && !busy.contains($0.uid) }.map(\.name))
+    omitted = site.hosts.names.filter { !names.contains($0) }
+  }
+  if !names.isEmpty {
+    try change.perform(names.sorted(by: NaturalOrder.precedes).map { .host(.upgrade, names: [$0]) }) { $1 }
+  }
+  guard omitted.isEmpty else {
+    throw EaselError(
+      .failed, "HostsOmitted", "left out as unreachable, busy or another site's: \(omitted.joined(separator: ", "))",
+      advice: "check them with: easel get hosts, then repeat the command")
+  }
+}

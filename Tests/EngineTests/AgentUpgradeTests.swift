@@ -1,0 +1,61 @@
+import EaselEngine
+import EaselModel
+import EaselPlans
+import EaselSimulation
+import Testing
+
+@Suite struct AgentUpgradeTests {
+  private let scene: Scene
+
+  init() throws {
+    scene = try Scene(hosts: 3)
+    try scene.create(1, 1)
+  }
+
+  private func report(_ capabilities: [String], from name: String) throws {
+    var host = try scene.host(name)
+    host.status.agentCapabilities = capabilities
+    try scene.site.store.write(epoch: nil) { _ = try $0.put(host, expecting: nil) }
+    try scene.site.replaceLeader()
+  }
+
+  private func upgrade(to minor: Int) throws -> Intent {
+    try scene.change { $0.kubernetesVersion = KubernetesVersion(major: 1, minor: minor, patch: 1) }
+  }
+
+  private func upgradedAgents(by intent: Intent) throws -> [String] {
+    let operation = try scene.run(intent)
+    #expect(operation.status.phase == .succeeded, "\(operation.status.message)")
+    return try scene.site.snapshot().tasks
+      .filter { $0.spec.operation?.uid == operation.uid && $0.spec.verb == .upgradeHostAgent }
+      .compactMap(\.spec.target.host?.name).sorted()
+  }
+
+  @Test func `the plan of an upgrade shows the agent's upgrade before the backup`() throws {
+    try report([], from: "h1")
+    let plan = try Preview.of(try upgrade(to: 32), as: Actor(name: "test"), in: try scene.site.snapshot())
+    #expect(plan.steps.prefix(2).map(\.verb) == [.upgradeHostAgent, .backup])
+  }
+
+  @Test func `only agents that lack a capability are upgraded, again after a fallback`() throws {
+    try report([], from: "h1")
+    try report(["send-files", "owner-only-queries", "of-a-later-release"], from: "h2")
+    #expect(try upgradedAgents(by: upgrade(to: 32)) == ["h1"])
+    #expect(try upgradedAgents(by: upgrade(to: 33)) == [])
+    try report(["send-files"], from: "h1")
+    #expect(try upgradedAgents(by: upgrade(to: 34)) == ["h1"])
+  }
+
+  @Test func `an operation that needs no capability works with an old agent`() throws {
+    try report([], from: "h1")
+    #expect(try upgradedAgents(by: .host(.drain, names: ["h2"])) == [])
+  }
+
+  @Test(arguments: ["h1", "h3"])
+  func `the agent of a member or a free host is upgraded on request`(name: String) throws {
+    try report([], from: name)
+    #expect(try upgradedAgents(by: .host(.upgrade, names: [name])) == [name])
+    #expect(try !scene.host(name).lacksAgentCapabilities)
+    #expect(try scene.cluster().status.phase == .running)
+  }
+}
