@@ -2,132 +2,10 @@
 # lab-test.sh: drives Easel from hosts to a cluster and back on real hosts, and prints what each phase took.
 # Every client runs inside the lab's namespace. The lab is brought up, and taken down again, if it was not up.
 set -uo pipefail
-here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
-for part in common cgroups network mirror; do
-  # shellcheck source=/dev/null
-  . "$here/$part.sh"
-done
-EASEL=${EASEL:-$LAB_CHECKOUT/bin/easel}
-CLUSTER=edge
-FIRST=v${LAB_VERSIONS[0]} SECOND=v${LAB_VERSIONS[1]}
-ENDPOINT=api.$CLUSTER.easel.internal
-STEP_LIMIT=${LAB_STEP_LIMIT:-900}      # seconds that one command of Easel may take
-phases=() passed=0 failed=0 failure=
-brought_up=
-
-# --- tools ---------------------------------------------------------------------------------------------------------------
-
-easel() { in_lab timeout --foreground "$STEP_LIMIT" "$EASEL" --state "$WORK/site" "$@"; }
-second_site() { in_lab timeout --foreground "$STEP_LIMIT" "$EASEL" --state "$WORK/site-2" "$@"; }
-on() { local host=$1; shift; in_lab ssh -F "$LAB_SSH_CONFIG" -o BatchMode=yes -o ConnectTimeout=5 "$host" "$@"; }
-host_root() { echo "$(lab_host_dir "$1")/root"; }
-fail() { echo "    $*" >&2; return 1; }
-equal() { [[ $2 == "$3" ]] || fail "$1 is '$2', not '$3'"; }
-
-# eventually SECONDS WHAT COMMAND...: polls until the command succeeds.
-eventually() {
-  local limit=$((SECONDS + $1)) what=$2
-  shift 2
-  until "$@" >/dev/null 2>&1; do
-    ((SECONDS < limit)) || { fail "$what did not happen in time"; return 1; }
-    sleep 0.5
-  done
-}
-
-# The kubeconfig names the endpoint, which only members resolve: the client goes to whichever API server answers.
-kubectl() {
-  local address
-  for address in $(control_plane_addresses); do
-    in_lab curl -sk -o /dev/null --max-time 2 "https://$address:6443/readyz" || continue
-    in_lab "$KUBECTL" --kubeconfig "$WORK/kubeconfig" --server "https://$address:6443" "$@"
-    return
-  done
-  fail "no API server answers"
-}
-# The hosts whose kubelet runs an API server, as their own disks say.
-control_plane_hosts() {
-  local host
-  for host in "${LAB_HOSTS[@]}"; do [[ ! -f $(host_root "$host")/etc/kubernetes/manifests/kube-apiserver.yaml ]] || echo "$host"; done
-}
-control_plane_addresses() { local host; for host in $(control_plane_hosts); do lab_address "$host"; done; }
-workers() {
-  local host
-  for host in "${LAB_HOSTS[@]}"; do
-    [[ ! -f $(host_root "$host")/etc/kubernetes/kubelet.conf || -f $(host_root "$host")/etc/kubernetes/manifests/kube-apiserver.yaml ]] || echo "$host"
-  done
-}
-ready_nodes() { kubectl get nodes --no-headers | awk '$2 == "Ready"' | wc -l; }
-nodes_at() { kubectl get nodes -o 'jsonpath={range .items[*]}{.status.nodeInfo.kubeletVersion}{"\n"}{end}' | grep -cxF "$1"; }
-voting_members() {
-  on "$(control_plane_hosts | head -n 1)" etcdctl --endpoints=https://127.0.0.1:2379 --cacert=/etc/kubernetes/pki/etcd/ca.crt \
-    --cert=/etc/kubernetes/pki/etcd/healthcheck-client.crt --key=/etc/kubernetes/pki/etcd/healthcheck-client.key member list -w simple |
-    awk -F', ' '$2 == "started" && $6 == "false"' | wc -l
-}
-cluster_phase() { easel get cluster "$CLUSTER" -o json | jq -r .status.phase; }
-members_are() {                        # members_are CONTROL-PLANES WORKERS VERSION
-  equal "the cluster's phase" "$(cluster_phase)" Running &&
-    easel kubeconfig "$CLUSTER" >"$WORK/kubeconfig" &&
-    equal "the number of control planes" "$(control_plane_hosts | wc -l)" "$1" &&
-    equal "the number of workers" "$(workers | wc -l)" "$2" &&
-    equal "the number of Ready nodes" "$(ready_nodes)" $(($1 + $2)) &&
-    equal "the number of nodes at $3" "$(nodes_at "$3")" $(($1 + $2)) &&
-    equal "the number of voting etcd members" "$(voting_members)" "$1"
-}
-images_of() { "$(dirname "${KUBECTL/$FIRST/$1}")/kubeadm" config images list --kubernetes-version "$1" 2>/dev/null; }
-image_named() { images_of "$2" | grep "/$1:"; }
-pod_runs() {                           # pod_runs VERSION: of the cluster, whose pause image is on every host
-  kubectl delete pod probe --ignore-not-found --grace-period=1 --timeout=2m >/dev/null 2>&1
-  kubectl apply -f - >/dev/null <<<'{"apiVersion":"v1","kind":"Pod","metadata":{"name":"probe"},"spec":{"containers":[{"name":"pause",
-    "image":"'"$(image_named pause "$1")"'","imagePullPolicy":"IfNotPresent"}]}}' || return 1
-  eventually 120 "the pod 'probe' running" pod_is_running
-}
-pod_is_running() { kubectl get pod probe -o 'jsonpath={.status.phase}' | grep -qx Running; }
-
-# What a host's disk and kernel hold that a cluster could have left. Easel's own agent and what a running system writes are not it.
-traces() {
-  local root
-  root=$(host_root "$1")
-  (cd "$root" && find etc usr/local opt root var/lib var/log/pods var/log/containers usr/libexec -xdev \
-    \( -path var/lib/easel -o -path 'var/lib/easel*' -o -path var/lib/systemd -o -path var/lib/containerd -o -path '*/easel-agent*' \
-    -o -path var/lib/sudo -o -path var/lib/private \) -prune -o -type f -print 2>/dev/null | LC_ALL=C sort)
-  find "$(lab_host_dir "$1")"/{kubelet,etcd} -mindepth 1 -maxdepth 1 2>/dev/null | LC_ALL=C sort
-  on "$1" 'iptables-save 2>/dev/null | grep -oE "^:(KUBE|CNI)-[A-Z-]+" ; ip -br link | grep -oE "^(cni0|veth[^ ]*)"; ip route show | grep -E "^10\.244\."
-    findmnt -rno TARGET | grep -E "^/var/lib/kubelet/|/sandboxes/|/run/netns/cni-"; ls -d /sys/fs/cgroup/*/kubepods* 2>/dev/null
-    pgrep -a "kube|etcd" ; grep easel.internal /etc/hosts; sha256sum /etc/containerd/config.toml'
-}
-
-# The processes of this test's engine or ssh, inside the lab's namespace and with this test's own state directory or control path.
-easel_processes() {
-  local pid command
-  for pid in $(ip netns pids "$LAB_NETNS"); do
-    # A process may end between the listing and the look.
-    command=$({ tr '\0' ' ' <"/proc/$pid/cmdline"; } 2>/dev/null) || continue
-    case $1:$command in
-      engine:*"$EASEL"*"$WORK/site "*engine* | engine:*engine*"$WORK/site "*) echo "$pid" ;;
-      second:*"$EASEL"*"$WORK/site-2 "*engine*) echo "$pid" ;;
-      ssh:ssh\ * | ssh:/usr/bin/ssh\ *) [[ $command != *"$LAB_SSH_CONFIG -o BatchMode=yes -o ConnectTimeout=5"* ]] && echo "$pid" ;;
-    esac
-  done
-}
-kill_easel() {
-  local pid count=0
-  for pid in $(easel_processes "$1"); do
-    record_process "$pid" "$WORK/victim.pid" && end_recorded "$WORK/victim.pid" KILL && count=$((count + 1))
-  done
-  echo "    killed $count $1 process(es)"
-  [[ $count -gt 0 ]]
-}
+# shellcheck source=scenario.sh
+. "$(dirname "${BASH_SOURCE[0]}")/scenario.sh"
 
 # --- phases --------------------------------------------------------------------------------------------------------------
-
-phase() {
-  local title=$1 started=$EPOCHREALTIME result
-  shift
-  if [[ -n $failure ]]; then phases+=("$title|not run|"); failed=$((failed + 1)); return; fi
-  echo "==> $title"
-  if "$@"; then result=passed passed=$((passed + 1)); else result=FAILED failed=$((failed + 1)) failure=$title; fi
-  phases+=("$title|$result|$(awk -v a="$started" -v b="$EPOCHREALTIME" 'BEGIN { printf "%.1f s", b - a }')")
-}
 
 machine_is_refused() {
   local output
@@ -135,21 +13,14 @@ machine_is_refused() {
   output=$(LC_ALL=C timeout 2 bash -c "exec 3<>/dev/tcp/$(lab_address lab1)/22" 2>&1) && { fail "connected"; return 1; }
   [[ $output == *"No route to host"* || $output == *"Network is unreachable"* ]] || fail "$output"
 }
+# This engine leads until a phase kills it.
+start_engine() { ip netns exec "$LAB_NETNS" "$EASEL" --state "$WORK/site" engine >>"$WORK/leader.log" 2>&1 & }
 hosts_added() {
   easel site init --name lab || return 1
-  # Not through a function: a background function is a subshell. This engine leads until the upgrade kills it.
-  ip netns exec "$LAB_NETNS" "$EASEL" --state "$WORK/site" engine >"$WORK/leader.log" 2>&1 &
+  start_engine
   ! easel host add lab1 --address "$(lab_address lab1)" --user root --ssh-config "$LAB_SSH_CONFIG_UNKNOWN" \
     --host-key SHA256:AAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA --yes 2>"$WORK/refused" || { fail "a wrong host key was accepted"; return 1; }
-  local host user key
-  for host in "${LAB_HOSTS[@]}"; do
-    case $host in lab2) user=admin ;; lab3) user=op ;; *) user=root ;; esac
-    key=LAB_HOST_KEY_$host
-    easel host add "$host" --address "$(lab_address "$host")" --user "$user" --ssh-config "$LAB_SSH_CONFIG_UNKNOWN" \
-      --host-key "${!key}" $([[ $user != op ]] || echo --sudo-password-stdin) --yes --wait <<<"$LAB_SUDO_PASSWORD" || return 1
-  done
-  equal "the number of Ready hosts" "$(easel get hosts -o json | jq '[.items[] | select(.status.phase == "Ready")] | length')" 4 || return 1
-  for host in "${LAB_HOSTS[@]}"; do traces "$host" >"$WORK/before-$host"; done
+  add_hosts || return 1
   easel site set --downloads forbid || return 1
   ! easel create cluster "$CLUSTER" --control-plane 1 --version "$FIRST" --yes 2>"$WORK/refused" || { fail "a cluster of nothing was accepted"; return 1; }
   grep -q "downloads are forbidden" "$WORK/refused"
@@ -168,8 +39,26 @@ difference_carried() {
 }
 # lab4 is the host with the newer Debian: it stays the worker.
 created() {
+  back_up_site empty || return 1
   easel create cluster "$CLUSTER" --control-plane 1 --workers 1 --worker-hosts lab4 --version "$FIRST" --yes --wait || return 1
   members_are 1 1 "$FIRST" && pod_runs "$FIRST"
+}
+# The site returns to the time before the cluster, and does what docs/store.md advises.
+adopted_after_restore() {
+  restore_site empty && easel adopt cluster "$CLUSTER" --via "$(control_plane_hosts)" --yes --wait || return 1
+  start_engine
+  members_are 1 1 "$FIRST"
+}
+# Every host gets this agent under another build ID. upgrade-test.sh does the same with the released agents.
+agents_upgraded() {
+  local host
+  printf '\4\0\0\0\24\0\0\0\3\0\0\0GNU\0%020d' 0 >"$WORK/build-id"
+  objcopy --update-section .note.gnu.build-id="$WORK/build-id" "$EASEL-agent" "$WORK/other-agent" || return 1
+  for host in "${LAB_HOSTS[@]}"; do
+    on "$host" 'cat >/root/agent && chmod +x /root/agent && /root/agent install-unit --place && rm /root/agent' <"$WORK/other-agent" || return 1
+  done
+  eventually 60 "the other build on all hosts" agents_are "$(agent_build "$WORK/other-agent")" "${LAB_HOSTS[@]}" &&
+    easel host upgrade --all --yes --wait && agents_are "$(agent_build "$EASEL-agent")" "${LAB_HOSTS[@]}"
 }
 scaled() {
   easel scale cluster "$CLUSTER" --control-plane 3 --yes --wait || return 1
@@ -249,7 +138,6 @@ rebooted_worker() {
     equal "the number of cordoned nodes" "$(kubectl get nodes --no-headers | grep -c SchedulingDisabled)" 0
 }
 followed_word() { grep -qF -e "$last_word" "$WORK/kubelet.log"; }
-host_field() { easel get host "$1" -o json | jq -r "$2"; }
 # Off on request is no trouble of the cluster's; what comes back, comes back cordoned, until the operator says otherwise.
 shut_down_worker() {
   local worker
@@ -287,11 +175,6 @@ renewed() {
   [[ -n $before && -z $(comm -12 <(echo "$before") <(certificates)) ]] || { fail "some certificates are still the old ones"; return 1; }
   easel kubeconfig "$CLUSTER" >"$WORK/kubeconfig" && pod_runs "$FIRST"
 }
-# An upgrade begins with a backup of etcd, which the site keeps.
-backed_up() {
-  [[ $(easel get backups -o json | jq "[.items[] | select(.spec.cluster == \"$CLUSTER\" and .status.sizeBytes > 0)] | length") -gt 0 ]] ||
-    fail "the site has no backup of $CLUSTER: $(easel get backups)"
-}
 # Another state directory, which knows nothing but one host's address and key, takes the running cluster over and changes it. The first
 # one's change is refused by the hosts and names the adopter; then it takes the cluster back.
 adopted_and_taken_back() {
@@ -314,20 +197,6 @@ adopted_and_taken_back() {
   [[ $output == *"site lab"* ]] || { fail "the owner is not named: $output"; return 1; }
   members_are 3 1 "$SECOND"
 }
-# A question that was asked before the cluster went may still wait for its answer.
-host_is_clean() {
-  local try
-  for try in {1..10}; do ! diff "$WORK/before-$1" <(traces "$1") >"$WORK/traces" || return 0; sleep 2; done
-  cat "$WORK/traces"
-  fail "$1 is not as it was (< before, > now)"
-}
-deleted() {
-  local host status=0
-  easel delete cluster "$CLUSTER" --yes --wait || return 1
-  for host in "${LAB_HOSTS[@]}"; do host_is_clean "$host" || status=1; done
-  equal "the number of free Ready hosts" "$(easel get hosts -o json |
-    jq '[.items[] | select(.status.phase == "Ready" and .status.cluster == null)] | length')" 4 && return "$status"
-}
 
 # --- a whole stack from one profile: examples/edge-stack
 
@@ -341,8 +210,6 @@ local_kubectl() {
   ip netns exec "$(lab_host_netns "$host")" "$KUBECTL" --kubeconfig "$WORK/kubeconfig" --server "https://$(lab_address "$host"):6443" "$@"
 }
 agent_says() { [[ $(local_kubectl -n easel-system get easelcluster "$CLUSTER" -o "jsonpath=$1") == "$2" ]]; }
-site_offline() { ip -n "$LAB_NETNS" address del "$LAB_GATEWAY/24" dev br0; }
-site_online() { ip -n "$LAB_NETNS" address replace "$LAB_GATEWAY/24" dev br0; }
 
 # The example, with a layer that connects the pods instead of the built-in network.
 stack_with_network() {
@@ -424,48 +291,16 @@ stack_deleted() {
   easel audit verify && return "$status"
 }
 
-# --- report --------------------------------------------------------------------------------------------------------------
-
-show_logs() {
-  local host
-  echo "--- what Easel says"
-  easel get operations 2>&1 | tail -n 20
-  easel describe cluster "$CLUSTER" 2>&1 | tail -n 60
-  easel events 2>&1 | tail -n 40
-  find "$WORK/site" -name '*.log' -exec sh -c 'echo "--- $1"; tail -n 60 "$1"' sh {} \; 2>/dev/null
-  for host in "${LAB_HOSTS[@]}"; do
-    echo "--- $host"
-    on "$host" 'systemctl --failed --no-legend; journalctl -q --no-pager -n 60 -u easel-agent; journalctl -q --no-pager -n 15 -p warning -u kubelet -u containerd | cut -c1-400' 2>&1
-  done
-}
-finish() {
-  [[ ! -f ${WORK:-/nonexistent}/poll.pid ]] || end_recorded "$WORK/poll.pid" TERM
-  [[ ! -f ${WORK:-/nonexistent}/follow.pid ]] || end_recorded "$WORK/follow.pid" TERM
-  kill_easel engine >/dev/null 2>&1
-  kill_easel second >/dev/null 2>&1
-  kill_easel ssh >/dev/null 2>&1
-  if [[ -n $brought_up && -z ${LAB_KEEP:-} ]]; then "$here/lab.sh" down; rm -rf "$WORK"; fi
-}
-
-[[ $EUID == 0 ]] || die "not permitted here: the lab needs root (user id 0), this is user id $EUID"
-[[ -x $EASEL ]] || die "there is no $EASEL; run 'make build' first"
-if ! recorded_process "$(lab_host_dir lab4)/supervisor.pid" >/dev/null; then brought_up=yes; fi
-"$here/lab.sh" up || exit 1
-# shellcheck source=/dev/null
-. "$LAB_STATE/lab-env"
-WORK=$LAB_STATE/test
+begin_scenario
 STACK=$WORK/stack
-KUBECTL=$LAB_MIRROR/files/dl.k8s.io/release/$FIRST/bin/linux/$(dpkg --print-architecture)/kubectl
-rm -rf "$WORK"
-export XDG_CONFIG_HOME=$WORK/config    # where Easel looks for its sources
-install -D -m 0644 "$LAB_SOURCES" "$XDG_CONFIG_HOME/easel/sources.yaml"
-internet_on && site_online             # a test that was ended may have taken them away
-trap finish EXIT
 
 phase "the machine itself cannot reach the lab" machine_is_refused
 phase "four hosts added over ssh" hosts_added
 phase "content carried to a site without a network" content_carried
 phase "cluster created, 1 + 1, a pod runs" created
+phase "site restored, the same drain evicts again" drained_after_restore "$FIRST"
+phase "older site restored, cluster adopted" adopted_after_restore
+phase "agents upgraded" agents_upgraded
 phase "certificates renewed" renewed
 phase "scaled to 3 control planes" scaled
 phase "content for the upgrade carried" difference_carried
@@ -481,10 +316,4 @@ phase "missing image named, cured by the next version" missing_image_cured
 phase "add-on repaired without the site" repaired_without_site
 phase "stack deleted, hosts clean" stack_deleted
 
-[[ -z $failure ]] || { echo; echo "==> logs, as this failed: $failure"; show_logs; }
-echo
-printf '%-48s %-8s %10s\n' PHASE RESULT TIME
-for line in "${phases[@]}"; do IFS='|' read -r title result time <<<"$line"; printf '%-48s %-8s %10s\n' "$title" "$result" "$time"; done
-[[ ! -f $WORK/outages ]] || cat "$WORK/outages"
-echo "$passed passed, $failed failed"
-[[ $failed == 0 ]]
+end_scenario

@@ -1,0 +1,42 @@
+#!/bin/bash
+# upgrade-test.sh: released programs set up a site on the lab's hosts, and this build continues it with no manual step.
+# The releases are built from the repository's history into the lab's cache, once.
+set -uo pipefail
+# shellcheck source=scenario.sh
+. "$(dirname "${BASH_SOURCE[0]}")/scenario.sh"
+
+build_release() {
+  local source=$LAB_CACHE/release-$1.source
+  [[ ! -x $LAB_CACHE/release-$1/easel ]] || return 0
+  mkdir -p "$source" && git -C "$LAB_CHECKOUT" archive "$1" | tar -C "$source" -x && make -C "$source" build &&
+    mv -T "$source/bin" "$LAB_CACHE/release-$1" && rm -rf "$source"
+}
+# with_release COMMIT COMMAND...: runs a command with that release as $EASEL, and waits until its engine has exited.
+with_release() {
+  local EASEL=$LAB_CACHE/release-$1/easel
+  shift
+  "$@" && eventually 120 "the exit of the old engine" no_engine_runs
+}
+no_engine_runs() { [[ -z $(easel_processes engine) ]]; }
+
+hosts_added() { easel site init --name lab && add_hosts --site-key; }
+# sudo on lab3 asks for a password, which nobody types from here on.
+created() {
+  easel create cluster "$CLUSTER" --control-plane 1 --control-plane-hosts lab3 --workers 1 --worker-hosts lab4 --version "$FIRST" --yes --wait &&
+    members_are 1 1 "$FIRST" && agents_are 0.1.0 "${LAB_HOSTS[@]}"
+}
+upgraded() {
+  easel upgrade cluster "$CLUSTER" --version "$SECOND" --yes --wait && members_are 1 1 "$SECOND" && backed_up &&
+    agents_are "$(agent_build "$EASEL-agent")" lab3 lab4 && agents_are 0.1.0 lab1 lab2
+}
+all_agents_upgraded() { easel host upgrade --all --yes --wait && agents_are "$(agent_build "$EASEL-agent")" "${LAB_HOSTS[@]}"; }
+
+for release in 324f2b8 f52f45e; do build_release "$release" || die "cannot build $release: does this clone have the whole history?"; done
+begin_scenario
+phase "hosts added by 324f2b8" with_release 324f2b8 hosts_added
+phase "cluster created by f52f45e" with_release f52f45e created
+phase "site restored, the same drain evicts again" drained_after_restore "$FIRST"
+phase "upgraded to $SECOND" upgraded
+phase "the agents of free hosts upgraded" all_agents_upgraded
+phase "cluster deleted, hosts clean" deleted
+end_scenario
