@@ -48,17 +48,12 @@ package struct Blueprint: Sendable {
   package func credentials(_ values: [String: String]) -> JSON? {
     guard let credentials = environment.credentials, credentials.providerVariables.isEmpty else { return nil }
     let data = values.mapValues { JSON.string(Data($0.utf8).base64EncodedString()) }
-    // It moves with the cluster, or is copied where a provider wants it in its own namespace.
-    let labels: JSON =
-      credentials.namespace == nil
-      ? ["cluster.x-k8s.io/cluster-name": .string(name)] : ["clusterctl.cluster.x-k8s.io/move": "true"]
-    return [
-      "apiVersion": "v1", "kind": "Secret", "data": .object(data),
-      "metadata": [
-        "name": .string(credentialsSecret), "namespace": .string(credentials.namespace ?? Self.namespace),
-        "labels": labels,
-      ],
+    var metadata: JSON = [
+      "name": .string(credentialsSecret), "namespace": .string(credentials.namespace ?? Self.namespace),
     ]
+    // The label makes it move with the cluster. In a provider's namespace, it follows the identity that refers to it.
+    if credentials.namespace == nil { metadata.labels = ["cluster.x-k8s.io/cluster-name": .string(name)] }
+    return ["apiVersion": "v1", "kind": "Secret", "data": .object(data), "metadata": metadata]
   }
 
   // MARK: For the environments

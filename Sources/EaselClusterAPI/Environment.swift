@@ -51,6 +51,10 @@ package struct Environment: Sendable {
     var variables: [String: String] = [:]
     /// What it needs beside cert-manager and Cluster API.
     var needs: [ProviderRelease] = []
+    /// By key of its own Secret, the value that means "no credentials", where that is not the empty string.
+    var emptyCredentials: [String: String] = [:]
+    /// The keys of its own Secrets that hold settings instead of credentials.
+    var secretSettings: Set<String> = []
 
     static let group = "infrastructure.cluster.x-k8s.io"
     var apiVersion: String { "\(Self.group)/\(version)" }

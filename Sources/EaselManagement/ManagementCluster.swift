@@ -57,11 +57,13 @@ package struct ManagementCluster: Sendable {
     }.flatMap { $0 }
   }
 
-  /// The secrets beside the providers that clusterctl has installed.
-  func providerSecrets() async throws -> [KubeObject] {
-    let inventory = KubeKind("clusterctl.cluster.x-k8s.io/v1alpha3", "Provider")
+  /// The Secrets in the namespaces of the providers that define these kinds.
+  func providerSecrets(for identities: Set<KubeKind>) async throws -> [KubeObject] {
+    let providers = Set(kinds.filter { identities.contains($0.kind) }.map(\.provider))
     do {
-      let namespaces = Set(try await client.list(inventory).objects.compactMap(\.namespace))
+      let entries = try await client.list(ProviderSetup.inventory).objects
+      // A definition without the label can belong to any provider.
+      let namespaces = Set(entries.filter { !providers.isDisjoint(with: [$0.name, nil]) }.compactMap(\.namespace))
       return try await inParallel(namespaces.sorted()) { try await client.list(.secret, in: $0).objects }.flatMap { $0 }
     } catch let error as EaselError where error.code == "UnknownKind" {
       return []

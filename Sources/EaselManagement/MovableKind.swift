@@ -12,6 +12,8 @@ struct MovableKind: Sendable {
   var isAlwaysCopied = false
   /// The versions in which it can be read and written.
   var served: Set<String> = []
+  /// The provider that defines it, such as `infrastructure-aws`.
+  var provider: String?
 
   func serves(_ kind: KubeKind) -> Bool { kind.name == self.kind.name && served.contains(kind.apiVersion) }
 
@@ -31,6 +33,7 @@ struct MovableKind: Sendable {
     else { return nil }
     kind = KubeKind("\(group)/\(version)", name)
     isNamespaced = spec.scope == "Namespaced"
+    provider = definition.provider
     hasStatus = stored.subresources.status != .null
     isAlwaysCopied = isNamespaced && definition.metadata.labels[MoveLabel.move] != .null
     served = Set(
@@ -40,7 +43,7 @@ struct MovableKind: Sendable {
 
 /// Labels and annotations that Cluster API defines for moves.
 enum MoveLabel {
-  /// On a definition or an object: it is copied even if no cluster refers to it.
+  /// On a definition or an object: it is copied even if no cluster refers to it, unless it is a credential.
   static let move = "clusterctl.cluster.x-k8s.io/move"
   /// Its controller is not yet ready for a move.
   static let blocked = "clusterctl.cluster.x-k8s.io/block-move"

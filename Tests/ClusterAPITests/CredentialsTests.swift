@@ -69,10 +69,9 @@ import Testing
   @Test func `the Secret with them follows the cluster in a pivot`() throws {
     let secret = try #require(try Samples.blueprint(.vsphere).credentials(["password": "p"]))
     #expect(secret.data.password == "cA==" && secret.metadata.labels["cluster.x-k8s.io/cluster-name"] != .null)
-    // A move takes nothing along from other namespaces but what is marked so.
-    let marked = try #require(try Samples.blueprint(.aws).credentials([:]))
-    #expect(marked.metadata.namespace == "capa-system")
-    #expect(marked.metadata.labels == ["clusterctl.cluster.x-k8s.io/move": "true"])
+    // Its identity refers to it. With clusterctl's move label it would follow every other cluster too.
+    let shared = try #require(try Samples.blueprint(.aws).credentials([:]))
+    #expect(shared.metadata == ["name": "cloud-credentials", "namespace": "capa-system"])
   }
 
   @Test func `the provider for MAAS has the account that clusters use`() throws {

@@ -65,6 +65,32 @@ import Testing
     #expect(names(objects.shared) == [["account", "small", "network", "calico"], ["small-template", "credentials"]])
   }
 
+  @Test func `the move label carries credentials only if the cluster names them`() throws {
+    let cluster = object(.cluster, "edge")
+    let identity = object(KubeKind("infrastructure.cluster.x-k8s.io/v1beta1", "AzureClusterIdentity"), "other")
+    let file: JSON = ["contentFrom": ["secret": ["name": "named", "key": "a"]]]
+    var labelled = [
+      identity, object(.secret, "other", owners: [identity]), object(.secret, "named"), object(.configMap, "notes"),
+      object(.secret, "named", in: "capa-system"),
+    ]
+    for index in labelled.indices { labelled[index].metadata.labels[MoveLabel.move] = "" }
+    let config = object(.config, "edge-1", owners: [cluster], ["spec": ["files": [file]]])
+    let objects = try #require(ClusterObjects(of: "edge", in: [cluster, config] + labelled.reversed()))
+    #expect(names(objects.shared) == [["notes", "named"]])
+    #expect(objects.shared.joined().allSatisfy { $0.namespace == "team" })
+  }
+
+  @Test func `a shared object does not bring the secrets of its other owners`() throws {
+    let kind = KubeKind("addons.cluster.x-k8s.io/v1beta2", "ClusterResourceSet")
+    let (mine, other) = (object(kind, "mine"), object(kind, "other"))
+    let binding = object(
+      KubeKind(kind.apiVersion, "ClusterResourceSetBinding"), "edge", owners: [mine], cluster: "edge")
+    let resources = [object(.configMap, "calico", owners: [mine, other]), object(.secret, "cloud", owners: [other])]
+    let objects = try #require(
+      ClusterObjects(of: "edge", in: [object(.cluster, "edge"), binding, mine, other] + resources))
+    #expect(names(objects.shared) == [["mine"], ["calico"]])
+  }
+
   @Test func `a copy keeps everything but what belongs to its side`() {
     var machine = object(KubeKind.machine, "edge-1", cluster: "edge", ["spec": ["providerID": "a"]])
     machine.metadata.generation = 5

@@ -40,7 +40,7 @@ extension KubeKind {
   }
 
   /// Without a schema.
-  private var definition: KubeObject {
+  package var definition: KubeObject {
     let parts = apiVersion.split(separator: "/").map(String.init)
     let plural = "\(name.lowercased())s"
     return KubeObject(

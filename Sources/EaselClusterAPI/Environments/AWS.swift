@@ -7,7 +7,7 @@ extension Environment {
     provider: Provider(
       release: "v2.11.1", version: "v1beta2", prefix: "AWS", repository: "kubernetes-sigs/cluster-api-provider-aws",
       // As "clusterawsadm controller zero-credentials" leaves it.
-      variables: ["AWS_B64ENCODED_CREDENTIALS": "Cg=="]),
+      variables: ["AWS_B64ENCODED_CREDENTIALS": "Cg=="], emptyCredentials: ["credentials": "\n"]),
     accountFields: [.standard("profile", "The section of the credentials file", "default")],
     fields: [
       .required("region", "The region", example: "eu-central-1", permanent: true).chosen(from: regions),

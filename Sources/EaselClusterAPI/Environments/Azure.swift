@@ -5,7 +5,11 @@ extension Environment {
     "azure", "Azure",
     provider: Provider(
       release: "v1.26.0", version: "v1beta1", prefix: "Azure",
-      repository: "kubernetes-sigs/cluster-api-provider-azure"),
+      repository: "kubernetes-sigs/cluster-api-provider-azure",
+      secretSettings: [
+        "AZURE_AUTHORITY_HOST", "AZURE_RESOURCE_MANAGER_ENDPOINT", "AZURE_RESOURCE_MANAGER_AUDIENCE",
+        "AZURE_SYNC_PERIOD", "AZURE_USER_AGENT_SUFFIX",
+      ]),
     accountFields: [
       .required("subscriptionID", "The subscription", example: "00000000-0000-0000-0000-000000000001"),
       .required("tenantID", "The tenant of the service principal", example: "00000000-0000-0000-0000-000000000002"),

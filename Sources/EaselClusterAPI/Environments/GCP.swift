@@ -8,7 +8,7 @@ extension Environment {
     provider: Provider(
       release: "v1.12.0", version: "v1beta1", prefix: "GCP", repository: "kubernetes-sigs/cluster-api-provider-gcp",
       // An empty line: only clusters without a Secret of their own would use it.
-      variables: ["GCP_B64ENCODED_CREDENTIALS": "Cg=="]),
+      variables: ["GCP_B64ENCODED_CREDENTIALS": "Cg=="], emptyCredentials: ["credentials.json": "\n"]),
     accountFields: [.required("project", "The project's ID", example: "example-project")],
     fields: [
       .required("region", "The region", example: "europe-west3", permanent: true).chosen(from: regions),

@@ -6,7 +6,10 @@ extension Environment {
     provider: Provider(
       release: "v1.10.3", version: "v1beta1", prefix: "Nutanix",
       repository: "nutanix-cloud-native/cluster-api-provider-nutanix",
-      variables: ["NUTANIX_ENDPOINT": "", "NUTANIX_USER": "", "NUTANIX_PASSWORD": ""]),
+      variables: ["NUTANIX_ENDPOINT": "", "NUTANIX_USER": "", "NUTANIX_PASSWORD": ""],
+      emptyCredentials: [
+        "credentials": #"[{"type":"basic_auth","data":{"prismCentral":{"username":"","password":""}}}]"#
+      ]),
     accountFields: [
       .required("prismCentral", "The name or address of Prism Central", example: "prism.example.com"),
       .choice("certificate", "Whether Prism Central needs a certificate of a known authority", ["verify", "ignore"]),

@@ -6,7 +6,8 @@ extension Environment {
     provider: Provider(
       release: "v1.16.1", version: "v1beta2", prefix: "VSphere",
       repository: "kubernetes-sigs/cluster-api-provider-vsphere",
-      variables: ["VSPHERE_USERNAME": "", "VSPHERE_PASSWORD": ""]),
+      variables: ["VSPHERE_USERNAME": "", "VSPHERE_PASSWORD": ""],
+      emptyCredentials: ["credentials.yaml": "username: ''\npassword: ''"]),
     accountFields: [
       .required("server", "The vCenter's name or address", example: "vcenter.example.com"),
       .optional(

@@ -88,7 +88,7 @@ extension ClusterMove {
     let all = try await side.objects(in: namespace)
     let found = try select(all)
     // Identities for all namespaces own secrets in the namespaces of their providers.
-    guard found.shared.joined().contains(where: { $0.namespace == nil }) else { return found }
-    return try select(all + (try await side.providerSecrets()))
+    let global = Set(found.shared.joined().filter { $0.namespace == nil }.map(\.kind))
+    return global.isEmpty ? found : try select(all + (try await side.providerSecrets(for: global)))
   }
 }

@@ -25,14 +25,18 @@ struct ClusterObjects: Sendable {
       return !object.owners.isEmpty && object.owners.allSatisfy { own[$0.uid.string ?? ""] != nil }
     }
     var shared: [String: KubeObject] = [:]
-    var references = Set(own.values.flatMap(\.references))
+    var references = ObjectReferences(namespace: cluster.namespace)
+    for object in own.values { references.add(from: object) }
+    // Only the owners of its own objects: those of a shared object can belong to other clusters.
+    let owners = Set(own.values.flatMap(\.owners).compactMap(\.uid.string))
     Self.grow(&shared, from: objects) { object, shared in
       guard own[object.uid] == nil, !object.isCluster, object.clusterName == nil else { return false }
+      let isLabelled = alwaysCopied.contains(object.kind) || object.metadata.labels[MoveLabel.move] != .null
       let isUsed =
-        references.contains(object.reference) || alwaysCopied.contains(object.kind)
-        || object.metadata.labels[MoveLabel.move] != .null
+        references.contains(object) || owners.contains(object.uid)
+        || (isLabelled && (!object.isCredential || references.containsName(of: object)))
         || object.owners.contains { own[$0.uid.string ?? ""] != nil || shared[$0.uid.string ?? ""] != nil }
-      if isUsed { references.formUnion(object.references) }
+      if isUsed { references.add(from: object) }
       return isUsed
     }
     own[cluster.uid] = nil
@@ -71,6 +75,7 @@ extension KubeObject {
   var owners: [JSON] { json.metadata.ownerReferences.array ?? [] }
   var isBeingDeleted: Bool { json.metadata.deletionTimestamp != .null }
   var reference: String { "\(kind.name) \(name)" }
+  var isCredential: Bool { kind == .secret || kind.name.hasSuffix("Identity") }
 
   /// The cluster that it says it belongs to. Certificates that users supply are found by their names.
   var clusterName: String? {
@@ -78,24 +83,5 @@ extension KubeObject {
     guard json.type == "cluster.x-k8s.io/secret" else { return nil }
     let suffix = ["-ca", "-etcd", "-proxy", "-sa", "-kubeconfig", "-apiserver-etcd-client"].first(where: name.hasSuffix)
     return suffix.map { String(name.dropLast($0.count)) }
-  }
-
-  /// All objects that it refers to by kind and name, and its class.
-  var references: [String] {
-    let topology = json.spec.topology
-    let names = [topology.classRef.name.string, topology["class"].string].compactMap { $0 }
-    return names.map { "ClusterClass \($0)" } + Self.references(in: json.spec)
-      + owners.flatMap { Self.references(in: $0) }
-  }
-
-  private static func references(in value: JSON) -> [String] {
-    switch value {
-    case .array(let elements): return elements.flatMap { references(in: $0) }
-    case .object(let fields):
-      let below = fields.values.flatMap { references(in: $0) }
-      guard let kind = value.kind.string, let name = value.name.string else { return below }
-      return below + ["\(kind) \(name)"]
-    default: return []
-    }
   }
 }

@@ -4,6 +4,7 @@ import EaselModel
 
 /// Installs in a cluster the providers that its management cluster has: the same versions with the same settings, from the same
 /// registry. They need nothing else than what the management cluster has, so this works without a network to the outside.
+/// The credentials with which the providers were installed are not copied.
 package struct ProviderCopy: Sendable {
   private static let provider = "cluster.x-k8s.io/provider"
   private static let core = "clusterctl.cluster.x-k8s.io/core"
@@ -30,8 +31,10 @@ package struct ProviderCopy: Sendable {
 
   /// Installs Cluster API with the environment's provider, and waits until all of it works.
   ///
+  /// - Parameter accountVariables: `Environment.providerVariables` of the target's account; nil if the target is another management
+  ///   cluster.
   /// - Throws: `ProviderMissing` when the source does not have it.
-  package func install(for environment: Environment) async throws {
+  package func install(for environment: Environment, accountVariables: [String: String]? = nil) async throws {
     let releases = environment.releases
     let found = try await objects("\(Self.provider) in (\(releases.map(\.name).joined(separator: ",")))")
     for release in releases where release.provider != nil {
@@ -42,7 +45,19 @@ package struct ProviderCopy: Sendable {
     }
     try await installCertManager()
     let inventory = try await objects("\(Self.core)=inventory").filter { $0.kind == .customResourceDefinition }
-    try await installation.install("Cluster API", inventory + found)
+    var components = inventory
+    for object in found {
+      guard object.kind == .secret, (object.json.type.string ?? "Opaque") == "Opaque" else {
+        components.append(object)
+        continue
+      }
+      // Credentials that the target got from elsewhere stay.
+      let existing = try await installation.target.find(.secret, object.name, in: object.namespace)
+      if accountVariables == nil, let existing, existing.data != object.data { continue }
+      components.append(
+        KubeObject(environment.redacting(providerSecret: object.json, accountVariables: accountVariables)))
+    }
+    try await installation.install("Cluster API", components)
   }
 
   /// Another installation of it would fight with this one over its webhooks. One that clusterctl could have made may be incomplete.
@@ -67,5 +82,5 @@ package struct ProviderCopy: Sendable {
 }
 
 extension KubeObject {
-  fileprivate var provider: String? { json.metadata.labels["cluster.x-k8s.io/provider"].string }
+  var provider: String? { json.metadata.labels["cluster.x-k8s.io/provider"].string }
 }
