@@ -118,7 +118,10 @@ extension SiteTask {
   private static let installProviders = controller(.installProviders) { cluster, run in
     var copy = ProviderCopy(from: try KubeClient(cluster.management()), to: try KubeClient(cluster.own()))
     copy.report = { run.show($0) }
-    try await copy.install(for: try cluster.blueprint().environment)
+    let environment = try cluster.blueprint().environment
+    let variables = environment.providerVariables(
+      cluster.account?.spec.values ?? [:], cluster.credentials.mapValues(\.text))
+    try await copy.install(for: environment, accountVariables: variables)
   }
 
   private static let pivot = controller(.pivot) { cluster, run in
