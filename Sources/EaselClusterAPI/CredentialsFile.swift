@@ -33,8 +33,11 @@ package struct CredentialsFile: Sendable {
 
   /// Where it is if nobody names another; nil if there is none.
   package func usualPath(environment: [String: String] = ProcessInfo.processInfo.environment) -> String? {
-    let places = [variable.flatMap { environment[$0] }, path.map { "\(environment["HOME"] ?? "")/\($0)" }]
-    return places.lazy.compactMap(\.self).first { FileManager.default.fileExists(atPath: $0) }
+    // No fallback from the variable to the default path: that file can belong to another account.
+    let named = variable.flatMap { environment[$0] }.flatMap { $0.isEmpty ? nil : $0 }
+    guard var file = named ?? path.map({ "~/\($0)" }) else { return nil }
+    if file.hasPrefix("~/") { file = (environment["HOME"] ?? "") + file.dropFirst() }
+    return FileManager.default.fileExists(atPath: file) ? file : nil
   }
 
   /// Whether the keys of its Secret can be typed as they are.
@@ -53,30 +56,14 @@ package struct CredentialsFile: Sendable {
 }
 
 extension CredentialsFile {
-  /// The section that `AWS_PROFILE` would choose is the account's business: there is one account for each.
+  /// The account's field `profile` selects the section.
   static let aws = CredentialsFile(
     title: "a credentials file of the AWS CLI", variable: "AWS_SHARED_CREDENTIALS_FILE", path: ".aws/credentials",
     canBeTyped: true
   ) { text, values in
-    var sections: [String: [String: String]] = [:]
-    var section = ""
-    for line in text.split(whereSeparator: \.isNewline).map(\.trimmed)
-    where !line.hasPrefix("#") && !line.hasPrefix(";") {
-      if line.hasPrefix("["), line.hasSuffix("]") {
-        section = line.dropFirst().dropLast().trimmed
-      } else if let sign = line.firstIndex(of: "=") {
-        sections[section, default: [:]][line[..<sign].trimmed] = line[line.index(after: sign)...].trimmed
-      }
-    }
-    let name = values["profile"] ?? "default"
-    guard let found = sections[name], let id = found["aws_access_key_id"], let key = found["aws_secret_access_key"]
-    else {
-      throw invalid(
-        "there are no keys in the section [\(name)]; sections: \(sections.keys.sorted().joined(separator: ", "))")
-    }
-    var credentials = ["AccessKeyID": id, "SecretAccessKey": key]
-    credentials["SessionToken"] = found["aws_session_token"]
-    return Contents(credentials: credentials)
+    let file = AWSCredentialsFile(text)
+    let profile = try values["profile"] ?? file.defaultProfile(environment: ProcessInfo.processInfo.environment)
+    return Contents(credentials: try file.credentials(of: profile))
   }
 
   /// What `az ad sp create-for-rbac` prints, in one of its two forms.
