@@ -134,7 +134,8 @@ package enum ManifestReader {
         advice: "use one of \(Kind.all.map(\.rawValue).joined(separator: ", "))")
     }
     if type == Profile.self { return found.append(try profile(node, path: path, file: file)) }
-    let (record, stated) = try object(type, node, path: path, file: file)
+    let stored = type == Machine.self ? DerivedFields.removing(fromMachine: node) : node
+    let (record, stated) = try object(type, stored, path: path, file: file)
     found.append(Manifest(record: record, statedGeneration: stated, file: file, root: node))
   }
 

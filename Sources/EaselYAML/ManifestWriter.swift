@@ -47,7 +47,7 @@ package enum ManifestWriter {
       let printed = PrintedProfile(metadata: profile.metadata, spec: ProfileForm(profile.spec))
       return headed(record.kind.rawValue, try JSONWriter.encode(printed))
     }
-    return headed(record.kind.rawValue, try JSONWriter.encode(record.object))
+    return headed(record.kind.rawValue, try DerivedFields.encode(record))
   }
 
   /// The texts of a profile's files are too much to read.

@@ -33,6 +33,16 @@ package struct ProfileDefinition: Sendable {
     // Objects are called NAME@VERSION.
     let suffix = "@\(form.version.text)"
     name = metadata.name.hasSuffix(suffix) ? String(metadata.name.dropLast(suffix.count)) : metadata.name
+    // Exported objects have a uid, and can be from a build with another range. In other files, a different range is a request.
+    let (oldest, newest) = form.allowedMinors
+    for (field, stated, derived) in [
+      ("oldestMinor", form.oldestMinor, oldest), ("newestMinor", form.newestMinor, newest),
+    ]
+    where read.metadata.uid == nil && stated != nil && stated != derived {
+      throw error(
+        "spec.\(field)", "InvalidValue", "this field cannot be set",
+        advice: "remove it, and give a layer of the kind kubernetes a version such as v1.33-v1.35")
+    }
   }
 
   /// An error of a field, or of its closest parent if it is missing, with its place.

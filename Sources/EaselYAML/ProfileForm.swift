@@ -30,6 +30,9 @@ package struct ProfileForm: Codable, Sendable {
 
   package var version: PlainText
   package var distribution: String?
+  /// Derived from the layer of the kind `kubernetes`, for output.
+  var oldestMinor: Int?
+  var newestMinor: Int?
   package var variables: [Variable]?
   package var layers: [Layer]?
 }
@@ -40,6 +43,12 @@ extension ProfileForm {
     distribution = spec.distribution
     variables = spec.variables.map(Variable.init)
     layers = spec.layers.map(Layer.init)
+    (oldestMinor, newestMinor) = allowedMinors
+  }
+
+  var allowedMinors: (oldest: Int, newest: Int) {
+    let minors = layers?.first { $0.kind == .kubernetes }.flatMap { KubernetesMinors($0.version.text) }
+    return (minors?.first ?? KubernetesMinor.oldest.number, minors?.last ?? KubernetesMinor.newest.number)
   }
 }
 
