@@ -54,7 +54,7 @@ package final class SQLiteStore: SiteStore {
   ///   - readsHistory: whether reading all operations or tasks includes finished ones, which are by far the most.
   ///   - migrations: the schema's history; only tests pass another.
   /// - Throws: `EaselError` with the code `NoSite`, `NotOwner`, `UnsafeDirectory`, `ReadOnly`, `Corrupt`,
-  ///   `NewerSchema`, `DiskFull`, `StoreBusy` or `StoreFailed`.
+  ///   `NewerSchema`, `NewerState`, `DiskFull`, `StoreBusy` or `StoreFailed`.
   package static func open(
     directory path: String, create: Bool, retention: StoreRetention = StoreRetention(), memory: StoreMemory = .engine,
     readsHistory: Bool = true, migrations: [Migration] = Schema.migrations, busyMilliseconds: Int32 = 10_000

@@ -14,7 +14,7 @@ package struct ContentDirectory: Sendable {
   static let indexName = "content.json"
   static let signatureName = "content.json.minisig"
 
-  /// - Throws: `ContentUnreadable`, or all errors in the index as one.
+  /// - Throws: `ContentUnreadable`, `NewerContent`, or all errors in the index as one.
   package init(path: String) throws {
     self.path = path
     let file = "\(path)/\(Self.indexName)"
@@ -23,6 +23,7 @@ package struct ContentDirectory: Sendable {
         .notFound, "ContentUnreadable", "there is no \(Self.indexName) in \(path)",
         advice: "use a folder created with: easel content pull --to DIR")
     }
+    try ContentFormat.refuseNewer(data, file: file)
     do {
       index = try JSONDecoder().decode(ContentIndex.self, from: data)
     } catch {
@@ -63,7 +64,7 @@ extension ContentIndex {
   /// The index in canonical form: the same content always has the same bytes.
   func encoded() throws -> [UInt8] {
     var index = self
-    index.version = 2
+    index.version = ContentFormat.current
     index.items.sort { $0.path < $1.path }
     index.releases = (releases ?? []).map { Release(version: $0.version, arch: $0.arch, files: $0.files.sorted()) }
       .sorted { ($0.order, $0.arch) < ($1.order, $1.arch) }

@@ -31,7 +31,7 @@ final class ContentWriter: Sendable {
     }
     self.lock = lock
     let isNew = access("\(path)/\(ContentDirectory.indexName)", F_OK) != 0
-    state = Mutex(isNew ? ContentIndex(version: 2) : try ContentDirectory(path: path).index)
+    state = Mutex(isNew ? ContentIndex(version: ContentFormat.current) : try ContentDirectory(path: path).index)
   }
 
   deinit { _ = close(lock) }

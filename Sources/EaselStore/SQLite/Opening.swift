@@ -64,6 +64,7 @@ struct Opening {
       throw StoreFailure.corrupt(directory.database, "it is another program's database", doing: "opening")
     }
     if found > known { throw StoreFailure.newerSchema(directory.database, found: found, known: known) }
+    if found > 0 { try requireKnownKinds(connection) }
     if connection.isReadOnly { throw StoreFailure.readOnly(directory.database, doing: "opening") }
     guard try connection.row("PRAGMA journal_mode = WAL", map: { $0.text(0) }) == "wal" else {
       throw EaselError(
@@ -84,6 +85,18 @@ struct Opening {
     } catch {
       try? connection.execute("ROLLBACK")
       throw error
+    }
+  }
+
+  /// Reads go by kind, and would silently miss the objects of an unknown one. Costs one index lookup per kind.
+  private func requireKnownKinds(_ connection: Connection) throws {
+    let next = "SELECT kind FROM objects WHERE kind > ?1 ORDER BY kind LIMIT 1"
+    var previous = ""
+    // Bounded, because a damaged index can return the same row forever.
+    for _ in 0...Kind.all.count {
+      guard let kind = try connection.row(next, .text(previous), map: { Kind($0.text(0)) }) else { return }
+      guard kind.type != nil else { throw StoreFailure.unknownKind(directory.database, kind) }
+      previous = kind.rawValue
     }
   }
 

@@ -16,19 +16,28 @@ final class RecordCoding {
     func object<Object: Resource>(_ type: Object.Type) throws -> Record {
       Record(try reader.decode(type, from: bytes))
     }
-    guard let type = kind.type else {
-      throw StoreFailure.corrupt(path, "it contains an object of the unknown kind \"\(kind)\"")
-    }
-    do { return try object(type) } catch {
-      throw StoreFailure.corrupt(path, "a stored \(kind) cannot be read: \(error)")
-    }
+    guard let type = kind.type else { throw StoreFailure.unknownKind(path, kind) }
+    do { return try object(type) } catch { throw Self.failure(error, decoding: kind.rawValue, path: path) }
   }
 
   func decodeObservation(_ bytes: UnsafeRawBufferPointer, path: String) throws -> Observation {
-    do {
-      return try reader.decode(Observation.self, from: bytes)
-    } catch {
-      throw StoreFailure.corrupt(path, "a stored observation cannot be read: \(error)")
+    do { return try reader.decode(Observation.self, from: bytes) } catch {
+      throw Self.failure(error, decoding: "observation", path: path)
     }
+  }
+
+  /// Distinguishes an unknown enum case from damage. Synthesized decoders report it only in their messages, which
+  /// `NewerStateTests` pins.
+  private static func failure(_ error: any Error, decoding subject: String, path: String) -> EaselError {
+    switch error as? DecodingError {
+    case .dataCorrupted(let context):
+      guard let marker = context.debugDescription.firstRange(of: " from invalid String value ") else { break }
+      let value = context.debugDescription[marker.upperBound...]
+      return StoreFailure.newerState(path, "the unknown value \"\(value)\" (\(subject))")
+    case .typeMismatch(let type, let context) where context.debugDescription.hasPrefix("Invalid number of keys"):
+      return StoreFailure.newerState(path, "an unknown type of \(type) (\(subject))")
+    default: break
+    }
+    return StoreFailure.corrupt(path, "a stored \(subject) cannot be read: \(error)")
   }
 }

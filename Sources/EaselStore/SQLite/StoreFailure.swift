@@ -83,6 +83,17 @@ enum StoreFailure {
       advice: "use the newer Easel that wrote it")
   }
 
+  /// Well-formed state that uses a kind or value which this build does not have.
+  static func newerState(_ path: String, _ unknown: String) -> EaselError {
+    EaselError(
+      .refused, "NewerState", "reading the state in \(path): a newer Easel has stored \(unknown)",
+      advice: "use the newer Easel that wrote it")
+  }
+
+  static func unknownKind(_ path: String, _ kind: Kind) -> EaselError {
+    newerState(path, "objects of the unknown kind \"\(kind)\"")
+  }
+
   /// A system call that failed, by its `errno`.
   static func system(_ doing: String, _ path: String, _ number: Int32 = errno) -> EaselError {
     switch number {
