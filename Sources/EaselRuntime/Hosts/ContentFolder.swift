@@ -1,4 +1,5 @@
 import CSys
+import EaselContent
 import EaselModel
 import EaselPlans
 import FoundationEssentials
@@ -46,6 +47,7 @@ package struct ContentFolder: Sendable {
     do {
       let data = try Data(contentsOf: URL(filePath: file))
       guard String(validating: data, as: UTF8.self) != nil else { throw unreadable("it is not UTF-8 text") }
+      try ContentFormat.refuseNewer(data, file: file)
       if let unknown = try JSONDecoder().decode(IndexShape.self, from: data).unknown {
         throw unreadable("unknown field", field: unknown)
       }
