@@ -63,7 +63,7 @@ struct KillTests {
     let pid = try #require(
       Int32(String(decoding: try Data(contentsOf: URL(filePath: file)), as: UTF8.self).filter(\.isNumber)))
     #expect(kill(pid, SIGKILL) == 0)
-    try await Task.sleep(for: .seconds(1))
+    try await cluster.wait { kill(pid, 0) != 0 }
     try await cluster.wait { (try? await cluster.client.delete(.configMap, "restarted", in: "default")) != nil }
     try await cluster.wait { try await cluster.get(.configMap, "restarted") != nil }
     agent.signal(SIGTERM)

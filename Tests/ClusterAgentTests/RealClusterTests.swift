@@ -165,7 +165,7 @@ struct AgentRealClusterTests {
     let agent = TestAgent(cluster)
     try await cluster.expect(["a Healthy"])
     try await cluster.clear()
-    try await Task.sleep(for: .seconds(3))
+    try await cluster.wait { agent.log.contains { $0.hasPrefix("the cluster has no definition") } }
     #expect(try await cluster.get(.configMap, "lasting") != nil)
     try await cluster.define([layer("a", "1", map("lasting"))], version: "1")
     try await cluster.expect(["a Healthy"])

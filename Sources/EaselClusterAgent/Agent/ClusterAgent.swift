@@ -52,9 +52,11 @@ package struct ClusterAgent: Sendable {
     let nodes = Followed(cluster.watch(.node), bell: bell, log: log) { NodeState($0) }
     var addOns = try await AddOns(cluster, name: name, helm: helm, patience: patience, bell: bell, log: log)
     var failures = Attempts()
+    var wasDefined = true
     while true {
       try Task.checkCancellation()
       var pause = 3600.0
+      let isDefined = !resources.isCurrent || !resources.values.isEmpty
       // Without a definition there is nothing to keep, and nothing is removed.
       if resources.isCurrent, secrets.isCurrent, nodes.isCurrent, let resource = resources.values.first?.value {
         let secret = secrets.values.first?.value ?? .null
@@ -82,6 +84,8 @@ package struct ClusterAgent: Sendable {
           pause = max(1, failures.rest)
         }
       }
+      if wasDefined, !isDefined { log("the cluster has no definition: its add-ons stay as they are") }
+      wasDefined = isDefined
       // Profiles are large, and the next one may be far away.
       csys_trim_memory()
       await bell.wait(seconds: pause)
