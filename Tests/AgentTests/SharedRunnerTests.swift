@@ -1,4 +1,6 @@
 import EaselHosts
+import EaselProcess
+import FoundationEssentials
 import Testing
 
 @testable import EaselAgent
@@ -12,12 +14,16 @@ import Testing
     _ = try await first.hello()
     _ = try await second.hello()
     let connection = try #require(await second.openConnection)
+    let runner = try #require(await first.openConnection).process.child
+    var output: String? { try? FileManager.default.destinationOfSymbolicLink(atPath: "/proc/\(runner.pid)/fd/1") }
+    let pipe = try #require(output)
     await first.close()
-    // The first one's runner would be gone by now, had it ended with its parent's streams.
-    try await Task.sleep(for: .milliseconds(300))
+    // The runner closes its standard output when it has finished with the first client.
+    while output == pipe { try await Task.sleep(for: .milliseconds(20)) }
     _ = try await second.hello()
     #expect(await second.openConnection === connection)
     await second.close()
+    #expect(await runner.wait() == .exited(0))
   }
 
   @Test func `who comes while a runner ends is served by the next one`() async throws {

@@ -148,8 +148,11 @@ import TestServers
     let child = try ChildProcess(
       ChildProcess.Launch([Self.program] + words + ["--sources", folder.path + "/sources.yaml"]))
     // Blocks: where all tests run at once, a task that sleeps may wake after the pull has given up.
-    while upstream.server.requests.count(where: { $0.path == kubelet }) < 3 { usleep(5_000) }
+    var hasStalled: Bool { upstream.server.requests.count { $0.path == kubelet } >= 3 }
+    let deadline = ContinuousClock.now + .seconds(300)
+    while !hasStalled, ContinuousClock.now < deadline { usleep(5_000) }
     child.signal(SIGKILL)
+    try #require(hasStalled, "the pull never resumed the download")
     #expect(await child.wait() == .signalled(SIGKILL))
     if let directory = try? ContentDirectory(path: folder.path + "/stick") {
       #expect(directory.present == directory.index.items)

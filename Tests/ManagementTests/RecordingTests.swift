@@ -30,13 +30,7 @@ struct RecordingTests {
   ) async throws {
     let start = server.events.count
     try await action()
-    // A change reaches the controllers a moment later.
-    var count = 0
-    while count != server.events.count {
-      count = server.events.count
-      try await Task.sleep(for: .milliseconds(500))
-      try await controllers.rest()
-    }
+    try await controllers.waitUntilReconciled()
     let recording = try Milestones(recorded: "\(recordings)/\(file).jsonl", seconds)
     #expect(recording.times.count > 5, sourceLocation: place)
     let differences = Milestones(of: server.events, from: start).differences(from: recording)
@@ -66,7 +60,7 @@ struct RecordingTests {
       try await play("1c-scale-up") { try await size(cluster, 3, version: "v1.34.3") }
       try await play("2a-upgrade") {
         try await apply([TestCluster.controlPlane(of: "c1", in: "c1", replicas: 3, version: "v1.35.1")])
-        while server.objects(.machine).count == 6 { try await Task.sleep(for: .milliseconds(20)) }
+        try await waitUntil("the rollout begins") { server.objects(.machine).contains { $0.spec.version == "v1.35.1" } }
         try await size(cluster, 3, version: "v1.35.1")
       }
       for (part, seconds) in [("md", 0...25.3), ("cp", 25.4...1000)] {
@@ -75,7 +69,8 @@ struct RecordingTests {
         try await play("2b-machine-deleted", seconds) { try await client.delete(.machine, machine.name, in: "c1") }
       }
       try await size(cluster, 1, version: "v1.35.1")
-      while server.objects(.machine).count > 2 { try await Task.sleep(for: .milliseconds(100)) }
+      try await controllers.waitUntilReconciled()
+      #expect(server.objects(.machine).count == 2)
       try await play("4-delete") { try await client.delete(.cluster, "c1", in: "c1") }
     }
     #expect(KubeKind.clusterAPI.flatMap { server.objects($0) } == [])
@@ -85,13 +80,13 @@ struct RecordingTests {
     let cluster = TestCluster(name: "k7", namespace: "k7", machines: 3)
     try await withControllers {
       try await cluster.create(on: client)
-      try await controllers.rest()
+      try await controllers.waitUntilReconciled()
       try await play("3n-deleted-while-paused", 22...1000) {
         try await client.patch(.cluster, "k7", in: "k7", ["spec": ["paused": true]])
         try await waitForPause()
         try await play("3o-finalizers-come-back-while-paused") { try await emptyFinalizers() }
         try await client.delete(.cluster, "k7", in: "k7")
-        try await Task.sleep(for: .seconds(1))
+        try await controllers.waitUntilReconciled()
         #expect(server.objects(.machineDeployment).allSatisfy { $0.metadata.deletionTimestamp == .null })
         try await client.patch(.cluster, "k7", in: "k7", ["spec": ["paused": .null]])
       }
@@ -99,9 +94,9 @@ struct RecordingTests {
   }
 
   private func waitForPause() async throws {
-    while server.objects(.devMachine).contains(where: { !$0.isPaused })
-      || !server.objects(.cluster).allSatisfy(\.isPaused)
-    { try await Task.sleep(for: .milliseconds(50)) }
+    try await waitUntil("the cluster is paused") {
+      (server.objects(.devMachine) + server.objects(.cluster)).allSatisfy(\.isPaused)
+    }
   }
 
   private func emptyFinalizers() async throws {
@@ -110,8 +105,8 @@ struct RecordingTests {
     ] {
       for object in server.objects(kind) {
         try await client.patch(kind, object.name, in: "k7", ["metadata": ["finalizers": .null]])
-        while server.object(kind, object.name, in: "k7")?.metadata.finalizers == .null {
-          try await Task.sleep(for: .milliseconds(20))
+        try await waitUntil("\(object) has finalizers again") {
+          server.object(kind, object.name, in: "k7")?.metadata.finalizers != .null
         }
       }
     }

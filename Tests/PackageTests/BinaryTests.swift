@@ -31,6 +31,6 @@ struct BinaryTests {
 
   @Test(arguments: ["bin/easel", "bin/easel-agent"])
   func `a binary holds no path of the machine that built it`(binary: String) {
-    #expect(Checkout.output(of: "LC_ALL=C grep -aoF '\(Checkout.root)/Sources' \(binary) | head -3").isEmpty)
+    #expect(Checkout.output(of: "LC_ALL=C grep -acF '\(Checkout.root)/Sources' \(binary)") == "0\n")
   }
 }

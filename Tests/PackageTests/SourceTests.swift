@@ -6,8 +6,9 @@ import Testing
 
   @Test(arguments: SourceTests.machinePaths)
   func `no tracked file names a path of the machine it was written on`(path: String) {
-    let hits = Checkout.output(of: "git grep -nIF '\(path)' -- . ':!LICENSE' | head -5")
-    #expect(hits.isEmpty, "\(hits)")
+    let hits = Checkout.output(of: "git grep -nIF '\(path)' -- . ':!LICENSE' 2>&1; echo status $?")
+    // Status 1 means no match; errors have other statuses.
+    #expect(hits == "status 1\n")
   }
 
   @Test func `every Swift file is below 400 lines`() throws {

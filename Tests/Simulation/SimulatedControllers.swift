@@ -69,6 +69,26 @@ package actor SimulatedControllers {
     }
   }
 
+  /// Waits until they have observed and reconciled the current version of every object. Unlike `rest`, this includes changes whose watch
+  /// events have not arrived yet.
+  package func waitUntilReconciled() async throws {
+    try await waitUntil("the controllers have reconciled every object") {
+      if let failure { throw failure }
+      guard let observed = reconciledVersions else { return false }
+      var stored: [String: Int] = [:]
+      for kind in KubeKind.clusterAPI {
+        for object in try await client.list(kind, in: namespace).objects { stored[object.uid] = object.version }
+      }
+      return stored == observed && reconciledVersions == observed
+    }
+  }
+
+  /// The resource versions by UID; nil while there is work.
+  private var reconciledVersions: [String: Int]? {
+    guard due.isEmpty, busy.isEmpty else { return nil }
+    return Dictionary(objects.values.flatMap(\.values).map { ($0.uid, $0.version) }, uniquingKeysWith: max)
+  }
+
   private func work() async throws {
     try await withThrowingDiscardingTaskGroup { group in
       while true {

@@ -28,7 +28,7 @@ struct BothSides: Sendable {
     let controllers = sides.map { side in Task { try await side.run() } }
     defer { for task in controllers { task.cancel() } }
     try await cluster.create(on: here.controllers)
-    try await sides[0].rest()
+    try await sides[0].waitUntilReconciled()
     let observer = Observer(cluster, [here, there])
     try await body(cluster)
     #expect(await observer.stop() == [])

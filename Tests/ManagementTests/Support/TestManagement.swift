@@ -115,7 +115,7 @@ private actor Definitions {
     }
     // The server needs a moment until it serves what is defined.
     for kind in KubeKind.clusterAPI {
-      while (try? await client.list(kind).objects) == nil { try await Task.sleep(for: .milliseconds(50)) }
+      try await waitUntil("\(kind) is served") { (try? await client.list(kind).objects) != nil }
     }
   }
 }
