@@ -5,10 +5,10 @@ import Testing
 
 @testable import EaselClusterAPI
 
-/// The upstream CustomResourceDefinitions, which are no part of this repository: beside the checkout, or where `EASEL_CRDS` says.
+/// The upstream CustomResourceDefinitions, which are no part of this repository: beside the checkout, or where `EASEL_TEST_CRDS` says.
 enum Definitions {
   static let folder =
-    ProcessInfo.processInfo.environment["EASEL_CRDS"]
+    ProcessInfo.processInfo.environment["EASEL_TEST_CRDS"]
     ?? URL(filePath: #filePath).appending(path: "../../../../shared/crds").standardized.path
   static let areThere = FileManager.default.fileExists(atPath: folder)
 
@@ -28,7 +28,8 @@ enum Definitions {
   }()
 }
 
-@Suite(.enabled(if: Definitions.areThere, "there are no CustomResourceDefinitions: set EASEL_CRDS to their folder"))
+@Suite(
+  .enabled(if: Definitions.areThere, "there are no CustomResourceDefinitions: set EASEL_TEST_CRDS to their folder"))
 struct SchemaTests {
   @Test(arguments: Environment.all)
   func `every object is as its CustomResourceDefinition says`(environment: Environment) throws {

@@ -7,7 +7,7 @@ import Testing
 private let kubeconfig = ProcessInfo.processInfo.environment["EASEL_TEST_KUBECONFIG"]
 
 /// What only an API server checks: unknown fields, and the rules that the providers have written in CEL.
-@Suite(.enabled(if: kubeconfig != nil && Definitions.areThere, "make kube-test runs these, with EASEL_CRDS"))
+@Suite(.enabled(if: kubeconfig != nil && Definitions.areThere, "make kube-test runs these, with EASEL_TEST_CRDS"))
 struct ServerTests {
   private func kubectl(_ arguments: String..., input: String = "") throws -> (status: Int32, text: String) {
     let process = Process()
