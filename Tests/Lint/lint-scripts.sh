@@ -1,0 +1,21 @@
+#!/bin/bash
+# Checks every shell and Python file that exempt.txt does not list. `make lint` installs the tools and runs this.
+set -euo pipefail
+cd "$(dirname "$0")/../.."
+
+files=$(git ls-files --cached --others --exclude-standard | grep -v '\.swift$' | grep -vxFf Tests/Lint/exempt.txt)
+shell=() python=()
+while read -r file; do
+  [[ -f $file ]] || continue
+  shebang=$(LC_ALL=C sed -n '/^#!/p;q' "$file")
+  if [[ $file == *.sh || $shebang =~ [/\ ](ba|da)?sh($|\ ) ]]; then
+    shell+=("$file")
+  elif [[ $file == *.py || $shebang == *python* ]]; then
+    python+=("$file")
+  fi
+done <<<"$files"
+
+shellcheck --external-sources --source-path=SCRIPTDIR "${shell[@]}"
+ruff check --quiet --no-cache --config Tests/Lint/ruff.toml "${python[@]}"
+mypy --strict --scripts-are-modules --no-error-summary --cache-dir .build/mypy "${python[@]}"
+echo "scripts: ${#shell[@]} shell and ${#python[@]} Python files are clean"
