@@ -16,17 +16,25 @@ LIVES     ?= 15
 LIFE      ?= 1
 STATE     ?=
 PARTS     ?=
+TOOLS     := .build/tools
+RESULTS   := .build/test-results
+# Seconds that one test may take, including its wait for a processor.
+TEST_TIMEOUT ?= 1200
+# Without the variable, Python would set LC_CTYPE for the programs that it starts.
+PYTHON    := env PYTHONCOERCECLOCALE=0 PYTHONDONTWRITEBYTECODE=1 /usr/bin/python3
 
 # What the compiler needs, and what the tests drive.
 BUILD_PACKAGES := ca-certificates git pkg-config binutils libc6-dev libgcc-12-dev libstdc++-12-dev zlib1g-dev \
 	libncurses-dev libsqlite3-dev libyaml-dev libsodium-dev libssl-dev libarchive-dev libcurl4-openssl-dev
 BENCH_PACKAGES := htop btop strace rsync
-TEST_PACKAGES := tmux openssh-server openssh-client sqlite3 procps ncurses-term python3-minimal libvterm-dev minisign
+LINT_PACKAGES := shellcheck python3-venv
+TEST_PACKAGES := tmux openssh-server openssh-client sqlite3 procps ncurses-term python3 libvterm-dev minisign $(LINT_PACKAGES)
 
 # A test must not stop to be debugged, nor its output be coloured by where it runs.
 export SWIFT_BACKTRACE := enable=no
 
 .PHONY: help build package test test-commands test-terminals lint format bench run soak lives texts docs clean packages test-packages bench-packages swift FORCE
+.PHONY: check check-skips test-build lint-packages
 
 help: ## Show this list
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "  %-14s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
@@ -69,8 +77,14 @@ endef
 COMMANDS := CommandTests
 TERMINALS := AgentTests|TerminalTests|TerminalCycleTests
 
-test: test-packages lint build ## Run all tests that need no lab
+test-build: test-packages
 	@swift build --build-tests --scratch-path $(SCRATCH)
+
+check: test-build ## Build in debug and run the unit tests (FILTER=REGEX for any other choice of tests)
+	@$(call tested,check,$(if $(FILTER),--filter '$(FILTER)',--skip 'BinaryTests|SoakTests|$(COMMANDS)|$(TERMINALS)'))
+
+test: test-packages lint build test-build ## Run all tests that need no lab
+	@$(PYTHON) -m unittest discover --start-directory Tests/Runner
 	@$(call tested,units,--skip 'SoakTests|$(COMMANDS)|$(TERMINALS)')
 	@$(MAKE) --jobs 2 --output-sync=none test-commands test-terminals
 	@$(call tested,soak,--filter SoakTests)
@@ -81,15 +95,19 @@ test-commands:
 test-terminals:
 	@$(call tested,terminals,--no-parallel --filter '$(TERMINALS)')
 
-# Runs the tests that the options choose; `swift test` would let only one run at a time. What failed is repeated at the end.
+# $(call tested,NAME,OPTIONS[,WRAPPER]) runs the tests that the options choose, each with a deadline; `swift test` would allow only one
+# run at a time. Failures are repeated at the end.
 define tested
-NO_COLOR=1 $(SCRATCH)/debug/easelPackageTests.xctest --testing-library swift-testing $(2) 2>&1 | tee $(SCRATCH)/$(1).log || { \
-  echo "== what failed (all of it: $(SCRATCH)/$(1).log)"; \
-  grep -E '✘.* recorded an issue|^↳' $(SCRATCH)/$(1).log | cut -c1-400 | tail -40; exit 1; }
+NO_COLOR=1 PATH="$(CURDIR)/$(TOOLS):$$PATH" $(3) $(PYTHON) Tests/Runner/run_tests.py --timeout $(TEST_TIMEOUT) --events $(RESULTS)/$(1).jsonl \
+  $(abspath $(SCRATCH))/debug/easelPackageTests.xctest --testing-library swift-testing $(2) 2>&1 | (trap '' INT TERM; tee $(SCRATCH)/$(1).log)
 endef
 
-lint: swift ## Check the format of every Swift file
+check-skips: ## After test and kube-test: fail if a test ran in neither
+	@$(PYTHON) Tests/Runner/check_skips.py .ci/expected-skips.txt $(RESULTS)/*.jsonl
+
+lint: swift $(TOOLS)/lint/installed ## Check Swift's format, and scripts with shellcheck, ruff and mypy
 	@swift format lint --strict --recursive Package.swift Sources Tests && echo "format: clean"
+	@PATH="$(CURDIR)/$(TOOLS)/lint/bin:$$PATH" Tests/Lint/lint-scripts.sh
 
 format: swift ## Format every Swift file
 	@swift format --in-place --recursive Package.swift Sources Tests
@@ -99,12 +117,13 @@ bench: test-packages bench-packages build ## Measure engine, store, console and 
 	@$(SCRATCH)/release/easel-bench $(PARTS)
 	@$(if $(PARTS),,$(MAKE) lab-bench)
 
-soak: packages ## Run the simulated disasters with SEEDS=N seeds, from SEED=N on
-	@EASEL_SEEDS=$(SEEDS) EASEL_SEED=$(SEED) swift test --scratch-path $(SCRATCH) --filter SoakTests
+soak: TEST_TIMEOUT = $$((1200 + 2 * $(SEEDS)))
+soak: test-build ## Run the simulated disasters with SEEDS=N seeds, from SEED=N on
+	@EASEL_SEEDS=$(SEEDS) EASEL_SEED=$(SEED) $(call tested,soak,--filter SoakTests)
 
-lives: packages ## Let LIVES=N clusters in controller mode live among faults, with the seeds from LIFE=N on
-	@swift build --build-tests --scratch-path $(SCRATCH)
-	@EASEL_LIVES=$(LIVES) EASEL_LIFE=$(LIFE) swift test --skip-build --scratch-path $(SCRATCH) --filter LifeTests
+lives: TEST_TIMEOUT = $$((1200 + 30 * $(LIVES)))
+lives: test-build ## Let LIVES=N clusters in controller mode live among faults, with the seeds from LIFE=N on
+	@EASEL_LIVES=$(LIVES) EASEL_LIFE=$(LIFE) $(call tested,lives,--filter LifeTests)
 
 texts: packages ## Write assets/easel.pot, the list of the console's texts for translators, anew
 	@EASEL_UPDATE_TEXTS=1 swift test --scratch-path $(SCRATCH) --filter LanguageTests >/dev/null && ls assets/easel.pot
@@ -119,8 +138,22 @@ clean: ## Remove what was built here
 packages: swift
 	@$(call install,$(BUILD_PACKAGES))
 
-test-packages: packages
+test-packages: packages $(TOOLS)/docker-registry
 	@$(call install,$(TEST_PACKAGES))
+
+lint-packages:
+	@$(call install,$(LINT_PACKAGES))
+
+$(TOOLS)/lint/installed: Tests/Lint/requirements.txt | lint-packages
+	@$(PYTHON) -m venv --clear $(@D)
+	@$(@D)/bin/pip install --quiet --disable-pip-version-check --requirement $<
+	@touch $@
+
+# Unpacked instead of installed: Debian's package would start a registry on this machine.
+$(TOOLS)/docker-registry: | packages
+	@mkdir -p $(@D); cd $(@D); download='apt-get -qq -oAPT::Sandbox::User=root download docker-registry'; \
+	$$download || { apt-get update -qq; $$download; }; \
+	dpkg-deb --fsys-tarfile docker-registry_*.deb | tar -x --strip-components=3 ./usr/bin/docker-registry; rm docker-registry_*.deb
 
 bench-packages: packages
 	@$(call install,$(BENCH_PACKAGES))

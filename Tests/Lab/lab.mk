@@ -21,11 +21,9 @@ lab-selftest: ## Test the lab itself: reboot, isolation, clean end
 lab-test: build ## Drive Easel through create, scale, upgrade and delete on the lab's hosts
 	@$(LAB_DIR)/lab-test.sh
 
-kube-test: packages ## Test the Kubernetes client, the cluster agent and moves against real API servers
-	@swift build --build-tests --scratch-path $(SCRATCH)
-	@$(LAB_DIR)/kube-test.sh swift test --skip-build --scratch-path $(SCRATCH) --no-parallel \
-	  --filter 'RealClusterTests|KillTests|ChartTests'
-	@$(LAB_DIR)/kube-test.sh swift test --skip-build --scratch-path $(SCRATCH) --filter ServerTests
+kube-test: test-build ## Test the Kubernetes client, the cluster agent and moves against real API servers
+	@$(call tested,clusters,--no-parallel --filter 'RealClusterTests|KillTests|ChartTests',$(LAB_DIR)/kube-test.sh)
+	@$(call tested,servers,--filter ServerTests,$(LAB_DIR)/kube-test.sh)
 	@$(MAKE) lives
 
 account-test: build ## Test accounts against Keystone, simulated clouds and stand-ins

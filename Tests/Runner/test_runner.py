@@ -1,0 +1,73 @@
+"""Tests the deadlines and the skip check, with a shell script in place of the test program."""
+
+import json
+import subprocess
+import sys
+import tempfile
+import unittest
+from pathlib import Path
+
+HERE = Path(__file__).resolve().parent
+SKIPPED = [{"kind": "function", "id": "Suite/a"}, {"kind": "testSkipped", "testID": "Suite/a"}, {"kind": "runEnded"}]
+STARTED = [{"kind": "function", "id": "Suite/a"}, {"kind": "testStarted", "testID": "Suite/a"}]
+PASSED = [*STARTED, {"kind": "testEnded", "testID": "Suite/a"}, {"kind": "runEnded"}]
+
+
+def run(*command: str | Path) -> tuple[int, str]:
+    result = subprocess.run(command, capture_output=True, text=True, timeout=120, check=False)
+    return result.returncode, result.stdout + result.stderr
+
+
+class RunnerTests(unittest.TestCase):
+    def setUp(self) -> None:
+        self.directory = Path(self.enterContext(tempfile.TemporaryDirectory()))
+
+    def stream(self, name: str, payloads: list[dict[str, str]]) -> Path:
+        (self.directory / name).write_text("".join(json.dumps({"payload": payload}) + "\n" for payload in payloads))
+        return self.directory / name
+
+    def run_tests(self, payloads: list[dict[str, str]], then: str, timeout: int = 100) -> tuple[int, str]:
+        options = [f"--timeout={timeout}", f"--events={self.directory}/events"]
+        script = f'cat "$0" >"$4"; {then}'
+        return run(sys.executable, HERE / "run_tests.py", *options, "sh", "-c", script, self.stream("source", payloads))
+
+    def check_skips(self, expected: str, *runs: list[dict[str, str]]) -> tuple[int, str]:
+        (self.directory / "expected").write_text(expected)
+        streams = [self.stream(str(index), payloads) for index, payloads in enumerate(runs)]
+        return run(sys.executable, HERE / "check_skips.py", self.directory / "expected", *streams)
+
+    def assert_fails(self, result: tuple[int, str], pattern: str) -> None:
+        self.assertNotEqual(result[0], 0)
+        self.assertRegex(result[1], pattern)
+
+    def test_only_a_complete_successful_run_passes(self) -> None:
+        self.assertEqual(self.run_tests(PASSED, "exit 0"), (0, ""))
+        self.assert_fails(self.run_tests(PASSED, "exit 1"), "exit status 1")
+        self.assert_fails(self.run_tests(STARTED, "exit 0"), "before the end.*\n.*Suite/a")
+        self.assert_fails(self.run_tests([{"kind": "runEnded"}], "exit 0"), "no test matches")
+
+    def test_a_hung_test_is_named_and_its_children_are_killed(self) -> None:
+        # A surviving child would keep the output pipe open.
+        self.assert_fails(self.run_tests(STARTED, "sleep 300 & wait", timeout=5), "timed out.*\n.*Suite/a")
+
+    def test_a_hang_outside_of_tests_times_out(self) -> None:
+        self.assert_fails(self.run_tests([], "sleep 300", timeout=0), "timed out")
+
+    def test_a_skipped_test_must_run_elsewhere_or_be_listed(self) -> None:
+        self.assert_fails(self.check_skips("# none\n\n", SKIPPED), "unexpected skip: Suite/a")
+        self.assertEqual(self.check_skips("", SKIPPED, PASSED)[0], 0)
+        self.assertEqual(self.check_skips("Suite/", SKIPPED)[0], 0)
+        self.assert_fails(self.check_skips("Other/", PASSED), "unknown test: Other/")
+
+    def test_ci_stops_at_the_first_stage_that_fails_or_times_out(self) -> None:
+        def stages(lines: str) -> tuple[int, str]:
+            return run("bash", "-euc", f'. "$0"; {lines}', HERE / "../../.ci/stages.sh")
+
+        self.assertEqual(stages("stage a 1 true")[0], 0)
+        self.assert_fails(
+            stages("stage a 1 true; stage b 1 false; stage c 1 true"), r"a +\d+:\d\d +passed\nb .*failed\n$"
+        )
+        self.assert_fails(stages("stage a 0 sleep 300"), "a .*timed out")
+        self.assert_fails(stages("SECONDS=9000; stage a 10 sleep 300"), "a .*timed out")
+        self.assert_fails(stages("start a 1 false; stage b 1 true; finish a"), "a .*failed")
+        self.assert_fails(stages("start a 10 sleep 300; stage b 1 false"), "b .*failed")
