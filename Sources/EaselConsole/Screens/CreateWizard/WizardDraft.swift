@@ -124,10 +124,7 @@ struct WizardDraft: Codable, Sendable, Hashable {
     }
     for (index, pool) in pools.enumerated() { found += pool.errors("spec.pools[\(index)]") }
     let spec = spec(site)
-    found += Self.refused(spec.controlPlane.hosts, site, "spec.controlPlane.hosts")
-    for (index, pool) in spec.pools.enumerated() {
-      found += Self.refused(pool.hosts, site, "spec.pools[\(index)].hosts")
-    }
+    if let site { found += hostErrors(spec, site) }
     found += environment.errors(site)
     let free = site?.freeHosts.count ?? 0
     if !environment.isUsed, spec.machineCount > free, pools.allSatisfy({ Int($0.machines) != nil }) {
@@ -142,40 +139,6 @@ struct WizardDraft: Codable, Sendable, Hashable {
       found.append(EaselErrorText(path: error.field ?? "", text: error.message))
     }
     return found
-  }
-}
-
-extension WizardDraft {
-  /// The selected hosts that cannot be used now.
-  private static func refused(_ hosts: [String], _ site: SiteSnapshot?, _ path: String) -> [EaselErrorText] {
-    guard let site, !hosts.isEmpty else { return [] }
-    let busy = site.busyHosts
-    return hosts.compactMap { name in
-      site.hosts.first(named: name).flatMap { site.refusal(of: $0, busy: busy) }.map {
-        EaselErrorText(path: path, text: tr("\(name) cannot be used: \($0); Space unmarks it"))
-      }
-    }
-  }
-
-  /// Removes hosts that are no longer in the site.
-  mutating func keepHosts(of site: SiteSnapshot) {
-    if controlHosts.isEmpty, pools.allSatisfy(\.hosts.isEmpty) { return }
-    let names = Set(site.hosts.names)
-    controlHosts.removeAll { !names.contains($0) }
-    for index in pools.indices { pools[index].hosts.removeAll { !names.contains($0) } }
-  }
-}
-
-extension SiteSnapshot {
-  /// Why a cluster cannot use a host; nil if it can.
-  ///
-  /// - Parameter busy: the site's busy hosts.
-  func refusal(of host: Host, busy: Set<UID>) -> String? {
-    if let cluster = host.status.cluster { return tr("a member of \(cluster)") }
-    if host.spec.maintenance { return tr("in maintenance") }
-    if host.status.phase != .ready { return host.statusPhrase(isCordoned: false).text.lowercased() }
-    if host.status.leftover != nil { return tr("has leftovers of another cluster") }
-    return busy.contains(host.uid) ? tr("an operation is running on it") : nil
   }
 }
 

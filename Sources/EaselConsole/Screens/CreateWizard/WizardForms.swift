@@ -134,16 +134,19 @@ enum WizardForms {
     return Form(draft.environment.isUsed ? Array(fields.dropLast()) : fields)
   }
 
-  private static func hosts(_ site: SiteSnapshot?, chosen: [String], without taken: [String]) -> [Option] {
-    let busy = site?.busyHosts ?? []
-    return (site?.hosts ?? []).filter { $0.status.cluster == nil || chosen.contains($0.name) }.map { host in
+  private static func hosts(_ draft: WizardDraft, _ site: SiteSnapshot?, chosen: [String], without taken: [String])
+    -> [Option]
+  {
+    guard let site else { return [] }
+    let eligibility = draft.eligibility(members: taken, site)
+    return site.hosts.filter { $0.status.cluster == nil || chosen.contains($0.name) }.map { host in
       let inventory = host.status.inventory.map {
         tr(
           $0.cpuCount, one: "\($0.cpuCount) core, \(Words.bytes($0.memoryBytes))",
           other: "\($0.cpuCount) cores, \(Words.bytes($0.memoryBytes))")
       }
       let reason =
-        site?.refusal(of: host, busy: busy) ?? (taken.contains(host.name) ? tr("chosen for the other role") : nil)
+        eligibility.reason(against: host) ?? (taken.contains(host.name) ? tr("chosen for the other role") : nil)
       return Option(host.name, host.name, detail: inventory ?? host.spec.address, disabledReason: reason)
     }
   }
@@ -169,7 +172,7 @@ enum WizardForms {
         "controlHosts", tr("Hosts"),
         .choice(
           Choice(
-            hosts(site, chosen: draft.controlHosts, without: draft.pools.flatMap(\.hosts)),
+            hosts(draft, site, chosen: draft.controlHosts, without: draft.pools.flatMap(\.hosts)),
             chosen: Set(draft.controlHosts), allowsSeveral: true)),
         help: tr("Preferred hosts. The rest are chosen by name from the free ones; the plan shows them."),
         keys: tr("Space marks.")),
@@ -197,7 +200,7 @@ enum WizardForms {
         "workerHosts", tr("Hosts"),
         .choice(
           Choice(
-            hosts(site, chosen: pool.hosts, without: draft.controlHosts + others), chosen: Set(pool.hosts),
+            hosts(draft, site, chosen: pool.hosts, without: draft.controlHosts + others), chosen: Set(pool.hosts),
             allowsSeveral: true)),
         help: tr("Preferred hosts. The rest are chosen by name from the free ones."), keys: tr("Space marks.")),
       Field(

@@ -14,20 +14,13 @@ struct HostChoice {
   /// All or nothing.
   func claim() -> Act {
     guard let cluster = state.cluster else { return .done }
-    let layer = state.before.profile?.spec.networkLayer
     var taken: Set<UID> = Set(state.claims.map(\.host))
     let named = Set(cluster.spec.controlPlane.hosts + cluster.spec.pools.flatMap(\.hosts))
-    var architecture = state.orderedMachines.lazy.compactMap { state.host(of: $0)?.status.inventory?.architecture }
-      .first
-    var neighbour = state.orderedMachines.lazy.compactMap { state.host(of: $0) }.first { $0.subnet != nil }
+    var eligibility = HostEligibility(
+      spec: cluster.spec, profile: state.before.profile, busyHosts: state.before.busyHosts,
+      members: state.orderedMachines.compactMap { state.host(of: $0) })
     var free = state.before.freeHosts.compactMap { state.hosts[$0] }
       .filter { !named.contains($0.name) && !taken.contains($0.uid) }
-    var inside: [(host: Host, network: CIDR)] = []
-    free.removeAll { host in
-      guard let (_, network) = ClusterValidation.ownNetwork(of: cluster.spec, holding: host) else { return false }
-      inside.append((host, network))
-      return true
-    }
     var chosen: [(group: MissingMachines, host: Host)] = []
     var short: [(String, Int)] = []
     let byName = Dictionary(state.hosts.values.map { ($0.name, $0) }, uniquingKeysWith: { a, _ in a })
@@ -40,40 +33,20 @@ struct HostChoice {
           return .blocked(Block("UnknownHost", "there is no host \(name); add it first"))
         }
         if own.contains(host.uid) { continue }
-        if let claim = state.claims.first(where: { $0.host == host.uid }), claim.cluster != cluster.uid {
-          return .blocked(
-            Block("HostClaimed", "host \(name) is in use by cluster \(host.status.cluster ?? claim.cluster.text)"))
-        }
-        if state.before.busyHosts.contains(host.uid) {
-          return .blocked(Block("HostBusy", "host \(name) has a running operation, which must end first"))
-        }
-        guard host.status.phase == .ready, !host.spec.maintenance else {
-          return .blocked(
-            Block("HostNotReady", host.spec.maintenance ? "host \(name) is in maintenance" : host.silence))
-        }
-        if let (_, network) = ClusterValidation.ownNetwork(of: cluster.spec, holding: host) {
-          return .blocked(Block("Overlap", Self.overlap(host, network), needsOperator: true))
-        }
-        if let far = host.farness(from: neighbour, layer) {
-          return .blocked(Block("SubnetDiffers", far, needsOperator: true))
-        }
-        if neighbour == nil, host.subnet != nil { neighbour = host }
+        let claim = state.claims.first { $0.host == host.uid && $0.cluster != cluster.uid }
+        let blocker = eligibility.blocker(of: host, claimedBy: claim.map { host.status.cluster ?? $0.cluster.text })
+        if let block = blocker?.block(for: host) { return .blocked(block) }
         if taken.insert(host.uid).inserted {
           chosen.append((group, host))
-          if architecture == nil { architecture = host.status.inventory?.architecture }
+          eligibility.add(host)
           missing -= 1
         }
       }
       while missing > 0 {
-        let index = free.firstIndex { host in
-          host.canBeTaken && host.farness(from: neighbour, layer) == nil
-            && (architecture == nil || host.status.inventory?.architecture == architecture)
-        }
-        guard let index else { break }
+        guard let index = free.firstIndex(where: eligibility.allowsAutomaticChoice) else { break }
         let host = free.remove(at: index)
         taken.insert(host.uid)
-        if architecture == nil { architecture = host.status.inventory?.architecture }
-        if neighbour == nil, host.subnet != nil { neighbour = host }
+        eligibility.add(host)
         chosen.append((group, host))
         missing -= 1
       }
@@ -81,8 +54,8 @@ struct HostChoice {
     }
     if !short.isEmpty {
       let needed = missing.reduce(0) { $0 + $1.count }
-      var reasons = inside.prefix(1).map { Self.overlap($0.host, $0.network) }
-      if let far = free.compactMap({ $0.farness(from: neighbour, layer) }).first { reasons.append(far) }
+      let blocks = free.compactMap { eligibility.blocker(of: $0, claimedBy: nil)?.block(for: $0) }
+      let reasons = ["Overlap", "SubnetDiffers"].compactMap { reason in blocks.first { $0.reason == reason }?.message }
       let which = short.map { "\($0.1) for \($0.0)" }.joined(separator: ", ")
       return .blocked(
         Block(
@@ -116,9 +89,24 @@ struct HostChoice {
     }
     return .done
   }
+}
 
-  private static func overlap(_ host: Host, _ network: CIDR) -> String {
-    "host \(host.name) cannot be a member: its address \(host.spec.address) is inside the cluster's own network \(network)"
+extension HostEligibility.Blocker {
+  /// How it blocks an operation whose spec names the host. Leftovers do not prevent the claim of a named host.
+  fileprivate func block(for host: Host) -> Block? {
+    switch self {
+    case .claimed(let cluster): Block("HostClaimed", "host \(host.name) is in use by cluster \(cluster)")
+    case .busy: Block("HostBusy", "host \(host.name) has a running operation, which must end first")
+    case .maintenance: Block("HostNotReady", "host \(host.name) is in maintenance")
+    case .notReady: Block("HostNotReady", host.silence)
+    case .overlap(let network):
+      Block(
+        "Overlap",
+        "host \(host.name) cannot be a member: its address \(host.spec.address) is inside the cluster's own network \(network)",
+        needsOperator: true)
+    case .subnetDiffers(let message): Block("SubnetDiffers", message, needsOperator: true)
+    case .leftovers: nil
+    }
   }
 }
 
@@ -126,17 +114,5 @@ extension MissingMachines {
   /// The hosts that the definition names for them, first choice first.
   fileprivate func hosts(in spec: Cluster.Spec) -> [String] {
     pool == nil ? spec.controlPlane.hosts : spec.pools.first { $0.name == pool }?.hosts ?? []
-  }
-}
-
-extension Host {
-  /// Why it and another host cannot be members of one cluster: the built-in pod network has no way through a router.
-  ///
-  /// - Parameter layer: of the profile, which connects the pods instead.
-  func farness(from other: Host?, _ layer: Profile.Layer?) -> String? {
-    guard layer == nil, let other, let there = other.subnet, let here = subnet, here != there else { return nil }
-    return
-      "host \(name) is in the subnet \(here) and \(other.name) in \(there), and the built-in pod network joins hosts of "
-      + "one subnet only"
   }
 }

@@ -1,0 +1,67 @@
+package import EaselModel
+
+/// Decides whether a host can join a cluster. The engine claims hosts by this rule, and the console explains it.
+package struct HostEligibility {
+  /// Why a host is not eligible, in order of precedence.
+  package enum Blocker: Sendable, Hashable {
+    case claimed(cluster: String)
+    /// An operation runs on the host itself.
+    case busy
+    case maintenance
+    case notReady
+    /// Its address is inside the cluster's pod or service network.
+    case overlap(CIDR)
+    /// The built-in pod network cannot connect it to the other members.
+    case subnetDiffers(message: String)
+    /// It has files of an earlier cluster.
+    case leftovers
+  }
+
+  private let spec: Cluster.Spec
+  private let networkLayer: Profile.Layer?
+  private let busyHosts: Set<UID>
+  /// The first member whose subnet is known.
+  private var neighbour: Host?
+  private var architecture: String?
+
+  package init(spec: Cluster.Spec, profile: Profile?, busyHosts: Set<UID>, members: [Host]) {
+    (self.spec, self.busyHosts) = (spec, busyHosts)
+    networkLayer = profile?.spec.networkLayer
+    for member in members { add(member) }
+  }
+
+  /// Records a member. The first ones determine the cluster's subnet and architecture.
+  mutating func add(_ member: Host) {
+    if neighbour == nil, member.subnet != nil { neighbour = member }
+    if architecture == nil { architecture = member.status.inventory?.architecture }
+  }
+
+  /// - Parameter owner: the name of another cluster that has claimed the host.
+  package func blocker(of host: Host, claimedBy owner: String?) -> Blocker? {
+    if let owner { return .claimed(cluster: owner) }
+    if busyHosts.contains(host.uid) { return .busy }
+    if host.spec.maintenance { return .maintenance }
+    if host.status.phase != .ready { return .notReady }
+    if let (_, network) = ClusterValidation.ownNetwork(of: spec, holding: host) { return .overlap(network) }
+    if let message = host.farness(from: neighbour, networkLayer) { return .subnetDiffers(message: message) }
+    return host.status.leftover == nil ? nil : .leftovers
+  }
+
+  /// Whether a free host may be chosen although the spec does not name it. It also needs the members' architecture.
+  func allowsAutomaticChoice(of host: Host) -> Bool {
+    (architecture == nil || host.status.inventory?.architecture == architecture)
+      && blocker(of: host, claimedBy: nil) == nil
+  }
+}
+
+extension Host {
+  /// Why it and another host cannot be members of one cluster: the built-in pod network has no way through a router.
+  ///
+  /// - Parameter layer: of the profile, which connects the pods instead.
+  func farness(from other: Host?, _ layer: Profile.Layer?) -> String? {
+    guard layer == nil, let other, let there = other.subnet, let here = subnet, here != there else { return nil }
+    return
+      "host \(name) is in the subnet \(here) and \(other.name) in \(there), and the built-in pod network joins hosts of "
+      + "one subnet only"
+  }
+}
