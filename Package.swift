@@ -153,7 +153,7 @@ let package = Package(
       "CommandTests",
       [
         "EaselModel", "EaselPlans", "EaselEngine", "EaselHosts", "EaselAgentProtocol", "EaselRuntime", "EaselStore",
-        "EaselProcess", "CSys", "easel",
+        "EaselProcess", "CSys", "TestServers", "easel",
       ]),
   ]
 )
