@@ -47,7 +47,8 @@ let package = Package(
       [
         "EaselConsole", "EaselTerminal", "EaselRuntime", "EaselSimulation", "EaselEngine", "EaselPlans", "EaselHosts",
         "EaselStore", "EaselYAML", "EaselModel", "EaselHostPlan", "EaselAgentProtocol", "EaselProcess", "CSys",
-        "EaselContent", "EaselKube", "EaselClusterAgent", "EaselClusterAPI", "EaselManagement",
+        "EaselContent", "EaselKube", "EaselClusterAgent", "EaselClusterAPI", "EaselManagement", "EaselServices",
+        "EaselLocalServices",
       ], small),
     executable(
       "easel-bench",
@@ -60,7 +61,18 @@ let package = Package(
 
     library(
       "EaselConsole",
-      ["EaselTerminal", "EaselModel", "EaselPlans", "EaselEngine", "EaselSimulation", "EaselClusterAPI"], small),
+      [
+        "EaselServices", "EaselTerminal", "EaselModel", "EaselPlans", "EaselEngine", "EaselSimulation",
+        "EaselClusterAPI",
+      ], small),
+    library("EaselServices", ["EaselModel", "EaselPlans", "EaselSimulation", "EaselClusterAPI"], small),
+    library(
+      "EaselLocalServices",
+      [
+        "EaselServices", "EaselRuntime", "EaselModel", "EaselPlans", "EaselSimulation", "EaselStore", "EaselHosts",
+        "EaselHostPlan", "EaselAgentProtocol", "EaselProcess", "EaselContent", "EaselYAML", "EaselKube",
+        "EaselClusterAPI", "EaselManagement", "CSys",
+      ], small),
     library("EaselTerminal", ["CNcurses", "CSys", "CAssets"]),
     library(
       "EaselRuntime",
@@ -141,12 +153,13 @@ let package = Package(
         "EaselSimulation", "EaselKube", "EaselYAML", "EaselModel", "EaselProcess", "CSys", "easel",
       ]),
     tests("ClusterAPITests", ["EaselClusterAPI", "EaselYAML", "EaselModel"], exclude: ["Goldens"]),
+    tests("ServicesTests", ["EaselServices", "EaselLocalServices", "EaselRuntime", "EaselModel", "EaselSimulation"]),
     tests("TerminalTests", ["EaselTerminal", "CSys"]),
     tests(
       "ConsoleTests",
       [
         "EaselConsole", "EaselTerminal", "EaselModel", "EaselPlans", "EaselEngine", "EaselSimulation", "EaselYAML",
-        "CSys", "CVterm", "easel",
+        "EaselServices", "EaselLocalServices", "CSys", "CVterm", "easel",
       ],
       exclude: ["Goldens"]),
     tests(

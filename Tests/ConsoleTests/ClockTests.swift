@@ -9,7 +9,7 @@ struct ClockTests {
   private func player(_ view: SiteView = Fixture.site, width: Int = 80) async -> Player {
     let player = Player(FrozenSite(view), size: Size(width: width, height: 24)) {
       $0.clock = { Fixture.now.adding(seconds: 7_200) }
-      $0.leader = { _ in (4711, Fixture.now.adding(seconds: 7_140)) }
+      $0.fake.leader = { _ in (4711, Fixture.now.adding(seconds: 7_140)) }
     }
     await player.user.settle()
     return player

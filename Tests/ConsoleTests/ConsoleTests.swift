@@ -1,4 +1,5 @@
 import EaselModel
+import EaselServices
 import EaselTerminal
 import Synchronization
 import Testing
@@ -62,7 +63,7 @@ struct ConsoleTests {
     snapshot.engineRuns = false
     snapshot.operations[1].status.phase = .running
     let started = Flag()
-    let player = Player(FrozenSite(SiteView(snapshot))) { $0.startEngine = { started.set() } }
+    let player = Player(FrozenSite(SiteView(snapshot))) { $0.fake.startEngine = { started.set() } }
     await player.user.settle()
     #expect(player.shows("engine NONE"))
     #expect(player.screen.split(separator: "\n")[3].contains("no engine is running; 1 operation is waiting"))
@@ -75,7 +76,7 @@ struct ConsoleTests {
     snapshot.engineRuns = false
     snapshot.operations[1].status.phase = .blocked
     snapshot.operations[1].status.message = "2 hosts are needed and 1 is free"
-    let player = Player(FrozenSite(SiteView(snapshot))) { $0.startEngine = {} }
+    let player = Player(FrozenSite(SiteView(snapshot))) { $0.fake.startEngine = {} }
     await player.user.settle()
     #expect(player.shows("engine blocked") && !player.shows("NONE") && !player.shows("no engine is running"))
     #expect(player.shows("upgrade-lab-2 is blocked: 2 hosts"))
@@ -267,7 +268,7 @@ struct ConsoleTests {
     let asked = Asked()
     let player = Player(nil) { environment in
       environment.statePath = "/var/lib/easel"
-      environment.createSite = { choice in
+      environment.fake.createSite = { choice in
         asked.choices.withLock { $0.append(choice) }
         return PlaySite(hosts: hosts, isSimulated: isSimulated)
       }

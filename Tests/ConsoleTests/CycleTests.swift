@@ -27,7 +27,7 @@ struct CycleTests {
     #expect(player.shows("> Cancel <"))
     await player.press(.tab, .enter)
     #expect(player.shows("create-edge-1"))
-    #expect(player.shows("$ easel create cluster edge --version v1.31.12 --control-plane 1 --workers 2"))
+    #expect(player.shows("$ easel create cluster edge --version v1.34.2 --control-plane 1 --workers 2"))
     site.advance(steps: 4)
     await player.look()
     #expect(player.shows("running  "))
@@ -45,11 +45,11 @@ struct CycleTests {
     #expect(try site.snapshot().clusters.first?.status.controlPlaneReady == 3)
 
     await player.go("upgrade edge")
-    #expect(!player.shows("v1.33"))
+    #expect(!player.shows("v1.36"))
     await player.press(.control("n"), .tab, .enter)
     #expect(player.shows("upgrade-edge-3"))
     await finish(site, player)
-    #expect(try site.snapshot().clusters.first?.spec.kubernetesVersion.minor == 32)
+    #expect(try site.snapshot().clusters.first?.spec.kubernetesVersion.minor == 35)
 
     await player.go("delete edge")
     #expect(player.shows("cannot be undone"))

@@ -121,7 +121,7 @@ struct FollowingTests {
     snapshot.lease = Lease(epoch: 1, holder: "it", expiresAt: snapshot.now.adding(seconds: 100_000))
     let site = TellingSite(snapshot)
     let gone = Flag()
-    let player = player(site) { $0.isLeaderGone = { _ in gone.isSet.withLock { $0 } } }
+    let player = player(site) { $0.fake.isLeaderGone = { _ in gone.isSet.withLock { $0 } } }
     await player.user.settle()
     await pass(1_000, player)
     #expect(player.screen.contains("engine working"), "\(player.screen)")

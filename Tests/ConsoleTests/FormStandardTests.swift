@@ -1,4 +1,5 @@
 import EaselModel
+import EaselServices
 import EaselTerminal
 import Synchronization
 import Testing
@@ -9,7 +10,7 @@ import Testing
 struct FormStandardTests {
   private func addHost(_ site: PlaySite, _ asked: Asked = Asked()) async -> Player {
     let player = Player(site) { environment in
-      environment.fetchHostKey = { address in
+      environment.fake.fetchHostKey = { address in
         asked.note(address)
         return "SHA256:abcdefghijklmnopqrstuvwxyz0123456789ABCDEFG"
       }

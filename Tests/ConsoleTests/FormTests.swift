@@ -1,4 +1,5 @@
 import EaselModel
+import EaselServices
 import EaselTerminal
 import Synchronization
 import Testing
@@ -258,7 +259,7 @@ struct FormTests {
   @Test func `a host is added only after its key was confirmed`() async throws {
     let site = PlaySite(hosts: 0, isSimulated: false)
     let player = Player(site) { environment in
-      environment.fetchHostKey = { _ in "SHA256:abcdefghijklmnopqrstuvwxyz0123456789ABCDEFG" }
+      environment.fake.fetchHostKey = { _ in "SHA256:abcdefghijklmnopqrstuvwxyz0123456789ABCDEFG" }
     }
     await player.user.settle()
     await player.press(.c("3"), .c("a"))
@@ -289,7 +290,7 @@ struct FormTests {
 
   @Test func `a host that does not respond is told, and the form stays`() async {
     let player = Player(PlaySite(hosts: 0, isSimulated: false)) { environment in
-      environment.fetchHostKey = { _ in
+      environment.fake.fetchHostKey = { _ in
         throw EaselError(.failed, "HostUnreachable", "10.1.2.3 does not respond on port 22")
       }
     }
@@ -345,7 +346,7 @@ struct FormTests {
     let player = Player(site)
     await player.user.settle()
     await player.press(.c("c"), .tab, .tab)
-    for version in ConsoleEnvironment.wellKnownVersions(player.user.app.surroundings.site!.snapshot) {
+    for version in VersionCatalog.simulatedVersions {
       #expect(player.shows(version.description), "\(version): \(player.screen)")
     }
     player.user.resize(Size(width: 40, height: 10))

@@ -234,7 +234,7 @@ struct HostScenarioTests {
     let site = PlaySite(hosts: 4)
     let saved = Mutex<[String: String]>([:])
     let player = try await play(site) { environment in
-      environment.saveFile = { name, text in
+      environment.fake.saveFile = { name, text in
         saved.withLock { $0[name] = text }
         return "/somewhere/\(name)"
       }

@@ -13,10 +13,10 @@ struct PlainTests {
     let left = Mutex(lines)
     let said = Mutex<[String]>([])
     var environment = ConsoleEnvironment(site: site, actor: Actor(name: "alice"))
-    environment.createSite = { _ in PlaySite(hosts: 6) }
+    environment.fake.createSite = { _ in PlaySite(hosts: 6) }
     if let desk {
       desk.furnish(&environment)
-      environment.runProgram = { desk.run($0) }
+      environment.fake.runProgram = { desk.run($0) }
     }
     let console = PlainConsole(
       environment,
@@ -59,7 +59,7 @@ struct PlainTests {
     #expect(said.contains("  a number opens that row"))
     #expect(said.contains("  c: Create a cluster"))
     #expect(said.contains { $0.hasSuffix("Create a cluster, Step 1 of 4: Basics") })
-    #expect(said.contains("  3. Kubernetes: v1.31.12"))
+    #expect(said.contains("  3. Kubernetes: v1.34.2"))
     #expect(said.contains("  a number edits that field"))
     #expect(said.contains { $0.hasPrefix("  nothing was changed: type a number from 1 to ") })
     #expect(!said.contains { $0.hasSuffix(", ") })

@@ -19,9 +19,9 @@ final class Player {
   ) {
     self.drafts = drafts
     var environment = ConsoleEnvironment(site: site, actor: Actor(name: "alice"))
-    if site is FrozenSite { environment.preview = { changes, _, _ in try changes.intents.map(Fixture.plan) } }
-    environment.keepDraft = { name, text in drafts.kept.withLock { $0[name] = text } }
-    environment.draft = { name in drafts.kept.withLock { $0[name] } }
+    if site is FrozenSite { environment.fake.preview = { try $0.map(Fixture.plan) } }
+    environment.fake.keepDraft = { name, text in drafts.kept.withLock { $0[name] = text } }
+    environment.fake.draft = { name in drafts.kept.withLock { $0[name] } }
     let mailbox = Mailbox<ConsoleMessage>()
     environment.post = { mailbox.post(newest: $0, topic: "site") }
     change(&environment)

@@ -1,6 +1,7 @@
 import EaselEngine
 import EaselModel
 import EaselPlans
+import EaselServices
 import EaselTerminal
 import Testing
 
@@ -197,7 +198,7 @@ struct StateTests {
     snapshot.site.spec.simulation = nil
     let player = Player(FrozenSite(SiteView(snapshot))) {
       $0.clock = { Fixture.now }
-      $0.leader = { holder in holder == "pid 1" ? (4711, Fixture.ago(11_100)) : nil }
+      $0.fake.leader = { holder in holder == "pid 1" ? (4711, Fixture.ago(11_100)) : nil }
     }
     await player.user.settle()
     await player.press(.c("8"))
@@ -208,7 +209,7 @@ struct StateTests {
     let site = FrozenSite(Fixture.site)
     let other = OtherBuild(engine: "0.0.9 (build aa)", own: "0.1.0 (build bb)", process: 4711)
     let player = Player(site, size: Size(width: 100, height: 24)) {
-      $0.otherBuild = { holder in holder == "pid 1" ? other : nil }
+      $0.fake.otherBuild = { holder in holder == "pid 1" ? other : nil }
     }
     await player.user.settle()
     #expect(

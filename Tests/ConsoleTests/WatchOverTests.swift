@@ -15,7 +15,7 @@ struct WatchOverTests {
     snapshot.engineRuns = runs
     let started = Mutex(0)
     let player = Player(FrozenSite(SiteView(snapshot))) { environment in
-      environment.startEngine = { started.withLock { $0 += 1 } }
+      environment.fake.startEngine = { started.withLock { $0 += 1 } }
       environment.isReadOnly = readOnly
     }
     await player.user.settle()

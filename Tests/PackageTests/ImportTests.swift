@@ -4,7 +4,13 @@ import Testing
 /// The target table of the architecture: what each target may import of the package, beyond what all may.
 private let table: [String: Set<String>] = [
   "EaselConsole": [
-    "EaselTerminal", "EaselModel", "EaselPlans", "EaselEngine", "EaselSimulation", "EaselClusterAPI",
+    "EaselServices", "EaselTerminal", "EaselModel", "EaselPlans", "EaselEngine", "EaselSimulation", "EaselClusterAPI",
+  ],
+  "EaselServices": ["EaselModel", "EaselPlans", "EaselSimulation", "EaselClusterAPI"],
+  "EaselLocalServices": [
+    "EaselServices", "EaselRuntime", "EaselModel", "EaselPlans", "EaselSimulation", "EaselStore", "EaselHosts",
+    "EaselHostPlan", "EaselAgentProtocol", "EaselProcess", "EaselContent", "EaselYAML", "EaselKube",
+    "EaselClusterAPI", "EaselManagement", "CSys",
   ],
   "EaselTerminal": ["CNcurses", "CSys", "CAssets"],
   "EaselRuntime": [
@@ -41,7 +47,8 @@ private let table: [String: Set<String>] = [
   "easel": [
     "EaselConsole", "EaselTerminal", "EaselRuntime", "EaselSimulation", "EaselEngine", "EaselPlans", "EaselHosts",
     "EaselStore", "EaselYAML", "EaselModel", "EaselHostPlan", "EaselAgentProtocol", "EaselProcess", "CSys",
-    "EaselContent", "EaselKube", "EaselClusterAgent", "EaselClusterAPI", "EaselManagement",
+    "EaselContent", "EaselKube", "EaselClusterAgent", "EaselClusterAPI", "EaselManagement", "EaselServices",
+    "EaselLocalServices",
   ],
 ]
 

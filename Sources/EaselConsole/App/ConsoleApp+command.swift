@@ -1,4 +1,5 @@
 internal import EaselModel
+internal import EaselServices
 internal import EaselTerminal
 
 extension ConsoleApp {
@@ -82,7 +83,7 @@ extension ConsoleApp {
     return [
       .perform {
         await environment.onThread {
-          switch Result(doing: tr("writing \(path)"), { try environment.writeFile(path, text) }) {
+          switch Result(doing: tr("writing \(path)"), { try environment.services.files.write(text, to: path) }) {
           case .success: .note(tr("wrote \(path)"), isProblem: false)
           case .failure(let error): .note(error.message + error.advice.prefixed("; "), isProblem: true)
           }

@@ -1,4 +1,5 @@
 internal import EaselModel
+internal import EaselServices
 internal import EaselTerminal
 
 extension ConsoleApp {
@@ -220,7 +221,7 @@ extension ConsoleApp {
       let (environment, history) = (environment, prompt.history)
       let keep: ConsoleEffect = .perform {
         await environment.onThread {
-          environment.keepDraft(CommandPrompt.historyName, history.joined(separator: "\n"))
+          environment.services.drafts.save(history.joined(separator: "\n"), named: CommandPrompt.historyName)
           return nil
         }
       }

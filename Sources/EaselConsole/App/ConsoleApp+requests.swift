@@ -1,4 +1,5 @@
 internal import EaselModel
+internal import EaselServices
 internal import EaselTerminal
 
 extension ConsoleApp {
@@ -32,7 +33,7 @@ extension ConsoleApp {
       case .startEngine: effects += startEngine()
       case .transfer(let source):
         guard let site = feed?.view.snapshot else { break }
-        do { try environment.transfers.start(source, site) } catch {
+        do { try environment.services.transfers.start(source, into: site) } catch {
           note = ((error as? EaselError)?.description ?? "\(error)", true)
         }
       }
@@ -49,7 +50,7 @@ extension ConsoleApp {
 
   /// Loads a theme by name; nil, with a message, if it does not exist or has errors.
   private mutating func loadTheme(_ name: String) -> Theme? {
-    let load = environment.theme
+    let load = environment.preferences.theme
     switch Result(doing: tr("loading the theme \(name)"), { try load(name) }) {
     case .success(let theme): return theme
     case .failure(let error):
@@ -79,7 +80,7 @@ extension ConsoleApp {
     return effects + [
       .perform {
         await kept.onThread {
-          switch Result(doing: tr("saving the settings"), { try kept.keepSettings(kept.settings) }) {
+          switch Result(doing: tr("saving the settings"), { try kept.preferences.save(kept.settings) }) {
           case .success: nil
           case .failure(let error): .note(error.message + error.advice.prefixed("; "), isProblem: true)
           }
@@ -95,7 +96,7 @@ extension ConsoleApp {
 
   mutating func open(_ screen: any ConsoleScreen) -> [ConsoleEffect] {
     var screen = screen
-    if var page = screen as? any FormScreen, page.restore(environment.draft) {
+    if var page = screen as? any FormScreen, page.restore(environment.services.drafts.text) {
       screen = page
       let key = surroundings.keys["form"].keys(for: "form.clear").first?.label ?? ":clear"
       note = (tr("your earlier input is restored: \(key) starts over"), false)
@@ -169,7 +170,8 @@ extension ConsoleApp {
         .refused, "ReadOnly", tr("this console is read-only"), advice: tr("start it without --read-only"))
       return [.perform { .submitted(.failure(error), command: "", from: number) }]
     }
-    let command = CommandText.text(changes, site: feed?.view.snapshot, definition: environment.definition)
+    let command = CommandText.text(
+      changes, site: feed?.view.snapshot, definition: environment.services.manifests.definition)
     let environment = environment
     return [
       .perform {
@@ -210,7 +212,7 @@ extension ConsoleApp {
       }
       guard stack.last?.number == number, top.isFlow else { return effects }
       while stack.count > 1, top.isFlow {
-        if let draft = top.draft { environment.keepDraft(draft.name, nil) }
+        if let draft = top.draft { environment.services.drafts.save(nil, named: draft.name) }
         stack.removeLast()
       }
       forgetMarks(of: stack.count - 1)
@@ -234,23 +236,18 @@ extension ConsoleApp {
   /// Ensures that an engine observes the hosts of a real site while the console is open; otherwise the data becomes
   /// stale.
   mutating func watchOver(_ site: SiteView) -> [ConsoleEffect] {
-    guard !site.isSimulated, site.snapshot.lacksEngine, !environment.isReadOnly, !isEngineAsked,
-      environment.startEngine != nil
+    guard !site.isSimulated, site.snapshot.lacksEngine, !environment.isReadOnly, !isEngineAsked
     else { return [] }
     isEngineAsked = true
     return startEngine(quietly: true) + [.startTimer("engine", after: .seconds(10))]
   }
 
   private func startEngine(quietly: Bool = false) -> [ConsoleEffect] {
-    guard let start = environment.startEngine else {
-      let text = tr("start one with: \(environment.program) engine")
-      return [.perform { .note(text, isProblem: true) }]
-    }
     let environment = environment
     return [
       .perform {
         await environment.onThread {
-          switch Result(doing: tr("starting an engine"), { try start() }) {
+          switch Result(doing: tr("starting an engine"), { try environment.services.site.ensureEngine() }) {
           case .success: .note(quietly ? "" : Self.engineStarted, isProblem: false)
           case .failure(let error): .note(error.message, isProblem: true)
           }

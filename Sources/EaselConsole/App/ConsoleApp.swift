@@ -1,4 +1,5 @@
 internal import EaselModel
+internal import EaselServices
 internal import EaselSimulation
 package import EaselTerminal
 internal import Synchronization
@@ -63,7 +64,7 @@ package struct ConsoleApp: Application {
       let help = book["global"].keys(for: "help").first?.label ?? ":help"
       note = (more > 0 ? tr("\(problem) (and \(more) more: \(help))") : problem, true)
     }
-    prompt = CommandPrompt(history: environment.draft(CommandPrompt.historyName) ?? "")
+    prompt = CommandPrompt(history: environment.services.drafts.text(named: CommandPrompt.historyName) ?? "")
     stack = [Entry(number: 0, screen: environment.site == nil ? StartScreen() : OverviewScreen())]
   }
 
@@ -75,7 +76,7 @@ package struct ConsoleApp: Application {
   var times: TimeWords {
     TimeWords(
       display: environment.settings.time, now: feed?.view.now ?? .zero, isSimulated: feed?.view.isSimulated == true,
-      zone: environment.localZone)
+      zone: environment.preferences.timeZone)
   }
 
   private mutating func act(on event: EaselTerminal.Event<ConsoleMessage>) -> [ConsoleEffect] {
@@ -221,7 +222,9 @@ package struct ConsoleApp: Application {
     guard let feed, stale == nil, following.isTold, !following.isLooking else { return [] }
     guard let later = feed.at(environment.clock()) else { return look() }
     let snapshot = later.view.snapshot
-    if snapshot.engineRuns, snapshot.isMoving, environment.isLeaderGone(snapshot.lease) { return look() }
+    if snapshot.engineRuns, snapshot.isMoving, environment.services.site.isLeaderGone(of: snapshot.lease) {
+      return look()
+    }
     if !later.isSame(as: feed) {
       self.feed = later
       refresh()
@@ -338,7 +341,7 @@ package struct ConsoleApp: Application {
   }
 
   func keepDraft(of screen: any ConsoleScreen, now: Bool = false) {
-    if let draft = screen.draft { environment.keepDraft(draft.name, draft.text) }
+    if let draft = screen.draft { environment.services.drafts.save(draft.text, named: draft.name) }
   }
 
   /// The message after quitting: which operations continue, and which wait for what.

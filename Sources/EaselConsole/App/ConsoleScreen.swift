@@ -1,4 +1,5 @@
 package import EaselModel
+internal import EaselServices
 internal import EaselSimulation
 internal import EaselTerminal
 
@@ -22,11 +23,14 @@ struct Surroundings {
       .flatMap { $0 > 0 ? $0 : nil }
   }
 
+  var services: Services { environment.services }
   var isReadOnly: Bool { environment.isReadOnly }
   var settings: ConsoleSettings { environment.settings }
   /// The leading engine, if it has another build.
   var otherBuild: OtherBuild? {
-    site.flatMap { $0.snapshot.engineRuns ? environment.otherBuild($0.snapshot.lease.holder) : nil }
+    site.flatMap {
+      $0.snapshot.engineRuns ? environment.services.site.otherBuild(holder: $0.snapshot.lease.holder) : nil
+    }
   }
 }
 

@@ -1,19 +1,19 @@
 internal import EaselModel
+internal import EaselServices
 internal import EaselTerminal
 
 /// Sends text to the pager, the editor or a file.
 enum External {
   /// Writes a new file in the working directory.
   static func save(_ text: String, named name: String, _ surroundings: Surroundings) -> [Request] {
-    guard let save = surroundings.environment.saveFile else {
-      return [.say(tr("this console cannot write files"), isProblem: true)]
-    }
     let environment = surroundings.environment
     return [
       .effect(
         .perform {
           await environment.onThread {
-            switch Result(doing: tr("saving \(name)"), { try save(name, text + "\n") }) {
+            switch Result(
+              doing: tr("saving \(name)"), { try environment.services.files.saveLog(text + "\n", named: name) })
+            {
             case .success(let path): .note(tr("saved to \(path)"), isProblem: false)
             case .failure(let error): .note(error.message + error.advice.prefixed("; "), isProblem: true)
             }
@@ -28,10 +28,11 @@ enum External {
   static func show(_ text: String, named name: String, _ surroundings: Surroundings) -> [Request] {
     let environment = surroundings.environment
     guard environment.hasTerminal else { return [.say(needsTerminal("$PAGER"), isProblem: true)] }
-    guard !environment.pager.isEmpty, let write = environment.temporaryFile else {
+    guard !environment.pager.isEmpty else {
       return [.say(tr("$PAGER is not set"), isProblem: true)]
     }
-    switch Result(doing: tr("writing a file for the pager"), { try write(name, text) }) {
+    let drafts = environment.services.drafts
+    switch Result(doing: tr("writing a file for the pager"), { try drafts.temporaryFile(named: name, text: text) }) {
     case .failure(let error): return [.say(error.message, isProblem: true)]
     case .success(let path):
       return [

@@ -64,7 +64,7 @@ struct Destination {
       }
       plain(Phrase("add", "host"), tr("over SSH"), .host("host.add", ""), changes: true)
     }
-    for name in surroundings.environment.themeNames {
+    for name in surroundings.environment.preferences.themeNames {
       plain(Phrase("theme", name), tr("colours"), .settings({ $0.theme = name }, said: tr("theme \(name)")))
     }
     for display in TimeDisplay.allCases {

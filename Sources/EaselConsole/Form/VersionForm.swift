@@ -1,26 +1,22 @@
 internal import EaselModel
+internal import EaselServices
 internal import EaselTerminal
 
 /// The Kubernetes versions that can be chosen: those that are here, and those that are published once somebody has looked.
 struct VersionOffer {
-  private(set) var here: [KubernetesVersion]
-  private(set) var published: [KubernetesVersion] = []
-  /// Whether it may be looked what is published.
-  private let mayLook: Bool
+  private(set) var catalog: VersionCatalog
   private(set) var isLooking = false
 
   init(_ surroundings: Surroundings) {
     let site = surroundings.site?.snapshot
-    here = (site.map(surroundings.environment.versions) ?? []).filter(\.isSupported)
-    mayLook = site.map { $0.site.spec.simulation == nil && $0.site.spec.downloads != .forbid } ?? false
+    let local = site.map(surroundings.services.versions.localVersions)
+    catalog = VersionCatalog(local: local ?? [], site: site?.site.spec)
   }
 
-  var canLook: Bool { mayLook && published.isEmpty }
-  /// Oldest first.
-  var all: [KubernetesVersion] { Set(here + published).sorted() }
+  var canLook: Bool { catalog.canAskUpstream && catalog.published.isEmpty }
 
   func option(_ version: KubernetesVersion, detail: String = "") -> Option {
-    let note = here.contains(version) ? "" : tr("to be downloaded")
+    let note = catalog.local.contains(version) ? "" : tr("to be downloaded")
     return Option(
       version.description, version.description, detail: [detail, note].filter { !$0.isEmpty }.joined(separator: ", "))
   }
@@ -34,7 +30,10 @@ struct VersionOffer {
       .say(tr("looking for newer versions ..."), isProblem: false),
       .perform {
         await environment.onThread {
-          .published(Result(doing: tr("looking for newer versions")) { try environment.transfers.published(site) })
+          .published(
+            Result(doing: tr("looking for newer versions")) {
+              try environment.services.versions.publishedVersions(for: site)
+            })
         }
       },
     ]
@@ -44,8 +43,8 @@ struct VersionOffer {
     isLooking = false
     switch answer {
     case .success(let versions):
-      published = versions.filter(\.isSupported)
-      let new = Set(published).subtracting(here).count
+      catalog.record(published: versions)
+      let new = Set(catalog.published).subtracting(catalog.local).count
       if new == 0 { return [.say(tr("nothing is published that is not here"), isProblem: false)] }
       return [
         .say(

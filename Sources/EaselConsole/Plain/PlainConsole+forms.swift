@@ -147,8 +147,8 @@ extension PlainConsole {
         field.text.isEmpty
         ? label(field) : tr("\(label(field)) (now \(words(of: field)); Enter keeps it, - clears it)")
       say(options: user.app.top.plainForm?.focused?.suggestions.options ?? [])
-      if isSecret(field) { user.app.environment.hidesTyping?(true) }
-      defer { if isSecret(field) { user.app.environment.hidesTyping?(false) } }
+      if isSecret(field) { user.app.environment.process.hideInput(true) }
+      defer { if isSecret(field) { user.app.environment.process.hideInput(false) } }
       guard let value = await ask(question), !value.isEmpty else {
         say("  " + tr("nothing was changed"))
         return .said

@@ -40,17 +40,17 @@ package final class PlainConsole {
     prompt: ((String) -> Void)? = nil
   ) {
     var environment = environment
-    environment.hasTerminal = environment.runProgram != nil
+    environment.hasTerminal = environment.process.isInteractive
     environment.isLinear = true
     lines = LineReader(environment, input)
     self.output = output
     self.prompt = prompt ?? output
     user = ScriptedUser(ConsoleApp(environment), size: Size(width: 76, height: 60), glyphs: .ascii)
-    let runs = environment.runProgram
+    let process = environment.process
     user.runs = { program in
-      guard let runs else { return -1 }
+      guard process.isInteractive else { return -1 }
       output(CellText.sanitised("  " + Self.announcement(of: program)))
-      return runs(program)
+      return process.run(program)
     }
   }
 

@@ -1,6 +1,8 @@
 import EaselClusterAPI
+import EaselLocalServices
 import EaselModel
 import EaselRuntime
+import EaselServices
 
 let accountChoicesCommand = CommandDefinition(
   name: "choices", summary: "List what a field of a new cluster can be, as the environment says",
@@ -14,7 +16,7 @@ let accountChoicesCommand = CommandDefinition(
   ],
   options: [.value("set", "NAME=VALUE", "The value of another field", repeats: true)]
 ) { invocation in
-  let (account, secrets) = try storedAccount(invocation)
+  let (account, isSimulated) = try storedAccount(invocation)
   let environment = try Environment.named(account.spec.environment)
   let fields = environment.fields.filter { $0.choices != nil }
   guard let name = invocation.argument(1) else {
@@ -31,12 +33,13 @@ let accountChoicesCommand = CommandDefinition(
       .notFound, "NoChoices", "\(environment.title) has no field \"\(name)\" with choices",
       advice: fields.isEmpty ? "type its value" : "those fields are: \(fields.map(\.name).joined(separator: ", "))")
   }
-  guard let secrets else {
+  if isSimulated {
     Terminal.err("examples: a simulated site asks nobody")
     return choices.examples.forEach { Terminal.out($0) }
   }
-  let values = account.spec.values.merging(try pairs(invocation, "set")) { $1 }
-  let found = try environment.choices(choices, environment.inquiry(values, secrets))
+  let question = ChoicesQuestion(
+    environment: environment.name, choices: choices.name, account: account.name, values: try pairs(invocation, "set"))
+  let found = try LocalAccountService(SiteOpening.directory(invocation)).choices(for: question)
   if found.isEmpty { Terminal.err("\(environment.title) has no \(choices.name)") }
   printColumns(found.map { ($0.value, $0.detail) })
 }

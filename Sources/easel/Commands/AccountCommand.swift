@@ -1,6 +1,8 @@
 import EaselClusterAPI
+import EaselLocalServices
 import EaselModel
 import EaselRuntime
+import EaselServices
 
 let environmentOption = OptionDefinition.value(
   "environment", "NAME", "The environment: \(Environment.all.map(\.name).joined(separator: ", "))",
@@ -35,7 +37,8 @@ let accountCommand = CommandDefinition(
         let found = try contents(credentials, invocation, spec.values)
         spec.values = found.values.merging(spec.values) { $1 }
         let secrets = found.credentials.mapValues { Secret($0) }
-        do { try check(name, spec, secrets) } catch let error as EaselError where error.code == "Unreachable" {
+        let account = Account(metadata: Metadata(name: name, uid: "new", createdAt: .zero), spec: spec)
+        do { try check(account, secrets, invocation) } catch let error as EaselError where error.code == "Unreachable" {
           Terminal.err("warning: the credentials were not checked: \(error.message)")
         } catch let error as EaselError where error.code == "PermissionsMissing" {
           Terminal.err("warning: \(error.message)")
@@ -48,9 +51,9 @@ let accountCommand = CommandDefinition(
       name: "check", summary: "Ask the environment whether it accepts an account's credentials, and what they lack",
       arguments: [accountName]
     ) { invocation in
-      let (account, secrets) = try storedAccount(invocation)
-      guard let secrets else { return Terminal.out("a simulated site has no credentials") }
-      try check(account.name, account.spec, secrets)
+      let (account, isSimulated) = try storedAccount(invocation)
+      if isSimulated { return Terminal.out("a simulated site has no credentials") }
+      try check(account, nil, invocation)
     },
     accountChoicesCommand,
     CommandDefinition(
@@ -59,26 +62,19 @@ let accountCommand = CommandDefinition(
     ) { try Change($0).perform(.removeAccount(name: $0.arguments[0])) },
   ])
 
-/// The named account, with its credentials unless the site is simulated.
-func storedAccount(_ invocation: Invocation) throws -> (account: Account, secrets: [String: Secret]?) {
+/// The named account, and whether its site is simulated.
+func storedAccount(_ invocation: Invocation) throws -> (account: Account, isSimulated: Bool) {
   let gate = try SiteOpening.open(invocation, startsEngine: false)
   let snapshot = try gate.snapshot()
   guard let account = snapshot.accounts.first(named: invocation.arguments[0]) else {
     throw notFound(.account, invocation.arguments[0], in: snapshot)
   }
-  guard snapshot.site.spec.simulation == nil else { return (account, nil) }
-  return (account, try gate.store.read { try $0.secrets(of: ObjectReference(account)) })
-}
-
-/// What the account's environment says of these credentials.
-func answer(about name: String, _ spec: Account.Spec, _ secrets: [String: Secret]) throws -> AccountAnswer {
-  let environment = try Environment.named(spec.environment)
-  return try environment.answer(about: name, environment.inquiry(spec.values, secrets))
+  return (account, snapshot.site.spec.simulation != nil)
 }
 
 /// - Throws: `PermissionsMissing` for credentials that are right but not enough.
-private func check(_ name: String, _ spec: Account.Spec, _ secrets: [String: Secret]) throws {
-  let answer = try answer(about: name, spec, secrets)
+private func check(_ account: Account, _ secrets: [String: Secret]?, _ invocation: Invocation) throws {
+  let answer = try LocalAccountService(SiteOpening.directory(invocation)).check(account, credentials: secrets)
   guard answer.isComplete else {
     throw EaselError(
       .refused, "PermissionsMissing", answer.text, advice: "add them to the account's policies")
@@ -117,14 +113,7 @@ func infrastructure(
     }
     return nil
   }
-  let accounts = snapshot.accounts.filter { $0.spec.environment == environment }.map(\.name)
-  guard let account = invocation.value("account") ?? (accounts.count == 1 ? accounts[0] : nil) else {
-    throw EaselError(
-      .usage, "NoAccount", "--environment \(environment) needs --account NAME",
-      advice: accounts.isEmpty
-        ? "add one with: easel account add NAME --environment \(environment)"
-        : "there are: \(accounts.sorted().joined(separator: ", "))")
-  }
+  let account = try invocation.value("account") ?? ClusterDefaults.account(in: environment, of: snapshot).name
   let variables = Set(profile.spec.variables.map(\.name))
   return Cluster.Infrastructure(
     environment: environment, account: account, management: invocation.value("management"),

@@ -1,3 +1,4 @@
+import EaselLocalServices
 import EaselModel
 import EaselRuntime
 

@@ -1,3 +1,4 @@
+import EaselLocalServices
 import EaselModel
 import EaselRuntime
 import EaselStore
@@ -30,7 +31,7 @@ let auditCommand = CommandDefinition(
         + "machine can read it, and could forge records that were not exported to another machine.",
       formats: OutputFormat.structures
     ) { invocation in
-      let result = try SiteOpening.storeToRead(SiteOpening.directory(invocation)).verifyAudit()
+      let result = try SiteOpening.directory(invocation).openStoreToRead().verifyAudit()
       let format = OutputFormat(invocation)
       if format.isStructured {
         try printValue(

@@ -1,6 +1,7 @@
 import CSys
 import EaselClusterAgent
 import EaselKube
+import EaselLocalServices
 import EaselModel
 import EaselProcess
 import EaselRuntime

@@ -1,6 +1,7 @@
 import EaselEngine
 import EaselModel
 import EaselRuntime
+import EaselServices
 
 private let clusterName = ArgumentDefinition(name: "NAME", help: "The cluster's name", completes: .clusters)
 
@@ -52,46 +53,43 @@ let createCommand = CommandDefinition(
       let snapshot = try change.gate.snapshot()
       let profile = try profile(meaning: invocation.value("profile") ?? Profile.builtInName, in: snapshot)
       let infrastructure = try infrastructure(invocation, with: profile, in: snapshot)
-      var spec = try newSpec(invocation, of: profile, in: change.gate)
+      var request = try clusterRequest(invocation, of: profile, in: change.gate)
       if let infrastructure {
-        (spec.mode, spec.infrastructure) = (.controller, infrastructure)
+        request.infrastructure = infrastructure
       } else if !invocation.has("dry-run") {
-        try waitForHosts(spec.machineCount, in: change.gate)
+        try waitForHosts(request.spec.machineCount, in: change.gate)
       }
       let values = try GivenValues(invocation, for: profile)
-      spec.variables = values.plain.filter { infrastructure?.values[$0.key] == nil }
+      request.variables = values.plain.filter { infrastructure?.values[$0.key] == nil }
       if !values.masked.isEmpty { change.secrets = [invocation.arguments[0]: values.masked] }
       try change.perform(
-        .createCluster(name: invocation.arguments[0], spec: spec, labels: try pairs(invocation, "label")))
+        .createCluster(name: invocation.arguments[0], spec: request.spec, labels: try pairs(invocation, "label")))
     }
   ])
 
-func newSpec(
-  _ invocation: Invocation, of profile: Profile, in gate: LocalSiteAccess
-) throws -> Cluster.Spec {
-  var spec = Cluster.Spec(
-    profile: profile.reference,
-    kubernetesVersion: try kubernetesVersion(invocation, in: gate, allowed: profile.spec.minors))
-  if let replicas = try invocation.integer("control-plane") { spec.controlPlane.replicas = replicas }
-  spec.controlPlane.hosts = list(invocation.value("control-plane-hosts"))
-  spec.controlPlane.endpoint = invocation.value("endpoint")
-  if let cidr = invocation.value("pod-cidr") { spec.network.podCIDR = cidr }
-  if let cidr = invocation.value("service-cidr") { spec.network.serviceCIDR = cidr }
-  spec.pools = try poolSizes(invocation).map { Cluster.Pool(name: $0.name, size: $0.size) }
+func clusterRequest(_ invocation: Invocation, of profile: Profile, in gate: LocalSiteAccess) throws -> ClusterRequest {
+  var request = ClusterRequest(
+    profile: profile.reference, version: try kubernetesVersion(invocation, for: profile, in: gate))
+  request.controlPlaneReplicas = try invocation.integer("control-plane")
+  request.controlPlaneHosts = list(invocation.value("control-plane-hosts"))
+  request.endpoint = invocation.value("endpoint")
+  request.podCIDR = invocation.value("pod-cidr")
+  request.serviceCIDR = invocation.value("service-cidr")
+  request.pools = try poolSizes(invocation).map { Cluster.Pool(name: $0.name, size: $0.size) }
   for (pool, hosts) in try pairs(invocation, "pool-hosts") {
-    guard let index = spec.pools.firstIndex(where: { $0.name == pool }) else {
+    guard let index = request.pools.firstIndex(where: { $0.name == pool }) else {
       throw invocation.usage("--pool-hosts names the pool \"\(pool)\", which does not exist")
     }
-    spec.pools[index].hosts = list(hosts)
+    request.pools[index].hosts = list(hosts)
   }
   let workerHosts = list(invocation.value("worker-hosts"))
   if !workerHosts.isEmpty {
-    guard let index = spec.pools.firstIndex(where: { $0.name == "workers" }) else {
+    guard let index = request.pools.firstIndex(where: { $0.name == ClusterDefaults.poolName }) else {
       throw invocation.usage("--worker-hosts needs --workers N")
     }
-    spec.pools[index].hosts = workerHosts
+    request.pools[index].hosts = workerHosts
   }
-  return spec
+  return request
 }
 
 let scaleCommand = CommandDefinition(
@@ -180,7 +178,7 @@ private func upgrade(_ invocation: Invocation) throws {
   spec.variables.merge(values.plain) { $1 }
   if !values.masked.isEmpty { change.secrets = [cluster.name: values.masked] }
   if invocation.has("version") {
-    spec.kubernetesVersion = try kubernetesVersion(invocation, in: change.gate, allowed: wanted.spec.minors)
+    spec.kubernetesVersion = try kubernetesVersion(invocation, for: wanted, in: change.gate)
   }
   let intent = Intent.changeCluster(
     name: cluster.name, spec: spec, expecting: cluster.metadata.generation, deleteData: invocation.all("delete-data"))
@@ -263,7 +261,7 @@ private func poolSizes(_ invocation: Invocation) throws -> [(name: String, size:
     throw invocation.usage("--\(option): \"\(text)\" is neither a number nor a range such as 2..6")
   }
   var wanted = try pairs(invocation, "pool").map { (name: $0, size: try size("pool", $1)) }
-  if let text = invocation.value("workers") { wanted.append(("workers", try size("workers", text))) }
+  if let text = invocation.value("workers") { wanted.append((ClusterDefaults.poolName, try size("workers", text))) }
   guard Set(wanted.map(\.name)).count == wanted.count else {
     throw invocation.usage("--workers and --pool both set the size of the pool workers")
   }
@@ -286,3 +284,13 @@ func pairs(_ invocation: Invocation, _ option: String) throws -> [String: String
 }
 
 private func list(_ text: String?) -> [String] { text?.split(separator: ",").map(String.init) ?? [] }
+
+/// Waits for hosts that are just being added, where a cluster needs them: a plan without them would say nothing.
+private func waitForHosts(_ count: Int, in gate: LocalSiteAccess) throws {
+  let snapshot = try gate.snapshot()
+  guard snapshot.freeHosts.count < count else { return }
+  for operation in snapshot.operations where operation.spec.verb == .addHost && operation.status.phase.isMoving {
+    var follower = OperationFollower(gate: gate, timeoutSeconds: nil, stream: 2, isNew: false)
+    _ = try follower.follow(ObjectReference(operation))
+  }
+}

@@ -1,5 +1,6 @@
 import EaselAgentProtocol
 import EaselHosts
+import EaselLocalServices
 import EaselModel
 import EaselPlans
 import EaselRuntime

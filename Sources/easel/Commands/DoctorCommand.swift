@@ -1,3 +1,4 @@
+import EaselLocalServices
 import EaselModel
 import EaselPlans
 import EaselRuntime
@@ -44,7 +45,7 @@ struct Checkup {
   func run() -> [Finding] {
     var findings = [clock(), terminal(), ssh(), agent()]
     do {
-      let store = try SiteOpening.storeToRead(directory)
+      let store = try directory.openStoreToRead()
       let state = store.refusal.map { ($0.description, Finding.Result.wrong) } ?? (directory.path, .fine)
       findings.append(Finding(name: "state", result: state.1, message: state.0))
       findings += checks(of: store)

@@ -1,3 +1,4 @@
+import EaselLocalServices
 import EaselModel
 import EaselRuntime
 import Glibc
@@ -51,7 +52,7 @@ let engineCommand = CommandDefinition(
   do {
     try directory.requireSite()
     let engine = try EngineProcess(
-      directory: directory, store: SiteOpening.store(directory, readsHistory: false), options: options, log: log)
+      directory: directory, store: directory.openStore(readsHistory: false), options: options, log: log)
     try engine.run(until: { Stop.requested })
   } catch {
     // By its name again: another site may lie there now, and whoever looks there is told.

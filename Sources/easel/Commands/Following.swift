@@ -215,3 +215,9 @@ extension DurableTask {
     return "\(progress.step)/\(progress.count) \(progress.title)"
   }
 }
+
+/// Waits for an operation that was just submitted, without printing its progress.
+func waitSilently(for operation: ObjectReference, in site: LocalSiteAccess) throws {
+  var follower = OperationFollower(gate: site, timeoutSeconds: nil, stream: -1, isNew: true)
+  _ = try follower.follow(operation)
+}

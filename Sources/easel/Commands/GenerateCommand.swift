@@ -1,6 +1,7 @@
 import EaselClusterAPI
 import EaselModel
 import EaselRuntime
+import EaselServices
 import EaselYAML
 
 let generateCommand = CommandDefinition(
@@ -45,12 +46,12 @@ private func newBlueprint(
   _ name: String, _ environment: Environment, _ invocation: Invocation, in gate: LocalSiteAccess
 ) throws -> Blueprint {
   let profile = try profile(meaning: Profile.builtInName, in: gate.snapshot())
-  var spec = try newSpec(invocation, of: profile, in: gate)
-  spec.mode = .controller
+  var request = try clusterRequest(invocation, of: profile, in: gate)
   let values = try Field.settle(
     try pairs(invocation, "set"), environment.accountFields + environment.fields, of: environment,
     at: "spec.infrastructure.values", isSimulated: false)
-  spec.infrastructure = Cluster.Infrastructure(environment: environment.name, account: "", values: values)
+  request.infrastructure = Cluster.Infrastructure(environment: environment.name, account: "", values: values)
+  let spec = request.spec
   if let error = EaselError.all(ClusterValidation.check(name: name, spec: spec, profile: profile)) { throw error }
   return try Blueprint(name: name, spec: spec, account: Account.Spec(environment: environment.name))
 }

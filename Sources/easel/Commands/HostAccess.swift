@@ -1,6 +1,7 @@
 import EaselAgentProtocol
 import EaselContent
 import EaselHosts
+import EaselLocalServices
 import EaselModel
 import EaselPlans
 import EaselProcess

@@ -1,4 +1,5 @@
 import EaselHosts
+import EaselLocalServices
 import EaselModel
 import EaselRuntime
 

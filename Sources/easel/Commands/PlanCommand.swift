@@ -1,3 +1,4 @@
+import EaselLocalServices
 import EaselModel
 import EaselRuntime
 import EaselSimulation
@@ -42,35 +43,14 @@ func printPlans(
   of intents: [Intent], in gate: LocalSiteAccess, actor: Actor, format: OutputFormat,
   placing: (Int, EaselError) -> EaselError
 ) throws -> [PlanPreview] {
-  let plans = try previews(
-    of: intents, in: try gate.snapshot(), gate.directory, as: actor, tellsPlans: format == .wide,
-    tell: { Terminal.err($0) }, placing: placing)
+  let planner = LocalPlanService(gate.directory) { Terminal.err($0) }
+  let plans = try planner.plans(
+    for: intents, in: gate.snapshot(), as: actor, detailed: format == .wide, locate: placing)
   for plan in plans {
     if format.isStructured {
       try printValue(plan, format: format)
     } else {
       Terminal.out(plan.text.hasSuffix("\n") ? String(plan.text.dropLast()) : plan.text)
-    }
-  }
-  return plans
-}
-
-/// What intents would do, each on what those before it lead to, checked against the site's content; with how much of it would have to be
-/// downloaded.
-///
-/// - Parameter tell: is told whom is asked for that.
-func previews(
-  of intents: [Intent], in snapshot: SiteSnapshot, _ directory: StateDirectory, as actor: Actor,
-  tellsPlans: Bool = false,
-  tell: @escaping @Sendable (String) -> Void = { _ in }, placing: (Int, EaselError) -> EaselError
-) throws -> [PlanPreview] {
-  var plans = try Preview.of(
-    intents, as: actor, in: snapshot, content: { try directory.content(for: $0, in: snapshot) },
-    tellsPlans: tellsPlans, placing: placing)
-  let upstream = Upstream(directory: directory, site: snapshot.site, tell: tell)
-  for index in plans.indices {
-    do { plans[index].downloads = try upstream.downloads(plans[index].fetches) } catch let error as EaselError {
-      throw placing(index, error)
     }
   }
   return plans

@@ -1,3 +1,4 @@
+import EaselLocalServices
 import EaselModel
 import EaselRuntime
 import EaselSimulation
@@ -107,9 +108,9 @@ private func compare(_ invocation: Invocation) throws {
     cluster: cluster.name, from: cluster.spec.profile.text, to: wanted.reference.text, layers: [], nodes: [],
     obstacles: [])
   if spec != cluster.spec {
-    let plan = try previews(
-      of: [.changeCluster(name: cluster.name, spec: spec, expecting: nil)], in: snapshot, gate.directory,
-      as: Actor.current()
+    let plan = try LocalPlanService(gate.directory).plans(
+      for: [.changeCluster(name: cluster.name, spec: spec, expecting: nil)], in: snapshot,
+      as: Actor.current(), detailed: false
     ) { $1 }[0]
     (difference.layers, difference.nodes, difference.obstacles) = (plan.layers, plan.nodes, plan.obstacles)
   }

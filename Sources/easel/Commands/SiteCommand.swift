@@ -1,3 +1,4 @@
+import EaselLocalServices
 import EaselModel
 import EaselRuntime
 import FoundationEssentials
@@ -94,26 +95,15 @@ private func initialiseSite(_ invocation: Invocation) throws {
   let store = try SiteFounding.found(
     in: directory, name: invocation.value("name") ?? "site", simulation: simulation, contentDirectory: content,
     as: actor)
-  if let count { try addSimulatedHosts(count, to: store, in: directory, as: actor) }
+  if let count {
+    try LocalSiteService.addSimulatedHosts(count, to: store, in: directory, as: actor, wait: waitSilently)
+  }
   let snapshot = try LocalSiteAccess(directory: directory, store: store, starter: nil).snapshot()
   let format = OutputFormat(invocation)
   if format.isStructured { return try printObject(snapshot.site, format: format) }
   Terminal.out(
     count.map { "created the simulated site \(snapshot.site.name) with \($0) hosts in \(directory.path)" }
       ?? "created the site \(snapshot.site.name) in \(directory.path); add hosts with: easel host add")
-}
-
-/// Simulated hosts are added like real ones, by an engine that runs until all are there.
-func addSimulatedHosts(_ count: Int, to store: any SiteStore, in directory: StateDirectory, as actor: Actor) throws {
-  let gate = LocalSiteAccess(directory: directory, store: store, starter: EngineStarter(directory: directory))
-  let intents = (1...count).map { number in
-    let host = SiteFounding.simulatedHost(number)
-    return Intent.addHost(name: host.name, spec: host.spec, labels: [:])
-  }
-  for operation in try gate.submit(intents, as: actor).compactMap(\.operation) {
-    var follower = OperationFollower(gate: gate, timeoutSeconds: nil, stream: -1, isNew: true)
-    _ = try follower.follow(operation)
-  }
 }
 
 private func loadSite(_ invocation: Invocation) throws {

@@ -1,3 +1,4 @@
+import EaselLocalServices
 import EaselModel
 import EaselRuntime
 import EaselStore
@@ -19,7 +20,7 @@ enum SiteOpening {
     _ invocation: Invocation, startsEngine: Bool = true, readsHistory: Bool = true
   ) throws -> LocalSiteAccess {
     let directory = directory(invocation)
-    let store = startsEngine ? try store(directory) : try storeToRead(directory, readsHistory: readsHistory)
+    let store = startsEngine ? try directory.openStore() : try directory.openStoreToRead(readsHistory: readsHistory)
     if let refusal = store.refusal {
       Terminal.err("warning: this is a read-only copy:  \(refusal.message)")
     }
@@ -35,21 +36,5 @@ enum SiteOpening {
       Terminal.err("created the site in \(directory.path)")
     }
     return try open(invocation)
-  }
-
-  static func store(
-    _ directory: StateDirectory, memory: StoreMemory = .engine, readsHistory: Bool = true
-  ) throws -> SQLiteStore {
-    try directory.requireSite()
-    return try SQLiteStore.open(
-      directory: directory.path, create: false, memory: memory, readsHistory: readsHistory)
-  }
-
-  /// The site, or a copy of it where its file system is full or read-only; writing to that is refused.
-  static func storeToRead(
-    _ directory: StateDirectory, memory: StoreMemory = .engine, readsHistory: Bool = true
-  ) throws -> SQLiteStore {
-    try directory.requireSite()
-    return try SQLiteStore.openToRead(directory: directory.path, memory: memory, readsHistory: readsHistory)
   }
 }

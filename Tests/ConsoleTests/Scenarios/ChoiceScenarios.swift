@@ -1,5 +1,6 @@
 import EaselClusterAPI
 import EaselModel
+import EaselServices
 import EaselTerminal
 import Foundation
 import Synchronization
@@ -12,7 +13,7 @@ struct ChoiceScenarios {
   /// The page with the fields of AWS, at its first one.
   private func page(_ site: any SiteAccess, change: (inout ConsoleEnvironment) -> Void = { _ in }) async -> Player {
     let player = Player(site, size: Size(width: 80, height: 24)) { environment in
-      environment.versions = { _ in [KubernetesVersion(major: 1, minor: 34, patch: 2)] }
+      environment.fake.versions = { _ in [KubernetesVersion(major: 1, minor: 34, patch: 2)] }
       change(&environment)
     }
     await player.openMachinesPage()
@@ -37,7 +38,7 @@ struct ChoiceScenarios {
   @Test func `an account is asked once for each list, and any other value can be typed`() async throws {
     let asked = Mutex<[ChoicesQuestion]>([])
     let player = await page(try realSite()) { environment in
-      environment.choices = { question in
+      environment.fake.choices = { question in
         asked.withLock { $0.append(question) }
         return []
       }
@@ -54,7 +55,7 @@ struct ChoiceScenarios {
   @Test func `an environment that does not respond is told in a line, and not asked again`() async throws {
     let asked = Mutex(0)
     let player = await page(try realSite()) { environment in
-      environment.choices = { _ in
+      environment.fake.choices = { _ in
         asked.withLock { $0 += 1 }
         throw EaselError(.failed, "Unreachable", "AWS does not respond: no route")
       }
@@ -66,13 +67,12 @@ struct ChoiceScenarios {
   }
 
   @Test func `a credentials file is read once, and again before the plan`() async throws {
-    let file = FileManager.default.temporaryDirectory.appending(path: "easel-\(UUID().uuidString)")
-    defer { try? FileManager.default.removeItem(at: file) }
-    try Data("[default]\naws_access_key_id = a\naws_secret_access_key = b\n".utf8).write(to: file)
-    let player = await page(try realSite(hasAccount: false))
-    await player.fill("credentialsFile", file.path)
+    let desk = Desk()
+    desk.put("[default]\naws_access_key_id = a\naws_secret_access_key = b\n", at: "/keys/aws")
+    let player = await page(try realSite(hasAccount: false), change: desk.furnish)
+    await player.fill("credentialsFile", "/keys/aws")
     #expect(player.problem(of: "credentialsFile") == nil, "\(player.screen)")
-    try FileManager.default.removeItem(at: file)
+    desk.state.withLock { $0.files = [:] }
     await player.fill("environment.region", "eu-north-1")
     #expect(player.problem(of: "credentialsFile") == nil, "\(player.screen)")
     await player.act("form.next")

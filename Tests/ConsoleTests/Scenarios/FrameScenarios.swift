@@ -151,7 +151,7 @@ struct FrameScenarios {
     let written = Player.Drafts()
     let player = await player { environment in
       environment.pager = ["less", "-S"]
-      environment.temporaryFile = { name, text in
+      environment.fake.temporaryFile = { name, text in
         written.kept.withLock { $0[name] = text }
         return "/tmp/pages/\(name)"
       }
@@ -185,8 +185,8 @@ struct FrameScenarios {
   @Test func `the theme in use follows its file, and stays while there is a fault in it`() async throws {
     let text = Mutex("name = Mine\nok = green")
     let player = await player { environment in
-      environment.themeNames = ["mine"]
-      environment.theme = { _ in try Theme(file: "mine.theme", text: text.withLock { $0 }) }
+      environment.fake.themeNames = ["mine"]
+      environment.fake.theme = { _ in try Theme(file: "mine.theme", text: text.withLock { $0 }) }
     }
     func written(_ name: String, _ content: String) async {
       text.withLock { $0 = content }
@@ -205,8 +205,8 @@ struct FrameScenarios {
 
   @Test func `a theme with a fault is refused with its line, and the old one stays`() async {
     let player = await player { environment in
-      environment.themeNames = ["mine"]
-      environment.theme = { _ in try Theme(file: "mine.theme", text: "name = Mine\nok = gren") }
+      environment.fake.themeNames = ["mine"]
+      environment.fake.theme = { _ in try Theme(file: "mine.theme", text: "name = Mine\nok = gren") }
     }
     await player.go("theme mine")
     #expect(player.user.theme == nil)

@@ -1,5 +1,6 @@
 import EaselEngine
 import EaselModel
+import EaselServices
 import EaselTerminal
 import Testing
 
@@ -168,8 +169,7 @@ struct MeanwhileScenarios {
     await player.fill("pool0", "2")
     await player.goOnToPlan()
     var spec = try #require(try site.cluster("edge")).spec
-    let version = try #require(
-      player.user.app.environment.versions(try site.snapshot()).first { $0 > spec.kubernetesVersion })
+    let version = VersionCatalog.simulatedPatch(of: spec.kubernetesVersion.minor + 1)
     spec.kubernetesVersion = version
     try site.submit(.changeCluster(name: "edge", spec: spec, expecting: nil), as: Actor(name: "bob"))
     await player.confirmPlan()

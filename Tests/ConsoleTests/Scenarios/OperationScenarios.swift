@@ -217,7 +217,7 @@ struct OperationScenarios {
     snapshot.engineRuns = false
     let started = Mutex(0)
     let other = Player(FrozenSite(SiteView(snapshot))) {
-      $0.startEngine = { started.withLock { $0 += 1 } }
+      $0.fake.startEngine = { started.withLock { $0 += 1 } }
     }
     await other.user.settle()
     await other.go("operation create-edge-1")

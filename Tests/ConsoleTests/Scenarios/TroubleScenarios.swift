@@ -89,7 +89,7 @@ struct TroubleScenarios {
     snapshot.engineRuns = false
     snapshot.operations[1].status.phase = .running
     let player = Player(FrozenSite(SiteView(snapshot))) { environment in
-      environment.startEngine = { throw EaselError(.failed, "NoEngine", "the state directory is read-only") }
+      environment.fake.startEngine = { throw EaselError(.failed, "NoEngine", "the state directory is read-only") }
     }
     await player.user.settle()
     #expect(player.shows("NONE"))
@@ -155,7 +155,7 @@ struct TroubleScenarios {
 
   @Test func `a site of another kind cannot be made and the start page stays`() async {
     let player = Player(nil) { environment in
-      environment.createSite = { _ in
+      environment.fake.createSite = { _ in
         throw EaselError(.failed, "ReadOnlyDisk", "/var/lib/easel cannot be written", advice: "use --state DIR")
       }
     }
@@ -169,7 +169,7 @@ struct TroubleScenarios {
   @Test func `a preview that fails is shown with its reason and cannot be confirmed`() async throws {
     let site = PlaySite(hosts: 3)
     let player = Player(site) { environment in
-      environment.preview = { _, _, _ in throw EaselError(.failed, "NoPlan", "the plan could not be made") }
+      environment.fake.preview = { _ in throw EaselError(.failed, "NoPlan", "the plan could not be made") }
     }
     await player.user.settle()
     await player.planCluster()

@@ -31,7 +31,7 @@ struct ApplyTests {
         name: \(name)
       spec:
         profile: {name: kubeadm, version: 1.0.0}
-        kubernetesVersion: v1.31.12
+        kubernetesVersion: v1.34.2
 
       """
     if let host { text += "  controlPlane: {replicas: 1, hosts: [\(host)]}\n" }
@@ -118,7 +118,7 @@ struct ApplyTests {
     let (_, desk, player) = await running()
     desk.put(
       Self.cluster("Bad_Name") + "---\n"
-        + Self.cluster("edge").replacing("v1.31.12", with: "v1.30.1"), at: "/tmp/two.yaml")
+        + Self.cluster("edge").replacing("v1.34.2", with: "v1.30.1"), at: "/tmp/two.yaml")
     await player.go("apply /tmp/two.yaml")
     #expect(player.shows("problems in /tmp/two.yaml; nothing was changed"), "\(player.screen)")
     #expect(player.shows("Bad_Name") && player.shows("cannot be downgraded"), "\(player.screen)")
@@ -130,7 +130,7 @@ struct ApplyTests {
   @Test func `a file that asks for nothing says so`() async throws {
     let (site, desk, player) = await running()
     let edge = try #require(try site.snapshot().clusters.first)
-    desk.put(player.user.app.environment.definition(edge), at: "/tmp/same.yaml")
+    desk.put(player.user.app.environment.fake.definition(edge), at: "/tmp/same.yaml")
     await player.go("apply /tmp/same.yaml")
     #expect(player.shows("There is nothing to do") && player.shows("cluster edge"), "\(player.screen)")
     await player.press(.c("f"))

@@ -1,5 +1,6 @@
 import EaselModel
 import EaselPlans
+import EaselServices
 import EaselTerminal
 import Synchronization
 import Testing
@@ -24,10 +25,10 @@ struct ContentTests {
     let content = SiteContent(path: "/var/lib/easel/content", index: index, signer: versions.isEmpty ? nil : "alice")
     let frozen = FrozenSite(SiteView(snapshot))
     let player = Player(frozen, size: size) { environment in
-      environment.contentFolder = { $0.site.spec.contentDirectory ?? "/var/lib/easel/content" }
-      environment.content = { _ in content }
-      environment.versions = { _ in versions }
-      environment.verify = { item, _ in
+      environment.fake.contentFolder = { $0.site.spec.contentDirectory ?? "/var/lib/easel/content" }
+      environment.fake.content = { _ in content }
+      environment.fake.versions = { _ in versions }
+      environment.fake.verify = { item, _ in
         if item.name == "kubelet" { throw EaselError(.failed, "WrongDigest", "has another digest") }
       }
       furnish(&environment)
@@ -71,17 +72,17 @@ struct ContentTests {
     let transfer = Shared()
     let (player, _) = await player(Size(width: 80, height: 24), []) { _ in
     } _: { environment in
-      environment.transfers.size = { version, _ in
+      environment.fake.size = { version, _ in
         if version != "v1.36" { throw EaselError(.usage, "InvalidVersion", "\(version) is no version") }
         return ("v1.36.1", "Kubernetes v1.36.1 for amd64: about 430 MB from dl.k8s.io, registry.k8s.io")
       }
-      environment.transfers.start = { source, _ in
+      environment.fake.startTransfer = { source, _ in
         transfer.value.withLock {
           $0 = ContentTransfer(source: source, line: "120 MB of 430 MB  12 MB/s  25s left  kubelet v1.36.1 amd64")
         }
       }
-      environment.transfers.current = { transfer.value.withLock { $0 } }
-      environment.transfers.stop = {
+      environment.fake.transfer = { transfer.value.withLock { $0 } }
+      environment.fake.stopTransfer = {
         transfer.value.withLock { $0?.end = .failure(EaselError(.interrupted, "TransferStopped", "was stopped")) }
       }
     }
@@ -108,11 +109,11 @@ struct ContentTests {
     let index = ContentIndex.synthetic(versions: [Self.new])
     let (player, frozen) = await player(Size(width: 80, height: 24), []) { _ in
     } _: { environment in
-      environment.readContent = { path in
+      environment.fake.readContent = { path in
         if path != "/media/stick" { throw EaselError(.failed, "ContentUnreadable", "there is no content.json in it") }
         return (path, index)
       }
-      environment.transfers.start = { source, _ in
+      environment.fake.startTransfer = { source, _ in
         begun.value.withLock { $0 = ContentTransfer(source: source, line: "") }
       }
     }
@@ -137,7 +138,7 @@ struct ContentTests {
   @Test func `the wizard offers what is here, and what is published once somebody asks`() async throws {
     let (player, _) = await player(Size(width: 80, height: 24), [Self.old]) { _ in
     } _: { environment in
-      environment.transfers.published = { _ in [Self.old, Self.new] }
+      environment.fake.published = { _ in [Self.old, Self.new] }
     }
     await player.press(.c("2"), .c("c"))
     await player.type("plant")
@@ -152,7 +153,7 @@ struct ContentTests {
     let (player, _) = await player(Size(width: 80, height: 24), [Self.old]) { site in
       site.site.spec.downloads = downloads
     } _: { environment in
-      environment.transfers.published = { _ in [Self.new] }
+      environment.fake.published = { _ in [Self.new] }
     }
     await player.press(.c("2"), .c("c"))
     #expect(player.shows("v1.35.6") == (downloads == .allow))

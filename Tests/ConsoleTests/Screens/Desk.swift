@@ -1,9 +1,10 @@
 import EaselModel
+import EaselServices
 import EaselTerminal
-import EaselYAML
 import Synchronization
 
 @testable import EaselConsole
+@testable import EaselLocalServices
 
 /// What lies round a console in a test: an editor that types a prepared text, files, and settings that are kept.
 final class Desk: Sendable {
@@ -26,34 +27,22 @@ final class Desk: Sendable {
 
   func furnish(_ environment: inout ConsoleEnvironment) {
     environment.editor = ["vi"]
-    environment.temporaryFile = { name, text in
+    environment.fake.temporaryFile = { name, text in
       self.put(text, at: name)
       return name
     }
-    environment.readFile = { path in
+    environment.fake.readFile = { path in
       guard let text = self.file(path) else { throw EaselError(.notFound, "FileUnreadable", "there is no \(path)") }
       return text
     }
-    environment.filesNamed = { text in
+    environment.fake.filesNamed = { text in
       self.state.withLock { $0.files.keys.filter { $0.hasPrefix(text) }.sorted() }
     }
-    environment.writeFile = { path, text in self.put(text, at: path) }
-    environment.keepSettings = { settings in self.state.withLock { $0.settings.append(settings) } }
-    environment.localZone = { _ in LocalZone(offset: 3600, name: "CET") }
-    environment.definition = { (try? ManifestWriter.definition($0)) ?? "" }
-    environment.readDefinitions = { text, file in
-      do {
-        let objects = try ManifestReader.read(text: text, file: file).map { manifest in
-          DefinitionReading.Object(
-            record: manifest.record, statedGeneration: manifest.statedGeneration, placed: manifest.placed)
-        }
-        return DefinitionReading(objects: objects)
-      } catch let error as EaselError {
-        return DefinitionReading(problems: error.each)
-      } catch {
-        return DefinitionReading(problems: [EaselError(.failed, "Unreadable", "\(error)")])
-      }
-    }
+    environment.fake.writeFile = { path, text in self.put(text, at: path) }
+    environment.fake.keepSettings = { settings in self.state.withLock { $0.settings.append(settings) } }
+    environment.fake.localZone = { _ in LocalZone(offset: 3600, name: "CET") }
+    environment.fake.definition = YAMLManifestService().definition
+    environment.fake.readDefinitions = YAMLManifestService().parse
   }
 
   /// The editor: what a run of a program does to the files.

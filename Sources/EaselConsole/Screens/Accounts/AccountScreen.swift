@@ -1,11 +1,13 @@
 internal import EaselClusterAPI
 internal import EaselModel
+internal import EaselServices
 internal import EaselTerminal
 
 /// Adds an account in an environment, or gives one other credentials.
 struct AccountScreen: FormScreen {
   private var typed = WizardEnvironment()
   private let known: Account?
+  private let accounts: any AccountService
   private var site: SiteSnapshot?
   var form: Form
   private var touched: Set<String> = []
@@ -19,12 +21,14 @@ struct AccountScreen: FormScreen {
 
   init(_ surroundings: Surroundings, replacing known: Account? = nil) {
     self.known = known
+    accounts = surroundings.services.accounts
     site = surroundings.site?.snapshot
     (typed.isUsed, typed.isAnother) = (true, true)
     if let known {
       (typed.name, typed.account, typed.values) = (known.spec.environment, known.name, known.spec.values)
     }
     form = Form([])
+    typed.readFile(site, with: accounts)
     form = fields()
     validate()
   }
@@ -49,11 +53,11 @@ struct AccountScreen: FormScreen {
   mutating func validate() {
     let environment = typed.name
     for field in form.fields { typed.take(field) }
+    typed.readFile(site, with: accounts)
     if typed.name != environment {
       form = fields()
       form.focus(on: "environment")
     }
-    typed.readFile(site)
     for field in form.fields { form.setError(nil, for: field.id) }
     _ = typed.paths().show(typed.accountErrors(site), on: &form)
     let isTaken = site?.accounts.first(named: typed.account) != nil
@@ -69,7 +73,7 @@ struct AccountScreen: FormScreen {
     if action == "form.clear" { return startOver() }
     guard action == "form.next", asked == nil else { return [] }
     touched = Set(form.fields.map(\.id))
-    typed.readFile(site, again: true)
+    typed.readFile(site, with: accounts, again: true)
     validate()
     if let wrong = form.fields.first(where: { $0.error != nil }) {
       form.focus(on: wrong.id)

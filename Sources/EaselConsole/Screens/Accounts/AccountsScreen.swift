@@ -1,5 +1,6 @@
 internal import EaselClusterAPI
 internal import EaselModel
+internal import EaselServices
 internal import EaselTerminal
 
 /// An account or a management cluster, with the clusters that use it.
@@ -121,7 +122,7 @@ extension Surroundings {
       }
       return .account(
         await environment.onThread {
-          Result(doing: tr("asking")) { try environment.checkAccount(account, credentials) }
+          Result(doing: tr("asking")) { try environment.services.accounts.check(account, credentials: credentials) }
         })
     }
   }

@@ -1,4 +1,5 @@
 internal import EaselModel
+internal import EaselServices
 internal import EaselTerminal
 
 /// Adds a host over SSH: first its address, then its host key, which is stored only after confirmation.
@@ -53,14 +54,12 @@ struct AddHostScreen: FormScreen {
   private var place: String { address.address.isEmpty ? address.name : address.address }
 
   private func spec(hostKey: String?, login: HostLogin? = nil) -> Host.Spec {
-    let (name, address) = (form.text(of: "name"), form.text(of: "address"))
-    if isSimulated { return Host.Spec(transport: .simulated, address: address) }
-    let privilege = Host.Privilege(rawValue: form.text(of: "privilege")) ?? .root
-    return Host.Spec(
-      transport: .ssh, address: login?.address ?? address, sshHost: address.isEmpty ? name : nil,
-      port: Int(form.text(of: "port")).flatMap { $0 == 22 ? nil : $0 },
-      user: user.isEmpty ? nil : user, hostKey: hostKey,
-      privilege: privilege == .sudoPassword ? privilege : login.map { $0.isRoot ? .root : .sudo } ?? privilege)
+    if isSimulated { return Host.Spec(transport: .simulated, address: address.address) }
+    var spec = address.spec
+    spec.hostKey = hostKey
+    spec.privilege = Host.Privilege(rawValue: form.text(of: "privilege")) ?? .root
+    if let login { spec.apply(login) }
+    return spec
   }
 
   mutating func refresh(_ surroundings: Surroundings) {
@@ -113,19 +112,22 @@ struct AddHostScreen: FormScreen {
     isAsking = true
     return [
       .perform {
-        .hostKey(await Result(doing: tr("asking for the host key")) { try await environment.fetchHostKey(address) })
+        .hostKey(
+          await Result(doing: tr("asking for the host key")) {
+            try await environment.services.hosts.hostKey(at: address)
+          })
       }
     ]
   }
 
   /// A password is entered on the terminal, in the equivalent command.
   private func addOnTerminal(_ address: HostAddress, _ environment: ConsoleEnvironment) -> [Request] {
-    guard let program = environment.addHostProgram, !environment.isReadOnly, environment.hasTerminal else {
+    guard !environment.isReadOnly, environment.hasTerminal else {
       return [.say(tr("add it with: \(environment.program) host add ... --ask-sudo-password"), isProblem: true)]
     }
     return [
       .effect(
-        .runProgram(program(address)) { status in
+        .runProgram(environment.process.addHostCommand(for: address)) { status in
           .note(
             status == 0 ? tr("added \(address.name)") : tr("\(address.name) was not added"), isProblem: status != 0)
         }), .back,
@@ -146,7 +148,10 @@ struct AddHostScreen: FormScreen {
       let intent = Intent.addHost(name: name, spec: spec(hostKey: key), labels: [:])
       let (address, environment) = (self.address, surroundings.environment)
       let login = Request.perform {
-        .login(await Result(doing: tr("logging in")) { try await environment.logIn(address, key) })
+        .login(
+          await Result(doing: tr("logging in")) {
+            try await environment.services.hosts.logIn(to: address, trusting: key)
+          })
       }
       return [
         .ask(

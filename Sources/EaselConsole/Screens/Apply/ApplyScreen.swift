@@ -1,4 +1,5 @@
 internal import EaselModel
+internal import EaselServices
 internal import EaselTerminal
 
 /// Applies a file with definitions: shows its errors, or the plan of all changes as one.
@@ -65,8 +66,8 @@ struct ApplyScreen: ConsoleScreen {
         await environment.onThread {
           .definitions(
             Result(doing: tr("reading \(path)")) {
-              let text = try environment.readFile(path)
-              return (text, environment.readDefinitions(text, path))
+              let text = try environment.services.files.read(path: path)
+              return (text, environment.services.manifests.parse(text, file: path))
             })
         }
       }
@@ -131,7 +132,9 @@ struct ApplyScreen: ConsoleScreen {
     guard isTyping else { return pager.handle(key) ? [] : nil }
     if key == .tab {
       let (environment, text) = (surroundings.environment, form["path"]?.typed ?? "")
-      return [.perform { await environment.onThread { .files(environment.filesNamed(text), for: text) } }]
+      return [
+        .perform { await environment.onThread { .files(environment.services.files.completions(of: text), for: text) } }
+      ]
     }
     offered = []
     switch form.handle(key) {

@@ -1,4 +1,5 @@
 internal import EaselModel
+internal import EaselServices
 internal import EaselTerminal
 
 /// All clusters, one per line.
@@ -26,7 +27,7 @@ struct ClustersScreen: ListScreen {
 
   mutating func begin(_ surroundings: Surroundings) -> [Request] {
     createKey = surroundings.keys["clusters"].keys(for: "cluster.create").first?.label ?? ":create"
-    hasDraft = !surroundings.isReadOnly && surroundings.environment.draft(WizardDraft.key) != nil
+    hasDraft = !surroundings.isReadOnly && surroundings.services.drafts.text(named: WizardDraft.key) != nil
     return []
   }
 

@@ -1,4 +1,5 @@
 internal import EaselModel
+internal import EaselServices
 internal import EaselTerminal
 
 /// Which Kubernetes version is to be downloaded into the site's content store; how much it is and where it comes from is said before.
@@ -26,11 +27,13 @@ struct ContentDownloadScreen: FormScreen {
     if version.isEmpty { form.setError(tr("enter a version such as v1.35"), for: "version") }
     guard !version.isEmpty else { return [] }
     (isAsking, problem) = (true, nil)
-    let transfers = surroundings.environment.transfers
+    let transfers = surroundings.services.transfers
     return [
       .perform {
         await surroundings.environment.onThread {
-          .download(Result(doing: tr("checking the size of \(version)")) { try transfers.size(version, site) })
+          .download(
+            Result(doing: tr("checking the size of \(version)")) { try transfers.estimate(version: version, for: site) }
+          )
         }
       }
     ]

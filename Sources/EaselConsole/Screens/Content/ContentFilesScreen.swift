@@ -1,5 +1,6 @@
 internal import EaselModel
 internal import EaselPlans
+internal import EaselServices
 internal import EaselTerminal
 
 /// The files of the site's content, and whether they are what the index says.
@@ -48,7 +49,7 @@ struct ContentFilesScreen: ConsoleScreen {
   }
 
   mutating func begin(_ surroundings: Surroundings) -> [Request] {
-    marks = ContentMarks(text: surroundings.environment.draft(ContentMarks.key))
+    marks = ContentMarks(text: surroundings.services.drafts.text(named: ContentMarks.key))
     update()
     return []
   }
@@ -66,7 +67,7 @@ struct ContentFilesScreen: ConsoleScreen {
     guard var left = queue, let site = surroundings.site?.snapshot else { return [] }
     guard let item = left.popLast() else {
       queue = nil
-      surroundings.environment.keepDraft(ContentMarks.key, marks.text)
+      surroundings.services.drafts.save(marks.text, named: ContentMarks.key)
       let wrong = items.filter { marks[$0]?.problem != nil }.count
       return [
         .say(
@@ -81,7 +82,8 @@ struct ContentFilesScreen: ConsoleScreen {
     return [
       .perform {
         await environment.onThread {
-          switch Result(doing: tr("reading \(item.path)"), { try environment.verify(item, site) }) {
+          switch Result(doing: tr("reading \(item.path)"), { try environment.services.content.verify(item, in: site) })
+          {
           case .success: .verified(item, nil)
           case .failure(let error): .verified(item, error)
           }

@@ -1,5 +1,6 @@
 internal import EaselModel
 internal import EaselPlans
+internal import EaselServices
 internal import EaselTerminal
 
 /// A folder with content; its index is read before anything is changed.
@@ -53,7 +54,7 @@ struct ContentFolderScreen: FormScreen {
       return [
         .perform {
           await environment.onThread {
-            .folder(Result(doing: tr("reading \(folder)")) { try environment.readContent(folder) })
+            .folder(Result(doing: tr("reading \(folder)")) { try environment.services.content.inspect(folder: folder) })
           }
         }
       ]

@@ -1,5 +1,6 @@
 internal import EaselModel
 internal import EaselPlans
+internal import EaselServices
 internal import EaselTerminal
 
 /// What the site's hosts are supplied from: the Kubernetes versions that are here, whose signature they bear, and what is on its way.
@@ -66,7 +67,8 @@ struct ContentScreen: ConsoleScreen {
     return [
       .perform {
         await environment.onThread {
-          .content(Result(doing: tr("reading the content index")) { try environment.content(site) })
+          .content(
+            Result(doing: tr("reading the content index")) { try environment.services.content.content(of: site) })
         }
       }
     ]
@@ -74,9 +76,9 @@ struct ContentScreen: ConsoleScreen {
 
   mutating func refresh(_ surroundings: Surroundings) {
     guard let site = surroundings.site?.snapshot else { return }
-    folder = surroundings.environment.contentFolder(site)
+    folder = surroundings.services.content.folder(of: site)
     let before = transfer
-    transfer = surroundings.environment.transfers.current()
+    transfer = surroundings.services.transfers.current
     // What has come is in the index now.
     if before?.isUnderWay == true, !isMoving { asked = nil }
     list.update(content.map { ContentVersion.all(in: $0.index, site) } ?? [])
@@ -108,7 +110,7 @@ struct ContentScreen: ConsoleScreen {
       if isMoving { return [.say(tr("a transfer is already running: x stops it"), isProblem: false)] }
       return [.open(action == "content.import" ? ContentFolderScreen(.bringIn) : ContentDownloadScreen())]
     case "content.halt":
-      surroundings.environment.transfers.stop()
+      surroundings.services.transfers.cancel()
       return [.say(tr("stopped; repeat it to resume"), isProblem: false)]
     case "content.again":
       asked = nil

@@ -1,4 +1,5 @@
 internal import EaselModel
+internal import EaselServices
 internal import EaselTerminal
 
 /// Creates a cluster step by step, with a page for each pool, then the plan. Input is validated immediately and kept as
@@ -16,6 +17,7 @@ struct CreateWizardScreen: VersionForm {
   /// The values before it was cleared.
   private var setAside: WizardDraft?
   private var answers = WizardAnswers()
+  private let accounts: any AccountService
 
   var title: String { tr("Create a cluster") }
   var tab: RootTab { .clusters }
@@ -65,14 +67,15 @@ struct CreateWizardScreen: VersionForm {
 
   init(_ surroundings: Surroundings) {
     site = surroundings.site?.snapshot
+    accounts = surroundings.services.accounts
     offer = VersionOffer(surroundings)
     var fresh = WizardDraft()
-    fresh.version = Self.proposed(offer.all)?.description ?? ""
-    let free = site?.freeHosts.count ?? 0
-    fresh.pools[0].machines = free > 2 ? "2" : free > 1 ? "1" : "0"
-    let kept = WizardDraft(text: surroundings.environment.draft(WizardDraft.key))
+    fresh.version = fresh.proposedVersion(offer.catalog, site)?.description ?? ""
+    fresh.pools[0].machines = String(ClusterDefaults.suggestedWorkers(freeHosts: site?.freeHosts.count ?? 0))
+    let kept = WizardDraft(text: surroundings.services.drafts.text(named: WizardDraft.key))
     (isRestored, untouched, choices) = (kept != nil, fresh, kept ?? fresh)
     if let site { choices.keepHosts(of: site) }
+    choices.readCredentials(site, with: accounts)
     form = WizardForms.form(choices, offer, site: site)
     validate()
   }
@@ -83,7 +86,7 @@ struct CreateWizardScreen: VersionForm {
   }
 
   mutating func validate() {
-    choices.readCredentials(site)
+    choices.readCredentials(site, with: accounts)
     for field in form.fields { form.setError(nil, for: field.id) }
     let here = choices.errors(site).filter { WizardForms.step(of: $0.path, choices, site) == choices.step }
     _ = WizardForms.paths(choices, site).show(here, on: &form)
@@ -94,6 +97,7 @@ struct CreateWizardScreen: VersionForm {
 
   private mutating func show(step: Int) {
     choices.step = min(step, titles.count - 1)
+    choices.readCredentials(site, with: accounts)
     form = WizardForms.form(choices, offer, site: site)
     validate()
   }
@@ -107,8 +111,7 @@ struct CreateWizardScreen: VersionForm {
     case .unused: return nil
     case .changed:
       if let focused { touch(focused) }
-      WizardForms.take(form, into: &choices, site)
-      validate()
+      takeInput()
     case .moved:
       if let focused { touch(focused) }
       validate()
@@ -116,6 +119,19 @@ struct CreateWizardScreen: VersionForm {
     case .submitted: return next(surroundings)
     }
     return []
+  }
+
+  private var proposedVersion: String { choices.proposedVersion(offer.catalog, site)?.description ?? "" }
+
+  /// Copies the form into the draft. The version follows the profile, unless the user has chosen another one.
+  private mutating func takeInput() {
+    let (profile, isProposed) = (choices.profile, choices.version == proposedVersion)
+    WizardForms.take(form, into: &choices, site)
+    if choices.profile != profile {
+      if isProposed { choices.version = proposedVersion }
+      form["version"]?.value = WizardForms.versions(choices, offer, site)
+    }
+    validate()
   }
 
   private var titles: [String] { WizardForms.titles(choices, site) }
@@ -131,8 +147,9 @@ struct CreateWizardScreen: VersionForm {
   }
 
   private mutating func next(_ surroundings: Surroundings) -> [Request] {
+    if choices.step == 0, choices.version.isEmpty, offer.canLook { return offer.look(surroundings) }
     for field in form.fields { touched.insert(field.id) }
-    choices.readCredentials(site, again: true)
+    choices.readCredentials(site, with: accounts, again: true)
     validate()
     if let wrong = form.fields.first(where: { $0.error != nil }) {
       form.focus(on: wrong.id)
@@ -184,14 +201,13 @@ struct CreateWizardScreen: VersionForm {
   }
 
   mutating func showVersions() {
-    if choices.version.isEmpty { choices.version = Self.proposed(offer.all)?.description ?? "" }
+    if choices.version.isEmpty { choices.version = proposedVersion }
     show(step: choices.step)
   }
 
   mutating func paste(_ text: String) {
     if form.paste(text) == .changed {
-      WizardForms.take(form, into: &choices, site)
-      validate()
+      takeInput()
     }
   }
 
@@ -205,14 +221,5 @@ struct CreateWizardScreen: VersionForm {
     if isRestored { spans.append(Span(tr("   (your draft was kept)"), .muted)) }
     canvas.spans(spans, x: 1)
     form.draw(on: canvas.part(Rect(x: 1, y: 2, width: canvas.width - 2, height: canvas.height - 2)))
-  }
-}
-
-extension CreateWizardScreen {
-  /// The newest patch release of the fourth newest minor version: about a year old, with upgrades available.
-  static func proposed(_ versions: [KubernetesVersion]) -> KubernetesVersion? {
-    let minors = Set(versions.map(\.minor)).sorted(by: >)
-    guard let minor = minors.prefix(4).last else { return nil }
-    return versions.filter { $0.minor == minor }.max()
   }
 }

@@ -1,5 +1,6 @@
 internal import EaselClusterAPI
 internal import EaselModel
+internal import EaselServices
 internal import EaselTerminal
 
 /// What environments have answered about the choices of their fields. They are asked once, and only for the field with the focus.
@@ -27,7 +28,10 @@ struct WizardAnswers {
     return [
       .perform {
         await console.onThread {
-          .choices(Result(doing: tr("asking for \(question.choices)")) { try console.choices(question) }, question)
+          .choices(
+            Result(doing: tr("asking for \(question.choices)")) {
+              try console.services.accounts.choices(for: question)
+            }, question)
         }
       }
     ]

@@ -1,4 +1,5 @@
 internal import EaselModel
+internal import EaselServices
 internal import EaselTerminal
 import FoundationEssentials
 
@@ -13,7 +14,7 @@ struct WizardDraft: Codable, Sendable, Hashable {
   var podCIDR = Cluster.Network().podCIDR
   var serviceCIDR = Cluster.Network().serviceCIDR
   var endpoint = ""
-  var controlPlane = "1"
+  var controlPlane = String(Cluster.ControlPlane().replicas)
   var controlHosts: [String] = []
   /// At least one.
   var pools = [Pool()]
@@ -41,15 +42,15 @@ struct WizardDraft: Codable, Sendable, Hashable {
 
   /// A pool of workers, as typed.
   struct Pool: Codable, Sendable, Hashable {
-    var name = "workers"
+    var name = ClusterDefaults.poolName
     var machines = "1"
     var hosts: [String] = []
     /// `tier=web, zone=a`
     var labels = ""
     /// `dedicated=web:NoSchedule`
     var taints = ""
-    var maxUnavailable = "1"
-    var drainSeconds = "300"
+    var maxUnavailable = String(Cluster.Rollout().maxUnavailable)
+    var drainSeconds = String(Cluster.Rollout().drainTimeoutSeconds)
   }
 
   init() {}
@@ -65,9 +66,9 @@ struct WizardDraft: Codable, Sendable, Hashable {
   }
 
   /// Reads the credentials file of a new account, unless that was done.
-  mutating func readCredentials(_ site: SiteSnapshot?, again: Bool = false) {
+  mutating func readCredentials(_ site: SiteSnapshot?, with service: any AccountService, again: Bool = false) {
     // A draft without an environment stays as it is.
-    if environment.isUsed { environment.readFile(site, again: again) }
+    if environment.isUsed { environment.readFile(site, with: service, again: again) }
   }
 
   /// The definition of the cluster. Invalid versions and numbers become values that validation refuses.
@@ -78,28 +79,34 @@ struct WizardDraft: Codable, Sendable, Hashable {
       // A single pool without machines is left out.
       if self.pools.count == 1, size == 0, pool.hosts.isEmpty { return nil }
       return Cluster.Pool(
-        name: pool.name, replicas: size.replicas, maxReplicas: size.maxReplicas, hosts: pool.hosts,
+        name: pool.name, replicas: size.replicas, maxReplicas: size.maxReplicas,
+        hosts: environment.isUsed ? [] : pool.hosts,
         labels: pool.labelPairs.pairs, taints: pool.taintList.taints,
         rollout: Cluster.Rollout(
           maxUnavailable: Int(pool.maxUnavailable) ?? -1, drainTimeoutSeconds: Int(pool.drainSeconds) ?? -1))
     }
-    var spec = Cluster.Spec(
+    var request = ClusterRequest(
       profile: stored?.reference ?? Cluster.ProfileReference(name: profile, version: ""),
-      kubernetesVersion: KubernetesVersion(version) ?? KubernetesVersion(major: 0, minor: 0, patch: 0),
-      network: Cluster.Network(podCIDR: podCIDR, serviceCIDR: serviceCIDR),
-      controlPlane: Cluster.ControlPlane(
-        replicas: Int(controlPlane) ?? -1, hosts: controlHosts, endpoint: endpoint.isEmpty ? nil : endpoint),
-      pools: pools, variables: variables)
-    if let infrastructure = environment.infrastructure(site) {
-      (spec.mode, spec.infrastructure) = (.controller, infrastructure)
-      spec.controlPlane = Cluster.ControlPlane(replicas: spec.controlPlane.replicas)
-      for index in spec.pools.indices { spec.pools[index].hosts = [] }
+      version: KubernetesVersion(version) ?? KubernetesVersion(major: 0, minor: 0, patch: 0))
+    (request.podCIDR, request.serviceCIDR) = (podCIDR, serviceCIDR)
+    request.controlPlaneReplicas = Int(controlPlane) ?? -1
+    (request.pools, request.variables) = (pools, variables)
+    request.infrastructure = environment.infrastructure(site)
+    // With an environment, the wizard hides the fields for hosts and the endpoint.
+    if !environment.isUsed {
+      request.controlPlaneHosts = controlHosts
+      request.endpoint = endpoint.isEmpty ? nil : endpoint
     }
-    return spec
+    return request.spec
   }
 
   /// The chosen profile.
   func stored(_ site: SiteSnapshot?) -> Profile? { site?.profiles.first(meaning: profile) }
+
+  /// Nil if no known version fits the chosen profile.
+  func proposedVersion(_ catalog: VersionCatalog, _ site: SiteSnapshot?) -> KubernetesVersion? {
+    catalog.proposal(allowed: stored(site)?.spec.minors).version
+  }
 
   func changes(_ site: SiteSnapshot?) -> ChangeSet {
     var changes = ChangeSet(.createCluster(name: name, spec: spec(site), labels: [:]))

@@ -40,7 +40,7 @@ extension WizardEnvironment {
       EaselTerminal.Field(
         "credentialsFile", tr("Credentials"), .text(TextField(credentialsFile, limit: 400)),
         help: tr("The path of \(needed.file.title). The credentials are stored encrypted."),
-        standard: needed.file.usualPath() ?? ""))
+        standard: defaultPath ?? ""))
     for key in needed.file.canBeTyped ? needed.keys : [] {
       fields.append(
         EaselTerminal.Field(

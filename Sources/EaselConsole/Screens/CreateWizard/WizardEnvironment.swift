@@ -1,7 +1,7 @@
 internal import EaselClusterAPI
 internal import EaselModel
+internal import EaselServices
 internal import EaselTerminal
-import FoundationEssentials
 
 /// Where Cluster API creates the machines of a new cluster, as typed.
 struct WizardEnvironment: Codable, Sendable, Hashable {
@@ -92,20 +92,23 @@ struct WizardEnvironment: Codable, Sendable, Hashable {
   }
 
   /// - Parameter again: also if it was read before.
-  mutating func readFile(_ site: SiteSnapshot?, again: Bool = false) {
+  mutating func readFile(_ site: SiteSnapshot?, with service: any AccountService, again: Bool = false) {
     guard isNew(site), !Self.isSimulated(site), let usual = environment.credentials?.file else { return }
     if !again, file.environment == name, file.typed == credentialsFile { return }
-    let path = credentialsFile.isEmpty ? usual.usualPath() : credentialsFile
+    let defaultPath = service.defaultPath(of: usual)
+    let path = credentialsFile.isEmpty ? defaultPath : credentialsFile
     file = ReadFile(
-      environment: name, typed: credentialsFile, path: path,
-      text: path.flatMap { try? String(contentsOfFile: $0, encoding: .utf8) })
+      environment: name, typed: credentialsFile, defaultPath: defaultPath, path: path,
+      text: path.flatMap(service.readCredentials))
   }
+
+  /// The credentials file of the environment's own tools, as `readFile` found it.
+  var defaultPath: String? { file.defaultPath }
 
   /// What to ask the environment for choices; nil as long as a value or the credentials are missing for it.
   func question(_ choices: Choices, _ site: SiteSnapshot?) -> ChoicesQuestion? {
     var question = ChoicesQuestion(
-      environment: name, choices: choices.name, values: values.filter { choices.needs.contains($0.key) },
-      credentials: [:])
+      environment: name, choices: choices.name, values: values.filter { choices.needs.contains($0.key) })
     guard question.values.count == choices.needs.count else { return nil }
     guard isNew(site) else {
       question.account = accountName(site)
@@ -158,6 +161,7 @@ struct WizardEnvironment: Codable, Sendable, Hashable {
 private struct ReadFile: Sendable, Hashable {
   var environment = ""
   var typed = ""
+  var defaultPath: String?
   var path: String?
   var text: String?
 

@@ -1,4 +1,5 @@
 internal import EaselModel
+internal import EaselServices
 internal import EaselTerminal
 
 /// Converts between the wizard's draft and its forms.
@@ -81,10 +82,6 @@ enum WizardForms {
           profile.name, "\(profile.stack) \(profile.spec.version)", detail: tr("Kubernetes \(profile.kubernetesWords)"))
     }
     let chosen = draft.stored(site)?.name ?? draft.profile
-    let version: FieldValue =
-      offer.all.isEmpty
-      ? .text(TextField(draft.version, limit: 40))
-      : .choice(Choice(offer.all.map { offer.option($0) }, chosen: [draft.version]))
     return Form([
       Field(
         "name", tr("Name"), .text(TextField(draft.name, limit: 60)),
@@ -94,7 +91,7 @@ enum WizardForms {
         "profile", tr("Profile"), .choice(Choice(profiles, chosen: [chosen])),
         help: tr("The stack of layers on top of Kubernetes, and the Kubernetes versions that it supports.")),
       Field(
-        "version", tr("Kubernetes "), version,
+        "version", tr("Kubernetes "), versions(draft, offer, site),
         help: tr("Later upgrades go one minor version at a time; a downgrade is not possible."), placeholder: "v1.31.4"),
       Field(
         "cloud", tr("Environment"), .flag(draft.environment.isUsed),
@@ -102,6 +99,14 @@ enum WizardForms {
           "Yes creates the machines in an environment such as AWS, which the last pages ask for. No uses your hosts."),
         keys: tr("Space toggles it."), isPermanent: true),
     ])
+  }
+
+  /// A list of the known versions; a text field if there are none.
+  static func versions(_ draft: WizardDraft, _ offer: VersionOffer, _ site: SiteSnapshot?) -> FieldValue {
+    var versions = Set(offer.catalog.all)
+    if let proposed = draft.proposedVersion(offer.catalog, site) { versions.insert(proposed) }
+    if versions.isEmpty { return .text(TextField(draft.version, limit: 40)) }
+    return .choice(Choice(versions.sorted().map { offer.option($0) }, chosen: [draft.version]))
   }
 
   private static func network(_ draft: WizardDraft) -> Form {

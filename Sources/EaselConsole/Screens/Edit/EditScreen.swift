@@ -1,4 +1,5 @@
 internal import EaselModel
+internal import EaselServices
 internal import EaselTerminal
 
 /// Edits a cluster's definition in the user's editor, then shows its errors by line, or the comparison and the plan.
@@ -46,7 +47,7 @@ struct EditScreen: ConsoleScreen {
   mutating func begin(_ surroundings: Surroundings) -> [Request] {
     guard base == nil, let cluster = surroundings.site?.cluster(name) else { return [] }
     base = cluster
-    if let kept = surroundings.environment.draft("edit-\(name)"), !kept.isEmpty {
+    if let kept = surroundings.services.drafts.text(named: "edit-\(name)"), !kept.isEmpty {
       text = kept
       state = .kept
       return []
@@ -65,13 +66,14 @@ struct EditScreen: ConsoleScreen {
       state = .failed(External.needsTerminal(environment.editor.first ?? "$EDITOR") + "; " + otherwise)
       return []
     }
-    guard !environment.editor.isEmpty, let write = environment.temporaryFile else {
+    guard !environment.editor.isEmpty else {
       state = .failed(tr("no editor is set: set $VISUAL or $EDITOR") + "; " + otherwise)
       return []
     }
     guard let cluster = surroundings.site?.cluster(name) ?? base else { return [.back] }
     if text == nil { base = cluster }
-    let content = text ?? header(cluster) + environment.definition(cluster)
+    let content = text ?? header(cluster) + environment.services.manifests.definition(of: cluster)
+    let write = environment.services.drafts.temporaryFile
     switch Result(doing: tr("writing a file for the editor"), { try write("edit-\(name).yaml", content) }) {
     case .failure(let error):
       state = .failed(error.message)
@@ -128,8 +130,8 @@ struct EditScreen: ConsoleScreen {
           await environment.onThread {
             .definitions(
               Result(doing: tr("reading the edited text")) {
-                let text = try environment.readFile(path)
-                return (text, environment.readDefinitions(text, "line"))
+                let text = try environment.services.files.read(path: path)
+                return (text, environment.services.manifests.parse(text, file: "line"))
               })
           }
         }
@@ -154,7 +156,7 @@ struct EditScreen: ConsoleScreen {
       return []
     case .success(let spec) where spec == base.spec:
       text = nil
-      surroundings.environment.keepDraft("edit-\(name)", nil)
+      surroundings.services.drafts.save(nil, named: "edit-\(name)")
       return [.back, .say(tr("nothing has changed"), isProblem: false)]
     case .success(let spec):
       state = .ready
@@ -181,7 +183,7 @@ struct EditScreen: ConsoleScreen {
       return edit(surroundings)
     case "edit.restart":
       text = nil
-      surroundings.environment.keepDraft("edit-\(name)", nil)
+      surroundings.services.drafts.save(nil, named: "edit-\(name)")
       return edit(surroundings)
     default: return []
     }

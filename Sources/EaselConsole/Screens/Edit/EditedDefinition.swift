@@ -1,4 +1,5 @@
 internal import EaselModel
+internal import EaselServices
 internal import EaselTerminal
 
 /// All errors in a text.

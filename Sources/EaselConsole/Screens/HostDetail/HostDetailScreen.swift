@@ -1,5 +1,6 @@
 internal import EaselModel
 internal import EaselPlans
+internal import EaselServices
 internal import EaselTerminal
 
 /// One host: conditions, inventory, units with live logs, tasks and definition.
@@ -161,7 +162,7 @@ struct HostDetailScreen: ListTabsScreen {
     case .overview: lines = HostPages.overview(host, site)
     case .hardware: lines = HostPages.hardware(host, site)
     case .events: events.update(site.events(about: name, kind: .host))
-    case .yaml: lines = Pager(text: surroundings.environment.manifest(Record(host))).lines
+    case .yaml: lines = Pager(text: surroundings.services.manifests.manifest(of: Record(host))).lines
     case .units: units.refresh(at: now)
     case .logs: break
     case .tasks:

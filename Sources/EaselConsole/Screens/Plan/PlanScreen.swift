@@ -1,4 +1,5 @@
 internal import EaselModel
+internal import EaselServices
 internal import EaselSimulation
 internal import EaselTerminal
 
@@ -136,7 +137,8 @@ struct PlanScreen: ConsoleScreen {
     return [
       .perform {
         await environment.onThread {
-          .plans(Result(doing: tr("making the plan")) { try environment.preview(changes, site, false) })
+          .plans(
+            Result(doing: tr("making the plan")) { try environment.plans(for: changes, in: site, detailed: false) })
         }
       }
     ]
@@ -275,7 +277,7 @@ struct PlanScreen: ConsoleScreen {
       ]
     case "plan.command":
       let command = CommandText.text(
-        changes, site: surroundings.site?.snapshot, definition: surroundings.environment.definition)
+        changes, site: surroundings.site?.snapshot, definition: surroundings.services.manifests.definition)
       return command.contains(where: \.isNewline)
         ? [.open(TextScreen(command, title: tr("The command that does the same"), tab: tab))]
         : [.say("$ " + command, isProblem: false)]

@@ -100,7 +100,10 @@ struct PlanStepsScreen: ConsoleScreen {
       return [
         .perform {
           await environment.onThread {
-            .plans(Result(doing: tr("making the full plan")) { try environment.preview(changes, site, true) })
+            .plans(
+              Result(doing: tr("making the full plan")) {
+                try environment.plans(for: changes, in: site, detailed: true)
+              })
           }
         }
       ]

@@ -1,5 +1,6 @@
 internal import EaselEngine
 internal import EaselModel
+internal import EaselServices
 internal import EaselTerminal
 
 /// Scales a cluster by role and pool. Unsafe numbers are refused immediately.
@@ -18,7 +19,7 @@ struct ScaleScreen: FormScreen {
   init(_ cluster: Cluster) {
     self.cluster = cluster
     var pools = cluster.spec.pools
-    if pools.isEmpty { pools = [Cluster.Pool(name: "workers", replicas: 0)] }
+    if pools.isEmpty { pools = [Cluster.Pool(name: ClusterDefaults.poolName, replicas: 0)] }
     form = Form(
       [
         Field(
@@ -40,7 +41,7 @@ struct ScaleScreen: FormScreen {
 
   private var spec: Cluster.Spec? {
     guard let site, let control = Int(form.text(of: "controlPlane")) else { return nil }
-    let names = cluster.spec.pools.isEmpty ? ["workers"] : cluster.spec.pools.map(\.name)
+    let names = cluster.spec.pools.isEmpty ? [ClusterDefaults.poolName] : cluster.spec.pools.map(\.name)
     var pools: [(name: String, size: PoolSize)] = []
     for (index, name) in names.enumerated() {
       guard let size = PoolSize(form.text(of: "pool\(index)")) else { return nil }

@@ -1,4 +1,5 @@
 internal import EaselModel
+internal import EaselServices
 internal import EaselTerminal
 
 /// A line of the settings: a heading, a fact, or a setting.
@@ -58,7 +59,9 @@ enum SettingRows {
         tr("\(site.capacity.free) free"), hint: tr("Enter lists them"))
       engine(site, surroundings, &rows)
       if !site.isSimulated {
-        choice("settings.content", tr("Content"), environment.contentFolder(site.snapshot), hint: tr("Enter opens it"))
+        choice(
+          "settings.content", tr("Content"), environment.services.content.folder(of: site.snapshot),
+          hint: tr("Enter opens it"))
         choice(
           "settings.downloads", tr("Downloads"), words(site.snapshot.site.spec.downloads), hint: tr("Enter chooses"))
       }
@@ -66,7 +69,7 @@ enum SettingRows {
       fact(tr("Kubernetes versions"), offered.isEmpty ? tr("none") : tr("\(offered.count) versions"), range(offered))
       fact(tr("Created"), Words.momentAndZone(site.snapshot.site.metadata.createdAt))
     }
-    let about = environment.about()
+    let about = environment.process.about
     if !about.isEmpty {
       heading(tr("About"))
       for line in about { fact(line.label, line.value) }
@@ -77,7 +80,7 @@ enum SettingRows {
   private static func engine(_ site: SiteView, _ surroundings: Surroundings, _ rows: inout [SettingRow]) {
     let lease = site.snapshot.lease
     if site.snapshot.engineRuns {
-      if let leader = surroundings.environment.leader(lease.holder) {
+      if let leader = surroundings.services.site.leader(holder: lease.holder) {
         // Processes use real time, even on a simulated site.
         let (since, age) = (leader.startedAt, Words.age(leader.startedAt, at: surroundings.environment.clock()))
         rows.append(
@@ -100,7 +103,7 @@ enum SettingRows {
       rows.append(
         SettingRow(
           label: tr("Lease epoch"), value: "\(lease.epoch)", note: tr("increases with each new leader")))
-    } else if surroundings.isReadOnly || surroundings.environment.startEngine == nil {
+    } else if surroundings.isReadOnly {
       rows.append(SettingRow(label: tr("Engine"), value: tr("none running"), style: .muted))
     } else {
       let waits = site.unfinished.count(where: \.status.phase.isMoving)

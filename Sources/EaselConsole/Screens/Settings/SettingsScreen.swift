@@ -1,4 +1,5 @@
 internal import EaselModel
+internal import EaselServices
 internal import EaselTerminal
 
 /// The site, its engine and the console's settings.
@@ -27,7 +28,9 @@ struct SettingsScreen: ConsoleScreen {
   private var choices: [Int] { rows.indices.filter { rows[$0].action != nil } }
 
   mutating func begin(_ surroundings: Surroundings) -> [Request] {
-    if versions == nil, let site = surroundings.site { versions = surroundings.environment.versions(site.snapshot) }
+    if versions == nil, let site = surroundings.site {
+      versions = surroundings.services.versions.localVersions(in: site.snapshot)
+    }
     refresh(surroundings)
     return []
   }

@@ -8,10 +8,12 @@ struct ThemeScreen: ConsoleScreen {
   private var isKept = false
 
   init(_ surroundings: Surroundings) {
-    let names = surroundings.environment.themeNames
+    let names = surroundings.environment.preferences.themeNames
     before = surroundings.settings.theme ?? (names.contains("default") ? "default" : names.first ?? "")
     let options = names.map { name in
-      Option(name, name, detail: (try? surroundings.environment.theme(name))?.summary ?? tr("cannot be read"))
+      Option(
+        name, name,
+        detail: (try? surroundings.environment.preferences.theme(named: name))?.summary ?? tr("cannot be read"))
     }
     choice = Choice(options, chosen: [before])
   }
@@ -29,7 +31,9 @@ struct ThemeScreen: ConsoleScreen {
   }
 
   private func preview(_ name: String, _ surroundings: Surroundings) -> [Request] {
-    switch Result(doing: tr("loading the theme \(name)"), { try surroundings.environment.theme(name) }) {
+    switch Result(
+      doing: tr("loading the theme \(name)"), { try surroundings.environment.preferences.theme(named: name) })
+    {
     case .success(let theme): [.effect(.setTheme(theme))]
     case .failure(let error): [.say(error.message, isProblem: true)]
     }

@@ -1,4 +1,5 @@
 internal import EaselModel
+internal import EaselServices
 internal import EaselTerminal
 
 /// Creates the first site after a confirmation.
@@ -31,7 +32,12 @@ struct SiteMaking {
         Dialog(tr("Create this site?"), body: body + [[]], confirm: tr("Create it")),
         [
           .say(tr("Creating the site ..."), isProblem: false),
-          .perform { .site(await Result(doing: tr("creating the site")) { try await environment.createSite(site) }) },
+          .perform {
+            .site(
+              await Result(doing: tr("creating the site")) {
+                try await environment.services.site.create(site, as: environment.actor)
+              })
+          },
         ])
     ]
   }

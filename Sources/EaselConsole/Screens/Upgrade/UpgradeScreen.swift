@@ -1,4 +1,5 @@
 internal import EaselModel
+internal import EaselServices
 internal import EaselTerminal
 
 /// Upgrades a cluster; offers only versions that it can be upgraded to.
@@ -8,6 +9,8 @@ struct UpgradeScreen: VersionForm {
   var offer: VersionOffer
   /// The nodes that an abort or a skip left at another version.
   private let behind: [Machine]
+  /// The range of the cluster's profile.
+  private let allowed: KubernetesMinors?
   var title: String { tr("Upgrade \(cluster.name)") }
   var tab: RootTab { .clusters }
   var steps: FormSteps { .only(tr("plan")) }
@@ -16,16 +19,17 @@ struct UpgradeScreen: VersionForm {
     self.cluster = cluster
     offer = VersionOffer(surroundings)
     behind = surroundings.site?.snapshot.behind(cluster) ?? []
+    allowed = surroundings.site?.profile(cluster.spec.profile)?.spec.minors
     form = Form([])
     showVersions()
   }
 
-  private var isChoice: Bool { !offer.all.isEmpty }
+  private var isChoice: Bool { !offer.catalog.all.isEmpty }
 
   mutating func showVersions() {
     let unfinished = behind.isEmpty ? nil : cluster.spec.kubernetesVersion
-    let reachable = Self.reachable(from: cluster.spec, among: offer.all)
-    let proposed = unfinished ?? reachable.last
+    let reachable = offer.catalog.upgrades(of: cluster.spec, allowed: allowed)
+    let proposed = unfinished ?? offer.catalog.upgradeProposal(for: cluster.spec, allowed: allowed)
     let help =
       tr(
         """
@@ -59,16 +63,6 @@ struct UpgradeScreen: VersionForm {
           placeholder: "v1.\(cluster.spec.kubernetesVersion.minor + 1).0")
       ])
     }
-  }
-
-  /// The allowed versions, oldest first.
-  static func reachable(from spec: Cluster.Spec, among known: [KubernetesVersion]) -> [KubernetesVersion] {
-    known.filter { version in
-      var wanted = spec
-      wanted.kubernetesVersion = version
-      return version > spec.kubernetesVersion && version.minor <= spec.kubernetesVersion.minor + 1
-        && ClusterValidation.checkChange(from: spec, to: wanted).isEmpty
-    }.sorted()
   }
 
   mutating func validate() { _ = wanted() }

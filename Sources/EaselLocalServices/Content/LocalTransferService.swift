@@ -1,13 +1,13 @@
-import EaselConsole
 import EaselContent
 import EaselModel
 import EaselPlans
 import EaselProcess
 import EaselRuntime
+import EaselServices
 import Synchronization
 
 /// Brings content into a site's store while the console goes on: on a thread of its own, one transfer at a time.
-final class TransferDesk: Sendable {
+package final class LocalTransferService: TransferService {
   private struct Running {
     var source: ContentTransfer.Source
     var progress: Progress
@@ -17,27 +17,22 @@ final class TransferDesk: Sendable {
   private let directory: StateDirectory
   private let running = Mutex<Running?>(nil)
 
-  init(_ directory: StateDirectory) { self.directory = directory }
+  package init(_ directory: StateDirectory) { self.directory = directory }
 
-  /// The desk as the console knows it.
-  var transfers: ContentTransfers {
-    var transfers = ContentTransfers()
-    transfers.current = { [self] in
-      running.withLock { $0 }.map { ContentTransfer(source: $0.source, line: $0.progress.line(), end: $0.end) }
-    }
-    transfers.stop = { [self] in running.withLock { $0?.progress.stop() } }
-    transfers.start = { [self] source, site in try start(source, site) }
-    transfers.size = { [directory] version, site in
-      let upstream = Upstream(directory: directory, site: site.site)
-      let exact = try KubernetesVersion(version) ?? upstream.newest(VersionWish(version))
-      let words = try upstream.downloads(site.architectures.map { "\(exact)-\($0)" })
-      return ("\(exact)", words.joined(separator: "; "))
-    }
-    transfers.published = { [directory] site in try Upstream(directory: directory, site: site.site).published() }
-    return transfers
+  package var current: ContentTransfer? {
+    running.withLock { $0 }.map { ContentTransfer(source: $0.source, line: $0.progress.line(), end: $0.end) }
   }
 
-  private func start(_ source: ContentTransfer.Source, _ site: SiteSnapshot) throws {
+  package func cancel() { running.withLock { $0?.progress.stop() } }
+
+  package func estimate(version: String, for site: SiteSnapshot) throws -> (version: String, words: String) {
+    let upstream = Upstream(directory: directory, site: site.site)
+    let exact = try KubernetesVersion(version) ?? upstream.newest(VersionWish(version))
+    let words = try upstream.downloads(site.architectures.map { "\(exact)-\($0)" })
+    return ("\(exact)", words.joined(separator: "; "))
+  }
+
+  package func start(_ source: ContentTransfer.Source, into site: SiteSnapshot) throws {
     let folder = directory.contentFolder(of: site.site)
     let trust = try TrustList(state: directory.path)
     switch source {
@@ -67,7 +62,7 @@ final class TransferDesk: Sendable {
   ) {
     running.withLock { $0 = Running(source: source, progress: progress) }
     onOwnThread { [self] in
-      let end = Result { try work() }.mapError(asEaselError)
+      let end = Result { try work() }.mapError(EaselError.init(wrapping:))
       running.withLock { if $0?.progress === progress { $0?.end = end } }
     }
   }
@@ -75,7 +70,7 @@ final class TransferDesk: Sendable {
 
 extension SiteSnapshot {
   /// Of the site's hosts, as content names them; this machine's where nothing is known of any.
-  var architectures: [String] {
+  package var architectures: [String] {
     let known = Set(hosts.compactMap(\.status.inventory?.architecture).map(ContentIndex.architecture))
     return known.isEmpty ? [Pull.ownArchitecture] : known.sorted()
   }

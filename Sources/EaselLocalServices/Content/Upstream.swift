@@ -1,9 +1,9 @@
 import EaselContent
-import EaselEngine
 import EaselModel
 import EaselPlans
 import EaselProcess
 import EaselRuntime
+import EaselServices
 import Synchronization
 
 /// What a site can have from upstream: asked of the sources when somebody wants to know, and remembered for a while.
@@ -20,10 +20,7 @@ struct Upstream: Sendable {
   ///
   /// - Throws: `ContentMissing` (refused) where nothing may be downloaded, or `DownloadFailed`, both with how to carry it there.
   func newest(_ wish: VersionWish) throws -> KubernetesVersion {
-    if site.spec.simulation != nil {
-      let published = ContentIndex.syntheticVersions.last { $0.minor == wish.minor }
-      return published ?? KubernetesVersion(major: 1, minor: wish.minor, patch: 0)
-    }
+    if site.spec.simulation != nil { return VersionCatalog.simulatedPatch(of: wish.minor) }
     guard site.spec.downloads != .forbid else {
       throw EaselError(
         .refused, "ContentMissing", "there is no Kubernetes \(wish) here, and downloads are forbidden in this site",
@@ -34,10 +31,9 @@ struct Upstream: Sendable {
     return try carrying("\(wish)") { try pull.exactVersions()[0] }
   }
 
-  /// The newest patch of each minor that this build supports and that is published, oldest first.
-  func published() throws -> [KubernetesVersion] {
-    // Who upgrades goes from minor to minor, and upstream cares for the last few only.
-    let wishes = try KubernetesMinor.known.suffix(7).map { try VersionWish("v1.\($0.number)") }
+  /// The newest patch release of each of these minors that is published, oldest first.
+  func published(minors: Set<Int>) throws -> [KubernetesVersion] {
+    let wishes = try minors.sorted().map { try VersionWish("v1.\($0)") }
     let environment = ProcessEnvironment.current()
     let sources = try Sources(file: nil, environment: environment)
     return try carrying("\(wishes[wishes.count - 1])") {
@@ -74,7 +70,7 @@ struct Upstream: Sendable {
       "checking the size of \(item.isHelm ? "" : "Kubernetes ")\(item.name) at \(pull.hosts.joined(separator: ", "))")
     pull.here = (try? ContentDirectory(path: directory.contentFolder(of: site)))?.present ?? []
     let answer = Result { [pull] in try carrying(item.isHelm ? "--profile PROFILE" : item.name) { try pull.estimate() }
-    }.mapError(asEaselError)
+    }.mapError(EaselError.init(wrapping:))
     Self.known.withLock { $0[key] = (now, answer) }
     return try answer.get()
   }
@@ -92,39 +88,5 @@ struct Upstream: Sendable {
       error.advice += "; or, " + ContentAdvice.carry(what)
       throw error
     }
-  }
-}
-
-/// The version that a command line means: as it is said, the newest patch of a minor, or else the newest that this build supports. What
-/// is here comes before what would have to be fetched.
-///
-/// - Parameter allowed: the minors to choose from where the command line names no version.
-func kubernetesVersion(
-  _ invocation: Invocation, in gate: LocalSiteAccess, allowed: KubernetesMinors? = nil
-) throws -> KubernetesVersion {
-  let text = invocation.value("version")
-  if let exact = text.flatMap({ KubernetesVersion($0) }) { return exact }
-  let wish = try text.map { text in
-    do { return try VersionWish(text) } catch {
-      throw invocation.usage("--version takes a Kubernetes version such as v1.35 or v1.35.6, not \"\(text)\"")
-    }
-  }
-  let snapshot = try gate.snapshot()
-  let here = installableVersions(snapshot, gate.directory).filter {
-    if let wish { $0.minor == wish.minor } else { allowed?.contains($0) ?? true }
-  }
-  if let newest = here.last(where: \.isSupported) { return newest }
-  let upstream = Upstream(directory: gate.directory, site: snapshot.site) { Terminal.err($0) }
-  let newest = min(KubernetesMinor.newest.number, allowed?.last ?? .max)
-  return try upstream.newest(wish ?? VersionWish("v1.\(newest)"))
-}
-
-/// Waits for hosts that are just being added, where a cluster needs them: a plan without them would say nothing.
-func waitForHosts(_ count: Int, in gate: LocalSiteAccess) throws {
-  let snapshot = try gate.snapshot()
-  guard snapshot.freeHosts.count < count else { return }
-  for operation in snapshot.operations where operation.spec.verb == .addHost && operation.status.phase.isMoving {
-    var follower = OperationFollower(gate: gate, timeoutSeconds: nil, stream: 2, isNew: false)
-    _ = try follower.follow(ObjectReference(operation))
   }
 }

@@ -1,0 +1,13 @@
+import EaselServices
+
+extension Services {
+  /// The services of a site on this machine.
+  package static func local(_ site: LocalSiteService) -> Services {
+    let directory = site.directory
+    return Services(
+      site: site, planner: LocalPlanService(directory), versions: LocalVersionService(directory),
+      content: LocalContentService(directory: directory), transfers: LocalTransferService(directory),
+      hosts: LocalHostService(directory), accounts: LocalAccountService(directory), manifests: YAMLManifestService(),
+      files: LocalFileService(), drafts: Drafts(directory))
+  }
+}

@@ -1,0 +1,31 @@
+import EaselModel
+import EaselRuntime
+import EaselServices
+import EaselSimulation
+
+/// Plans changes against the site's content, with an estimate of the downloads that they need.
+package struct LocalPlanService: PlanService {
+  private let directory: StateDirectory
+  private let log: @Sendable (String) -> Void
+
+  /// - Parameter log: receives a line before each request to upstream.
+  package init(_ directory: StateDirectory, log: @escaping @Sendable (String) -> Void = { _ in }) {
+    (self.directory, self.log) = (directory, log)
+  }
+
+  package func plans(
+    for intents: [Intent], in snapshot: SiteSnapshot, as actor: Actor, detailed: Bool,
+    locate: (Int, EaselError) -> EaselError
+  ) throws -> [PlanPreview] {
+    var plans = try Preview.of(
+      intents, as: actor, in: snapshot, content: { try directory.content(for: $0, in: snapshot) },
+      tellsPlans: detailed, placing: locate)
+    let upstream = Upstream(directory: directory, site: snapshot.site, tell: log)
+    for index in plans.indices {
+      do { plans[index].downloads = try upstream.downloads(plans[index].fetches) } catch let error as EaselError {
+        throw locate(index, error)
+      }
+    }
+    return plans
+  }
+}

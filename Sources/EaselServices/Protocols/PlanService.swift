@@ -1,0 +1,16 @@
+import EaselModel
+import EaselSimulation
+
+/// Plans changes by running the engine on a copy of the site.
+package protocol PlanService: Sendable {
+  /// Plans each intent on the result of the previous ones. Blocks.
+  ///
+  /// - Parameters:
+  ///   - detailed: includes the host plan of each task.
+  ///   - locate: adds a source location to the error of the intent at an index.
+  /// - Throws: the error that submitting the intents would throw.
+  func plans(
+    for intents: [Intent], in site: SiteSnapshot, as actor: Actor, detailed: Bool,
+    locate: (Int, EaselError) -> EaselError
+  ) throws -> [PlanPreview]
+}

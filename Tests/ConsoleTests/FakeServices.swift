@@ -1,0 +1,140 @@
+import EaselClusterAPI
+import EaselModel
+import EaselPlans
+import EaselServices
+import EaselSimulation
+import EaselTerminal
+import FoundationEssentials
+
+@testable import EaselConsole
+
+/// The console's dependencies in memory. Plans come from the real engine; a test replaces the responses that it is about.
+struct FakeServices: Sendable {
+  private static let unavailable = EaselError(.failed, "Unavailable", "this test does not provide it")
+
+  var createSite: @Sendable (SiteChoice) async throws -> any SiteAccess = { _ in throw unavailable }
+  var startEngine: @Sendable () throws -> Void = {}
+  var leader: @Sendable (String) -> (process: Int, startedAt: Timestamp)? = { _ in nil }
+  var isLeaderGone: @Sendable (Lease) -> Bool = { _ in false }
+  var otherBuild: @Sendable (String) -> OtherBuild? = { _ in nil }
+  var preview: (@Sendable ([Intent]) throws -> [PlanPreview])?
+  var versions: @Sendable (SiteSnapshot) -> [KubernetesVersion] = {
+    $0.site.spec.simulation == nil ? [] : VersionCatalog.simulatedVersions
+  }
+  var published: @Sendable (SiteSnapshot) throws -> [KubernetesVersion] = { _ in [] }
+  var contentFolder: @Sendable (SiteSnapshot) -> String = { $0.site.spec.contentDirectory ?? "" }
+  var content: @Sendable (SiteSnapshot) throws -> SiteContent = {
+    SiteContent(path: $0.site.spec.contentDirectory ?? "", index: ContentIndex())
+  }
+  var readContent: @Sendable (String) throws -> (path: String, index: ContentIndex) = { _ in throw unavailable }
+  var verify: @Sendable (ContentIndex.Item, SiteSnapshot) throws -> Void = { _, _ in }
+  var transfer: @Sendable () -> ContentTransfer? = { nil }
+  var size: @Sendable (String, SiteSnapshot) throws -> (version: String, words: String) = { _, _ in throw unavailable }
+  var startTransfer: @Sendable (ContentTransfer.Source, SiteSnapshot) throws -> Void = { _, _ in throw unavailable }
+  var stopTransfer: @Sendable () -> Void = {}
+  var fetchHostKey: @Sendable (HostAddress) async throws -> String = { _ in throw unavailable }
+  var choices: @Sendable (ChoicesQuestion) throws -> [Choices.Item] = { _ in throw unavailable }
+  var definition: @Sendable (Cluster) -> String = { json(Record($0)) }
+  var readDefinitions: @Sendable (String, String) -> DefinitionReading = { _, _ in .init(problems: [unavailable]) }
+  var readFile: @Sendable (String) throws -> String = { _ in throw unavailable }
+  var writeFile: @Sendable (String, String) throws -> Void = { _, _ in throw unavailable }
+  var saveFile: @Sendable (String, String) throws -> String = { _, _ in throw unavailable }
+  var temporaryFile: @Sendable (String, String) throws -> String = { _, _ in throw unavailable }
+  var filesNamed: @Sendable (String) -> [String] = { _ in [] }
+  var keepDraft: @Sendable (String, String?) -> Void = { _, _ in }
+  var draft: @Sendable (String) -> String? = { _ in nil }
+  var themeNames = ThemeLibrary(directories: []).names
+  var theme: @Sendable (String) throws -> Theme = { try ThemeLibrary(directories: []).load($0) }
+  var keepSettings: @Sendable (ConsoleSettings) throws -> Void = { _ in }
+  var localZone: @Sendable (Timestamp) -> LocalZone = { _ in LocalZone(offset: 0, name: "UTC") }
+  var runProgram: (@Sendable ([String]) -> Int32)?
+
+  fileprivate var services: Services {
+    Services(
+      site: self, planner: self, versions: self, content: self, transfers: self, hosts: self, accounts: self,
+      manifests: self, files: self, drafts: self)
+  }
+
+  private static func json(_ record: Record) -> String {
+    let encoder = JSONEncoder()
+    encoder.outputFormatting = [.prettyPrinted, .sortedKeys, .withoutEscapingSlashes]
+    return String(decoding: (try? encoder.encode(record.object)) ?? Data(), as: UTF8.self)
+  }
+}
+
+extension ConsoleEnvironment {
+  /// An environment with fake services that respond at once.
+  init(site: (any SiteAccess)?, actor: Actor) {
+    let fake = FakeServices()
+    self.init(site: site, actor: actor, services: fake.services, preferences: fake, process: fake) { $0() }
+  }
+
+  var fake: FakeServices {
+    get { process as? FakeServices ?? FakeServices() }
+    set { (services, preferences, process) = (newValue.services, newValue, newValue) }
+  }
+}
+
+extension FakeServices: SiteService, PlanService {
+  func create(_ choice: SiteChoice, as actor: Actor) async throws -> any SiteAccess { try await createSite(choice) }
+  func ensureEngine() throws { try startEngine() }
+  func leader(holder: String) -> (process: Int, startedAt: Timestamp)? { leader(holder) }
+  func isLeaderGone(of lease: Lease) -> Bool { isLeaderGone(lease) }
+  func otherBuild(holder: String) -> OtherBuild? { otherBuild(holder) }
+  func plans(
+    for intents: [Intent], in site: SiteSnapshot, as actor: Actor, detailed: Bool,
+    locate: (Int, EaselError) -> EaselError
+  ) throws -> [PlanPreview] {
+    if let preview { return try preview(intents) }
+    return try Preview.of(intents, as: actor, in: site, tellsPlans: detailed, placing: locate)
+  }
+}
+
+extension FakeServices: VersionService, ContentService, TransferService {
+  func localVersions(in site: SiteSnapshot) -> [KubernetesVersion] { versions(site) }
+  func publishedVersions(for site: SiteSnapshot) throws -> [KubernetesVersion] { try published(site) }
+  func folder(of site: SiteSnapshot) -> String { contentFolder(site) }
+  func content(of site: SiteSnapshot) throws -> SiteContent { try content(site) }
+  func inspect(folder: String) throws -> (path: String, index: ContentIndex) { try readContent(folder) }
+  func verify(_ item: ContentIndex.Item, in site: SiteSnapshot) throws { try verify(item, site) }
+  var current: ContentTransfer? { transfer() }
+  func estimate(version: String, for site: SiteSnapshot) throws -> (version: String, words: String) {
+    try size(version, site)
+  }
+  func start(_ source: ContentTransfer.Source, into site: SiteSnapshot) throws { try startTransfer(source, site) }
+  func cancel() { stopTransfer() }
+}
+
+extension FakeServices: HostService, AccountService {
+  func hostKey(at address: HostAddress) async throws -> String { try await fetchHostKey(address) }
+  func logIn(to address: HostAddress, trusting key: String) async throws -> HostLogin { throw Self.unavailable }
+  func choices(for question: ChoicesQuestion) throws -> [Choices.Item] { try choices(question) }
+  func check(_ account: Account, credentials: [String: Secret]?) throws -> AccountAnswer { throw Self.unavailable }
+  func defaultPath(of file: CredentialsFile) -> String? { nil }
+  func readCredentials(at path: String) -> String? { try? readFile(path) }
+}
+
+extension FakeServices: ManifestService, FileService, DraftStore {
+  func manifest(of record: Record) -> String { Self.json(record) }
+  func definition(of cluster: Cluster) -> String { definition(cluster) }
+  func parse(_ text: String, file: String) -> DefinitionReading { readDefinitions(text, file) }
+  func read(path: String) throws -> String { try readFile(path) }
+  func write(_ text: String, to path: String) throws { try writeFile(path, text) }
+  func saveLog(_ text: String, named name: String) throws -> String { try saveFile(name, text) }
+  func completions(of prefix: String) -> [String] { filesNamed(prefix) }
+  func text(named name: String) -> String? { draft(name) }
+  func save(_ text: String?, named name: String) { keepDraft(name, text) }
+  func temporaryFile(named name: String, text: String) throws -> String { try temporaryFile(name, text) }
+}
+
+extension FakeServices: Preferences, ConsoleProcess {
+  func theme(named name: String) throws -> Theme { try theme(name) }
+  func watchThemes(_ changed: @escaping @Sendable (String) -> Void) {}
+  func save(_ settings: ConsoleSettings) throws { try keepSettings(settings) }
+  func timeZone(at time: Timestamp) -> LocalZone { localZone(time) }
+  var about: [AboutLine] { [] }
+  var isInteractive: Bool { runProgram != nil }
+  func run(_ arguments: [String]) -> Int32 { runProgram?(arguments) ?? -1 }
+  func hideInput(_ isHidden: Bool) {}
+  func addHostCommand(for address: HostAddress) -> [String] { ["easel", "host", "add", address.name] }
+}
