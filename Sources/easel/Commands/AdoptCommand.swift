@@ -60,7 +60,6 @@ let forgetCommand = CommandDefinition(
 private func adoptCluster(_ invocation: Invocation) throws {
   let change = try Change(invocation)
   let site = try change.gate.snapshot()
-  let name = invocation.arguments[0]
   guard site.site.spec.simulation == nil else {
     throw EaselError(
       .refused, "SimulatedSite",
@@ -68,15 +67,7 @@ private func adoptCluster(_ invocation: Invocation) throws {
       advice: "to adopt clusters of real hosts, use a site that is not simulated")
   }
   if invocation.has("management") || invocation.has("kubeconfig") { return try adoptObjects(invocation, change) }
-  let survey = try ClusterSurvey(invocation, site: site).run()
-  guard survey.adoption.cluster.name == name else {
-    throw EaselError(
-      .notFound, "OtherCluster",
-      "the hosts given with --via belong to cluster \(survey.adoption.cluster.name), not \(name)",
-      advice: "use: easel adopt cluster \(survey.adoption.cluster.name)")
-  }
-  Terminal.write(survey.text(ourSite: site.site) + "\n", to: OutputFormat(invocation).isForPrograms ? 2 : 1)
-  try change.perform(.adoptCluster(survey.adoption))
+  try adoptThroughHosts(invocation, change, in: site)
 }
 
 private func adoptHost(_ invocation: Invocation) throws {
@@ -84,39 +75,21 @@ private func adoptHost(_ invocation: Invocation) throws {
   let site = try change.gate.snapshot()
   let name = invocation.arguments[0]
   let known = site.hosts.first { $0.name == name }
+  let hosts = hostService(invocation)
   var spec: Host.Spec
   if let known {
     spec = known.spec
   } else if invocation.has("local") {
-    spec = Host.Spec(transport: .local, address: invocation.value("address") ?? Installation.address() ?? "127.0.0.1")
+    spec = .thisMachine(address: invocation.value("address"))
   } else {
     guard let address = invocation.value("address") else {
       throw invocation.usage("easel adopt host needs --address IP for a host that this site does not know")
     }
-    spec = Host.Spec(transport: .ssh, address: address)
-    spec.sshHost = invocation.value("ssh-host")
-    spec.port = try invocation.integer("port", in: 1...65_535)
-    spec.user = invocation.value("user")
-    spec.sshConfig = invocation.value("ssh-config").map(absolutePath)
-    spec.hostKey = invocation.value("host-key")
-    spec.privilege = spec.user == nil || spec.user == "root" ? .root : .sudo
-    if !invocation.has("dry-run") { spec.hostKey = try confirmedKey(of: spec, name: name, invocation) }
+    spec = try sshSpec(name, address: address, invocation)
+    if !invocation.has("dry-run") { spec.hostKey = try hosts.verifyKey(of: Host(candidate: name, spec: spec)) }
   }
-  let host = Host(
-    metadata: Metadata(name: name, uid: known?.uid ?? "new", createdAt: .wallClock()), spec: spec)
-  let seen = try HostLook.at(host, invocation)
-  guard let owner = seen.owner, owner.site != site.site.uid else {
-    throw EaselError(
-      .refused, "NotOwned", "\(name) has no other owner", advice: "add it with: easel host add \(name)")
-  }
-  if let member = seen.member {
-    throw EaselError(
-      .refused, "HostInUse", "\(name) is a member of a cluster (uid \(member)) of another site",
-      advice: "adopt the cluster with its hosts: easel adopt cluster NAME --via \(name)=\(spec.address)")
-  }
+  let owner = try hosts.formerOwner(of: known ?? Host(candidate: name, spec: spec), adoptedBy: site.site)
   Terminal.err("\(name): \(owner.adoptionText), under epoch \(owner.epoch)")
   try change.perform(
     .adoptHost(name: name, spec: spec, labels: try pairs(invocation, "label"), ownerEpoch: owner.epoch))
 }
-
-func absolutePath(_ path: String) -> String { path.hasPrefix("/") ? path : currentDirectory() + "/" + path }

@@ -1,3 +1,4 @@
+import EaselLocalServices
 import EaselModel
 import EaselRuntime
 import EaselStore
@@ -19,7 +20,7 @@ let backupCommand = CommandDefinition(
 ) { invocation in
   let directory = SiteOpening.directory(invocation)
   try directory.requireSite()
-  let file = absolutePath(invocation.arguments[0])
+  let file = OperatorFile.absolute(invocation.arguments[0])
   let passphrase = try passphrase(invocation, isNew: true)
   Interrupts.catchThem()
   try SiteBackup.make(of: directory, in: file, passphrase: passphrase, as: Actor.current(), pulse: endIfInterrupted)
@@ -35,7 +36,7 @@ let restoreCommand = CommandDefinition(
   options: [passphraseFile]
 ) { invocation in
   let directory = SiteOpening.directory(invocation)
-  let file = absolutePath(invocation.arguments[0])
+  let file = OperatorFile.absolute(invocation.arguments[0])
   let passphrase = try passphrase(invocation, isNew: false)
   Interrupts.catchThem()
   let result = try SiteRestoration.restore(

@@ -1,3 +1,4 @@
+import EaselLocalServices
 import EaselModel
 import EaselRuntime
 
@@ -19,9 +20,7 @@ let checkCommand = CommandDefinition(
       let gate = try SiteOpening.open(invocation, startsEngine: false)
       let snapshot = try gate.snapshot()
       let cluster = try cluster(named: invocation.arguments[0], in: snapshot)
-      let checkup = try UpgradeCheckup(
-        cluster, to: version, in: snapshot, as: Actor.current(),
-        lease: try gate.store.read { try $0.lease() }, directory: SiteOpening.directory(invocation))
+      let checkup = try hostService(invocation).checkUpgrade(of: cluster, to: version, in: gate, as: .current())
       let format = OutputFormat(invocation)
       if format.isStructured { try printValue(checkup, format: format) } else { tell(checkup) }
       if !checkup.isPossible { throw Ending(status: 3) }

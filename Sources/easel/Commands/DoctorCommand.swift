@@ -147,3 +147,11 @@ struct Checkup {
     return Finding(name: "agent", result: .fine, message: path)
   }
 }
+
+private enum Executables {
+  /// The first executable of that name on the PATH.
+  static func find(_ name: String) -> String? {
+    let path = ProcessInfo.processInfo.environment["PATH"] ?? "/usr/local/bin:/usr/bin:/bin"
+    return path.split(separator: ":").map { "\($0)/\(name)" }.first { access($0, X_OK) == 0 }
+  }
+}

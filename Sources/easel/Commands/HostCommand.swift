@@ -1,7 +1,7 @@
-import EaselHosts
 import EaselLocalServices
 import EaselModel
 import EaselRuntime
+import EaselServices
 
 private let hostName = ArgumentDefinition(name: "NAME", help: "The host's name", completes: .hosts)
 
@@ -163,7 +163,8 @@ private func addHosts(_ invocation: Invocation) throws {
   }
   let change = try Change(invocation, gate: gate ?? SiteOpening.openOrMake(invocation))
   if specs[0].transport == .ssh, !invocation.has("dry-run") {
-    specs = try reach(names, specs, invocation)
+    let candidates = zip(names, specs).map { Host(candidate: $0, spec: $1) }
+    specs = try hostService(invocation).resolve(candidates, fingerprints: invocation.all("host-key"))
     if !invocation.has("site-key"), !invocation.has("yes"), Terminal.canAsk,
       isYes(Terminal.ask(siteKeyQuestion(names, user: specs[0].user)))
     {
@@ -179,61 +180,26 @@ private func addHosts(_ invocation: Invocation) throws {
   }
 }
 
-/// Confirms the hosts' keys and completes what their definitions leave to ssh. All that cannot be reached are named at once.
-private func reach(_ names: [String], _ specs: [Host.Spec], _ invocation: Invocation) throws -> [Host.Spec] {
-  let ways = try HostAccess(SiteOpening.directory(invocation))
-  let given = invocation.all("host-key")
-  var problems: [EaselError] = []
-  var reached: [Host.Spec] = []
-  for (name, spec) in zip(names, specs) {
-    var spec = spec
-    func host() -> Host { Host(metadata: Metadata(name: name, uid: "new", createdAt: .wallClock()), spec: spec) }
-    do {
-      if given.count > 1 {
-        let shown = try blocking { [host = host()] in try await ways.keys(of: host) }
-        spec.hostKey = shown.map(\.fingerprint).first(where: given.contains) ?? spec.hostKey
-      }
-      spec.hostKey = try confirmedKey(of: spec, name: name, invocation)
-      if spec.address.isEmpty {
-        let login = try blocking { [host = host()] in try await ways.login(to: host) }
-        spec.address = login.address
-        if spec.privilege != .sudoPassword { spec.privilege = login.user == "root" ? .root : .sudo }
-        problems += HostValidation.check(name: name, spec: spec).map { problem in
-          var problem = problem
-          problem.message = "\(name): \(problem.message)"
-          problem.advice = "give the address at which other hosts reach it: easel host add \(name) --address IP"
-          return problem
-        }
-      }
-      reached.append(spec)
-    } catch let error as EaselError where error.code != "HostKeyUnknown" || !Terminal.canAsk {
-      problems.append(error)
-    }
-  }
-  if let all = EaselError.all(problems) { throw all }
-  return reached
-}
-
 /// The definition of a host as far as the command line says it; without an address the host is asked for it.
 private func hostSpec(_ name: String, _ invocation: Invocation) throws -> Host.Spec {
-  if invocation.has("local") {
-    return Host.Spec(transport: .local, address: invocation.value("address") ?? Installation.address() ?? "127.0.0.1")
-  }
   let address = invocation.value("address")
+  if invocation.has("local") { return .thisMachine(address: address) }
   if address == nil, invocation.has("dry-run") {
     throw invocation.usage("--dry-run logs in to no host, so it needs --address IP")
   }
-  var spec = Host.Spec(transport: .ssh, address: address ?? "")
-  spec.sshHost = invocation.value("ssh-host") ?? (address == nil ? name : nil)
-  spec.port = try invocation.integer("port", in: 1...65_535)
-  spec.user = invocation.value("user")
-  spec.sshConfig = invocation.value("ssh-config").map { $0.hasPrefix("/") ? $0 : currentDirectory() + "/" + $0 }
-
-  spec.hostKey = invocation.all("host-key").first
+  var spec = try sshSpec(name, address: address ?? "", invocation)
   spec.siteKey = invocation.has("site-key") ? true : nil
-  let password = invocation.has("ask-sudo-password") || invocation.has("sudo-password-stdin")
-  // Who is not root needs sudo, and that it asks for nothing is found out when the agent is installed.
-  spec.privilege = password ? .sudoPassword : spec.user == nil || spec.user == "root" ? .root : .sudo
+  if invocation.has("ask-sudo-password") || invocation.has("sudo-password-stdin") { spec.privilege = .sudoPassword }
+  return spec
+}
+
+/// Parses the ssh options of a new host.
+func sshSpec(_ name: String, address: String, _ invocation: Invocation) throws -> Host.Spec {
+  let port = try invocation.integer("port", in: 1...65_535)
+  var spec = HostAddress(name: name, address: address, user: invocation.value("user"), port: port).spec
+  if let sshHost = invocation.value("ssh-host") { spec.sshHost = sshHost }
+  spec.sshConfig = invocation.value("ssh-config").map(OperatorFile.absolute)
+  spec.hostKey = invocation.all("host-key").first
   return spec
 }
 
@@ -251,12 +217,11 @@ private func trustHost(_ invocation: Invocation) throws {
   guard host.spec.transport == .ssh, !invocation.has("dry-run") else {
     return try change.perform(.setHostKey(host: name, key: wanted ?? host.spec.hostKey ?? ""), asks: false)
   }
-  let ways = try HostAccess(SiteOpening.directory(invocation))
   if let wanted {
     host.spec.hostKey = wanted
-    try blocking { [host] in try await ways.trust(host) }
+    _ = try hostService(invocation).verifyKey(of: host)
     return try change.perform(.setHostKey(host: name, key: wanted), asks: false)
   }
-  guard let key = try keyFromOperator(of: host, ways) else { return }
+  guard let key = try hostService(invocation).promptForKey(of: host) else { return }
   try change.perform(.setHostKey(host: name, key: key), asks: false)
 }

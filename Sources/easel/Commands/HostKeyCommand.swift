@@ -1,4 +1,4 @@
-import EaselHosts
+import EaselLocalServices
 import EaselModel
 import EaselRuntime
 
@@ -24,19 +24,18 @@ let hostKeyCommand = CommandDefinition(
       name: "show", summary: "Print the site's public key and the hosts that have it", formats: OutputFormat.structures
     ) { invocation in
       let snapshot = try SiteOpening.open(invocation, startsEngine: false).snapshot()
-      let directory = SiteOpening.directory(invocation)
-      let found = try blocking { try await SiteKey.existing(in: directory.path) }
+      let found = try hostService(invocation).siteKey()
       let hosts = snapshot.hosts.filter { $0.spec.siteKey == true }.map(\.name)
       let format = OutputFormat(invocation)
       if format.isStructured {
         return try printValue(
-          KeyOfSite(fingerprint: found?.fingerprint, publicKey: found?.publicHalf, hosts: hosts), format: format)
+          KeyOfSite(fingerprint: found?.fingerprint, publicKey: found?.publicKey, hosts: hosts), format: format)
       }
       guard let key = found else {
         return Terminal.out("this site has no key yet; create one with: easel host key install HOST")
       }
       Terminal.out(
-        "\(key.fingerprint)\n\(key.publicHalf)\non \(hosts.isEmpty ? "no host" : hosts.joined(separator: ", "))")
+        "\(key.fingerprint)\n\(key.publicKey)\non \(hosts.isEmpty ? "no host" : hosts.joined(separator: ", "))")
     },
   ])
 
@@ -81,20 +80,15 @@ private func confirm(_ question: String, _ invocation: Invocation) throws {
 private func installSiteKey(_ invocation: Invocation) throws {
   let (gate, host) = try sshHost(invocation)
   try confirm(siteKeyQuestion([host.name], user: host.spec.user), invocation)
-  let ways = try HostAccess(SiteOpening.directory(invocation))
-  let fingerprint = try blocking { try await ways.installSiteKey(on: host) }
-  _ = try gate.submit(.setSiteKey(host: host.name, on: true), as: Actor.current())
+  let fingerprint = try hostService(invocation).installSiteKey(on: host, in: gate, as: .current())
   Terminal.out("installed the site's key \(fingerprint) on \(host.name)")
 }
 
-/// The line goes first: a host that still takes the key must not be shown as one that does not.
 private func revokeSiteKey(_ invocation: Invocation) throws {
   let (gate, host) = try sshHost(invocation)
   try confirm(
     "Remove this site's key from \(host.name)? Operations will then wait for you when you have logged out. [y/N] ",
     invocation)
-  let ways = try HostAccess(SiteOpening.directory(invocation))
-  try blocking { try await ways.removeSiteKey(from: host) }
-  _ = try gate.submit(.setSiteKey(host: host.name, on: false), as: Actor.current())
+  try hostService(invocation).revokeSiteKey(on: host, in: gate, as: .current())
   Terminal.out("removed the site's key from \(host.name)")
 }

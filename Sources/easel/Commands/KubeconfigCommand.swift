@@ -1,3 +1,4 @@
+import EaselLocalServices
 import EaselModel
 import EaselRuntime
 import FoundationEssentials
@@ -31,7 +32,7 @@ let kubeconfigCommand = CommandDefinition(
   if cluster.endpointIsMembersOwn {
     let planes = snapshot.machines.filter { $0.spec.cluster.uid == cluster.uid && $0.isControlPlane }
     let addresses = planes.filter { $0.status.joinedAt != nil }.map(\.address)
-    let open = OpenPort.first(of: addresses, port: 6443)
+    let open = hostService(invocation).reachableAPIServer(among: addresses)
     if let address = open ?? addresses.first { text = Kubeconfig.text(text, through: address) }
     if open == nil {
       Terminal.err(

@@ -115,3 +115,44 @@ private func printLog(of operation: Operation, in gate: LocalSiteAccess, _ invoc
   var follower = OperationFollower(gate: gate, timeoutSeconds: nil, stream: 1, isNew: false)
   _ = try follower.follow(ObjectReference(operation))
 }
+
+/// Prints what a unit on a host has logged, as its agent reads it.
+func printUnitLog(host: String, unit: String, in gate: LocalSiteAccess, _ invocation: Invocation) throws {
+  try printLog(of: unit, on: host, invocation) { cursor, lines in
+    try gate.log(ofUnit: unit, onHost: host, after: cursor, lines: lines)
+  }
+}
+
+/// - Parameter read: the lines after a cursor, at most that many.
+func printLog(
+  of unit: String, on host: String, _ invocation: Invocation, everyMilliseconds interval: Int = 500,
+  read: (String?, Int) throws -> HostLogPage
+) throws {
+  let lines = try invocation.integer("tail", in: 1...5000) ?? 200
+  var page = try read(nil, lines)
+  for line in page.lines { Terminal.out(line) }
+  guard invocation.has("follow") else { return }
+  Interrupts.catchThem()
+  var isLost = false
+  while !Interrupts.pending {
+    pause(milliseconds: interval)
+    guard page.cursor != nil else {
+      throw EaselError(
+        .failed, "NotFollowed", "the agent on \(host) is too old to follow the log of \(unit)",
+        advice: "upgrade the agent with: easel host add")
+    }
+    do {
+      let more = try read(page.cursor, 5000)
+      if isLost { Terminal.err("-- \(host) responds again --") }
+      isLost = false
+      for line in more.lines { Terminal.out(line) }
+      page.cursor = more.cursor ?? page.cursor
+    } catch let error as EaselError where error.category == .failed {
+      // The log goes on where it ended once the host is back.
+      if !isLost { Terminal.err("-- \(error.message); waiting for \(host) --") }
+      isLost = true
+      pause(milliseconds: 1500)
+    }
+  }
+  throw Ending(status: 130)
+}

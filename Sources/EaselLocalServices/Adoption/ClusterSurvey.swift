@@ -1,0 +1,155 @@
+import EaselAgentProtocol
+import EaselHosts
+import EaselModel
+import EaselPlans
+import EaselRuntime
+import EaselServices
+
+/// Looks at a cluster that this site does not own, through its hosts; changes nothing.
+package struct ClusterSurvey {
+  package struct Result {
+    package var adoption: Adoption
+    /// What each host said; nil for one that did not answer, with why.
+    package var looks: [(host: String, look: HostOwnership?, why: String)]
+    /// Nodes that the cluster has and its definition does not know.
+    package var strangers: [String]
+    /// The host whose own copy was read because the cluster's API did not answer.
+    package var keptBy: String?
+  }
+
+  private let request: AdoptionRequest
+  private let site: SiteSnapshot
+  private let hosts: LocalHostService
+
+  package init(_ request: AdoptionRequest, site: SiteSnapshot, hosts: LocalHostService) {
+    (self.request, self.site, self.hosts) = (request, site, hosts)
+  }
+
+  /// Reads the definition and asks each member for its owner. Blocks.
+  ///
+  /// - Throws: `NoAddress` (usage), `OtherCluster`, `NotAMember`, or the errors of the connections.
+  package func run() throws -> Result {
+    var read: ReadDefinition?
+    var keptBy: String?
+    var reasons: [EaselError] = []
+    for (name, address) in request.via where read == nil || keptBy != nil {
+      do {
+        let found = try definition(through: try host(name, address))
+        // Of the copies that hosts keep the newest counts: epochs grow with owners, generations with changes.
+        if found.isKept, let known = read?.cluster, Self.age(known) >= Self.age(found.cluster) { continue }
+        (read, keptBy) = (found, found.isKept ? name : nil)
+      } catch let error as EaselError {
+        if error.category == .usage || error.category == .refused { throw error }
+        reasons.append(error)
+      }
+    }
+    guard let read else { throw EaselError.all(reasons) ?? EaselError(.usage, "NoAddress", "--via gives no host") }
+    var cluster = read.cluster
+    var addresses = request.addresses
+    for (name, address) in request.via.reversed() where addresses[name] == nil { addresses[name] = address }
+    for index in cluster.members.indices { setWay(&cluster.members[index].host, addresses) }
+    var result = Result(
+      adoption: Adoption(cluster: cluster, ownerEpoch: 0), looks: [], strangers: [], keptBy: keptBy)
+    for member in cluster.members {
+      let host = Host(
+        metadata: Metadata(name: member.host.name, uid: member.host.uid, createdAt: .wallClock()),
+        spec: member.host.spec)
+      do {
+        if host.spec.transport == .ssh { _ = try hosts.verifyKey(of: host) }
+        let look = try hosts.ownership(of: host)
+        try requireMember(host.name, look, of: cluster)
+        result.adoption.ownerEpoch = max(result.adoption.ownerEpoch, look.owner?.epoch ?? 0)
+        result.looks.append((host.name, look, ""))
+      } catch let error as EaselError {
+        // A wrong key is no host that is away.
+        guard HostFailure(error)?.passes ?? false else { throw error }
+        result.adoption.absent.append(host.name)
+        result.looks.append((host.name, nil, error.message))
+      }
+    }
+    result.adoption.ownerEpoch = max(result.adoption.ownerEpoch, cluster.owner.epoch)
+    result.strangers = read.nodes.filter { node in !cluster.members.contains { $0.nodeName == node } }
+    guard cluster.name == request.cluster else {
+      throw EaselError(
+        .notFound, "OtherCluster",
+        "the hosts given with --via belong to cluster \(cluster.name), not \(request.cluster)",
+        advice: "use: easel adopt cluster \(cluster.name)")
+    }
+    return result
+  }
+
+  /// A definition may name anybody's hosts: who says that it is another cluster's, or another site's free host, is not taken over.
+  private func requireMember(_ name: String, _ look: HostOwnership, of cluster: PublishedCluster) throws {
+    if look.member == cluster.uid { return }
+    if look.member == nil, [nil, cluster.owner.site, site.site.uid].contains(look.owner?.site) { return }
+    let whose =
+      look.member.map { "a member of another cluster (uid \($0))" } ?? "no member of it, and another site's host"
+    throw EaselError(
+      .refused, "NotAMember",
+      "the definition of cluster \(cluster.name) names \(name), which reports that it is \(whose)",
+      advice:
+        "check who can write to the cluster's namespace easel-system, or remove that machine from the cluster first"
+    )
+  }
+
+  private static func age(_ cluster: PublishedCluster) -> (Int64, Int64) { (cluster.owner.epoch, cluster.generation) }
+
+  private func givenKey(_ name: String) -> String? { request.hostKeys[name] ?? request.hostKey }
+
+  private func host(_ name: String, _ address: String?) throws -> Host {
+    if let known = site.hosts.first(named: name), address == nil { return known }
+    guard let address else {
+      throw EaselError(.usage, "NoAddress", "this site knows no host \"\(name)\": give --via \(name)=ADDRESS")
+    }
+    let target = HostAddress(
+      name: name, address: address, user: request.users[name] ?? request.user, port: request.port)
+    var host = Host(candidate: name, spec: target.spec)
+    host.spec.sshConfig = request.sshConfig
+    host.spec.hostKey = givenKey(name)
+    host.spec.hostKey = try hosts.verifyKey(of: host)
+    return host
+  }
+
+  /// A host that this site knows is reached as it always was; any other one as its former owner did, unless told otherwise. The key
+  /// that the former owner had confirmed comes with the definition, which was read through a host whose key is confirmed here.
+  private func setWay(_ entry: inout PublishedCluster.HostEntry, _ addresses: [String: String]) {
+    if let known = site.hosts.first(where: { $0.uid == entry.uid || $0.spec.address == entry.spec.address }) {
+      entry.spec = known.spec
+      return
+    }
+    // What was its own machine to the former owner is this one only if it has that address.
+    if entry.spec.transport == .local, !Installation.addresses().contains(entry.spec.address) {
+      entry.spec.transport = .ssh
+    }
+    // A file of the former owner's machine says nothing here.
+    entry.spec.sshConfig = request.sshConfig
+    if let user = request.users[entry.name] { entry.spec.setUser(user) }
+    if let address = addresses[entry.name] { entry.spec.address = address }
+    if let key = givenKey(entry.name) { entry.spec.hostKey = key }
+    entry.spec.maintenance = false
+    // The former owner's key is not ours.
+    entry.spec.siteKey = nil
+  }
+
+  private func definition(through host: Host) throws -> ReadDefinition {
+    try hosts.withAccess { access in
+      let client = try access.client(for: host)
+      guard try await client.inventory().ownerCluster != nil else {
+        throw EaselError(
+          .refused, "NotAMember", "\(host.name) is a member of no cluster",
+          advice: "give a control-plane host with --via")
+      }
+      var last: EaselError?
+      for distribution in Distributions.all {
+        let report = try await client.query(try distribution.definitionPlan())
+        do {
+          let read = try distribution.definition(outputs: report.outputs, host: host.name)
+          await client.close()
+          return read
+        } catch let error as EaselError { last = error }
+      }
+      await client.close()
+      throw last ?? EaselError(.failed, "DefinitionUnreadable", "no supported distribution can read it", advice: "")
+    }
+  }
+}

@@ -1,0 +1,77 @@
+import EaselLocalServices
+import EaselModel
+
+/// Adopts a cluster through its hosts.
+func adoptThroughHosts(_ invocation: Invocation, _ change: Change, in site: SiteSnapshot) throws {
+  let survey: ClusterSurvey.Result
+  do {
+    survey = try ClusterSurvey(adoptionRequest(invocation), site: site, hosts: hostService(invocation)).run()
+  } catch let error as EaselError where error.code == "NoAddress" {
+    throw invocation.usage(error.message)
+  }
+  Terminal.write(survey.text(ourSite: site.site) + "\n", to: OutputFormat(invocation).isForPrograms ? 2 : 1)
+  try change.perform(.adoptCluster(survey.adoption))
+}
+
+private func adoptionRequest(_ invocation: Invocation) throws -> AdoptionRequest {
+  guard invocation.has("via") else { throw invocation.usage("\(invocation.path) needs --via HOST=ADDRESS") }
+  var request = AdoptionRequest(cluster: invocation.arguments[0], via: invocation.all("via").map(keyAndValue))
+  request.port = try invocation.integer("port", in: 1...65_535)
+  request.sshConfig = invocation.value("ssh-config").map(OperatorFile.absolute)
+  for case (let host, let address?) in invocation.all("address").map(keyAndValue) { request.addresses[host] = address }
+  (request.user, request.users) = perHost(invocation.all("user"))
+  (request.hostKey, request.hostKeys) = perHost(invocation.all("host-key"))
+  return request
+}
+
+private func keyAndValue(_ text: String) -> (String, String?) {
+  let parts = text.split(separator: "=", maxSplits: 1).map(String.init)
+  return (parts.first ?? "", parts.count > 1 ? parts[1] : nil)
+}
+
+/// Parses the values of an option `[HOST=]VALUE`. The first one for each host counts.
+private func perHost(_ values: [String]) -> (fallback: String?, byHost: [String: String]) {
+  var fallback: String?
+  var byHost: [String: String] = [:]
+  for (key, value) in values.reversed().map(keyAndValue) {
+    if let value { byHost[key] = value } else { fallback = key }
+  }
+  return (fallback, byHost)
+}
+
+extension ClusterSurvey.Result {
+  /// What is taken over, from whom, and what the former owner will say.
+  fileprivate func text(ourSite: Site) -> String {
+    let cluster = adoption.cluster
+    var table = Table(["HOST", "MACHINE", "ROLE", "OWNER", "EPOCH"])
+    for member in cluster.members {
+      let found = looks.first { $0.host == member.host.name }
+      let owner = found?.look?.owner
+      let whose =
+        found?.look == nil
+        ? "does not respond: adopted when it comes back"
+        : owner.map { $0.site == ourSite.uid ? "this site" : $0.name.isEmpty ? "site \($0.site)" : "site \($0.name)" }
+          ?? "nobody"
+      table.rows.append([
+        member.host.name, member.name, member.role.words, whose, owner.map { String($0.epoch) } ?? "-",
+      ])
+    }
+    var lines = [
+      "Cluster \(cluster.name) at \(cluster.spec.kubernetesVersion), uid \(cluster.uid)",
+      "  owned by site \(cluster.owner.name) (uid \(cluster.owner.site))", "", table.text(), "",
+      "The former owner is refused from then on and shows that site \(ourSite.name) (uid \(ourSite.uid)) adopted it, when, and "
+        + "by whom.",
+    ]
+    if let keptBy {
+      lines.append(
+        "The cluster's API does not respond: this is the copy stored on \(keptBy), generation \(cluster.generation). Changes made "
+          + "since then from another control-plane host are missing: list all of them with --via.")
+    }
+    if !strangers.isEmpty {
+      lines.append(
+        "Not in its definition, and therefore not adopted: node \(strangers.joined(separator: ", ")). A change may have been under way."
+      )
+    }
+    return lines.joined(separator: "\n") + "\n"
+  }
+}
