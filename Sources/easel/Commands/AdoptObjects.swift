@@ -1,6 +1,5 @@
 import EaselClusterAPI
-import EaselKube
-import EaselManagement
+import EaselLocalServices
 import EaselModel
 import EaselRuntime
 
@@ -15,51 +14,25 @@ let objectOptions: [OptionDefinition] = [
 /// Adopts a cluster through its Cluster API objects.
 func adoptObjects(_ invocation: Invocation, _ change: Change) throws {
   let name = invocation.arguments[0]
-  let (kubeconfig, place) = try kubeconfig(invocation, in: change.gate)
-  let namespace = invocation.value("namespace")
-  let isOwn = invocation.has("kubeconfig")
-  let (cluster, own) = try blocking {
-    let management = try await ManagementCluster(Access(kubeconfig: kubeconfig, name: place), name: place)
-    let found = try await management.objects(of: name, in: namespace)
-    let cluster = try ExistingCluster(name, in: found.namespace, among: found.all.map(\.json))
-    guard let own = try await management.cluster(name, in: found.namespace).kubeconfig() else {
-      throw EaselError(
-        .refused, "NoKubeconfig", "the Secret \(found.namespace)/\(name)-kubeconfig does not exist on \(place)",
-        advice: "wait until Cluster API has created it")
-    }
-    let managesItself = try await management.isItself(own)
-    guard managesItself || !isOwn else {
-      throw EaselError(
-        .refused, "NotItsOwnManager", "cluster \(name) does not manage itself: \(place) is for its management cluster",
-        advice: "use: easel management init NAME --kubeconfig FILE, then easel adopt cluster \(name) --management NAME")
-    }
-    return (cluster, managesItself ? own : nil)
-  }
-  Terminal.write(text(cluster, on: place) + "\n\n", to: OutputFormat(invocation).isForPrograms ? 2 : 1)
-  var adoption = ObjectAdoption(
-    name: name, spec: cluster.spec, objects: cluster.objects, managesItself: own != nil)
-  // A cluster cannot delete its own machines: that is left to another one.
-  if own == nil || isOwn { adoption.spec.infrastructure?.management = invocation.value("management") }
+  let survey = try ObjectSurvey(
+    cluster: name, namespace: invocation.value("namespace"), source: source(invocation, in: change.gate))
+  Terminal.write(
+    text(survey.cluster, on: survey.sourceName) + "\n\n", to: OutputFormat(invocation).isForPrograms ? 2 : 1)
   var change = change
-  if let own { change.secrets = [name: ["kubeconfig": Secret(own)]] }
-  try change.perform(.adoptObjects(adoption))
+  change.secrets = survey.secrets
+  try change.perform(.adoptObjects(survey.adoption))
 }
 
-private func kubeconfig(_ invocation: Invocation, in gate: LocalSiteAccess) throws -> (text: String, place: String) {
+private func source(_ invocation: Invocation, in gate: LocalSiteAccess) throws -> ObjectSurvey.Source {
   if let file = invocation.value("kubeconfig") {
-    return (try Kubeconfig(files: [file]).standalone(context: invocation.value("context")), file)
+    return try .init(kubeconfig: file, context: invocation.value("context"), management: invocation.value("management"))
   }
   let snapshot = try gate.snapshot()
   let name = invocation.value("management") ?? ""
   guard let management = snapshot.managements.first(named: name) else {
     throw notFound(.management, name, in: snapshot)
   }
-  guard let secret = try gate.store.read({ try $0.secrets(of: ObjectReference(management)) })["kubeconfig"] else {
-    throw EaselError(
-      .notFound, "NoKubeconfig", "the site has no kubeconfig of \(name)",
-      advice: "give it again: easel management init \(name) --kubeconfig FILE")
-  }
-  return (secret.text, name)
+  return try .init(management, in: gate)
 }
 
 /// What Easel has understood, and what it leaves alone.
