@@ -1,6 +1,7 @@
 import EaselClusterAPI
+import EaselContent
 import EaselKube
-import EaselManagement
+import EaselLocalServices
 import EaselModel
 import EaselRuntime
 
@@ -47,47 +48,62 @@ let managementCommand = CommandDefinition(
 
 private func initialize(_ invocation: Invocation) throws {
   let name = invocation.arguments[0]
-  let config = try invocation.value("kubeconfig").map { try Kubeconfig(files: [$0]) } ?? Kubeconfig()
-  let text = try config.standalone(context: invocation.value("context"))
-  let access = try Access(kubeconfig: text, name: "the kubeconfig")
+  let target = try ManagementTarget(kubeconfig: invocation.value("kubeconfig"), context: invocation.value("context"))
   let environment = try invocation.value("environment").map(Environment.named)
   let gate = try SiteOpening.openOrMake(invocation)
   if let environment {
-    let isReady = try provide(for: environment, in: access, invocation, gate)
+    let isReady = try provide(for: environment, in: target, invocation, gate)
     // What is only planned cannot be checked.
     if !isReady { return }
   } else if invocation.has("from") || invocation.has("image-registry") {
     throw invocation.usage("--from and --image-registry need --environment NAME, to choose the provider")
   }
-  let kind = environment.map { KubeKind($0.infrastructureKind.apiVersion, $0.infrastructureKind.name) }
-  try blocking {
-    let management = try await ManagementCluster(access, name: name)
-    if let kind { try management.requireProvider(of: kind) }
-  }
+  try target.verify(name: name, for: environment)
   var change = try Change(invocation, gate: gate)
-  change.secrets = ["management/\(name)": ["kubeconfig": Secret(text)]]
-  try change.perform(.addManagement(name: name, spec: Management.Spec(server: access.server)), asks: false)
+  change.secrets = ["management/\(name)": ["kubeconfig": target.kubeconfig]]
+  try change.perform(.addManagement(name: name, spec: Management.Spec(server: target.server)), asks: false)
 }
 
 /// Installs what a management cluster for an environment needs, from another one or from the site's content.
 ///
 /// - Returns: false for a dry run in which something would have been installed.
 private func provide(
-  for environment: Environment, in access: Access, _ invocation: Invocation, _ gate: LocalSiteAccess
+  for environment: Environment, in target: ManagementTarget, _ invocation: Invocation, _ gate: LocalSiteAccess
 ) throws -> Bool {
   guard let file = invocation.value("from") else {
-    return try ProviderInstallation(environment, access, invocation, gate).run()
+    let installation = try ProviderInstallation(environment, on: target, from: gate) { Terminal.err($0) }
+    guard installation.missing.isEmpty else { return try install(installation, on: target.server, invocation) }
+    Terminal.err("\(target.server) already has Cluster API and its provider for \(environment.title)")
+    return true
   }
   if invocation.has("image-registry") { throw invocation.usage("--image-registry does not apply to --from") }
   let source = try Access(Kubeconfig(files: [file]))
   if invocation.has("dry-run") {
-    Terminal.out("install in \(access.server) the providers of \(source.server)")
+    Terminal.out("install in \(target.server) the providers of \(source.server)")
     return false
   }
-  try blocking {
-    var copy = try ProviderCopy(from: KubeClient(source), to: KubeClient(access))
-    copy.report = { Terminal.err($0) }
-    try await copy.install(for: environment)
+  try target.copyProviders(for: environment, from: source) { Terminal.err($0) }
+  return true
+}
+
+/// Prints the plan of an installation, asks, and runs it.
+///
+/// - Returns: false for a dry run.
+private func install(_ installation: ProviderInstallation, on server: String, _ invocation: Invocation) throws -> Bool {
+  func list(_ releases: [ProviderRelease]) -> String { releases.map(\.title).joined(separator: ", ") }
+  var plan = "install in \(server): \(list(installation.missing))\n"
+  if let pull = installation.download {
+    plan += "download first from \(pull.hosts.joined(separator: ", ")): \(list(pull.providers))\n"
   }
+  Terminal.write(plan, to: OutputFormat(invocation).isForPrograms ? 2 : 1)
+  if invocation.has("dry-run") { return false }
+  if !invocation.has("yes") { try confirm("Continue?") }
+  if var pull = installation.download {
+    _ = try showing(pull.progress) { tick in
+      pull.tick = tick
+      return try pull.run(to: installation.folder)
+    }
+  }
+  try installation.install(imageRegistry: invocation.value("image-registry"))
   return true
 }
