@@ -45,8 +45,8 @@ private let table: [String: Set<String>] = [
     "EaselHosts", "EaselHostPlan",
   ],
   "easel": [
-    "EaselConsole", "EaselTerminal", "EaselRuntime", "EaselSimulation", "EaselEngine", "EaselPlans", "EaselHosts",
-    "EaselStore", "EaselYAML", "EaselModel", "EaselHostPlan", "EaselAgentProtocol", "EaselProcess", "CSys",
+    "EaselConsole", "EaselTerminal", "EaselRuntime", "EaselSimulation", "EaselEngine", "EaselPlans",
+    "EaselStore", "EaselYAML", "EaselModel", "EaselHostPlan", "EaselProcess", "CSys",
     "EaselContent", "EaselKube", "EaselClusterAgent", "EaselClusterAPI", "EaselManagement", "EaselServices",
     "EaselLocalServices",
   ],
@@ -56,6 +56,17 @@ private let cTargets: Set<String> = [
   "CSys", "CNcurses", "CAssets", "CSQLite", "CYAML", "CSodium", "COpenSSL", "CCurl", "CArchive", "CLibcrypto",
 ]
 private let everywhere: Set<String> = ["FoundationEssentials", "Synchronization"]
+
+private let fileAPIs = [
+  "FileManager", "FileHandle", "contentsOfFile", "toFile:", "URL(", "usualPath(", "ThemeLibrary(",
+]
+
+/// APIs that a target must not use, although it may import their module.
+private let forbidden: [String: [String]] = [
+  "EaselConsole": fileAPIs,
+  "EaselServices": fileAPIs,
+  "easel": ["HostAccess", "HostReading", "OpenPort", "UpgradeCheckup("],
+]
 
 private func allowed(_ target: String) -> Set<String> {
   let listed = table[target, default: []]
@@ -75,6 +86,17 @@ private func allowed(_ target: String) -> Set<String> {
     for file in files {
       for module in imports(of: try Checkout.text(file)) where !allowed(target).contains(module) {
         Issue.record("\(file) imports \(module), which the target table does not allow to \(target)")
+      }
+    }
+  }
+
+  @Test(arguments: forbidden.keys.sorted())
+  func `front ends leave host connections, and the console also files, to the services`(target: String) throws {
+    #expect(!allowed(target).contains("EaselHosts"))
+    for file in Checkout.files(below: "Sources/\(target)", ending: ".swift") {
+      let text = try Checkout.text(file)
+      for name in forbidden[target, default: []] where text.contains(name) {
+        Issue.record("\(file) uses \(name), which belongs in EaselLocalServices")
       }
     }
   }
