@@ -45,7 +45,7 @@ extension ContentIndex {
   }
 
   /// The same with the image of a cluster's agent, which a site packs itself.
-  func including(_ agent: TaskContext.Agent?) -> ContentIndex {
+  func including(_ agent: ClusterAgentSpec?) -> ContentIndex {
     guard let image = agent?.image, !items.contains(where: { $0.images.contains(image) }) else { return self }
     var index = self
     let path = "images/easel-agent.tar"

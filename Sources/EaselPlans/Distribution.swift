@@ -19,7 +19,7 @@ package protocol Distribution: Sendable {
   ///
   /// - Throws: `EaselError`, for example `ContentMissing` if the content is incomplete.
   func plan(
-    for verb: TaskVerb, context: TaskContext, inventory: Inventory?, content: ContentIndex
+    for verb: TaskVerb, context: TaskContext, input: TaskValue, inventory: Inventory?, content: ContentIndex
   ) throws -> HostPlan
 
   /// Read-only plans of one question each: whether a member can be brought to the context's version. The one that fails says what to do.
@@ -33,7 +33,7 @@ package protocol Distribution: Sendable {
   ) throws -> (outcome: DurableTask.Outcome, secrets: [String: Secret])
 
   /// A read-only plan that observes the cluster from a control-plane host.
-  func observationPlan(context: TaskContext) throws -> HostPlan
+  func observationPlan(context: TaskContext, hasAgent: Bool) throws -> HostPlan
 
   /// Parses the output of the observation plan; unreadable values are missing, not zero.
   func observation(outputs: [String: String], context: TaskContext) -> ClusterObservation

@@ -8,12 +8,12 @@ package struct TaskPlan {
   /// Nil for tasks without a plan, and if the content is incomplete.
   ///
   /// - Parameter content: nil for a simulated site, which has everything.
-  package init?(_ verb: TaskVerb, context: TaskContext?, inventory: Inventory?, content: ContentIndex?) {
-    guard let context, let distribution = try? Distributions.named(context.distribution),
+  package init?(_ task: DurableTask, inventory: Inventory?, content: ContentIndex?) {
+    guard let context = task.spec.context, let distribution = try? Distributions.named(context.distribution),
       let plan = try? distribution.plan(
-        for: verb, context: context, inventory: inventory,
-        content: (content ?? .synthetic(versions: [context.version] + [context.fromVersion].compactMap { $0 }))
-          .including(context.agent))
+        for: task.spec.verb, context: context, input: task.spec.input, inventory: inventory,
+        content: (content ?? .synthetic(versions: [context.version]))
+          .including((task.input as? AgentInput)?.agent))
     else { return nil }
     self.plan = plan
   }

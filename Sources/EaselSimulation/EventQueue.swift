@@ -9,7 +9,7 @@ struct EventQueue: Sendable {
     case reply(host: UID, key: String, task: UID)
     case refuse(task: UID, DurableTask.Failure)
     /// A task that the engine's own machine does is done.
-    case done(task: UID, facts: [String: String]?)
+    case done(task: UID, facts: TaskValue?)
     /// A task that is done through an API is done.
     case throughAPI(DurableTask, ObjectReference)
     case look(ObservationRequest)

@@ -195,7 +195,7 @@ package enum Preview {
       var place = task.spec.target.host?.name ?? PlanPreview.engineHost
       if case .kubernetes = task.spec.target { place = task.spec.item }
       let plan = TaskPlan(
-        task.spec.verb, context: task.spec.context,
+        task,
         inventory: task.spec.target.host.flatMap { hosts.first($0.uid) }?.status.inventory, content: content)
       steps.append(
         PlanPreview.Step(

@@ -25,7 +25,7 @@ package struct SimulatedAgent: Codable, Sendable, Hashable {
   package init(image: String, definition: ClusterResource.Spec) { (self.image, self.definition) = (image, definition) }
 
   /// Takes a definition and begins to make it true.
-  mutating func take(_ agent: TaskContext.Agent, at now: Timestamp) {
+  mutating func take(_ agent: ClusterAgentSpec, at now: Timestamp) {
     guard let wanted = agent.definition else { return }
     image = agent.image
     definition = wanted.merged ?? ClusterResource.Spec(wanted.cluster)
@@ -50,7 +50,7 @@ package struct SimulatedAgent: Codable, Sendable, Hashable {
   }
 
   /// Has everything that a definition wants, at once.
-  mutating func install(_ wanted: TaskContext.Agent.Definition) {
+  mutating func install(_ wanted: ClusterAgentSpec.Definition) {
     definition = ClusterResource.Spec(wanted.cluster)
     addOns = wanted.profile.addOns.map { layer in
       AddOn(

@@ -1,3 +1,4 @@
+package import EaselPlans
 package import EaselModel
 
 /// One host of the simulated world: its power, its disk, its agent and what lies on it.
@@ -23,7 +24,7 @@ package struct SimulatedHost: Codable, Sendable, Hashable {
     /// The boot that it ends, for `reboot` and `power-off`.
     package var bootID: String?
     /// What `install-agent` gives to the cluster's agent.
-    package var agent: TaskContext.Agent?
+    package var agent: ClusterAgentSpec?
   }
 
   package struct Entry: Codable, Sendable, Hashable {

@@ -212,12 +212,14 @@ extension SimulatedWorld {
     switch task.spec.verb {
     case .applyObjects:
       // Without a definition, only the credentials are applied.
-      guard let definition = task.spec.context?.definition else { return outcome }
+      guard let definition = (task.input as? ApplyInput)?.definition else { return outcome }
       let objects = try? JSON(parsing: Array(definition.utf8)).array
       provider.apply(objects ?? [], at: now, seed: seed)
     case .installNetwork, .installAddOns:
       provider.hasNetwork = true
-      if let wanted = task.spec.context?.agent, let definition = wanted.definition, !definition.profile.addOns.isEmpty {
+      if let wanted = (task.input as? AgentInput)?.agent, let definition = wanted.definition,
+        !definition.profile.addOns.isEmpty
+      {
         var agent = SimulatedAgent(image: wanted.image, definition: ClusterResource.Spec(definition.cluster))
         agent.install(definition)
         provider.agent = agent

@@ -68,20 +68,21 @@ extension SimulatedWorld {
       }
     case .upgradeKubelet:
       host.kubelet = task.version
-      outcome.facts["freedBytes"] = prune(&host, keeping: Self.versionBytes)
+      outcome.facts = TaskValue(
+        KubeletResult(kubeletVersion: task.version, freedBytes: prune(&host, keeping: Self.versionBytes)))
       update(uid, host)
       editNode(task) { if let version = task.version { $0.kubelet = version } }
     case .cordon, .uncordon, .drain, .describeNode, .publish, .removeEtcdMember, .deleteNode, .installAgent:
       if let failure = needsAPI(task) ?? refusedByEtcd(task) { return .failure(failure) }
       administer(task, at: time)
     case .reset:
-      outcome.facts["freedBytes"] = prune(&host, keeping: 0)
+      outcome.facts = TaskValue(ResetResult(freedBytes: prune(&host, keeping: 0)))
       reset(task, host)
     case .reboot, .powerOff:
       if task.bootID == host.bootID, let failure = quorumIsLost(without: host) { return .failure(failure) }
     case .backup:
       let second = time.description.prefix(19).filter { !"-:".contains($0) }
-      outcome.facts = ["backup": "\(second)Z-\(task.item)", "backupBytes": "\(24 << 20)"]
+      outcome.facts = TaskValue(BackupResult(backup: "\(second)Z-\(task.item)", backupBytes: Quoted(24 << 20)))
     case .renewCertificates:
       guard var cluster = task.cluster.flatMap({ clusters[$0] }) else { break }
       cluster.certificatesEnd = time.adding(seconds: 365 * 86_400)
@@ -95,11 +96,11 @@ extension SimulatedWorld {
   /// What one version's binaries and images take in a content store.
   private static let versionBytes: Int64 = 480 << 20
 
-  /// - Returns: the bytes that were freed, as a fact; nil for none.
-  private func prune(_ host: inout SimulatedHost, keeping kept: Int64) -> String? {
+  /// - Returns: the bytes that were freed; nil for none.
+  private func prune(_ host: inout SimulatedHost, keeping kept: Int64) -> Quoted<Int64>? {
     guard host.contentBytes > kept else { return nil }
     defer { host.contentBytes = kept }
-    return "\(host.contentBytes - kept)"
+    return Quoted(host.contentBytes - kept)
   }
 
   private mutating func join(

@@ -60,7 +60,7 @@ extension SimulatedWorld {
     case .look(let look):
       looking.remove(Self.key(look))
       switch look {
-      case .cluster(let uid, let via, _): seen.append(observe(uid, "look", .cluster(observe(uid, via: via))))
+      case .cluster(let uid, let via, _, _): seen.append(observe(uid, "look", .cluster(observe(uid, via: via))))
       case .managedCluster(let uid): seen.append(observe(uid, "look", .cluster(observe(uid, via: []))))
       case .host(let uid): if let host = hosts[uid] { seen.append(observe(uid, "agent", .host(host.observation))) }
       }

@@ -83,7 +83,7 @@ package struct SimulatedWorld: Sendable {
       if case .kubernetes(let cluster) = task.spec.target {
         return queue.add(.throughAPI(task, cluster), at: now.adding(seconds: Double(seconds)))
       }
-      let facts = task.spec.verb == .packAgent ? ["image": Self.agentImage] : nil
+      let facts = task.spec.verb == .packAgent ? TaskValue(PackResult(image: Self.agentImage)) : nil
       return queue.add(.done(task: task.uid, facts: facts), at: now.adding(seconds: Double(seconds)))
     }
     if task.spec.verb == .powerOn, var host = hosts[target.uid], !host.alive, refusal(task, from: sender, host) == nil {
@@ -126,9 +126,9 @@ package struct SimulatedWorld: Sendable {
     let running = SimulatedHost.Running(
       key: task.name, uid: task.uid, verb: task.spec.verb, item: task.spec.item, site: sender.site,
       cluster: task.spec.context?.clusterUID, version: task.spec.context?.version,
-      node: task.spec.context?.subject?.nodeName ?? task.spec.context?.member.nodeName ?? host.name,
+      node: task.subject?.nodeName ?? task.spec.context?.member.nodeName ?? host.name,
       role: role(of: task), startedAt: now, endsAt: now.adding(seconds: seconds), fault: fault,
-      bootID: task.spec.context?.bootID, agent: task.spec.context?.agent)
+      bootID: (task.input as? PowerInput)?.bootID, agent: (task.input as? AgentInput)?.agent)
     host.running.append(running)
     schedule(running, on: host.uid)
     if fault == .reboot { queue.add(.boot(host.uid), at: now.adding(seconds: seconds / 2)) }
@@ -187,7 +187,11 @@ package struct SimulatedWorld: Sendable {
   }
 
   static func key(_ look: ObservationRequest) -> ObservationRequest {
-    if case .cluster(let uid, _, let context) = look { .cluster(uid, via: [], context: bare(context)) } else { look }
+    if case .cluster(let uid, _, let context, _) = look {
+      .cluster(uid, via: [], context: bare(context), hasAgent: false)
+    } else {
+      look
+    }
   }
 
   private static func bare(_ context: TaskContext) -> TaskContext {
@@ -263,14 +267,14 @@ package struct SimulatedWorld: Sendable {
   }
 
   private func role(of task: DurableTask) -> Machine.Role {
-    task.spec.context?.subject?.role ?? task.spec.context?.member.role ?? .worker
+    task.subject?.role ?? task.spec.context?.member.role ?? .worker
   }
 
   private func fault(for task: DurableTask, on host: SimulatedHost, _ random: inout RandomSource) -> SimulatedFault? {
     let verb = task.spec.verb
     if host.diskFull, verb == .stage || verb == .prepare { return .diskFull }
     let cluster = task.spec.context.flatMap { clusters[$0.clusterUID] }
-    if verb == .drain, let node = task.spec.context?.subject?.nodeName, cluster?.budgets[node] != nil {
+    if verb == .drain, let node = task.subject?.nodeName, cluster?.budgets[node] != nil {
       return .drainBlocked
     }
     guard faultRate > 0, random.chance() < faultRate else { return nil }

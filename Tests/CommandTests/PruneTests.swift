@@ -68,8 +68,11 @@ import Testing
           clusterName: "edge", clusterUID: "c-1", distribution: "kubeadm", version: try version("v1.31.4"),
           endpoint: "api.edge.easel.internal:6443", clusterPodCIDR: "10.244.0.0/16", serviceCIDR: "10.96.0.0/12",
           member: .init(nodeName: "one", address: "192.0.2.1", podCIDR: "10.244.1.0/24", role: role),
-          subject: nil, others: [], endpointAddress: "192.0.2.1", isFirst: false, labels: [:], taints: [],
-          definition: nil),
+          others: [], endpointAddress: "192.0.2.1"),
+        input: verb == .cordon
+          ? TaskValue(
+            NodeInput(subject: .init(nodeName: "two", address: "192.0.2.2", podCIDR: "10.244.2.0/24", role: .worker)))
+          : nil,
         timeLimitSeconds: 60))
     let script = try String(decoding: Data(contentsOf: URL(filePath: agent)), as: UTF8.self)
     try write(script.replacing("KEY", with: task.name).replacing("STATE", with: state))
@@ -105,7 +108,7 @@ import Testing
     async throws
   {
     let (end, kept, _) = try await run(.upgradeKubelet, role: role)
-    #expect(end?.state == .succeeded && end?.outcome?.facts["freedBytes"] == "4711", "\(end as Any)")
+    #expect(try end?.state == .succeeded && end?.outcome?.facts.fields()["freedBytes"] == "4711", "\(end as Any)")
     let keep = Set(try #require(kept.first))
     #expect(kept.count == 1 && keep.isSuperset(of: digests("v1.31.4", "kubelet", "kubeadm", "kubectl", "kube-proxy")))
     let others = Set(
@@ -141,7 +144,7 @@ import Testing
   @Test func `pruning that does not work stops nothing, and the log says so`() async throws {
     try Data().write(to: URL(filePath: log + ".fails"))
     let (end, kept, lines) = try await run(.reset)
-    #expect(end?.state == .succeeded && end?.outcome?.facts["freedBytes"] == nil && kept.count == 1)
+    #expect(try end?.state == .succeeded && end?.outcome?.facts.fields()["freedBytes"] == nil && kept.count == 1)
     #expect(lines.contains { $0.contains("not pruned") && $0.contains("a plan runs") }, "\(lines)")
   }
 }

@@ -38,10 +38,10 @@ import Testing
   @Test func `a task of the site is done by its own file`() async throws {
     let fetch = SiteTask(verb: TaskVerb("fetch")) { run in
       run.log("fetches for \(run.task.spec.item)")
-      return DurableTask.Outcome(facts: ["files": "3"])
+      return DurableTask.Outcome(facts: TaskValue(["files": "3"]))
     }
     let end = try #require(try await run("fetch", [fetch]).last)
-    #expect(end.state == .succeeded && end.outcome?.facts == ["files": "3"])
+    #expect(end.state == .succeeded && end.outcome?.facts == TaskValue(["files": "3"]))
   }
 
   @Test func `a failure says whether trying again can help`() async throws {

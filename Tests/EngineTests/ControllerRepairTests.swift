@@ -1,3 +1,4 @@
+import EaselPlans
 import EaselEngine
 import EaselModel
 import EaselSimulation
@@ -34,7 +35,7 @@ import Testing
     let applied = try tasks(scene, "create-first-objects") + tasks(scene, "hand-over")
     try scene.site.store.write(epoch: nil) { writer in
       for var task in applied {
-        task.spec.context?.definition = "[]"
+        task.spec.input = TaskValue(ApplyInput(definition: "[]"))
         try writer.put(task, expecting: task.metadata.resourceVersion)
       }
     }

@@ -54,7 +54,7 @@ import Testing
     var task = try #require(try scene.site.snapshot().tasks.first { $0.spec.verb == .reboot })
     // The same operation under a key that the agent has not seen, made for the boot that the host is in now.
     task.metadata.name = "\(task.causeName)/edge-workers-1/reboot/9"
-    task.spec.context?.bootID = scene.site.world.hosts[try scene.uid("h2")]?.bootID
+    task.spec.input = TaskValue(PowerInput(bootID: scene.site.world.hosts[try scene.uid("h2")]?.bootID))
     scene.site.world.start(task, from: scene.site.sender(scene.site.leader.epoch), now: scene.site.now)
     try scene.site.settle(seconds: 120)
     #expect(scene.site.violations.contains { $0.contains("has sent h2 down 2 times") }, "\(scene.site.violations)")

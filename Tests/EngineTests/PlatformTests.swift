@@ -26,6 +26,7 @@ private struct SelfMadeMachines: Platform {
   func release(_ machine: Machine, in state: DecisionState) {}
   func standing(of machine: Machine, in state: DecisionState) -> MachineStanding { MachineStanding() }
   func request(in state: DecisionState) -> ObservationRequest? { nil }
+  func placement(about subject: Machine, orItself: Bool, in state: DecisionState) -> TaskPlacement? { nil }
   func reconcile(_ state: DecisionState) {}
 }
 

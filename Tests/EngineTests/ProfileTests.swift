@@ -111,7 +111,7 @@ import Testing
     let name = try #require(try scene.site.submit(change(["metrics"])).operation?.name)
     _ = try scene.site.run(name)
     let task = try scene.site.snapshot().tasks.first { $0.causeName == name && $0.spec.verb == .installAgent }
-    #expect(task?.spec.context?.agent?.definition?.deleteData == ["metrics"])
+    #expect((task?.input as? AgentInput)?.agent?.definition?.deleteData == ["metrics"])
   }
 
   @Test func maskedValuesAreAskedForByNameAndTravelAsSecrets() throws {

@@ -1,3 +1,4 @@
+import EaselPlans
 import EaselEngine
 import EaselModel
 import EaselSimulation
@@ -42,7 +43,7 @@ extension Story {
       try scene.run(scene.change("cloud") { $0.pools[0].replicas = 1 })
       try scene.upgrade("cloud")
       let asked = try scene.site.snapshot().tasks.filter { $0.spec.verb.rawValue == "apply-objects" }.suffix(2)
-      for task in asked { scene.site.note("asked for \(task.spec.context?.definition ?? "nothing")") }
+      for task in asked { scene.site.note("asked for \((task.input as? ApplyInput)?.definition ?? "nothing")") }
     },
     Story("delete in an environment that keeps a volume", hosts: 1) { scene in
       let stopped = try scene.deleteKeepingVolume()

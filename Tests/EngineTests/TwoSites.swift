@@ -68,7 +68,8 @@ final class TwoSites {
   func definition(by site: SimulatedSite) throws -> PublishedCluster {
     let published = try site.snapshot().tasks.filter { $0.spec.verb == .publish && $0.status.state == .succeeded }
     let newest = published.max { $0.status.finishedAt! < $1.status.finishedAt! }!
-    return try JSONDecoder().decode(PublishedCluster.self, from: Data(newest.spec.context!.definition!.utf8))
+    return try JSONDecoder().decode(
+      PublishedCluster.self, from: Data(TaskDefinition.publish.input(of: newest).definition.utf8))
   }
 
   /// What an operator of another site sees and asks for.

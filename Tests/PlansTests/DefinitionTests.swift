@@ -44,10 +44,9 @@ import Testing
   @Test func `the host's own copy is read where the API gives none, and only there`() throws {
     let old = good.replacing("\"generation\":3", with: "\"generation\":2")
     func file(_ definition: String) throws -> String {
-      var asked = context(try #require(KubernetesVersion("v1.34.0")))
-      asked.definition = definition
+      let asked = context(try #require(KubernetesVersion("v1.34.0")))
       let steps = try KubeadmDistribution().plan(
-        for: .publish, context: asked, inventory: nil, content: fullContent
+        for: .publish, context: asked, PublishInput(definition: definition), inventory: nil, content: fullContent
       ).steps
       let files = steps.compactMap { if case .write(let file) = $0.action { file } else { nil } }
       #expect(files.count == 1 && files[0].mode == 0o600 && files[0].path == "/etc/easel/definition.json")

@@ -6,9 +6,9 @@ import EaselModel
 /// The fifth is the one whose plans are written down whole.
 let goldenVersions = ["v1.20.2", "v1.24.17", "v1.28.5", "v1.31.4", "v1.34.0", "v1.30.3", "v1.35.1", "v1.36.2"]
   .compactMap { KubernetesVersion($0) }
-let agent = TaskContext.Agent(
+let agent = ClusterAgentSpec(
   image: "easel.dev/easel:0.1.0-aabbccdd", images: ["easel.dev/easel:0.1.0-aabbccdd", "registry.example/web:1"],
-  definition: TaskContext.Agent.Definition(
+  definition: ClusterAgentSpec.Definition(
     cluster: Cluster.Spec(
       profile: Cluster.ProfileReference(name: "stack", version: "1.0.0"),
       kubernetesVersion: KubernetesVersion(major: 1, minor: 34, patch: 0), variables: ["port": "80"]),
@@ -34,46 +34,51 @@ func server(cgroupMode: String = "v2", kernelModules: Bool = true, swap: Int64 =
     clockSkewSeconds: skew)
 }
 
-func context(
-  _ version: KubernetesVersion, role: Machine.Role = .controlPlane, first: Bool = false, subject: String? = nil,
-  labels: [String: String] = [:], taints: [Cluster.Taint] = []
-) -> TaskContext {
+func context(_ version: KubernetesVersion, role: Machine.Role = .controlPlane) -> TaskContext {
   TaskContext(
     clusterName: "edge", clusterUID: "c-1", distribution: "kubeadm", version: version,
     endpoint: "api.edge.easel.internal:6443", clusterPodCIDR: "10.244.0.0/16", serviceCIDR: "10.96.0.0/12",
     member: .init(nodeName: "one", address: "192.0.2.1", podCIDR: "10.244.1.0/24", role: role),
-    subject: subject.map { .init(nodeName: $0, address: "192.0.2.2", podCIDR: "10.244.2.0/24", role: .worker) },
     others: [
       .init(nodeName: "three", address: "192.0.2.3", podCIDR: "10.244.3.0/24", role: .worker),
       .init(nodeName: "two", address: "192.0.2.2", podCIDR: "10.244.2.0/24", role: .worker),
-    ], endpointAddress: "192.0.2.1", isFirst: first, labels: labels, taints: taints, definition: "{\"a\":1}")
+    ], endpointAddress: "192.0.2.1")
 }
 
-/// The context that each verb's plan is printed with.
-func context(for verb: TaskVerb, _ version: KubernetesVersion, role: Machine.Role) -> TaskContext {
-  switch verb {
-  case .cordon, .uncordon, .drain, .removeEtcdMember, .deleteNode: context(version, role: role, subject: "two")
+let subject = TaskContext.Member(nodeName: "two", address: "192.0.2.2", podCIDR: "10.244.2.0/24", role: .worker)
+
+/// The input that each verb's plan is printed with.
+func input(for verb: TaskVerb, role: Machine.Role = .controlPlane, about subject: TaskContext.Member = subject)
+  -> any TaskInput
+{
+  let taints = [Cluster.Taint(key: "gpu", value: "yes", effect: .noSchedule)]
+  return switch verb {
+  case .cordon, .uncordon, .removeEtcdMember, .deleteNode: NodeInput(subject: subject)
+  case .drain: DrainInput(subject: subject, drainTimeoutSeconds: 300)
   case .describeNode:
-    context(
-      version, role: role, subject: "two", labels: ["disk": "fast", "example.org/rack": "r1"],
-      taints: [.init(key: "gpu", value: "yes", effect: .noSchedule)])
-  case .join where role == .worker:
-    context(version, role: role, taints: [.init(key: "gpu", value: "yes", effect: .noSchedule)])
-  case .upgradeComponents: context(version, role: role, first: role == .controlPlane)
-  case .reboot, .powerOff: inBoot(context(version, role: role))
-  case .importImages, .installAgent: withAgent(context(version, role: role))
-  default: context(version, role: role)
+    DescribeNodeInput(subject: subject, labels: ["disk": "fast", "example.org/rack": "r1"], taints: taints)
+  case .join: JoinInput(taints: role == .worker ? taints : [])
+  case .publish: PublishInput(definition: "{\"a\":1}")
+  case .upgradeComponents: ComponentsInput(fromVersion: nil, isFirst: role == .controlPlane)
+  case .upgradeKubelet: KubeletInput(fromVersion: nil)
+  case .reboot, .powerOff: PowerInput(bootID: "6ba7b810-9dad-11d1-80b4-00c04fd430c8")
+  case .importImages, .installAgent: AgentInput(agent: agent)
+  default: NoInput()
   }
 }
 
-private func withAgent(_ context: TaskContext) -> TaskContext {
-  var context = context
-  context.agent = agent
-  return context
-}
+extension KubeadmDistribution {
+  /// - Parameter given: nil for the sample input of the verb.
+  func plan(
+    for verb: TaskVerb, context: TaskContext, _ given: (any TaskInput)? = nil, inventory: Inventory?,
+    content: ContentIndex
+  ) throws -> HostPlan {
+    try plan(
+      for: verb, context: context, input: TaskValue(given ?? input(for: verb, role: context.member.role)),
+      inventory: inventory, content: content)
+  }
 
-private func inBoot(_ context: TaskContext) -> TaskContext {
-  var context = context
-  context.bootID = "6ba7b810-9dad-11d1-80b4-00c04fd430c8"
-  return context
+  func observationPlan(context: TaskContext) throws -> HostPlan {
+    try observationPlan(context: context, hasAgent: false)
+  }
 }

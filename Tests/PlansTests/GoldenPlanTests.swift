@@ -25,7 +25,7 @@ import Testing
     -> HostPlan
   {
     try KubeadmDistribution().plan(
-      for: verb, context: context(for: verb, version, role: role), inventory: server(), content: fullContent)
+      for: verb, context: context(version, role: role), inventory: server(), content: fullContent)
   }
 
   @Test("each verb's plan on a control plane is as written down, for a current version", arguments: plannedVerbs)
@@ -61,7 +61,7 @@ import Testing
     var text = ""
     for verb in [TaskVerb.prepare, .initialize, .join, .upgradeComponents] {
       let after = try KubeadmDistribution().plan(
-        for: verb, context: context(for: verb, version, role: .controlPlane), inventory: host, content: content)
+        for: verb, context: context(version, role: .controlPlane), inventory: host, content: content)
       text += PlanPrinter.difference(from: try plan(verb, version), to: after)
     }
     try compare(text, with: "container-\(version).diff")

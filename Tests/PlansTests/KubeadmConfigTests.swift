@@ -56,7 +56,8 @@ import Testing
   func taints() throws {
     let plan = try KubeadmDistribution().plan(
       for: .join,
-      context: context(goldenVersions[3], role: .worker, taints: [.init(key: "gpu", value: nil, effect: .noExecute)]),
+      context: context(goldenVersions[3], role: .worker),
+      JoinInput(taints: [.init(key: "gpu", value: nil, effect: .noExecute)]),
       inventory: nil, content: fullContent)
     #expect(PlanPrinter.text(plan).contains("- key: \"gpu\""))
   }

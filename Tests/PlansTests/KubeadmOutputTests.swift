@@ -28,7 +28,7 @@ import Testing
     #expect(
       secrets["join-token"]?.withBytes { String(decoding: $0, as: UTF8.self) }
         == "token: \"abcdef.0123456789abcdef\", caCertHashes: [\"\(hash)\"]")
-    #expect(outcome.facts == ["caCertHash": hash])
+    #expect(outcome.facts == TaskValue(["caCertHash": hash]))
     #expect(
       outcome.secrets["join-token"].map { $0.seconds(since: now) > 3600 && $0.seconds(since: now) < 7200 } == true)
   }
@@ -130,7 +130,7 @@ import Testing
   func cordon(output: String, ours: String) throws {
     let result = try distribution.outcome(
       of: .cordon, context: context(goldenVersions[0]), outputs: ["cordon": output], secretOutputs: [:], now: now)
-    #expect(result.outcome.facts["cordonedByEasel"] == ours)
+    #expect(result.outcome.facts == TaskValue(["cordonedByEasel": ours]))
   }
 }
 

@@ -15,7 +15,7 @@ import Testing
       for verb in plannedVerbs {
         for role in [Machine.Role.controlPlane, .worker] {
           for host in hosts {
-            let context = context(for: verb, version, role: role)
+            let context = context(version, role: role)
             try use(
               distribution.plan(for: verb, context: context, inventory: host, content: fullContent), verb, context)
           }
@@ -34,6 +34,22 @@ import Testing
         #expect(step.check != .none, "\(verb) \(step.name)")
       }
     }
+  }
+
+  @Test("a task that was stored and read gives the same plan", arguments: plannedVerbs)
+  func storedInput(verb: TaskVerb) throws {
+    let context = context(goldenVersions[4])
+    let spec = DurableTask.Spec(
+      cause: .reconciler("test"), scope: nil, target: .site, item: "one", step: "s", attempt: 1, verb: verb,
+      context: context,
+      input: TaskValue(input(for: verb)), timeLimitSeconds: 1)
+    let stored = try JSONWriter.encode(spec).withUnsafeBytes {
+      try JSONReader(texts: 256).decode(DurableTask.Spec.self, from: $0)
+    }
+    #expect(stored == spec)
+    let plan = try distribution.plan(
+      for: verb, context: context, input: stored.input, inventory: nil, content: fullContent)
+    #expect(try plan == distribution.plan(for: verb, context: context, inventory: nil, content: fullContent))
   }
 
   @Test("the same input gives the same plan")
@@ -96,10 +112,10 @@ import Testing
 
   @Test("a hostile name is refused wherever it stands", arguments: hostile)
   func hostileNames(text: String) throws {
-    let good = context(goldenVersions[3], subject: "two")
+    let good = context(goldenVersions[3])
     let changes: [(inout TaskContext) -> Void] = [
       { $0.clusterName = text }, { $0.member.nodeName = text }, { $0.member.address = text },
-      { $0.member.podCIDR = text }, { $0.subject?.nodeName = text }, { $0.subject?.address = text },
+      { $0.member.podCIDR = text },
       { $0.others[0].nodeName = text }, { $0.others[1].podCIDR = text }, { $0.endpoint = text },
       { $0.clusterPodCIDR = text }, { $0.serviceCIDR = text },
     ]
@@ -113,18 +129,40 @@ import Testing
       }
       #expect(throws: EaselError.self) { try distribution.observationPlan(context: bad) }
     }
+    for field in [\TaskContext.Member.nodeName, \.address] {
+      var bad = subject
+      bad[keyPath: field] = text
+      for verb in plannedVerbs where verb.type.inputType is any SubjectInput.Type {
+        #expect(throws: EaselError.self) {
+          try distribution.plan(
+            for: verb, context: good, input(for: verb, about: bad), inventory: nil, content: fullContent)
+        }
+      }
+    }
   }
 
   @Test("hostile labels, taints, uids and versions are refused", arguments: hostile.filter { !["", "A"].contains($0) })
   func hostileLabels(text: String) throws {
+    for (key, value) in [(text, "x"), ("x", text)] {
+      let taints = [Cluster.Taint(key: key, value: value, effect: .noSchedule)]
+      let inputs: [(TaskVerb, any TaskInput)] = [
+        (.describeNode, DescribeNodeInput(subject: subject, labels: [key: value], taints: [])),
+        (.describeNode, DescribeNodeInput(subject: subject, labels: [:], taints: taints)),
+        (.join, JoinInput(taints: taints)),
+      ]
+      for (verb, bad) in inputs {
+        #expect(throws: EaselError.self) {
+          try distribution.plan(
+            for: verb, context: context(goldenVersions[3]), bad, inventory: nil, content: fullContent)
+        }
+      }
+    }
     let changes: [(inout TaskContext) -> Void] = [
-      { $0.labels = [text: "x"] }, { $0.labels = ["x": text] }, { $0.clusterUID = UID(text) },
-      { $0.taints = [.init(key: text, value: "x", effect: .noSchedule)] },
-      { $0.taints = [.init(key: "x", value: text, effect: .noSchedule)] },
+      { $0.clusterUID = UID(text) },
       { $0.version.prerelease = text + " " }, { $0.endpointAddress = text },
     ]
     for change in changes {
-      var bad = context(goldenVersions[3], subject: "two")
+      var bad = context(goldenVersions[3])
       change(&bad)
       #expect(throws: EaselError.self) {
         try distribution.plan(for: .describeNode, context: bad, inventory: nil, content: fullContent)
@@ -134,9 +172,10 @@ import Testing
 
   @Test("a definition with anything in it stays inside its file")
   func hostileDefinition() throws {
-    var context = context(goldenVersions[3])
-    context.definition = "'; reboot; \" {{secret:join-token}} \n $(id)"
-    let plan = try distribution.plan(for: .publish, context: context, inventory: nil, content: fullContent)
+    let context = context(goldenVersions[3])
+    let definition = "'; reboot; \" {{secret:join-token}} \n $(id)"
+    let plan = try distribution.plan(
+      for: .publish, context: context, PublishInput(definition: definition), inventory: nil, content: fullContent)
     for step in plan.steps {
       if case .run(let command) = step.action { #expect(!command.arguments.contains { $0.contains("reboot") }) }
       if case .write(let file) = step.action {
@@ -147,7 +186,7 @@ import Testing
 
   @Test("scripts are the same whatever names go into them")
   func scriptsAreFixed() throws {
-    func scripts(_ context: TaskContext) throws -> Set<String> {
+    func scripts(_ context: TaskContext, about node: TaskContext.Member = subject) throws -> Set<String> {
       var found: Set<String> = []
       func add(_ arguments: [String]) {
         if arguments.count > 2, arguments[0] == "/bin/sh", arguments[1] == "-c" { found.insert(arguments[2]) }
@@ -160,7 +199,9 @@ import Testing
         }
       }
       for verb in plannedVerbs {
-        for step in try distribution.plan(for: verb, context: context, inventory: nil, content: fullContent).steps {
+        for step in try distribution.plan(
+          for: verb, context: context, input(for: verb, about: node), inventory: nil, content: fullContent
+        ).steps {
           add(step.check)
           switch step.action {
           case .run(let command), .wait(let command, _), .require(let command, _, _), .capture(let command, _, _):
@@ -171,16 +212,15 @@ import Testing
       }
       return found
     }
-    var one = context(goldenVersions[3], subject: "two")
-    one.bootID = "boot-1"
-    one.agent = agent
+    let one = context(goldenVersions[3])
     var other = one
     other.clusterName = "plant"
     other.member.nodeName = "alpha"
     other.member.address = "198.51.100.9"
-    other.subject?.nodeName = "beta"
+    var node = subject
+    node.nodeName = "beta"
     other.endpoint = "api.plant.easel.internal:6443"
-    #expect(try scripts(one) == scripts(other))
+    #expect(try scripts(one) == scripts(other, about: node))
     #expect(try scripts(one).count > 20)
   }
 

@@ -84,12 +84,12 @@ extension DecisionState {
     var task = DurableTask(
       metadata: Metadata(name: name, uid: uid, createdAt: now),
       spec: DurableTask.Spec(
-        cause: cause, scope: cluster?.uid, target: request.target, item: item, step: stage, attempt: attempt,
-        verb: request.verb, context: request.context, secrets: request.secrets,
-        timeLimitSeconds: request.timeLimit ?? request.verb.type.timeLimitSeconds))
+        cause: cause, scope: cluster?.uid, target: request.placement.target, item: item, step: stage, attempt: attempt,
+        verb: request.verb, context: request.placement.context, input: request.input, secrets: request.secrets,
+        timeLimitSeconds: request.timeLimit))
     task.assignKey(epoch: before.epoch, at: now)
     add(task)
-    let on = request.target.host.map { $0.name == item ? "" : " on \($0.name)" } ?? ""
+    let on = request.placement.target.host.map { $0.name == item ? "" : " on \($0.name)" } ?? ""
     decision.reasons.append("\(item): \(reason)\(on)" + (attempt > 1 ? ", attempt \(attempt)" : ""))
     return task
   }

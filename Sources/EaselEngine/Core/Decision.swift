@@ -40,7 +40,7 @@ package struct Decision: Sendable {
 /// A question that changes nothing: it needs no durable task.
 package enum ObservationRequest: Sendable, Hashable {
   /// Ask the cluster from one of these control-plane hosts, first choice first.
-  case cluster(UID, via: [UID], context: TaskContext)
+  case cluster(UID, via: [UID], context: TaskContext, hasAgent: Bool)
   /// Ask the API servers of a cluster in controller mode.
   case managedCluster(UID)
   case host(UID)

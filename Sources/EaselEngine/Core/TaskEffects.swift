@@ -11,15 +11,7 @@ enum TaskEffects {
     if let seen = task.status.outcome?.cluster, end > state.cluster?.status.observedAt ?? .zero {
       state.apply(seen, at: end)
     }
-    if let freed = task.status.outcome?.facts["freedBytes"].flatMap({ Int64($0) }),
-      let host = task.spec.target.host
-    {
-      state.event(
-        .normal, "ContentPruned",
-        "freed \(freed >> 20) MiB on \(host.name): content that is no longer needed",
-        about: host)
-    }
-    task.spec.verb.type.succeeded(FinishedTask(task, endedAt: end), TaskStatusWriter(state: state, task: task))
+    task.spec.verb.type.succeeded(task, end, TaskStatusWriter(state: state, task: task))
   }
 
   /// What a failure teaches, besides that it failed.
@@ -48,6 +40,10 @@ private struct TaskStatusWriter: StatusWriter {
   }
 
   func updateCluster(_ change: (inout Cluster) -> Void) { state.updateCluster(change) }
+
+  func hostEvent(_ reason: String, _ message: (String) -> String) {
+    if let host = task.spec.target.host { state.event(.normal, reason, message(host.name), about: host) }
+  }
 
   func add(_ backup: Backup) { state.decision.writes.append(Record(backup)) }
 

@@ -153,12 +153,3 @@ enum Act: Sendable {
   case done
   case blocked(Block)
 }
-
-struct TaskRequest: Sendable {
-  let verb: TaskVerb
-  let target: DurableTask.Target
-  let context: TaskContext?
-  var secrets: [String] = []
-  /// Seconds; nil for the limit that the task's type has.
-  var timeLimit: Int?
-}

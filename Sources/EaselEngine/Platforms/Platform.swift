@@ -17,6 +17,8 @@ protocol Platform: Sendable {
   func standing(of machine: Machine, in state: DecisionState) -> MachineStanding
   /// How the cluster itself can be asked; nil while nobody is there to ask.
   func request(in state: DecisionState) -> ObservationRequest?
+  /// Where a task about a node runs; nil while nothing can carry it out.
+  func placement(about subject: Machine, orItself: Bool, in state: DecisionState) -> TaskPlacement?
   /// Goes on at each decision without being asked, before the cluster is judged.
   func reconcile(_ state: DecisionState)
 }

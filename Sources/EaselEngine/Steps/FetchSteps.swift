@@ -9,6 +9,6 @@ extension WorkflowStep {
     [
       Stage(
         name: "fetch", title: "fetching", isDone: { state, item in state.succeeded(item: item.name, stage: "fetch") },
-        act: { _, _ in .task(TaskRequest(verb: .fetchContent, target: .site, context: nil)) })
+        act: { _, _ in .task(TaskRequest(.fetchContent, on: .site)) })
     ])
 }

@@ -42,7 +42,7 @@ extension Stage {
       isDone: { state, item in state.succeeded(item: item.name, stage: "upgrade-agent") },
       act: { state, item in
         guard let host = state.host(of: item) else { return .done }
-        return .task(TaskRequest(verb: .upgradeHostAgent, target: .host(ObjectReference(host)), context: nil))
+        return .task(TaskRequest(.upgradeHostAgent, on: .host(ObjectReference(host))))
       })
   }
 }

@@ -39,12 +39,14 @@ package struct DurableTask: Resource {
     /// The number of the attempt, from 1.
     package var attempt: Int
     package var verb: TaskVerb
-    /// Nil for verbs without a plan.
-    package var context: TaskContext? {
-      get { boxedContext?.value }
-      set { boxedContext = newValue.map { Boxed($0) } }
+    /// Nil for tasks without a plan.
+    package var context: TaskContext? { payload?.value.context }
+    /// Read it through the task's definition.
+    package var input: TaskValue {
+      get { payload?.value.input ?? .empty }
+      set { payload = Boxed(TaskPayload(context: context, input: newValue)) }
     }
-    private var boxedContext: Boxed<TaskContext>?
+    private var payload: Boxed<TaskPayload>?
     /// The names of the secrets to send with the request.
     package var secrets: [String]
     /// The timeout of the whole task, in seconds.
@@ -54,13 +56,13 @@ package struct DurableTask: Resource {
 
     private enum CodingKeys: String, CodingKey {
       case operation, reconciler, scope, target, item, step, attempt, verb
-      case boxedContext = "context"
+      case payload = "context"
       case secrets, timeLimitSeconds, key
     }
 
     package init(
       cause: Cause, scope: UID?, target: Target, item: String, step: String, attempt: Int, verb: TaskVerb,
-      context: TaskContext?, secrets: [String] = [], timeLimitSeconds: Int
+      context: TaskContext?, input: TaskValue? = nil, secrets: [String] = [], timeLimitSeconds: Int
     ) {
       switch cause {
       case .operation(let reference): operation = reference
@@ -72,9 +74,9 @@ package struct DurableTask: Resource {
       self.step = step
       self.attempt = attempt
       self.verb = verb
-      boxedContext = context.map { Boxed($0) }
       self.secrets = secrets
       self.timeLimitSeconds = timeLimitSeconds
+      if context != nil || input != nil { payload = Boxed(TaskPayload(context: context, input: input ?? .empty)) }
     }
   }
 
@@ -148,15 +150,15 @@ package struct DurableTask: Resource {
 
   /// The output of a finished task.
   package struct Outcome: Codable, Sendable, Hashable {
-    /// Values by name, for example `caCertHash`; never secret.
-    package var facts: [String: String]
+    /// The result; read it through the task's definition. Never secret.
+    package var facts: TaskValue
     /// The new secrets, by name, with their expiry time. The values were stored encrypted in the same transaction.
     package var secrets: [String: Timestamp]
     package var cluster: ClusterObservation?
     package var host: HostObservation?
 
     package init(
-      facts: [String: String] = [:], secrets: [String: Timestamp] = [:], cluster: ClusterObservation? = nil,
+      facts: TaskValue = .empty, secrets: [String: Timestamp] = [:], cluster: ClusterObservation? = nil,
       host: HostObservation? = nil
     ) {
       (self.facts, self.secrets, self.cluster, self.host) = (facts, secrets, cluster, host)

@@ -3,8 +3,8 @@ internal import EaselModel
 
 /// The agent in the cluster: its image on the control-plane hosts, and its manifests in the cluster.
 extension KubeadmPlan {
-  private func requireAgent() throws(EaselError) -> TaskContext.Agent {
-    guard let agent = context.agent, Argument.isImageReference(agent.image) else {
+  private func requireAgent(_ input: AgentInput) throws(EaselError) -> ClusterAgentSpec {
+    guard let agent = input.agent, Argument.isImageReference(agent.image) else {
       throw EaselError(
         .refused, "PlanInputInvalid", "making a plan: the task names no image of the cluster's agent",
         field: "agent.image")
@@ -15,8 +15,8 @@ extension KubeadmPlan {
   // MARK: - Images
 
   /// What the content does not have is left to the registries that the images name, except for the agent itself.
-  func importAddOnImages() throws -> [PlanStep] {
-    let agent = try requireAgent()
+  func importAddOnImages(_ input: AgentInput) throws -> [PlanStep] {
+    let agent = try requireAgent(input)
     let wanted = agent.images ?? []
     var steps: [PlanStep] = []
     for (index, image) in wanted.enumerated() {
@@ -74,8 +74,8 @@ extension KubeadmPlan {
 
   // MARK: - The manifests
 
-  func installAgent() throws -> [PlanStep] {
-    let agent = try requireAgent()
+  func installAgent(_ input: AgentInput) throws -> [PlanStep] {
+    let agent = try requireAgent(input)
     guard let definition = agent.definition else {
       throw EaselError(
         .refused, "PlanInputInvalid", "making a plan: the task has no definition", field: "agent.definition")

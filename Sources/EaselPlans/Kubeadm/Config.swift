@@ -66,13 +66,13 @@ extension KubeadmPlan {
 
   /// kubeadm join: the token, the hash of the CA and (for a control plane) the certificate key are inserted on the
   /// host.
-  var joinConfiguration: String {
+  func joinConfiguration(_ input: JoinInput) -> String {
     var lines = [
       "apiVersion: \(rules.configAPI.rawValue)", "kind: JoinConfiguration", "discovery:",
       "  bootstrapToken: {apiServerEndpoint: \"\(context.endpoint)\", {{secret:\(SecretName.joinToken)}}}",
     ]
     if !rules.hasTimeouts { lines.append("  timeout: 10m0s") }
-    lines += nodeRegistration(taints: isControlPlane ? nil : context.taints, joining: true)
+    lines += nodeRegistration(taints: isControlPlane ? nil : input.taints, joining: true)
     if isControlPlane {
       lines += [
         "controlPlane:", "  certificateKey: \"{{secret:\(SecretName.certificateKey)}}\"", "  localAPIEndpoint:",

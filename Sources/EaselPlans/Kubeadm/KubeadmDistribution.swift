@@ -8,7 +8,7 @@ package struct KubeadmDistribution: Distribution {
   package var name: String { "kubeadm" }
 
   package func plan(
-    for verb: TaskVerb, context: TaskContext, inventory: Inventory?, content: ContentIndex
+    for verb: TaskVerb, context: TaskContext, input: TaskValue, inventory: Inventory?, content: ContentIndex
   ) throws -> HostPlan {
     let type = verb.type
     guard let own = type.plan else {
@@ -17,7 +17,7 @@ package struct KubeadmDistribution: Distribution {
         advice: "ask the host's transport for it")
     }
     let plan = try KubeadmPlan(context: context, inventory: inventory, content: content)
-    return try HostPlan(title: own.title(context), readOnly: type.isReadOnly, steps: try own.steps(plan))
+    return try own(plan, input)
   }
 
   package func upgradeChecks(context: TaskContext, inventory: Inventory?, content: ContentIndex) throws -> [HostPlan] {
@@ -26,11 +26,11 @@ package struct KubeadmDistribution: Distribution {
     }
   }
 
-  package func observationPlan(context: TaskContext) throws -> HostPlan {
+  package func observationPlan(context: TaskContext, hasAgent: Bool) throws -> HostPlan {
     let plan = try KubeadmPlan(context: context, inventory: nil, content: ContentIndex())
     return try HostPlan(
       title: "observe \(context.clusterName) from \(context.member.nodeName)", readOnly: true,
-      steps: KubeadmObservation.steps(plan))
+      steps: KubeadmObservation.steps(plan, hasAgent: hasAgent))
   }
 
   package func observation(outputs: [String: String], context: TaskContext) -> ClusterObservation {

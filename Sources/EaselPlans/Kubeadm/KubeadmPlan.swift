@@ -12,7 +12,7 @@ struct KubeadmPlan: Sendable {
 
   /// - Throws: `PlanInputInvalid` for invalid input; `VersionUnsupported`.
   init(context: TaskContext, inventory: Inventory?, content: ContentIndex) throws(EaselError) {
-    try ContextCheck(context).run()
+    try ContextCheck.check(context)
     self.context = context
     self.inventory = inventory
     self.content = content
@@ -21,8 +21,6 @@ struct KubeadmPlan: Sendable {
   }
 
   var member: TaskContext.Member { context.member }
-  /// The node of a verb that runs on a control-plane host.
-  var subject: TaskContext.Member { context.subject ?? context.member }
   var isControlPlane: Bool { member.role == .controlPlane }
   var hasCoreDNS: Bool { content.hasCoreDNS(for: context.version, arch: architecture) }
 

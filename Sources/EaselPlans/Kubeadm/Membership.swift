@@ -37,7 +37,7 @@ extension KubeadmPlan {
     Witness(isControlPlane ? Witness.joinedControlPlane : Witness.joinedWorker, for: member)
   }
 
-  func join() throws -> [PlanStep] {
+  func join(_ input: JoinInput) throws -> [PlanStep] {
     try requireContent()
     let secrets = KubeadmDistribution().joinSecrets(for: member.role)
     // Without any credentials kubectl asks for a user name; API servers since 1.19 take basic credentials for none at all.
@@ -55,7 +55,7 @@ extension KubeadmPlan {
       clearHalfMade(joined),
       PlanStep(
         "write-config", "Write the kubeadm configuration",
-        .write(FileSpec(path: Paths.joinConfig, mode: 0o600, text: joinConfiguration, secrets: secrets)),
+        .write(FileSpec(path: Paths.joinConfig, mode: 0o600, text: joinConfiguration(input), secrets: secrets)),
         check: joined.check, undo: .remove([Paths.joinConfig]), timeLimitSeconds: 300),
       PlanStep(
         "join", "Join \(context.clusterName) as a \(member.role.words) node",

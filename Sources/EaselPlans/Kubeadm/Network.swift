@@ -115,8 +115,8 @@ extension KubeadmPlan {
   func hosts() -> [PlanStep] {
     var lines = "\(member.address) \(member.nodeName)\n"
     if keepsEndpointInHosts && !context.endpointAddress.isEmpty {
-      // Clients try them in this order. The first control plane has no others yet.
-      let planes = context.isFirst ? [] : (context.others + [member]).filter { $0.role == .controlPlane }
+      // Clients try them in this order.
+      let planes = (context.others + [member]).filter { $0.role == .controlPlane }
       let others = planes.map(\.address).filter { $0 != context.endpointAddress }
       for address in [context.endpointAddress] + others { lines += "\(address) \(endpointHost)\n" }
     }

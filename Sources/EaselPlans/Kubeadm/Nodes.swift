@@ -14,15 +14,15 @@ extension KubeadmPlan {
 
   /// Labels use server-side apply, which also removes labels that Easel no longer sets. With it, taints would have one
   /// owner for the whole list, so they are set individually, and an annotation records Easel's.
-  func describeNode() throws -> [PlanStep] {
-    let taints = subject.role == .worker || context.subject != nil ? context.taints.map(Self.taintText).sorted() : []
+  func describeNode(_ input: DescribeNodeInput) throws -> [PlanStep] {
+    let taints = input.taints.map(Self.taintText).sorted()
     let manifest = ManifestOfNode(
-      name: subject.nodeName, labels: context.labels, taints: taints.joined(separator: ","))
-    let path = "\(Paths.run)/node-\(subject.nodeName).json"
+      name: input.subject.nodeName, labels: input.labels, taints: taints.joined(separator: ","))
+    let path = "\(Paths.run)/node-\(input.subject.nodeName).json"
     return [
       PlanStep(
         "remove-stale-taints", "Remove taints that are no longer wanted",
-        .run(api(Self.removeStaleTaints, [subject.nodeName, taints.joined(separator: ",")])),
+        .run(api(Self.removeStaleTaints, [input.subject.nodeName, taints.joined(separator: ",")])),
         check: .idempotent(because: "only taints that Easel set and that are no longer wanted are removed"),
         timeLimitSeconds: 120)
     ]
@@ -31,7 +31,7 @@ extension KubeadmPlan {
         : [
           PlanStep(
             "set-taints", "Set the node's taints",
-            .run(Command(kubectl(["taint", "node", subject.nodeName, "--overwrite"] + taints))),
+            .run(Command(kubectl(["taint", "node", input.subject.nodeName, "--overwrite"] + taints))),
             check: .idempotent(because: "setting a taint again changes nothing"), timeLimitSeconds: 60)
         ]) + [
         PlanStep(
@@ -67,33 +67,33 @@ extension KubeadmPlan {
   // MARK: - Cordon and drain
 
   /// A node cordoned by someone else keeps no mark of Easel, and is not uncordoned.
-  func cordon() -> [PlanStep] {
+  func cordon(_ input: NodeInput) -> [PlanStep] {
     [
       PlanStep(
-        "cordon", "Cordon \(subject.nodeName)", .run(api(Self.cordonOurs, [subject.nodeName])),
+        "cordon", "Cordon \(input.subject.nodeName)", .run(api(Self.cordonOurs, [input.subject.nodeName])),
         check: .idempotent(because: "it checks who cordoned the node before it changes anything"),
-        undo: .run(api(Self.uncordonOurs, [subject.nodeName])), timeLimitSeconds: 120),
-      captureCordon,
+        undo: .run(api(Self.uncordonOurs, [input.subject.nodeName])), timeLimitSeconds: 120),
+      captureCordon(input),
     ]
   }
 
-  func uncordon() -> [PlanStep] {
+  func uncordon(_ input: NodeInput) -> [PlanStep] {
     [
       PlanStep(
-        "uncordon", "Uncordon \(subject.nodeName), if Easel cordoned it",
-        .run(api(Self.uncordonOurs, [subject.nodeName])),
+        "uncordon", "Uncordon \(input.subject.nodeName), if Easel cordoned it",
+        .run(api(Self.uncordonOurs, [input.subject.nodeName])),
         check: .idempotent(because: "without Easel's annotation on the node it does nothing"), timeLimitSeconds: 120),
-      captureCordon,
+      captureCordon(input),
     ]
   }
 
-  private var captureCordon: PlanStep {
+  private func captureCordon(_ input: NodeInput) -> PlanStep {
     PlanStep(
       "read-cordon", "Check who cordoned the node",
       .capture(
         .reading(
           kubectl([
-            "get", "node", subject.nodeName, "-o",
+            "get", "node", input.subject.nodeName, "-o",
             #"jsonpath={.spec.unschedulable}{"\t"}{.metadata.annotations.easel\.internal/cordoned-by}"#,
           ])), output: "cordon", secret: false))
   }
@@ -118,20 +118,20 @@ extension KubeadmPlan {
 
   /// kubectl respects the timeout and all disruption budgets. When it fails, the reason and the blocking budgets are
   /// written to a file, and the next step fails with its last line, so that the error has its own code.
-  func drain() -> [PlanStep] {
-    let report = "\(Paths.run)/drain-\(subject.nodeName)"
+  func drain(_ input: DrainInput) -> [PlanStep] {
+    let report = "\(Paths.run)/drain-\(input.subject.nodeName)"
     return [
       PlanStep("make-run-directory", "Create the directory for the report", .directory(path: Paths.run, mode: 0o700)),
       PlanStep(
-        "drain", "Evict the pods of \(subject.nodeName) within \(context.drainTimeoutSeconds) s",
-        .run(api(Self.drainWithReport, [report, subject.nodeName, "\(context.drainTimeoutSeconds)"])),
+        "drain", "Evict the pods of \(input.subject.nodeName) within \(input.drainTimeoutSeconds) s",
+        .run(api(Self.drainWithReport, [report, input.subject.nodeName, "\(input.drainTimeoutSeconds)"])),
         check: .idempotent(because: "a node without pods is already drained"),
-        timeLimitSeconds: context.drainTimeoutSeconds + 120),
+        timeLimitSeconds: input.drainTimeoutSeconds + 120),
       PlanStep(
         "check-drained", "Check that the pods are gone",
         .require(
           Script(#"test ! -e "$1" || { cat "$1" >&2; exit 1; }"#).reading([report]), code: "DrainBlocked",
-          message: "the pods of \(subject.nodeName) could not be evicted within \(context.drainTimeoutSeconds) s: "
+          message: "the pods of \(input.subject.nodeName) could not be evicted within \(input.drainTimeoutSeconds) s: "
             + "relax the listed disruption budget, add capacity, or raise the drain timeout, then retry"),
         timeLimitSeconds: 30),
     ]
@@ -162,18 +162,18 @@ extension KubeadmPlan {
 
   /// Finds the member by name or peer address (a member that never started has no name); it may be missing. The last
   /// member, and the one that responds, are never removed.
-  func removeEtcdMember() -> [PlanStep] {
+  func removeEtcdMember(_ input: NodeInput) -> [PlanStep] {
     let arguments =
-      [subject.nodeName, "https://\(subject.address):2380"] + Client.etcdctl([], commandTimeoutSeconds: 20)
+      [input.subject.nodeName, "https://\(input.subject.address):2380"] + Client.etcdctl([], commandTimeoutSeconds: 20)
     return [
       PlanStep(
         "check-other-member", "Check that the member belongs to another host",
         .require(
-          .reading(["test", subject.address, "!=", member.address]), code: "WouldRemoveOwnMember",
+          .reading(["test", input.subject.address, "!=", member.address]), code: "WouldRemoveOwnMember",
           message: "a member of etcd is removed from another control-plane host: choose one that stays"),
         timeLimitSeconds: 10),
       PlanStep(
-        "remove-member", "Remove the etcd member \(subject.nodeName)", .run(Self.removeMember.command(arguments)),
+        "remove-member", "Remove the etcd member \(input.subject.nodeName)", .run(Self.removeMember.command(arguments)),
         check: Self.memberIsAbsent.check(arguments), timeLimitSeconds: 180),
       PlanStep(
         "wait-for-etcd", "Wait until the remaining members are healthy",
@@ -196,14 +196,14 @@ extension KubeadmPlan {
     test -z "$id" || "$@" member remove "$id"
     """#)
 
-  func deleteNode() -> [PlanStep] {
+  func deleteNode(_ input: NodeInput) -> [PlanStep] {
     [
       PlanStep(
-        "delete-node", "Delete the node \(subject.nodeName)",
+        "delete-node", "Delete the node \(input.subject.nodeName)",
         .run(
           Command(
             kubectl(
-              ["delete", "node", subject.nodeName, "--ignore-not-found", "--wait=true", "--timeout=60s"],
+              ["delete", "node", input.subject.nodeName, "--ignore-not-found", "--wait=true", "--timeout=60s"],
               timeoutSeconds: 90))),
         check: .idempotent(because: "deleting a node that does not exist changes nothing"), timeLimitSeconds: 120)
     ]
@@ -212,14 +212,14 @@ extension KubeadmPlan {
   // MARK: - The definition
 
   /// Without validation: it asks the API server for all of its schemas, and one that it cannot give must not hold up a cluster.
-  func publish() throws -> [PlanStep] {
+  func publish(_ input: PublishInput) throws -> [PlanStep] {
     [
       PlanStep(
         "write-definition", "Save the cluster's definition on this host, for when the API is down",
         .write(
           FileSpec(
             path: Paths.definition, mode: 0o600,
-            text: try ManifestOfDefinition(cluster: context.clusterName, text: context.definition ?? "{}").json()))),
+            text: try ManifestOfDefinition(cluster: context.clusterName, text: input.definition).json()))),
       PlanStep(
         "apply-definition", "Write the cluster's definition into the cluster",
         .run(

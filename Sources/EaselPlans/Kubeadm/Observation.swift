@@ -5,7 +5,7 @@ internal import FoundationEssentials
 /// Observes a cluster from a control-plane host, read-only. Each query can fail independently; its part of the
 /// observation is then missing.
 enum KubeadmObservation {
-  static func steps(_ plan: KubeadmPlan) -> [PlanStep] {
+  static func steps(_ plan: KubeadmPlan, hasAgent: Bool) -> [PlanStep] {
     func ask(_ name: String, _ title: String, _ arguments: [String], limit: Int = 40) -> PlanStep {
       PlanStep(
         "read-\(name)", title,
@@ -15,7 +15,7 @@ enum KubeadmObservation {
         timeLimitSeconds: limit)
     }
     let agent =
-      plan.context.agent == nil
+      !hasAgent
       ? []
       : [
         ask(

@@ -5,8 +5,8 @@ internal import EaselModel
 /// neither a restarted agent nor a repeated plan reboots a host twice.
 extension KubeadmPlan {
   /// The reboot stops the agent while it waits; it then continues after the new boot.
-  func reboot() throws(EaselError) -> [PlanStep] {
-    let boot = try bootID()
+  func reboot(_ input: PowerInput) throws(EaselError) -> [PlanStep] {
+    let boot = try bootID(input)
     return quorumCheck(boot) + [
       PlanStep(
         "reboot", "Reboot the host", .run(Command(["systemctl", "reboot"])), check: Self.newBoot.check([boot]),
@@ -17,8 +17,8 @@ extension KubeadmPlan {
     ]
   }
 
-  func powerOff() throws(EaselError) -> [PlanStep] {
-    let boot = try bootID()
+  func powerOff(_ input: PowerInput) throws(EaselError) -> [PlanStep] {
+    let boot = try bootID(input)
     return quorumCheck(boot) + [
       PlanStep(
         "power-off", "Power off the host", .run(Command(["systemctl", "poweroff"])),
@@ -26,8 +26,8 @@ extension KubeadmPlan {
     ]
   }
 
-  private func bootID() throws(EaselError) -> String {
-    if let boot = context.bootID { return boot }
+  private func bootID(_ input: PowerInput) throws(EaselError) -> String {
+    if let boot = input.bootID { return boot }
     throw EaselError(
       .refused, "PlanInputInvalid", "making a plan: the boot ID of \(member.nodeName) is not known yet",
       advice: "wait until the host has been seen", field: "bootID")

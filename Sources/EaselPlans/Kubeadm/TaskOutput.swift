@@ -14,14 +14,15 @@ struct TaskOutput {
     (self.context, self.outputs, self.secretOutputs, self.now) = (context, outputs, secretOutputs, now)
   }
 
-  mutating func keepKubeconfig() throws {
+  mutating func keepKubeconfig() throws -> NoResult {
     guard let kubeconfig = secretOutputs[SecretName.kubeconfig] else { throw unreadable("admin.conf") }
     secrets[SecretName.kubeconfig] = kubeconfig
     // kubeadm's client certificates expire after a year; subtract a day to be safe.
     outcome.secrets[SecretName.kubeconfig] = now.adding(seconds: 364 * 86_400)
+    return NoResult()
   }
 
-  mutating func keepJoinSecrets() throws {
+  mutating func keepJoinSecrets() throws -> JoinSecretsResult {
     guard let join = secretOutputs["join-command"]?.text.flatMap(KubeadmOutput.joinCommand) else {
       throw unreadable("kubeadm token create")
     }
@@ -33,23 +34,23 @@ struct TaskOutput {
     // The plan may have taken minutes since the first secret was created.
     let end = now.adding(seconds: KubeadmPlan.secretSeconds - 300)
     outcome.secrets = [SecretName.joinToken: end, SecretName.certificateKey: end]
-    outcome.facts["caCertHash"] = join.hash
+    return JoinSecretsResult(caCertHash: join.hash)
   }
 
-  mutating func noteCordon() {
+  func noteCordon() -> CordonResult {
     let fields = (outputs["cordon"] ?? "").split(separator: "\t", omittingEmptySubsequences: false)
     let mark = fields.count > 1 ? fields[1].trimmed() : ""
-    outcome.facts["cordonedByEasel"] = fields.first == "true" && mark == "easel" ? "true" : "false"
+    return CordonResult(cordonedByEasel: Quoted(fields.first == "true" && mark == "easel"))
   }
 
   /// It becomes the name of a local directory, which a host must not choose.
-  mutating func noteBackup() throws {
+  func noteBackup() throws -> BackupResult {
     let name = outputs["backup"].map { Substring($0).trimmed() } ?? ""
     let time = name.prefix(16)
     guard name == "\(time)-\(context.clusterName)",
       time.allSatisfy({ $0.isASCII && ($0.isNumber || "TZ".contains($0)) })
     else { throw unreadable("ls") }
-    outcome.facts["backup"] = String(name)
+    return BackupResult(backup: String(name), backupBytes: nil)
   }
 
   private func unreadable(_ what: String) -> EaselError {

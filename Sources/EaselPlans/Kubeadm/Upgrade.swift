@@ -62,9 +62,9 @@ extension KubeadmPlan {
   // MARK: - Components
 
   /// Content that was corrected since the host was staged is brought first.
-  func upgradeComponents() throws -> [PlanStep] {
+  func upgradeComponents(_ input: ComponentsInput) throws -> [PlanStep] {
     try requireContent()
-    let isApply = context.isFirst && isControlPlane
+    let isApply = input.isFirst && isControlPlane
     var steps = [try place(binary: "kubeadm")] + importImages(for: Paths.kubeadm) + kubeletPatch()
     var options: [String] = []
     if rules.hasUpgradeConfiguration {

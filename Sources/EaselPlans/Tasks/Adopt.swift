@@ -5,9 +5,23 @@ extension TaskVerb {
   package static let adopt = TaskVerb("adopt")
 }
 
-extension TaskType {
-  static let adopt = TaskType(
+package struct AdoptResult: TaskData {
+  /// The fingerprint of the site's key, if the task installed it.
+  package var siteKey: String?
+
+  package init(siteKey: String?) { self.siteKey = siteKey }
+}
+
+extension TaskDefinition<NoInput, AdoptResult> {
+  package static let adopt = TaskDefinition(
     .adopt, words: "install the agent on", impact: .softwareInstalled, effect: .reload, timeLimitSeconds: 300,
     simulation: Simulation((4, 2), parts: ["install the agent", "read the inventory"]),
-    succeeded: { task, site in site.updateHost { $0.takeIn(task) } })
+    succeeded: { task, site in
+      site.updateHost {
+        $0.takeIn(task)
+        if let key = task.result?.siteKey {
+          $0.status.conditions.set(Host.siteKeyInstalled, .yes, reason: "Installed", message: key, at: task.endedAt)
+        }
+      }
+    })
 }

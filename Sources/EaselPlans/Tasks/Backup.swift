@@ -5,8 +5,19 @@ extension TaskVerb {
   package static let backup = TaskVerb("backup")
 }
 
-extension TaskType {
-  static let backup = TaskType(
+package struct BackupResult: TaskData {
+  /// Its name on the host and in the site.
+  package var backup: String
+  /// Nil while the copy has not left the host.
+  package var backupBytes: Quoted<Int64>?
+
+  package init(backup: String, backupBytes: Quoted<Int64>?) {
+    (self.backup, self.backupBytes) = (backup, backupBytes)
+  }
+}
+
+extension TaskDefinition<NoInput, BackupResult> {
+  package static let backup = TaskDefinition(
     .backup, words: "back up etcd and keys of", impact: .none, timeLimitSeconds: 300,
     simulation: Simulation((5, 2)),
     plan: Plan(title: { "back up \($0.clusterName) on \($0.here)" }, steps: { $0.backup() }),
@@ -14,8 +25,8 @@ extension TaskType {
     succeeded: { task, status in
       status.updateCluster { $0.status.backedUpAt = task.endedAt }
       // Where the copy has not left the host, there is no size.
-      guard let cluster = task.context?.clusterName, let name = task.outcome?.facts["backup"],
-        let size = task.outcome?.facts["backupBytes"].flatMap({ Int64($0) })
+      guard let cluster = task.context?.clusterName, let name = task.result?.backup,
+        let size = task.result?.backupBytes?.value
       else { return }
       status.add(
         Backup(

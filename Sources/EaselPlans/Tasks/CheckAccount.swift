@@ -5,7 +5,7 @@ extension TaskVerb {
   package static let checkAccount = TaskVerb("check-account")
 }
 
-extension TaskType {
-  static let checkAccount = TaskType(
+extension TaskDefinition<NoInput, NoResult> {
+  package static let checkAccount = TaskDefinition(
     .checkAccount, words: "check the account of", impact: .none, isReadOnly: true, timeLimitSeconds: 60)
 }

@@ -5,8 +5,8 @@ extension TaskVerb {
   package static let preflight = TaskVerb("preflight")
 }
 
-extension TaskType {
-  static let preflight = TaskType(
+extension TaskDefinition<NoInput, NoResult> {
+  package static let preflight = TaskDefinition(
     .preflight, words: "check", impact: .none, isReadOnly: true, timeLimitSeconds: 60,
     simulation: Simulation((2, 1)),
     plan: Plan(

@@ -5,8 +5,8 @@ extension TaskVerb {
   package static let connect = TaskVerb("connect")
 }
 
-extension TaskType {
-  static let connect = TaskType(
+extension TaskDefinition<NoInput, NoResult> {
+  package static let connect = TaskDefinition(
     .connect, words: "update routes on", impact: .settingsChange, timeLimitSeconds: 120,
     plan: Plan(title: { "update the routes of \($0.here) in \($0.clusterName)" }, steps: { $0.connect() }),
     succeeded: { task, site in

@@ -5,9 +5,9 @@ extension TaskVerb {
   package static let cordon = TaskVerb("cordon")
 }
 
-extension TaskType {
-  static let cordon = TaskType(
+extension TaskDefinition<NodeInput, CordonResult> {
+  package static let cordon = TaskDefinition(
     .cordon, words: "cordon", impact: .noNewPods, timeLimitSeconds: 60,
-    plan: Plan(title: { "cordon \($0.subjectNode)" }, steps: { $0.cordon() }),
+    plan: Plan(title: { "cordon \($1.subject.nodeName)" }, steps: { $0.cordon($1) }),
     read: { $0.noteCordon() })
 }

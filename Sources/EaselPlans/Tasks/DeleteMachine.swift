@@ -5,8 +5,8 @@ extension TaskVerb {
   package static let deleteMachine = TaskVerb("delete-machine")
 }
 
-extension TaskType {
-  static let deleteMachine = TaskType(
+extension TaskDefinition<NoInput, NoResult> {
+  package static let deleteMachine = TaskDefinition(
     .deleteMachine, words: "delete", impact: .dataLost, isCancellable: true, timeLimitSeconds: 5400,
     simulation: Simulation((40, 20)),
     risk: { _, _ in "a disruption budget may delay it by up to an hour" })

@@ -5,9 +5,9 @@ extension TaskVerb {
   package static let deleteNode = TaskVerb("delete-node")
 }
 
-extension TaskType {
-  static let deleteNode = TaskType(
+extension TaskDefinition<NodeInput, NoResult> {
+  package static let deleteNode = TaskDefinition(
     .deleteNode, words: "delete the node of", impact: .leavesCluster, timeLimitSeconds: 60,
-    plan: Plan(title: { "delete the node \($0.subjectNode)" }, steps: { $0.deleteNode() }),
+    plan: Plan(title: { "delete the node \($1.subject.nodeName)" }, steps: { $0.deleteNode($1) }),
     succeeded: { _, site in site.updateMachine { $0.status.nodeDeleted = true } })
 }

@@ -5,8 +5,8 @@ extension TaskVerb {
   package static let deleteObjects = TaskVerb("delete-objects")
 }
 
-extension TaskType {
-  static let deleteObjects = TaskType(
+extension TaskDefinition<NoInput, NoResult> {
+  package static let deleteObjects = TaskDefinition(
     .deleteObjects, words: "delete the machines of", impact: .dataLost, timeLimitSeconds: 3600,
     simulation: Simulation((180, 60)))
 }

@@ -5,8 +5,8 @@ extension TaskVerb {
   package static let dismiss = TaskVerb("dismiss")
 }
 
-extension TaskType {
-  static let dismiss = TaskType(
+extension TaskDefinition<NoInput, NoResult> {
+  package static let dismiss = TaskDefinition(
     .dismiss, words: "uninstall the agent from", impact: .settingsChange, timeLimitSeconds: 120,
     simulation: Simulation((2, 1)))
 }

@@ -22,8 +22,15 @@ package struct FetchItem: Sendable, Hashable, CustomStringConvertible {
   package var description: String { "\(name)-\(arch)" }
 }
 
-extension TaskType {
-  static let fetchContent = TaskType(
+package struct FetchResult: TaskData {
+  /// Nil if the site had everything.
+  package var fetchedBytes: Quoted<Int64>?
+
+  package init(fetchedBytes: Quoted<Int64>?) { self.fetchedBytes = fetchedBytes }
+}
+
+extension TaskDefinition<NoInput, FetchResult> {
+  package static let fetchContent = TaskDefinition(
     .fetchContent, words: "fetch the content of", impact: .none, timeLimitSeconds: 86_400,
     simulation: Simulation((40, 20), parts: ["list the files", "download", "verify the digests"]))
 }

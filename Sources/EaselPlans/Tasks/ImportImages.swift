@@ -5,12 +5,12 @@ extension TaskVerb {
   package static let importImages = TaskVerb("import-images")
 }
 
-extension TaskType {
-  static let importImages = TaskType(
+extension TaskDefinition<AgentInput, NoResult> {
+  package static let importImages = TaskDefinition(
     .importImages, words: "import the images of add-ons on", impact: .none, timeLimitSeconds: 3600,
     simulation: Simulation((4, 2), parts: ["copy the images", "import the images"]),
     plan: Plan(
-      title: { "import the images of the add-ons of \($0.clusterName) on \($0.here)" },
-      steps: { try $0.importAddOnImages() }),
-    succeeded: { task, site in site.updateMachine { $0.status.images = task.context?.agent?.images } })
+      title: { context, _ in "import the images of the add-ons of \(context.clusterName) on \(context.here)" },
+      steps: { try $0.importAddOnImages($1) }),
+    succeeded: { task, site in site.updateMachine { $0.status.images = task.input?.agent?.images } })
 }

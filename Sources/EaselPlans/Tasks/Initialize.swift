@@ -5,8 +5,8 @@ extension TaskVerb {
   package static let initialize = TaskVerb("initialize")
 }
 
-extension TaskType {
-  static let initialize = TaskType(
+extension TaskDefinition<NoInput, NoResult> {
+  package static let initialize = TaskDefinition(
     .initialize, words: "initialize the first control plane", impact: .joins, timeLimitSeconds: 600,
     simulation: Simulation(
       (20, 5), parts: ["write the kubeadm configuration", "kubeadm init", "wait for the API", "create join secrets"]),

@@ -5,14 +5,14 @@ extension TaskVerb {
   package static let installAddOns = TaskVerb("install-add-ons")
 }
 
-extension TaskType {
-  static let installAddOns = TaskType(
+extension TaskDefinition<AgentInput, NoResult> {
+  package static let installAddOns = TaskDefinition(
     .installAddOns, words: "install the add-ons of", impact: .none, isCancellable: true, timeLimitSeconds: 1800,
     simulation: Simulation((30, 20)), succeeded: Self.noteAgent)
 
   /// The cluster has the definition now, and reports by it.
-  static func noteAgent(_ task: FinishedTask, _ site: any StatusWriter) {
-    guard let agent = task.context?.agent, let definition = agent.definition else { return }
+  static func noteAgent(_ task: FinishedTask<AgentInput, NoResult>, _ site: any StatusWriter) {
+    guard let agent = task.input?.agent, let definition = agent.definition else { return }
     site.updateCluster {
       $0.status.agent = Cluster.Agent(
         image: agent.image, profile: definition.cluster.profile, installedAt: task.endedAt,

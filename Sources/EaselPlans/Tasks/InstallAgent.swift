@@ -5,10 +5,11 @@ extension TaskVerb {
   package static let installAgent = TaskVerb("install-agent")
 }
 
-extension TaskType {
-  static let installAgent = TaskType(
+extension TaskDefinition<AgentInput, NoResult> {
+  package static let installAgent = TaskDefinition(
     .installAgent, words: "install the agent in", impact: .none, timeLimitSeconds: 900,
     simulation: Simulation((6, 3), parts: ["apply the manifests", "wait for the agent"]),
-    plan: Plan(title: { "install the agent of \($0.clusterName)" }, steps: { try $0.installAgent() }),
+    plan: Plan(
+      title: { context, _ in "install the agent of \(context.clusterName)" }, steps: { try $0.installAgent($1) }),
     succeeded: Self.noteAgent)
 }

@@ -5,8 +5,8 @@ extension TaskVerb {
   package static let installNetwork = TaskVerb("install-network")
 }
 
-extension TaskType {
-  static let installNetwork = TaskType(
+extension TaskDefinition<AgentInput, NoResult> {
+  package static let installNetwork = TaskDefinition(
     .installNetwork, words: "install the network layer in", impact: .none, isCancellable: true,
     timeLimitSeconds: 1200, simulation: Simulation((30, 20)), succeeded: Self.noteAgent)
 }

@@ -5,8 +5,8 @@ extension TaskVerb {
   package static let installProviders = TaskVerb("install-providers")
 }
 
-extension TaskType {
-  static let installProviders = TaskType(
+extension TaskDefinition<NoInput, NoResult> {
+  package static let installProviders = TaskDefinition(
     .installProviders, words: "install Cluster API in", impact: .none, isCancellable: true, timeLimitSeconds: 900,
     simulation: Simulation((60, 20)))
 }

@@ -5,8 +5,14 @@ extension TaskVerb {
   package static let mintJoinSecrets = TaskVerb("mint-join-secrets")
 }
 
-extension TaskType {
-  static let mintJoinSecrets = TaskType(
+package struct JoinSecretsResult: TaskData {
+  package var caCertHash: String
+
+  package init(caCertHash: String) { self.caCertHash = caCertHash }
+}
+
+extension TaskDefinition<NoInput, JoinSecretsResult> {
+  package static let mintJoinSecrets = TaskDefinition(
     .mintJoinSecrets, words: "create join secrets for", impact: .none, timeLimitSeconds: 120,
     simulation: Simulation((2, 1)),
     plan: Plan(title: { "create join secrets for \($0.clusterName) on \($0.here)" }, steps: { $0.mintJoinSecrets() }),

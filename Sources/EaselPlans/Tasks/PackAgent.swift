@@ -5,8 +5,14 @@ extension TaskVerb {
   package static let packAgent = TaskVerb("pack-agent")
 }
 
-extension TaskType {
-  static let packAgent = TaskType(
+package struct PackResult: TaskData {
+  package var image: String
+
+  package init(image: String) { self.image = image }
+}
+
+extension TaskDefinition<NoInput, PackResult> {
+  package static let packAgent = TaskDefinition(
     .packAgent, words: "pack the agent's image for", impact: .none, timeLimitSeconds: 900,
     simulation: Simulation((3, 1)))
 }

@@ -7,8 +7,8 @@ extension TaskVerb {
   package static let pivotBack = TaskVerb("pivot-back")
 }
 
-extension TaskType {
-  static let pivot = TaskType(
+extension TaskDefinition<NoInput, NoResult> {
+  package static let pivot = TaskDefinition(
     .pivot, words: "move the Cluster API objects into", impact: .none, timeLimitSeconds: 900,
     simulation: Simulation((5, 5)),
     succeeded: { task, site in
@@ -16,7 +16,7 @@ extension TaskType {
       site.event("Pivoted", "the cluster manages its own machines from now on")
     })
 
-  static let pivotBack = TaskType(
+  package static let pivotBack = TaskDefinition(
     .pivotBack, words: "move the Cluster API objects out of", impact: .none, timeLimitSeconds: 900,
     simulation: Simulation((5, 5)),
     succeeded: { _, site in

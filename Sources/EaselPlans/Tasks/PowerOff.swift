@@ -5,11 +5,11 @@ extension TaskVerb {
   package static let powerOff = TaskVerb("power-off")
 }
 
-extension TaskType {
-  static let powerOff = TaskType(
+extension TaskDefinition<PowerInput, NoResult> {
+  package static let powerOff = TaskDefinition(
     .powerOff, words: "power off", impact: .shutsDown, timeLimitSeconds: 720,
     simulation: Simulation((3, 2), parts: ["stop the units"]),
-    plan: Plan(title: { "power off \($0.here)" }, steps: { try $0.powerOff() }),
+    plan: Plan(title: { context, _ in "power off \(context.here)" }, steps: { try $0.powerOff($1) }),
     risk: { task, _ in
       "it stays off until it is powered on" + (task.spec.scope == nil ? "" : "; its node stays cordoned")
     },

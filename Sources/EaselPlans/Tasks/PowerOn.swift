@@ -5,8 +5,8 @@ extension TaskVerb {
   package static let powerOn = TaskVerb("power-on")
 }
 
-extension TaskType {
-  static let powerOn = TaskType(
+extension TaskDefinition<PowerInput, NoResult> {
+  package static let powerOn = TaskDefinition(
     .powerOn, words: "power on", impact: .starts, timeLimitSeconds: 600,
     simulation: Simulation((3, 2)))
 }

@@ -5,8 +5,8 @@ extension TaskVerb {
   package static let prepare = TaskVerb("prepare")
 }
 
-extension TaskType {
-  static let prepare = TaskType(
+extension TaskDefinition<NoInput, NoResult> {
+  package static let prepare = TaskDefinition(
     .prepare, words: "prepare", impact: .softwareInstalled, effect: .restart, timeLimitSeconds: 900,
     simulation: Simulation(
       (20, 5), parts: ["set up the kernel", "place binaries", "import images", "start containerd"]),

@@ -5,8 +5,16 @@ extension TaskVerb {
   package static let publish = TaskVerb("publish")
 }
 
-extension TaskType {
-  static let publish = TaskType(
+package struct PublishInput: TaskInput {
+  /// A `PublishedCluster` as JSON.
+  package var definition: String
+
+  package init(definition: String) { self.definition = definition }
+}
+
+extension TaskDefinition<PublishInput, NoResult> {
+  package static let publish = TaskDefinition(
     .publish, words: "write the definition into", impact: .none, timeLimitSeconds: 60,
-    plan: Plan(title: { "publish the definition of \($0.clusterName)" }, steps: { try $0.publish() }))
+    plan: Plan(
+      title: { context, _ in "publish the definition of \(context.clusterName)" }, steps: { try $0.publish($1) }))
 }

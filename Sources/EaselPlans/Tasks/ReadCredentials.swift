@@ -5,8 +5,8 @@ extension TaskVerb {
   package static let readCredentials = TaskVerb("read-credentials")
 }
 
-extension TaskType {
-  static let readCredentials = TaskType(
+extension TaskDefinition<NoInput, NoResult> {
+  package static let readCredentials = TaskDefinition(
     .readCredentials, words: "read the administrator's credentials of", impact: .none, isReadOnly: true,
     timeLimitSeconds: 60,
     plan: Plan(title: { "read the administrator's credentials on \($0.here)" }, steps: { $0.readCredentials() }),

@@ -1,15 +1,15 @@
 package import EaselModel
 
 extension TaskVerb {
-  /// Reboot the host, unless it is in another boot than the context's already; done once it is up again.
+  /// Reboot the host, unless it is in another boot than the input's already; done once it is up again.
   package static let reboot = TaskVerb("reboot")
 }
 
-extension TaskType {
-  static let reboot = TaskType(
+extension TaskDefinition<PowerInput, NoResult> {
+  package static let reboot = TaskDefinition(
     .reboot, words: "reboot", impact: .reboots, timeLimitSeconds: 720,
     simulation: Simulation((3, 2), parts: ["stop the units"]),
-    plan: Plan(title: { "reboot \($0.here)" }, steps: { try $0.reboot() }),
+    plan: Plan(title: { context, _ in "reboot \(context.here)" }, steps: { try $0.reboot($1) }),
     risk: { _, _ in "if it does not come back up, you need access to its console" },
     pause: { item, planes in
       switch planes {

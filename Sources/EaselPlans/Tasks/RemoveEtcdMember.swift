@@ -5,12 +5,12 @@ extension TaskVerb {
   package static let removeEtcdMember = TaskVerb("remove-etcd-member")
 }
 
-extension TaskType {
-  static let removeEtcdMember = TaskType(
+extension TaskDefinition<NodeInput, NoResult> {
+  package static let removeEtcdMember = TaskDefinition(
     .removeEtcdMember, words: "remove the etcd member of", impact: .leavesEtcd, timeLimitSeconds: 120,
     simulation: Simulation((3, 2)),
     plan: Plan(
-      title: { "remove \($0.subjectNode) from the etcd of \($0.clusterName)" }, steps: { $0.removeEtcdMember() }),
+      title: { "remove \($1.subject.nodeName) from the etcd of \($0.clusterName)" }, steps: { $0.removeEtcdMember($1) }),
     risk: { _, planes in
       // etcd needs more than half of its members.
       (planes - 1) / 2 == 0

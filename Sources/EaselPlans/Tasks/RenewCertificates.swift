@@ -5,8 +5,8 @@ extension TaskVerb {
   package static let renewCertificates = TaskVerb("renew-certificates")
 }
 
-extension TaskType {
-  static let renewCertificates = TaskType(
+extension TaskDefinition<NoInput, NoResult> {
+  package static let renewCertificates = TaskDefinition(
     .renewCertificates, words: "renew the certificates of", impact: .servicesRestart, timeLimitSeconds: 900,
     simulation: Simulation((20, 10), parts: ["renew the certificates", "restart the static pods", "wait for the API"]),
     plan: Plan(title: { "renew the certificates of \($0.here)" }, steps: { $0.renewCertificates() }),

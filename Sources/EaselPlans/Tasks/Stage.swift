@@ -5,8 +5,8 @@ extension TaskVerb {
   package static let stage = TaskVerb("stage")
 }
 
-extension TaskType {
-  static let stage = TaskType(
+extension TaskDefinition<NoInput, NoResult> {
+  package static let stage = TaskDefinition(
     .stage, words: "stage binaries and images on", impact: .none, timeLimitSeconds: 900,
     simulation: Simulation((30, 10), parts: ["verify existing files", "place binaries", "import images"]),
     plan: Plan(title: { "stage \($0.version) on \($0.here)" }, steps: { try $0.stage() }),

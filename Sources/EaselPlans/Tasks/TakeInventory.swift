@@ -5,8 +5,8 @@ extension TaskVerb {
   package static let takeInventory = TaskVerb("take-inventory")
 }
 
-extension TaskType {
-  static let takeInventory = TaskType(
+extension TaskDefinition<NoInput, NoResult> {
+  package static let takeInventory = TaskDefinition(
     .takeInventory, words: "check that nothing is left of", impact: .none, isReadOnly: true, timeLimitSeconds: 300,
     succeeded: { _, site in
       site.event(

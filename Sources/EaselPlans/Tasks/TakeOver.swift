@@ -5,8 +5,8 @@ extension TaskVerb {
   package static let takeOver = TaskVerb("take-over")
 }
 
-extension TaskType {
-  static let takeOver = TaskType(
+extension TaskDefinition<NoInput, NoResult> {
+  package static let takeOver = TaskDefinition(
     .takeOver, words: "adopt", impact: .settingsChange, timeLimitSeconds: 300,
     simulation: Simulation((2, 2), parts: ["record the new owner", "read the inventory"]),
     succeeded: { task, site in

@@ -5,10 +5,10 @@ extension TaskVerb {
   package static let uncordon = TaskVerb("uncordon")
 }
 
-extension TaskType {
-  static let uncordon = TaskType(
+extension TaskDefinition<NodeInput, CordonResult> {
+  package static let uncordon = TaskDefinition(
     .uncordon, words: "uncordon", impact: .takesPods, timeLimitSeconds: 60,
-    plan: Plan(title: { "uncordon \($0.subjectNode)" }, steps: { $0.uncordon() }),
+    plan: Plan(title: { "uncordon \($1.subject.nodeName)" }, steps: { $0.uncordon($1) }),
     read: { $0.noteCordon() },
     succeeded: { _, site in
       site.updateMachine {

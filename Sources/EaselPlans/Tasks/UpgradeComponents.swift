@@ -5,15 +5,34 @@ extension TaskVerb {
   package static let upgradeComponents = TaskVerb("upgrade-components")
 }
 
-extension TaskType {
-  static let upgradeComponents = TaskType(
+package struct ComponentsInput: TaskInput {
+  package var fromVersion: KubernetesVersion?
+  /// Whether no control plane has the new version yet.
+  package var isFirst: Bool
+
+  package init(fromVersion: KubernetesVersion?, isFirst: Bool) {
+    (self.fromVersion, self.isFirst) = (fromVersion, isFirst)
+  }
+
+  package func validate() throws { if let fromVersion { try ContextCheck.check(fromVersion) } }
+}
+
+package struct ComponentsResult: TaskData {
+  package var componentVersion: KubernetesVersion
+
+  package init(componentVersion: KubernetesVersion) { self.componentVersion = componentVersion }
+}
+
+extension TaskDefinition<ComponentsInput, ComponentsResult> {
+  package static let upgradeComponents = TaskDefinition(
     .upgradeComponents, words: "upgrade the components of", impact: .servicesRestart, timeLimitSeconds: 3600,
     simulation: Simulation(
       { $0 == .controlPlane ? (30, 10) : (8, 3) },
       parts: ["upgrade kubeadm", "kubeadm upgrade", "wait for the components"]),
     plan: Plan(
-      title: { "upgrade the components of \($0.here) to \($0.version)" }, steps: { try $0.upgradeComponents() }),
-    read: { $0.outcome.facts["componentVersion"] = $0.context.version.description },
+      title: { context, _ in "upgrade the components of \(context.here) to \(context.version)" },
+      steps: { try $0.upgradeComponents($1) }),
+    read: { ComponentsResult(componentVersion: $0.context.version) },
     pause: { item, planes in
       switch planes {
       case 1: (60, "the API is unavailable for about 60 s while \(item), the only control plane, is upgraded")

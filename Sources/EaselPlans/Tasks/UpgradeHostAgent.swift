@@ -6,8 +6,8 @@ extension TaskVerb {
   package static let upgradeHostAgent = TaskVerb("upgrade-host-agent")
 }
 
-extension TaskType {
-  static let upgradeHostAgent = TaskType(
+extension TaskDefinition<NoInput, NoResult> {
+  package static let upgradeHostAgent = TaskDefinition(
     .upgradeHostAgent, words: "upgrade the agent on", impact: .none, timeLimitSeconds: 900,
     simulation: Simulation((4, 2), parts: ["copy the agent", "restart the agent"]),
     succeeded: { task, site in site.updateHost { $0.takeIn(task) } })

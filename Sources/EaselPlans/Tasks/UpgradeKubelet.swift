@@ -5,13 +5,34 @@ extension TaskVerb {
   package static let upgradeKubelet = TaskVerb("upgrade-kubelet")
 }
 
-extension TaskType {
-  static let upgradeKubelet = TaskType(
+package struct KubeletInput: TaskInput {
+  package var fromVersion: KubernetesVersion?
+
+  package init(fromVersion: KubernetesVersion?) { self.fromVersion = fromVersion }
+
+  package func validate() throws { if let fromVersion { try ContextCheck.check(fromVersion) } }
+}
+
+package struct KubeletResult: TaskData {
+  package var kubeletVersion: KubernetesVersion?
+  /// What was pruned from the host's content store; nil for nothing.
+  package var freedBytes: Quoted<Int64>?
+
+  package init(kubeletVersion: KubernetesVersion?, freedBytes: Quoted<Int64>?) {
+    (self.kubeletVersion, self.freedBytes) = (kubeletVersion, freedBytes)
+  }
+}
+
+extension TaskDefinition<KubeletInput, KubeletResult> {
+  package static let upgradeKubelet = TaskDefinition(
     .upgradeKubelet, words: "upgrade the kubelet of", impact: .servicesRestart, timeLimitSeconds: 300,
     simulation: Simulation((10, 4), parts: ["upgrade the kubelet", "restart the kubelet"]),
-    plan: Plan(title: { "upgrade the kubelet of \($0.here) to \($0.version)" }, steps: { try $0.upgradeKubelet() }),
-    read: { $0.outcome.facts["kubeletVersion"] = $0.context.version.description },
+    plan: Plan(
+      title: { context, _ in "upgrade the kubelet of \(context.here) to \(context.version)" },
+      steps: { plan, _ in try plan.upgradeKubelet() }),
+    read: { KubeletResult(kubeletVersion: $0.context.version, freedBytes: nil) },
     succeeded: { task, site in
+      site.notePruned(task.result?.freedBytes)
       site.updateMachine { $0.status.kubeletVersion = task.context?.version }
       if let machine = site.machine, let version = task.context?.version {
         site.event("Upgraded", "\(machine.name) now runs \(version)")

@@ -101,13 +101,13 @@ final class HostExecutor {
       switch look {
       case .managedCluster: continue
       case .host(let uid): health[uid]?.hurry()
-      case .cluster(let uid, let via, let context):
+      case .cluster(let uid, let via, let context, let hasAgent):
         if looks[uid] != nil, !isDone(uid) { continue }
         let sessions = via.compactMap { self.sessions[$0] }
         let finished = Flag()
         lookEnds[uid] = finished
         looks[uid] = Task { [inbox, fence] in
-          let seen = await ClusterLook.observe(through: sessions, context: context, fence: fence)
+          let seen = await ClusterLook.observe(through: sessions, context: context, hasAgent: hasAgent, fence: fence)
           inbox.put(.cluster(seen), about: uid, source: "cluster")
           finished.raise()
         }

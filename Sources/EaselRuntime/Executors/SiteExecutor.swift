@@ -1,3 +1,4 @@
+import EaselPlans
 import EaselModel
 
 /// How the engine's own machine does one kind of task, such as fetching content or asking an API server. Each is in `Executors/Site` or
@@ -12,6 +13,16 @@ struct SiteTask: Sendable {
       .fetchContent,
       .packAgent,
     ] + clusterAPI
+}
+
+extension SiteTask {
+  init<Input, Output>(
+    _ task: TaskDefinition<Input, Output>, _ perform: @escaping @Sendable (SiteTaskRun, Input) async throws -> Output
+  ) {
+    self.init(verb: task.verb) { run in
+      DurableTask.Outcome(facts: TaskValue(try await perform(run, try task.input(of: run.task))))
+    }
+  }
 }
 
 /// A task on the engine's own machine, on its way.

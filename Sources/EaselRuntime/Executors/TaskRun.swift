@@ -21,15 +21,17 @@ struct TaskRun: Sendable {
   let siteName: String
   let actor: String
   let secrets: [String: Secret]
+  let started = Timestamp.wallClock()
 
   func perform() async {
     var pause = 1.0
-    let started = Timestamp.wallClock()
-    say(.running, at: started)
+    say(.running)
     while !Task.isCancelled {
       do {
-        try await attempt(started)
-        return
+        let completion = try await HostTask.of(task.spec.verb).perform(self)
+        return end(.succeeded, outcome: completion.outcome, secrets: completion.secrets)
+      } catch let failure as DurableTask.Failure {
+        return end(.failed, failure: failure)
       } catch {
         let setback = HostErrorMeaning(error)
         log(["\(setback.failure.code): \(setback.failure.message)"])
@@ -47,69 +49,53 @@ struct TaskRun: Sendable {
     }
   }
 
-  private func attempt(_ started: Timestamp) async throws {
-    switch task.spec.verb {
-    case .adopt:
-      log(["install the agent and read the inventory"])
-      let seen = try await session.ways.adopt(host, fence: fence, name: siteName, by: actor)
-      var outcome = DurableTask.Outcome(host: seen)
-      if host.spec.siteKey == true {
-        log(["install the site's key on the host, restricted to the agent"])
-        outcome.facts["siteKey"] = try await session.ways.installSiteKey(on: host)
-      }
-      end(.succeeded, outcome: outcome)
-    case .takeOver:
-      log(["adopt the host and read the inventory"])
-      let seen = try await session.ways.adopt(host, fence: fence, name: siteName, by: actor, force: true)
-      end(.succeeded, outcome: DurableTask.Outcome(host: seen))
-    case .upgradeHostAgent: try await upgradeAgent(started)
-    case .dismiss:
-      await session.close()
-      try await session.ways.dismiss(host, site: fence.site)
-      end(.succeeded, outcome: DurableTask.Outcome())
-    default: try await runPlan(started)
+  /// The plan of a task in this one's context.
+  func plan(_ verb: TaskVerb, _ input: TaskValue) throws -> HostPlan {
+    let context = try context()
+    do {
+      return try Distributions.named(context.distribution).plan(
+        for: verb, context: context, input: input, inventory: host.status.inventory, content: content.index)
+    } catch let error as EaselError where error.code == "ContentMissing" {
+      // That the index cannot be read is why it seems to list nothing.
+      if let failure = content.failure { throw failure }
+      throw error
     }
   }
 
-  private func runPlan(_ started: Timestamp) async throws {
-    guard let context = task.spec.context else {
-      return end(.failed, failure: .init(code: "NoContext", message: "the task has no purpose", retryable: false))
-    }
-    let distribution = try Distributions.named(context.distribution)
-    let plan: HostPlan
-    do {
-      plan = try distribution.plan(
-        for: task.spec.verb, context: context, inventory: host.status.inventory, content: content.index)
-    } catch let error as EaselError where error.code == "ContentMissing" {
-      // That the index cannot be read is why it seems to list nothing.
-      guard let failure = content.failure else { throw error }
-      return end(.failed, failure: failure)
-    }
+  private func context() throws -> TaskContext {
+    if let context = task.spec.context { return context }
+    throw DurableTask.Failure(code: "NoContext", message: "the task has no purpose", retryable: false)
+  }
+
+  /// Runs the task's own plan and reads its output.
+  func runPlan() async throws -> HostTask.Completion {
+    let (plan, context) = (try plan(task.spec.verb, task.spec.input), try context())
     let client = try await session.client()
+    let report: RunReport
     if plan.readOnly {
-      let report = try await client.query(plan, secrets: plainSecrets, fence: fence)
-      return try finish(report, distribution, context, [:])
+      report = try requireSuccess(try await client.query(plan, secrets: plainSecrets, fence: fence))
+    } else {
+      try await requireMembership(client)
+      try await supply(plan, over: client)
+      report = try await send(plan, over: client)
     }
-    try await requireMembership(client)
-    try await supply(plan, over: client, started)
-    let report = try await send(plan, over: client, started)
-    var facts: [String: String] = [:]
-    if report.state == .succeeded {
-      if let freed = await prune(over: client, distribution, context) { facts["freedBytes"] = "\(freed)" }
-      if task.spec.verb == .backup {
-        facts["backupBytes"] = "\(try await takeBackup(report, distribution, context, client))"
-      }
+    let (outcome, values) = try Distributions.named(context.distribution).outcome(
+      of: task.spec.verb, context: context, outputs: report.outputs, secretOutputs: AgentClient.decodeSecrets(report),
+      now: .wallClock())
+    let secrets = values.map { name, value in
+      ObservationWithSecrets.MintedSecret(
+        name: "cluster/\(context.clusterUID)/\(name)", value: value, expiresAt: outcome.secrets[name])
     }
-    try finish(report, distribution, context, facts)
+    return HostTask.Completion(outcome: outcome, secrets: secrets)
   }
 
   /// Runs a plan under the task's key, or attaches to it, and copies its log.
-  private func send(_ plan: HostPlan, over client: AgentClient, _ started: Timestamp) async throws -> RunReport {
+  func send(_ plan: HostPlan, over client: AgentClient) async throws -> RunReport {
     let request = RunRequest(
       key: task.key, digest: try plan.digest(), fence: fence, plan: plan, secrets: AgentClient.encode(plainSecrets))
     let sent = logs.noteSent(request.digest, of: task)
     let copier = Task { await copyLog(over: client) }
-    let throttle = ProgressThrottle { note in self.show(note, started) }
+    let throttle = ProgressThrottle { note in self.show(note) }
     let end: Result<RunReport, any Error>
     do {
       end = .success(try await client.run(request, sent: sent, patience: .none) { throttle.take($0) })
@@ -120,30 +106,7 @@ struct TaskRun: Sendable {
     await copier.value
     let report = try end.get()
     await copyLines(over: client)
-    return report
-  }
-
-  private func upgradeAgent(_ started: Timestamp) async throws {
-    let upgrade = try await AgentUpgrade(binary: session.ways.connection.agentBinary)
-    let client = try await session.client()
-    let installed = AgentBuild(try await client.hello().build)
-    if upgrade.build.replaces(installed) {
-      log(["upgrade the agent from \(installed) to \(upgrade.build)"])
-      if host.spec.transport == .local, session.ways.connection.localState != nil {
-        // It is not installed: it exits with its last connection, and the next one starts this build.
-        await client.close()
-      } else {
-        _ = try await ContentPush(client).push([upgrade.file]) { _ in }
-        if let failure = try await send(upgrade.plan(), over: client, started).failure {
-          return end(
-            .failed, failure: .init(code: failure.code, message: failure.message, retryable: failure.retryable))
-        }
-      }
-      try await upgrade.waitForRestart(client)
-    } else {
-      log(["the agent stays at \(installed)"])
-    }
-    end(.succeeded, outcome: DurableTask.Outcome(host: try await HostAccess.observe(client)))
+    return try requireSuccess(report)
   }
 
   /// A restored site can remember a cluster whose hosts have joined another one since.
@@ -156,36 +119,8 @@ struct TaskRun: Sendable {
       advice: "skip this host, or abort")
   }
 
-  /// After the last plan that places something, what no plan of the host needs any more is deleted from its content store, before
-  /// the task ends: so no other plan of the host can have been supplied yet. What a later plan needs is brought again.
-  ///
-  /// - Returns: the bytes that were freed; nil when nothing was to be pruned, or it did not work, which stops nothing.
-  private func prune(
-    over client: AgentClient, _ distribution: any Distribution, _ context: TaskContext
-  ) async -> Int64? {
-    var kept: Set<String> = []
-    switch task.spec.verb {
-    case .reset: break
-    case .upgradeKubelet:
-      for verb in [TaskVerb.prepare, .stage, .upgradeComponents, .upgradeKubelet] {
-        let plan = try? distribution.plan(
-          for: verb, context: context, inventory: host.status.inventory, content: content.index)
-        guard let plan else { return nil }
-        kept.formUnion(plan.content.map(\.sha256))
-      }
-    default: return nil
-    }
-    do {
-      let freed = try await client.pruneContent(keeping: kept.sorted(), fence: fence).freedBytes
-      return freed > 0 ? freed : nil
-    } catch {
-      log(["the content store was not pruned: \(HostErrorMeaning(error).failure.message)"])
-      return nil
-    }
-  }
-
   /// Brings what the plan places into the host's content store, before the plan starts.
-  private func supply(_ plan: HostPlan, over client: AgentClient, _ started: Timestamp) async throws {
+  private func supply(_ plan: HostPlan, over client: AgentClient) async throws {
     let files = try await plan.neededContent(by: client, fence: fence).map { reference in
       guard let path = try content.file(sha256: reference.sha256) else {
         throw EaselError(
@@ -205,7 +140,7 @@ struct TaskRun: Sendable {
       }
       guard due else { return }
       self.say(
-        .running, at: started,
+        .running,
         progress: .init(
           step: 0, count: plan.steps.count, title: "copying \(progress.name)",
           line: "\(progress.sent >> 20) of \(progress.size >> 20) MiB"))
@@ -218,44 +153,13 @@ struct TaskRun: Sendable {
       uniquingKeysWith: { first, _ in first })
   }
 
-  private func outcome(
-    of report: RunReport, _ distribution: any Distribution, _ context: TaskContext
-  ) throws -> (DurableTask.Outcome, [String: Secret]) {
-    try distribution.outcome(
-      of: task.spec.verb, context: context, outputs: report.outputs, secretOutputs: AgentClient.decodeSecrets(report),
-      now: .wallClock())
-  }
-
-  /// Brings the backup here before the task ends: what lies on the host alone goes with the host.
-  ///
-  /// - Returns: its size in bytes.
-  private func takeBackup(
-    _ report: RunReport, _ distribution: any Distribution, _ context: TaskContext, _ client: AgentClient
-  ) async throws -> Int64 {
-    let name = try outcome(of: report, distribution, context).0.facts["backup"] ?? ""
-    log(["copy the backup \(name) to the site"])
-    return try await backups.take(name, from: client, fence: fence)
-  }
-
-  private func finish(
-    _ report: RunReport, _ distribution: any Distribution, _ context: TaskContext, _ facts: [String: String]
-  ) throws {
+  private func requireSuccess(_ report: RunReport) throws -> RunReport {
     switch report.state {
-    case .succeeded:
-      var (outcome, values) = try outcome(of: report, distribution, context)
-      outcome.facts.merge(facts) { $1 }
-      let prefix = "cluster/\(context.clusterUID)/"
-      let sealed = values.map { name, value in
-        ObservationWithSecrets.MintedSecret(name: prefix + name, value: value, expiresAt: outcome.secrets[name])
-      }
-      end(.succeeded, outcome: outcome, secrets: sealed)
+    case .succeeded: return report
     case .failed:
-      let failure = report.failure
-      end(
-        .failed,
-        failure: DurableTask.Failure(
-          code: failure?.code ?? "Failed", message: failure?.message ?? "the plan failed",
-          retryable: failure?.retryable ?? false))
+      throw DurableTask.Failure(
+        code: report.failure?.code ?? "Failed", message: report.failure?.message ?? "the plan failed",
+        retryable: report.failure?.retryable ?? false)
     case .needsSecrets, .neverSeen, .running:
       // The agent was restarted in between: the same request again, with the secrets.
       throw EaselError(.failed, "ConnectionLost", "the agent of \(task.spec.item) was restarted")
@@ -264,13 +168,13 @@ struct TaskRun: Sendable {
 
   // MARK: What is told
 
-  private func show(_ note: ProgressNote, _ started: Timestamp) {
+  private func show(_ note: ProgressNote) {
     say(
-      .running, at: started,
+      .running,
       progress: .init(step: note.step, count: note.stepCount, title: note.stepTitle, line: note.line))
   }
 
-  private func say(_ state: DurableTask.State, at started: Timestamp, progress: DurableTask.Progress? = nil) {
+  private func say(_ state: DurableTask.State, progress: DurableTask.Progress? = nil) {
     var status = DurableTask.Status(state: state)
     status.startedAt = started
     status.progress = progress
@@ -288,7 +192,7 @@ struct TaskRun: Sendable {
     inbox.put(.task(status), about: task.uid, source: "task", secrets: secrets)
   }
 
-  private func log(_ lines: [String]) { logs.append(lines.map { "\(Timestamp.wallClock()) \($0)" }, toTask: task.name) }
+  func log(_ lines: [String]) { logs.append(lines.map { "\(Timestamp.wallClock()) \($0)" }, toTask: task.name) }
 
   /// Copies what the host logs while the task runs: the log stays when the host is gone.
   private func copyLog(over client: AgentClient) async {

@@ -63,7 +63,7 @@ package struct UpgradeCheckup: Codable, Sendable {
       }
       let context = TaskContext(
         clusterName: cluster.name, clusterUID: cluster.uid, distribution: distribution.name, version: version,
-        fromVersion: cluster.spec.kubernetesVersion, endpoint: cluster.endpointOrDefault,
+        endpoint: cluster.endpointOrDefault,
         clusterPodCIDR: cluster.spec.network.podCIDR, serviceCIDR: cluster.spec.network.serviceCIDR,
         member: TaskContext.Member(
           nodeName: machine.spec.nodeName, address: machine.address, podCIDR: machine.podCIDR,

@@ -60,25 +60,17 @@ import Testing
     let reference = ObjectReference(kind: .host, name: "h1", uid: "h")
     let version = KubernetesVersion(major: 1, minor: 31, patch: 4)
     let member = TaskContext.Member(nodeName: "h1", address: "192.0.2.1", podCIDR: "10.244.0.0/24", role: .worker)
-    var context = TaskContext(
-      clusterName: "edge", clusterUID: "c", distribution: "kubeadm", version: version, fromVersion: version,
+    let context = TaskContext(
+      clusterName: "edge", clusterUID: "c", distribution: "kubeadm", version: version,
       endpoint: "api:6443", clusterPodCIDR: "10.244.0.0/16", networkLayer: "flannel", serviceCIDR: "10.96.0.0/12",
       member: member,
-      subject: member, others: [member], endpointAddress: "192.0.2.1", isFirst: true, labels: ["a": "b"],
-      taints: [.init(key: "a", effect: .noSchedule)], drainTimeoutSeconds: 9, definition: "{}")
-    context.bootID = "boot"
-    context.agent = TaskContext.Agent(
-      image: "easel:1", images: ["easel:1"],
-      definition: TaskContext.Agent.Definition(
-        cluster: Cluster.Spec(
-          profile: Cluster.ProfileReference(name: "stack", version: "1.0.0"), kubernetesVersion: version,
-          variables: ["port": "80"]),
-        profile: Profile.Spec(version: "1.0.0", distribution: "kubeadm"), deleteData: ["web"], masked: ["key"]))
+      others: [member], endpointAddress: "192.0.2.1")
     try check(context)
     func spec(_ cause: DurableTask.Cause) -> DurableTask.Spec {
       var spec = DurableTask.Spec(
         cause: cause, scope: "c", target: .host(reference), item: "h1", step: "reboot", attempt: 2,
-        verb: TaskVerb("reboot"), context: context, secrets: ["s"], timeLimitSeconds: 9)
+        verb: TaskVerb("reboot"), context: context, input: TaskValue(["bootID": "boot"]), secrets: ["s"],
+        timeLimitSeconds: 9)
       spec.key = "k"
       return spec
     }
@@ -88,7 +80,7 @@ import Testing
     (status.startedAt, status.finishedAt) = (now, now)
     status.progress = DurableTask.Progress(step: 1, count: 2, title: "t", line: "l")
     status.failure = DurableTask.Failure(code: "C", message: "m", retryable: true)
-    status.outcome = DurableTask.Outcome(facts: ["freedBytes": "1"], secrets: ["s": now])
+    status.outcome = DurableTask.Outcome(facts: TaskValue(["freedBytes": "1"]), secrets: ["s": now])
     try check(status)
   }
 

@@ -20,7 +20,7 @@ struct AccountCredentials {
     // A move must not lose it on its way.
     guard state.now >= retry, state.openTasks.isEmpty, !state.isMoving else { return }
     state.start(
-      TaskRequest(verb: .applyObjects, target: .kubernetes(ObjectReference(cluster)), context: nil), item: cluster.name,
+      TaskRequest(.applyObjects, ApplyInput(definition: nil), on: .api(of: cluster)), item: cluster.name,
       stage: "credentials", attempt: 1, for: name, "the credentials of its account were replaced")
   }
 

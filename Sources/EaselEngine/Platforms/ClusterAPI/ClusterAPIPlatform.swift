@@ -18,6 +18,10 @@ struct ClusterAPIPlatform: Platform {
     state.cluster.map { .managedCluster($0.uid) }
   }
 
+  func placement(about subject: Machine, orItself: Bool, in state: DecisionState) -> TaskPlacement? {
+    state.cluster.map(TaskPlacement.api)
+  }
+
   /// Cluster API goes on without an operation: what is under way is followed to its end.
   func reconcile(_ state: DecisionState) {
     guard !state.clusterDeleted else { return }
@@ -31,16 +35,11 @@ struct ClusterAPIPlatform: Platform {
   }
 }
 
-extension TaskContext {
-  /// For what is done through the API of a cluster, on no host.
-  init(of cluster: Cluster, applying objects: String? = nil, about machine: Machine? = nil) {
-    self.init(
-      clusterName: cluster.name, clusterUID: cluster.uid, distribution: "", version: cluster.spec.kubernetesVersion,
-      endpoint: cluster.endpointOrDefault, clusterPodCIDR: cluster.spec.network.podCIDR,
-      serviceCIDR: cluster.spec.network.serviceCIDR,
-      member: Member(nodeName: "", address: "", podCIDR: "", role: .controlPlane), endpointAddress: "",
-      definition: objects)
-    subject = machine.map { Member(nodeName: $0.spec.nodeName, address: "", podCIDR: "", role: $0.spec.role) }
+extension TaskPlacement {
+  /// Through the API of a cluster or its management cluster, on no host.
+  static func api(of cluster: Cluster) -> TaskPlacement {
+    TaskPlacement(
+      target: .kubernetes(ObjectReference(cluster)), releasedFields: ReleasedTaskFields.throughAPI(of: cluster))
   }
 }
 

@@ -27,7 +27,7 @@ extension WorkflowStep {
     ])
 
   static let installNetwork = task(
-    "Install the network layer", .task(.installNetwork, "installing the network layer", needsAgent: true))
+    "Install the network layer", .task(.installNetwork, "installing the network layer", input: \.agentInput))
 
   static let installProviders = task(
     "Install Cluster API in the cluster", .task(.installProviders, "installing Cluster API"))
@@ -62,7 +62,7 @@ extension WorkflowStep {
   static let workerPools = ready("worker-pools", "Wait for the worker pools", .worker)
 
   static let installLayers = task(
-    "Install add-ons", .task(.installAddOns, "waiting for the add-ons", needsAgent: true)
+    "Install add-ons", .task(.installAddOns, "waiting for the add-ons", input: \.agentInput)
   ).only { !$0.addOns.isEmpty }
 
   private static func ready(_ name: String, _ title: String, _ role: Machine.Role) -> WorkflowStep {
@@ -107,7 +107,7 @@ extension WorkflowStep {
     [
       // Without it, a cluster that is somewhere else would look deleted.
       .task(
-        .applyObjects, "looking for the cluster's objects",
+        .applyObjects, "looking for the cluster's objects", input: { _ in ApplyInput(definition: nil) },
         skip: .stage("the machines may stay in the environment, where you must delete them")),
       .task(
         .deleteObjects, "waiting for the environment to delete the machines",
@@ -169,23 +169,20 @@ extension WorkflowStep {
 
 extension Stage {
   /// A task about the cluster, through an API.
-  ///
-  /// - Parameter needsAgent: whether it installs what the cluster's agent keeps.
-  fileprivate static func task(
-    _ verb: TaskVerb, _ title: String, needsAgent: Bool = false, skip: Skip = .no
+  fileprivate static func task<Input>(
+    _ task: TaskDefinition<Input, some TaskData>, _ title: String, input: @escaping @Sendable (DecisionState) -> Input,
+    skip: Skip = .no
   ) -> Stage {
     Stage(
-      name: verb.rawValue, title: title, skip: skip,
-      isDone: { state, item in state.succeeded(item: item.name, stage: verb.rawValue) },
-      act: { state, _ in
-        guard let cluster = state.cluster else { return .done }
-        var context: TaskContext?
-        if needsAgent, !state.addOns.isEmpty {
-          context = TaskContext(of: cluster)
-          context?.agent = state.agent(cluster.spec.infrastructure?.values["agentImage"] ?? "")
-        }
-        return .task(TaskRequest(verb: verb, target: .kubernetes(ObjectReference(cluster)), context: context))
-      })
+      name: task.verb.rawValue, title: title, skip: skip,
+      isDone: { state, item in state.succeeded(item: item.name, stage: task.verb.rawValue) },
+      act: { state, _ in state.cluster.map { .task(TaskRequest(task, input(state), on: .api(of: $0))) } ?? .done })
+  }
+
+  fileprivate static func task(_ task: TaskDefinition<NoInput, some TaskData>, _ title: String, skip: Skip = .no)
+    -> Stage
+  {
+    .task(task, title, input: { _ in NoInput() }, skip: skip)
   }
 
   /// Applies objects, and does so again when they have changed since.
@@ -199,14 +196,13 @@ extension Stage {
       name: name, title: title,
       isDone: { state, item in
         let last = state.attempts(item: item.name, stage: name).last { $0.status.state == .succeeded }
-        return last != nil && (once || last?.spec.context?.definition == (try? objects(state)))
+        return last != nil
+          && (once || (try? last.map(TaskDefinition.applyObjects.input))?.definition == (try? objects(state)))
       },
       act: { state, _ in
         guard let cluster = state.cluster else { return .done }
         do {
-          let context = TaskContext(of: cluster, applying: try objects(state))
-          return .task(
-            TaskRequest(verb: .applyObjects, target: .kubernetes(ObjectReference(cluster)), context: context))
+          return .task(TaskRequest(.applyObjects, ApplyInput(definition: try objects(state)), on: .api(of: cluster)))
         } catch {
           return .blocked(Block("NoDefinition", "\(error)", needsOperator: true))
         }
@@ -215,6 +211,10 @@ extension Stage {
 }
 
 extension DecisionState {
+  fileprivate var agentInput: AgentInput {
+    AgentInput(agent: addOns.isEmpty ? nil : agent(cluster?.spec.infrastructure?.values["agentImage"] ?? ""))
+  }
+
   /// Whether its objects can be on their way from one cluster to the other.
   var isMoving: Bool {
     [TaskVerb.pivot, .pivotBack].contains { verb in

@@ -13,7 +13,7 @@ extension DecisionState {
   }
 
   /// The boot that the operation ends: the one in which the host was first told to go down.
-  private func bootBefore(_ item: Item) -> String? { tries(item).first?.spec.context?.bootID }
+  private func bootBefore(_ item: Item) -> String? { (tries(item).first?.input as? PowerInput)?.bootID }
 
   /// Whether the host has gone down for the running operation. Its boot says so also when no answer came.
   func wentDown(_ item: Item) -> Bool {
@@ -31,7 +31,8 @@ extension DecisionState {
   /// A host that falls silent after it was told to power off has said all that it will say.
   func isAnsweredBySilence(_ task: DurableTask) -> Bool {
     guard task.spec.verb == .powerOff, task.status.state != .failed, let target = task.spec.target.host,
-      let host = hosts[target.uid], let absence = host.status.absence, absence.bootID == task.spec.context?.bootID
+      let host = hosts[target.uid], let absence = host.status.absence,
+      absence.bootID == (task.input as? PowerInput)?.bootID
     else { return false }
     return absence.isOff
       || host.status.phase != .ready && host.status.conditions["Reachable"]?.since ?? .zero > task.metadata.createdAt
@@ -72,28 +73,29 @@ extension DecisionState {
   }
 
   /// Tells the host to go down, and the site why it will be silent.
-  func sendDown(_ verb: TaskVerb, _ item: Item) -> Act {
+  func sendDown(_ task: TaskDefinition<PowerInput, NoResult>, _ item: Item) -> Act {
     guard let host = host(of: item), let boot = host.status.bootID else { return .done }
     if host.status.absence?.bootID != boot || host.status.absence?.isStarting == true {
       let absence = Host.Absence(
-        reason: verb == .reboot ? "Rebooting" : "ShuttingDown", actor: operation?.spec.actor ?? "", since: now,
+        reason: task.verb == .reboot ? "Rebooting" : "ShuttingDown", actor: operation?.spec.actor ?? "", since: now,
         bootID: boot, until: now.adding(seconds: rules.bootPatience))
       updateHost(host.uid) { $0.status.absence = absence }
     }
-    var context = self[item].flatMap { self.context(on: $0) } ?? .freeHost(host)
-    context.bootID = boot
     return .task(
       TaskRequest(
-        verb: verb, target: .host(ObjectReference(host)), context: context, timeLimit: Int(rules.bootPatience) + 120))
+        task, PowerInput(bootID: boot), on: placement(of: item, host), timeLimit: Int(rules.bootPatience) + 120))
   }
 
   func powerOn(_ item: Item) -> Act {
     guard let host = host(of: item) else { return .done }
-    var context = self[item].flatMap { self.context(on: $0) } ?? .freeHost(host)
-    context.bootID = host.status.bootID
     return .task(
       TaskRequest(
-        verb: .powerOn, target: .host(ObjectReference(host)), context: context, timeLimit: Int(rules.bootPatience)))
+        .powerOn, PowerInput(bootID: host.status.bootID), on: placement(of: item, host),
+        timeLimit: Int(rules.bootPatience)))
+  }
+
+  private func placement(of item: Item, _ host: Host) -> TaskPlacement {
+    self[item].flatMap { placement(on: $0) } ?? .freeHost(host)
   }
 
   func noteOff(_ host: Host, _ absence: Host.Absence) {
@@ -161,14 +163,17 @@ extension DecisionState {
   }
 }
 
-extension TaskContext {
+extension TaskPlacement {
   /// For plans about a host that is in no cluster: everything that names a cluster says `none`.
-  static func freeHost(_ host: Host) -> TaskContext {
-    TaskContext(
+  static func freeHost(_ host: Host) -> TaskPlacement {
+    let context = TaskContext(
       clusterName: "none", clusterUID: host.status.leftover ?? "none", distribution: "kubeadm",
       version: KubernetesVersion(major: 1, minor: 31, patch: 0), endpoint: "none.easel.internal:6443",
       clusterPodCIDR: "10.244.0.0/16", serviceCIDR: "10.96.0.0/12",
-      member: Member(nodeName: host.name, address: host.spec.address, podCIDR: "10.244.0.0/24", role: .worker),
+      member: TaskContext.Member(
+        nodeName: host.name, address: host.spec.address, podCIDR: "10.244.0.0/24", role: .worker),
       endpointAddress: "")
+    return TaskPlacement(
+      target: .host(ObjectReference(host)), context: context, releasedFields: ReleasedTaskFields.OnHost())
   }
 }

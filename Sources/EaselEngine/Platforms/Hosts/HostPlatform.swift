@@ -41,9 +41,15 @@ struct HostPlatform: Platform {
 
   func request(in state: DecisionState) -> ObservationRequest? {
     let via = state.speakers
-    guard let cluster = state.cluster, let first = via.first, var context = state.context(on: first) else { return nil }
-    context.agent = cluster.status.agent.map { TaskContext.Agent(image: $0.image) }
-    return .cluster(cluster.uid, via: via.compactMap { $0.host?.uid }, context: context)
+    guard let cluster = state.cluster, let first = via.first, let context = state.context(on: first) else { return nil }
+    return .cluster(
+      cluster.uid, via: via.compactMap { $0.host?.uid }, context: context, hasAgent: cluster.status.agent != nil)
+  }
+
+  /// On a healthy control plane, another one than the subject where there is one.
+  func placement(about subject: Machine, orItself: Bool, in state: DecisionState) -> TaskPlacement? {
+    let speaker = state.speaker(except: subject.uid) ?? (orItself ? state.speaker() : nil)
+    return speaker.flatMap { state.placement(on: $0, about: subject) }
   }
 
   func reconcile(_ state: DecisionState) {

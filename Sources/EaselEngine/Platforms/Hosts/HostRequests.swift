@@ -27,50 +27,37 @@ extension DecisionState {
     TaskContext.membersDigest(others: others(than: machine), endpointAddress: endpointAddress(for: machine))
   }
 
-  /// Everything a plan for `machine`'s host is made from; `subject` is the node that the task is about if it is another.
-  func context(
-    on machine: Machine, about subject: Machine? = nil, from: KubernetesVersion? = nil, isFirst: Bool = false,
-    definition: String? = nil
-  ) -> TaskContext? {
+  /// The place of a machine in its cluster, which every plan on its host is made from.
+  func context(on machine: Machine) -> TaskContext? {
     guard let cluster else { return nil }
-    let concerned = subject ?? machine
-    let pool = self.pool(of: concerned)
     return TaskContext(
       clusterName: cluster.name, clusterUID: cluster.uid, distribution: distribution.name,
-      version: cluster.spec.kubernetesVersion, fromVersion: from, endpoint: cluster.endpointOrDefault,
+      version: cluster.spec.kubernetesVersion, endpoint: cluster.endpointOrDefault,
       clusterPodCIDR: cluster.spec.network.podCIDR, networkLayer: before.profile?.spec.networkLayer?.name,
-      serviceCIDR: cluster.spec.network.serviceCIDR,
-      member: member(machine), subject: subject.map(member), others: others(than: machine),
-      endpointAddress: endpointAddress(for: machine), isFirst: isFirst, labels: pool?.labels ?? [:],
-      taints: pool?.taints ?? [], drainTimeoutSeconds: pool?.rollout.drainTimeoutSeconds ?? 300, definition: definition)
+      serviceCIDR: cluster.spec.network.serviceCIDR, member: member(machine), others: others(than: machine),
+      endpointAddress: endpointAddress(for: machine))
+  }
+
+  /// For a plan on a machine's host; nil if it has none.
+  func placement(on machine: Machine, about subject: Machine? = nil) -> TaskPlacement? {
+    machine.host.map { host in
+      TaskPlacement(
+        target: .host(host), context: context(on: machine),
+        releasedFields: ReleasedTaskFields.OnHost(pool: pool(of: subject ?? machine), subject: subject.map(member)))
+    }
   }
 
   /// A request to a machine's own host.
-  func request(
-    _ verb: TaskVerb, on machine: Machine, limit: Int? = nil, from: KubernetesVersion? = nil, isFirst: Bool = false,
-    secrets: [String] = []
+  func request<Input>(
+    _ task: TaskDefinition<Input, some TaskData>, _ input: Input, on machine: Machine, secrets: [String] = []
   ) -> Act {
-    guard let host = machine.host else { return .blocked(Block("NoHost", "\(machine.name) is not bound to a host")) }
-    return .task(
-      TaskRequest(
-        verb: verb, target: .host(host), context: context(on: machine, from: from, isFirst: isFirst),
-        secrets: secrets, timeLimit: limit))
+    guard let placement = placement(on: machine) else {
+      return .blocked(Block("NoHost", "\(machine.name) is not bound to a host"))
+    }
+    return .task(TaskRequest(task, input, on: placement, secrets: secrets))
   }
 
-  /// A request about a node to a healthy control plane other than itself where there is one. In controller mode there is no such host: it
-  /// is done through the cluster's API.
-  func request(_ verb: TaskVerb, about subject: Machine, limit: Int? = nil, orItself: Bool = true) -> Act {
-    if let cluster, cluster.spec.mode == .controller {
-      return .task(
-        TaskRequest(
-          verb: verb, target: .kubernetes(ObjectReference(cluster)), context: TaskContext(of: cluster, about: subject),
-          timeLimit: limit))
-    }
-    let speaker = speaker(except: subject.uid) ?? (orItself ? speaker() : nil)
-    guard let speaker, let host = speaker.host else {
-      return .blocked(Block("NoControlPlane", "no control-plane machine is available"))
-    }
-    return .task(
-      TaskRequest(verb: verb, target: .host(host), context: context(on: speaker, about: subject), timeLimit: limit))
+  func request(_ task: TaskDefinition<NoInput, some TaskData>, on machine: Machine) -> Act {
+    request(task, NoInput(), on: machine)
   }
 }

@@ -17,7 +17,7 @@ enum JoinSecrets {
     if good { return nil }
     let slot = state.attempts(item: cluster.name, stage: "mint-join-secrets").last
     if let slot, !slot.status.state.isFinal { return .waiting("waiting for new join secrets") }
-    guard case .task(let request) = state.request(.mintJoinSecrets, about: machine) else {
+    guard case .task(let request) = state.request(.mintJoinSecrets, NoInput(), about: machine) else {
       return Block("NoControlPlane", "no control-plane machine can create join secrets")
     }
     let retried = state.operation?.spec.controls.compactMap { control -> Timestamp? in

@@ -9,18 +9,19 @@ import EaselYAML
 /// The cluster's agent installs them. It needs an image that the machines can fetch; where there is none, the engine does the agent's work
 /// until the layers are healthy. Both follow the same definition in the cluster, and its lease says who works.
 extension SiteTask {
-  static let installNetwork = controller(.installNetwork) { cluster, run in
-    try await install(cluster, run) { $0.kind == .network }
+  static let installNetwork = controller(.installNetwork) { cluster, run, input in
+    try await install(cluster, run, input) { $0.kind == .network }
   }
 
-  static let installAddOns = controller(.installAddOns) { cluster, run in
-    try await install(cluster, run) { _ in true }
+  static let installAddOns = controller(.installAddOns) { cluster, run, input in
+    try await install(cluster, run, input) { _ in true }
   }
 
   private static func install(
-    _ controller: ControllerCluster, _ run: SiteTaskRun, until isAwaited: @escaping @Sendable (Profile.Layer) -> Bool
+    _ controller: ControllerCluster, _ run: SiteTaskRun, _ input: AgentInput,
+    until isAwaited: @escaping @Sendable (Profile.Layer) -> Bool
   ) async throws {
-    guard let agent = run.task.spec.context?.agent, let definition = agent.definition else { return }
+    guard let agent = input.agent, let definition = agent.definition else { return }
     let client = try KubeClient(controller.own())
     try await Applying(client).apply(try manifests(controller, agent, definition))
     let wanted = definition.profile.addOns.filter(isAwaited)
@@ -39,7 +40,7 @@ extension SiteTask {
   }
 
   private static func manifests(
-    _ controller: ControllerCluster, _ agent: TaskContext.Agent, _ definition: TaskContext.Agent.Definition
+    _ controller: ControllerCluster, _ agent: ClusterAgentSpec, _ definition: ClusterAgentSpec.Definition
   ) throws -> [KubeObject] {
     var cluster = controller.cluster
     cluster.spec = definition.cluster

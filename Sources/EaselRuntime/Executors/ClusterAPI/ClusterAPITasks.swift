@@ -24,25 +24,29 @@ extension SiteTask {
   ]
 
   /// A task through API servers. While they do not answer, it is tried again, until its time is over.
-  static func controller(
-    _ verb: TaskVerb, _ perform: @escaping @Sendable (ControllerCluster, SiteTaskRun) async throws -> Void
+  static func controller<Input>(
+    _ task: TaskDefinition<Input, NoResult>,
+    _ perform: @escaping @Sendable (ControllerCluster, SiteTaskRun, Input) async throws -> Void
   ) -> SiteTask {
-    finding(verb) { cluster, run in
-      try await perform(cluster, run)
-      return [:]
+    finding(task) { cluster, run, input in
+      try await perform(cluster, run, input)
+      return NoResult()
     }
   }
 
-  /// The same for a task that has something to tell at its end: the facts of its outcome.
-  private static func finding(
-    _ verb: TaskVerb, _ perform: @escaping @Sendable (ControllerCluster, SiteTaskRun) async throws -> [String: String]
+  /// The same for a task with a result.
+  static func finding<Input, Output>(
+    _ task: TaskDefinition<Input, Output>,
+    _ perform: @escaping @Sendable (ControllerCluster, SiteTaskRun, Input) async throws -> Output
   ) -> SiteTask {
-    SiteTask(verb: verb) { run in
-      guard case .kubernetes(let target) = run.task.spec.target else { return DurableTask.Outcome() }
+    SiteTask(task) { run, input in
+      guard case .kubernetes(let target) = run.task.spec.target else {
+        throw EaselError(.failed, "TaskInputInvalid", "the task names no cluster")
+      }
       let end = ContinuousClock.now + .seconds(run.task.spec.timeLimitSeconds)
       while true {
         do {
-          return DurableTask.Outcome(facts: try await perform(try ControllerCluster(target.uid, in: run.store), run))
+          return try await perform(try ControllerCluster(target.uid, in: run.store), run, input)
         } catch let error as EaselError where error.isPassing {
           run.log("\(error.code): \(error.message)")
           guard ContinuousClock.now < end else { throw DurableTask.Failure(error, isRetryable: true) }
@@ -55,7 +59,7 @@ extension SiteTask {
 
   // MARK: Machines
 
-  private static let applyObjects = controller(.applyObjects) { cluster, run in
+  private static let applyObjects = controller(.applyObjects) { cluster, _, input in
     let objects = try cluster.objects()
     if try await objects.object() == nil {
       // Applying it would create all machines again.
@@ -64,9 +68,9 @@ extension SiteTask {
           code: "ClusterMissing", message: "the Cluster \(cluster.cluster.name) is not where the site has seen it last",
           retryable: true)
       }
-      if run.task.spec.context?.definition == nil { return }
+      if input.definition == nil { return }
     }
-    let definition = try (run.task.spec.context?.definition).map {
+    let definition = try input.definition.map {
       (try JSON(parsing: Array($0.utf8)).array ?? []).map { KubeObject($0) }
     }
     if cluster.cluster.status.adopted != nil { return try await objects.change(definition ?? []) }
@@ -76,7 +80,7 @@ extension SiteTask {
     try await objects.apply([secret].compactMap(\.self) + definition)
   }
 
-  private static let deleteObjects = controller(.deleteObjects) { cluster, run in
+  private static let deleteObjects = controller(.deleteObjects) { cluster, run, _ in
     let objects = try cluster.objects()
     try await objects.delete(within: run.task.spec.timeLimitSeconds) { run.show($0) }
     // What else others have made for it is theirs.
@@ -86,7 +90,7 @@ extension SiteTask {
     try await objects.deleteOthers([secret].compactMap(\.self) + blueprint.identities.map { KubeObject($0) })
   }
 
-  private static let deleteMachine = controller(.deleteMachine) { cluster, run in
+  private static let deleteMachine = controller(.deleteMachine) { cluster, run, _ in
     let objects = try cluster.objects()
     let seen = try await objects.observe(own: KubeClient(cluster.own()))
     // What the site knew when it was asked may be old. A machine that is being deleted already is only waited for.
@@ -97,13 +101,13 @@ extension SiteTask {
     try await objects.delete(machine: run.task.spec.item, within: run.task.spec.timeLimitSeconds) { run.show($0) }
   }
 
-  private static let releaseResources = finding(.releaseResources) { cluster, run in
+  private static let releaseResources = finding(.releaseResources) { cluster, run, _ in
     let resources = PaidResources(of: try KubeClient(cluster.own()))
     let kept = try await resources.delete(within: run.task.spec.timeLimitSeconds) { run.show($0) }
-    return kept.isEmpty ? [:] : ["kept": kept.joined(separator: ", ")]
+    return ReleaseResult(kept: kept.isEmpty ? nil : kept.joined(separator: ", "))
   }
 
-  private static let takeInventory = controller(.takeInventory) { cluster, _ in
+  private static let takeInventory = controller(.takeInventory) { cluster, _, _ in
     let home = try await ManagementCluster(try cluster.management(), name: cluster.cluster.name)
     let left = try await home.leftovers(of: cluster.cluster.name, in: cluster.namespace)
     guard left.isEmpty else {
@@ -115,7 +119,7 @@ extension SiteTask {
 
   // MARK: The pivot
 
-  private static let installProviders = controller(.installProviders) { cluster, run in
+  private static let installProviders = controller(.installProviders) { cluster, run, _ in
     var copy = ProviderCopy(from: try KubeClient(cluster.management()), to: try KubeClient(cluster.own()))
     copy.report = { run.show($0) }
     let environment = try cluster.blueprint().environment
@@ -124,11 +128,11 @@ extension SiteTask {
     try await copy.install(for: environment, accountVariables: variables)
   }
 
-  private static let pivot = controller(.pivot) { cluster, run in
+  private static let pivot = controller(.pivot) { cluster, run, _ in
     try await move(cluster, run, from: try cluster.management(), to: try cluster.own())
   }
 
-  private static let pivotBack = controller(.pivotBack) { cluster, run in
+  private static let pivotBack = controller(.pivotBack) { cluster, run, _ in
     try await move(cluster, run, from: try cluster.own(), to: try cluster.management())
   }
 
@@ -146,7 +150,7 @@ extension SiteTask {
 
   // MARK: The account
 
-  private static let checkAccount = controller(.checkAccount) { cluster, run in
+  private static let checkAccount = controller(.checkAccount) { cluster, run, _ in
     let environment = try cluster.blueprint().environment
     let (values, credentials) = (cluster.account?.spec.values ?? [:], cluster.credentials)
     let permissions = try await onOwnThread { try environment.check(environment.inquiry(values, credentials)) }

@@ -7,14 +7,14 @@ import Synchronization
 extension SiteTask {
   /// Fetches what a Kubernetes version needs, or `helm`, into the site's content store, and resumes where an earlier try stopped.
   /// Nothing is contacted if everything is there, for example because somebody has brought it on a stick.
-  static let fetchContent = SiteTask(verb: .fetchContent) { run in
+  static let fetchContent = SiteTask(.fetchContent) { run, _ in
     let item = FetchItem(run.task.spec.item)
     let here = run.content.current().index
     let isHere =
       item.isHelm
       ? here.helm(arch: item.arch) != nil
       : KubernetesVersion(item.name).map { here.missing(for: $0, arch: item.arch).isEmpty } ?? false
-    if isHere { return DurableTask.Outcome() }
+    if isHere { return FetchResult(fetchedBytes: nil) }
     let environment = ProcessEnvironment.current()
     var pull = try Pull(item, sources: Sources(file: nil, environment: environment), environment: environment)
     try TrustList(state: run.directory.path).check(hosts: pull.hosts)
@@ -40,7 +40,7 @@ extension SiteTask {
       } onCancel: {
         progress.stop()
       }
-      return DurableTask.Outcome(facts: ["fetchedBytes": "\(result.size)"])
+      return FetchResult(fetchedBytes: Quoted(result.size))
     } catch let error as EaselError where ["DownloadFailed", "ContentDigest", "ContentBusy"].contains(error.code) {
       throw DurableTask.Failure(
         code: error.code, message: "\(error.message) (\(error.advice); without a network: easel content add DIR)",

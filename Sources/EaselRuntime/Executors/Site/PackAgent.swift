@@ -5,19 +5,19 @@ import EaselProcess
 
 extension SiteTask {
   /// Packs this program as the image of the agent in clusters, into the site's content store. Nothing is done if this build is there.
-  static let packAgent = SiteTask(verb: .packAgent) { run in
+  static let packAgent = SiteTask(.packAgent) { run, _ in
     let folder = run.content.path
     let helm = helm(in: run.content.current())
     // A name of its own for each build, so that a cluster never runs another one under the same name.
     let image = "easel.dev/easel:\(Build.current.version)-\(Build.current.digest)" + (helm == nil ? "" : "-helm")
-    let outcome = DurableTask.Outcome(facts: ["image": image])
-    if run.content.current().index.items.contains(where: { $0.images.contains(image) }) { return outcome }
+    let result = PackResult(image: image)
+    if run.content.current().index.items.contains(where: { $0.images.contains(image) }) { return result }
     run.log(
       helm.map { "packs \(image) with \($0)" } ?? "packs \(image) without helm: layers with charts will be refused")
     do {
       let size = try await onOwnThread { try ProgramImage.add(to: folder, name: image, helm: helm) }
       run.log("\(image) has \(size >> 20) MiB")
-      return outcome
+      return result
     } catch let error as EaselError where error.code == "ContentBusy" {
       throw DurableTask.Failure(code: error.code, message: error.message, retryable: true)
     }

@@ -14,7 +14,7 @@ extension WorkflowStep {
       Stage(
         name: "pack-agent", title: "packing the agent's image",
         isDone: { state, item in state.succeeded(item: item.name, stage: "pack-agent") },
-        act: { _, _ in .task(TaskRequest(verb: .packAgent, target: .site, context: nil)) })
+        act: { _, _ in .task(TaskRequest(.packAgent, on: .site)) })
     ])
 
   /// Control planes need the agent's image, and all machines those of the add-ons.
@@ -110,7 +110,7 @@ extension DecisionState {
   /// What the running operation has packed, else what the cluster has.
   fileprivate var agentImage: String? {
     let packed = cluster.flatMap { attempts(item: $0.name, stage: "pack-agent").last { $0.status.state == .succeeded } }
-    return packed?.status.outcome?.facts["image"] ?? cluster?.status.agent?.image
+    return packed.flatMap(TaskDefinition.packAgent.result)?.image ?? cluster?.status.agent?.image
   }
 
   fileprivate var needsAgentImage: Bool {
@@ -142,33 +142,27 @@ extension DecisionState {
   }
 
   fileprivate func importImages(_ item: Item) -> Act {
-    guard let machine = self[item], let host = machine.host, let image = agentImage else { return .done }
-    var context = context(on: machine)
-    context?.agent = TaskContext.Agent(image: image, images: images(for: machine))
-    return .task(TaskRequest(verb: .importImages, target: .host(host), context: context))
+    guard let machine = self[item], let image = agentImage else { return .done }
+    return request(
+      .importImages, AgentInput(agent: ClusterAgentSpec(image: image, images: images(for: machine))), on: machine)
   }
 
   fileprivate func installAgent() -> Act {
     guard let cluster, let image = agentImage, let agent = agent(image) else { return .done }
-    guard let speaker = speaker(), let host = speaker.host, var context = context(on: speaker) else {
+    guard let speaker = speaker() else {
       return .blocked(Block("NoControlPlane", "no control-plane machine is available"))
     }
-    context.agent = agent
-    return .task(
-      TaskRequest(
-        verb: .installAgent, target: .host(host), context: context,
-        secrets: (agent.definition?.masked ?? []).map {
-          ObjectReference(cluster).secret(Cluster.variableSecret + $0)
-        }))
+    let secrets = (agent.definition?.masked ?? []).map { ObjectReference(cluster).secret(Cluster.variableSecret + $0) }
+    return request(.installAgent, AgentInput(agent: agent), on: speaker, secrets: secrets)
   }
 
   /// The agent with all that it is to keep; nil where the profile is not known.
-  func agent(_ image: String) -> TaskContext.Agent? {
+  func agent(_ image: String) -> ClusterAgentSpec? {
     guard let cluster, let profile = before.profile else { return nil }
     let masked = profile.spec.variables.filter(\.masked).map(\.name).filter(cluster.maskedValues.contains)
-    var definition = TaskContext.Agent.Definition(
+    var definition = ClusterAgentSpec.Definition(
       cluster: cluster.spec, profile: profile.spec, deleteData: operation?.spec.deletesData ?? [], masked: masked)
     definition.merged = mergedDefinition
-    return TaskContext.Agent(image: image, definition: definition)
+    return ClusterAgentSpec(image: image, definition: definition)
   }
 }

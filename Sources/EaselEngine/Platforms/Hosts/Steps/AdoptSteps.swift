@@ -64,7 +64,7 @@ extension WorkflowStep {
         act: { state, item in
           guard let host = item.host.flatMap({ state.hosts[$0] }) else { return .done }
           return .task(
-            TaskRequest(verb: .takeOver, target: .host(ObjectReference(host)), context: nil))
+            TaskRequest(.takeOver, on: .host(ObjectReference(host))))
         })
     ])
 
@@ -93,7 +93,7 @@ extension Stage {
     isDone: { state, item in state.succeeded(item: item.name, stage: "take-over") },
     act: { state, item in
       guard let machine = state[item], let host = machine.host else { return .done }
-      return .task(TaskRequest(verb: .takeOver, target: .host(host), context: nil))
+      return .task(TaskRequest(.takeOver, on: .host(host)))
     })
 }
 

@@ -77,7 +77,7 @@ extension WorkflowStep {
         name: "drain", title: "draining",
         isDone: { state, item in state.succeeded(item: item.name, stage: "drain") },
         act: { state, item in
-          state[item].map { state.request(.drain, about: $0, limit: state.drainLimit($0) + 60) } ?? .done
+          state[item].map(state.drain) ?? .done
         })
     ])
 }

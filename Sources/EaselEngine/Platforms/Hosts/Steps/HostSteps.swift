@@ -9,9 +9,11 @@ extension WorkflowStep {
     return [Item(name: target.name, host: target.uid)]
   }
 
-  private static func request(_ verb: TaskVerb, _ state: DecisionState, _ item: Item) -> Act {
+  private static func request(_ task: TaskDefinition<NoInput, some TaskData>, _ state: DecisionState, _ item: Item)
+    -> Act
+  {
     guard let uid = item.host, let host = state.hosts[uid] else { return .done }
-    return .task(TaskRequest(verb: verb, target: .host(ObjectReference(host)), context: nil))
+    return .task(TaskRequest(task, on: .host(ObjectReference(host))))
   }
 
   static let adoptHost = WorkflowStep(

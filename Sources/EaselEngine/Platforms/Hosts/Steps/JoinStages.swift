@@ -38,7 +38,9 @@ extension Stage {
     },
     act: { state, item in
       guard let machine = state[item] else { return .done }
-      return state.request(.join, on: machine, secrets: JoinSecrets.stored(for: machine, in: state))
+      return state.request(
+        .join, JoinInput(taints: state.pool(of: machine)?.taints ?? []), on: machine,
+        secrets: JoinSecrets.stored(for: machine, in: state))
     })
 
   /// A control plane counts as joined only when a fresh look shows it as a voting member.
@@ -75,18 +77,18 @@ extension Stage {
   static let describe = Stage(
     name: "describe", title: "setting labels and taints",
     isDone: { state, item in state[item] == nil || state.succeeded(item: item.name, stage: "describe") },
-    act: { state, item in state.fromSpeaker(.describeNode, item) })
+    act: { state, item in state[item].map(state.describeNode) ?? .done })
 }
 
 extension DecisionState {
   subscript(_ item: Item) -> Machine? { item.machine.flatMap { machines[$0] } }
 
-  func onOwnHost(_ verb: TaskVerb, _ item: Item) -> Act {
-    self[item].map { request(verb, on: $0) } ?? .done
+  func onOwnHost(_ task: TaskDefinition<NoInput, some TaskData>, _ item: Item) -> Act {
+    self[item].map { request(task, on: $0) } ?? .done
   }
 
-  func fromSpeaker(_ verb: TaskVerb, _ item: Item) -> Act {
-    self[item].map { request(verb, about: $0) } ?? .done
+  func fromSpeaker(_ task: TaskDefinition<NodeInput, some TaskData>, _ item: Item) -> Act {
+    self[item].map { request(task, about: $0) } ?? .done
   }
 
   /// Nothing is sent to a host that does not respond; it goes on by itself when the host is back, unless the operator must say.

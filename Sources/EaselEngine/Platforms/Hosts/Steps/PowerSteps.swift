@@ -30,7 +30,7 @@ extension WorkflowStep {
         act: { state, item in
           guard let host = state.host(of: item) else { return .done }
           return .task(
-            TaskRequest(verb: .reset, target: .host(ObjectReference(host)), context: .freeHost(host)))
+            TaskRequest(.reset, on: .freeHost(host)))
         }),
       Stage(
         name: "clean", title: "checking that the host is clean",
@@ -76,7 +76,7 @@ extension Stage {
       return machine.status.drained || state.isOnlyNode(machine)
     },
     act: { state, item in
-      state[item].map { state.request(.drain, about: $0, limit: state.drainLimit($0) + 60) } ?? .done
+      state[item].map(state.drain) ?? .done
     })
 
   static let reboot = Stage(

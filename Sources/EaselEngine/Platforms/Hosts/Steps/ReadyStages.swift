@@ -38,13 +38,10 @@ extension Stage {
       state.succeeded(item: item.name, stage: "publish")
     },
     act: { state, _ in
-      guard let speaker = state.speaker(), let host = speaker.host, state.cluster != nil else {
+      guard let speaker = state.speaker(), state.cluster != nil else {
         return .blocked(Block("NoControlPlane", "no control-plane machine is available"))
       }
-      return .task(
-        TaskRequest(
-          verb: .publish, target: .host(host),
-          context: state.context(on: speaker, definition: Definition.text(of: state))))
+      return state.request(.publish, PublishInput(definition: Definition.text(of: state)), on: speaker)
     })
 }
 

@@ -45,7 +45,7 @@ extension Stage {
         $0.name == machine.spec.nodeName && $0.cordoned
       }
       if cordoned != true { state.updateMachine(machine.uid) { $0.status.cordonedByEasel = true } }
-      return state.request(.drain, about: machine, limit: state.drainLimit(machine) + 60)
+      return state.drain(machine)
     })
 
   static let leaveEtcd = leaving(
@@ -114,8 +114,6 @@ extension DecisionState {
       $0.uid != machine.uid && $0.status.joinedAt != nil && $0.status.phase != .deleting
     }
   }
-
-  func drainLimit(_ machine: Machine) -> Int { pool(of: machine)?.rollout.drainTimeoutSeconds ?? 300 }
 
   /// The quorum test before a member is removed, on the word of a fresh look.
   func mayRemoveMember(_ machine: Machine) -> Block? {

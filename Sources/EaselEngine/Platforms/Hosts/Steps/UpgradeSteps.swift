@@ -104,8 +104,9 @@ extension Stage {
         guard let machine = state[item] else { return .done }
         let first = state.standingControlPlanes.allSatisfy { $0.status.componentVersion != state.version }
         return state.request(
-          .upgradeComponents, on: machine, from: machine.status.componentVersion,
-          isFirst: machine.isControlPlane && first)
+          .upgradeComponents,
+          ComponentsInput(fromVersion: machine.status.componentVersion, isFirst: machine.isControlPlane && first),
+          on: machine)
       })
   }
 
@@ -131,7 +132,7 @@ extension Stage {
       return machine.status.drained || state.isOnlyNode(machine)
     },
     act: { state, item in
-      state[item].map { state.request(.drain, about: $0, limit: state.drainLimit($0) + 60) } ?? .done
+      state[item].map(state.drain) ?? .done
     })
 
   static let kubelet = Stage(
@@ -139,7 +140,8 @@ extension Stage {
     isDone: { state, item in state[item].map { state.isUpgraded($0) || !state.isStaged($0) } ?? true },
     gate: { state, item in state.hostGate(item) },
     act: { state, item in
-      state[item].map { state.request(.upgradeKubelet, on: $0, from: $0.status.kubeletVersion) } ?? .done
+      state[item].map { state.request(.upgradeKubelet, KubeletInput(fromVersion: $0.status.kubeletVersion), on: $0) }
+        ?? .done
     })
 
   static let uncordon = Stage(

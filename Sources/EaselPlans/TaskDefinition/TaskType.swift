@@ -1,14 +1,9 @@
 internal import EaselHostPlan
 package import EaselModel
 
-/// All that there is to say of one kind of task: its words, what a node feels of it, its plan, and what its success makes true.
-/// Each is one file in this folder and a line in `all`.
+/// A `TaskDefinition` with the types of its input and result erased, for code that handles every kind of task.
 package struct TaskType: Sendable {
-  /// What kubeadm's distribution does on the host.
-  struct Plan: Sendable {
-    let title: @Sendable (TaskContext) -> String
-    let steps: @Sendable (KubeadmPlan) throws -> [PlanStep]
-  }
+  typealias Plan = @Sendable (KubeadmPlan, TaskValue) throws -> HostPlan
 
   /// How the simulated world plays it.
   package struct Simulation: Sendable {
@@ -36,6 +31,7 @@ package struct TaskType: Sendable {
   /// Seconds after which the executor gives up, unless the request names another limit.
   package let timeLimitSeconds: Int
   package let simulation: Simulation
+  let inputType: any TaskInput.Type
   /// Nil where the transport does the work itself.
   let plan: Plan?
   /// Reads what the plan printed.
@@ -45,85 +41,17 @@ package struct TaskType: Sendable {
   /// The pause of the API or of etcd that it brings on a control plane of so many, for the named machine.
   package let pause: @Sendable (_ item: String, _ controlPlanes: Int) -> (seconds: Int, message: String)?
   /// Writes what its success has made true.
-  package let succeeded: @Sendable (FinishedTask, any StatusWriter) -> Void
+  package let succeeded: @Sendable (DurableTask, _ endedAt: Timestamp, any StatusWriter) -> Void
   /// Writes what its failure teaches.
   package let failed: @Sendable (DurableTask.Failure, any StatusWriter) -> Void
-
-  init(
-    _ verb: TaskVerb, words: String, impact: Impact, effect: Effect? = nil, isReadOnly: Bool = false,
-    isCancellable: Bool = false, timeLimitSeconds: Int, simulation: Simulation = Simulation(), plan: Plan? = nil,
-    read: @escaping @Sendable (inout TaskOutput) throws -> Void = { _ in },
-    risk: @escaping @Sendable (DurableTask, Int) -> String = { _, _ in "" },
-    pause: @escaping @Sendable (String, Int) -> (seconds: Int, message: String)? = { _, _ in nil },
-    succeeded: @escaping @Sendable (FinishedTask, any StatusWriter) -> Void = { _, _ in },
-    failed: @escaping @Sendable (DurableTask.Failure, any StatusWriter) -> Void = { _, _ in }
-  ) {
-    self.verb = verb
-    self.words = words
-    self.impact = impact
-    self.effect = effect ?? impact.effect
-    self.isReadOnly = isReadOnly
-    self.isCancellable = isCancellable
-    self.timeLimitSeconds = timeLimitSeconds
-    self.simulation = simulation
-    self.plan = plan
-    self.read = read
-    self.risk = risk
-    self.pause = pause
-    self.succeeded = succeeded
-    self.failed = failed
-  }
-
-  package static let all: [TaskType] = [
-    .adopt,
-    .takeOver,
-    .upgradeHostAgent,
-    .dismiss,
-    .fetchContent,
-    .preflight,
-    .prepare,
-    .initialize,
-    .mintJoinSecrets,
-    .join,
-    .connect,
-    .describeNode,
-    .publish,
-    .packAgent,
-    .importImages,
-    .installAgent,
-    .stage,
-    .backup,
-    .upgradeComponents,
-    .upgradeKubelet,
-    .cordon,
-    .uncordon,
-    .drain,
-    .removeEtcdMember,
-    .deleteNode,
-    .reset,
-    .readCredentials,
-    .reboot,
-    .powerOff,
-    .powerOn,
-    .renewCertificates,
-    .checkAccount,
-    .applyObjects,
-    .deleteMachine,
-    .installNetwork,
-    .installProviders,
-    .installAddOns,
-    .pivot,
-    .releaseResources,
-    .pivotBack,
-    .deleteObjects,
-    .takeInventory,
-  ]
 
   private static let byVerb = Dictionary(uniqueKeysWithValues: all.map { ($0.verb, $0) })
 
   /// For a verb that only a newer build knows: nothing is said of it but its name.
   static func of(_ verb: TaskVerb) -> TaskType {
-    byVerb[verb] ?? TaskType(verb, words: verb.rawValue.inWords, impact: .none, timeLimitSeconds: 600)
+    byVerb[verb]
+      ?? TaskDefinition<NoInput, NoResult>(verb, words: verb.rawValue.inWords, impact: .none, timeLimitSeconds: 600)
+      .type
   }
 }
 
@@ -137,6 +65,11 @@ extension TaskVerb {
 }
 
 extension DurableTask {
+  /// The input in the type that its definition declares; nil if it cannot be read.
+  package var input: (any TaskInput)? { try? spec.input.decode(spec.verb.type.inputType) }
+  /// The node that it is about, if its input names one.
+  package var subject: TaskContext.Member? { (input as? any SubjectInput)?.subject }
+
   /// What it does to whom: `upgrade the components of edge-cp-1`.
   package var title: String { "\(spec.verb.words) \(spec.item)" }
 }

@@ -1,14 +1,13 @@
 package import EaselModel
 
 /// A task that has succeeded, for what follows from it.
-package struct FinishedTask {
-  package let context: TaskContext?
-  package let outcome: DurableTask.Outcome?
-  package let endedAt: Timestamp
-
-  package init(_ task: DurableTask, endedAt: Timestamp) {
-    (context, outcome, self.endedAt) = (task.spec.context, task.status.outcome, endedAt)
-  }
+struct FinishedTask<Input, Output> {
+  let context: TaskContext?
+  /// Nil, like `result`, if the stored task has none of this type.
+  let input: Input?
+  let result: Output?
+  let host: HostObservation?
+  let endedAt: Timestamp
 }
 
 /// Where a task's success is written: the statuses of the objects that it is about.
@@ -21,18 +20,24 @@ package protocol StatusWriter {
   func add(_ backup: Backup)
   /// Tells of something that happened to the machine or the cluster that the task is about.
   func event(_ reason: String, _ message: String)
+  /// The same about the host that the task ran on.
+  func hostEvent(_ reason: String, _ message: (_ host: String) -> String)
+}
+
+extension StatusWriter {
+  func notePruned(_ bytes: Quoted<Int64>?) {
+    guard let bytes else { return }
+    hostEvent("ContentPruned") { "freed \(bytes.value >> 20) MiB on \($0): content that is no longer needed" }
+  }
 }
 
 extension Host {
   /// What a host says of itself when its agent was installed or taken over.
-  mutating func takeIn(_ task: FinishedTask) {
+  mutating func takeIn(_ task: FinishedTask<some Any, some Any>) {
     status.phase = .ready
     status.conditions.set("Reachable", .yes, reason: "Answers", at: task.endedAt)
     status.lastSeen = max(status.lastSeen ?? .zero, task.endedAt)
-    if let key = task.outcome?.facts["siteKey"] {
-      status.conditions.set(Host.siteKeyInstalled, .yes, reason: "Installed", message: key, at: task.endedAt)
-    }
-    guard let seen = task.outcome?.host else { return }
+    guard let seen = task.host else { return }
     status.bootID = seen.bootID
     if status.absence?.bootID != seen.bootID { status.absence = nil }
     status.agentVersion = seen.agentVersion
@@ -42,7 +47,7 @@ extension Host {
 }
 
 extension Machine {
-  mutating func join(_ task: FinishedTask) {
+  mutating func join(_ task: FinishedTask<some Any, some Any>) {
     status.joinedAt = task.endedAt
     status.componentVersion = task.context?.version
     status.kubeletVersion = task.context?.version
@@ -53,8 +58,6 @@ extension Machine {
 extension TaskContext {
   /// The node that the plan runs on.
   var here: String { member.nodeName }
-  /// The node that it is about.
-  var subjectNode: String { subject?.nodeName ?? here }
   /// What the host knows of the cluster's members once the task is done.
   var membersDigest: String { Self.membersDigest(others: others, endpointAddress: endpointAddress) }
 

@@ -1,0 +1,53 @@
+import EaselAgentProtocol
+import EaselHostPlan
+import EaselHosts
+import EaselModel
+import EaselPlans
+
+/// The tasks that install, upgrade and remove a host's agent.
+extension HostTask {
+  static let adopt = direct(.adopt) { run in
+    run.log(["install the agent and read the inventory"])
+    let observed = try await run.session.ways.adopt(run.host, fence: run.fence, name: run.siteName, by: run.actor)
+    var result = AdoptResult(siteKey: nil)
+    if run.host.spec.siteKey == true {
+      run.log(["install the site's key on the host, restricted to the agent"])
+      result.siteKey = try await run.session.ways.installSiteKey(on: run.host)
+    }
+    return (result, observed)
+  }
+
+  static let takeOver = direct(.takeOver) { run in
+    run.log(["adopt the host and read the inventory"])
+    let observed = try await run.session.ways.adopt(
+      run.host, fence: run.fence, name: run.siteName, by: run.actor, force: true)
+    return (NoResult(), observed)
+  }
+
+  static let upgradeAgent = direct(.upgradeHostAgent) { run in
+    let connection = run.session.ways.connection
+    let upgrade = try await AgentUpgrade(binary: connection.agentBinary)
+    let client = try await run.session.client()
+    let installed = AgentBuild(try await client.hello().build)
+    if upgrade.build.replaces(installed) {
+      run.log(["upgrade the agent from \(installed) to \(upgrade.build)"])
+      if run.host.spec.transport == .local, connection.localState != nil {
+        // It is not installed: it exits with its last connection, and the next one starts this build.
+        await client.close()
+      } else {
+        _ = try await ContentPush(client).push([upgrade.file]) { _ in }
+        _ = try await run.send(upgrade.plan(), over: client)
+      }
+      try await upgrade.waitForRestart(client)
+    } else {
+      run.log(["the agent stays at \(installed)"])
+    }
+    return (NoResult(), try await HostAccess.observe(client))
+  }
+
+  static let dismiss = direct(.dismiss) { run in
+    await run.session.close()
+    try await run.session.ways.dismiss(run.host, site: run.fence.site)
+    return (NoResult(), nil)
+  }
+}

@@ -1,0 +1,42 @@
+import EaselAgentProtocol
+import EaselHostPlan
+import EaselHosts
+import EaselModel
+import EaselPlans
+
+/// The tasks that copy or prune a host's files after their plan.
+extension HostTask {
+  /// The copy is part of the task: a backup on the host alone is lost with the host.
+  static let backup = afterPlan(.backup) { run, result in
+    run.log(["copy the backup \(result.backup) to the site"])
+    result.backupBytes = Quoted(try await run.backups.take(result.backup, from: run.session.client(), fence: run.fence))
+  }
+
+  static let upgradeKubelet = afterPlan(.upgradeKubelet) { run, result in
+    let plans = try? [
+      run.plan(.prepare, .empty), run.plan(.stage, .empty),
+      run.plan(.upgradeComponents, TaskValue(ComponentsInput(fromVersion: nil, isFirst: false))),
+      run.plan(.upgradeKubelet, run.task.spec.input),
+    ]
+    if let plans { result.freedBytes = await run.prune(keeping: plans) }
+  }
+
+  static let reset = afterPlan(.reset) { run, result in result.freedBytes = await run.prune(keeping: []) }
+}
+
+extension TaskRun {
+  /// Deletes what the plans do not place from the host's content store. That happens before the task ends, so the next plan of
+  /// the operation has not been supplied yet.
+  ///
+  /// - Returns: the bytes that were freed; nil for none, and after a failure, which stops nothing.
+  fileprivate func prune(keeping plans: [HostPlan]) async -> Quoted<Int64>? {
+    do {
+      let digests = Set(plans.flatMap(\.content).map(\.sha256)).sorted()
+      let freed = try await session.client().pruneContent(keeping: digests, fence: fence).freedBytes
+      return freed > 0 ? Quoted(freed) : nil
+    } catch {
+      log(["the content store was not pruned: \(HostErrorMeaning(error).failure.message)"])
+      return nil
+    }
+  }
+}
