@@ -243,6 +243,8 @@ package struct InventoryReply: Codable, Sendable, Hashable {
   /// Milliseconds since 1970 on the host's clock.
   package var clockMilliseconds: Int64 = 0
   package var member: Member?
+  /// An `InstallLayout`; nil from agents of Easel 0.1.
+  package var installPrefix: String?
 
   package init() {}
 }

@@ -1,15 +1,15 @@
 /// The commands that the agent knows to be read-only and not to reveal secrets. It runs them for every sender, so that
 /// a site can observe a cluster that it does not own yet. All others require the owner.
 enum KnownReading {
-  private static let kubectl = "/usr/local/bin/kubectl --kubeconfig=/etc/kubernetes/admin.conf"
+  private static let kubectl = "BIN/kubectl --kubeconfig=/etc/kubernetes/admin.conf"
   private static let limits = "--cache-dir=/run/easel-plans/kubectl-cache --request-timeout=#s"
   private static let etcdctl =
-    "/usr/local/bin/etcdctl --endpoints=https://127.0.0.1:2379 --cacert=/etc/kubernetes/pki/etcd/ca.crt "
+    "BIN/etcdctl --endpoints=https://127.0.0.1:2379 --cacert=/etc/kubernetes/pki/etcd/ca.crt "
     + "--cert=/etc/kubernetes/pki/etcd/healthcheck-client.crt --key=/etc/kubernetes/pki/etcd/healthcheck-client.key "
     + "--dial-timeout=5s --command-timeout=#s"
 
   /// Compared word for word, including the order of flags. `#` matches a number or an IPv4 address, `*` at the end of a
-  /// word matches the rest of it.
+  /// word matches the rest of it, `BIN` the directory of programs in any layout.
   private static let commands: [[Substring]] = [
     #"\#(kubectl) \#(limits) -n easel-system get configmap easel-cluster -o jsonpath={.data.definition\.json}"#,
     "\(kubectl) \(limits) get nodes -o name",
@@ -18,9 +18,11 @@ enum KnownReading {
     "\(etcdctl) member list -w json",
     "\(etcdctl) endpoint health --cluster -w json",
     "\(etcdctl) endpoint status --cluster -w json",
-    "/usr/local/bin/kubeadm certs check-expiration",
+    "BIN/kubeadm certs check-expiration",
     "cat /etc/easel/definition.json",
-  ].map { $0.split(separator: " ") }
+  ].flatMap { (command: String) in
+    InstallLayout.allCases.map { command.replacing("BIN", with: $0.binaries).split(separator: " ") }
+  }
 
   static func contains(_ command: Command) -> Bool {
     // An environment or input could change what a program does.

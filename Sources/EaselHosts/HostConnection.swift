@@ -1,3 +1,5 @@
+import EaselHostPlan
+import EaselPlans
 import EaselModel
 
 /// Chooses the transport for a host from its specification.
@@ -26,6 +28,10 @@ package struct HostConnection: Sendable {
     case .ssh:
       var target = SSHTarget(host)
       if host.spec.siteKey == true, password == nil { target.siteKey = siteKey }
+      var agent = agent
+      if host.status.inventory.map({ InstallLayout($0) }) != .standard {
+        agent.preferredPath = InstallLayout.readOnlyUsr.agent
+      }
       return SSHTransport(target, settings, agent: agent, password: password)
     case .simulated:
       throw EaselError(.refused, "HostSimulated", "\(host.metadata.name) is simulated and cannot be connected to")

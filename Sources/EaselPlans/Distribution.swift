@@ -33,13 +33,13 @@ package protocol Distribution: Sendable {
   ) throws -> (outcome: DurableTask.Outcome, secrets: [String: Secret])
 
   /// A read-only plan that observes the cluster from a control-plane host.
-  func observationPlan(context: TaskContext, hasAgent: Bool) throws -> HostPlan
+  func observationPlan(context: TaskContext, hasAgent: Bool, inventory: Inventory?) throws -> HostPlan
 
   /// Parses the output of the observation plan; unreadable values are missing, not zero.
   func observation(outputs: [String: String], context: TaskContext) -> ClusterObservation
 
   /// A read-only plan that reads a cluster's definition on an unknown control-plane host.
-  func definitionPlan() throws -> HostPlan
+  func definitionPlan(inventory: Inventory?) throws -> HostPlan
 
   /// Parses the output of the definition plan: the definition, and the cluster's nodes; uses the host's own copy if the
   /// API does not respond.

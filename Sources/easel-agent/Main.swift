@@ -86,13 +86,13 @@ import Glibc
       encoder.outputFormatting = [.prettyPrinted, .sortedKeys, .withoutEscapingSlashes]
       print(String(decoding: try encoder.encode(HostInventory().read()), as: UTF8.self))
     case "install-unit":
-      try Sandbox.leave(toWrite: prefix + Installation.binary, raw)
+      try Sandbox.leave(toWrite: prefix + Installation.unit, raw)
       let installation = Installation(
         prefix: prefix, authorizedUser: arguments.options["--authorize"])
       if arguments.flags.contains("--place") { try installation.placeBinary() }
       try await installation.install()
     case "uninstall":
-      try Sandbox.leave(toWrite: prefix + Installation.binary, raw)
+      try Sandbox.leave(toWrite: prefix + Installation.unit, raw)
       try await Installation(prefix: prefix).uninstall(purge: arguments.flags.contains("--purge"))
     case "version", "--version":
       print("easel-agent \(AgentBuild.current) protocol \(AgentProtocol.version) \(HostInventory.architecture())")

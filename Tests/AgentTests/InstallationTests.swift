@@ -1,3 +1,4 @@
+import EaselHostPlan
 import CSys
 import EaselProcess
 import FoundationEssentials
@@ -42,13 +43,13 @@ import Testing
   {
     let installation = Installation(prefix: folder("root"))
     try await installation.install()
-    #expect(Files.status(folder("root") + Installation.link)?.is_link == true)
+    #expect(Files.status(folder("root") + InstallLayout.standard.agentLink)?.is_link == true)
     try await installation.uninstall(purge: false)
-    #expect(Files.status(folder("root") + Installation.link) == nil)
-    folder.write("root" + Installation.link, "program", mode: 0o755)
+    #expect(Files.status(folder("root") + InstallLayout.standard.agentLink) == nil)
+    folder.write("root" + InstallLayout.standard.agentLink, "program", mode: 0o755)
     try await installation.install()
     try await installation.uninstall(purge: false)
-    #expect(folder.read("root" + Installation.link) == "program")
+    #expect(folder.read("root" + InstallLayout.standard.agentLink) == "program")
   }
 
   @Test func `an older agent's rule for sudo is brought up to date, and none is made where there was none`()
@@ -59,9 +60,9 @@ import Testing
     #expect(Files.status(rule) == nil)
     try Files.makeDirectories(Files.parent(of: rule))
     let old =
-      "# A comment.\nalice ALL=(root) NOPASSWD: \(Installation.binary) serve, \(Installation.binary) receive -\n"
+      "# A comment.\nalice ALL=(root) NOPASSWD: \(InstallLayout.standard.agent) serve, \(InstallLayout.standard.agent) receive -\n"
     try Files.replace(rule, mode: 0o440, bytes: Array(old.utf8))
     try await Installation(prefix: folder("root")).install()
-    #expect(Files.text(rule)! + "\n" == Installation.sudoersText("alice"))
+    #expect(Files.text(rule)! + "\n" == Installation.sudoersText("alice", .standard))
   }
 }

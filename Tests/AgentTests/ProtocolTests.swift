@@ -155,6 +155,6 @@ import Testing
   @Test func `the unit that ships is the unit that is installed`() throws {
     var root = #filePath
     for _ in 0..<3 { root = Files.parent(of: root) }
-    #expect(Files.text("\(root)/assets/easel-agent.service")! + "\n" == Installation.unitText)
+    #expect(Files.text("\(root)/assets/easel-agent.service")! + "\n" == Installation.unitText(.standard))
   }
 }

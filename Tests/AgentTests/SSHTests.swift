@@ -157,7 +157,7 @@ struct SSHTests {
     installer.prefix = folder("root")
     #expect(try await installer.install().copied)
     #expect(folder.exists("root/usr/local/lib/easel/easel-agent"))
-    #expect(folder.read("root/etc/systemd/system/easel-agent.service") == Installation.unitText)
+    #expect(folder.read("root/etc/systemd/system/easel-agent.service") == Installation.unitText(.standard))
     #expect(try await installer.install().copied == false)
     try await installer.dismiss(purge: true)
     #expect(!folder.exists("root/usr/local/lib/easel") && !folder.exists("root/etc/systemd/system/easel-agent.service"))
@@ -187,7 +187,7 @@ struct SSHTests {
       let child = try ChildProcess(
         ChildProcess.Launch([program, "install-unit", "--place", "--prefix", folder("root")]))
       #expect(await child.wait() == .exited(0))
-      #expect(folder.read("root/etc/systemd/system/easel-agent.service") == Installation.unitText)
+      #expect(folder.read("root/etc/systemd/system/easel-agent.service") == Installation.unitText(.standard))
     }
     let (own, placed) = (try Files.read(Built.agent), try Files.read(place))
     #expect(own == placed)

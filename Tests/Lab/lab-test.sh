@@ -18,6 +18,9 @@ start_engine() { ip netns exec "$LAB_NETNS" "$EASEL" --state "$WORK/site" engine
 hosts_added() {
   easel site init --name lab || return 1
   start_engine
+  # One control plane has a read-only /usr, in every boot. The standard layout stays on the others.
+  install -D -m 0644 /dev/stdin "$(host_root lab3)/etc/systemd/system/lab-boot.service.d/usr.conf" <<<$'[Service]\nExecStartPost=mount --bind -o ro /usr /usr'
+  on lab3 'mount --bind -o ro /usr /usr && test ! -w /usr/local' || return 1
   ! easel host add lab1 --address "$(lab_address lab1)" --user root --ssh-config "$LAB_SSH_CONFIG_UNKNOWN" \
     --host-key SHA256:AAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA --yes 2>"$WORK/refused" || { fail "a wrong host key was accepted"; return 1; }
   add_hosts || return 1

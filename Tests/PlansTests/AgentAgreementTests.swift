@@ -10,7 +10,7 @@ import Testing
     let distribution = KubeadmDistribution()
     for version in goldenVersions {
       let plans = [
-        try distribution.definitionPlan(), try distribution.observationPlan(context: context(version)),
+        try distribution.definitionPlan(inventory: nil), try distribution.observationPlan(context: context(version)),
       ]
       for step in plans.flatMap(\.steps) { #expect(step.isKnownReading, "\(step)") }
     }

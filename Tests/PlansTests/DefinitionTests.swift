@@ -72,7 +72,7 @@ import Testing
   }
 
   @Test func `reading it changes nothing on the host`() throws {
-    let plan = try KubeadmDistribution().definitionPlan()
+    let plan = try KubeadmDistribution().definitionPlan(inventory: nil)
     #expect(plan.readOnly)
     try plan.validate()
   }

@@ -79,6 +79,6 @@ extension KubeadmDistribution {
   }
 
   func observationPlan(context: TaskContext) throws -> HostPlan {
-    try observationPlan(context: context, hasAgent: false)
+    try observationPlan(context: context, hasAgent: false, inventory: nil)
   }
 }

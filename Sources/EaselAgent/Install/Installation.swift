@@ -11,28 +11,29 @@ package struct Installation: Sendable {
   /// A login user who may run exactly `easel-agent serve`, `receive -` and `send -` with sudo without a password; nil
   /// for no new user.
   package var authorizedUser: String?
+  private let layout: InstallLayout
 
   package init(prefix: String = "", authorizedUser: String? = nil) {
     (self.prefix, self.authorizedUser) = (prefix, authorizedUser)
+    layout = .ofAgent(root: prefix)
   }
 
-  package static let binary = "/usr/local/lib/easel/easel-agent"
-  package static let link = "/usr/local/bin/easel-agent"
   package static let unit = "/etc/systemd/system/easel-agent.service"
   /// The name sorts last: sudo uses the last matching rule (sudoers(5)).
   package static let sudoers = "/etc/sudoers.d/zz-easel-agent"
 
-  /// The unit; the same text is in assets/easel-agent.service.
-  package static let unitText = """
+  /// The unit; that of the standard layout is in assets/easel-agent.service.
+  package static func unitText(_ layout: InstallLayout) -> String {
+    """
     [Unit]
     Description=Easel agent: runs plans on this host
-    Documentation=file:///usr/local/lib/easel
+    Documentation=file://\(layout.library)
     After=network.target local-fs.target
     StartLimitIntervalSec=0
 
     [Service]
     Type=exec
-    ExecStart=/usr/local/lib/easel/easel-agent runner
+    ExecStart=\(layout.agent) runner
     Restart=always
     RestartSec=1
     # SIGTERM goes only to the runner: it finishes the running step and continues with the next one after a restart.
@@ -48,13 +49,14 @@ package struct Installation: Sendable {
     WantedBy=multi-user.target
 
     """
+  }
 
   /// The commands that the sudoers rule allows, with exactly these arguments, because sudo's wildcards would also match
   /// further options. File names arrive on standard input.
-  package static func sudoersText(_ user: String) -> String {
+  package static func sudoersText(_ user: String, _ layout: InstallLayout) -> String {
     """
     # Written by easel-agent at an operator's request; `easel-agent uninstall` removes it.
-    \(user) \(rule) \(binary) serve, \(binary) receive -, \(binary) send -
+    \(user) \(rule) \(layout.agent) serve, \(layout.agent) receive -, \(layout.agent) send -
 
     """
   }
@@ -71,7 +73,7 @@ package struct Installation: Sendable {
   /// Idempotent.
   package func install() async throws {
     try replaceLink()
-    try write(Installation.unit, Installation.unitText, 0o644)
+    try write(Installation.unit, Installation.unitText(layout), 0o644)
     if let user = authorizedUser ?? authorizedBefore { try authorize(user) }
     guard hasSystemd else { return say("installed; this host has no systemd, so the runner was not started") }
     try await systemctl("daemon-reload")
@@ -88,11 +90,11 @@ package struct Installation: Sendable {
     if hasSystemd {
       try? await systemctl("disable", "--now", "easel-agent.service")
     }
-    for path in [Installation.unit, Installation.sudoers, Installation.link, Installation.binary] {
-      if path == Installation.link, isProgramAtLink { continue }
+    for path in [Installation.unit, Installation.sudoers, layout.agentLink, layout.agent] {
+      if path == layout.agentLink, isProgramAtLink { continue }
       guard unlink(prefix + path) == 0 || csys_errno() == ENOENT else { throw SystemError("delete \(prefix + path)") }
     }
-    _ = rmdir(prefix + Files.parent(of: Installation.binary))
+    _ = rmdir(prefix + Files.parent(of: layout.agent))
     if hasSystemd { try? await systemctl("daemon-reload") }
     if purge {
       _ = try RemoveTrees(protected: []).remove([prefix + StateFolder.installed.path, prefix + "/run/easel-agent"]) {
@@ -114,7 +116,7 @@ package struct Installation: Sendable {
 
   /// Copies this program to its installation path, if it was started from another one.
   package func placeBinary() throws {
-    let place = prefix + Installation.binary
+    let place = prefix + layout.agent
     let own = Files.status("/proc/self/exe", followLinks: true)
     if let own, let there = Files.status(place), own.device == there.device, own.inode == there.inode { return }
     try Files.makeDirectories(Files.parent(of: place))
@@ -123,14 +125,14 @@ package struct Installation: Sendable {
 
   /// The program was installed there as described in assets/easel-engine.service, and the engine installs agents from
   /// it.
-  private var isProgramAtLink: Bool { Files.status(prefix + Installation.link)?.is_file == true }
+  private var isProgramAtLink: Bool { Files.status(prefix + layout.agentLink)?.is_file == true }
 
   private func replaceLink() throws {
     if isProgramAtLink { return }
-    let link = prefix + Installation.link
+    let link = prefix + layout.agentLink
     try Files.makeDirectories(Files.parent(of: link))
     let temporary = "\(link).\(Files.randomName())"
-    guard symlink(Installation.binary, temporary) == 0, csys_rename_durably(temporary, link) == 0 else {
+    guard symlink(layout.agent, temporary) == 0, csys_rename_durably(temporary, link) == 0 else {
       throw SystemError("create the link \(link)")
     }
   }
@@ -142,7 +144,7 @@ package struct Installation: Sendable {
     guard allowed, !user.isEmpty, !user.hasPrefix("-"), user.utf8.count <= 64 else {
       throw StepFailure("BadUserName", "\(user) cannot be named in sudoers", retryable: false)
     }
-    try write(Installation.sudoers, Installation.sudoersText(user), 0o440)
+    try write(Installation.sudoers, Installation.sudoersText(user, layout), 0o440)
   }
 
   private func askToRestart() async -> Bool {

@@ -1,3 +1,4 @@
+import EaselHostPlan
 import CSys
 import EaselAgentProtocol
 import FoundationEssentials
@@ -32,6 +33,7 @@ package struct HostInventory: Sendable {
     if let bytes = try? Files.read(memberFile, limit: 1 << 16) {
       reply.member = try? JSONDecoder().decode(InventoryReply.Member.self, from: Data(bytes))
     }
+    reply.installPrefix = InstallLayout.ofKubernetes(isMember: reply.member != nil).rawValue
     return reply
   }
 

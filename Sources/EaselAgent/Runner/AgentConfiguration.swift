@@ -1,8 +1,11 @@
+import EaselHostPlan
+
 /// The settings that differ between an installed agent and tests.
 package struct AgentConfiguration: Sendable {
   package var state: StateFolder
   /// The search path for programs in plans.
-  package var searchPath = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin:/opt/cni/bin"
+  package var searchPath =
+    InstallLayout.readOnlyUsr.binaries + ":/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin:/opt/cni/bin"
   /// The time between SIGTERM and SIGKILL after a time limit.
   package var graceSeconds = 5.0
   /// How many finished plans are kept.

@@ -1,3 +1,4 @@
+import EaselHostPlan
 import CSys
 import EaselProcess
 import FoundationEssentials
@@ -39,14 +40,14 @@ package enum ForcedCommand: String, Sendable, CaseIterable {
 
   /// The paths of this program and of an installed agent.
   package static func programs() -> [String] {
-    [Installation.binary, Installation.link, Sandbox.ownProgram()].filter { $0.hasPrefix("/") }
+    (InstallLayout.allCases.flatMap { [$0.agent, $0.agentLink] } + [Sandbox.ownProgram()]).filter { $0.hasPrefix("/") }
   }
 
   /// Replaces this process with sudo, which runs the installed agent as root by the rule in sudoers.
   ///
   /// - Returns: only on failure.
   package func becomeRoot() -> SystemError {
-    let words = ["sudo", "-n", "--", Installation.binary] + arguments
+    let words = ["sudo", "-n", "--", InstallLayout.ofAgent().agent] + arguments
     var pointers: [UnsafeMutablePointer<CChar>?] = words.map { strdup($0) }
     pointers.append(nil)
     for path in ["/usr/bin/sudo", "/bin/sudo"] { execv(path, &pointers) }

@@ -32,6 +32,7 @@ package struct HostFacts: Sendable, Hashable {
           addresses: $0.addresses.prefix(UntrustedHostText.most).map(word), up: $0.up)
       },
       clockSkewSeconds: Double(skew) / 1000)
+    inventory.installPrefix = reply.installPrefix.map(word)
     bootID = word(reply.bootID)
     ownerCluster = reply.member.map { UID(word($0.cluster)) }
   }

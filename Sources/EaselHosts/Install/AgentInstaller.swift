@@ -35,7 +35,18 @@ package struct AgentInstaller: Sendable {
     (self.target, self.settings, self.binary, self.password) = (target, settings, binary, password)
   }
 
-  private var installed: String { "\(prefix)/usr/local/lib/easel/easel-agent" }
+  private func path(_ layout: InstallLayout) -> String { ShellWord.quote(prefix + layout.agent) }
+
+  /// Shell text for root that sets `$agent` to where the agent is, or else can be written.
+  private var locate: String {
+    """
+    agent=\(path(.standard))
+    for directory in \(ShellWord.line([prefix + "/usr", prefix + InstallLayout.standard.rawValue])); do
+      if [ ! -e "$agent" ] && [ -d "$directory" ] && [ ! -w "$directory" ]; then agent=\(path(.readOnlyUsr)); fi
+    done
+    if [ -e \(path(.readOnlyUsr)) ]; then agent=\(path(.readOnlyUsr)); fi
+    """
+  }
 
   /// Installs or upgrades.
   ///
@@ -51,15 +62,14 @@ package struct AgentInstaller: Sendable {
       return Result(copied: false, said: try await asRoot(setUp(user: facts.user), "set up the agent"))
     }
     let temporary = try await upload(bytes, digest)
-    let folder = "\(prefix)/usr/local/lib/easel"
     let script = """
       set -e
       trap 'rm -f \(ShellWord.quote(temporary))' EXIT
-      mkdir -p \(ShellWord.quote(folder))
-      cat \(ShellWord.quote(temporary)) > \(ShellWord.quote(installed + ".new"))
-      chmod 0755 \(ShellWord.quote(installed + ".new"))
-      echo '\(digest)  \(installed).new' | sha256sum -c - > /dev/null
-      mv -f \(ShellWord.quote(installed + ".new")) \(ShellWord.quote(installed))
+      mkdir -p "${agent%/*}"
+      cat \(ShellWord.quote(temporary)) > "$agent.new"
+      chmod 0755 "$agent.new"
+      echo "\(digest)  $agent.new" | sha256sum -c - > /dev/null
+      mv -f "$agent.new" "$agent"
       \(setUp(user: facts.user))
       """
     return Result(copied: true, said: try await asRoot(script, "install the agent"))
@@ -67,27 +77,30 @@ package struct AgentInstaller: Sendable {
 
   /// Uninstalls the agent; `purge` also removes its owner record, journals and content.
   package func dismiss(purge: Bool) async throws {
-    let words = [installed, "uninstall"] + (purge ? ["--purge"] : []) + (prefix.isEmpty ? [] : ["--prefix", prefix])
-    _ = try await asRoot("test ! -e \(ShellWord.quote(installed)) || \(ShellWord.line(words))", "remove the agent")
+    let words = ["uninstall"] + (purge ? ["--purge"] : []) + (prefix.isEmpty ? [] : ["--prefix", prefix])
+    _ = try await asRoot(#"test ! -e "$agent" || "$agent" "# + ShellWord.line(words), "remove the agent")
   }
 
   // MARK: Steps
 
   private func setUp(user: String) -> String {
-    var words = [installed, "install-unit"]
+    var words = ["install-unit"]
     if authorizeLoginUser && target.privilege != .root { words += ["--authorize", user] }
     if !prefix.isEmpty { words += ["--prefix", prefix] }
-    return ShellWord.line(words)
+    return #""$agent" "# + ShellWord.line(words)
   }
 
   /// Reads facts about the host, without root.
   ///
   /// - Returns: also by which address of its own its sshd was reached, which jump hosts and translated addresses do not
   ///   hide.
-  package func probe() async throws -> (machine: String, user: String, address: String, digest: String) {
+  package func probe() async throws -> (
+    machine: String, user: String, address: String, digest: String, layout: InstallLayout
+  ) {
     let script = """
       echo machine=$(uname -m); echo user=$(id -un); echo address=$(echo $SSH_CONNECTION | cut -d ' ' -f 3); \
-      echo digest=$(sha256sum \(ShellWord.quote(installed)) 2>/dev/null | cut -c1-64)
+      echo digest=$(sha256sum \(path(.standard)) \(path(.readOnlyUsr)) 2>/dev/null | tail -n 1 | cut -c1-64); \
+      if [ -e \(path(.readOnlyUsr)) ]; then echo prefix=\(InstallLayout.readOnlyUsr.rawValue); fi
       """
     let said = try await run(script, input: [])
     var values: [String: String] = [:]
@@ -98,7 +111,10 @@ package struct AgentInstaller: Sendable {
     guard let machine = values["machine"], !machine.isEmpty else {
       throw HostFailure.agentError.error(target.host, "its shell did not respond: \(said.prefix(200))")
     }
-    return (machine, values["user"] ?? "", values["address"] ?? "", values["digest"] ?? "")
+    return (
+      machine, values["user"] ?? "", values["address"] ?? "", values["digest"] ?? "",
+      InstallLayout(prefix: values["prefix"])
+    )
   }
 
   /// Returns the path of the copy on the host.
@@ -114,9 +130,9 @@ package struct AgentInstaller: Sendable {
     return path
   }
 
-  /// Runs a script as root. It must not read standard input, which contains the password.
+  /// Runs a script as root, with `$agent` set. It must not read standard input, which contains the password.
   private func asRoot(_ script: String, _ doing: String) async throws -> String {
-    let shell = ShellWord.line(["sh", "-c", script])
+    let shell = ShellWord.line(["sh", "-c", locate + "\n" + script])
     switch target.privilege {
     case .root: return try await run("\(shell) < /dev/null", input: [])
     case .sudo: return try await run("sudo -n -- \(shell) < /dev/null", input: [])

@@ -34,8 +34,8 @@ package struct AgentUpgrade: Sendable {
   package var file: ContentPush.File { ContentPush.File(content, path: binary) }
 
   /// The new program installs itself, so one that cannot run on the host replaces nothing. The runner restarts after the plan.
-  package func plan() throws -> HostPlan {
-    let staged = "/usr/local/lib/easel/easel-agent.staged"
+  package func plan(for layout: InstallLayout) throws -> HostPlan {
+    let staged = layout.agent + ".staged"
     return try HostPlan(
       title: "upgrade the agent to \(build)", readOnly: false,
       steps: [

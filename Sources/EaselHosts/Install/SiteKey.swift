@@ -1,3 +1,4 @@
+import EaselHostPlan
 import CSys
 import EaselModel
 import EaselProcess
@@ -80,11 +81,12 @@ package struct SiteKeyInstaller: Sendable {
   package var settings: SSHSettings
   package var key: SiteKey
   /// The command that the key is restricted to.
-  package var command = "/usr/local/lib/easel/easel-agent forced-command"
+  package var command: String
   /// The path of the file, for the remote shell.
   package var authorizedKeys = "$HOME/.ssh/authorized_keys"
 
-  package init(_ target: SSHTarget, _ settings: SSHSettings, key: SiteKey) {
+  package init(_ target: SSHTarget, _ settings: SSHSettings, key: SiteKey, layout: InstallLayout = .standard) {
+    command = "\(layout.agent) forced-command"
     self.target = target
     self.target.siteKey = nil
     (self.settings, self.key) = (settings, key)

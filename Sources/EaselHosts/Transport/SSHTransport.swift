@@ -1,3 +1,4 @@
+import EaselHostPlan
 import EaselAgentProtocol
 import EaselModel
 import EaselProcess
@@ -8,7 +9,9 @@ import Synchronization
 package struct SSHTransport: HostTransport {
   /// The agent's path on the host.
   package struct Agent: Sendable, Hashable {
-    package var path = "/usr/local/lib/easel/easel-agent"
+    package var path = InstallLayout.standard.agent
+    /// Used instead of `path` if the host has it.
+    package var preferredPath: String?
     /// Added to `serve` and `receive`; for hosts without systemd.
     package var serveArguments: [String] = []
     package var receiveArguments: [String] = []
@@ -34,10 +37,17 @@ package struct SSHTransport: HostTransport {
 
   package func start(_ arguments: [String]) async throws -> HostProcess {
     let extra = arguments.first == "serve" ? agent.serveArguments : agent.receiveArguments
-    let words = elevation + [agent.path] + arguments + extra
+    func command(_ path: String) -> String { ShellWord.line(elevation + [path] + arguments + extra) }
     var target = target
     if !siteKey.isGood { target.siteKey = nil }
-    let launch = try settings.launch(target, [], ShellWord.line(words))
+    var line = command(agent.path)
+    // The forced command of the site's key knows the agent's path, and accepts no script.
+    if let preferred = agent.preferredPath, target.siteKey == nil {
+      line = ShellWord.line([
+        "sh", "-c", "test -x \(ShellWord.quote(preferred)) && exec \(command(preferred)); exec \(line)",
+      ])
+    }
+    let launch = try settings.launch(target, [], line)
     return try await HostProcess(launch, host: host, first: password)
   }
 

@@ -134,14 +134,15 @@ package struct ClusterSurvey {
   private func definition(through host: Host) throws -> ReadDefinition {
     try hosts.withAccess { access in
       let client = try access.client(for: host)
-      guard try await client.inventory().ownerCluster != nil else {
+      let facts = try await client.inventory()
+      guard facts.ownerCluster != nil else {
         throw EaselError(
           .refused, "NotAMember", "\(host.name) is a member of no cluster",
           advice: "give a control-plane host with --via")
       }
       var last: EaselError?
       for distribution in Distributions.all {
-        let report = try await client.query(try distribution.definitionPlan())
+        let report = try await client.query(try distribution.definitionPlan(inventory: facts.inventory))
         do {
           let read = try distribution.definition(outputs: report.outputs, host: host.name)
           await client.close()

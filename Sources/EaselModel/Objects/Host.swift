@@ -193,6 +193,8 @@ package struct Inventory: Codable, Sendable, Hashable {
   package var interfaces: [Interface]
   /// The offset of the host's clock from ours, in seconds; nil if not measured.
   package var clockSkewSeconds: Double?
+  /// The directory below which programs are installed; nil if the agent reports none.
+  package var installPrefix: String?
 
   package init(
     hostname: String, architecture: String, operatingSystem: String, kernel: String, cpuCount: Int, memoryBytes: Int64,

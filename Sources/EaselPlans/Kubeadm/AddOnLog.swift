@@ -1,5 +1,5 @@
 package import EaselHostPlan
-internal import EaselModel
+package import EaselModel
 
 /// The logs of an add-on's pods, read by kubectl on a control-plane host.
 package enum AddOnLog {
@@ -17,8 +17,8 @@ package enum AddOnLog {
     """#)
 
   /// - Parameter since: the time at the beginning of the last known line; nil for the newest lines.
-  package static func plan(of layer: String, since: String?, lines: Int) throws -> HostPlan {
-    let command = script.reading([layer, "\(lines)", since ?? ""] + Client.kubectlHere([]))
+  package static func plan(of layer: String, since: String?, lines: Int, inventory: Inventory?) throws -> HostPlan {
+    let command = script.reading([layer, "\(lines)", since ?? ""] + InstallLayout(inventory).kubectlHere([]))
     return try HostPlan(
       title: "read the logs of add-on \(layer)", readOnly: true,
       steps: [

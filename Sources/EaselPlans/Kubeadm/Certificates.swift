@@ -8,13 +8,13 @@ extension KubeadmPlan {
     return [
       PlanStep(
         "renew", "Renew the certificates and kubeconfig files",
-        .run(Command([Paths.kubeadm, "certs", "renew", "all"])),
+        .run(Command([layout.program("kubeadm"), "certs", "renew", "all"])),
         check: .idempotent(because: "each run signs new certificates with the same authorities"), timeLimitSeconds: 120),
       // The kubelet comes last: after its start it waits for the API server, and restarts no container meanwhile.
       restart("etcd"),
       PlanStep(
         "wait-for-etcd", "Wait until every member of etcd is healthy",
-        .wait(.reading(Client.etcdctl(["endpoint", "health", "--cluster"])), everySeconds: 2), timeLimitSeconds: 300),
+        .wait(.reading(layout.etcdctl(["endpoint", "health", "--cluster"])), everySeconds: 2), timeLimitSeconds: 300),
       restart("kube-apiserver"),
       PlanStep(
         "wait-for-api", "Wait until the machine's API server is ready",

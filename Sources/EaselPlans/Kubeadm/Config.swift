@@ -100,11 +100,12 @@ extension KubeadmPlan {
   /// What this host's kubelet needs whatever the first host of the cluster needed.
   func kubeletPatch() -> [PlanStep] {
     guard rules.hasKubeletPatch else { return [] }
-    let lines = [
-      "cgroupDriver: \(usesSystemdCgroups ? "systemd" : "cgroupfs")", "failCgroupV1: \(usesSystemdCgroups)",
-      "failSwapOn: \(!hasSwap)",
-    ]
-    return [
+    let lines =
+      [
+        "cgroupDriver: \(usesSystemdCgroups ? "systemd" : "cgroupfs")", "failCgroupV1: \(usesSystemdCgroups)",
+        "failSwapOn: \(!hasSwap)",
+      ] + volumePluginSettings
+    return volumePluginPatch + [
       PlanStep(
         "write-kubelet-patch", "Write the kubelet settings of this host",
         .write(FileSpec(path: Paths.kubeletPatch, text: lines.map { $0 + "\n" }.joined())),

@@ -26,8 +26,8 @@ package struct KubeadmDistribution: Distribution {
     }
   }
 
-  package func observationPlan(context: TaskContext, hasAgent: Bool) throws -> HostPlan {
-    let plan = try KubeadmPlan(context: context, inventory: nil, content: ContentIndex())
+  package func observationPlan(context: TaskContext, hasAgent: Bool, inventory: Inventory?) throws -> HostPlan {
+    let plan = try KubeadmPlan(context: context, inventory: inventory, content: ContentIndex())
     return try HostPlan(
       title: "observe \(context.clusterName) from \(context.member.nodeName)", readOnly: true,
       steps: KubeadmObservation.steps(plan, hasAgent: hasAgent))
@@ -37,8 +37,10 @@ package struct KubeadmDistribution: Distribution {
     KubeadmObservation.read(outputs, node: context.member.nodeName)
   }
 
-  package func definitionPlan() throws -> HostPlan {
-    try HostPlan(title: "read the definition of the cluster", readOnly: true, steps: PublishedDefinition.steps())
+  package func definitionPlan(inventory: Inventory?) throws -> HostPlan {
+    try HostPlan(
+      title: "read the definition of the cluster", readOnly: true,
+      steps: PublishedDefinition.steps(InstallLayout(inventory)))
   }
 
   package func definition(outputs: [String: String], host: String) throws -> ReadDefinition {

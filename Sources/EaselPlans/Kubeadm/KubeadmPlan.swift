@@ -20,6 +20,7 @@ struct KubeadmPlan: Sendable {
     architecture = ContentIndex.architecture(of: inventory?.architecture)
   }
 
+  var layout: InstallLayout { InstallLayout(inventory) }
   var member: TaskContext.Member { context.member }
   var isControlPlane: Bool { member.role == .controlPlane }
   var hasCoreDNS: Bool { content.hasCoreDNS(for: context.version, arch: architecture) }
@@ -30,7 +31,7 @@ struct KubeadmPlan: Sendable {
   var keepsEndpointInHosts: Bool { endpointHost.hasSuffix(".easel.internal") }
 
   func kubectl(_ arguments: [String], timeoutSeconds: Int = 30) -> [String] {
-    Client.kubectl(arguments, at: member.address, timeoutSeconds: timeoutSeconds)
+    layout.kubectl(arguments, at: member.address, timeoutSeconds: timeoutSeconds)
   }
 
   // MARK: - Rules that look at the host
@@ -93,7 +94,7 @@ struct KubeadmPlan: Sendable {
   }
 
   func place(binary name: String) throws(EaselError) -> PlanStep {
-    place(try binary(name), at: "\(Paths.binaries)/\(name)", step: "place-\(name)")
+    place(try binary(name), at: "\(layout.binaries)/\(name)", step: "place-\(name)")
   }
 
   /// Bytes that the plan's files take on the host while they are placed and imported.

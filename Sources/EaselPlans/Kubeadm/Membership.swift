@@ -6,12 +6,12 @@ internal import EaselModel
 extension KubeadmPlan {
   // MARK: - The first control plane
 
-  private var initialized: Witness { Witness(Witness.initialized, for: member) }
+  private var initialized: Witness { Witness(Witness.initialized(layout), for: member) }
 
   func initialize() throws -> [PlanStep] {
     try requireContent()
     // kubeadm's output is logged, so it must not contain the token.
-    var arguments = [Paths.kubeadm, "init", "--config", Paths.kubeadmConfig, "--skip-token-print"]
+    var arguments = [layout.program("kubeadm"), "init", "--config", Paths.kubeadmConfig, "--skip-token-print"]
     if !hasCoreDNS && !rules.hasSkipPhases { arguments.append("--skip-phases=addon/coredns") }
     return kubeletPatch() + [
       PlanStep(
@@ -34,7 +34,7 @@ extension KubeadmPlan {
   // MARK: - Everybody else
 
   private var joined: Witness {
-    Witness(isControlPlane ? Witness.joinedControlPlane : Witness.joinedWorker, for: member)
+    Witness(isControlPlane ? Witness.joinedControlPlane(layout) : Witness.joinedWorker(layout), for: member)
   }
 
   func join(_ input: JoinInput) throws -> [PlanStep] {
@@ -46,7 +46,7 @@ extension KubeadmPlan {
         "wait-for-endpoint", "Wait until the cluster's API responds at \(context.endpoint)",
         .wait(
           .reading([
-            Paths.kubectl, "--kubeconfig=/dev/null", "--server=https://\(context.endpoint)",
+            layout.program("kubectl"), "--kubeconfig=/dev/null", "--server=https://\(context.endpoint)",
             "--insecure-skip-tls-verify=true", "--username=nobody", "--password=none",
             "--cache-dir=\(Paths.kubectlCache)",
             "--request-timeout=10s", "get",
@@ -59,7 +59,7 @@ extension KubeadmPlan {
         check: joined.check, undo: .remove([Paths.joinConfig]), timeLimitSeconds: 300),
       PlanStep(
         "join", "Join \(context.clusterName) as a \(member.role.words) node",
-        .run(Command([Paths.kubeadm, "join", "--config", Paths.joinConfig])), check: joined.check,
+        .run(Command([layout.program("kubeadm"), "join", "--config", Paths.joinConfig])), check: joined.check,
         undo: .run(Command(resetCommand)), timeLimitSeconds: 900),
       PlanStep("remove-config", "Remove the configuration with the token", .remove([Paths.joinConfig])),
       markComplete,
@@ -67,13 +67,13 @@ extension KubeadmPlan {
     steps.insert(contentsOf: kubeletPatch(), at: 0)
     steps += isControlPlane ? waitForControlPlane() : []
     // In a new cluster the layer that makes the nodes Ready is installed last.
-    if context.networkLayer == nil { steps.append(waitForNode(kubectl: Client.kubectlAsNode([]))) }
+    if context.networkLayer == nil { steps.append(waitForNode(kubectl: layout.kubectlAsNode([]))) }
     return steps
   }
 
   // MARK: - Both
 
-  var resetCommand: [String] { [Paths.kubeadm, "reset", "-f", "--cri-socket", rules.criSocket] }
+  var resetCommand: [String] { [layout.program("kubeadm"), "reset", "-f", "--cri-socket", rules.criSocket] }
 
   var markComplete: PlanStep {
     PlanStep(
@@ -105,11 +105,11 @@ extension KubeadmPlan {
       PlanStep(
         "wait-for-member", "Wait until the machine is a voting member of etcd",
         .wait(
-          Client.memberVotes.reading([member.nodeName] + Client.etcdctl(["member", "list"])), everySeconds: 3),
+          Client.memberVotes.reading([member.nodeName] + layout.etcdctl(["member", "list"])), everySeconds: 3),
         timeLimitSeconds: 600),
       PlanStep(
         "wait-for-etcd", "Wait until every member of etcd is healthy",
-        .wait(.reading(Client.etcdctl(["endpoint", "health", "--cluster"])), everySeconds: 3), timeLimitSeconds: 600),
+        .wait(.reading(layout.etcdctl(["endpoint", "health", "--cluster"])), everySeconds: 3), timeLimitSeconds: 600),
       PlanStep(
         "wait-for-registration", "Wait until the node is registered",
         .wait(.reading(kubectl(["get", "node", member.nodeName, "-o", "name"])), everySeconds: 3),

@@ -164,7 +164,7 @@ extension KubeadmPlan {
   /// member, and the one that responds, are never removed.
   func removeEtcdMember(_ input: NodeInput) -> [PlanStep] {
     let arguments =
-      [input.subject.nodeName, "https://\(input.subject.address):2380"] + Client.etcdctl([], commandTimeoutSeconds: 20)
+      [input.subject.nodeName, "https://\(input.subject.address):2380"] + layout.etcdctl([], commandTimeoutSeconds: 20)
     return [
       PlanStep(
         "check-other-member", "Check that the member belongs to another host",
@@ -177,7 +177,7 @@ extension KubeadmPlan {
         check: Self.memberIsAbsent.check(arguments), timeLimitSeconds: 180),
       PlanStep(
         "wait-for-etcd", "Wait until the remaining members are healthy",
-        .wait(.reading(Client.etcdctl(["endpoint", "health", "--cluster"])), everySeconds: 3), timeLimitSeconds: 300),
+        .wait(.reading(layout.etcdctl(["endpoint", "health", "--cluster"])), everySeconds: 3), timeLimitSeconds: 300),
     ]
   }
 

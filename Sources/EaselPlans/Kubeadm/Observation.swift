@@ -36,20 +36,21 @@ enum KubeadmObservation {
               + "{.status.nodeInfo.kubeletVersion}{\"\\t\"}{.status.conditions[?(@.type==\"Ready\")].status}{\"\\t\"}"
               + "{.status.nodeInfo.bootID}{\"\\n\"}{end}",
           ])),
-      ask("etcd-members", "List the etcd members", Client.etcdctl(["member", "list", "-w", "json"])),
-      ask("etcd-health", "Check the health of each etcd member", etcdOfAll(["endpoint", "health"])),
-      ask("etcd-status", "Read the status of each etcd member", etcdOfAll(["endpoint", "status"])),
+      ask("etcd-members", "List the etcd members", plan.layout.etcdctl(["member", "list", "-w", "json"])),
+      ask("etcd-health", "Check the health of each etcd member", etcdOfAll(plan, ["endpoint", "health"])),
+      ask("etcd-status", "Read the status of each etcd member", etcdOfAll(plan, ["endpoint", "status"])),
       ask(
-        "certificates", "Read when the certificates expire", [Paths.kubeadm, "certs", "check-expiration"], limit: 60),
+        "certificates", "Read when the certificates expire",
+        [plan.layout.program("kubeadm"), "certs", "check-expiration"], limit: 60),
     ] + agent
   }
 
   private static func kubectl(_ plan: KubeadmPlan, _ arguments: [String]) -> [String] {
-    Client.kubectl(arguments, at: plan.member.address, timeoutSeconds: 10)
+    plan.layout.kubectl(arguments, at: plan.member.address, timeoutSeconds: 10)
   }
 
-  private static func etcdOfAll(_ arguments: [String]) -> [String] {
-    Client.etcdctl(arguments + ["--cluster", "-w", "json"], commandTimeoutSeconds: 5)
+  private static func etcdOfAll(_ plan: KubeadmPlan, _ arguments: [String]) -> [String] {
+    plan.layout.etcdctl(arguments + ["--cluster", "-w", "json"], commandTimeoutSeconds: 5)
   }
 
   // MARK: - Reading

@@ -1,10 +1,7 @@
-/// The paths on a host. Easel's own files are in /etc/easel, /run/easel-plans or the directories of staged files, so
+/// The paths that are the same on every host; `InstallLayout` has the others.
+/// Easel's own files are in /etc/easel, /run/easel-plans or the directories of staged files, so
 /// that a reset can remove them.
 enum Paths {
-  static let binaries = "/usr/local/bin"
-  static let kubeadm = "/usr/local/bin/kubeadm"
-  static let kubectl = "/usr/local/bin/kubectl"
-  static let etcdctl = "/usr/local/bin/etcdctl"
   static let plugins = "/opt/cni/bin"
 
   /// The cluster of the host; agents report its uid.
@@ -33,14 +30,12 @@ enum Paths {
   static let agent = "/run/easel-plans/agent"
   static let kubectlCache = "/run/easel-plans/kubectl-cache"
 
-  static let staged = "/usr/local/lib/easel/kubernetes"
   static let archives = "/var/lib/easel-images"
   static let backups = "/var/lib/easel-backup"
 
   /// Programs of the content that a package may have too: its files are never overwritten.
   static let runtime = "/opt/easel/bin"
   static let containerdUnit = "/etc/systemd/system/containerd.service"
-  static let containerdClient = "/usr/local/bin/ctr"
   static let containerdConfig = "/etc/containerd/config.toml"
   static let containerdSaved = "/etc/containerd/config.toml.easel-saved"
   static let kubeletUnit = "/etc/systemd/system/kubelet.service"

@@ -40,7 +40,7 @@ extension KubeadmPlan {
       PlanStep(
         "check-quorum", "Check that etcd keeps its quorum without this host",
         .require(
-          Self.othersKeepQuorum.reading(Client.etcdctl([], commandTimeoutSeconds: 5)), code: "QuorumAtRisk",
+          Self.othersKeepQuorum.reading(layout.etcdctl([], commandTimeoutSeconds: 5)), code: "QuorumAtRisk",
           message: "without this host, etcd would lose its quorum"),
         check: Self.newBoot.check([boot]), timeLimitSeconds: 60)
     ]

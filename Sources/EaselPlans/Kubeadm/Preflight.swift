@@ -3,8 +3,9 @@ internal import EaselModel
 
 /// Checks whether the host can join the cluster. Every step is read-only and has its own error code and advice.
 extension KubeadmPlan {
-  func preflight() -> [PlanStep] {
-    platformChecks() + toolChecks() + networkChecks() + stateChecks()
+  func preflight() throws -> [PlanStep] {
+    try requireSupportedLayout()
+    return platformChecks() + toolChecks() + networkChecks() + stateChecks()
   }
 
   /// What an upgrade needs of a member, beyond its content.
@@ -20,7 +21,7 @@ extension KubeadmPlan {
       steps.append(
         require(
           "etcd", "etcd can be upgraded to 3.6",
-          Self.etcdCanLeave35.reading(Client.etcdctl(["endpoint", "status", "--cluster", "-w", "json"])), "EtcdTooOld",
+          Self.etcdCanLeave35.reading(layout.etcdctl(["endpoint", "status", "--cluster", "-w", "json"])), "EtcdTooOld",
           "etcd 3.6, which comes with Kubernetes v1.34, may refuse the members that an etcd before 3.5.24 leaves: "
             + "upgrade to the newest patch of v1.33 first, which brings that"))
     }

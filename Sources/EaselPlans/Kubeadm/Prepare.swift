@@ -21,7 +21,7 @@ extension KubeadmPlan {
     steps += containerd() + networkPlugins()
     for name in ContentIndex.versionedBinaries + ContentIndex.tools { steps.append(try place(binary: name)) }
     steps += kubeletUnit()
-    steps += importImages(for: Paths.kubeadm)
+    steps += importImages(for: layout.program("kubeadm"))
     if context.networkLayer == nil { steps += network() }
     steps += connect()
     return steps
@@ -67,11 +67,11 @@ extension KubeadmPlan {
   private func kubeletUnit() -> [PlanStep] {
     [
       PlanStep(
-        "write-kubelet-unit", "Write the kubelet unit", .write(FileSpec(path: Paths.kubeletUnit, text: Self.unit)),
+        "write-kubelet-unit", "Write the kubelet unit", .write(FileSpec(path: Paths.kubeletUnit, text: unit)),
         undo: .remove([Paths.kubeletUnit])),
       PlanStep(
         "write-kubelet-drop-in", "Write kubeadm's drop-in for the kubelet",
-        .write(FileSpec(path: Paths.kubeletDropIn, text: Self.dropIn)), undo: .remove([Paths.kubeletDropIn])),
+        .write(FileSpec(path: Paths.kubeletDropIn, text: dropIn)), undo: .remove([Paths.kubeletDropIn])),
       // kubeadm creates it only on control planes; without it, the kubelet logs errors permanently.
       PlanStep(
         "make-manifests", "Create the static pod directory", .directory(path: Paths.manifests, mode: 0o755)),
@@ -83,7 +83,8 @@ extension KubeadmPlan {
     ]
   }
 
-  private static let unit = """
+  private var unit: String {
+    """
     [Unit]
     Description=kubelet: The Kubernetes Node Agent
     Documentation=https://kubernetes.io/docs/
@@ -91,7 +92,7 @@ extension KubeadmPlan {
     After=network-online.target containerd.service easel-routes.service
 
     [Service]
-    ExecStart=/usr/local/bin/kubelet
+    ExecStart=\(layout.binaries)/kubelet
     Restart=always
     StartLimitInterval=0
     RestartSec=2
@@ -100,15 +101,18 @@ extension KubeadmPlan {
     WantedBy=multi-user.target
 
     """
+  }
 
-  private static let dropIn = """
+  private var dropIn: String {
+    """
     [Service]
     Environment="KUBELET_KUBECONFIG_ARGS=--bootstrap-kubeconfig=/etc/kubernetes/bootstrap-kubelet.conf --kubeconfig=/etc/kubernetes/kubelet.conf"
     Environment="KUBELET_CONFIG_ARGS=--config=/var/lib/kubelet/config.yaml"
     EnvironmentFile=-/var/lib/kubelet/kubeadm-flags.env
     EnvironmentFile=-/etc/default/kubelet
     ExecStart=
-    ExecStart=/usr/local/bin/kubelet $KUBELET_KUBECONFIG_ARGS $KUBELET_CONFIG_ARGS $KUBELET_KUBEADM_ARGS $KUBELET_EXTRA_ARGS
+    ExecStart=\(layout.binaries)/kubelet $KUBELET_KUBECONFIG_ARGS $KUBELET_CONFIG_ARGS $KUBELET_KUBEADM_ARGS $KUBELET_EXTRA_ARGS
 
     """
+  }
 }

@@ -5,7 +5,7 @@ internal import FoundationEssentials
 /// Reads a cluster's definition from the cluster, for a site that adopts it.
 enum PublishedDefinition {
   /// Nothing is known about the cluster yet except that the host reports to be a member.
-  static func steps() -> [PlanStep] {
+  static func steps(_ layout: InstallLayout) -> [PlanStep] {
     func ask(_ name: String, _ title: String, _ words: [String]) -> PlanStep {
       PlanStep(
         "read-\(name)", title,
@@ -16,11 +16,11 @@ enum PublishedDefinition {
     return [
       ask(
         "definition", "Read the cluster's definition",
-        Client.kubectlHere([
+        layout.kubectlHere([
           "-n", "easel-system", "get", "configmap", "easel-cluster", "-o",
           #"jsonpath={.data.definition\.json}"#,
         ])),
-      ask("nodes", "List the nodes", Client.kubectlHere(["get", "nodes", "-o", "name"])),
+      ask("nodes", "List the nodes", layout.kubectlHere(["get", "nodes", "-o", "name"])),
       ask("kept", "Read the host's copy of the definition", ["cat", Paths.definition]),
     ]
   }

@@ -11,7 +11,7 @@ extension KubeadmPlan {
     }
     var kubeadm = resetCommand
     kubeadm.append("--skip-phases=remove-etcd-member")
-    let binaries = (ContentIndex.versionedBinaries + ContentIndex.tools).map { "\(Paths.binaries)/\($0)" }
+    let binaries = (ContentIndex.versionedBinaries + ContentIndex.tools).map { "\(layout.binaries)/\($0)" }
     var steps = [
       PlanStep(
         "stop-kubelet", "Stop the kubelet",
@@ -29,7 +29,7 @@ extension KubeadmPlan {
         check: Script(#"! cmp -s "$1" /root/.kube/config"#).check([Paths.adminConfig])),
       PlanStep(
         "kubeadm-reset", "Run kubeadm reset", .run(Command(kubeadm)),
-        check: Self.nothingToReset.check(), timeLimitSeconds: 300),
+        check: nothingToReset.check(), timeLimitSeconds: 300),
       PlanStep(
         "stop-containers", "Stop and remove the containers", .run(Self.removeContainers.command()),
         check: Script.printsNothing.check(["ctr", "-n", "k8s.io", "containers", "ls", "-q"]), timeLimitSeconds: 300),
@@ -64,7 +64,7 @@ extension KubeadmPlan {
       PlanStep(
         "check-clean", "Check that nothing of the cluster is left",
         .require(
-          Self.leftBehind.reading(), code: "ResetIncomplete",
+          leftBehind.reading(), code: "ResetIncomplete",
           message: "the listed leftovers are still on the host: remove them or reboot the host, then retry the reset"),
         timeLimitSeconds: 60),
     ]
@@ -114,8 +114,8 @@ extension KubeadmPlan {
           [
             "/etc/kubernetes", context.networkLayer == nil ? Paths.network : "/etc/cni/net.d", "/var/lib/cni",
             "/run/kubernetes", "/run/flannel", "/var/log/pods",
-            "/var/log/containers", "/usr/libexec/kubernetes", Paths.kubeletUnit,
-            "/etc/systemd/system/kubelet.service.d", Paths.routesUnit, Paths.sysctls, Paths.modules, Paths.staged,
+            "/var/log/containers", layout.kubernetesPlugins, Paths.kubeletUnit,
+            "/etc/systemd/system/kubelet.service.d", Paths.routesUnit, Paths.sysctls, Paths.modules, layout.staged,
             Paths.archives, Paths.backups,
           ] + binaries), timeLimitSeconds: 120),
       PlanStep("reload-units", "Reload systemd units", .reloadUnits),
@@ -148,21 +148,23 @@ extension KubeadmPlan {
         check: .absent(Paths.containerdStamp), timeLimitSeconds: 120),
       PlanStep(
         "remove-containerd", "Remove the containerd that we brought, and start the host's own again",
-        .run(Self.removeContainerd.command([Paths.runtime, Paths.containerdUnit, Paths.containerdClient])),
+        .run(Self.removeContainerd.command([Paths.runtime, Paths.containerdUnit, layout.program("ctr")])),
         check: .absent(Paths.runtime), timeLimitSeconds: 120),
     ]
   }
 
   // MARK: - Scripts
 
-  private static let nothingToReset = Script(
-    #"""
-    test -x /usr/local/bin/kubeadm || exit 0
-    for path in /etc/kubernetes/*.conf /etc/kubernetes/manifests/* /etc/kubernetes/pki/* /var/lib/kubelet/config.yaml \
-      /var/lib/etcd/member; do
-      if [ -e "$path" ]; then exit 1; fi
-    done
-    """#)
+  private var nothingToReset: Script {
+    Script(
+      #"""
+      test -x \#(layout.binaries)/kubeadm || exit 0
+      for path in /etc/kubernetes/*.conf /etc/kubernetes/manifests/* /etc/kubernetes/pki/* /var/lib/kubelet/config.yaml \
+        /var/lib/etcd/member; do
+        if [ -e "$path" ]; then exit 1; fi
+      done
+      """#)
+  }
 
   /// Three rounds, to catch containers that are just starting.
   private static let removeContainers = Script(
@@ -254,21 +256,23 @@ extension KubeadmPlan {
     """#)
 
   /// Lists leftovers; exits with 0 if there are none.
-  private static let leftBehind = Script(
-    #"""
-    left=$(
-      for path in /etc/kubernetes /etc/easel/member.json /etc/cni/net.d/00-easel.conflist /var/lib/cni /var/log/pods \
-        /usr/local/bin/kubeadm /usr/local/bin/kubelet /usr/local/bin/kubectl /etc/systemd/system/kubelet.service \
-        /etc/systemd/system/easel-routes.service /sys/class/net/cni0 /etc/containerd/config.toml.easel-saved; do
-        if [ -e "$path" ]; then echo "file $path"; fi
-      done
-      ls -A /var/lib/etcd 2>/dev/null | sed 's/^/etcd data /'
-      ls -A /var/lib/kubelet 2>/dev/null | sed 's/^/kubelet data /'
-      if command -v ctr >/dev/null; then ctr -n k8s.io containers ls -q | sed 's/^/container /'; fi
-      iptables-save | grep -E 'KUBE-|CNI-' | head -n 3 | sed 's/^/packet filter /'
-      awk '$2 ~ "^/var/lib/kubelet/" {print "mount " $2}' /proc/self/mounts
-      ss -Hltn 'sport = :6443 or sport = :2379 or sport = :10250' | sed 's/^/listening /'
-    )
-    if [ -n "$left" ]; then echo "$left" | head -n 20 | paste -sd ';' >&2; exit 1; fi
-    """#)
+  private var leftBehind: Script {
+    Script(
+      #"""
+      left=$(
+        for path in /etc/kubernetes /etc/easel/member.json /etc/cni/net.d/00-easel.conflist /var/lib/cni /var/log/pods \
+          \#(layout.binaries)/kubeadm \#(layout.binaries)/kubelet \#(layout.binaries)/kubectl /etc/systemd/system/kubelet.service \
+          /etc/systemd/system/easel-routes.service /sys/class/net/cni0 /etc/containerd/config.toml.easel-saved; do
+          if [ -e "$path" ]; then echo "file $path"; fi
+        done
+        ls -A /var/lib/etcd 2>/dev/null | sed 's/^/etcd data /'
+        ls -A /var/lib/kubelet 2>/dev/null | sed 's/^/kubelet data /'
+        if command -v ctr >/dev/null; then ctr -n k8s.io containers ls -q | sed 's/^/container /'; fi
+        iptables-save | grep -E 'KUBE-|CNI-' | head -n 3 | sed 's/^/packet filter /'
+        awk '$2 ~ "^/var/lib/kubelet/" {print "mount " $2}' /proc/self/mounts
+        ss -Hltn 'sport = :6443 or sport = :2379 or sport = :10250' | sed 's/^/listening /'
+      )
+      if [ -n "$left" ]; then echo "$left" | head -n 20 | paste -sd ';' >&2; exit 1; fi
+      """#)
+  }
 }

@@ -15,7 +15,7 @@ extension KubeadmPlan {
         "mint-token", "Create a join token",
         .capture(
           Command([
-            Paths.kubeadm, "token", "create", "--ttl=2h0m0s", "--print-join-command",
+            layout.program("kubeadm"), "token", "create", "--ttl=2h0m0s", "--print-join-command",
             "--kubeconfig=\(Paths.adminConfig)",
           ]), output: "join-command", secret: true),
         check: .idempotent(because: "each run creates a new token, and unused ones expire after two hours"),
@@ -24,7 +24,7 @@ extension KubeadmPlan {
         "upload-certificates", "Upload the certificates to the cluster, encrypted with a new key",
         .capture(
           Command([
-            Paths.kubeadm, "init", "phase", "upload-certs", "--upload-certs", "--config", Paths.mintConfig,
+            layout.program("kubeadm"), "init", "phase", "upload-certs", "--upload-certs", "--config", Paths.mintConfig,
           ]), output: "upload-certs", secret: true),
         check: .idempotent(because: "each run encrypts them with a new key, and the copy expires after two hours"),
         timeLimitSeconds: 120),

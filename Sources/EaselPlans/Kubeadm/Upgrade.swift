@@ -3,7 +3,7 @@ internal import EaselModel
 
 /// The parts of an upgrade, in order: stage, backup, components, kubelet.
 extension KubeadmPlan {
-  private var stagedDirectory: String { "\(Paths.staged)/\(context.version)" }
+  private var stagedDirectory: String { "\(layout.staged)/\(context.version)" }
 
   /// Copies binaries next to the running ones, and imports images. Must be finished on every member before the first
   /// one is upgraded, because that changes kube-proxy's image on all nodes.
@@ -35,7 +35,7 @@ extension KubeadmPlan {
         "save", "Save a snapshot of etcd and the keys",
         .run(
           Self.saveBackup.command(
-            [Paths.backups, context.clusterName] + Client.etcdctl([], commandTimeoutSeconds: 240))),
+            [Paths.backups, context.clusterName] + layout.etcdctl([], commandTimeoutSeconds: 240))),
         check: .idempotent(because: "each run saves a new snapshot, and only the newest three are kept"),
         timeLimitSeconds: 300),
       PlanStep(
@@ -65,7 +65,7 @@ extension KubeadmPlan {
   func upgradeComponents(_ input: ComponentsInput) throws -> [PlanStep] {
     try requireContent()
     let isApply = input.isFirst && isControlPlane
-    var steps = [try place(binary: "kubeadm")] + importImages(for: Paths.kubeadm) + kubeletPatch()
+    var steps = [try place(binary: "kubeadm")] + importImages(for: layout.program("kubeadm")) + kubeletPatch()
     var options: [String] = []
     if rules.hasUpgradeConfiguration {
       options = ["--config", Paths.upgradeConfig]
@@ -87,7 +87,7 @@ extension KubeadmPlan {
     }
     if isApply {
       // Not every version takes --yes together with a configuration; all take the answer.
-      var apply = tellingWhy([Paths.kubeadm, "upgrade", "apply", "\(context.version)"] + options)
+      var apply = tellingWhy([layout.program("kubeadm"), "upgrade", "apply", "\(context.version)"] + options)
       apply.input = "y\n"
       steps.append(
         PlanStep(
@@ -97,7 +97,7 @@ extension KubeadmPlan {
       steps.append(
         PlanStep(
           "upgrade-node", "Upgrade the machine's components to \(context.version)",
-          .run(tellingWhy([Paths.kubeadm, "upgrade", "node"] + options)),
+          .run(tellingWhy([layout.program("kubeadm"), "upgrade", "node"] + options)),
           check: .idempotent(because: "kubeadm does not change components that already have their manifest"),
           timeLimitSeconds: 3000))
     }
@@ -119,7 +119,7 @@ extension KubeadmPlan {
         .wait(.reading(kubectl(["get", "--raw", "/readyz"])), everySeconds: 2), timeLimitSeconds: 600),
       PlanStep(
         "wait-for-etcd", "Wait until every member of etcd is healthy",
-        .wait(.reading(Client.etcdctl(["endpoint", "health", "--cluster"])), everySeconds: 3), timeLimitSeconds: 600),
+        .wait(.reading(layout.etcdctl(["endpoint", "health", "--cluster"])), everySeconds: 3), timeLimitSeconds: 600),
     ]
   }
 
@@ -166,13 +166,13 @@ extension KubeadmPlan {
   /// Containers keep running while the kubelet restarts; the node is NotReady for a few seconds.
   func upgradeKubelet() throws -> [PlanStep] {
     try requireContent()
-    let client = isControlPlane ? kubectl([]) : Client.kubectlAsNode([])
+    let client = isControlPlane ? kubectl([]) : layout.kubectlAsNode([])
     return containerd() + [
       try place(binary: "kubelet"), try place(binary: "kubectl"), try place(binary: "kubeadm"),
       PlanStep("reload-units", "Reload systemd units", .reloadUnits),
       PlanStep(
         "restart-kubelet", "Restart the kubelet", .unit(name: "kubelet.service", state: .restarted),
-        check: Self.runsPlacedKubelet.check(), timeLimitSeconds: 180),
+        check: runsPlacedKubelet.check(), timeLimitSeconds: 180),
       PlanStep(
         "wait-for-version", "Wait until the node reports \(context.version)",
         .wait(
@@ -186,9 +186,11 @@ extension KubeadmPlan {
   }
 
   /// Whether the running kubelet uses the installed file: after a rename, /proc shows "(deleted)" for an old process.
-  private static let runsPlacedKubelet = Script(
-    #"""
-    pid=$(systemctl show -p MainPID --value kubelet.service) && test "${pid:-0}" -gt 0 &&
-      test "$(readlink "/proc/$pid/exe")" = /usr/local/bin/kubelet
-    """#)
+  private var runsPlacedKubelet: Script {
+    Script(
+      #"""
+      pid=$(systemctl show -p MainPID --value kubelet.service) && test "${pid:-0}" -gt 0 &&
+        test "$(readlink "/proc/$pid/exe")" = \#(layout.binaries)/kubelet
+      """#)
+  }
 }

@@ -22,12 +22,12 @@ extension LocalSiteAccess {
     let planes = site.machines.filter { $0.spec.cluster.uid == cluster.uid && $0.isControlPlane }
     let hosts = planes.compactMap { $0.host.flatMap { site.hosts.first($0.uid) } }
     let fence = Fence(site: site.site.uid.text, epoch: site.lease.epoch)
-    let plan = try AddOnLog.plan(of: name, since: cursor, lines: lines)
     var problem: any Error = EaselError(
       .failed, "HostUnreachable", "cluster \(clusterName) has no control-plane host to read its logs through")
     // One that responded last is asked first.
     for host in hosts.filter(\.takesChanges) + hosts.filter({ !$0.takesChanges }) {
       do {
+        let plan = try AddOnLog.plan(of: name, since: cursor, lines: lines, inventory: host.status.inventory)
         let report = try reading.ask(host) { try await $0.query(plan, fence: fence) }
         if let failure = report.failure { throw EaselError(.failed, failure.code, failure.message) }
         let new = AddOnLog.lines(report.outputs, since: cursor)

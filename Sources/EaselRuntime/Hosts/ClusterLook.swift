@@ -14,7 +14,8 @@ enum ClusterLook {
       let name = await session.host.name
       do {
         let distribution = try Distributions.named(context.distribution)
-        let plan = try distribution.observationPlan(context: context, hasAgent: hasAgent)
+        let plan = try distribution.observationPlan(
+          context: context, hasAgent: hasAgent, inventory: await session.host.status.inventory)
         let report = try await session.client().query(plan, fence: fence)
         if let failure = report.failure, report.outputs.isEmpty {
           reasons.append("\(name): \(failure.message)")

@@ -106,7 +106,9 @@ package struct HostAccess: Sendable {
   /// Puts the site's key on a host, by whatever credentials are at hand now. Returns its fingerprint.
   package func installSiteKey(on host: Host) async throws -> String {
     let key = try await SiteKey.ensure(in: directory.path)
-    try await SiteKeyInstaller(SSHTarget(host), connection.settings, key: key).install()
+    let layout = try await AgentInstaller(SSHTarget(host), connection.settings, binary: connection.agentBinary).probe()
+      .layout
+    try await SiteKeyInstaller(SSHTarget(host), connection.settings, key: key, layout: layout).install()
     return key.fingerprint
   }
 

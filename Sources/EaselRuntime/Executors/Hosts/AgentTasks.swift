@@ -36,7 +36,7 @@ extension HostTask {
         await client.close()
       } else {
         _ = try await ContentPush(client).push([upgrade.file]) { _ in }
-        _ = try await run.send(upgrade.plan(), over: client)
+        _ = try await run.send(upgrade.plan(for: InstallLayout(run.host.status.inventory)), over: client)
       }
       try await upgrade.waitForRestart(client)
     } else {

@@ -1,0 +1,46 @@
+import EaselHostPlan
+import EaselModel
+import Testing
+
+@testable import EaselPlans
+
+@Suite struct InstallLayoutTests {
+  private let distribution = KubeadmDistribution()
+
+  private func host(_ prefix: String = InstallLayout.readOnlyUsr.rawValue) -> Inventory {
+    var inventory = server()
+    inventory.installPrefix = prefix
+    return inventory
+  }
+
+  private func plan(_ verb: TaskVerb, on host: Inventory, version: KubernetesVersion = goldenVersions[4]) throws
+    -> HostPlan
+  {
+    try distribution.plan(for: verb, context: context(version), inventory: host, content: fullContent)
+  }
+
+  @Test(arguments: plannedVerbs)
+  func `no plan uses a path below a read-only /usr`(verb: TaskVerb) throws {
+    let lines = PlanPrinter.text(try plan(verb, on: host())).split(separator: "\n")
+    #expect(lines.filter { $0.contains("/usr/") && !$0.contains("PATH=") } == [])
+  }
+
+  @Test func `another site can read a cluster through such a host`() throws {
+    let plans = [
+      try distribution.definitionPlan(inventory: host()),
+      try distribution.observationPlan(context: context(goldenVersions[4]), hasAgent: false, inventory: host()),
+    ]
+    for plan in plans {
+      #expect(plan.steps.allSatisfy { $0.isKnownReading } && !PlanPrinter.text(plan).contains("/usr/"))
+    }
+  }
+
+  @Test func `a prefix that is no layout does not reach a plan`() throws {
+    #expect(try plan(.reset, on: host("/tmp; reboot")) == plan(.reset, on: server()))
+  }
+
+  @Test func `a version without patches is refused before the host changes`() {
+    let error = #expect(throws: EaselError.self) { try plan(.preflight, on: host(), version: goldenVersions[0]) }
+    #expect(error?.code == "ReadOnlyUsr")
+  }
+}
