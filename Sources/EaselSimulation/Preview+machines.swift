@@ -20,7 +20,7 @@ extension Preview {
     _ operation: Operation, from site: SiteSnapshot, to after: SiteSnapshot
   ) -> [PlanPreview.MachineChange] {
     let uid = operation.spec.target.uid
-    guard let cluster = after.clusters.first(uid) ?? site.clusters.first(uid), cluster.spec.mode == .controller else {
+    guard let cluster = after.clusters.first(uid) ?? site.clusters.first(uid), cluster.spec.has(.clusterAPI) else {
       return []
     }
     func pools(_ site: SiteSnapshot) -> [String?: [Machine]] {

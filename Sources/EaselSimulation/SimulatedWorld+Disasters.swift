@@ -99,7 +99,7 @@ extension SimulatedWorld {
       }
     }
     for cluster in site.clusters where cluster.status.initializedAt != nil {
-      if cluster.spec.mode == .controller {
+      if cluster.spec.has(.clusterAPI) {
         let isDefinedHere = cluster.uid == target && cluster.status.adopted == nil
         update(
           SimulatedProvider(

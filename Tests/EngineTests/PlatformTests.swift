@@ -1,3 +1,4 @@
+import EaselPlans
 import EaselModel
 import EaselSimulation
 import Testing
@@ -6,13 +7,12 @@ import Testing
 
 /// The least that a platform can be: its machines appear by themselves, half a minute after they were asked for.
 private struct SelfMadeMachines: Platform {
-  func workflow(_ verb: Operation.Verb) -> Workflow? {
-    switch verb {
-    case .createCluster, .scalePool:
-      Workflow(verb, steps: [.chooseHosts, .appear, .chooseRemovals, .vanish { $0.leaving }])
-    case .deleteCluster: Workflow(verb, steps: [.vanish { $0.orderedMachines }, .forgetCluster])
-    default: nil
+  var admission: any PlatformAdmission { HostAdmission() }
+  var workflows: [Workflow] {
+    [.createCluster, .scalePool].map {
+      Workflow($0, steps: [.chooseHosts, .appear, .chooseRemovals, .vanish { $0.leaving }])
     }
+      + [Workflow(.deleteCluster, steps: [.vanish { $0.orderedMachines }, .forgetCluster])]
   }
   var abort: Workflow { Workflow(Operation.Verb("abort"), steps: [.finishRunning, .settleSpec]) }
 
@@ -27,6 +27,8 @@ private struct SelfMadeMachines: Platform {
   func standing(of machine: Machine, in state: DecisionState) -> MachineStanding { MachineStanding() }
   func request(in state: DecisionState) -> ObservationRequest? { nil }
   func placement(about subject: Machine, orItself: Bool, in state: DecisionState) -> TaskPlacement? { nil }
+  func distribution(for profile: Profile?) -> (any Distribution)? { nil }
+  func backup(in state: DecisionState) -> TaskRequest? { nil }
   func reconcile(_ state: DecisionState) {}
 }
 
@@ -69,6 +71,16 @@ extension WorkflowStep {
 
 /// What the engine asks of a platform is enough to run clusters on one that has no hosts.
 @Suite struct PlatformTests {
+  @Test func `a stored cluster of an unsupported mode does not get the workflows of hosts`() throws {
+    let scene = try Scene(hosts: 1)
+    try scene.create(1, 0)
+    var cluster = try scene.cluster()
+    cluster.spec.mode = .appliance
+    try scene.site.store.write(epoch: nil) { _ = try $0.put(cluster, expecting: nil) }
+    let error = #expect(throws: EaselError.self) { try scene.site.submit(.deleteCluster(name: "edge")) }
+    #expect(error?.code == "NotYet")
+  }
+
   @Test func `a cluster of machines that appear by themselves is created, scaled and deleted`() throws {
     var rules = EngineRules()
     rules.platform = SelfMadeMachines()

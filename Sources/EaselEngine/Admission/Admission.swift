@@ -60,7 +60,7 @@ package enum Admission {
     case .removeMachine(let cluster, let machine):
       return try rules.remove(machine, from: cluster, operationUID: newUID())
     case .replaceMachine(let cluster, let machine):
-      return try rules.replace(machine, of: cluster, operationUID: newUID())
+      return try rules.about(machine, in: cluster, .replaceMachine, "replace", operationUID: newUID())
     case .deleteCluster(let name): return try rules.delete(name, operationUID: newUID())
     case .run(let verb, let cluster): return try rules.run(verb, on: cluster, operationUID: newUID())
     case .addHost(let name, let spec, let labels):

@@ -7,10 +7,8 @@ extension IntentRules {
     _ name: String, _ given: Cluster.Spec, _ labels: [String: String], clusterUID: UID, operationUID: UID
   ) throws -> Admitted {
     var spec = given
-    try settleInfrastructure(&spec)
-    if spec.controlPlane.endpoint == nil, spec.mode == .agent {
-      spec.controlPlane.endpoint = "api.\(name).easel.internal:6443"
-    }
+    let platform = Platforms.of(spec.mode).admission
+    try platform.applyDefaults(to: &spec, name: name, replacing: nil, self)
     let profile = site.profiles.settle(&spec.profile)
     try throwAll(
       ClusterValidation.check(name: name, spec: spec, profile: profile, masked: sealed)
@@ -24,9 +22,8 @@ extension IntentRules {
       throw EaselError(
         .refused, "UnknownProfile", "there is no profile \"\(spec.profile.name)\"", field: "spec.profile.name")
     }
-    let usesHosts = spec.mode == .agent
-    if usesHosts { try requireHosts(spec, for: nil) }
-    let fetches = usesHosts ? try fetches(for: spec, nil, profile) : nil
+    try platform.requireMachines(for: spec, of: nil, self)
+    let fetches = try platform.fetches(for: spec, insteadOf: nil, nil, profile, self)
     var cluster = Cluster(
       metadata: Metadata(name: name, uid: clusterUID, createdAt: now, labels: labels), spec: spec)
     try seal(&cluster, profile)
@@ -61,14 +58,13 @@ extension IntentRules {
     let old = cluster.spec
     var spec = given.keepingDefaults(of: old)
     try requireOwned(cluster)
-    try requireAdoptable(spec, insteadOf: cluster)
-    if spec.infrastructure != old.infrastructure { try settleInfrastructure(&spec, insteadOf: old) }
+    let platform = Platforms.of(cluster).admission
+    try platform.applyDefaults(to: &spec, name: name, replacing: cluster, self)
     let profile = site.profiles.settle(&spec.profile)
     // A cluster that was adopted keeps its secrets to itself: they are asked for with its next profile.
     let masked = spec.profile == old.profile ? nil : sealed?.union(cluster.maskedValues)
     try throwAll(ClusterValidation.check(name: name, spec: spec, insteadOf: old, profile: profile, masked: masked))
-    try requireNoDowngrade(spec, of: cluster)
-    if spec.infrastructure?.paused == true { try requireOnlyPause(spec, of: cluster) }
+    try platform.checkChange(to: spec, of: cluster, self)
     try requireSameNetwork(old.profile, profile)
     try checkReleased(released, from: old.profile, to: profile)
     let reference = ObjectReference(cluster)
@@ -101,9 +97,8 @@ extension IntentRules {
         .refused, "NotRunning", "cluster \(name) was never created completely, so it cannot be changed",
         advice: "delete it and create it again")
     }
-    let usesHosts = spec.mode == .agent
-    if usesHosts { try requireHosts(spec, for: cluster) }
-    let fetches = usesHosts ? try fetches(for: spec, insteadOf: old, cluster, profile) : nil
+    try platform.requireMachines(for: spec, of: cluster, self)
+    let fetches = try platform.fetches(for: spec, insteadOf: old, cluster, profile, self)
     let (verb, word, detail) = describe(from: old, to: spec, name: name)
     cluster.spec = spec
     cluster.metadata.generation += 1
@@ -119,7 +114,8 @@ extension IntentRules {
     var operation = makeOperation(
       .upgradeCluster, "upgrade", on: ObjectReference(cluster), generation: cluster.metadata.generation,
       before: cluster.spec, uid: operationUID)
-    operation.spec.fetches = try fetches(for: cluster.spec, cluster)
+    operation.spec.fetches = try Platforms.of(cluster).admission.fetches(
+      for: cluster.spec, insteadOf: nil, cluster, nil, self)
     return accept(
       operation, "upgrade",
       "upgrade \(list(behind.map(\.name))) of cluster \(cluster.name) to \(cluster.spec.kubernetesVersion)",
@@ -189,7 +185,7 @@ extension IntentRules {
     else {
       throw busy(cluster.name, operation)
     }
-    if spec.mode == .agent { try requireHosts(spec, for: cluster) }
+    try Platforms.of(cluster).admission.requireMachines(for: spec, of: cluster, self)
     cluster.spec = spec
     cluster.metadata.generation += 1
     var operation = operation
@@ -232,8 +228,7 @@ extension IntentRules {
     let known = try self.cluster(name)
     try requireOwned(known)
     try requireIdle(ObjectReference(known))
-    try requireNotPaused(known)
-    let cluster = try settleDeletion(of: known)
+    let cluster = try Platforms.of(known).admission.prepare(.deleteCluster, on: known, about: nil, self)
     let operation = makeOperation(
       .deleteCluster, "delete", on: ObjectReference(cluster), generation: cluster.metadata.generation,
       before: cluster.spec, uid: operationUID)
@@ -243,7 +238,7 @@ extension IntentRules {
 
   func run(_ verb: Operation.Verb, on name: String, operationUID: UID) throws -> Admitted {
     let known = try self.cluster(name)
-    let cluster = verb == .renewCertificates ? try withNewControlPlanes(known) : known
+    let cluster = try Platforms.of(known).admission.prepare(verb, on: known, about: nil, self)
     try requireOwned(cluster)
     try requireIdle(ObjectReference(cluster))
     guard Workflow.of(verb)?.summary != nil else {
@@ -269,7 +264,8 @@ extension IntentRules {
     let machine = try self.machine(machine, of: cluster)
     try requireOwned(machine)
     try requireIdle(ObjectReference(cluster))
-    guard machine.status.joinedAt != nil else {
+    _ = try Platforms.of(cluster).admission.prepare(verb, on: cluster, about: machine, self)
+    guard machine.status.joinedAt != nil || verb == .replaceMachine else {
       throw EaselError(
         .refused, "NotJoined", "machine \(machine.name) has not joined cluster \(name), so it has no node")
     }

@@ -77,7 +77,7 @@ struct OperationRunner {
           ? state.standing()
           : verb == .adoptCluster
             ? "the cluster stays with its owner and was removed from this site"
-            : state.cluster?.spec.mode == .controller
+            : state.cluster?.spec.has(.hosts) == false
               ? "its definition and its machines were deleted" : "its definition was removed and its hosts are free"
         end(.aborted, "Aborted", "aborted; current state: \(stands)")
         settleGeneration()

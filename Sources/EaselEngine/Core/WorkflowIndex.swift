@@ -2,7 +2,7 @@ package import EaselModel
 
 /// The workflows' words for readers outside the engine: which steps there are, and what they are called.
 package enum WorkflowIndex {
-  package static let verbs = Workflow.all.map(\.verb)
+  package static let verbs = Set(workflows.map(\.verb))
 
   /// The workflows about a whole cluster that need nothing but its name, each with what it does.
   package static let onDemand = Workflow.all.compactMap { workflow in
@@ -34,8 +34,8 @@ package enum WorkflowIndex {
   package static func stages(of step: String) -> [String] { stages[step] ?? [] }
 
   /// Of all platforms.
-  private static let workflows = Workflow.all + ClusterAPIPlatform.workflows
-  private static let aborts = [Workflow.abort, ClusterAPIPlatform.abort]
+  private static let workflows = Platforms.all.flatMap { $0.workflows }
+  private static let aborts = Platforms.all.map { $0.abort }
 
   private static let stages: [String: [String]] = {
     Dictionary(

@@ -1,10 +1,13 @@
 internal import EaselModel
+internal import EaselPlans
 
 /// What makes a cluster's machines and keeps them. Each is a folder beside this file; the engine knows no other difference between
 /// clusters than what it asks here.
 protocol Platform: Sendable {
-  /// What a change of a cluster goes through; nil where there is no such change.
-  func workflow(_ verb: Operation.Verb) -> Workflow?
+  /// Its part in accepting an intent.
+  var admission: any PlatformAdmission { get }
+  /// The changes that it supports.
+  var workflows: [Workflow] { get }
   /// What an aborted operation on a cluster goes through.
   var abort: Workflow { get }
 
@@ -19,8 +22,16 @@ protocol Platform: Sendable {
   func request(in state: DecisionState) -> ObservationRequest?
   /// Where a task about a node runs; nil while nothing can carry it out.
   func placement(about subject: Machine, orItself: Bool, in state: DecisionState) -> TaskPlacement?
+  /// What makes the plans of its hosts, with their install paths; nil if it runs none.
+  func distribution(for profile: Profile?) -> (any Distribution)?
+  /// The task of a scheduled backup; nil if the cluster cannot be backed up now.
+  func backup(in state: DecisionState) -> TaskRequest?
   /// Goes on at each decision without being asked, before the cluster is judged.
   func reconcile(_ state: DecisionState)
+}
+
+extension Platform {
+  func workflow(_ verb: Operation.Verb) -> Workflow? { workflows.first { $0.verb == verb } }
 }
 
 struct MachineStanding: Sendable {
@@ -34,11 +45,4 @@ struct MachineStanding: Sendable {
   var otherOwner: String?
   /// Since when it answers, or does not.
   var since: Timestamp?
-}
-
-enum Platforms {
-  /// What the machines of a cluster come from.
-  static func of(_ cluster: Cluster?) -> any Platform {
-    cluster?.spec.mode == .controller ? ClusterAPIPlatform() : HostPlatform()
-  }
 }

@@ -19,8 +19,7 @@ struct BackupSchedule {
     let due = (cluster.status.backedUpAt ?? initializedAt).adding(seconds: hours * 3600)
     let retry = last?.status.finishedAt?.adding(seconds: min(hours * 3600, retrySeconds)) ?? .zero
     guard state.now >= max(due, retry), cluster.status.conditions[Host.owned]?.status != .no,
-      let speaker = state.speaker(), state.isReachable(speaker),
-      case .task(let request) = state.request(.backup, on: speaker)
+      let request = state.platform.backup(in: state)
     else { return }
     state.start(request, item: cluster.name, stage: "backup", attempt: 1, for: name, "backing up etcd and the keys")
   }

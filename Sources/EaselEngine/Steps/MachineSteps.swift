@@ -65,7 +65,7 @@ extension DecisionState {
     guard let cluster else { return }
     deleteCluster()
     decision.forgottenSecrets.append("cluster/\(cluster.uid)/")
-    let hosts = cluster.spec.mode == .agent ? ", its hosts are free" : ""
+    let hosts = cluster.spec.has(.hosts) ? ", its hosts are free" : ""
     event(.normal, "Deleted", "cluster \(cluster.name) is deleted\(hosts)", about: ObjectReference(cluster))
   }
 }

@@ -1,5 +1,5 @@
 extension Workflow {
-  /// Every workflow, in the order in which they are listed.
+  /// The workflows of hosts, and of clusters on them.
   static let all: [Workflow] = [
     .createCluster,
     .scaleControlPlane,

@@ -240,7 +240,7 @@ extension Cluster {
   /// `spec.controlPlane.endpoint`, or what it defaults to. In controller mode the environment provides it: `-` before.
   package var endpointOrDefault: String {
     spec.controlPlane.endpoint ?? status.observed?.endpoint
-      ?? (spec.mode == .controller ? "-" : "api.\(name).easel.internal:6443")
+      ?? (spec.has(.clusterAPI) ? "-" : "api.\(name).easel.internal:6443")
   }
 }
 

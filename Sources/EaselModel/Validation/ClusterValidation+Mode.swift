@@ -1,18 +1,17 @@
 extension ClusterValidation {
   /// What a mode needs, and what it has no use for. The values of an environment's fields are checked by the environment.
   static func checkMode(_ spec: Cluster.Spec, _ profile: Profile?, _ findings: inout Findings) {
-    switch spec.mode {
-    case .agent:
-      if spec.infrastructure != nil {
-        findings.add(
-          "spec.infrastructure", "NotApplicable", "a cluster in agent mode has its machines on the site's own hosts",
-          advice: "set spec.mode to controller, or remove spec.infrastructure")
-      }
-    case .appliance:
+    if spec.capabilities.isEmpty {
       findings.add(
         "spec.mode", "NotYet", "the mode \"\(spec.mode.rawValue)\" is not supported yet",
         advice: "use mode agent, the default, or controller")
-    case .controller: checkController(spec, profile, &findings)
+    } else if spec.has(.clusterAPI) {
+      checkController(spec, profile, &findings)
+    } else if spec.infrastructure != nil {
+      findings.add(
+        "spec.infrastructure", "NotApplicable",
+        "a cluster in \(spec.mode.words) mode has its machines on the site's own hosts",
+        advice: "set spec.mode to controller, or remove spec.infrastructure")
     }
   }
 

@@ -29,7 +29,7 @@ extension ClusterValidation {
           "\(field).replicas", "InvalidReplicas", "\(pool.replicas) is not a number from 0 to \(mostMachines)",
           advice: "use 0 or more")
       }
-      if let most = pool.maxReplicas { checkRange("\(field).maxReplicas", pool.replicas, most, spec.mode, &findings) }
+      if let most = pool.maxReplicas { checkRange("\(field).maxReplicas", pool.replicas, most, spec, &findings) }
       findings.labels("\(field).labels", pool.labels)
       checkTaints("\(field).taints", pool.taints, &findings)
       checkRollout("\(field).rollout", pool.rollout, &findings)
@@ -43,9 +43,9 @@ extension ClusterValidation {
   }
 
   private static func checkRange(
-    _ field: String, _ least: Int, _ most: Int, _ mode: Cluster.Mode, _ findings: inout Findings
+    _ field: String, _ least: Int, _ most: Int, _ spec: Cluster.Spec, _ findings: inout Findings
   ) {
-    if mode != .controller {
+    if !spec.has(.autoscaling) {
       findings.add(
         field, "NotApplicable", "only a cluster in controller mode can be scaled automatically",
         advice: "use a number, such as \(least)")

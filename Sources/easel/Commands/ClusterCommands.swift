@@ -136,7 +136,7 @@ private func pausing(
     let change = try Change(invocation)
     let cluster = try cluster(named: invocation.arguments[0], in: change.gate.snapshot())
     var spec = cluster.spec
-    guard spec.infrastructure != nil else {
+    guard spec.has(.clusterAPI) else {
       throw EaselError(
         .refused, "NotApplicable",
         "cluster \(cluster.name) is in agent mode: only clusters in controller mode can be paused")

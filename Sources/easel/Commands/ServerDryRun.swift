@@ -41,7 +41,7 @@ struct ServerDryRun {
     guard let name = intent.definedCluster, var cluster = site.clusters.first(named: name) else {
       throw notApplicable("this change")
     }
-    if cluster.spec.mode != .controller { throw notApplicable("cluster \(name): it is in agent mode") }
+    if !cluster.spec.has(.clusterAPI) { throw notApplicable("cluster \(name): it is in agent mode") }
     if cluster.status.adopted != nil {
       throw EaselError(
         .usage, "NotApplicable", "--dry-run=server cannot check cluster \(name), which Easel did not create",

@@ -223,7 +223,7 @@ struct ClusterDetailScreen: ListTabsScreen {
       ]
     }
     if let missing = missing(.drainMachine) { return [.say(missing, isProblem: true)] }
-    if cluster?.spec.mode == .controller { return ownNode(action) }
+    if cluster?.spec.has(.hosts) == false { return ownNode(action) }
     let hosts = nodes.chosen.compactMap(\.host)
     if hosts.isEmpty {
       return [.say(tr("the host of \(row.machine.name) is no longer part of this site"), isProblem: true)]
@@ -275,7 +275,7 @@ struct ClusterDetailScreen: ListTabsScreen {
         "cluster.renew", tr("Renew the certificates ..."), key: .character("N"),
         disabledReason: locked ?? busy ?? missing(.renewCertificates)),
     ]
-    if let cluster, cluster.spec.infrastructure != nil {
+    if let cluster, cluster.spec.has(.clusterAPI) {
       items += [
         Menu.Item("cluster.objects", tr("Cluster API objects"), key: .character("O")),
         Menu.Item(

@@ -49,7 +49,7 @@ enum ClusterPages {
     page.heading(tr("Conditions"))
     page.conditions(cluster.status.conditions, at: site.now)
     page.heading(tr("Definition"))
-    page.fact(tr("Mode"), mode(cluster.spec.mode), permanent: true)
+    page.fact(tr("Mode"), mode(cluster.spec), permanent: true)
     if let place = cluster.spec.infrastructure {
       let words =
         cluster.status.adopted.map { tr("\(place.environment), adopted in namespace \($0.namespace)") }
@@ -65,8 +65,8 @@ enum ClusterPages {
     return page.lines
   }
 
-  private static func mode(_ mode: Cluster.Mode) -> String {
-    mode == .agent ? tr("agent: Easel's agent on each host") : Words.word(mode)
+  private static func mode(_ spec: Cluster.Spec) -> String {
+    spec.has(.hosts) ? tr("\(Words.word(spec.mode)): Easel's agent on each host") : Words.word(spec.mode)
   }
 
   private static func version(_ cluster: Cluster) -> String {

@@ -66,7 +66,7 @@ enum ClusterActions {
         ]
       }
     case "cluster.objects":
-      guard cluster.spec.infrastructure != nil else {
+      guard cluster.spec.has(.clusterAPI) else {
         return [.say(tr("only clusters in controller mode have Cluster API objects"), isProblem: false)]
       }
       return [.open(ObjectTreeScreen(cluster.name))]
@@ -82,7 +82,7 @@ enum ClusterActions {
   }
 
   private static func pause(_ cluster: Cluster) -> [Request] {
-    guard cluster.spec.infrastructure != nil else {
+    guard cluster.spec.has(.clusterAPI) else {
       return [.say(tr("only clusters in controller mode can be paused"), isProblem: false)]
     }
     var spec = cluster.spec

@@ -134,7 +134,7 @@ enum OperationActions {
   /// The effect of an abort on this kind of target.
   private static func abortion(_ operation: Operation, _ cluster: Cluster?) -> String {
     let target = operation.spec.target
-    if cluster?.spec.mode == .controller {
+    if cluster?.spec.has(.clusterAPI) == true {
       return operation.spec.verb == .createCluster && cluster?.status.pivotedAt == nil
         ? tr("It stops after the running step. What has been created of \(target.name) is deleted.")
         : tr("It stops after the running step. Cluster API returns \(target.name) to its definition from before.")

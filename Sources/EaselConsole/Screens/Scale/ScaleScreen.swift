@@ -31,7 +31,7 @@ struct ScaleScreen: FormScreen {
         + pools.enumerated().map { index, pool in
           Field(
             "pool\(index)", tr("Pool \(pool.name)"), .text(TextField("", limit: 10)),
-            help: cluster.spec.mode == .controller
+            help: cluster.spec.has(.autoscaling)
               ? tr("Machines in the pool, or a range in which the cluster autoscaler chooses, such as 2..6.")
               : tr(
                 "Machines in the pool. Scaling down drains, removes and resets the last ones and frees their hosts."),
@@ -95,7 +95,7 @@ struct ScaleScreen: FormScreen {
     return [.open(PlanScreen(intent, title: title, confirm: tr("Scale"), tab: .clusters))]
   }
 
-  private var usesHosts: Bool { cluster.spec.mode == .agent }
+  private var usesHosts: Bool { cluster.spec.has(.hosts) }
 
   private var head: [Span] {
     let question = Span(tr("How many machines should \(cluster.name) have? "), .heading)

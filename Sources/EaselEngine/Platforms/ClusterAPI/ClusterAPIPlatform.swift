@@ -4,7 +4,8 @@ internal import EaselPlans
 
 /// Machines that Cluster API creates in an environment, and keeps. Easel applies the definition and follows what becomes of it.
 struct ClusterAPIPlatform: Platform {
-  func workflow(_ verb: Operation.Verb) -> Workflow? { Self.workflows.first { $0.verb == verb } }
+  var admission: any PlatformAdmission { ClusterAPIAdmission() }
+  var workflows: [Workflow] { Self.workflows }
   var abort: Workflow { Self.abort }
 
   func claim(_ missing: [MissingMachines], in state: DecisionState) -> Act {
@@ -21,6 +22,10 @@ struct ClusterAPIPlatform: Platform {
   func placement(about subject: Machine, orItself: Bool, in state: DecisionState) -> TaskPlacement? {
     state.cluster.map(TaskPlacement.api)
   }
+
+  func distribution(for profile: Profile?) -> (any Distribution)? { nil }
+  /// The site has no access to these machines.
+  func backup(in state: DecisionState) -> TaskRequest? { nil }
 
   /// Cluster API goes on without an operation: what is under way is followed to its end.
   func reconcile(_ state: DecisionState) {

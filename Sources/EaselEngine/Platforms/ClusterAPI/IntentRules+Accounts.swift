@@ -137,7 +137,7 @@ extension IntentRules {
 
   /// Checks where a cluster's machines are to be, and fills in the defaults: later builds may have others.
   func settleInfrastructure(_ spec: inout Cluster.Spec, insteadOf old: Cluster.Spec? = nil) throws {
-    guard spec.mode == .controller, let infrastructure = spec.infrastructure else { return }
+    guard let infrastructure = spec.infrastructure else { return }
     let environment = try Environment.named(infrastructure.environment)
     let account = try account(infrastructure.account)
     guard account.spec.environment == environment.name else {
@@ -161,17 +161,5 @@ extension IntentRules {
           .refused, "Permanent", "\(field.name) cannot be changed after creation",
           advice: "restore \"\(known[field.name] ?? "")\"", field: "\(path).\(field.name)")
       })
-  }
-
-  /// Not every platform knows every change.
-  func requireWorkflows(_ admitted: Admitted) throws {
-    for operation in admitted.writes.of(Operation.self) {
-      guard let cluster = site.clusters.first(operation.spec.target.uid), cluster.spec.mode == .controller,
-        !WorkflowIndex.has(operation.spec.verb, for: cluster)
-      else { continue }
-      throw EaselError(
-        .refused, "NotYet", "a cluster in controller mode cannot do this yet: \(operation.spec.verb.words)",
-        advice: "use kubectl, or the Cluster API objects in the cluster")
-    }
   }
 }

@@ -66,9 +66,10 @@ struct HostChoice {
     }
 
     var machines = NewMachines(state: state)
-    let networks = state.distribution.podRanges(
-      chosen.count, in: cluster.spec.network.podCIDR,
-      besides: Set(state.claims.lazy.filter { $0.cluster == cluster.uid }.map(\.podCIDR)))
+    let networks =
+      state.distribution?.podRanges(
+        chosen.count, in: cluster.spec.network.podCIDR,
+        besides: Set(state.claims.lazy.filter { $0.cluster == cluster.uid }.map(\.podCIDR))) ?? []
     guard networks.count == chosen.count else {
       return .blocked(
         Block(

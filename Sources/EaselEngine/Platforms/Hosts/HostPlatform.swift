@@ -4,7 +4,8 @@ internal import EaselPlans
 /// Hosts that the site reaches by itself, on which a distribution lays Kubernetes. All that knows a machine's host, its address and
 /// its part of the pod network is in this folder.
 struct HostPlatform: Platform {
-  func workflow(_ verb: Operation.Verb) -> Workflow? { Workflow.of(verb) }
+  var admission: any PlatformAdmission { HostAdmission() }
+  var workflows: [Workflow] { Workflow.all }
   var abort: Workflow { .abort }
 
   func claim(_ missing: [MissingMachines], in state: DecisionState) -> Act {
@@ -52,6 +53,16 @@ struct HostPlatform: Platform {
     return speaker.flatMap { state.placement(on: $0, about: subject) }
   }
 
+  /// A cluster with an unknown distribution is refused when it is defined.
+  func distribution(for profile: Profile?) -> (any Distribution)? {
+    profile.flatMap { try? Distributions.named($0.spec.distribution) } ?? KubeadmDistribution()
+  }
+
+  func backup(in state: DecisionState) -> TaskRequest? {
+    guard let speaker = state.speaker(), state.isReachable(speaker) else { return nil }
+    return state.placement(on: speaker).map { TaskRequest(.backup, on: $0) }
+  }
+
   func reconcile(_ state: DecisionState) {
     if state.cluster != nil, !state.clusterDeleted { HostHealth.endStarts(state) }
   }
@@ -60,8 +71,5 @@ struct HostPlatform: Platform {
 extension DecisionState {
   func host(of machine: Machine) -> Host? { machine.host.flatMap { hosts[$0.uid] } }
 
-  /// How Kubernetes is laid on the cluster's hosts. A cluster with an unknown one is refused when it is defined.
-  var distribution: any Distribution {
-    before.profile.flatMap { try? Distributions.named($0.spec.distribution) } ?? KubeadmDistribution()
-  }
+  var distribution: (any Distribution)? { platform.distribution(for: before.profile) }
 }

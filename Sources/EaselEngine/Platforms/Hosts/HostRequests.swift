@@ -29,7 +29,7 @@ extension DecisionState {
 
   /// The place of a machine in its cluster, which every plan on its host is made from.
   func context(on machine: Machine) -> TaskContext? {
-    guard let cluster else { return nil }
+    guard let cluster, let distribution else { return nil }
     return TaskContext(
       clusterName: cluster.name, clusterUID: cluster.uid, distribution: distribution.name,
       version: cluster.spec.kubernetesVersion, endpoint: cluster.endpointOrDefault,

@@ -5,14 +5,14 @@ internal import EaselPlans
 enum JoinSecrets {
   /// The names under which the store keeps them.
   static func stored(for machine: Machine, in state: DecisionState) -> [String] {
-    state.distribution.joinSecrets(for: machine.spec.role).map { "cluster/\(machine.spec.cluster.uid)/\($0)" }
+    (state.distribution?.joinSecrets(for: machine.spec.role) ?? []).map { "cluster/\(machine.spec.cluster.uid)/\($0)" }
   }
 
   /// Nil when the secrets for a role are there and good for long enough; else why the join waits. Starts minting.
   static func missing(for machine: Machine, in state: DecisionState) -> Block? {
     guard let cluster = state.cluster else { return nil }
     let needed = state.now.adding(seconds: state.rules.secretMargin)
-    let names = state.distribution.joinSecrets(for: machine.spec.role)
+    let names = state.distribution?.joinSecrets(for: machine.spec.role) ?? []
     let good = names.allSatisfy { cluster.status.secrets[$0].map { $0 > needed } ?? false }
     if good { return nil }
     let slot = state.attempts(item: cluster.name, stage: "mint-join-secrets").last

@@ -9,7 +9,7 @@ extension LocalSiteAccess {
     guard let cluster = site.clusters.first(named: name) else {
       throw EaselError(.notFound, "UnknownCluster", "there is no cluster \"\(name)\"")
     }
-    guard cluster.spec.mode == .controller else {
+    guard cluster.spec.has(.clusterAPI) else {
       throw EaselError(.refused, "NotApplicable", "cluster \(name) is in agent mode: it has no Cluster API objects")
     }
     if site.site.spec.simulation != nil { return ManagedObject.simulated(of: cluster, in: site) }

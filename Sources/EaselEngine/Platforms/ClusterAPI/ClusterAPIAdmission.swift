@@ -1,0 +1,50 @@
+internal import EaselClusterAPI
+internal import EaselModel
+
+struct ClusterAPIAdmission: PlatformAdmission {
+  func applyDefaults(to spec: inout Cluster.Spec, name: String, replacing cluster: Cluster?, _ rules: IntentRules)
+    throws
+  {
+    if let cluster { try rules.requireAdoptable(spec, insteadOf: cluster) }
+    guard spec.infrastructure != cluster?.spec.infrastructure else { return }
+    try rules.settleInfrastructure(&spec, insteadOf: cluster?.spec)
+  }
+
+  func checkChange(to spec: Cluster.Spec, of cluster: Cluster, _ rules: IntentRules) throws {
+    try rules.requireNoDowngrade(spec, of: cluster)
+    if spec.infrastructure?.paused == true { try rules.requireOnlyPause(spec, of: cluster) }
+  }
+
+  /// The environment creates them, from images that contain Kubernetes.
+  func requireMachines(for spec: Cluster.Spec, of cluster: Cluster?, _ rules: IntentRules) throws {}
+
+  func fetches(
+    for spec: Cluster.Spec, insteadOf old: Cluster.Spec?, _ cluster: Cluster?, _ profile: Profile?, _ rules: IntentRules
+  ) throws -> [String]? { nil }
+
+  func prepare(_ verb: Operation.Verb, on cluster: Cluster, about machine: Machine?, _ rules: IntentRules) throws
+    -> Cluster
+  {
+    guard [.deleteCluster, .renewCertificates, .replaceMachine].contains(verb) else { return cluster }
+    try rules.requireNotPaused(cluster)
+    if verb == .deleteCluster { return try rules.settleDeletion(of: cluster) }
+    if verb == .renewCertificates { return withNewControlPlanes(cluster, at: rules.now) }
+    guard let observed = cluster.status.observed, observed.machines != nil else {
+      throw EaselError(
+        .refused, "NotSeen", "cluster \(cluster.name) has not been seen yet", advice: "try again in a moment")
+    }
+    if let machine, let objection = observed.objection(toReplacing: machine.name) { throw objection }
+    return cluster
+  }
+
+  var fallbackAdvice: String { "use kubectl, or the Cluster API objects in the cluster" }
+
+  /// The definition by which Cluster API replaces all control planes.
+  private func withNewControlPlanes(_ cluster: Cluster, at now: Timestamp) -> Cluster {
+    var cluster = cluster
+    // Kubernetes knows only whole seconds.
+    cluster.spec.infrastructure?.rolloutAfter = Timestamp(milliseconds: now.milliseconds / 1000 * 1000)
+    cluster.metadata.generation += 1
+    return cluster
+  }
+}

@@ -1,0 +1,17 @@
+internal import EaselModel
+
+/// The selector: the only code of the engine that reads a cluster's mode.
+enum Platforms {
+  static let all: [any Platform] = Cluster.Mode.allCases.map(of)
+
+  static func of(_ mode: Cluster.Mode) -> any Platform {
+    switch mode {
+    case .agent: HostPlatform()
+    case .appliance: UnsupportedPlatform()
+    case .controller: ClusterAPIPlatform()
+    }
+  }
+
+  /// - Parameter cluster: nil for a free host.
+  static func of(_ cluster: Cluster?) -> any Platform { of(cluster?.spec.mode ?? .agent) }
+}
