@@ -117,7 +117,9 @@ extension Intent {
   package var nameToType: String? {
     switch self {
     case .deleteCluster(let name): name
-    case .removeMachine(_, let machine), .replaceMachine(_, let machine): machine
+    case .removeMachine(_, let machine): machine
+    case .run(let verb, let cluster, let machine, _):
+      WorkflowCommand.of(verb)?.confirmation == .typedName ? machine ?? cluster : nil
     default: nil
     }
   }

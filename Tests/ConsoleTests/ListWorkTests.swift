@@ -1,3 +1,4 @@
+import EaselEngine
 import EaselModel
 import EaselTerminal
 import Testing
@@ -233,9 +234,9 @@ struct ObjectVerbTests {
   }
 
   @Test(arguments: [
-    ("cordon sim-1", Intent.cordon(cluster: "edge", machine: "edge-cp-1")),
-    ("cordon edge-cp-1", .cordon(cluster: "edge", machine: "edge-cp-1")),
-    ("drain lab-workers-1", .drain(cluster: "lab", machine: "lab-workers-1")),
+    ("cordon sim-1", Intent.run(.cordonMachine, cluster: "edge", machine: "edge-cp-1")),
+    ("cordon edge-cp-1", .run(.cordonMachine, cluster: "edge", machine: "edge-cp-1")),
+    ("drain lab-workers-1", .run(.drainMachine, cluster: "lab", machine: "lab-workers-1")),
     (
       "skip upgrade-lab-2 lab-workers-1",
       .skip(operation: "upgrade-lab-2", step: "upgrade-workers", item: "lab-workers-1")

@@ -85,6 +85,6 @@ import Testing
   @Test func `in agent mode no machine is replaced`() throws {
     try scene.create(1, 0)
     let machine = try scene.machines()[0].name
-    #expect(code(.replaceMachine(cluster: "edge", machine: machine)) == "NotApplicable")
+    #expect(code(.run(.replaceMachine, cluster: "edge", machine: machine)) == "NotApplicable")
   }
 }

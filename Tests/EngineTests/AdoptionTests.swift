@@ -26,7 +26,7 @@ struct AdoptionStory: Sendable, CustomTestStringConvertible {
       let cluster = try two.second.snapshot().clusters.first!
       two.tryToSubmit(
         two.second, .changeCluster(name: "edge", spec: cluster.spec, expecting: nil))
-      try two.run(two.second, .cordon(cluster: "edge", machine: "edge-workers-1"))
+      try two.run(two.second, .run(.cordonMachine, cluster: "edge", machine: "edge-workers-1"))
     },
     AdoptionStory("a former owner that has not heard of it is refused by the hosts") { two in
       try two.on(two.first.site) { _ in _ = try two.first.create(1, 1) }
@@ -35,7 +35,7 @@ struct AdoptionStory: Sendable, CustomTestStringConvertible {
       let plane = two.first.machine("edge-cp-1")
       _ = try two.runUntil { two.look { $0.hosts[plane]?.site?.site } == "site-2" }
       let name = try two.on(two.first.site) { site in
-        try site.submit(.cordon(cluster: "edge", machine: "edge-workers-1")).operation!.name
+        try site.submit(.run(.cordonMachine, cluster: "edge", machine: "edge-workers-1")).operation!.name
       }
       let refused = try two.end(of: name, on: two.first.site)
       two.first.site.note("\(refused.name) is \(refused.status.phase.rawValue): \(refused.status.message)")
@@ -80,8 +80,8 @@ struct AdoptionStory: Sendable, CustomTestStringConvertible {
       intent = .adoptCluster(adoption)
       try two.on(two.first.site) { site in
         for _ in 0..<4 { try site.replaceLeader() }
-        _ = try two.first.run(.cordon(cluster: "edge", machine: "edge-cp-1"))
-        _ = try two.first.run(.cordon(cluster: "edge", machine: "edge-cp-2"))
+        _ = try two.first.run(.run(.cordonMachine, cluster: "edge", machine: "edge-cp-1"))
+        _ = try two.first.run(.run(.cordonMachine, cluster: "edge", machine: "edge-cp-2"))
       }
       let name = try two.on(two.second) { try $0.submit(intent) }.operation!.name
       let stopped = try two.end(of: name, on: two.second)
@@ -167,8 +167,9 @@ struct AdoptionStory: Sendable, CustomTestStringConvertible {
       return snapshot
     }
     let nodes: [Intent] = [
-      .cordon(cluster: "edge", machine: "edge-workers-1"), .uncordon(cluster: "edge", machine: "edge-workers-1"),
-      .drain(cluster: "edge", machine: "edge-workers-1"),
+      .run(.cordonMachine, cluster: "edge", machine: "edge-workers-1"),
+      .run(.uncordonMachine, cluster: "edge", machine: "edge-workers-1"),
+      .run(.drainMachine, cluster: "edge", machine: "edge-workers-1"),
     ]
     for action in HostAction.allCases {
       for (names, snapshot) in [

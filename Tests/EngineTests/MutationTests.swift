@@ -102,7 +102,7 @@ import Testing
     try scene.create(1, 0)
     let uid = try scene.uid("h1")
     _ = try scene.site.replaceLeader()
-    try scene.run(.cordon(cluster: "edge", machine: "edge-cp-1"))
+    try scene.run(.run(.cordonMachine, cluster: "edge", machine: "edge-cp-1"))
     var task = try #require(try scene.site.snapshot().tasks.first { $0.spec.verb == .prepare })
     task.metadata.name = "stale/edge-cp-1/reset/1"
     task.spec.verb = .reset

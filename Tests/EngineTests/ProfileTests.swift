@@ -200,7 +200,7 @@ import Testing
     #expect(try scene.fromDefinition().isEmpty && scene.cluster().spec == standing)
 
     try scene.editDefinition { $0.kubernetesVersion = KubernetesVersion(major: 1, minor: 32, patch: 0) }
-    try scene.run(.cordon(cluster: "edge", machine: "edge-cp-1"))
+    try scene.run(.run(.cordonMachine, cluster: "edge", machine: "edge-cp-1"))
     _ = try scene.runUntil { try !scene.fromDefinition().isEmpty }
     let name = try #require(try scene.fromDefinition().first?.name)
     try scene.site.submit(.abort(operation: name))
@@ -231,7 +231,7 @@ extension Scene {
 
   /// A simulated cluster is looked at when something has happened to it.
   func lookAgain() throws {
-    try run(.cordon(cluster: "edge", machine: "edge-cp-1"))
+    try run(.run(.cordonMachine, cluster: "edge", machine: "edge-cp-1"))
     try site.settle(seconds: 3600)
   }
 

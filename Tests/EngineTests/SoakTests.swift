@@ -151,7 +151,7 @@ final class History {
       if random.chance() < 0.3 { return .run(.upgradeAgent, cluster: cluster.name) }
       if random.chance() < 0.5 {
         editDefinition(of: cluster.uid)
-        return .cordon(cluster: cluster.name, machine: try scene.machines().first?.name ?? "")
+        return .run(.cordonMachine, cluster: cluster.name, machine: try scene.machines().first?.name ?? "")
       }
       spec.profile = Cluster.ProfileReference(name: "stack", version: ["1.0.0", "1.1.0"][random.below(2)])
       return .changeCluster(name: cluster.name, spec: spec, expecting: nil)
@@ -172,9 +172,9 @@ final class History {
     case 7:
       guard let machine = pick(machines) else { return nil }
       let kind = random.below(3)
-      if kind == 0 { return .cordon(cluster: cluster.name, machine: machine.name) }
-      if kind == 1 { return .uncordon(cluster: cluster.name, machine: machine.name) }
-      return .drain(cluster: cluster.name, machine: machine.name)
+      if kind == 0 { return .run(.cordonMachine, cluster: cluster.name, machine: machine.name) }
+      if kind == 1 { return .run(.uncordonMachine, cluster: cluster.name, machine: machine.name) }
+      return .run(.drainMachine, cluster: cluster.name, machine: machine.name)
     default: return random.chance() < 0.6 ? .deleteCluster(name: cluster.name) : .removeHost(name: "h1", force: true)
     }
     return .changeCluster(name: cluster.name, spec: spec, expecting: nil)

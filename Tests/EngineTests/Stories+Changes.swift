@@ -50,7 +50,7 @@ extension Story {
     },
     Story("upgrade leaves an operators cordon alone") { scene in
       try scene.create(1, 2)
-      try scene.run(.cordon(cluster: "edge", machine: "edge-workers-1"))
+      try scene.run(.run(.cordonMachine, cluster: "edge", machine: "edge-workers-1"))
       try scene.upgrade()
       scene.site.note(
         "node h2 is cordoned: \(scene.site.world.clusters.values.first?.nodes["h2"]?.cordoned == true)")
@@ -61,8 +61,8 @@ extension Story {
     },
     Story("cordon drain and uncordon") { scene in
       try scene.create(1, 1)
-      try scene.run(.drain(cluster: "edge", machine: "edge-workers-1"))
-      try scene.run(.uncordon(cluster: "edge", machine: "edge-workers-1"))
+      try scene.run(.run(.drainMachine, cluster: "edge", machine: "edge-workers-1"))
+      try scene.run(.run(.uncordonMachine, cluster: "edge", machine: "edge-workers-1"))
     },
     Story("add a host and remove it") { scene in
       try scene.run(

@@ -34,7 +34,7 @@ extension Story {
       try scene.createInEnvironment(3, 1)
       for role in [Machine.Role.worker, .controlPlane] {
         let machine = try scene.machines().first { $0.spec.role == role }
-        try scene.run(.replaceMachine(cluster: "cloud", machine: machine?.name ?? ""))
+        try scene.run(.run(.replaceMachine, cluster: "cloud", machine: machine?.name ?? ""))
       }
     },
     Story("scale and upgrade an adopted cluster", hosts: 1) { scene in

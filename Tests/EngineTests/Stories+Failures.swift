@@ -135,7 +135,7 @@ extension Story {
       try scene.create(1, 0)
       let uid = try scene.cluster().uid
       scene.site.world.setCertificatesEnd(scene.site.now.adding(seconds: 30 * 86_400), of: uid)
-      try scene.run(.cordon(cluster: "edge", machine: "edge-cp-1"))
+      try scene.run(.run(.cordonMachine, cluster: "edge", machine: "edge-cp-1"))
       try scene.run(scene.change { $0.pools = [Cluster.Pool(name: "workers", replicas: 1)] })
       let condition = try scene.cluster().status.conditions["CertificatesValid"]
       scene.site.note("CertificatesValid: \(condition?.reason ?? ""): \(condition?.message ?? "")")

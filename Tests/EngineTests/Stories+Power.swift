@@ -98,7 +98,7 @@ extension Story {
     },
     Story("an operators cordon survives a reboot") { scene in
       try scene.create(1, 2)
-      try scene.run(.cordon(cluster: "edge", machine: "edge-workers-1"))
+      try scene.run(.run(.cordonMachine, cluster: "edge", machine: "edge-workers-1"))
       _ = try scene.reboot("h2")
       scene.site.note("node h2 is cordoned: \(scene.site.world.clusters.values.first?.nodes["h2"]?.cordoned == true)")
     },
@@ -110,7 +110,7 @@ extension Story {
       scene.site.world.revive(try scene.uid("h3"))
       try scene.site.settle(seconds: 60)
       try scene.say("h3")
-      try scene.run(.uncordon(cluster: "edge", machine: "edge-workers-2"))
+      try scene.run(.run(.uncordonMachine, cluster: "edge", machine: "edge-workers-2"))
       try scene.sayCluster()
     },
     Story("shut two machines down and power them on together") { scene in

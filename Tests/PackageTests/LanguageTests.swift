@@ -27,6 +27,13 @@ import Testing
         }
       }
     }
+    // Workflows declare the texts of their actions and forms.
+    for file in Checkout.files(below: "Sources/EaselEngine", ending: ".swift") {
+      for literal in SwiftTexts(try Checkout.text(file)).literals
+      where ["WorkflowAction", "WorkflowArgument"].contains(literal.call) && !["key", "name"].contains(literal.label) {
+        found[Entry(one: literal.text), default: []].append(String(file.dropFirst("Sources/".count)))
+      }
+    }
     return found
   }
 

@@ -1,3 +1,4 @@
+internal import EaselEngine
 internal import EaselModel
 
 /// The equivalent command for a change, for the command log.
@@ -28,9 +29,8 @@ enum CommandText {
         apply(Metadata(name: name, uid: "", createdAt: .zero), spec, definition)
       }
     case .removeMachine(_, let machine): "easel remove machine \(machine)"
-    case .replaceMachine(_, let machine): "easel replace machine \(machine)"
     case .deleteCluster(let name): "easel delete cluster \(name)"
-    case .run(let verb, let cluster): "easel \(verb.words) \(cluster)"
+    case .run(let verb, let cluster, let machine, let arguments): run(verb, on: machine ?? cluster, arguments)
     case .addHost(let name, let spec, _): "easel host add \(name)" + host(spec)
     case .removeHost(let name, let force): "easel host remove \(name)" + (force ? " --force" : "")
     case .adoptCluster(let adoption):
@@ -51,9 +51,6 @@ enum CommandText {
     case .setSiteKey(let host, let on): "easel host key \(on ? "install" : "revoke") \(host)"
     case .setHostKey(let host, let key): "easel host trust \(host) --host-key \(key)"
     case .setMaintenance(let host, let on): "easel host maintenance \(host) \(on ? "on" : "off")"
-    case .cordon(_, let machine): "easel cordon \(machine)"
-    case .uncordon(_, let machine): "easel uncordon \(machine)"
-    case .drain(_, let machine): "easel drain \(machine)"
     case .host(let action, let names):
       switch action {
       case .reboot, .shutDown, .reset, .powerOn, .upgrade:
@@ -70,6 +67,12 @@ enum CommandText {
     case .skip(let operation, let step, let item): "easel skip \(operation)" + part(step, item)
     case .abort(let operation): "easel abort \(operation)"
     }
+  }
+
+  private static func run(_ verb: Operation.Verb, on subject: String, _ arguments: [String: String]) -> String {
+    let path = WorkflowCommand.of(verb)?.path.joined(separator: " ") ?? verb.words
+    let options = arguments.sorted { $0.key < $1.key }.map { " --\($0.key) \($0.value.shellWord)" }
+    return "easel \(path) \(subject)\(options.joined())"
   }
 
   /// The machines on the hosts, as used by the verbs for nodes.

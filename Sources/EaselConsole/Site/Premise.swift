@@ -34,12 +34,11 @@ struct Premise: Sendable {
     switch intent {
     case .createCluster(let name, _, _): newCluster = name
     case .addHost(let name, _, _): newHost = name
-    case .changeCluster(let name, _, _, _), .deleteCluster(let name), .forgetCluster(let name), .run(_, let name):
+    case .changeCluster(let name, _, _, _), .deleteCluster(let name), .forgetCluster(let name):
       names.clusters = [name]
-    case .removeMachine(let cluster, let machine), .replaceMachine(let cluster, let machine),
-      .cordon(let cluster, let machine),
-      .uncordon(let cluster, let machine),
-      .drain(let cluster, let machine):
+    case .run(_, let cluster, let machine, _):
+      (names.clusters, names.machines) = ([cluster], machine.map { [$0] } ?? [])
+    case .removeMachine(let cluster, let machine):
       (names.clusters, names.machines) = ([cluster], [machine])
     case .removeHost(let name, _), .setSiteKey(let name, _), .setMaintenance(let name, _), .setHostKey(let name, _):
       names.hosts.append(name)

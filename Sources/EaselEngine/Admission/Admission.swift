@@ -59,10 +59,9 @@ package enum Admission {
         name, to: spec, expecting: expecting, deletingDataOf: deleteData, operationUID: newUID())
     case .removeMachine(let cluster, let machine):
       return try rules.remove(machine, from: cluster, operationUID: newUID())
-    case .replaceMachine(let cluster, let machine):
-      return try rules.about(machine, in: cluster, .replaceMachine, "replace", operationUID: newUID())
     case .deleteCluster(let name): return try rules.delete(name, operationUID: newUID())
-    case .run(let verb, let cluster): return try rules.run(verb, on: cluster, operationUID: newUID())
+    case .run(let verb, let cluster, let machine, let arguments):
+      return try rules.run(verb, on: cluster, about: machine, arguments, operationUID: newUID())
     case .addHost(let name, let spec, let labels):
       return try rules.add(host: name, spec, labels, hostUID: newUID(), operationUID: newUID())
     case .removeHost(let name, let force): return try rules.remove(host: name, force: force, operationUID: newUID())
@@ -80,12 +79,6 @@ package enum Admission {
     case .setHistory(let operations, let days): return try rules.setHistory(operations, days)
     case .setBackupInterval(let hours): return try rules.setBackupInterval(hours: hours)
     case .setHostKey(let host, let key): return try rules.setHostKey(host, key)
-    case .cordon(let cluster, let machine):
-      return try rules.about(machine, in: cluster, .cordonMachine, "cordon", operationUID: newUID())
-    case .uncordon(let cluster, let machine):
-      return try rules.about(machine, in: cluster, .uncordonMachine, "uncordon", operationUID: newUID())
-    case .drain(let cluster, let machine):
-      return try rules.about(machine, in: cluster, .drainMachine, "drain", operationUID: newUID())
     case .host(let action, let names): return try rules.hosts(names, action, operationUID: newUID())
     case .importProfile(let name, let spec): return try rules.importProfile(name, spec, uid: newUID())
     case .deleteProfile(let name): return try rules.deleteProfile(name)

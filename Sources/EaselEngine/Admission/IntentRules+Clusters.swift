@@ -236,44 +236,5 @@ extension IntentRules {
       operation, "delete", "delete cluster \(name)", writing: cluster == known ? [] : [Record(cluster)])
   }
 
-  func run(_ verb: Operation.Verb, on name: String, operationUID: UID) throws -> Admitted {
-    let known = try self.cluster(name)
-    let cluster = try Platforms.of(known).admission.prepare(verb, on: known, about: nil, self)
-    try requireOwned(cluster)
-    try requireIdle(ObjectReference(cluster))
-    guard Workflow.of(verb)?.summary != nil else {
-      throw EaselError(.usage, "UnknownWorkflow", "this build cannot \(verb.words)")
-    }
-    guard cluster.status.initializedAt != nil else {
-      throw EaselError(
-        .refused, "NotRunning", "cluster \(name) was never created completely", advice: "delete it and create it again")
-    }
-    let word = verb.rawValue.split(separator: "-").first.map(String.init) ?? verb.rawValue
-    let operation = makeOperation(
-      verb, word, on: ObjectReference(cluster), generation: cluster.metadata.generation, before: known.spec,
-      uid: operationUID)
-    return accept(
-      operation, word, "\(verb.words) of cluster \(name)", writing: cluster == known ? [] : [Record(cluster)])
-  }
-
-  func about(
-    _ machine: String, in name: String, _ verb: Operation.Verb, _ word: String, operationUID: UID
-  ) throws -> Admitted {
-    let cluster = try self.cluster(name)
-    try requireOwned(cluster)
-    let machine = try self.machine(machine, of: cluster)
-    try requireOwned(machine)
-    try requireIdle(ObjectReference(cluster))
-    _ = try Platforms.of(cluster).admission.prepare(verb, on: cluster, about: machine, self)
-    guard machine.status.joinedAt != nil || verb == .replaceMachine else {
-      throw EaselError(
-        .refused, "NotJoined", "machine \(machine.name) has not joined cluster \(name), so it has no node")
-    }
-    let operation = makeOperation(
-      verb, word, on: ObjectReference(cluster), subjects: [ObjectReference(machine)],
-      generation: cluster.metadata.generation, before: cluster.spec, uid: operationUID)
-    return accept(operation, word, "\(word) machine \(machine.name) of cluster \(name)", writing: [])
-  }
-
   func count(_ number: Int, _ word: String) -> String { "\(number) \(word)\(number == 1 ? "" : "s")" }
 }

@@ -13,18 +13,27 @@ struct Workflow: Sendable {
   let phase: @Sendable (DecisionState) -> Cluster.Phase?
   /// What cannot be taken back, for the plan.
   let permanent: @Sendable (Operation, Cluster?) -> [String]
-  /// For a workflow about a whole cluster that needs nothing but its name: what `easel VERB NAME` says of itself.
-  let summary: String?
+  /// Nil for a workflow that an intent of its own starts.
+  private(set) var command: WorkflowCommand?
   let steps: [WorkflowStep]
 
   init(
     _ verb: Operation.Verb, changes: Changes = .nothing,
     phase: @escaping @Sendable (DecisionState) -> Cluster.Phase? = { _ in nil },
-    permanent: @escaping @Sendable (Operation, Cluster?) -> [String] = { _, _ in [] }, summary: String? = nil,
+    permanent: @escaping @Sendable (Operation, Cluster?) -> [String] = { _, _ in [] },
     steps: [WorkflowStep]
   ) {
     (self.verb, self.changes, self.phase, self.permanent) = (verb, changes, phase, permanent)
-    (self.summary, self.steps) = (summary, steps)
+    self.steps = steps
+  }
+
+  /// A workflow that users start by name. Other platforms implement the same verb without declaring the command again.
+  init(
+    _ command: WorkflowCommand, phase: @escaping @Sendable (DecisionState) -> Cluster.Phase? = { _ in nil },
+    permanent: @escaping @Sendable (Operation, Cluster?) -> [String] = { _, _ in [] }, steps: [WorkflowStep]
+  ) {
+    self.init(command.verb, phase: phase, permanent: permanent, steps: steps)
+    self.command = command
   }
 
   private static let byVerb = Dictionary(uniqueKeysWithValues: all.map { ($0.verb, $0) })

@@ -4,11 +4,6 @@ package import EaselModel
 package enum WorkflowIndex {
   package static let verbs = Set(workflows.map(\.verb))
 
-  /// The workflows about a whole cluster that need nothing but its name, each with what it does.
-  package static let onDemand = Workflow.all.compactMap { workflow in
-    workflow.summary.map { (verb: workflow.verb, summary: $0) }
-  }
-
   /// Whether a cluster can do something: that depends on where its machines come from.
   package static func has(_ verb: Operation.Verb, for cluster: Cluster) -> Bool {
     Platforms.of(cluster).workflow(verb) != nil

@@ -7,6 +7,8 @@ extension Operation.Verb {
 extension Workflow {
   /// An operator's own cordon: no operation of ours undoes it.
   static let cordonMachine = Workflow(
-    .cordonMachine,
+    WorkflowCommand(
+      .cordonMachine, path: ["cordon"], summary: "Mark a machine's node unschedulable", subject: .node,
+      confirmation: .none, action: WorkflowAction(label: "Cordon", title: "Cordon {1}", confirm: "Cordon")),
     steps: [.cordonSubject])
 }

@@ -7,6 +7,8 @@ extension Operation.Verb {
 extension Workflow {
   /// The node stays cordoned, as the operator's own: `uncordon` brings it back.
   static let drainMachine = Workflow(
-    .drainMachine,
+    WorkflowCommand(
+      .drainMachine, path: ["drain"], summary: "Cordon a machine's node and evict its pods", subject: .node,
+      action: WorkflowAction(label: "Drain", title: "Drain {1}", confirm: "Drain")),
     steps: [.cordonSubject, .drainSubject])
 }

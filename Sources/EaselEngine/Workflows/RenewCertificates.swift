@@ -8,8 +8,11 @@ extension Operation.Verb {
 extension Workflow {
   /// One control plane after another, so that the others go on serving.
   static let renewCertificates = Workflow(
-    .renewCertificates, phase: { _ in .running },
-    summary: "Renew the certificates issued by kubeadm, one control plane after another",
+    WorkflowCommand(
+      .renewCertificates, summary: "Renew the certificates issued by kubeadm, one control plane after another",
+      action: WorkflowAction(
+        key: "N", label: "Renew the certificates", title: "Renew the certificates of {1}", confirm: "Renew")),
+    phase: { _ in .running },
     steps: [
       .renewCertificates,
       .waitReady,

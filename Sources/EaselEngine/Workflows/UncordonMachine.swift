@@ -6,6 +6,8 @@ extension Operation.Verb {
 
 extension Workflow {
   static let uncordonMachine = Workflow(
-    .uncordonMachine,
+    WorkflowCommand(
+      .uncordonMachine, path: ["uncordon"], summary: "Mark a machine's node schedulable again", subject: .node,
+      confirmation: .none, action: WorkflowAction(label: "Uncordon", title: "Uncordon {1}", confirm: "Uncordon")),
     steps: [.uncordonSubject])
 }

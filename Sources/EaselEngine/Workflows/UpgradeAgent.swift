@@ -8,8 +8,9 @@ extension Operation.Verb {
 extension Workflow {
   /// Also for clusters that were made without an agent.
   static let upgradeAgent = Workflow(
-    .upgradeAgent, phase: { _ in .running },
-    summary: "Install this version of the agent in the cluster, which keeps its add-ons",
+    WorkflowCommand(
+      .upgradeAgent, summary: "Install this version of the agent in the cluster, which keeps its add-ons"),
+    phase: { _ in .running },
     steps: [
       .packAgent,
       .importImages,

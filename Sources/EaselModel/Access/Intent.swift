@@ -6,11 +6,9 @@ package enum Intent: Codable, Sendable, Hashable {
   /// volume claims and custom resources are deleted with them.
   case changeCluster(name: String, spec: Cluster.Spec, expecting: Int64?, deleteData: [String] = [])
   case removeMachine(cluster: String, machine: String)
-  /// Deletes a machine of a cluster in controller mode, so that Cluster API creates another one.
-  case replaceMachine(cluster: String, machine: String)
   case deleteCluster(name: String)
-  /// Runs a workflow for a cluster that does not change its definition, such as renewing certificates.
-  case run(Operation.Verb, cluster: String)
+  /// Runs a workflow that declares a command, on a cluster or one of its machines. `arguments` are the command's, by name.
+  case run(Operation.Verb, cluster: String, machine: String? = nil, arguments: [String: String] = [:])
   case addHost(name: String, spec: Host.Spec, labels: [String: String])
   /// Removes a free host; with `force`, also one that does not respond.
   case removeHost(name: String, force: Bool)
@@ -34,9 +32,6 @@ package enum Intent: Codable, Sendable, Hashable {
   case setBackupInterval(hours: Int)
   /// Pins another key of a host, as `SHA256:...`, which somebody has compared: the host was installed anew.
   case setHostKey(host: String, key: String)
-  case cordon(cluster: String, machine: String)
-  case uncordon(cluster: String, machine: String)
-  case drain(cluster: String, machine: String)
   /// Runs an action on hosts, one after another: on members of one cluster, or on one free host.
   case host(HostAction, names: [String])
   /// Adds a version of a profile, or replaces one that no cluster uses. The name is without the version.

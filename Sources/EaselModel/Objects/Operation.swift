@@ -58,11 +58,13 @@ package struct Operation: Resource {
     package var fetches: [String]?
     /// Layers that leave the profile, and whose volume claims and custom resources are deleted with them. Nil for none.
     package var deletesData: [String]?
+    /// The arguments that its workflow declares, by name. Nil if none was given.
+    package var arguments: [String: ObjectReference]?
 
     private enum CodingKeys: String, CodingKey {
       case verb, target, subject, subjects, targetGeneration, actor, requestedAt
       case boxedBefore = "before"
-      case controls, fetches, deletesData
+      case controls, fetches, deletesData, arguments
     }
 
     package init(

@@ -162,7 +162,7 @@ let upgradeCommand = CommandDefinition(
         .value("delete-data", "ADDON", "Also delete the data of an add-on that leaves the profile", repeats: true),
       ]
         + variableOptions + clusterChangeOptions, formats: OutputFormat.all, run: upgrade)
-  ] + workflowCommands(of: "upgrade"))
+  ])
 
 private func upgrade(_ invocation: Invocation) throws {
   guard ["version", "profile", "set", "set-file"].contains(where: invocation.has) else {
@@ -207,23 +207,21 @@ let deleteCommand = CommandDefinition(
     deleteProfileCommand,
   ])
 
-private let machineWords = ["machines", "node", "nodes", "ma", "no"]
-
-let replaceCommand = CommandDefinition(
-  name: "replace", summary: "Replace a machine of a cluster in controller mode",
-  subcommands: [
-    machineCommand(
-      "machine", "Delete a machine, so that Cluster API creates another one in its place", aliases: machineWords,
-      asks: true
-    ) { .replaceMachine(cluster: $0, machine: $1) }
-  ])
+let machineName = ArgumentDefinition(
+  name: "MACHINE", help: "The name of the machine, or of its node", completes: .machines)
+let machineWords = ["machines", "node", "nodes", "ma", "no"]
 
 let removeCommand = CommandDefinition(
   name: "remove", summary: "Remove a machine from its cluster, or a host from the site",
   subcommands: [
-    machineCommand(
-      "machine", "Drain a machine, remove it from its cluster and free its host", aliases: machineWords, asks: true
-    ) { .removeMachine(cluster: $0, machine: $1) },
+    CommandDefinition(
+      name: "machine", aliases: machineWords, summary: "Drain a machine, remove it from its cluster and free its host",
+      arguments: [machineName], options: changeOptions, formats: OutputFormat.all
+    ) { invocation in
+      let change = try Change(invocation)
+      let machine = try machine(named: invocation.arguments[0], in: change.gate.snapshot())
+      try change.perform(.removeMachine(cluster: machine.spec.cluster.name, machine: machine.name))
+    },
     CommandDefinition(
       name: "host", aliases: ["hosts"], summary: "Remove a free host from the site and uninstall the agent",
       arguments: [ArgumentDefinition(name: "NAME", help: "The host's name", completes: .hosts)],

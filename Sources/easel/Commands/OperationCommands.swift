@@ -2,8 +2,6 @@ import EaselModel
 import EaselRuntime
 
 private let operationName = ArgumentDefinition(name: "OPERATION", help: "The operation's name", completes: .operations)
-private let machineName = ArgumentDefinition(
-  name: "MACHINE", help: "The name of the machine, or of its node", completes: .machines)
 private let waitOptions = changeOptions.filter { $0.name != "dry-run" }
 private let formats: [OutputFormat] = [.json, .yaml, .name]
 
@@ -82,28 +80,4 @@ private func stoppedStep(_ invocation: Invocation, in snapshot: SiteSnapshot) th
       advice: "what has: \(there.joined(separator: "; "))")
   }
   return wanted?.name
-}
-
-let cordonCommand = machineCommand("cordon", "Mark a machine's node unschedulable") {
-  .cordon(cluster: $0, machine: $1)
-}
-let uncordonCommand = machineCommand("uncordon", "Mark a machine's node schedulable again") {
-  .uncordon(cluster: $0, machine: $1)
-}
-let drainCommand = machineCommand("drain", "Cordon a machine's node and evict its pods", asks: true) {
-  .drain(cluster: $0, machine: $1)
-}
-
-func machineCommand(
-  _ name: String, _ summary: String, aliases: [String] = [], asks: Bool = false,
-  _ intent: @escaping @Sendable (_ cluster: String, _ machine: String) -> Intent
-) -> CommandDefinition {
-  CommandDefinition(
-    name: name, aliases: aliases, summary: summary, arguments: [machineName], options: changeOptions,
-    formats: OutputFormat.all
-  ) { invocation in
-    let change = try Change(invocation)
-    let machine = try machine(named: invocation.arguments[0], in: change.gate.snapshot())
-    try change.perform(intent(machine.spec.cluster.name, machine.name), asks: asks)
-  }
 }

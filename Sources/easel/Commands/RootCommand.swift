@@ -16,13 +16,12 @@ let rootCommand: CommandDefinition = CommandDefinition(
   subcommands: [
     getCommand, describeCommand, createCommand, applyCommand, scaleCommand, pauseCommand, resumeCommand, upgradeCommand,
     checkCommand, diffCommand, generateCommand,
-  ] + workflowCommands + [
-    replaceCommand, removeCommand, deleteCommand, adoptCommand, forgetCommand, moveCommand,
-    retryCommand, skipCommand, abortCommand, cordonCommand, uncordonCommand, drainCommand, logsCommand, eventsCommand,
+    removeCommand, deleteCommand, adoptCommand, forgetCommand, moveCommand,
+    retryCommand, skipCommand, abortCommand, logsCommand, eventsCommand,
     auditCommand, kubeconfigCommand, hostCommand, accountCommand, managementCommand, siteCommand, contentCommand,
     imageCommand,
     planCommand,
     engineCommand, clusterAgentCommand, doctorCommand, versionCommand, completionCommand, helpCommand, versionsCommand,
     manualCommand,
-  ]
+  ].addingWorkflowCommands(before: removeCommand.name)
 ) { try openConsole($0) }

@@ -2,33 +2,53 @@ import EaselEngine
 import EaselModel
 import EaselRuntime
 
-/// A command for each workflow about a whole cluster that needs nothing but its name: `renew-certificates` is
-/// `easel renew certificates NAME`.
-let workflowCommands: [CommandDefinition] = allWorkflowCommands.filter { $0.name != upgradeCommand.name }
-
-/// Those that belong to a verb with commands of its own.
-func workflowCommands(of verb: String) -> [CommandDefinition] {
-  allWorkflowCommands.filter { $0.name == verb }.flatMap(\.subcommands)
+extension [CommandDefinition] {
+  /// Adds the command of each workflow that declares one: below a verb of the same name, or else as a new verb.
+  func addingWorkflowCommands(before anchor: String) -> [CommandDefinition] {
+    var verbs = self
+    for command in WorkflowCommand.all {
+      let definition = CommandDefinition(command)
+      if let index = verbs.firstIndex(where: { $0.name == command.path[0] }) {
+        verbs[index].subcommands.append(definition)
+        continue
+      }
+      let verb =
+        command.path.count == 1
+        ? definition : CommandDefinition(name: command.path[0], summary: command.summary, subcommands: [definition])
+      verbs.insert(verb, at: verbs.firstIndex { $0.name == anchor } ?? verbs.endIndex)
+    }
+    return verbs
+  }
 }
 
-private let allWorkflowCommands: [CommandDefinition] = {
-  var commands: [CommandDefinition] = []
-  for (verb, summary) in WorkflowIndex.onDemand {
-    let words = verb.words.split(separator: " ", maxSplits: 1).map(String.init)
-    let object = CommandDefinition(
-      name: words.last ?? "", summary: summary,
-      arguments: [ArgumentDefinition(name: "CLUSTER", help: "The cluster's name", completes: .clusters)],
-      options: changeOptions, formats: OutputFormat.all
-    ) { invocation in
-      let change = try Change(invocation)
-      let cluster = try cluster(named: invocation.arguments[0], in: change.gate.snapshot())
-      try change.perform(.run(verb, cluster: cluster.name))
+extension CommandDefinition {
+  fileprivate init(_ command: WorkflowCommand) {
+    let name = command.path.last ?? ""
+    let aliases = ["machine": machineWords, "cluster": ["clusters", "cl"]]
+    let completions: [Kind: Completes] = [.machine: .machines, .host: .hosts]
+    let options: [OptionDefinition] = command.arguments.map {
+      .value($0.name, $0.kind.rawValue.uppercased(), $0.help, completes: completions[$0.kind] ?? .nothing)
     }
-    if let index = commands.firstIndex(where: { $0.name == words[0] }) {
-      commands[index].subcommands.append(object)
-    } else {
-      commands.append(CommandDefinition(name: words[0], summary: summary, subcommands: [object]))
-    }
+    let subject =
+      command.subject == .cluster
+      ? ArgumentDefinition(name: "CLUSTER", help: "The cluster's name", completes: .clusters) : machineName
+    self.init(
+      name: name, aliases: aliases[name] ?? [], summary: command.summary, arguments: [subject],
+      options: options + changeOptions,
+      formats: OutputFormat.all
+    ) { try start(command, $0) }
   }
-  return commands
-}()
+}
+
+private func start(_ command: WorkflowCommand, _ invocation: Invocation) throws {
+  let change = try Change(invocation)
+  let (site, name) = (try change.gate.snapshot(), invocation.arguments[0])
+  let subject = command.subject == .cluster ? nil : try machine(named: name, in: site)
+  var arguments: [String: String] = [:]
+  for argument in command.arguments { arguments[argument.name] = invocation.value(argument.name) }
+  try change.perform(
+    .run(
+      command.verb, cluster: subject?.spec.cluster.name ?? cluster(named: name, in: site).name, machine: subject?.name,
+      arguments: arguments),
+    asks: command.confirmation != .none)
+}

@@ -79,7 +79,7 @@ struct MeanwhileScenarios {
     let (player, site) = try await Player.withCluster(workers: 1)
     await player.go("host sim-2")
     await player.act("host.cordon")
-    try site.elsewhere(.drain(cluster: "edge", machine: "edge-workers-1"))
+    try site.elsewhere(.run(.drainMachine, cluster: "edge", machine: "edge-workers-1"))
     await player.look()
     #expect(player.shows("This cannot be done now: drain-edge-2, by bob, is changing edge."), "\(player.screen)")
   }

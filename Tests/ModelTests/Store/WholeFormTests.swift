@@ -52,6 +52,7 @@ import Testing
       controls: [.abort(at: now)])
     spec.subjects = [reference, reference]
     spec.fetches = ["v1.31.4-amd64"]
+    spec.arguments = ["from": reference]
     spec.deletesData = ["storage"]
     try check(spec)
   }

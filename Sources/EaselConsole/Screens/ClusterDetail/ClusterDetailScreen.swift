@@ -51,6 +51,8 @@ struct ClusterDetailScreen: ListTabsScreen {
     )
   }
 
+  private static let workflowBindings: [Binding] = WorkflowActions.all.map(\.binding)
+
   static let keys = KeyMap(
     "cluster",
     [
@@ -68,9 +70,7 @@ struct ClusterDetailScreen: ListTabsScreen {
       Binding(
         "list.mark", [.space], tr("Mark, to act on several at once"), hint: tr("mark"), group: tr("Node")),
       Binding("addon.logs", [.character("L")], tr("Live logs of an add-on"), hint: tr("logs"), group: tr("Cluster")),
-    ] + ClusterActions.changes + [
-      Binding(
-        "cluster.renew", [.character("N")], tr("Renew the certificates"), group: tr("Cluster"), changes: true),
+    ] + ClusterActions.changes + workflowBindings + [
       Binding(
         "cluster.pause", [.character("Z")], tr("Pause or resume Cluster API's work on its machines"),
         group: tr("Cluster"), changes: true),
@@ -213,17 +213,17 @@ struct ClusterDetailScreen: ListTabsScreen {
         surroundings.environment.isLinear ? tr("go to nodes first") : tr("open the Nodes tab (2) and select one")
       return [.say(place, isProblem: false)]
     }
+    guard let cluster, let site = surroundings.site else { return [] }
     if action == "node.remove" {
       if nodes.chosen.count > 1 {
         return [.say(tr("machines are removed one at a time; for several, scale the cluster"), isProblem: true)]
       }
       let machine = nodes.chosen[0].machine
-      return [
-        .open(replaces ? ReplaceMachinePage.page(machine, of: name) : RemoveMachinePage.page(machine, of: name))
-      ]
+      return replaces
+        ? ReplaceMachinePage.open(machine, of: cluster, site) : [.open(RemoveMachinePage.page(machine, of: name))]
     }
     if let missing = missing(.drainMachine) { return [.say(missing, isProblem: true)] }
-    if cluster?.spec.has(.hosts) == false { return ownNode(action) }
+    if !cluster.spec.has(.hosts) { return ownNode(action, cluster, site) }
     let hosts = nodes.chosen.compactMap(\.host)
     if hosts.isEmpty {
       return [.say(tr("the host of \(row.machine.name) is no longer part of this site"), isProblem: true)]
@@ -234,19 +234,12 @@ struct ClusterDetailScreen: ListTabsScreen {
   }
 
   /// The same for a machine that is none of the site's hosts.
-  private func ownNode(_ action: ActionID) -> [Request] {
+  private func ownNode(_ action: ActionID, _ cluster: Cluster, _ site: SiteView) -> [Request] {
     guard nodes.chosen.count == 1, let machine = nodes.chosen.first?.machine.name else {
       return [.say(tr("in controller mode, nodes are cordoned and drained one at a time"), isProblem: true)]
     }
-    let (intent, title, confirm): (Intent, String, String) =
-      if action == "node.drain" {
-        (.drain(cluster: name, machine: machine), tr("Drain \(machine)"), tr("Drain"))
-      } else if undoesCordon {
-        (.uncordon(cluster: name, machine: machine), tr("Uncordon \(machine)"), tr("Uncordon"))
-      } else {
-        (.cordon(cluster: name, machine: machine), tr("Cordon \(machine)"), tr("Cordon"))
-      }
-    return [.open(PlanScreen(ChangeSet(intent), title: title, confirm: confirm, tab: .clusters))]
+    let verb: Operation.Verb = action == "node.drain" ? .drainMachine : undoesCordon ? .uncordonMachine : .cordonMachine
+    return WorkflowActions.open(verb, on: cluster, machine: machine, site)
   }
 
   /// Cluster API creates another machine for each that is deleted.
@@ -271,10 +264,12 @@ struct ClusterDetailScreen: ListTabsScreen {
       Menu.Item("cluster.edit", tr("Edit the definition ..."), key: .character("e"), disabledReason: locked ?? busy),
       Menu.Item("cluster.compare", tr("Compare with the previous definition"), key: .character("=")),
       Menu.Item("cluster.operation", tr("Latest operation"), key: .character("o")),
-      Menu.Item(
-        "cluster.renew", tr("Renew the certificates ..."), key: .character("N"),
-        disabledReason: locked ?? busy ?? missing(.renewCertificates)),
     ]
+    items += WorkflowActions.all.map { entry in
+      Menu.Item(
+        entry.binding.action, "\(entry.binding.help) ...", key: entry.binding.keys.first,
+        disabledReason: locked ?? busy ?? missing(entry.verb))
+    }
     if let cluster, cluster.spec.has(.clusterAPI) {
       items += [
         Menu.Item("cluster.objects", tr("Cluster API objects"), key: .character("O")),

@@ -26,9 +26,9 @@ enum ClusterActions {
     switch action {
     case "cluster.change-profile":
       return cluster.status.operation == nil && cluster.spec.profile.name != Profile.builtInName
-    case "cluster.scale", "cluster.upgrade", "cluster.edit", "cluster.renew", "cluster.pause", "cluster.delete":
+    case "cluster.scale", "cluster.upgrade", "cluster.edit", "cluster.pause", "cluster.delete":
       return cluster.status.operation == nil
-    default: return true
+    default: return WorkflowActions.verb(of: action) == nil || cluster.status.operation == nil
     }
   }
 
@@ -56,15 +56,6 @@ enum ClusterActions {
         return [.say(tr("\(cluster.name) has only had one definition"), isProblem: false)]
       }
       return [.open(CompareScreen(cluster, site: site))]
-    case "cluster.renew":
-      return whenIdle(cluster, site) {
-        [
-          .open(
-            PlanScreen(
-              .run(.renewCertificates, cluster: cluster.name), title: tr("Renew the certificates of \(cluster.name)"),
-              confirm: tr("Renew"), tab: .clusters))
-        ]
-      }
     case "cluster.objects":
       guard cluster.spec.has(.clusterAPI) else {
         return [.say(tr("only clusters in controller mode have Cluster API objects"), isProblem: false)]
@@ -77,7 +68,9 @@ enum ClusterActions {
         return [.say(tr("\(cluster.name) has no operations yet"), isProblem: false)]
       }
       return [.open(OperationDetailScreen(name))]
-    default: return []
+    default:
+      guard let verb = WorkflowActions.verb(of: action) else { return [] }
+      return whenIdle(cluster, site) { WorkflowActions.open(verb, on: cluster, site) }
     }
   }
 

@@ -1,3 +1,4 @@
+internal import EaselEngine
 internal import EaselModel
 internal import EaselTerminal
 
@@ -17,15 +18,13 @@ enum DeleteScreen {
 
 /// Replaces a machine of a cluster in controller mode.
 enum ReplaceMachinePage {
-  static func page(_ machine: Machine, of cluster: String) -> PlanScreen {
+  static func open(_ machine: Machine, of cluster: Cluster, _ site: SiteView) -> [Request] {
     let preface: [[Span]] = [
       [Span(tr("Replacing \(machine.name) cannot be undone."), .critical)],
       [Span(tr("  It is drained and deleted with the data on its disk. Cluster API then creates another machine."))],
       [],
     ]
-    return PlanScreen(
-      .replaceMachine(cluster: cluster, machine: machine.name), title: tr("Replace \(machine.name)"),
-      confirm: tr("Replace"), tab: .clusters, preface: preface)
+    return WorkflowActions.open(.replaceMachine, on: cluster, machine: machine.name, preface: preface, site)
   }
 }
 

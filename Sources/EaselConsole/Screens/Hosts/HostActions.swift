@@ -1,3 +1,4 @@
+internal import EaselEngine
 internal import EaselModel
 internal import EaselTerminal
 
@@ -172,9 +173,9 @@ enum HostActions {
       return .host(action, names: hosts.map(\.name))
     }
     switch action {
-    case .cordon: return .cordon(cluster: cluster, machine: machine)
-    case .uncordon: return .uncordon(cluster: cluster, machine: machine)
-    case .drain: return .drain(cluster: cluster, machine: machine)
+    case .cordon: return .run(.cordonMachine, cluster: cluster, machine: machine)
+    case .uncordon: return .run(.uncordonMachine, cluster: cluster, machine: machine)
+    case .drain: return .run(.drainMachine, cluster: cluster, machine: machine)
     default: return .host(action, names: [hosts[0].name])
     }
   }

@@ -42,7 +42,11 @@ extension ClusterAPIPlatform {
   }
 
   static let replaceMachine = Workflow(
-    .replaceMachine, phase: { _ in .scaling },
+    WorkflowCommand(
+      .replaceMachine, summary: "Delete a machine in controller mode, so that Cluster API creates another one",
+      subject: .machine, confirmation: .typedName,
+      action: WorkflowAction(label: "Replace", title: "Replace {1}", confirm: "Replace")),
+    phase: { _ in .scaling },
     permanent: { operation, _ in
       let machine = operation.spec.subject?.name ?? ""
       return ["machine \(machine) is deleted with the data on its disk; Cluster API creates another one"]

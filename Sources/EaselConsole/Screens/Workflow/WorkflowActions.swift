@@ -1,0 +1,51 @@
+internal import EaselEngine
+internal import EaselModel
+internal import EaselTerminal
+
+/// The actions that workflows declare for the page of a cluster.
+enum WorkflowActions {
+  struct Entry {
+    let verb: Operation.Verb
+    let binding: Binding
+  }
+
+  static let all: [Entry] = WorkflowCommand.all.compactMap { command in
+    guard command.subject == .cluster, let action = command.action, let key = action.key else { return nil }
+    let id = ActionID(rawValue: "cluster.\(command.path[0])")
+    return Entry(
+      verb: command.verb,
+      binding: Binding(id, [.character(key)], translated(action.label), group: tr("Cluster"), changes: true))
+  }
+
+  static func verb(of action: ActionID) -> Operation.Verb? { all.first { $0.binding.action == action }?.verb }
+
+  /// Opens the workflow's form, or at once its plan if there is nothing to choose.
+  static func open(
+    _ verb: Operation.Verb, on cluster: Cluster, machine: String? = nil, preface: [[Span]] = [], _ site: SiteView
+  ) -> [Request] {
+    guard let command = WorkflowCommand.of(verb), let action = command.action, WorkflowIndex.has(verb, for: cluster)
+    else {
+      return [.say(tr("not yet in \(Words.word(cluster.spec.mode)) mode"), isProblem: true)]
+    }
+    let title = translated(action.title).replacing("{1}", with: machine ?? cluster.name)
+    let screen = WorkflowScreen(title: title, form: Form(command.arguments.compactMap { field($0, cluster, site) })) {
+      arguments in
+      PlanScreen(
+        .run(verb, cluster: cluster.name, machine: machine, arguments: arguments), title: title,
+        confirm: translated(action.confirm),
+        tab: .clusters, preface: preface)
+    }
+    return [screen.form.fields.isEmpty ? .open(screen.plan([:])) : .open(screen)]
+  }
+
+  private static func field(_ argument: WorkflowArgument, _ cluster: Cluster, _ site: SiteView) -> Field? {
+    let names = argument.choices(cluster, site.snapshot).map(\.name).sorted(by: NaturalOrder.precedes)
+    guard names.count > 1 else { return nil }
+    let options = [Option(WorkflowScreen.unset, tr("automatic"))] + names.map { Option($0, $0) }
+    return Field(
+      argument.name, translated(argument.label), .choice(Choice(options, chosen: [WorkflowScreen.unset])),
+      help: translated(argument.help))
+  }
+
+  private static func translated(_ text: String) -> String { tr(Phrase(stringLiteral: text)) }
+}

@@ -1,0 +1,52 @@
+internal import EaselModel
+
+/// The intent that starts a workflow by its `WorkflowCommand`.
+extension IntentRules {
+  func run(
+    _ verb: Operation.Verb, on name: String, about machineName: String?, _ arguments: [String: String],
+    operationUID: UID
+  ) throws -> Admitted {
+    guard let command = WorkflowCommand.of(verb), (command.subject == .cluster) == (machineName == nil) else {
+      throw EaselError(.usage, "UnknownWorkflow", "this build cannot \(verb.words)")
+    }
+    let known = try cluster(name)
+    try requireOwned(known)
+    let machine = try machineName.map { try self.machine($0, of: known) }
+    if let machine { try requireOwned(machine) }
+    try requireIdle(ObjectReference(known))
+    if let machine, command.subject == .node, machine.status.joinedAt == nil {
+      throw EaselError(
+        .refused, "NotJoined", "machine \(machine.name) has not joined cluster \(name), so it has no node")
+    }
+    if machine == nil, known.status.initializedAt == nil {
+      throw EaselError(
+        .refused, "NotRunning", "cluster \(name) was never created completely", advice: "delete it and create it again")
+    }
+    let cluster = try Platforms.of(known).admission.prepare(verb, on: known, about: machine, self)
+    let word = command.path[0]
+    var operation = makeOperation(
+      verb, word, on: ObjectReference(cluster), subjects: machine.map { [ObjectReference($0)] } ?? [],
+      generation: cluster.metadata.generation, before: known.spec, uid: operationUID)
+    var detail = machine != nil || command.path.last == "cluster" ? operation.title : "\(verb.words) of cluster \(name)"
+    var resolved: [String: ObjectReference] = [:]
+    for (key, value) in arguments.sorted(by: { $0.key < $1.key }) {
+      resolved[key] = try resolve(key, value, of: command, in: cluster)
+      detail += " \(key) \(value)"
+    }
+    operation.spec.arguments = resolved.isEmpty ? nil : resolved
+    return accept(operation, word, detail, writing: cluster == known ? [] : [Record(cluster)])
+  }
+
+  private func resolve(_ key: String, _ value: String, of command: WorkflowCommand, in cluster: Cluster) throws
+    -> ObjectReference
+  {
+    guard let argument = command.arguments.first(where: { $0.name == key }) else {
+      throw EaselError(.usage, "UnknownArgument", "\(command.verb.words) has no option --\(key)")
+    }
+    let choices = argument.choices(cluster, site)
+    if let choice = choices.first(where: { $0.name == value }) { return choice }
+    throw EaselError(
+      .refused, "InvalidArgument", "--\(key) cannot be \"\(value)\" for cluster \(cluster.name)",
+      advice: choices.isEmpty ? "leave it out" : "choose one of: \(list(choices.map(\.name)))")
+  }
+}
