@@ -58,7 +58,7 @@ agents_upgraded() {
   printf '\4\0\0\0\24\0\0\0\3\0\0\0GNU\0%020d' 0 >"$WORK/build-id"
   objcopy --update-section .note.gnu.build-id="$WORK/build-id" "$EASEL-agent" "$WORK/other-agent" || return 1
   for host in "${LAB_HOSTS[@]}"; do
-    on "$host" 'cat >/root/agent && chmod +x /root/agent && /root/agent install-unit --place && rm /root/agent' <"$WORK/other-agent" || return 1
+    install_agent "$WORK/other-agent" "$host" || return 1
   done
   eventually 60 "the other build on all hosts" agents_are "$(agent_build "$WORK/other-agent")" "${LAB_HOSTS[@]}" &&
     easel host upgrade --all --yes --wait && agents_are "$(agent_build "$EASEL-agent")" "${LAB_HOSTS[@]}"
@@ -66,6 +66,12 @@ agents_upgraded() {
 scaled() {
   easel scale cluster "$CLUSTER" --control-plane 3 --yes --wait || return 1
   members_are 3 1 "$FIRST"
+}
+backup_taken() {
+  local count
+  count=$(easel get backups -o name | wc -l)
+  easel backup cluster "$CLUSTER" --from "$(host_field lab3 .status.machine)" --wait &&
+    equal "the number of backups" "$(easel get backups -o name | wc -l)" $((count + 1)) && on lab3 'test -s /var/lib/easel-backup/*/etcd.db'
 }
 image_is() { grep -q "kube-apiserver:$2" "$(host_root "$1")/etc/kubernetes/manifests/kube-apiserver.yaml"; }
 any_image_is() { local host; for host in $(control_plane_hosts); do image_is "$host" "$1" && return; done; return 1; }
@@ -308,6 +314,7 @@ phase "certificates renewed" renewed
 phase "scaled to 3 control planes" scaled
 phase "content for the upgrade carried" difference_carried
 phase "upgraded to $SECOND under kill and reboot" disturbed_upgrade
+phase "backed up on request" backup_taken
 phase "adopted by another site and taken back" adopted_and_taken_back
 phase "worker rebooted, its kubelet's log followed" rebooted_worker
 phase "worker shut down and powered on" shut_down_worker

@@ -165,13 +165,17 @@ site_offline() { ip -n "$LAB_NETNS" address del "$LAB_GATEWAY/24" dev br0; }
 site_online() { ip -n "$LAB_NETNS" address replace "$LAB_GATEWAY/24" dev br0; }
 
 agent_build() { "$1" version | cut -d' ' -f2; }
+install_agent() { on "$2" 'cat >/root/agent && chmod +x /root/agent && /root/agent install-unit --place && rm /root/agent' <"$1"; }
+runs_agent() {
+  # shellcheck disable=SC2016 # expanded on the host
+  equal "the running agent of $2" "$(on "$2" '/proc/$(systemctl show -P MainPID easel-agent)/exe version' | cut -d' ' -f2)" "$1"
+}
 # agents_are BUILD HOST...: the running process has that build, and the site knows it.
 agents_are() {
   local build=$1 host
   shift
   for host in "$@"; do
-    # shellcheck disable=SC2016 # expanded on the host
-    equal "the running agent of $host" "$(on "$host" '/proc/$(systemctl show -P MainPID easel-agent)/exe version' | cut -d' ' -f2)" "$build" &&
+    runs_agent "$build" "$host" &&
       equal "the reported agent of $host" "$(host_field "$host" .status.agentVersion)" "$build" || return 1
   done
 }

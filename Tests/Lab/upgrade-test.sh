@@ -25,6 +25,12 @@ created() {
   easel create cluster "$CLUSTER" --control-plane 1 --control-plane-hosts lab3 --workers 1 --worker-hosts lab4 --version "$FIRST" --yes --wait &&
     members_are 1 1 "$FIRST" && agents_are 0.1.0 "${LAB_HOSTS[@]}"
 }
+# The agents of 324f2b8 cannot send files.
+backup_taken() { easel backup cluster "$CLUSTER" --wait && backed_up; }
+# As on a host that has fallen back to an older image: the upgrade must notice it.
+agent_fell_back() {
+  install_agent "$LAB_CACHE/release-324f2b8/easel-agent" lab3 && eventually 60 "the old agent" runs_agent 0.1.0 lab3
+}
 upgraded() {
   easel upgrade cluster "$CLUSTER" --version "$SECOND" --yes --wait && members_are 1 1 "$SECOND" && backed_up &&
     agents_are "$(agent_build "$EASEL-agent")" lab3 lab4 && agents_are 0.1.0 lab1 lab2
@@ -36,6 +42,8 @@ begin_scenario
 phase "hosts added by 324f2b8" with_release 324f2b8 hosts_added
 phase "cluster created by f52f45e" with_release f52f45e created
 phase "site restored, the same drain evicts again" drained_after_restore "$FIRST"
+phase "backed up" backup_taken
+phase "the control plane has its old agent again" agent_fell_back
 phase "upgraded to $SECOND" upgraded
 phase "the agents of free hosts upgraded" all_agents_upgraded
 phase "cluster deleted, hosts clean" deleted

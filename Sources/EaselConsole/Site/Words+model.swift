@@ -28,7 +28,7 @@ extension Words {
     "create-cluster": tr("create cluster"), "scale-control-plane": tr("scale control plane"),
     "scale-pool": tr("scale pool"), "change-cluster": tr("change cluster"), "upgrade-cluster": tr("upgrade cluster"),
     "renew-certificates": tr("renew certificates"), "remove-machine": tr("remove machine"),
-    "replace-machine": tr("replace machine"),
+    "replace-machine": tr("replace machine"), "backup-cluster": tr("backup cluster"),
     "delete-cluster": tr("delete cluster"), "add-host": tr("add host"),
     "remove-host": tr("remove host"), "cordon-machine": tr("cordon machine"),
     "uncordon-machine": tr("uncordon machine"), "drain-machine": tr("drain machine"),

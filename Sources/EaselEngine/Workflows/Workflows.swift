@@ -9,6 +9,7 @@ extension Workflow {
     .changeProfile,
     .upgradeAgent,
     .renewCertificates,
+    .backupCluster,
     .removeMachine,
     .deleteCluster,
     .addHost,

@@ -1,0 +1,28 @@
+import EaselEngine
+import EaselModel
+import EaselTerminal
+import Testing
+
+@testable import EaselConsole
+
+/// The key, the form and the command text that a workflow gets from its declaration.
+struct WorkflowScenarios {
+  @Test(arguments: [1, 3])
+  func `a backup asks for the control plane only where there are several`(controlPlanes: Int) async throws {
+    let site = PlaySite(hosts: 6)
+    let player = Player(site, size: Size(width: 80, height: 24))
+    await player.user.settle()
+    try await player.create("edge", on: site, controlPlane: controlPlanes)
+    await player.go("backup edge")
+    if controlPlanes > 1 {
+      await player.choose("from", "edge-cp-2")
+      await player.press(.enter)
+    }
+    await player.confirmPlan()
+    let operation = try #require(
+      try site.snapshot().operations.first { $0.spec.verb == .backupCluster }, "\(player.screen)")
+    #expect(operation.spec.arguments?["from"]?.name == (controlPlanes > 1 ? "edge-cp-2" : nil))
+    #expect(
+      player.shows("$ easel backup cluster edge" + (controlPlanes > 1 ? " --from edge-cp-2" : "")), "\(player.screen)")
+  }
+}
