@@ -7,6 +7,17 @@ import Testing
 
 /// The key, the form and the command text that a workflow gets from its declaration.
 struct WorkflowScenarios {
+  @Test func `the agent of the selected host is upgraded`() async throws {
+    let site = PlaySite(hosts: 2)
+    let player = Player(site, size: Size(width: 80, height: 24))
+    await player.user.settle()
+    await player.go("hosts")
+    await player.act("host.upgrade-agent")
+    await player.confirm()
+    #expect(try site.snapshot().operations.count { $0.spec.verb == .upgradeHost } == 1, "\(player.screen)")
+    #expect(player.shows("$ easel host upgrade "), "\(player.screen)")
+  }
+
   @Test(arguments: [1, 3])
   func `a backup asks for the control plane only where there are several`(controlPlanes: Int) async throws {
     let site = PlaySite(hosts: 6)

@@ -99,6 +99,8 @@ struct HostDetailScreen: ListTabsScreen {
       "host.reset", [.character("Z")], tr("Reset it: remove what a cluster left on a free host"), group: tr("Host"),
       changes: true),
     Binding(
+      "host.upgrade-agent", [.character("V")], tr("Upgrade the agent to this build"), group: tr("Host"), changes: true),
+    Binding(
       "host.remove", [.character("D")], tr("Remove it from the site, when it is free"), group: tr("Host"), changes: true
     ),
     Binding(

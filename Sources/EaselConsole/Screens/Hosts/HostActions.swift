@@ -30,6 +30,7 @@ enum HostActions {
     guard let first = hosts.first else { return [.say(tr("no host is selected"), isProblem: false)] }
     switch action {
     case "host.maintenance": return maintenance(hosts, on: !first.spec.maintenance)
+    case "host.upgrade-agent": return upgradeAgents(hosts)
     case "host.remove": return remove(hosts, surroundings)
     case "host.cluster":
       guard let cluster = first.status.cluster else { return [.say(tr("\(first.name) is free"), isProblem: false)] }
@@ -97,6 +98,15 @@ enum HostActions {
     let dialog = Dialog(
       on ? tr("Maintenance on") : tr("Maintenance off"), body: body, confirm: on ? tr("Turn on") : tr("Turn off"))
     return [.ask(dialog, hosts.map { .submit(ChangeSet(.setMaintenance(host: $0.name, on: on))) })]
+  }
+
+  private static func upgradeAgents(_ hosts: [Host]) -> [Request] {
+    let body: [[Span]] = [
+      [Span(tr("The agent on \(names(hosts)) is replaced by this build."))], [Span(tr("Running workloads continue."))],
+      [],
+    ]
+    let dialog = Dialog(tr("Upgrade the agent"), body: body, confirm: tr("Upgrade"))
+    return [.ask(dialog, hosts.map { .submit(ChangeSet(.host(.upgrade, names: [$0.name]))) })]
   }
 
   private static func remove(_ hosts: [Host], _ surroundings: Surroundings) -> [Request] {

@@ -38,6 +38,9 @@ struct HostsScreen: ListScreen {
       Binding(
         "host.reset", [.character("Z")], tr("Reset a free host: remove what a cluster left on it"), group: tr("Host"),
         changes: true),
+      Binding(
+        "host.upgrade-agent", [.character("V")], tr("Upgrade the agent to this build"), group: tr("Host"), changes: true
+      ),
       Binding("host.logs", [.character("L")], tr("Live logs of its units"), hint: tr("logs"), group: tr("Host")),
       Binding(
         "host.remove", [.character("D")], tr("Remove a free host from the site"), group: tr("Host"), changes: true),
