@@ -71,6 +71,20 @@ extension WorkflowStep {
 
 /// What the engine asks of a platform is enough to run clusters on one that has no hosts.
 @Suite struct PlatformTests {
+  @Test func `an operation of a newer build is left for that build`() throws {
+    let scene = try Scene(hosts: 1)
+    try scene.create(1, 0)
+    let name = try #require(try scene.site.submit(.run(.backupCluster, cluster: "edge")).operation?.name)
+    for (verb, phase) in [(Operation.Verb("defragment-etcd"), Operation.Phase.stopped), (.backupCluster, .succeeded)] {
+      var operation = try scene.operation(name)
+      operation.spec.verb = verb
+      try scene.site.store.write(epoch: nil) { _ = try $0.put(operation, expecting: nil) }
+      try scene.site.replaceLeader()
+      try scene.site.settle(seconds: 60)
+      #expect(try scene.operation(name).status.phase == phase)
+    }
+  }
+
   @Test func `a stored cluster of an unsupported mode does not get the workflows of hosts`() throws {
     let scene = try Scene(hosts: 1)
     try scene.create(1, 0)

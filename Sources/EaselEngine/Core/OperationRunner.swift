@@ -20,7 +20,12 @@ struct OperationRunner {
     } else if let workflow = workflow(of: operation) {
       done = WorkflowRunner(state: state, workflow: workflow).run()
     } else {
-      return end(.failed, "UnknownWorkflow", "this build cannot \(operation.spec.verb.words)")
+      // A newer build has started it, and continues it from here.
+      state.operation?.status.phase = .stopped
+      state.operation?.status.reason = "UnknownWorkflow"
+      state.operation?.status.message =
+        "this build cannot \(operation.spec.verb.words): continue it with the newer Easel that started it"
+      return
     }
     if done {
       finish()
