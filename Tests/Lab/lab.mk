@@ -1,7 +1,7 @@
 # The lab: four real hosts on this machine (see Tests/Lab/README.md). Included by the top-level Makefile.
 LAB_DIR := $(patsubst %/,%,$(dir $(lastword $(MAKEFILE_LIST))))
 
-.PHONY: lab lab-down lab-status lab-build lab-selftest lab-test lab-bench package-test kube-test account-test kube-bench
+.PHONY: lab lab-down lab-status lab-build lab-selftest lab-test upgrade-test lab-bench package-test kube-test account-test kube-bench
 
 lab: ## Start the lab: four hosts with systemd, sshd and containerd
 	@$(LAB_DIR)/lab.sh up
@@ -36,6 +36,9 @@ kube-bench: build ## Measure the cluster agent, moves and many clusters in contr
 lab-bench: bench-packages build ## Create clusters and copy content, by Easel and by hand on fresh hosts, and print the times (LAB_RUNS=3)
 	@swift build -c release --product easel-bench --scratch-path $(SCRATCH) --static-swift-stdlib -Xlinker -L$(CURDIR)/$(STATIC)
 	@$(LAB_DIR)/lab-bench.sh $(SCRATCH)/release/easel-bench
+
+upgrade-test: build ## Continue, with this build, a site that released builds have set up on the lab's hosts
+	@$(LAB_DIR)/upgrade-test.sh
 
 package-test: package ## Install the packages where nothing else is, and play a cluster's life there
 	@$(LAB_DIR)/package-test.sh

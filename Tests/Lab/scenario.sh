@@ -1,5 +1,5 @@
 # scenario.sh: what the tests that drive Easel on the lab's hosts share; sourced, never run.
-# shellcheck shell=bash
+# shellcheck shell=bash disable=SC2034 # the scenarios use the variables
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 for part in common cgroups network mirror; do
   # shellcheck source=/dev/null
@@ -132,7 +132,7 @@ add_hosts() {
   local host user key options
   for host in "${LAB_HOSTS[@]}"; do
     options=()
-    case $host in lab2) user=admin ;; lab3) user=op options=(--sudo-password-stdin) ;; *) user=root ;; esac
+    case $host in lab2) user="admin" ;; lab3) user=op options=(--sudo-password-stdin) ;; *) user=root ;; esac
     key=LAB_HOST_KEY_$host
     easel host add "$host" --address "$(lab_address "$host")" --user "$user" --ssh-config "$LAB_SSH_CONFIG_UNKNOWN" \
       --host-key "${!key}" "${options[@]}" "$@" --yes --wait <<<"$LAB_SUDO_PASSWORD" || return 1
