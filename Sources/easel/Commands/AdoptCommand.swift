@@ -45,7 +45,7 @@ let adoptCommand = CommandDefinition(
   ])
 
 let forgetCommand = CommandDefinition(
-  name: "forget", summary: "Forget a cluster that this site has adopted, or that another site has",
+  name: "forget", summary: "Forget a cluster that was adopted, here or by another site, or that no host runs any more",
   subcommands: [
     CommandDefinition(
       name: "cluster", summary: "Remove the cluster and its hosts from this site; nothing in them changes",

@@ -16,7 +16,7 @@ let managementCommand = CommandDefinition(
       discussion:
         "With --environment, cert-manager, Cluster API and the environment's provider are installed first if the cluster lacks them,\n"
         + "from the site's content. Without a network, bring them with: easel content pull --provider ENVIRONMENT. With --from, they are\n"
-        + "copied from another management cluster: the same versions with the same settings.\n\n"
+        + "copied from another management cluster: the same versions and settings, without credentials (except those of MAAS).\n\n"
         + "The kubeconfig is stored encrypted. Run the command again to replace it, or to resume an interrupted installation.",
       arguments: [managementName],
       options: [

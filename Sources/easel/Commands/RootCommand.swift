@@ -1,7 +1,8 @@
 /// All verbs, in the order in which help lists them.
 let rootCommand: CommandDefinition = CommandDefinition(
   name: "easel",
-  summary: "Easel creates, scales, upgrades, repairs and deletes Kubernetes clusters on your own machines.",
+  summary:
+    "Easel creates, scales, upgrades, repairs and deletes Kubernetes clusters on your own machines and in clouds.",
   discussion: "Without a verb it opens the console. Exit status: 0 done, 1 failed, 2 usage, 3 refused by a rule,\n"
     + "4 not found, 5 conflict, 6 timed out while the operation continues, 130 interrupted.",
   options: [
