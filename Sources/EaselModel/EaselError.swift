@@ -96,3 +96,10 @@ extension EaselError: CustomStringConvertible {
     return place + path + message + (advice.isEmpty ? "" : " (\(advice))")
   }
 }
+
+extension EaselError {
+  /// Keeps an `EaselError`, and reports any other error as `Unexpected`.
+  package init(wrapping error: any Error) {
+    self = error as? EaselError ?? EaselError(.failed, "Unexpected", "\(error)")
+  }
+}

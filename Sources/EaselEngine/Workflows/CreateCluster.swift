@@ -6,7 +6,7 @@ extension Operation.Verb {
 }
 
 extension Workflow {
-  /// First control plane, then the others strictly one by one, then workers in parallel (lifecycle rules 1 to 5).
+  /// First control plane, then the others strictly one by one, then workers in parallel.
   static let createCluster = Workflow(
     .createCluster, changes: .members,
     phase: { $0.cluster?.status.initializedAt == nil && $0.machines.isEmpty ? .pending : .provisioning },

@@ -6,7 +6,7 @@ extension Operation.Verb {
 }
 
 extension Workflow {
-  /// Drain, leave etcd, delete the node, clean the host (lifecycle rule 7).
+  /// Drain, leave etcd, delete the node, clean the host.
   static let removeMachine = Workflow(
     .removeMachine, changes: .definition, phase: { _ in .scaling },
     steps: [

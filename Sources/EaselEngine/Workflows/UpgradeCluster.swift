@@ -5,7 +5,7 @@ extension Operation.Verb {
 }
 
 extension Workflow {
-  /// Save, stage everywhere while the old version runs, control planes serially, workers in waves (lifecycle rule 6).
+  /// Save, stage everywhere while the old version runs, control planes serially, workers in waves.
   static let upgradeCluster = Workflow(
     .upgradeCluster, changes: .definition, phase: { _ in .upgrading },
     permanent: { _, _ in ["Kubernetes cannot be downgraded"] },

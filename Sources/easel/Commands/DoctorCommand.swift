@@ -50,7 +50,7 @@ struct Checkup {
       findings.append(Finding(name: "state", result: state.1, message: state.0))
       findings += checks(of: store)
     } catch {
-      let failure = asEaselError(error)
+      let failure = EaselError(wrapping: error)
       let result: Finding.Result = failure.code == "NoSite" ? .note : .wrong
       findings.append(Finding(name: "state", result: result, message: failure.description))
     }
@@ -101,7 +101,7 @@ struct Checkup {
       let (result, message) = try body()
       return Finding(name: name, result: result, message: message)
     } catch {
-      return Finding(name: name, result: .wrong, message: asEaselError(error).description)
+      return Finding(name: name, result: .wrong, message: EaselError(wrapping: error).description)
     }
   }
 

@@ -56,7 +56,7 @@ let engineCommand = CommandDefinition(
     try engine.run(until: { Stop.requested })
   } catch {
     // By its name again: another site may lie there now, and whoever looks there is told.
-    let error = asEaselError(error)
+    let error = EaselError(wrapping: error)
     EngineLog(path: path).write("ends with an error: \(error.message)")
     if directory.heldSite { EngineEnd.note(error, in: directory) }
     throw error

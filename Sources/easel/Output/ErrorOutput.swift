@@ -5,7 +5,7 @@ import Synchronization
 
 /// Prints an error on standard error, as text or with `-o json` as an object, and returns the exit status.
 func report(_ error: any Error, asJSON: Bool) -> Int32 {
-  let failure = asEaselError(error)
+  let failure = EaselError(wrapping: error)
   if asJSON, let text = try? jsonText(ErrorObject(failure)) {
     Terminal.err(text)
   } else {
@@ -42,12 +42,6 @@ private struct ErrorObject: Encodable {
     problems = failure.also == nil ? nil : failure.each
     exitStatus = failure.exitStatus
   }
-}
-
-/// Converts any error to an `EaselError`.
-func asEaselError(_ error: any Error) -> EaselError {
-  if let error = error as? EaselError { return error }
-  return EaselError(.failed, "Unexpected", "\(error)")
 }
 
 /// JSON with two blanks of indentation, fields in the order of their declaration.

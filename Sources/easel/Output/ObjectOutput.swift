@@ -61,6 +61,3 @@ private func printDocument(_ text: String, _ format: OutputFormat) {
 }
 
 private func trimmed(_ text: String) -> String { text.hasSuffix("\n") ? String(text.dropLast()) : text }
-
-/// An object as `get -o yaml` prints it.
-func manifestText(_ record: Record) throws -> String { trimmed(try ManifestWriter.yaml(record)) }
