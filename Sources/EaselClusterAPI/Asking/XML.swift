@@ -13,7 +13,9 @@ struct XML {
 
   /// The first element of a name at any depth.
   func first(_ name: String) -> XML? {
-    self.name == name ? self : children.lazy.compactMap { $0.first(name) }.first
+    if self.name == name { return self }
+    for child in children { if let found = child.first(name) { return found } }
+    return nil
   }
 
   /// The text of a child; empty if there is none.

@@ -5,8 +5,11 @@ internal import EaselPlans
 extension IntentRules {
   func retry(_ name: String, step: String?, item: String?) throws -> Admitted {
     var operation = try openOperation(name, "retried")
-    let waiting = operation.status.steps.flatMap { step in step.items.map { (step.name, $0) } }.filter {
-      $0.1.state == .stopped && (step == nil || step == $0.0) && (item == nil || item == $0.1.name)
+    var waiting: [(String, Operation.Item)] = []
+    for known in operation.status.steps where step == nil || step == known.name {
+      for one in known.items where one.state == .stopped && (item == nil || item == one.name) {
+        waiting.append((known.name, one))
+      }
     }
     guard operation.status.phase == .stopped, !waiting.isEmpty else {
       throw EaselError(

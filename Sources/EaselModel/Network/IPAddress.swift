@@ -84,8 +84,12 @@ package struct IPAddress: Hashable, Sendable, CustomStringConvertible {
 
   /// The canonical text; IPv6 after RFC 5952: lower case, the longest run of zero groups as `::`.
   package var description: String {
-    if family == .v4 { return (0..<4).map { String(bits >> (8 * (3 - $0)) & 0xff) }.joined(separator: ".") }
-    let groups = (0..<8).map { UInt16(truncatingIfNeeded: bits >> (16 * (7 - $0))) }
+    if family == .v4 {
+      return [24, 16, 8, 0].map { (shift: Int) in String(UInt8(truncatingIfNeeded: bits >> shift)) }.joined(
+        separator: ".")
+    }
+    let groups = stride(from: 112, through: 0, by: -16).map { (shift: Int) in UInt16(truncatingIfNeeded: bits >> shift)
+    }
     var best = 0..<0
     var start = 0
     while start < 8 {
