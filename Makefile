@@ -8,7 +8,6 @@ MAKEFLAGS += --no-print-directory
 ARCH      := $(shell uname -m)
 LIBDIR    := /usr/lib/$(ARCH)-linux-gnu
 SCRATCH   := .build
-AGENT_SCRATCH := .build/agent
 STATIC    := .build/static-libraries
 SEEDS     ?= 20000
 SEED      ?= 1
@@ -53,16 +52,14 @@ $(STATIC): Makefile
 	  ln -sfn "$$archive" $(STATIC)/$${archive##*/}; done
 	@touch $(STATIC)
 
+# The same options for every product, so that they share their modules. The programs are stripped, so they get no debug information.
 # Functions that are the same to the byte are kept once; nobody links against a program, so it exports nothing.
-bin/easel: FORCE $(STATIC)
-	@swift build -c release --product easel --scratch-path $(SCRATCH) --static-swift-stdlib \
-	  -Xlinker -L$(CURDIR)/$(STATIC) -Xlinker --icf=safe -Xlinker --no-export-dynamic
-	@$(call publish,$(SCRATCH)/release/easel,$@)
+RELEASE := swift build -c release --scratch-path $(SCRATCH) --static-swift-stdlib -debug-info-format none \
+	-Xlinker -L$(CURDIR)/$(STATIC) -Xlinker --icf=safe -Xlinker --no-export-dynamic
 
-bin/easel-agent: FORCE $(STATIC)
-	@swift build -c release --product easel-agent --scratch-path $(AGENT_SCRATCH) -Xswiftc -static-executable \
-	  -Xlinker -L$(CURDIR)/$(STATIC)
-	@$(call publish,$(AGENT_SCRATCH)/release/easel-agent,$@)
+bin/easel bin/easel-agent: FORCE $(STATIC)
+	@$(RELEASE) --product $(@F)
+	@$(call publish,$(SCRATCH)/release/$(@F),$@)
 
 package: build ## Make a package for Debian and Ubuntu, and an archive for any Linux, in bin/
 	@packaging/package.sh
@@ -113,7 +110,7 @@ format: swift ## Format every Swift file
 	@swift format --in-place --recursive Package.swift Sources Tests
 
 bench: test-packages bench-packages build ## Measure engine, store, console and lab; prints tables (PARTS="engine store" for some)
-	@swift build -c release --product easel-bench --scratch-path $(SCRATCH) --static-swift-stdlib -Xlinker -L$(CURDIR)/$(STATIC)
+	@$(RELEASE) --product easel-bench
 	@$(SCRATCH)/release/easel-bench $(PARTS)
 	@$(if $(PARTS),,$(MAKE) lab-bench)
 

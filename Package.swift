@@ -13,6 +13,9 @@ let settings: [SwiftSetting] = [
 /// is neither copied to a site nor kept in its memory.
 let small: [SwiftSetting] = settings + [.unsafeFlags(["-Osize"], .when(configuration: .release))]
 
+/// For targets that only pass requests on, to hosts, servers and optimized targets. They compile three times as fast.
+let unoptimized: [SwiftSetting] = settings + [.unsafeFlags(["-Onone"], .when(configuration: .release))]
+
 /// One row of the target table: a target's name and the targets it may import. The import test reads the same rows.
 func library(_ name: String, _ imports: [String] = [], _ settings: [SwiftSetting] = settings) -> Target {
   .target(name: name, dependencies: imports.map { .byName(name: $0) }, swiftSettings: settings)
@@ -20,13 +23,16 @@ func library(_ name: String, _ imports: [String] = [], _ settings: [SwiftSetting
 
 /// The linker puts a digest of the program into it: two builds can be told apart. In a release it packs the relocations too, which
 /// glibc 2.36 reads; GNU's linkers of Debian 12 cannot.
-func executable(_ name: String, _ imports: [String], _ settings: [SwiftSetting] = settings) -> Target {
+func executable(_ name: String, _ imports: [String], _ settings: [SwiftSetting] = settings, isStatic: Bool = false)
+  -> Target
+{
   .executableTarget(
     name: name, dependencies: imports.map { .byName(name: $0) }, swiftSettings: settings,
     linkerSettings: [
       .unsafeFlags(["-Xlinker", "--build-id=sha1"]),
       .unsafeFlags(
-        ["-use-ld=lld", "-Xlinker", "-z", "-Xlinker", "pack-relative-relocs"], .when(configuration: .release)),
+        ["-use-ld=lld", "-Xlinker", "-z", "-Xlinker", "pack-relative-relocs"]
+          + (isStatic ? ["-static-executable"] : []), .when(configuration: .release)),
     ])
 }
 
@@ -49,7 +55,7 @@ let package = Package(
         "EaselStore", "EaselYAML", "EaselModel", "EaselHostPlan", "EaselProcess", "CSys",
         "EaselContent", "EaselKube", "EaselClusterAgent", "EaselClusterAPI", "EaselManagement", "EaselServices",
         "EaselLocalServices",
-      ], small),
+      ], unoptimized),
     executable(
       "easel-bench",
       [
@@ -57,7 +63,8 @@ let package = Package(
         "CSys", "EaselClusterAgent", "EaselKube", "EaselYAML", "EaselHosts", "EaselHostPlan", "EaselManagement",
         "SimulatedClusterAPI",
       ]),
-    executable("easel-agent", ["EaselAgent", "EaselHostPlan", "EaselAgentProtocol", "EaselProcess", "CSys"]),
+    executable(
+      "easel-agent", ["EaselAgent", "EaselHostPlan", "EaselAgentProtocol", "EaselProcess", "CSys"], isStatic: true),
 
     library(
       "EaselConsole",
@@ -72,7 +79,7 @@ let package = Package(
         "EaselServices", "EaselRuntime", "EaselModel", "EaselPlans", "EaselSimulation", "EaselStore", "EaselHosts",
         "EaselHostPlan", "EaselAgentProtocol", "EaselProcess", "EaselContent", "EaselYAML", "EaselKube",
         "EaselClusterAPI", "EaselManagement", "CSys",
-      ], small),
+      ], unoptimized),
     library("EaselTerminal", ["CNcurses", "CSys", "CAssets"]),
     library(
       "EaselRuntime",
@@ -83,10 +90,11 @@ let package = Package(
       ], small),
     library("EaselSimulation", ["EaselModel", "EaselPlans", "EaselEngine", "EaselClusterAPI"]),
     library("EaselEngine", ["EaselModel", "EaselPlans", "EaselClusterAPI"]),
-    library("EaselClusterAPI", ["EaselYAML", "EaselModel", "CLibcrypto"], small),
+    library("EaselClusterAPI", ["EaselYAML", "EaselModel", "CLibcrypto"], unoptimized),
     library("EaselPlans", ["EaselModel", "EaselHostPlan"], small),
     library(
-      "EaselHosts", ["EaselModel", "EaselPlans", "EaselHostPlan", "EaselAgentProtocol", "EaselProcess", "CSys"], small),
+      "EaselHosts", ["EaselModel", "EaselPlans", "EaselHostPlan", "EaselAgentProtocol", "EaselProcess", "CSys"],
+      unoptimized),
     library(
       "EaselContent",
       [
@@ -94,10 +102,10 @@ let package = Package(
         "CArchive",
         "CSodium", "CSys",
       ],
-      small),
+      unoptimized),
     library("EaselKube", ["EaselModel", "EaselYAML", "EaselProcess", "CCurl", "CSys"], small),
     library("EaselClusterAgent", ["EaselKube", "EaselModel", "EaselYAML", "EaselProcess", "CSys"], small),
-    library("EaselManagement", ["EaselClusterAPI", "EaselClusterAgent", "EaselKube", "EaselModel"], small),
+    library("EaselManagement", ["EaselClusterAPI", "EaselClusterAgent", "EaselKube", "EaselModel"], unoptimized),
     library("EaselStore", ["EaselModel", "CSQLite", "CSodium", "CSys"]),
     library("EaselYAML", ["EaselModel", "CYAML"], small),
     library("EaselModel"),

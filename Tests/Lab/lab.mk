@@ -30,11 +30,11 @@ account-test: build ## Test accounts against Keystone, simulated clouds and stan
 	@$(LAB_DIR)/account-test.sh $(CURDIR)/bin/easel
 
 kube-bench: build ## Measure the cluster agent, moves and many clusters in controller mode on real API servers
-	@swift build -c release --product easel-bench --scratch-path $(SCRATCH) --static-swift-stdlib -Xlinker -L$(CURDIR)/$(STATIC)
+	@$(RELEASE) --product easel-bench
 	@$(LAB_DIR)/kube-test.sh $(SCRATCH)/release/easel-bench cluster moves looks
 
 lab-bench: bench-packages build ## Create clusters and copy content, by Easel and by hand on fresh hosts, and print the times (LAB_RUNS=3)
-	@swift build -c release --product easel-bench --scratch-path $(SCRATCH) --static-swift-stdlib -Xlinker -L$(CURDIR)/$(STATIC)
+	@$(RELEASE) --product easel-bench
 	@$(LAB_DIR)/lab-bench.sh $(SCRATCH)/release/easel-bench
 
 upgrade-test: build ## Continue, with this build, a site that released builds have set up on the lab's hosts
