@@ -48,9 +48,11 @@ import Testing
   }
 
   /// Runs one task to its end; returns how it ended, and what the host was told to keep, if it was told to prune.
-  private func run(_ verb: TaskVerb, state: String = "succeeded", role: Machine.Role = .controlPlane) async throws -> (
-    end: DurableTask.Status?, kept: [[String]], log: [String]
-  ) {
+  private func run(_ verb: TaskVerb, state: String = "succeeded", role: Machine.Role = .controlPlane, scope: UID? = nil)
+    async throws -> (
+      end: DurableTask.Status?, kept: [[String]], log: [String]
+    )
+  {
     let directory = StateDirectory(given: site.path)
     let host = Host(
       metadata: Metadata(name: "one", uid: "h", createdAt: .zero),
@@ -61,7 +63,7 @@ import Testing
     let task = DurableTask(
       metadata: Metadata(name: "o/one/\(verb.rawValue)/1", uid: "t", createdAt: .zero),
       spec: DurableTask.Spec(
-        cause: .operation(ObjectReference(host)), scope: nil, target: .host(ObjectReference(host)), item: "one",
+        cause: .operation(ObjectReference(host)), scope: scope, target: .host(ObjectReference(host)), item: "one",
         step: "s",
         attempt: 1, verb: verb,
         context: TaskContext(
@@ -117,6 +119,16 @@ import Testing
       }.map(\.sha256))
     #expect(keep.isDisjoint(with: others))
     #expect(keep.isSuperset(of: digests("v1.31.4", "kube-apiserver")) == (role == .controlPlane))
+  }
+
+  @Test func `a host that has joined another cluster is not reset for the former one`() async throws {
+    var inventory = InventoryReply()
+    inventory.member = .init(cluster: "c-2", name: "other", node: "one")
+    let reply = String(decoding: try JSONEncoder().encode(inventory), as: UTF8.self)
+    let script = String(decoding: try Data(contentsOf: URL(filePath: agent)), as: UTF8.self)
+    try write(script.replacing("taskLog)", with: #"inventory) answer '"result":\#(reply)' ;; taskLog)"#))
+    #expect(try await run(.reset, scope: "c-1").end?.failure?.code == "HostInOtherCluster")
+    #expect(try await run(.reset, scope: "c-2").end?.state == .succeeded)
   }
 
   @Test func `after a reset nothing is kept`() async throws {

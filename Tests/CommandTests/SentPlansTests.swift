@@ -15,6 +15,10 @@ import Testing
         attempt: 1, verb: .stage, context: nil, timeLimitSeconds: 60))
   }
 
+  @Test func `a task of an earlier release keeps the key under which it was sent`() {
+    #expect(task("t1").key == "upgrade-edge-1/edge-cp-1/stage/1")
+  }
+
   @Test func `every plan that was sent for a task is known to the next engine, and none of another task`() throws {
     let site = try TestSite()
     mkdir(site.path, 0o700)
