@@ -13,9 +13,6 @@ let settings: [SwiftSetting] = [
 /// is neither copied to a site nor kept in its memory.
 let small: [SwiftSetting] = settings + [.unsafeFlags(["-Osize"], .when(configuration: .release))]
 
-/// For targets that only pass requests on, to hosts, servers and optimized targets. They compile three times as fast.
-let unoptimized: [SwiftSetting] = settings + [.unsafeFlags(["-Onone"], .when(configuration: .release))]
-
 /// One row of the target table: a target's name and the targets it may import. The import test reads the same rows.
 func library(_ name: String, _ imports: [String] = [], _ settings: [SwiftSetting] = settings) -> Target {
   .target(name: name, dependencies: imports.map { .byName(name: $0) }, swiftSettings: settings)
@@ -55,7 +52,7 @@ let package = Package(
         "EaselStore", "EaselYAML", "EaselModel", "EaselHostPlan", "EaselProcess", "CSys",
         "EaselContent", "EaselKube", "EaselClusterAgent", "EaselClusterAPI", "EaselManagement", "EaselServices",
         "EaselLocalServices",
-      ], unoptimized),
+      ], small),
     executable(
       "easel-bench",
       [
@@ -79,7 +76,7 @@ let package = Package(
         "EaselServices", "EaselRuntime", "EaselModel", "EaselPlans", "EaselSimulation", "EaselStore", "EaselHosts",
         "EaselHostPlan", "EaselAgentProtocol", "EaselProcess", "EaselContent", "EaselYAML", "EaselKube",
         "EaselClusterAPI", "EaselManagement", "CSys",
-      ], unoptimized),
+      ], small),
     library("EaselTerminal", ["CNcurses", "CSys", "CAssets"]),
     library(
       "EaselRuntime",
@@ -90,11 +87,11 @@ let package = Package(
       ], small),
     library("EaselSimulation", ["EaselModel", "EaselPlans", "EaselEngine", "EaselClusterAPI"]),
     library("EaselEngine", ["EaselModel", "EaselPlans", "EaselClusterAPI"]),
-    library("EaselClusterAPI", ["EaselYAML", "EaselModel", "CLibcrypto"], unoptimized),
+    library("EaselClusterAPI", ["EaselYAML", "EaselModel", "CLibcrypto"], small),
     library("EaselPlans", ["EaselModel", "EaselHostPlan"], small),
     library(
       "EaselHosts", ["EaselModel", "EaselPlans", "EaselHostPlan", "EaselAgentProtocol", "EaselProcess", "CSys"],
-      unoptimized),
+      small),
     library(
       "EaselContent",
       [
@@ -102,10 +99,10 @@ let package = Package(
         "CArchive",
         "CSodium", "CSys",
       ],
-      unoptimized),
+      small),
     library("EaselKube", ["EaselModel", "EaselYAML", "EaselProcess", "CCurl", "CSys"], small),
     library("EaselClusterAgent", ["EaselKube", "EaselModel", "EaselYAML", "EaselProcess", "CSys"], small),
-    library("EaselManagement", ["EaselClusterAPI", "EaselClusterAgent", "EaselKube", "EaselModel"], unoptimized),
+    library("EaselManagement", ["EaselClusterAPI", "EaselClusterAgent", "EaselKube", "EaselModel"], small),
     library("EaselStore", ["EaselModel", "CSQLite", "CSodium", "CSys"]),
     library("EaselYAML", ["EaselModel", "CYAML"], small),
     library("EaselModel"),
