@@ -21,6 +21,8 @@ package struct SimulatedWorld: Sendable {
   package var checksReconfiguration = true
   /// Whether agents refuse a site that is not their owner; a test turns it off to see that the invariant notices.
   package var checksOwner = true
+  /// How long an observation takes.
+  package var observationSeconds = 1.0
   package internal(set) var now: Timestamp
   package internal(set) var hosts: [UID: SimulatedHost] = [:]
   package internal(set) var clusters: [UID: SimulatedCluster] = [:]
@@ -178,12 +180,12 @@ package struct SimulatedWorld: Sendable {
     start(task, from: sender, now: time)
   }
 
-  /// Asks a question; the answer is an observation a second later. The same question twice at once is one.
+  /// Asks a question; the answer is an observation. The same question twice at once is one.
   package mutating func look(_ look: ObservationRequest, now time: Timestamp) {
     move(to: time)
     let key = Self.key(look)
     guard looking.insert(key).inserted else { return }
-    queue.add(.look(look), at: now.adding(seconds: 1))
+    queue.add(.look(look), at: now.adding(seconds: observationSeconds))
   }
 
   static func key(_ look: ObservationRequest) -> ObservationRequest {

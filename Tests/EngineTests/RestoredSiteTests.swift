@@ -18,16 +18,22 @@ import Testing
     #expect(tasks[0].key != tasks[1].key)
   }
 
-  @Test func `a cluster that was created after the backup is adopted`() throws {
+  @Test(arguments: [1.0, 20])
+  func `a cluster that was created after the backup is adopted`(observationSeconds: Double) throws {
     let original = try TwoSites(hosts: 2)
     try original.on(original.first.site) { _ in try original.first.create(1, 1) }
+    // No observation that the original has requested may reach the restored site.
+    while try original.first.site.step() {}
     let restored = try Scene(hosts: 2)
     // Time passes, on which the uids of a simulated site depend.
     restored.site.advance(to: original.first.site.now)
     restored.site.world = original.first.site.world
+    restored.site.world.observationSeconds = observationSeconds
     let adoption = try restored.run(try original.adoption(from: original.first.site))
     #expect(adoption.status.phase == .succeeded, "\(adoption.status.message)")
     #expect(try restored.machines().map(\.name) == ["edge-cp-1", "edge-workers-1"])
+    #expect(!restored.site.transcript.contains { $0.hasSuffix("cluster edge is Degraded") })
+    #expect(try restored.cluster().status.phase == .running)
   }
 
   @Test func `a cluster is forgotten only when none of its hosts runs it any more`() throws {

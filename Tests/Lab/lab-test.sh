@@ -50,8 +50,7 @@ created() {
 adopted_after_restore() {
   restore_site empty && easel adopt cluster "$CLUSTER" --via "$(control_plane_hosts)" --yes --wait || return 1
   start_engine
-  # An adoption can end before the cluster is first observed.
-  eventually 60 "the adopted cluster running" members_are 1 1 "$FIRST"
+  members_are 1 1 "$FIRST"
 }
 # Every host gets this agent under another build ID. upgrade-test.sh does the same with the released agents.
 agents_upgraded() {

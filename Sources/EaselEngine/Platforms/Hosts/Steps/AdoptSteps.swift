@@ -40,8 +40,15 @@ extension WorkflowStep {
           guard let speaker = state.speaker() else {
             return .blocked(Block("NoControlPlane", "no control-plane machine is available"))
           }
+          // Requested now, so that the next stage rarely waits.
+          _ = state.observationAfterTakeOver()
           return state.request(.readCredentials, on: speaker)
-        })
+        }),
+      // An unhealthy cluster is adopted too: any result will do.
+      Stage(
+        name: "observe", title: "reading the cluster's status",
+        isDone: { state, _ in state.observationAfterTakeOver() != nil },
+        act: { _, _ in .blocked(.waiting("reading the cluster's status")) }),
     ])
 
   /// A host that is taken over by itself, or that did not answer when its cluster was.
@@ -106,6 +113,11 @@ extension DecisionState {
   fileprivate var ownedControlPlanes: (ours: Int, all: Int) {
     let planes = orderedMachines.filter(\.isControlPlane)
     return (planes.count { host(of: $0)?.status.conditions[Host.owned]?.status == .yes }, planes.count)
+  }
+
+  /// Requests one if there is none yet.
+  fileprivate func observationAfterTakeOver() -> ClusterObservation? {
+    observation(after: lastEnd { $0.spec.verb == .takeOver })
   }
 
   var ownsMajority: Bool {
