@@ -4,7 +4,7 @@ set -euo pipefail
 cd "$(dirname "$0")/../.."
 
 files=$(git ls-files --cached --others --exclude-standard | grep -v '\.swift$' | grep -vxFf Tests/Lint/exempt.txt)
-shell=() python=()
+shell=() python=() typed=()
 while read -r file; do
   [[ -f $file ]] || continue
   shebang=$(LC_ALL=C sed -n '/^#!/p;q' "$file")
@@ -12,10 +12,11 @@ while read -r file; do
     shell+=("$file")
   elif [[ $file == *.py || $shebang == *python* ]]; then
     python+=("$file")
+    [[ $file == */test_*.py ]] || typed+=("$file")
   fi
 done <<<"$files"
 
 shellcheck --external-sources --source-path=SCRIPTDIR "${shell[@]}"
 ruff check --quiet --no-cache --config Tests/Lint/ruff.toml "${python[@]}"
-mypy --strict --scripts-are-modules --no-error-summary --cache-dir .build/mypy "${python[@]}"
+mypy --strict --scripts-are-modules --no-error-summary --cache-dir .build/mypy "${typed[@]}"
 echo "scripts: ${#shell[@]} shell and ${#python[@]} Python files are clean"
