@@ -32,6 +32,9 @@ package struct PlanPreview: Codable, Sendable, Hashable {
     package var inside: [String]
     /// The host's plan in full, where it was asked for.
     package var text: String?
+
+    /// The title with its object: `drain edge-cp-1`.
+    package var action: String { "\(title) \(item)" }
   }
 
   /// How one step of the workflow went, also one that does nothing on any host.
@@ -159,8 +162,7 @@ extension PlanPreview {
       lines.append("")
       lines.append("Host \(host)")
       for step in steps where step.host == host {
-        let about = step.item == host ? "" : " \(step.item)"
-        var line = "  \(pad("\(step.number)", 3, right: true)). \(pad(step.title + about, 44)) "
+        var line = "  \(pad("\(step.number)", 3, right: true)). \(pad(step.action, 44)) "
         line += "\(pad(step.verb.impact.words, Impact.width)) \(step.reason)"
         if !step.risk.isEmpty { line += "; \(step.risk)" }
         lines.append(line)

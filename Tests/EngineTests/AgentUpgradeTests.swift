@@ -37,6 +37,11 @@ import Testing
     #expect(plan.steps.prefix(2).map(\.verb) == [.upgradeHostAgent, .backup])
   }
 
+  @Test func `a step about a host names the host`() throws {
+    let plan = try Preview.of(.host(.upgrade, names: ["h3"]), as: Actor(name: "test"), in: try scene.site.snapshot())
+    #expect(plan.text.contains("upgrade the agent on h3"))
+  }
+
   @Test func `only agents that lack a capability are upgraded, again after a fallback`() throws {
     try report([], from: "h1")
     try report(["send-files", "owner-only-queries", "of-a-later-release"], from: "h2")

@@ -54,7 +54,7 @@ enum PlanLines {
           [
             Span("     "), .padded(step.host, 14), Span(" "),
             .padded(Words.word(step.verb.impact), Impact.width, style(step.verb.impact)),
-            Span(" "), Span(step.item == step.host ? step.title : "\(step.title) \(step.item)"),
+            Span(" "), Span(step.action),
           ] + (step.risk.isEmpty ? [] : [Span("; \(step.risk)", .warning)]))
       }
     }

@@ -60,12 +60,11 @@ struct PlanStepsScreen: ConsoleScreen {
           "plan \(number) phase \(phase.reason)", depth: depth, hasChildren: true, [Span(phase.reason, .heading)]))
       for index in places[phase.reason] ?? [] {
         let step = plan.steps[index]
-        let about = step.item == step.host ? "" : " \(step.item)"
         let id = Place(plan: number, step: index).id
         items.append(
           TreeItem(
             id, depth: depth + 1, hasChildren: !step.inside.isEmpty,
-            [.padded(step.host, 14), Span(" \(step.title)\(about)")],
+            [.padded(step.host, 14), Span(" \(step.action)")],
             trailing: [Span(Words.word(step.verb.impact), PlanLines.style(step.verb.impact))]))
         for (number, title) in step.inside.enumerated() {
           items.append(
@@ -124,7 +123,7 @@ struct PlanStepsScreen: ConsoleScreen {
         return [.say(tr("the site has changed: refresh the plan"), isProblem: true)]
       }
       let step = full[place.plan].steps[place.step]
-      return [.open(TextScreen(text, title: "\(step.host): \(step.title)", tab: .clusters))]
+      return [.open(TextScreen(text, title: "\(step.host): \(step.action)", tab: .clusters))]
     }
   }
 
