@@ -8,6 +8,8 @@ MAKEFLAGS += --no-print-directory
 ARCH      := $(shell uname -m)
 LIBDIR    := /usr/lib/$(ARCH)-linux-gnu
 SCRATCH   := .build
+# On a terminal SwiftPM adds a compiler flag for colour, so a piped build after one on a terminal would compile everything again.
+SWIFTPM   := --scratch-path $(SCRATCH) --no-color-diagnostics
 STATIC    := .build/static-libraries
 SEEDS     ?= 20000
 SEED      ?= 1
@@ -54,7 +56,7 @@ $(STATIC): Makefile
 
 # The same options for every product, so that they share their modules. The programs are stripped, so they get no debug information.
 # Functions that are the same to the byte are kept once; nobody links against a program, so it exports nothing.
-RELEASE := swift build -c release --scratch-path $(SCRATCH) --static-swift-stdlib -debug-info-format none \
+RELEASE := swift build -c release $(SWIFTPM) --static-swift-stdlib -debug-info-format none \
 	-Xlinker -L$(CURDIR)/$(STATIC) -Xlinker --icf=safe -Xlinker --no-export-dynamic
 
 bin/easel bin/easel-agent: FORCE $(STATIC)
@@ -75,7 +77,7 @@ COMMANDS := CommandTests
 TERMINALS := AgentTests|TerminalTests|TerminalCycleTests
 
 test-build: test-packages
-	@swift build --build-tests --scratch-path $(SCRATCH)
+	@swift build --build-tests $(SWIFTPM)
 
 check: test-build ## Build in debug and run the unit tests (FILTER=REGEX for any other choice of tests)
 	@$(call tested,check,$(if $(FILTER),--filter '$(FILTER)',--skip 'BinaryTests|SoakTests|$(COMMANDS)|$(TERMINALS)'))
@@ -123,11 +125,11 @@ lives: test-build ## Let LIVES=N clusters in controller mode live among faults, 
 	@EASEL_LIVES=$(LIVES) EASEL_LIFE=$(LIFE) $(call tested,lives,--filter LifeTests)
 
 texts: packages ## Write assets/easel.pot, the list of the console's texts for translators, anew
-	@EASEL_UPDATE_TEXTS=1 swift test --scratch-path $(SCRATCH) --filter LanguageTests >/dev/null && ls assets/easel.pot
+	@EASEL_UPDATE_TEXTS=1 swift test $(SWIFTPM) --filter LanguageTests >/dev/null && ls assets/easel.pot
 
 docs: packages ## Write docs/keys.md, docs/cli.md, docs/screens.md and the screens in the README anew
-	@swift build --build-tests --scratch-path $(SCRATCH)
-	@EASEL_UPDATE_DOCS=1 swift test --skip-build --scratch-path $(SCRATCH) --filter DocsTests >/dev/null && ls docs
+	@swift build --build-tests $(SWIFTPM)
+	@EASEL_UPDATE_DOCS=1 swift test --skip-build $(SWIFTPM) --filter DocsTests >/dev/null && ls docs
 
 clean: ## Remove what was built here
 	@rm -rf .build bin
