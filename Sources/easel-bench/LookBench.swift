@@ -22,7 +22,7 @@ enum LookBench {
     defer { simulation.cancel() }
     try withTemporaryFolder { folder in
       let gate = try site(in: folder, try config.standalone(context: "admin"))
-      let before = try AuditLog(["EASEL_TEST_AUDIT"]).calls.count
+      let startedAt = Date.now.timeIntervalSince1970
       let engine = try ChildProcess(ChildProcess.Launch(["bin/easel", "--state", folder, "engine"]))
       defer { engine.signal(SIGKILL) }
       let start = monotonicSeconds()
@@ -31,17 +31,18 @@ enum LookBench {
         usleep(200_000)
       }
       let wall = monotonicSeconds() - start
-      let calls = try AuditLog(["EASEL_TEST_AUDIT"]).calls.count
-      report.row("until all are shown as Running", seconds(wall))
-      report.row(
-        "requests a second meanwhile", short(Double(calls - before) / wall), beside: "\(calls - before) in all")
-      let used = try processorSeconds(of: engine.pid)
+      let runningAt = Date.now.timeIntervalSince1970
+      let usedBefore = try processorSeconds(of: engine.pid)
       sleep(UInt32(restSeconds))
-      let rest = Double(try AuditLog(["EASEL_TEST_AUDIT"]).calls.count - calls) / Double(restSeconds)
-      report.row("requests a second afterwards", short(rest))
-      report.row(
-        "processor time a minute afterwards",
-        seconds((try processorSeconds(of: engine.pid) - used) * 60 / Double(restSeconds)))
+      let usedAtRest = try processorSeconds(of: engine.pid) - usedBefore
+      // The engine runs on while the log is read, so requests are counted by their timestamps.
+      let times = try AuditLog(["EASEL_TEST_AUDIT"]).calls.map(\.time)
+      let callsAtStart = times.count { $0 >= startedAt && $0 < runningAt }
+      let callsAtRest = times.count { $0 >= runningAt && $0 < runningAt + Double(restSeconds) }
+      report.row("until all are shown as Running", seconds(wall))
+      report.row("requests a second meanwhile", short(Double(callsAtStart) / wall), beside: "\(callsAtStart) in all")
+      report.row("requests a second afterwards", short(Double(callsAtRest) / Double(restSeconds)))
+      report.row("processor time a minute afterwards", seconds(usedAtRest * 60 / Double(restSeconds)))
       let status = try String(contentsOfFile: "/proc/\(engine.pid)/status", encoding: .utf8)
       for (field, title) in [("RssAnon", "own memory"), ("VmHWM", "most memory")] {
         let line = status.split(separator: "\n").first { $0.hasPrefix(field) } ?? ""

@@ -17,10 +17,12 @@ enum MoveBench {
       let results = try blocking { try await moves(machines: size.machines) }
       let title = "\(results.objects) objects"
       let (calls, pause) = (median(results.moves.map { Double($0.calls) }), median(results.moves.map(\.pause)))
-      report.row("\(title): API calls", String(Int(calls)), beside: "clusterctl \(size.calls), goal \(size.calls / 2)")
+      report.row(
+        "\(title): API calls", String(Int(calls)), beside: "clusterctl, recorded: \(size.calls), goal \(size.calls / 2)"
+      )
       report.row(
         "\(title): paused", seconds(pause),
-        beside: "clusterctl \(short(size.pause)) s, goal \(short(size.pause / 2)) s")
+        beside: "clusterctl, recorded: \(short(size.pause)) s, goal \(short(size.pause / 2)) s")
     }
     return report
   }

@@ -43,6 +43,7 @@ omitStages: [RequestReceived, ResponseStarted]
 rules: [{level: Metadata}]
 END
 # api_server NAME PORT OPTION...: it is started again when a test has killed it.
+# Tests count requests in its audit log, which it would rotate at 100 MB.
 api_server() {
   local name=$1 port=$2
   shift 2
@@ -50,7 +51,7 @@ api_server() {
     "$LAB_KUBERNETES/${LAB_VERSIONS[1]}/kube-apiserver" --etcd-servers http://127.0.0.1:2379 --secure-port "$port" \
       --advertise-address 10.79.1.1 --service-cluster-ip-range 10.96.0.0/24 --authorization-mode RBAC --client-ca-file ca.crt \
       --audit-policy-file audit.yaml --audit-log-path "$name-audit.log" --tls-cert-file server.crt --tls-private-key-file server.key \
-      --token-auth-file tokens.csv --service-account-issuer https://kubernetes.default.svc --service-account-key-file server.key \
+      --audit-log-maxsize 4096 --token-auth-file tokens.csv --service-account-issuer https://kubernetes.default.svc --service-account-key-file server.key \
       --service-account-signing-key-file server.key --disable-admission-plugins ServiceAccount "$@" >>"$name.log" 2>&1 &
     echo $! >"$name.pid"
     wait $! || true
