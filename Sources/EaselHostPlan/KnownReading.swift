@@ -18,6 +18,9 @@ enum KnownReading {
     "\(etcdctl) member list -w json",
     "\(etcdctl) endpoint health --cluster -w json",
     "\(etcdctl) endpoint status --cluster -w json",
+    "\(etcdctl) endpoint status -w json",
+    "\(kubectl) --server=https://#:6443 \(limits) get pods -A --field-selector=status.phase=Pending -o jsonpath=*",
+    "\(kubectl) --server=https://#:6443 \(limits) -n kube-system get services,pods -l k8s-app=kube-dns -o jsonpath=*",
     "BIN/kubeadm certs check-expiration",
     "cat /etc/easel/definition.json",
   ].flatMap { (command: String) in
@@ -31,6 +34,7 @@ enum KnownReading {
     if words.count > 2, words.first == "timeout", matches(words[words.startIndex + 1], "#") {
       words = words.dropFirst(2)
     }
+    if words.elementsEqual(HostProbe.command) { return true }
     return commands.contains { shape in shape.count == words.count && zip(words, shape).allSatisfy(matches) }
   }
 

@@ -32,11 +32,14 @@ package protocol Distribution: Sendable {
     of verb: TaskVerb, context: TaskContext, outputs: [String: String], secretOutputs: [String: Secret], now: Timestamp
   ) throws -> (outcome: DurableTask.Outcome, secrets: [String: Secret])
 
-  /// A read-only plan that observes the cluster from a control-plane host.
-  func observationPlan(context: TaskContext, hasAgent: Bool, inventory: Inventory?) throws -> HostPlan
+  /// Read-only plans for one part of a poll, on the host of the context's member. They can run side by side.
+  func pollPlans(_ part: PollPart, context: TaskContext, inventory: Inventory?) throws -> [HostPlan]
 
-  /// Parses the output of the observation plan; unreadable values are missing, not zero.
-  func observation(outputs: [String: String], context: TaskContext) -> ClusterObservation
+  /// Parses the outputs of `PollPart.member`; unreadable values are missing, not zero.
+  func report(outputs: [String: String], of member: TaskContext.Member, now: Timestamp) -> MemberReport
+
+  /// Parses the outputs of the other parts.
+  func observation(outputs: [String: String], completing poll: ClusterPoll) -> ClusterObservation
 
   /// A read-only plan that reads a cluster's definition on an unknown control-plane host.
   func definitionPlan(inventory: Inventory?) throws -> HostPlan

@@ -48,12 +48,15 @@ enum CommandText {
       "easel site set" + (operations.map { " --keep-operations \($0)" } ?? "")
         + (days.map { " --keep-days \($0)" } ?? "")
     case .setBackupInterval(let hours): "easel site set --backup-every \(hours)"
+    case .changeAddresses(let specs):
+      "easel host set " + specs.keys.sorted().joined(separator: " ")
+        + specs.sorted { $0.key < $1.key }.map { " --address \($0.value.address)" }.joined()
     case .setSiteKey(let host, let on): "easel host key \(on ? "install" : "revoke") \(host)"
     case .setHostKey(let host, let key): "easel host trust \(host) --host-key \(key)"
     case .setMaintenance(let host, let on): "easel host maintenance \(host) \(on ? "on" : "off")"
     case .host(let action, let names):
       switch action {
-      case .reboot, .shutDown, .reset, .powerOn, .upgrade:
+      case .reboot, .shutDown, .reset, .powerOn, .powerOff, .upgrade:
         "easel host \(action == .shutDown ? "shutdown" : action.rawValue) \(names.joined(separator: " "))"
       case .cordon, .uncordon, .drain: "easel \(action.rawValue) \(machines(names, site))"
       }
@@ -178,14 +181,5 @@ enum CommandText {
         + (spec.port.map { " --port \($0)" } ?? "") + (spec.hostKey.map { " --host-key \($0)" } ?? "")
         + (spec.privilege == .sudoPassword ? " --ask-sudo-password" : "")
     }
-  }
-}
-
-extension String {
-  /// The text quoted as one shell word.
-  fileprivate var shellWord: String {
-    let plain = "/._-+,:@%=~"
-    if !isEmpty, allSatisfy({ $0.isASCII && ($0.isLetter || $0.isNumber) || plain.contains($0) }) { return self }
-    return "'" + replacing("'", with: "'\\''") + "'"
   }
 }

@@ -32,6 +32,8 @@ package enum Intent: Sendable, Hashable {
   case setBackupInterval(hours: Int)
   /// Pins another key of a host, as `SHA256:...`, which somebody has compared: the host was installed anew.
   case setHostKey(host: String, key: String)
+  /// Gives hosts other addresses, with the ssh settings by which they are reached there. Members must belong to one cluster.
+  case changeAddresses([String: Host.Spec])
   /// Runs an action on hosts, one after another: on members of one cluster, or on one free host.
   case host(HostAction, names: [String])
   /// Adds a version of a profile, or replaces one that no cluster uses. The name is without the version.
@@ -76,7 +78,9 @@ package enum HostAction: String, Codable, Sendable, Hashable, CaseIterable, Spok
   case reboot
   /// Drains a member first. The host stays off until it is powered on.
   case shutDown = "shut-down"
-  /// Powers on a host that was shut down. Only possible for simulated hosts.
+  /// Cuts the power without any preparation, to cause a failure. Only possible for simulated hosts.
+  case powerOff = "power-off"
+  /// Powers on a host that is off. Only possible for simulated hosts.
   case powerOn = "power-on"
   /// Removes everything that a cluster left on a free host.
   case reset

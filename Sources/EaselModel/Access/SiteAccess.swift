@@ -34,9 +34,16 @@ package protocol SiteAccess: AnyObject, Sendable {
   func log(ofAddOn name: String, inCluster cluster: String, after cursor: String?, lines: Int) throws -> HostLogPage
   /// The Cluster API objects of a cluster in controller mode, as their API server has them now. Blocks like `units`.
   func objects(ofCluster name: String) throws -> [ManagedObject]
+
+  /// Writes the decrypted files of a backup into a directory, and returns their paths. Blocks.
+  func export(backup name: String, to directory: String, as actor: Actor) throws -> [String]
 }
 
 extension SiteAccess {
+  package func export(backup name: String, to directory: String, as actor: Actor) throws -> [String] {
+    throw EaselError(.refused, "NoBackupFiles", "this site has no files of backup \(name)")
+  }
+
   package func tellOfChange(_ told: @escaping @Sendable () -> Void) -> Bool { false }
   package func answer() throws { _ = try snapshot() }
   package func glance() throws -> SiteSnapshot? { nil }

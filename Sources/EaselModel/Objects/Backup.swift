@@ -10,6 +10,9 @@ package struct Backup: Resource {
     /// The cluster's name; the cluster may be deleted.
     package var cluster: String
     package var takenAt: Timestamp
+    /// Nil in the backups of earlier releases.
+    package var clusterUID: UID?
+    package var kubernetesVersion: KubernetesVersion?
 
     package init(cluster: String, takenAt: Timestamp) { (self.cluster, self.takenAt) = (cluster, takenAt) }
   }
@@ -40,7 +43,16 @@ extension Backup {
   package static let columns: [PrintedColumn<Backup>] = [
     .name, PrintedColumn("CLUSTER") { backup, _ in backup.spec.cluster },
     PrintedColumn("SIZE") { backup, _ in "\((backup.status.sizeBytes + (1 << 20) - 1) >> 20) MiB" }, .age,
+    PrintedColumn("VERSION", wide: true) { backup, _ in backup.spec.kubernetesVersion?.description ?? "-" },
   ]
+}
+
+extension Backup {
+  /// Whether it was taken of this cluster, and not of an earlier one with the same name.
+  package func belongs(to cluster: Cluster) -> Bool {
+    spec.clusterUID.map { $0 == cluster.uid }
+      ?? (spec.cluster == cluster.name && spec.takenAt >= cluster.metadata.createdAt)
+  }
 }
 
 extension Kind {

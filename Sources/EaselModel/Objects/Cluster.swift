@@ -151,6 +151,8 @@ package struct Cluster: Resource {
     case deleting = "Deleting"
     /// An operation stopped and needs the user to act.
     case failed = "Failed"
+    /// No control plane can be asked, or the last observation is too old.
+    case unknown = "Unknown"
   }
 
   /// What the site has installed to keep the add-ons.
@@ -196,6 +198,10 @@ package struct Cluster: Resource {
     package var observedBy: Int64?
     /// When etcd and the keys were last backed up.
     package var backedUpAt: Timestamp?
+    /// The Kubernetes version of that backup.
+    package var backedUpVersion: KubernetesVersion?
+    /// Set while a user waits for an observation that is newer than this.
+    package var pollRequestedAt: Timestamp?
     /// When each secret of the cluster ends, by name (`join-token`, `kubeconfig`, ...); values are in the sealed store.
     package var secrets: [String: Timestamp]
     /// The agent in the cluster, as it was last installed; nil in a cluster without one.

@@ -96,11 +96,13 @@ package struct Host: Resource {
     package var absence: Absence?
     /// On a free host: the cluster that the host reports as its own, although this site has no machine on it.
     package var leftover: UID?
+    /// Set on a host that left a cluster without a reset, until it is clean.
+    package var fence: Fence?
 
     private enum CodingKeys: String, CodingKey {
       case phase, conditions, cluster, machine
       case boxedInventory = "inventory"
-      case agentVersion, agentCapabilities, lastSeen, seenBy, bootID, absence, leftover
+      case agentVersion, agentCapabilities, lastSeen, seenBy, bootID, absence, leftover, fence
     }
 
     package init() { self.init(phase: .unknown) }
@@ -112,6 +114,15 @@ package struct Host: Resource {
 }
 
 extension Host {
+  /// A former member is stopped when it comes back: its etcd, API server and pods must not run beside their successors.
+  package struct Fence: Codable, Sendable, Hashable {
+    package var cluster: ObjectReference
+    /// Nil until that is done.
+    package var stoppedAt: Timestamp?
+
+    package init(cluster: ObjectReference) { self.cluster = cluster }
+  }
+
   /// A requested absence of a host. It ends when the host is seen after another boot; for a cluster member, when its
   /// node is Ready again.
   package struct Absence: Codable, Sendable, Hashable {
@@ -302,7 +313,8 @@ extension Host {
     if known.spec == spec { return nil }
     throw EaselError(
       .refused, "HostChange", "host \(name) is already in the site, with another definition",
-      advice: "remove it and add it again")
+      advice: known.spec.address == spec.address
+        ? "remove it and add it again" : "change its address with: easel host set \(name) --address \(spec.address)")
   }
 
   package func defects(in site: SiteSnapshot) -> [EaselError] { HostValidation.check(name: name, spec: spec) }

@@ -74,6 +74,10 @@ package struct Machine: Resource {
     package var hostReset: Bool
     /// The images of the cluster's agent and of add-ons that its host was last given; nil for none.
     package var images: [String]?
+    /// True while its etcd is stopped with data that must not be started again: it joins etcd as a new member instead.
+    package var hasStaleEtcd: Bool?
+    /// True while its host is still configured for an earlier address.
+    package var hasStaleAddress: Bool?
 
     package init() { self.init(phase: .pending) }
 

@@ -60,11 +60,13 @@ package struct Operation: Resource {
     package var deletesData: [String]?
     /// The arguments that its workflow declares, by name. Nil if none was given.
     package var arguments: [String: ObjectReference]?
+    /// Nil unless it is a repair.
+    package var repair: Repair?
 
     private enum CodingKeys: String, CodingKey {
       case verb, target, subject, subjects, targetGeneration, actor, requestedAt
       case boxedBefore = "before"
-      case controls, fetches, deletesData, arguments
+      case controls, fetches, deletesData, arguments, repair
     }
 
     package init(

@@ -1,0 +1,35 @@
+extension Operation {
+  /// What was decided when a repair was admitted. The plan shows it, so the engine does not decide it again.
+  package struct Repair: Codable, Sendable, Hashable {
+    /// What `easel repair cluster` does to a machine or to the cluster.
+    package enum Fix: String, Codable, Sendable, Hashable, CaseIterable {
+      case freeDisk = "free-disk"
+      case restartServices = "restart-services"
+      case defragment
+      case rejoinEtcd = "rejoin-etcd"
+      case routes
+      case restartDNS = "restart-dns"
+    }
+
+    /// Machines that leave before others join, and the names of their nodes.
+    package var retired: [ObjectReference] = []
+    package var retiredNodes: [String] = []
+    /// The hosts for new machines.
+    package var hosts: [String] = []
+    /// Whether etcd starts over as a new cluster, from a backup or from a member's data.
+    package var rebuildsEtcd = false
+    /// The highest revision of etcd that was observed.
+    package var revision: Int64 = 0
+    /// The names of machines, or that of the cluster, by the raw value of a fix.
+    package var fixes: [String: [String]] = [:]
+    /// What cannot be undone, as sentences for the plan.
+    package var consequences: [String] = []
+
+    package init() {}
+
+    package subscript(fix: Fix) -> [String] {
+      get { fixes[fix.rawValue] ?? [] }
+      set { fixes[fix.rawValue] = newValue }
+    }
+  }
+}

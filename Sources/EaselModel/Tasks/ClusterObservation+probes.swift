@@ -1,0 +1,124 @@
+extension ClusterObservation {
+  /// What the host of a member reports without the help of the cluster's API.
+  package struct Probe: Codable, Sendable, Hashable {
+    package enum Etcd: String, Codable, Sendable, Hashable {
+      case serving = "Serving"
+      /// It responds, but is not in contact with a majority.
+      case noLeader = "NoLeader"
+      /// It has other data than the rest of the cluster.
+      case diverged = "Diverged"
+      /// It listens, but does not respond to etcdctl.
+      case notResponding = "NotResponding"
+      case notRunning = "NotRunning"
+    }
+
+    package var node: String
+    /// Why the host could not be probed; all other fields are nil then.
+    package var error: String?
+    /// systemd's word for a unit that is not active; nil for an active one.
+    package var kubelet: String?
+    package var runtime: String?
+    /// Nil on a worker.
+    package var etcd: Etcd?
+    package var apiReady: Bool?
+    /// True on a control plane that has lost the manifest of etcd or of the API server, or the cluster's CA.
+    package var isIncomplete: Bool?
+    /// Pod networks of other members to which the host has no route; nil for none.
+    package var missingRoutes: [String]?
+    /// Nil for none.
+    package var fullFilesystems: [Filesystem]?
+    /// The last error of each component that does not run, by its name.
+    package var logs: [String: String]?
+
+    package init(node: String, error: String? = nil) { (self.node, self.error) = (node, error) }
+
+    package var hasStoppedService: Bool { kubelet != nil || runtime != nil }
+  }
+
+  package struct Filesystem: Codable, Sendable, Hashable {
+    /// Below this share of free space or inodes, a kubelet evicts pods by default (`nodefs.available`, `nodefs.inodesFree`).
+    package static let minimumFree = (bytes: 0.10, inodes: 0.05)
+
+    package var path: String
+    package var totalBytes: Int64
+    package var freeBytes: Int64
+    /// True if it is inodes that it lacks.
+    package var lacksInodes: Bool?
+
+    package init(path: String, totalBytes: Int64, freeBytes: Int64, lacksInodes: Bool? = nil) {
+      (self.path, self.totalBytes, self.freeBytes, self.lacksInodes) = (path, totalBytes, freeBytes, lacksInodes)
+    }
+
+    package var isFull: Bool {
+      lacksInodes == true || Double(freeBytes) < Double(totalBytes) * Self.minimumFree.bytes
+    }
+  }
+
+  /// The pods of CoreDNS.
+  package struct DNS: Codable, Sendable, Hashable {
+    package var ready: Int
+    /// Why none is ready; nil while they are only starting.
+    package var problem: String?
+
+    package init(ready: Int, problem: String? = nil) { (self.ready, self.problem) = (ready, problem) }
+  }
+
+  /// An image that pods are waiting for.
+  package struct FailedPull: Codable, Sendable, Hashable {
+    package var image: String
+    /// The first of the pods, as `NAMESPACE/NAME`, and its node.
+    package var pod: String
+    package var node: String
+    package var message: String
+
+    package init(image: String, pod: String, node: String, message: String) {
+      (self.image, self.pod, self.node, self.message) = (image, pod, node, message)
+    }
+  }
+
+  package func probe(of node: String) -> Probe? { probes?.first { $0.node == node } }
+
+  /// Whether no control plane could be asked, so that nothing is known of the API.
+  package var isBlind: Bool { !apiHealthy && probes?.contains { $0.apiReady != nil } == false }
+
+  /// The alarms of all etcd members, sorted.
+  package var alarms: [String] { Set(etcd.flatMap { $0.observedAt == nil ? $0.alarms ?? [] : [] }).sorted() }
+
+  /// Completes a poll with the facts of the previous one that it could not observe.
+  ///
+  /// - Parameter time: of the previous poll.
+  package func keeping(_ previous: ClusterObservation, of time: Timestamp) -> ClusterObservation {
+    var merged = self
+    let old = previous.outdated(since: time)
+    if !apiHealthy || probes != nil && nodes.isEmpty { merged.nodes = old.nodes }
+    if probes == nil ? !apiHealthy && etcd.isEmpty : hasQuorum != true {
+      merged.etcd = (etcd + old.etcd.filter { member in !etcd.contains { $0.name == member.name } })
+        .sorted { $0.name < $1.name }
+    }
+    if let probes {
+      let silent = Set(probes.lazy.filter { $0.error != nil }.map(\.node))
+      merged.certificates += old.certificates.filter { silent.contains($0.node) }
+    } else if !apiHealthy, certificates.isEmpty {
+      merged.certificates = old.certificates
+    }
+    guard !apiHealthy else { return merged }
+    (merged.addOns, merged.definition, merged.wanted) = (old.addOns, old.definition, old.wanted)
+    (merged.machines, merged.endpoint) = (machines ?? old.machines, endpoint ?? old.endpoint)
+    merged.rollout = old.rollout
+    return merged
+  }
+
+  /// The same facts, marked as no longer current.
+  package func outdated(since time: Timestamp) -> ClusterObservation {
+    var old = self
+    for index in nodes.indices {
+      (old.nodes[index].ready, old.nodes[index].observedAt) = (false, nodes[index].observedAt ?? time)
+    }
+    for index in etcd.indices {
+      (old.etcd[index].healthy, old.etcd[index].leader) = (false, false)
+      old.etcd[index].observedAt = etcd[index].observedAt ?? time
+    }
+    for index in certificates.indices { old.certificates[index].observedAt = certificates[index].observedAt ?? time }
+    return old
+  }
+}

@@ -1,0 +1,33 @@
+package import EaselModel
+
+/// Whom a poll of a cluster on hosts asks, and for what.
+package struct PollRequest: Sendable, Hashable {
+  package struct Target: Sendable, Hashable {
+    package var host: UID
+    package var member: TaskContext.Member
+    /// Why its host is not asked; nil if it is.
+    package var failure: String?
+
+    package init(host: UID, member: TaskContext.Member, failure: String? = nil) {
+      (self.host, self.member, self.failure) = (host, member, failure)
+    }
+  }
+
+  package var context: TaskContext
+  /// Control planes first.
+  package var targets: [Target]
+  package var hasAgent: Bool
+  /// Whether CoreDNS and the pods that wait for images are read too.
+  package var includesPods: Bool
+
+  package init(context: TaskContext, targets: [Target], hasAgent: Bool, includesPods: Bool) {
+    (self.context, self.targets, self.hasAgent, self.includesPods) = (context, targets, hasAgent, includesPods)
+  }
+}
+
+/// One part of a poll on one host.
+package enum PollPart: Sendable, Hashable {
+  case member
+  case etcd
+  case api(hasAgent: Bool, includesPods: Bool)
+}
