@@ -134,7 +134,7 @@ let package = Package(
     tests("PackageTests", []),
     tests("ModelTests", ["EaselModel", "EaselYAML", "EaselStore", "CSys"]),
     tests("EngineTests", ["EaselModel", "EaselPlans", "EaselEngine", "EaselSimulation"], exclude: ["Goldens"]),
-    tests("PlansTests", ["EaselModel", "EaselPlans", "EaselHostPlan"], exclude: ["Goldens"]),
+    tests("PlansTests", ["EaselModel", "EaselPlans", "EaselHostPlan", "EaselSimulation"], exclude: ["Goldens"]),
     tests(
       "AgentTests",
       [

@@ -9,9 +9,7 @@ import Testing
   @Test func `a site that owns nothing yet can read a cluster's definition and look at it`() throws {
     let distribution = KubeadmDistribution()
     for version in goldenVersions {
-      let plans = [
-        try distribution.definitionPlan(inventory: nil), try distribution.observationPlan(context: context(version)),
-      ]
+      let plans = try [distribution.definitionPlan(inventory: nil)] + distribution.pollPlans(context: context(version))
       for step in plans.flatMap(\.steps) { #expect(step.isKnownReading, "\(step)") }
     }
   }

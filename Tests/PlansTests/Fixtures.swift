@@ -63,8 +63,21 @@ func input(for verb: TaskVerb, role: Machine.Role = .controlPlane, about subject
   case .upgradeKubelet: KubeletInput(fromVersion: nil)
   case .reboot, .powerOff: PowerInput(bootID: "6ba7b810-9dad-11d1-80b4-00c04fd430c8")
   case .importImages, .installAgent: AgentInput(agent: agent)
+  case .stopControlPlane, .rebuildEtcd: etcdInput(usesOwnData: true)
+  case .initializeFromSnapshot: etcdInput(usesOwnData: false)
+  case .stageSnapshot:
+    SnapshotInput(
+      backup: "edge-1", etcd: etcdInput(usesOwnData: false),
+      files: ["etcd.db", "pki.tar"].map { .init(name: $0, sha256: String(repeating: "ab", count: 32), size: 4096) })
+  case .rejoinEtcd: RejoinInput(etcd: etcdInput(usesOwnData: true), peerAddress: "192.0.2.2", staleMembers: ["one"])
+  case .reconcileObjects: ReconcileInput(joinedNodes: ["one", "two"], retiredNodes: ["four"], isFromBackup: true)
   default: NoInput()
   }
+}
+
+private func etcdInput(usesOwnData: Bool) -> EtcdInput {
+  EtcdInput(
+    stamp: "20260101T000000Z-restore-edge-2", usesOwnData: usesOwnData, revision: 4711, renewsCertificates: false)
 }
 
 extension KubeadmDistribution {
@@ -78,7 +91,10 @@ extension KubeadmDistribution {
       inventory: inventory, content: content)
   }
 
-  func observationPlan(context: TaskContext) throws -> HostPlan {
-    try observationPlan(context: context, hasAgent: false, inventory: nil)
+  /// All queries of a poll.
+  func pollPlans(context: TaskContext, inventory: Inventory? = nil) throws -> [HostPlan] {
+    try [PollPart.member, .etcd, .api(hasAgent: true, includesPods: true)].flatMap {
+      try pollPlans($0, context: context, inventory: inventory)
+    }
   }
 }

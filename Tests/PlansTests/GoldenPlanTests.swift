@@ -71,7 +71,8 @@ import Testing
   func look() throws {
     let version = KubernetesVersion(major: 1, minor: 34, patch: 0)
     try compare(
-      PlanPrinter.text(try KubeadmDistribution().observationPlan(context: context(version))), with: "observation.txt")
+      KubeadmDistribution().pollPlans(context: context(version)).map(PlanPrinter.text).joined(), with: "observation.txt"
+    )
   }
 
   @Test("no golden file is left over from a plan that is no more")

@@ -26,10 +26,9 @@ import Testing
   }
 
   @Test func `another site can read a cluster through such a host`() throws {
-    let plans = [
-      try distribution.definitionPlan(inventory: host()),
-      try distribution.observationPlan(context: context(goldenVersions[4]), hasAgent: false, inventory: host()),
-    ]
+    let plans =
+      try [distribution.definitionPlan(inventory: host())]
+      + distribution.pollPlans(context: context(goldenVersions[4]), inventory: host())
     for plan in plans {
       #expect(plan.steps.allSatisfy { $0.isKnownReading } && !PlanPrinter.text(plan).contains("/usr/"))
     }

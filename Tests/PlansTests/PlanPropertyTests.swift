@@ -127,7 +127,7 @@ import Testing
           try distribution.plan(for: verb, context: bad, inventory: nil, content: fullContent)
         }
       }
-      #expect(throws: EaselError.self) { try distribution.observationPlan(context: bad) }
+      #expect(throws: EaselError.self) { try distribution.pollPlans(context: bad) }
     }
     for field in [\TaskContext.Member.nodeName, \.address] {
       var bad = subject

@@ -41,9 +41,10 @@ struct Publication: Sendable {
       let place = release("kubernetes-sigs/cri-tools", "crictl-\(version)-linux-\(arch).tar.gz")
       return archive(place, place + ".sha256", ["crictl"])
     case "etcdctl":
+      // etcdutl, which restores snapshots, came with 3.5.
       return archive(
         release("etcd-io/etcd", "etcd-\(version)-linux-\(arch).tar.gz"), release("etcd-io/etcd", "SHA256SUMS"),
-        ["etcdctl"])
+        (KubernetesVersion(version)?.minor ?? 5) < 5 ? ["etcdctl"] : ["etcdctl", "etcdutl"])
     case "helm":
       let place = "get.helm.sh/helm-\(version)-linux-\(arch).tar.gz"
       return archive(place, place + ".sha256sum", ["helm"])

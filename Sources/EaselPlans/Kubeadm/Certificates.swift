@@ -1,77 +1,94 @@
 internal import EaselHostPlan
+internal import EaselModel
 
-/// Renews the certificates issued by kubeadm on a control-plane host. The certificate authorities are kept: they are
-/// valid for ten years.
+/// Renews the certificates of a member, also after they have expired. The certificate authorities are kept: they are valid for ten
+/// years.
 extension KubeadmPlan {
+  private static let kubeletPKI = "/var/lib/kubelet/pki"
+
   func renewCertificates() -> [PlanStep] {
-    let servingCertificate = ["/var/lib/kubelet/pki/kubelet.crt", "/var/lib/kubelet/pki/kubelet.key"]
+    issueCertificates() + stopControlPlane() + [removeServingCertificate, startKubelet, waitForAPI, keepKubeconfig]
+  }
+
+  /// Needs neither the API nor a running kubelet, which exits at its start if its own certificate has expired.
+  func issueCertificates() -> [PlanStep] {
+    let kubeadm = layout.program("kubeadm")
+    let renewed = "each run signs new certificates with the same authorities"
     return [
+      writeMintConfiguration,
       PlanStep(
         "renew", "Renew the certificates and kubeconfig files",
-        .run(Command([layout.program("kubeadm"), "certs", "renew", "all"])),
-        check: .idempotent(because: "each run signs new certificates with the same authorities"), timeLimitSeconds: 120),
-      // The kubelet comes last: after its start it waits for the API server, and restarts no container meanwhile.
-      restart("etcd"),
+        .run(Command([kubeadm, "certs", "renew", "all", "--config", Paths.mintConfig])),
+        check: .idempotent(because: renewed),
+        timeLimitSeconds: 120),
       PlanStep(
-        "wait-for-etcd", "Wait until every member of etcd is healthy",
-        .wait(.reading(layout.etcdctl(["endpoint", "health", "--cluster"])), everySeconds: 2), timeLimitSeconds: 300),
-      restart("kube-apiserver"),
-      PlanStep(
-        "wait-for-api", "Wait until the machine's API server is ready",
-        .wait(.reading(kubectl(["get", "--raw", "/readyz"])), everySeconds: 2), timeLimitSeconds: 300),
-      restart("kube-controller-manager"), restart("kube-scheduler"),
-      PlanStep(
-        "remove-serving-certificate", "Remove the kubelet's serving certificate, so that it creates a new one",
-        .remove(servingCertificate)),
-      PlanStep(
-        "restart-kubelet", "Restart the kubelet", .unit(name: "kubelet.service", state: .restarted),
-        check: .exists(servingCertificate[0]), timeLimitSeconds: 120),
-      waitForNode(kubectl: kubectl([])),
-      PlanStep(
-        "keep-kubeconfig", "Save the administrator's new credentials",
-        .capture(.reading(["cat", Paths.adminConfig]), output: SecretName.kubeconfig, secret: true)),
+        "issue-kubelet", "Issue the kubelet's client certificate",
+        .run(
+          Self.issueKubeletCertificate.command(
+            [kubeadm] + rules.kubeconfigCommand + [
+              "user", "--config", Paths.mintConfig, "--org", "system:nodes", "--client-name",
+              "system:node:\(member.nodeName)",
+            ])), check: .idempotent(because: renewed), timeLimitSeconds: 120),
     ]
   }
 
-  /// The kubelet restarts the container of a static pod when it exits; the new one reads the new certificates.
-  private func restart(_ name: String) -> PlanStep {
-    PlanStep(
-      "restart-\(name)", "Restart \(name)", .run(Self.restartContainer.command([name])),
-      check: Self.usesNewCertificates.check([name]), timeLimitSeconds: 240)
+  /// A worker has no authority's key: its kubelet asks the cluster for a certificate with a join token, as when it joined.
+  func renewKubeletCertificate() -> [PlanStep] {
+    var bootstrap = Self.bootstrapKubelet.command(["https://\(context.endpoint)"])
+    bootstrap.inputSecret = SecretName.joinToken
+    return [startContainerd, removeServingCertificate] + hosts() + [
+      PlanStep(
+        "bootstrap-kubelet", "Let the kubelet request a new client certificate", .run(bootstrap),
+        check: .idempotent(because: "each run gets a new certificate, or keeps the old one"), timeLimitSeconds: 300)
+    ]
   }
 
-  private static let findTask = #"""
-    pid_of() {
-      for id in $(ctr -n k8s.io containers ls -q "labels.\"io.kubernetes.container.name\"==$1"); do
-        ctr -n k8s.io tasks ls | awk -v id="$id" '$1 == id && $3 == "RUNNING" {print $1, $2}'
-      done
-    }
-    is_new() {
-      # It may have ended since it was listed.
-      test -n "$1" && age=$(ps -o etimes= -p "$1") && test $(($(date +%s) - age)) -ge "$(stat -c %Y /etc/kubernetes/pki/apiserver.crt)"
-    }
+  var writeMintConfiguration: PlanStep {
+    PlanStep(
+      "write-config", "Write the kubeadm configuration",
+      .write(FileSpec(path: Paths.mintConfig, mode: 0o600, text: mintConfiguration)))
+  }
 
-    """#
+  var removeServingCertificate: PlanStep {
+    PlanStep(
+      "remove-serving-certificate", "Remove the kubelet's serving certificate, so that it creates a new one",
+      .remove(["\(Self.kubeletPKI)/kubelet.crt", "\(Self.kubeletPKI)/kubelet.key"]))
+  }
 
-  private static let usesNewCertificates = Script(
-    findTask + #"""
-      set -- $(pid_of "$1")
-      is_new "$2"
-      """#)
+  /// The kubelet reads certificate and key from one file, through a link that it replaces when it rotates them.
+  private static let issueKubeletCertificate = Script(
+    #"""
+    umask 077
+    config=$("$@") || exit 1
+    file=\#(kubeletPKI)/kubelet-client-$(date +%Y-%m-%d-%H-%M-%S).pem
+    for part in certificate key; do echo "$config" | sed -n "s/^ *client-$part-data: //p" | base64 -d || exit 1; done >"$file"
+    grep -q 'PRIVATE KEY' "$file" && sync "$file" && ln -sf "$file" \#(kubeletPKI)/kubelet-client-current.pem
+    """#)
 
-  private static let restartContainer = Script(
-    findTask + #"""
-      name=$1
-      set -- $(pid_of "$name")
-      if [ -n "$1" ] && ! is_new "$2"; then ctr -n k8s.io tasks kill -s SIGTERM "$1" || exit 1; fi
-      for try in $(seq 100); do
-        set -- $(pid_of "$name")
-        if is_new "$2"; then exit 0; fi
-        # An API server may wait for minutes for requests to end. The kubelet too gives it 30 s.
-        if [ "$try" = 15 ] && [ -n "$1" ]; then ctr -n k8s.io tasks kill -s SIGKILL "$1"; fi
-        sleep 2
-      done
-      echo "$name has not restarted" >&2
-      exit 1
-      """#)
+  /// Without its kubeconfig and certificate, the kubelet uses the bootstrap kubeconfig. They are put back if it gets no new ones.
+  private static let bootstrapKubelet = Script(
+    #"""
+    umask 077
+    token=$(sed -n 's/^token: "\([^"]*\)".*/\1/p')
+    bootstrap=/etc/kubernetes/bootstrap-kubelet.conf
+    current=\#(kubeletPKI)/kubelet-client-current.pem
+    cat >$bootstrap <<END || exit 1
+    {"apiVersion": "v1", "kind": "Config", "current-context": "bootstrap",
+     "clusters": [{"name": "cluster", "cluster": {"server": "$1", "certificate-authority": "/etc/kubernetes/pki/ca.crt"}}],
+     "users": [{"name": "bootstrap", "user": {"token": "$token"}}],
+     "contexts": [{"name": "bootstrap", "context": {"cluster": "cluster", "user": "bootstrap"}}]}
+    END
+    systemctl stop kubelet.service
+    for file in \#(Paths.kubeletConfig) $current; do test ! -e $file || mv -f $file $file.old; done
+    systemctl enable --now kubelet.service
+    for try in $(seq 400); do
+      if [ -e $current ]; then exec rm -f $bootstrap $current.old \#(Paths.kubeletConfig).old; fi
+      sleep 0.5
+    done
+    rm -f $bootstrap
+    for file in \#(Paths.kubeletConfig) $current; do mv -f $file.old $file; done
+    systemctl restart kubelet.service
+    echo "the cluster has issued no certificate: check its controller manager" >&2
+    exit 1
+    """#)
 }

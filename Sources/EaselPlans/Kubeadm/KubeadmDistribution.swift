@@ -26,15 +26,16 @@ package struct KubeadmDistribution: Distribution {
     }
   }
 
-  package func observationPlan(context: TaskContext, hasAgent: Bool, inventory: Inventory?) throws -> HostPlan {
-    let plan = try KubeadmPlan(context: context, inventory: inventory, content: ContentIndex())
-    return try HostPlan(
-      title: "observe \(context.clusterName) from \(context.member.nodeName)", readOnly: true,
-      steps: KubeadmObservation.steps(plan, hasAgent: hasAgent))
+  package func pollPlans(_ part: PollPart, context: TaskContext, inventory: Inventory?) throws -> [HostPlan] {
+    try KubeadmObservation.plans(part, KubeadmPlan(context: context, inventory: inventory, content: ContentIndex()))
   }
 
-  package func observation(outputs: [String: String], context: TaskContext) -> ClusterObservation {
-    KubeadmObservation.read(outputs, node: context.member.nodeName)
+  package func report(outputs: [String: String], of member: TaskContext.Member, now: Timestamp) -> MemberReport {
+    KubeadmObservation.report(outputs, of: member, now: now)
+  }
+
+  package func observation(outputs: [String: String], completing poll: ClusterPoll) -> ClusterObservation {
+    KubeadmObservation.observation(outputs, completing: poll)
   }
 
   package func definitionPlan(inventory: Inventory?) throws -> HostPlan {

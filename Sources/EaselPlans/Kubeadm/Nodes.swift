@@ -176,8 +176,8 @@ extension KubeadmPlan {
         "remove-member", "Remove the etcd member \(input.subject.nodeName)", .run(Self.removeMember.command(arguments)),
         check: Self.memberIsAbsent.check(arguments), timeLimitSeconds: 180),
       PlanStep(
-        "wait-for-etcd", "Wait until the remaining members are healthy",
-        .wait(.reading(layout.etcdctl(["endpoint", "health", "--cluster"])), everySeconds: 3), timeLimitSeconds: 300),
+        "wait-for-etcd", "Wait until the remaining members have a leader",
+        .wait(.reading(layout.etcdctl(["member", "list"])), everySeconds: 1), timeLimitSeconds: 300),
     ]
   }
 

@@ -8,9 +8,7 @@ extension KubeadmPlan {
 
   func mintJoinSecrets() -> [PlanStep] {
     [
-      PlanStep(
-        "write-config", "Write the kubeadm configuration",
-        .write(FileSpec(path: Paths.mintConfig, mode: 0o600, text: mintConfiguration))),
+      writeMintConfiguration,
       PlanStep(
         "mint-token", "Create a join token",
         .capture(
@@ -67,22 +65,6 @@ enum KubeadmOutput {
     text.split(separator: "\n").map(Substring.trimmed).last { isHex($0) }.map(String.init)
   }
 
-  /// The rows of `kubeadm certs check-expiration`, certificates and authorities; missing or unreadable ones are
-  /// skipped.
-  static func certificates(_ text: String, node: String) -> [ClusterObservation.Certificate] {
-    text.split(separator: "\n").compactMap { line in
-      let words = line.split(separator: " ").map(String.init)
-      guard words.count >= 6, words[5] == "UTC", let month = months.firstIndex(of: words[1]),
-        words[2].hasSuffix(","), let day = Int(words[2].dropLast()),
-        let end = Timestamp(
-          "\(words[3])-\(padded(month + 1))-\(padded(day))T\(words[4]):00Z")
-      else { return nil }
-      return ClusterObservation.Certificate(node: node, name: words[0], expiresAt: end)
-    }
-  }
-
-  private static let months = ["Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct", "Nov", "Dec"]
-  private static func padded(_ number: Int) -> String { number < 10 ? "0\(number)" : "\(number)" }
   private static func isHex(_ text: Substring) -> Bool {
     text.utf8.count == 64 && text.utf8.allSatisfy { (48...57).contains($0) || (97...102).contains($0) }
   }

@@ -25,6 +25,17 @@ package protocol StatusWriter {
 }
 
 extension StatusWriter {
+  /// New ones are created when they are needed.
+  func forgetJoinSecrets() {
+    updateCluster { cluster in
+      for name in KubeadmDistribution().joinSecrets(for: .controlPlane) { cluster.status.secrets[name] = nil }
+    }
+  }
+
+  func forgetJoinSecrets(after failure: DurableTask.Failure) {
+    if ["SecretsExpired", "SecretsLost", "NeedsSecrets"].contains(failure.code) { forgetJoinSecrets() }
+  }
+
   func notePruned(_ bytes: Quoted<Int64>?) {
     guard let bytes else { return }
     hostEvent("ContentPruned") { "freed \(bytes.value >> 20) MiB on \($0): content that is no longer needed" }

@@ -23,14 +23,21 @@ extension TaskDefinition<NoInput, BackupResult> {
     plan: Plan(title: { "back up \($0.clusterName) on \($0.here)" }, steps: { $0.backup() }),
     read: { try $0.noteBackup() },
     succeeded: { task, status in
-      status.updateCluster { $0.status.backedUpAt = task.endedAt }
+      var version: KubernetesVersion?
+      status.updateCluster {
+        // The context has the version of the spec, which an upgrade has already raised.
+        version = $0.status.kubernetesVersion
+        ($0.status.backedUpAt, $0.status.backedUpVersion) = (task.endedAt, version)
+      }
       // Where the copy has not left the host, there is no size.
       guard let cluster = task.context?.clusterName, let name = task.result?.backup,
         let size = task.result?.backupBytes?.value
       else { return }
+      var spec = Backup.Spec(cluster: cluster, takenAt: task.endedAt)
+      (spec.clusterUID, spec.kubernetesVersion) = (task.context?.clusterUID, version)
       status.add(
         Backup(
-          metadata: Metadata(name: name, uid: UID("backup-\(name)"), createdAt: task.endedAt),
-          spec: .init(cluster: cluster, takenAt: task.endedAt), status: .init(sizeBytes: size)))
+          metadata: Metadata(name: name, uid: UID("backup-\(name)"), createdAt: task.endedAt), spec: spec,
+          status: .init(sizeBytes: size)))
     })
 }

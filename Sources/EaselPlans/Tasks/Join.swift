@@ -32,11 +32,5 @@ extension TaskDefinition<JoinInput, NoResult> {
         site.event("Joined", "\(machine.name) has joined as a \(machine.spec.role.words) node")
       }
     },
-    failed: { failure, site in
-      // What it was given is not good any more: it is minted again.
-      guard ["SecretsExpired", "SecretsLost", "NeedsSecrets"].contains(failure.code) else { return }
-      site.updateCluster { cluster in
-        for name in KubeadmDistribution().joinSecrets(for: .controlPlane) { cluster.status.secrets[name] = nil }
-      }
-    })
+    failed: { failure, site in site.forgetJoinSecrets(after: failure) })
 }
