@@ -6,7 +6,8 @@ internal import EaselPlans
 package struct Checker: Sendable {
   private var quorum: [UID: Bool] = [:]
   private var voters: [UID: Int] = [:]
-  private var lastHosts: [UID: (up: Bool, boots: Int)] = [:]
+  private var lastHosts: [UID: (up: Bool, boots: Int, defects: Int)] = [:]
+  private var status = StatusChecker()
   /// Effects that have been reported, so that each is reported once.
   private var reported: Set<String> = []
 
@@ -16,17 +17,20 @@ package struct Checker: Sendable {
     checkQuorum(site)
     checkEffects(site)
     checkClaims(site)
+    status.check(site)
   }
 
   /// Quorum is lost by our act when it goes while no host went down by itself, and no window for it was announced: up to two
-  /// members, and a cluster that is being deleted.
+  /// members, and a cluster that is being deleted or whose etcd starts over.
   private mutating func checkQuorum(_ site: SimulatedSite) {
     var disaster = false
     for (uid, host) in site.world.hosts {
       let (up, boots) = (host.alive, host.boots)
       // Power is lost, or the host was installed anew; what a task of ours sent down is our act.
       if let last = lastHosts[uid], last.up && !up && !host.isDownByRequest || last.boots != boots { disaster = true }
-      lastHosts[uid] = (up, boots)
+      let defects = host.defects.intersection([.etcdDamaged, .staleAddress]).count
+      if defects > lastHosts[uid]?.defects ?? 0 { disaster = true }
+      lastHosts[uid] = (up, boots, defects)
     }
     for cluster in site.world.clusters.values {
       let has = site.world.hasQuorum(cluster)
@@ -34,14 +38,16 @@ package struct Checker: Sendable {
       quorum[cluster.uid] = has
       let before = voters[cluster.uid] ?? 0
       voters[cluster.uid] = site.world.voters(of: cluster).count
-      if had, !has, !disaster, before > 2, !isDeleting(cluster.uid, site) {
+      if had, !has, !disaster, before > 2, !endsEtcd(cluster.uid, site) {
         site.violate("cluster \(cluster.uid) has lost its quorum through an operation: it had \(before) voters")
       }
     }
   }
 
-  private func isDeleting(_ cluster: UID, _ site: SimulatedSite) -> Bool {
-    site.operations.contains { $0.spec.target.uid == cluster && $0.spec.verb == .deleteCluster }
+  private func endsEtcd(_ cluster: UID, _ site: SimulatedSite) -> Bool {
+    site.operations.contains {
+      $0.spec.target.uid == cluster && ($0.spec.verb == .deleteCluster || $0.spec.repair?.rebuildsEtcd == true)
+    }
   }
 
   private mutating func checkEffects(_ site: SimulatedSite) {

@@ -13,6 +13,9 @@ struct EventQueue: Sendable {
     /// A task that is done through an API is done.
     case throughAPI(DurableTask, ObjectReference)
     case look(ObservationRequest)
+    /// The last poll of a cluster is repeated.
+    case poll(UID)
+    case cutPower(host: UID, task: UID)
     case tellHost(UID)
     case boot(UID)
     /// A host that went down to reboot comes up.

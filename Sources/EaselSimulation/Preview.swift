@@ -55,7 +55,7 @@ package enum Preview {
       for host in admitted.releasedClaims { try writer.deleteClaim(host: host) }
       for claim in admitted.newClaims { try writer.insert(claim) }
       for (kind, uid) in admitted.deletes { try writer.delete(kind, uid: uid) }
-      for record in admitted.writes {
+      for record in admitted.writes where record.kind != .task {
         let known = try writer.record(record.kind, uid: record.uid)
         try writer.put(record, expecting: known?.version ?? 0)
       }
@@ -67,6 +67,15 @@ package enum Preview {
       copy.world.mirror(try copy.snapshot())
       try copy.replaceLeader()
     case .adoptObjects: copy.world.mirror(try copy.snapshot())
+    case .changeAddresses:
+      // They respond at their new addresses.
+      let hosts = try copy.snapshot().hosts
+      for machine in site.machines {
+        guard let host = machine.host.flatMap({ hosts.first($0.uid) }), host.spec.address != machine.address else {
+          continue
+        }
+        copy.world.revive(host.uid)
+      }
     default: break
     }
     let takeOver = takeOver(admitted, of: site)
@@ -154,6 +163,7 @@ package enum Preview {
       try writer.put(simulated, expecting: 0)
       for object in site.profiles { try writer.put(object, expecting: 0) }
       for object in site.accounts { try writer.put(object, expecting: 0) }
+      for object in site.objects[Backup.self] { try writer.put(object, expecting: 0) }
       for object in site.hosts { try writer.put(object, expecting: 0) }
       for object in site.clusters { try writer.put(object, expecting: 0) }
       for object in site.machines { try writer.put(object, expecting: 0) }

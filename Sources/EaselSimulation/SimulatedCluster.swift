@@ -7,6 +7,8 @@ package struct SimulatedCluster: Codable, Sendable, Hashable {
     package var host: UID
     /// A learner until then.
     package var votesFrom: Timestamp
+    /// How many revisions it lacks; nil for none.
+    package var lag: Int64?
   }
 
   package struct Node: Codable, Sendable, Hashable {
@@ -28,6 +30,14 @@ package struct SimulatedCluster: Codable, Sendable, Hashable {
   package var agent: SimulatedAgent?
   /// What keeps a version of a layer from becoming healthy, by `NAME@VERSION`.
   package var defects: [String: String]?
+  /// `NOSPACE`; nil for none.
+  package var alarm: String?
+  /// Why CoreDNS fails; nil if it works.
+  package var dnsProblem: String?
+  /// An image that a pod cannot pull.
+  package var missingImage: String?
+  /// The node on which etcd last started over.
+  package var seed: String?
 
   package init(uid: UID, certificatesEnd: Timestamp) { (self.uid, self.certificatesEnd) = (uid, certificatesEnd) }
 }
@@ -37,7 +47,15 @@ extension SimulatedWorld {
   package func isHealthy(_ member: SimulatedCluster.Member, of cluster: SimulatedCluster) -> Bool {
     guard let host = hosts[member.host] else { return false }
     return host.alive && host.owner == cluster.uid
+      && host.defects.isDisjoint(with: [.controlPlaneStopped, .etcdDamaged, .staleAddress])
   }
+
+  package func isReady(_ node: SimulatedCluster.Node, of cluster: SimulatedCluster) -> Bool {
+    guard let host = hosts[node.host], host.alive, host.owner == cluster.uid else { return false }
+    return host.defects.isDisjoint(with: [.kubeletStopped, .runtimeStopped, .staleAddress, .kubeletCertificateExpired])
+  }
+
+  package func servesAPI(_ cluster: SimulatedCluster) -> Bool { hasQuorum(cluster) && cluster.certificatesEnd > now }
 
   package func voters(of cluster: SimulatedCluster) -> [SimulatedCluster.Member] {
     cluster.members.filter { $0.votesFrom <= now }
@@ -46,49 +64,5 @@ extension SimulatedWorld {
   package func hasQuorum(_ cluster: SimulatedCluster) -> Bool {
     let voting = voters(of: cluster)
     return !voting.isEmpty && voting.count { isHealthy($0, of: cluster) } >= voting.count / 2 + 1
-  }
-
-  /// What a look at the cluster through these hosts shows.
-  func observe(_ uid: UID, via: [UID]) -> ClusterObservation {
-    if let provider = providers[uid] { return provider.observation(at: now) }
-    guard let cluster = clusters[uid] else {
-      return ClusterObservation(apiHealthy: false, message: "there is no cluster on these hosts")
-    }
-    let serving = via.compactMap { hosts[$0] }.contains { host in
-      host.answers && host.owner == uid && cluster.members.contains { $0.host == host.uid }
-    }
-    guard serving else {
-      return ClusterObservation(apiHealthy: false, message: "no control-plane host responds")
-    }
-    let members = cluster.members.enumerated().map { index, member in
-      ClusterObservation.EtcdMember(
-        name: member.node, id: String(0xa000 + index, radix: 16), voting: member.votesFrom <= now,
-        healthy: isHealthy(member, of: cluster), leader: index == 0, databaseBytes: 20 << 20)
-    }
-    guard hasQuorum(cluster) else {
-      return ClusterObservation(apiHealthy: false, message: "etcd has lost its quorum", etcd: members)
-    }
-    guard cluster.certificatesEnd > now else {
-      return ClusterObservation(
-        apiHealthy: false, message: "the API server's certificate has expired", etcd: members,
-        certificates: certificates(of: cluster))
-    }
-    let nodes = cluster.nodes.sorted { $0.key < $1.key }.map { name, node in
-      let host = hosts[node.host]
-      return ClusterObservation.Node(
-        name: name, ready: host?.alive == true && host?.owner == uid, cordoned: node.cordoned,
-        kubeletVersion: node.kubelet.description, bootID: host?.bootID)
-    }
-    var seen = ClusterObservation(
-      apiHealthy: true, nodes: nodes, etcd: members, certificates: certificates(of: cluster),
-      addOns: cluster.agent?.report(at: now, defects: cluster.defects ?? [:]))
-    seen.definition = cluster.agent?.definition
-    return seen
-  }
-
-  private func certificates(of cluster: SimulatedCluster) -> [ClusterObservation.Certificate] {
-    cluster.members.map {
-      ClusterObservation.Certificate(node: $0.node, name: "apiserver", expiresAt: cluster.certificatesEnd)
-    }
   }
 }

@@ -25,6 +25,14 @@ package struct SimulatedHost: Codable, Sendable, Hashable {
     package var bootID: String?
     /// What `install-agent` gives to the cluster's agent.
     package var agent: ClusterAgentSpec?
+    /// The nodes that `reconcile-objects` deletes, or the members that `rejoin-etcd` removes.
+    package var others: [String]?
+  }
+
+  /// What is broken on a member whose host runs.
+  package enum Defect: String, Codable, Sendable, Hashable, CaseIterable {
+    case kubeletStopped, runtimeStopped, controlPlaneStopped, etcdDamaged, routesMissing, staleAddress,
+      kubeletCertificateExpired
   }
 
   package struct Entry: Codable, Sendable, Hashable {
@@ -46,6 +54,8 @@ package struct SimulatedHost: Codable, Sendable, Hashable {
   /// Cut off from the site: it works, but nobody hears of it.
   package var partitioned = false
   package var diskFull = false
+  package var defects: Set<Defect> = []
+  package var clockSkewSeconds = 0.0
   /// What lies in its agent's content store.
   package var contentBytes: Int64 = 0
   package var boots = 1
@@ -106,7 +116,7 @@ package struct SimulatedHost: Codable, Sendable, Hashable {
       interfaces: [
         Inventory.Interface(name: "eth0", hardwareAddress: "02:00:00:00:00:01", addresses: ["\(address)/15"], up: true)
       ],
-      clockSkewSeconds: 0)
+      clockSkewSeconds: clockSkewSeconds)
   }
 }
 
@@ -123,6 +133,8 @@ extension SimulatedHost {
     alive = try read(.alive, or: alive)
     partitioned = try read(.partitioned, or: partitioned)
     diskFull = try read(.diskFull, or: diskFull)
+    defects = try read(.defects, or: defects)
+    clockSkewSeconds = try read(.clockSkewSeconds, or: clockSkewSeconds)
     contentBytes = try read(.contentBytes, or: contentBytes)
     boots = try read(.boots, or: boots)
     seenBootID = try fields.decodeIfPresent(String.self, forKey: .seenBootID)

@@ -25,6 +25,8 @@ package final class SimulatedSite {
   private var seenForOthers: [Observation] = []
   /// Whether each decision is made twice, to see that the second changes nothing.
   package var decidesTwice = true
+  /// Whether the status of clusters is compared with the world after each step.
+  package var checksStatus = false
   private let executor: SimulatedExecutor
   private let onlooker = Onlooker()
   private let origin: Timestamp

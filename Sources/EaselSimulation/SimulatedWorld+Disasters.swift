@@ -70,6 +70,7 @@ extension SimulatedWorld {
     guard var host = hosts[uid] else { return }
     host.diskFull = full
     update(uid, host)
+    pollSoon(host.owner)
   }
 
   /// A disruption budget holds the pods of a node, until it is nil again.
@@ -80,9 +81,7 @@ extension SimulatedWorld {
   }
 
   package mutating func setCertificatesEnd(_ end: Timestamp, of uid: UID) {
-    guard var cluster = clusters[uid] else { return }
-    cluster.certificatesEnd = end
-    update(cluster)
+    edit(cluster: uid) { $0.certificatesEnd = end }
   }
 
   /// Makes the world what a site says it is: for a preview, or for a site that was loaded and not grown.
@@ -120,6 +119,7 @@ extension SimulatedWorld {
         host.components = machine.status.componentVersion
         host.kubelet = version
         update(uid, host)
+        mirrorDefects(of: machine, cluster.status.observed)
         let node = cluster.status.observed?.nodes.first { $0.name == machine.spec.nodeName }
         if !machine.status.nodeDeleted {
           world.nodes[machine.spec.nodeName] = SimulatedCluster.Node(
@@ -130,6 +130,7 @@ extension SimulatedWorld {
             SimulatedCluster.Member(node: machine.spec.nodeName, host: uid, votesFrom: .zero))
         }
       }
+      world.alarm = cluster.status.observed?.alarms.first
       if let agent = cluster.status.agent {
         var copy = SimulatedAgent(
           image: agent.image, definition: cluster.status.observed?.definition ?? ClusterResource.Spec(cluster.spec))

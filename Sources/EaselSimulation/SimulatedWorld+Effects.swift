@@ -87,8 +87,11 @@ extension SimulatedWorld {
       guard var cluster = task.cluster.flatMap({ clusters[$0] }) else { break }
       cluster.certificatesEnd = time.adding(seconds: 365 * 86_400)
       update(cluster)
+      edit(host: uid) { $0.defects.subtract([.kubeletCertificateExpired, .kubeletStopped, .controlPlaneStopped]) }
+      pollSoon(cluster.uid)
       outcome.secrets["kubeconfig"] = cluster.certificatesEnd
-    default: break
+    default:
+      do { outcome = try repair(task, on: uid, at: time) } catch { return .failure(error) }
     }
     return .success(outcome)
   }
@@ -167,6 +170,7 @@ extension SimulatedWorld {
       }
     }
     host.owner = nil
+    host.defects = []
     host.prepared = nil
     host.components = nil
     host.kubelet = nil
@@ -191,8 +195,8 @@ extension SimulatedWorld {
       "ReconfigurationRefused", "etcd rejected it: too few started members would remain", retryable: true)
   }
 
-  private func needsAPI(_ task: SimulatedHost.Running) -> TaskFailure? {
-    guard let cluster = task.cluster.flatMap({ clusters[$0] }), hasQuorum(cluster), cluster.certificatesEnd > now else {
+  func needsAPI(_ task: SimulatedHost.Running) -> TaskFailure? {
+    guard let cluster = task.cluster.flatMap({ clusters[$0] }), servesAPI(cluster) else {
       return TaskFailure("APINotAnswering", "the API does not respond", retryable: true)
     }
     return nil

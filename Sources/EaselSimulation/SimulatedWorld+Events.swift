@@ -60,10 +60,19 @@ extension SimulatedWorld {
     case .look(let look):
       looking.remove(Self.key(look))
       switch look {
-      case .cluster(let uid, let via, _, _): seen.append(observe(uid, "look", .cluster(observe(uid, via: via))))
-      case .managedCluster(let uid): seen.append(observe(uid, "look", .cluster(observe(uid, via: []))))
+      case .cluster(let request): seen.append(observe(request.context.clusterUID, "look", .cluster(poll(request))))
+      case .managedCluster(let uid):
+        let observed =
+          providers[uid]?.observation(at: now)
+          ?? ClusterObservation(apiHealthy: false, message: "the cluster does not exist")
+        seen.append(observe(uid, "look", .cluster(observed)))
       case .host(let uid): if let host = hosts[uid] { seen.append(observe(uid, "agent", .host(host.observation))) }
       }
+    case .poll(let uid):
+      if let request = lastPolls[uid], clusters[uid] != nil { look(.cluster(request), now: time) }
+    case .cutPower(let uid, let task):
+      kill(uid)
+      happen(.done(task: task, facts: nil), at: time, &seen)
     case .tellHost(let uid):
       if let host = hosts[uid] { seen.append(observe(uid, "agent", .host(host.observation))) }
     case .boot(let uid):

@@ -30,7 +30,9 @@ package struct SimulatedWorld: Sendable {
   var providers: [UID: SimulatedProvider] = [:]
   var queue = EventQueue()
   var changed: Set<String> = []
-  var looking: Set<ObservationRequest> = []
+  /// The clusters and hosts that are being observed.
+  var looking: Set<UID> = []
+  var lastPolls: [UID: PollRequest] = [:]
   var sequence: Int64 = 0
 
   /// - Parameter parts: what `takeChangedParts` gave before, from the store; empty for a new world.
@@ -63,9 +65,14 @@ package struct SimulatedWorld: Sendable {
 
   // MARK: Hosts
 
-  /// Makes the host exist, as a machine that was just racked; nothing happens if it is there.
+  /// Makes the host exist, as a machine that was just racked. One that exists moves to the address that the site has for it.
   package mutating func ensureHost(_ host: Host) {
-    guard hosts[host.uid] == nil else { return }
+    if let known = hosts[host.uid] {
+      guard known.address != host.spec.address else { return }
+      edit(host: host.uid) { $0.address = host.spec.address }
+      if known.owner != nil { setDefect(.staleAddress, on: host.uid) }
+      return queue.add(.tellHost(host.uid), at: now.adding(seconds: 1))
+    }
     update(host.uid, SimulatedHost(uid: host.uid, name: host.name, address: host.spec.address))
   }
 
@@ -87,6 +94,9 @@ package struct SimulatedWorld: Sendable {
       }
       let facts = task.spec.verb == .packAgent ? TaskValue(PackResult(image: Self.agentImage)) : nil
       return queue.add(.done(task: task.uid, facts: facts), at: now.adding(seconds: Double(seconds)))
+    }
+    if task.spec.verb == .cutPower {
+      return queue.add(.cutPower(host: target.uid, task: task.uid), at: now.adding(seconds: 1))
     }
     if task.spec.verb == .powerOn, var host = hosts[target.uid], !host.alive, refusal(task, from: sender, host) == nil {
       accept(task, from: sender, &host)
@@ -130,7 +140,8 @@ package struct SimulatedWorld: Sendable {
       cluster: task.spec.context?.clusterUID, version: task.spec.context?.version,
       node: task.subject?.nodeName ?? task.spec.context?.member.nodeName ?? host.name,
       role: role(of: task), startedAt: now, endsAt: now.adding(seconds: seconds), fault: fault,
-      bootID: (task.input as? PowerInput)?.bootID, agent: (task.input as? AgentInput)?.agent)
+      bootID: (task.input as? PowerInput)?.bootID, agent: (task.input as? AgentInput)?.agent,
+      others: (task.input as? ReconcileInput)?.retiredNodes ?? (task.input as? RejoinInput)?.staleMembers)
     host.running.append(running)
     schedule(running, on: host.uid)
     if fault == .reboot { queue.add(.boot(host.uid), at: now.adding(seconds: seconds / 2)) }
@@ -184,23 +195,16 @@ package struct SimulatedWorld: Sendable {
   package mutating func look(_ look: ObservationRequest, now time: Timestamp) {
     move(to: time)
     let key = Self.key(look)
+    if case .cluster(let request) = look { lastPolls[key] = request }
     guard looking.insert(key).inserted else { return }
     queue.add(.look(look), at: now.adding(seconds: observationSeconds))
   }
 
-  static func key(_ look: ObservationRequest) -> ObservationRequest {
-    if case .cluster(let uid, _, let context, _) = look {
-      .cluster(uid, via: [], context: bare(context), hasAgent: false)
-    } else {
-      look
+  static func key(_ look: ObservationRequest) -> UID {
+    switch look {
+    case .cluster(let request): request.context.clusterUID
+    case .managedCluster(let uid), .host(let uid): uid
     }
-  }
-
-  private static func bare(_ context: TaskContext) -> TaskContext {
-    TaskContext(
-      clusterName: context.clusterName, clusterUID: context.clusterUID, distribution: "", version: context.version,
-      endpoint: "", clusterPodCIDR: "", serviceCIDR: "",
-      member: TaskContext.Member(nodeName: "", address: "", podCIDR: "", role: .worker), endpointAddress: "")
   }
 
   // MARK: Time

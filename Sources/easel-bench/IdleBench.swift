@@ -116,7 +116,7 @@ private final class SteadyHosts: Executor {
   }
 
   func look(_ looks: [ObservationRequest]) {
-    for case .cluster(let uid, _, _, _) in looks { asked.insert(uid) }
+    for case .cluster(let request) in looks { asked.insert(request.context.clusterUID) }
   }
 
   func take() -> [ObservationWithSecrets] {

@@ -50,6 +50,7 @@ final class History {
     hasProfile = seed % 5 == 2
     scene = try Scene(hosts: 4 + Int(seed % 4), seed: seed, faultRate: seed % 3 == 0 ? 0 : 0.08, rules: rules)
     scene.site.keepsTranscript = keepsTranscript
+    scene.site.checksStatus = true
     scene.site.decidesTwice = seed % 3 == 1 || keepsTranscript
   }
 
@@ -139,6 +140,7 @@ final class History {
   }
 
   private func intent() throws -> Intent? {
+    if disasters, random.chance() < 0.3, let repair = try repair() { return repair }
     if random.chance() < 0.25 { return try power() }
     guard let cluster = try site.snapshot().clusters.first else {
       return .createCluster(name: "edge", spec: scene.spec([1, 3][random.below(2)], random.below(3)), labels: [:])
@@ -180,6 +182,25 @@ final class History {
     return .changeCluster(name: cluster.name, spec: spec, expecting: nil)
   }
 
+  /// What a diagnosis advises after one more disaster, or a repair that nothing calls for.
+  private func repair() throws -> Intent? {
+    guard try site.snapshot().clusters.first?.status.initializedAt != nil else { return nil }
+    try attempt(.run(.backupCluster, cluster: "edge"))
+    try disaster()
+    try site.settle(seconds: 60)
+    if random.chance() < 0.7, let advised = try? scene.diagnosis().findings.compactMap(\.intent).first {
+      return advised
+    }
+    guard let machine = pick(try scene.machines()), var host = try machine.host.map({ try scene.host($0.name) }) else {
+      return nil
+    }
+    host.spec.address = "192.168.77.\(100 + random.below(100))"
+    return pick([
+      .run(.replaceMachine, cluster: "edge", machine: machine.name), .run(.restoreCluster, cluster: "edge"),
+      .run(.renewCertificates, cluster: "edge"), .changeAddresses([host.name: host.spec]),
+    ])
+  }
+
   private func power() throws -> Intent? {
     let hosts = try site.snapshot().hosts.sorted { $0.name < $1.name }
     guard let host = pick(hosts) else { return nil }
@@ -207,7 +228,13 @@ final class History {
       site.note("web does not become healthy")
       return site.world.setDefect("ImagePullBackOff", ofLayer: "web@1.0.0", in: cluster)
     }
-    switch random.below(8) {
+    switch random.below(9) {
+    case 8:
+      guard host.owner != nil,
+        let defect = pick([SimulatedHost.Defect.kubeletStopped, .runtimeStopped, .etcdDamaged, .routesMissing])
+      else { return }
+      site.note("\(host.name): \(defect.rawValue)")
+      site.world.setDefect(defect, on: host.uid)
     case 0:
       site.note("\(host.name) loses power")
       site.world.kill(host.uid)

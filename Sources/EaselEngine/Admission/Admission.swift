@@ -79,6 +79,7 @@ package enum Admission {
     case .setHistory(let operations, let days): return try rules.setHistory(operations, days)
     case .setBackupInterval(let hours): return try rules.setBackupInterval(hours: hours)
     case .setHostKey(let host, let key): return try rules.setHostKey(host, key)
+    case .changeAddresses(let specs): return try rules.changeAddresses(specs, operationUID: newUID())
     case .host(let action, let names): return try rules.hosts(names, action, operationUID: newUID())
     case .importProfile(let name, let spec): return try rules.importProfile(name, spec, uid: newUID())
     case .deleteProfile(let name): return try rules.deleteProfile(name)

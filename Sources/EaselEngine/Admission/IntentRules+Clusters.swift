@@ -217,9 +217,13 @@ extension IntentRules {
     }
     cluster.spec.forgetHost(of: machine)
     cluster.metadata.generation += 1
-    let operation = makeOperation(
+    var operation = makeOperation(
       .removeMachine, "remove", on: ObjectReference(cluster), subjects: [ObjectReference(machine)],
       generation: cluster.metadata.generation, before: old, uid: operationUID)
+    if let host = machine.host.flatMap({ site.hosts.first($0.uid) }), host.isDown {
+      operation.spec.repair = Operation.Repair()
+      operation.spec.repair?.consequences = [host.fenceWords]
+    }
     return accept(
       operation, "remove", "remove machine \(machine.name) from cluster \(name)\(left)", writing: [Record(cluster)])
   }

@@ -13,7 +13,8 @@ extension IntentRules {
     try requireOwned(known)
     let machine = try machineName.map { try self.machine($0, of: known) }
     if let machine { try requireOwned(machine) }
-    try requireIdle(ObjectReference(known))
+    let superseded = command.supersedes ? supersede(on: known) : []
+    if superseded.isEmpty { try requireIdle(ObjectReference(known)) }
     if let machine, command.subject == .node, machine.status.joinedAt == nil {
       throw EaselError(
         .refused, "NotJoined", "machine \(machine.name) has not joined cluster \(name), so it has no node")
@@ -22,26 +23,49 @@ extension IntentRules {
       throw EaselError(
         .refused, "NotRunning", "cluster \(name) was never created completely", advice: "delete it and create it again")
     }
-    let cluster = try Platforms.of(known).admission.prepare(verb, on: known, about: machine, self)
+    var cluster = try Platforms.of(known).admission.prepare(verb, on: known, about: machine, self)
+    let workflow = Platforms.of(known).workflow(verb)
+    if let workflow, workflow.command == nil, let key = arguments.keys.min() {
+      throw EaselError(
+        .refused, "NotApplicable", "--\(key) does not apply in \(known.spec.mode.words) mode", advice: "leave it out")
+    }
+    var resolved: [String: ObjectReference] = [:]
+    for (key, value) in arguments.sorted(by: { $0.key < $1.key }) {
+      resolved[key] = try resolve(key, value, of: command, in: cluster, acceptsAny: workflow?.admit != nil)
+    }
+    var repair: Operation.Repair?
+    if let admit = workflow?.admit {
+      var request = RepairRequest(rules: self, cluster: cluster, machine: machine, arguments: resolved)
+      try admit(&request)
+      (cluster, resolved, repair) = (request.changedCluster, request.arguments, request.repair)
+    }
     let word = command.path[0]
     var operation = makeOperation(
       verb, word, on: ObjectReference(cluster), subjects: machine.map { [ObjectReference($0)] } ?? [],
       generation: cluster.metadata.generation, before: known.spec, uid: operationUID)
     var detail = machine != nil || command.path.last == "cluster" ? operation.title : "\(verb.words) of cluster \(name)"
-    var resolved: [String: ObjectReference] = [:]
-    for (key, value) in arguments.sorted(by: { $0.key < $1.key }) {
-      resolved[key] = try resolve(key, value, of: command, in: cluster)
-      detail += " \(key) \(value)"
-    }
+    for (key, value) in resolved.sorted(by: { $0.key < $1.key }) { detail += " \(key) \(value.name)" }
     operation.spec.arguments = resolved.isEmpty ? nil : resolved
-    return accept(operation, word, detail, writing: cluster == known ? [] : [Record(cluster)])
+    operation.spec.repair = repair?.superseding(superseded)
+    return accept(operation, word, detail, writing: superseded + (cluster == known ? [] : [Record(cluster)]))
   }
 
-  private func resolve(_ key: String, _ value: String, of command: WorkflowCommand, in cluster: Cluster) throws
+  private func resolve(
+    _ key: String, _ value: String, of command: WorkflowCommand, in cluster: Cluster, acceptsAny: Bool
+  ) throws
     -> ObjectReference
   {
     guard let argument = command.arguments.first(where: { $0.name == key }) else {
       throw EaselError(.usage, "UnknownArgument", "\(command.verb.words) has no option --\(key)")
+    }
+    if acceptsAny {
+      if let object = site.objects.objects(of: argument.kind).first(where: { $0.name == value }) {
+        return ObjectReference(object)
+      }
+      let word = argument.kind.rawValue.lowercased()
+      throw EaselError(
+        .notFound, "Unknown\(argument.kind)", "there is no \(word) \"\(value)\"",
+        advice: "list them with: easel get \(word)s")
     }
     let choices = argument.choices(cluster, site)
     if let choice = choices.first(where: { $0.name == value }) { return choice }

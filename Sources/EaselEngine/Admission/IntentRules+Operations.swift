@@ -50,6 +50,27 @@ extension IntentRules {
     return control(operation, "abort", "abort operation \(name)")
   }
 
+  /// Ends an operation without the steps of an abort, with the tasks that were never answered.
+  func close(_ operation: Operation, reason: String, message: String) -> [Record] {
+    var closed = operation
+    (closed.status.phase, closed.status.reason, closed.status.message) = (.aborted, reason, message)
+    closed.status.finishedAt = now
+    let tasks = site.tasks.filter { $0.spec.operation?.uid == operation.uid && !$0.status.state.isFinal }.map { task in
+      var task = task
+      (task.status.state, task.status.finishedAt) = (.cancelled, now)
+      return Record(task)
+    }
+    return tasks + [Record(closed)]
+  }
+
+  /// Closes the cluster's operation if it does not move; empty if there is none, or if it must be aborted instead.
+  func supersede(on cluster: Cluster) -> [Record] {
+    guard let operation = running(on: cluster.uid), !operation.status.phase.isMoving,
+      ![.createCluster, .deleteCluster, .adoptCluster].contains(operation.spec.verb)
+    else { return [] }
+    return close(operation, reason: "Superseded", message: "closed for a repair of the cluster")
+  }
+
   private func openOperation(_ name: String, _ what: String) throws -> Operation {
     let operation = try self.operation(name)
     if operation.status.phase.isFinal {

@@ -40,6 +40,13 @@ extension DecisionState {
     }
   }
 
+  /// A poll that brings no news is not written, so this engine has observed the cluster later than its status says.
+  private func lastObserved(_ cluster: Cluster, before time: Timestamp) -> Timestamp {
+    let written = cluster.status.observedAt ?? .zero
+    guard watcher != nil, cluster.status.observedBy == watcher else { return written }
+    return max(written, time.adding(seconds: -SiteSnapshot.noticeSeconds))
+  }
+
   func apply(_ seen: ClusterObservation, at time: Timestamp) {
     var seen = seen
     // A member that has never started has no name yet, only the address of its machine.
@@ -48,17 +55,8 @@ extension DecisionState {
       if let machine { seen.etcd[index].name = machine.spec.nodeName }
     }
     updateCluster { cluster in
-      if seen.apiHealthy || cluster.status.observed == nil {
-        cluster.status.observed = seen
-      } else {
-        // A cluster that does not respond says nothing about its members: what was known of them stays, with its message.
-        cluster.status.observed?.apiHealthy = false
-        cluster.status.observed?.message = seen.message
-        if !seen.etcd.isEmpty { cluster.status.observed?.etcd = seen.etcd }
-        // Cluster API has said these, which need not run in the cluster.
-        if let machines = seen.machines { cluster.status.observed?.machines = machines }
-        if let endpoint = seen.endpoint { cluster.status.observed?.endpoint = endpoint }
-      }
+      let previous = cluster.status.observed
+      cluster.status.observed = previous.map { seen.keeping($0, of: lastObserved(cluster, before: time)) } ?? seen
       cluster.status.observedAt = time
       cluster.status.observedBy = watcher
     }

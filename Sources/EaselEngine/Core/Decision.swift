@@ -1,4 +1,5 @@
 package import EaselModel
+package import EaselPlans
 
 /// What the engine decided from a snapshot: committed whole, in one transaction, or not at all.
 package struct Decision: Sendable {
@@ -39,8 +40,8 @@ package struct Decision: Sendable {
 
 /// A question that changes nothing: it needs no durable task.
 package enum ObservationRequest: Sendable, Hashable {
-  /// Ask the cluster from one of these control-plane hosts, first choice first.
-  case cluster(UID, via: [UID], context: TaskContext, hasAgent: Bool)
+  /// Ask the members of a cluster on hosts.
+  case cluster(PollRequest)
   /// Ask the API servers of a cluster in controller mode.
   case managedCluster(UID)
   case host(UID)

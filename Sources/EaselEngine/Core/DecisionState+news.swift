@@ -36,7 +36,7 @@ extension Inventory {
 }
 
 extension ClusterObservation {
-  /// The same but for the growth of etcd's database, by no more than a tenth.
+  /// The same but for the usual growth of etcd's database, and for the details of problems that are known.
   fileprivate func isLike(_ other: ClusterObservation) -> Bool {
     var copy = self
     copy.etcd = zip(etcd, other.etcd).map { member, now in
@@ -44,8 +44,21 @@ extension ClusterObservation {
       if abs(member.databaseBytes - now.databaseBytes) <= now.databaseBytes / 10 {
         member.databaseBytes = now.databaseBytes
       }
+      if abs((member.revision ?? 0) - (now.revision ?? 0)) < 1_000_000 { member.revision = now.revision }
       return member
     }
+    copy.probes = probes.map { probes in
+      probes.map { probe in
+        guard let now = other.probe(of: probe.node) else { return probe }
+        var probe = probe
+        if probe.logs?.keys == now.logs?.keys { probe.logs = now.logs }
+        if probe.fullFilesystems?.map(\.path) == now.fullFilesystems?.map(\.path) {
+          probe.fullFilesystems = now.fullFilesystems
+        }
+        return probe
+      }
+    }
+    if failedPulls?.map(\.image) == other.failedPulls?.map(\.image) { copy.failedPulls = other.failedPulls }
     return etcd.count == other.etcd.count && copy == other
   }
 }

@@ -16,6 +16,8 @@ struct Workflow: Sendable {
   /// Nil for a workflow that an intent of its own starts.
   private(set) var command: WorkflowCommand?
   let steps: [WorkflowStep]
+  /// Refuses a repair, or decides what it does; nil for other workflows.
+  private(set) var admit: (@Sendable (inout RepairRequest) throws -> Void)?
 
   init(
     _ verb: Operation.Verb, changes: Changes = .nothing,
@@ -34,6 +36,21 @@ struct Workflow: Sendable {
   ) {
     self.init(command.verb, phase: phase, permanent: permanent, steps: steps)
     self.command = command
+  }
+
+  /// A repair: its plan lists what admission has decided, and it leaves out hosts that do not respond.
+  init(
+    repair command: WorkflowCommand, changes: Changes = .nothing,
+    phase: @escaping @Sendable (DecisionState) -> Cluster.Phase? = { _ in nil },
+    admit: @escaping @Sendable (inout RepairRequest) throws -> Void, steps: [WorkflowStep]
+  ) {
+    self.init(command.verb, changes: changes, phase: phase, permanent: Self.consequences, steps: steps)
+    (self.command, self.admit) = (command, admit)
+    self.command?.isRepair = true
+  }
+
+  @Sendable static func consequences(of operation: Operation, _ cluster: Cluster?) -> [String] {
+    operation.spec.repair?.consequences ?? []
   }
 
   private static let byVerb = Dictionary(uniqueKeysWithValues: all.map { ($0.verb, $0) })
@@ -66,6 +83,13 @@ struct WorkflowStep: Sendable {
   ) {
     (self.name, self.title, self.items, self.lane, self.stages) = (name, title, items, lane, stages)
     isExpected = expected
+  }
+
+  /// The same step under another name, with items only while a condition holds.
+  func renamed(_ name: String, when condition: @escaping @Sendable (DecisionState) -> Bool) -> WorkflowStep {
+    WorkflowStep(
+      name, title, items: { condition($0) ? items($0) : [] }, lane: lane, expected: { condition($0) && isExpected($0) },
+      stages)
   }
 }
 

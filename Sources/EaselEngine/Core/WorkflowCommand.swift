@@ -22,15 +22,20 @@ package struct WorkflowCommand: Sendable {
   package let arguments: [WorkflowArgument]
   package let confirmation: Confirmation
   package let action: WorkflowAction?
+  /// Whether it ends an operation that has stopped or is blocked, whose abort could need the broken cluster.
+  package let supersedes: Bool
+  /// Whether admission decides on the observed state of the cluster, which should be current then.
+  package internal(set) var isRepair = false
 
   /// - Parameter path: nil for the parts of the verb.
   init(
     _ verb: Operation.Verb, path: [String]? = nil, summary: String, subject: Subject = .cluster,
-    arguments: [WorkflowArgument] = [], confirmation: Confirmation = .yes, action: WorkflowAction? = nil
+    arguments: [WorkflowArgument] = [], confirmation: Confirmation = .yes, action: WorkflowAction? = nil,
+    supersedes: Bool = false
   ) {
     self.path = path ?? verb.rawValue.split(separator: "-").map(String.init)
     (self.verb, self.summary, self.subject, self.arguments) = (verb, summary, subject, arguments)
-    (self.confirmation, self.action) = (confirmation, action)
+    (self.confirmation, self.action, self.supersedes) = (confirmation, action, supersedes)
   }
 
   /// The commands of all platforms.
@@ -49,7 +54,7 @@ package struct WorkflowArgument: Sendable {
   package let kind: Kind
   package let label: String
   package let help: String
-  /// What it can name. Admission refuses everything else, and the console offers these.
+  /// What the console offers. Admission refuses everything else; a repair checks its arguments itself, to say why.
   package let choices: @Sendable (Cluster, SiteSnapshot) -> [ObjectReference]
 }
 

@@ -39,6 +39,8 @@ struct MachineStanding: Sendable {
   var isReachable = true
   /// It is away because somebody asked for that: no incident.
   var isAway = false
+  /// Its kubelet or runtime does not run, whatever its node still says.
+  var isStopped = false
   /// Why it does not serve, where that is not its node's fault.
   var trouble: String?
   /// What it says of the other site that has taken it over, if one has.

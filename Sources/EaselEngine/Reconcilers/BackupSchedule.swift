@@ -16,8 +16,11 @@ struct BackupSchedule {
     note(last, in: state)
     let hours = Double(state.site.spec.backupHours)
     guard hours > 0, state.operation.map(\.status.phase.isFinal) ?? true else { return }
-    let due = (cluster.status.backedUpAt ?? initializedAt).adding(seconds: hours * 3600)
-    let retry = last?.status.finishedAt?.adding(seconds: min(hours * 3600, retrySeconds)) ?? .zero
+    // A backup of another minor version cannot be restored.
+    let isOutdated = cluster.status.backedUpVersion.map { $0.minor != cluster.status.kubernetesVersion?.minor } ?? false
+    let due = isOutdated ? .zero : (cluster.status.backedUpAt ?? initializedAt).adding(seconds: hours * 3600)
+    let failedAt = last?.status.state == .succeeded ? nil : last?.status.finishedAt
+    let retry = failedAt?.adding(seconds: min(hours * 3600, retrySeconds)) ?? .zero
     guard state.now >= max(due, retry), cluster.status.conditions[Host.owned]?.status != .no,
       let request = state.platform.backup(in: state)
     else { return }

@@ -24,7 +24,9 @@ struct ClusterHealth {
     let seen = cluster.status.observed
     let ready = Set(seen?.nodes.lazy.filter(\.ready).map(\.name) ?? [])
     func isUp(_ machine: Machine) -> Bool {
-      guard standing(machine).isReachable, machine.status.conditions["HostOwned"]?.status != .no else { return false }
+      guard standing(machine).isReachable, !standing(machine).isStopped,
+        machine.status.conditions["HostOwned"]?.status != .no
+      else { return false }
       // Before the first look after it joined, a member counts as not ready.
       return ready.contains(machine.spec.nodeName)
     }
@@ -51,20 +53,32 @@ struct ClusterHealth {
     let planesAreAway = planesUp + planesAway >= wantedPlanes && planesUp + planesAway == planes.count
     let workersAreUp = workersUp >= wantedWorkers && workersUp == workers.count
     let workersAreAway = workersUp + workersAway >= wantedWorkers && workersUp + workersAway == workers.count
+    // Without the API, a machine that has no trouble of its own may well be ready.
+    func isUnknown(_ machines: [Machine], of desired: Int) -> Bool {
+      seen?.nodes.first?.observedAt != nil && machines.count >= desired
+        && machines.allSatisfy { standing($0).trouble == nil }
+    }
+    let planesAreUnknown = isUnknown(planes, of: wantedPlanes)
+    let workersAreUnknown = isUnknown(workers, of: wantedWorkers)
     conditions.set(
-      "ControlPlaneReady", planesAreUp ? .yes : .no,
+      "ControlPlaneReady", planesAreUp ? .yes : planesAreUnknown ? .unknown : .no,
       reason: planesAreUp
-        ? "AllReady" : !initialized ? "NotInitialized" : planesAreAway ? Condition.awayOnRequest : "NotAllReady",
+        ? "AllReady"
+        : !initialized
+          ? "NotInitialized"
+          : planesAreUnknown ? "NotObserved" : planesAreAway ? Condition.awayOnRequest : "NotAllReady",
       message: "\(planesUp) of \(wantedPlanes) ready"
         + (planesUp < planes.count ? missing(planes) + (votes(planes, seen).map { "; \($0.marginWords)" } ?? "") : ""),
       at: now)
     conditions.set(
-      "WorkersReady", workersAreUp ? .yes : .no,
-      reason: workersAreUp ? "AllReady" : workersAreAway ? Condition.awayOnRequest : "NotAllReady",
+      "WorkersReady", workersAreUp ? .yes : workersAreUnknown ? .unknown : .no,
+      reason: workersAreUp
+        ? "AllReady" : workersAreUnknown ? "NotObserved" : workersAreAway ? Condition.awayOnRequest : "NotAllReady",
       message: "\(workersUp) of \(wantedWorkers) ready" + (workersUp < workers.count ? missing(workers) : ""), at: now)
-    api(&conditions, initialized, seen)
+    api(&conditions, initialized, planes, seen)
     etcd(&conditions, planes, seen)
     certificates(&conditions, seen)
+    podNetwork(&conditions, seen)
     ownership(&conditions, planes)
     addOns(&conditions, seen)
 
@@ -77,7 +91,7 @@ struct ClusterHealth {
       $0.status.phase = phase
       $0.status.operation = running
       $0.status.conditions.set(
-        "Ready", phase == .running ? .yes : .no, reason: phase.rawValue,
+        "Ready", phase == .running ? .yes : phase == .unknown ? .unknown : .no, reason: phase.rawValue,
         message: phase == .running ? "" : trouble(conditions), at: now)
     }
     if phase != cluster.status.phase {
@@ -85,13 +99,14 @@ struct ClusterHealth {
     }
   }
 
-  private func isAway(_ machine: Machine) -> Bool { standing(machine).isAway }
+  func isAway(_ machine: Machine) -> Bool { standing(machine).isAway }
 
-  private func standing(_ machine: Machine) -> MachineStanding { standings[machine.uid] ?? MachineStanding() }
+  func standing(_ machine: Machine) -> MachineStanding { standings[machine.uid] ?? MachineStanding() }
 
   private func why(_ machine: Machine, seen: ClusterObservation?) -> String {
     if let trouble = standing(machine).trouble { return trouble }
     if seen?.apiHealthy == false { return "the API does not respond" }
+    if seen?.nodes.first?.observedAt != nil { return "node not observed" }
     return seen?.nodes.contains { $0.name == machine.spec.nodeName } == true ? "node not Ready" : "node missing"
   }
 
@@ -100,60 +115,29 @@ struct ClusterHealth {
       .map { "\($0.type): \($0.message)" }.joined(separator: "; ")
   }
 
-  private func api(_ conditions: inout [Condition], _ initialized: Bool, _ seen: ClusterObservation?) {
-    guard initialized else {
-      return conditions.set("APIServing", .no, reason: "NotInitialized", at: state.now)
+  private func api(
+    _ conditions: inout [Condition], _ initialized: Bool, _ planes: [Machine], _ seen: ClusterObservation?
+  ) {
+    guard initialized else { return conditions.set("APIServing", .no, reason: "NotInitialized", at: state.now) }
+    guard let seen else { return conditions.set("APIServing", .unknown, reason: "NotSeen", at: state.now) }
+    if seen.isBlind, !planes.allSatisfy(isAway) {
+      return conditions.set("APIServing", .unknown, reason: "NotObserved", message: seen.message, at: state.now)
     }
-    let yes = seen?.apiHealthy ?? true
     conditions.set(
-      "APIServing", yes ? .yes : .no, reason: yes ? "Answers" : "NoAnswer", message: yes ? "" : seen?.message ?? "",
+      "APIServing", seen.apiHealthy ? .yes : .no, reason: seen.apiHealthy ? "Answers" : "NoAnswer",
+      message: seen.message, at: state.now)
+  }
+
+  /// These conditions appear with their first problem.
+  private func podNetwork(_ conditions: inout [Condition], _ seen: ClusterObservation?) {
+    guard let seen, let probes = seen.probes else { return }
+    let lacking = probes.filter { $0.missingRoutes != nil }.map(\.node)
+    conditions.report(
+      "PodRoutes", problem: lacking.isEmpty ? nil : ("RoutesMissing", "missing on \(lacking.joined(separator: ", "))"),
+      isObserved: !seen.isBlind, at: state.now)
+    conditions.report(
+      "DNSReady", problem: seen.dns?.problem.map { ("NoReadyPod", $0) }, isObserved: seen.dns?.ready ?? 0 > 0,
       at: state.now)
-  }
-
-  private func etcd(_ conditions: inout [Condition], _ planes: [Machine], _ seen: ClusterObservation?) {
-    guard let seen, !seen.etcd.isEmpty else {
-      if conditions["EtcdQuorum"] == nil { conditions.set("EtcdQuorum", .unknown, reason: "NotSeen", at: state.now) }
-      return
-    }
-    if let votes = votes(planes, seen) {
-      conditions.set(
-        "EtcdQuorum", votes.spare >= 0 ? .yes : .no, reason: votes.spare >= 0 ? "HasQuorum" : "QuorumLost",
-        message: "\(votes.healthy) of \(votes.all) voting members healthy, \(max(0, votes.spare)) may fail",
-        at: state.now)
-    }
-    let members = Set(seen.etcd.lazy.filter { $0.voting && $0.healthy }.map(\.name))
-    let expected = Set(planes.lazy.filter { !$0.status.leftEtcd && !isAway($0) }.map(\.spec.nodeName))
-    let lacking = expected.subtracting(members).sorted()
-    let strange = Set(seen.etcd.map(\.name)).subtracting(state.machines.values.map(\.spec.nodeName)).sorted()
-    var words: [String] = []
-    if !lacking.isEmpty { words.append("no healthy voting member on \(lacking.joined(separator: ", "))") }
-    if !strange.isEmpty { words.append("unknown member \(strange.joined(separator: ", "))") }
-    conditions.set(
-      "MembersConsistent", words.isEmpty ? .yes : .no, reason: words.isEmpty ? "Consistent" : "Inconsistent",
-      message: words.joined(separator: "; "), at: state.now)
-  }
-
-  private struct Votes {
-    var all: Int
-    var healthy: Int
-    /// How many more may fail; below 0 quorum is lost.
-    var spare: Int { healthy - (all / 2 + 1) }
-
-    var marginWords: String {
-      switch spare {
-      case ..<0: "etcd has lost its quorum"
-      case 0: "no more may fail"
-      default: "\(spare) more may fail"
-      }
-    }
-  }
-
-  /// The votes in etcd as they were seen last, without those of hosts that have gone down on request since; nil where none was seen.
-  private func votes(_ planes: [Machine], _ seen: ClusterObservation?) -> Votes? {
-    let voting = seen?.etcd.filter(\.voting) ?? []
-    guard !voting.isEmpty else { return nil }
-    let down = Set(planes.lazy.filter { isAway($0) && !standing($0).isReachable }.map(\.spec.nodeName))
-    return Votes(all: voting.count, healthy: voting.count { $0.healthy && !down.contains($0.name) })
   }
 
   /// The cluster belongs to whom a majority of its control planes takes changes from.
@@ -193,11 +177,16 @@ struct ClusterHealth {
       if let phase = state.platform.workflow(operation.spec.verb)?.phase(state) { return phase }
     }
     guard cluster.status.initializedAt != nil else { return .pending }
-    let wanted = ["ControlPlaneReady", "WorkersReady", "APIServing", "EtcdQuorum", "MembersConsistent", Host.owned]
+    let wanted = [
+      "ControlPlaneReady", "WorkersReady", "APIServing", "EtcdQuorum", "MembersConsistent", "EtcdWritable", "PodRoutes",
+      Host.owned,
+    ]
     let wrong = wanted.compactMap { conditions[$0] }.contains {
       $0.status == .no && $0.reason != Condition.awayOnRequest
     }
-    return wrong || conditions["CertificatesValid"]?.status == .no ? .failed : .running
+    if wrong || conditions["CertificatesValid"]?.status == .no { return .failed }
+    return wanted.contains { conditions[$0]?.reason == "NotObserved" && $0 != "EtcdWritable" && $0 != "PodRoutes" }
+      ? .unknown : .running
   }
 
   /// As people are told: who fails is degraded, or stands because its operation has stopped.
@@ -210,11 +199,19 @@ struct ClusterHealth {
   private func look() {
     guard let cluster = state.cluster, cluster.status.initializedAt != nil else { return }
     let at = cluster.status.observedAt ?? .zero
+    if let requested = cluster.status.pollRequestedAt {
+      if at > requested || state.platform.request(in: state) == nil {
+        state.updateCluster { $0.status.pollRequestedAt = nil }
+      } else {
+        state.lookAtCluster()
+      }
+    }
     if state.site.spec.simulation == nil {
       // What an operation has done is looked at as soon as it has ended.
       let rests = state.operation.map { $0.status.phase.isFinal || $0.status.phase == .stopped } ?? true
       let done = rests ? state.tasks.values.compactMap(\.status.finishedAt).max() ?? .zero : .zero
-      if done > at || state.now.seconds(since: at) >= state.rules.idleLook { state.lookAtCluster() }
+      let hostChanged = standings.values.contains { $0.since.map { $0 > at } ?? false }
+      if done > at || hostChanged || state.now.seconds(since: at) >= state.rules.idleLook { state.lookAtCluster() }
       state.lookAgain(at: max(state.now, at).adding(seconds: state.rules.idleLook))
       return
     }
@@ -222,6 +219,7 @@ struct ClusterHealth {
     var changes = state.machines.values.flatMap { machine in
       [machine.status.joinedAt, standing(machine).since].compactMap { $0 }
     }
+    changes += (cluster.status.observed?.certificates ?? []).map(\.expiresAt).filter { $0 < state.now }
     let running = state.operation.map { !$0.status.phase.isFinal } ?? false
     // One that is under way looks by itself, at what its steps need.
     let stands = !running || state.operation?.status.phase == .stopped

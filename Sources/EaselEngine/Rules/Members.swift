@@ -12,16 +12,31 @@ extension DecisionState {
   /// It answers, and takes changes from this site.
   func isReachable(_ machine: Machine) -> Bool { platform.standing(of: machine, in: self).isReachable }
 
-  /// The member that tasks about other nodes run on: the first standing control plane that answers, other than `except`.
+  /// The member that tasks about other nodes run on, other than `except`: the first control plane whose API server was ready.
   func speaker(except: UID? = nil) -> Machine? {
-    let all = standingControlPlanes.filter { $0.uid != except }
-    return all.first(where: isReachable) ?? all.first
+    let all = servingControlPlanes.filter { $0.uid != except }
+    let reachable = all.filter(isReachable)
+    return reachable.first { probe(of: $0).map { $0.apiReady == true && $0.etcd == .serving } ?? false } ?? reachable
+      .first ?? all.first
   }
 
-  /// What a cluster can be asked through: joined control planes, those that answer first.
-  var speakers: [Machine] {
-    let all = orderedMachines.filter { $0.isControlPlane && $0.status.joinedAt != nil && !$0.status.leftEtcd }
-    return all.filter(isReachable) + all.filter { !isReachable($0) }
+  /// Without those whose etcd must join again.
+  var servingControlPlanes: [Machine] { standingControlPlanes.filter { $0.status.hasStaleEtcd != true } }
+
+  func probe(of machine: Machine) -> ClusterObservation.Probe? {
+    cluster?.status.observed?.probe(of: machine.spec.nodeName)
+  }
+
+  /// Nil unless the running operation is a repair.
+  var repair: Operation.Repair? { operation?.status.phase.isFinal == false ? operation?.spec.repair : nil }
+
+  /// A repair continues without the hosts that do not respond.
+  func isLeftOut(_ machine: Machine) -> Bool {
+    repair != nil && !isReachable(machine) && machine.status.hasStaleAddress != true
+  }
+
+  func isBeingReplaced(_ machine: Machine) -> Bool {
+    repair != nil && operation?.spec.verb == .replaceMachine && operation?.spec.subject?.uid == machine.uid
   }
 
   func pool(of machine: Machine) -> Cluster.Pool? { cluster?.spec.pools.first { $0.name == machine.spec.pool } }

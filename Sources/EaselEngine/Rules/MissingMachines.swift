@@ -17,7 +17,7 @@ extension DecisionState {
       + spec.pools.map { MissingMachines(role: .worker, pool: $0.name, count: $0.replicas) }
     return wanted.compactMap { group in
       let present = machines.values.count {
-        $0.spec.role == group.role && $0.spec.pool == group.pool && $0.status.phase != .deleting
+        $0.spec.role == group.role && $0.spec.pool == group.pool && $0.status.phase != .deleting && !isBeingReplaced($0)
       }
       return present < group.count
         ? MissingMachines(role: group.role, pool: group.pool, count: group.count - present) : nil
@@ -32,7 +32,8 @@ struct NewMachines {
 
   init(state: DecisionState) {
     self.state = state
-    names = Set(state.machines.values.map(\.name))
+    // A successor gets another name than the machine that it replaces.
+    names = Set(state.machines.values.map(\.name) + (state.repair?.retired ?? []).map(\.name))
   }
 
   /// - Parameter nodeName: the machine's own name where the platform has no other.

@@ -258,8 +258,9 @@ package struct SiteState: Sendable {
     }
     addOperations(of: cluster.uid, to: &snapshot)
     let missing = cluster.spec.machineCount - snapshot.machines.count
-    if missing > 0 {
-      for name in cluster.spec.controlPlane.hosts + cluster.spec.pools.flatMap(\.hosts) {
+    let replacements = snapshot.operations.flatMap { $0.spec.repair?.hosts ?? [] }
+    if missing > 0 || !replacements.isEmpty {
+      for name in replacements + cluster.spec.controlPlane.hosts + cluster.spec.pools.flatMap(\.hosts) {
         guard let host = hosts.first(named: name) else { continue }
         let uid = host.uid
         add(host, to: &snapshot)
@@ -267,7 +268,7 @@ package struct SiteState: Sendable {
         if let claim = claims[uid], claim.cluster != cluster.uid { snapshot.claims.append(claim) }
       }
       // A few more than needed: some may be named by another part of the spec, or be of another architecture.
-      for free in freeHosts.prefix(missing * 2 + 16) {
+      for free in freeHosts.prefix(max(0, missing) * 2 + 16) {
         snapshot.freeHosts.append(free.uid)
         snapshot.hosts[free.uid] = free
       }

@@ -8,7 +8,7 @@ extension Operation.Verb {
 extension Workflow {
   /// Drain, leave etcd, delete the node, clean the host.
   static let removeMachine = Workflow(
-    .removeMachine, changes: .definition, phase: { _ in .scaling },
+    .removeMachine, changes: .definition, phase: { _ in .scaling }, permanent: consequences,
     steps: [
       .markMachine,
       .drainMachine,

@@ -94,6 +94,7 @@ final class EngineRun {
     if site.spec.simulation != nil {
       return executor.isUnderWay && executor.now.seconds(since: loop.movedAt) < Self.settling
     }
+    if loop.state.clusters.contains(where: { $0.status.pollRequestedAt != nil }) { return true }
     if executor.now.seconds(since: startedAt) < Self.settling,
       loop.state.hosts.contains(where: { $0.status.agentVersion != nil && !loop.looked.contains($0.uid) })
         || loop.state.clusters.contains(where: { $0.status.observedAt.map { $0 < startedAt } ?? false })

@@ -1,5 +1,6 @@
 import EaselAgentProtocol
 import EaselEngine
+import EaselHosts
 import EaselModel
 import EaselPlans
 
@@ -101,17 +102,36 @@ final class HostExecutor {
       switch look {
       case .managedCluster: continue
       case .host(let uid): health[uid]?.hurry()
-      case .cluster(let uid, let via, let context, let hasAgent):
+      case .cluster(let request):
+        let uid = request.context.clusterUID
         if looks[uid] != nil, !isDone(uid) { continue }
-        let sessions = via.compactMap { self.sessions[$0] }
+        let poll = poll(request)
         let finished = Flag()
         lookEnds[uid] = finished
-        looks[uid] = Task { [inbox, fence] in
-          let seen = await ClusterLook.observe(through: sessions, context: context, hasAgent: hasAgent, fence: fence)
-          inbox.put(.cluster(seen), about: uid, source: "cluster")
+        looks[uid] = Task { [inbox] in
+          let start = Timestamp.wallClock()
+          let observed = await poll.run()
+          // Its facts are as old as its start. A slow poll must still count as recent, or nothing that waits for one would continue.
+          let time = max(start, Timestamp.wallClock().adding(seconds: -10))
           finished.raise()
+          inbox.put(.cluster(observed), about: uid, source: "cluster", observedAt: time)
         }
       }
+    }
+  }
+
+  private func poll(_ request: PollRequest) -> MemberPoll {
+    var (asked, inventories) = ([UID: HostSession](), [UID: Inventory]())
+    for target in request.targets {
+      (asked[target.host], inventories[target.host]) = (sessions[target.host], hosts[target.host]?.status.inventory)
+    }
+    return MemberPoll(request: request, inventories: inventories) { [asked, fence] target, plan in
+      guard let session = asked[target.host] else {
+        throw EaselError(.failed, "NoSuchHost", "the host is no longer in the site")
+      }
+      let report = try await session.client().query(plan, fence: fence)
+      if let failure = report.failure { throw EaselError(.failed, failure.code, failure.message) }
+      return report.outputs
     }
   }
 

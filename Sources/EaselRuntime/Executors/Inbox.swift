@@ -14,13 +14,14 @@ final class Inbox: Sendable {
 
   /// Numbers an observation and keeps it. Numbers grow over restarts too, because they follow the wall clock.
   func put(
-    _ value: ObservationValue, about object: UID, source: String, secrets: [ObservationWithSecrets.MintedSecret] = []
+    _ value: ObservationValue, about object: UID, source: String, observedAt: Timestamp? = nil,
+    secrets: [ObservationWithSecrets.MintedSecret] = []
   ) {
     let now = Timestamp.wallClock()
     state.withLock { state in
       state.sequence = max(state.sequence + 1, now.milliseconds)
       let observation = Observation(
-        object: object, source: source, sequence: state.sequence, observedAt: now, value: value)
+        object: object, source: source, sequence: state.sequence, observedAt: observedAt ?? now, value: value)
       // A newer word of the same source about the same object replaces one that nobody has taken, unless that one carries secrets.
       if secrets.isEmpty,
         let index = state.sightings.lastIndex(where: { $0.observation.object == object }),

@@ -110,7 +110,7 @@ struct TaskRun: Sendable {
   }
 
   /// A restored site can remember a cluster whose hosts have joined another one since.
-  private func requireMembership(_ client: AgentClient) async throws {
+  func requireMembership(_ client: AgentClient) async throws {
     guard let cluster = task.scope, let actual = try await client.inventory().ownerCluster, actual != cluster else {
       return
     }
@@ -120,8 +120,11 @@ struct TaskRun: Sendable {
   }
 
   /// Brings what the plan places into the host's content store, before the plan starts.
-  private func supply(_ plan: HostPlan, over client: AgentClient) async throws {
+  ///
+  /// - Parameter others: files that are not in the site's content.
+  func supply(_ plan: HostPlan, over client: AgentClient, with others: [ContentPush.File] = []) async throws {
     let files = try await plan.neededContent(by: client, fence: fence).map { reference in
+      if let file = others.first(where: { $0.reference == reference }) { return file }
       guard let path = try content.file(sha256: reference.sha256) else {
         throw EaselError(
           .failed, "ContentMissing", "the content folder does not list \(reference.name)",

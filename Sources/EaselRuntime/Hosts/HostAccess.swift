@@ -140,6 +140,13 @@ package struct HostAccess: Sendable {
     }
   }
 
+  package func inventory(of host: Host) async throws -> Inventory? {
+    let client = try client(for: host)
+    let observed = try await HostAccess.observe(client)
+    await client.close()
+    return observed.inventory
+  }
+
   /// One look at a host through its agent.
   static func observe(_ client: AgentClient) async throws -> HostObservation {
     let hello = try await client.hello()

@@ -10,11 +10,11 @@ import Glibc
 struct BackupFolder: Sendable {
   /// Below the state directory.
   static let name = "backups"
-  private static let files = ["etcd.db", "pki.tar"]
+  static let files = ["etcd.db", "pki.tar"]
 
   let directory: StateDirectory
 
-  private var folder: String { "\(directory.path)/\(Self.name)" }
+  var folder: String { "\(directory.path)/\(Self.name)" }
 
   /// Brings a backup here from the host that made it.
   ///

@@ -130,7 +130,12 @@ package final class LocalSiteAccess: SiteAccess {
       let epoch = try store.read { try $0.lease() }.epoch
       started.withLock { $0 = (.wallClock(), epoch) }
     }
-    let admitted = try ensuringEngineIfRefused { try admit(intents, sealing: values, as: actor, placing: placing) }
+    let admitted = try ensuringEngineIfRefused {
+      if intents.count == 1, case .run = intents[0] {
+        try directory.verifyBackup(of: intents[0], in: snapshot(), store: store)
+      }
+      return try admit(intents, sealing: values, as: actor, placing: placing)
+    }
     if admitted.isAwaited { _ = try ensureEngine(admitted.lease) }
     return admitted.submissions
   }

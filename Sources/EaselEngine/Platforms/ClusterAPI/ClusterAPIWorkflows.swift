@@ -1,8 +1,4 @@
-package import EaselModel
-
-extension Operation.Verb {
-  package static let replaceMachine = Operation.Verb("replace-machine")
-}
+internal import EaselModel
 
 /// What clusters go through whose machines Cluster API creates.
 extension ClusterAPIPlatform {
@@ -42,10 +38,7 @@ extension ClusterAPIPlatform {
   }
 
   static let replaceMachine = Workflow(
-    WorkflowCommand(
-      .replaceMachine, summary: "Delete a machine in controller mode, so that Cluster API creates another one",
-      subject: .machine, confirmation: .typedName,
-      action: WorkflowAction(label: "Replace", title: "Replace {1}", confirm: "Replace")),
+    .replaceMachine,
     phase: { _ in .scaling },
     permanent: { operation, _ in
       let machine = operation.spec.subject?.name ?? ""

@@ -28,7 +28,7 @@ struct HostChoice {
 
     for group in self.missing {
       var missing = group.count
-      for name in group.hosts(in: cluster.spec) where missing > 0 {
+      for name in (state.repair?.hosts ?? []) + group.hosts(in: cluster.spec) where missing > 0 {
         guard let host = byName[name] else {
           return .blocked(Block("UnknownHost", "there is no host \(name); add it first"))
         }

@@ -16,6 +16,19 @@ enum HostHealth {
     }
   }
 
+  /// A host is polled at once if a user waits for it, or if the cluster's poll disagrees with its phase.
+  static func pollDoubtfulHosts(_ state: DecisionState) {
+    guard let status = state.cluster?.status, state.watcher != nil else { return }
+    let isNew = status.observedAt != state.before.cluster?.status.observedAt
+    guard isNew || status.pollRequestedAt != nil else { return }
+    let failed = Set(status.observed?.probes?.lazy.filter { $0.error != nil }.map(\.node) ?? [])
+    for machine in state.joinedMachines {
+      guard let host = state.host(of: machine), host.status.phase == .ready else { continue }
+      let time = failed.contains(machine.spec.nodeName) ? status.observedAt : status.pollRequestedAt
+      if let time, host.status.lastSeen ?? .zero < time { state.decision.looks.append(.host(host.uid)) }
+    }
+  }
+
   /// The host's agent says from which site it takes changes. What another site has adopted is not ours to change, and we say so.
   static func checkSite(_ seen: HostObservation, of uid: UID, at time: Timestamp, in state: DecisionState) {
     guard let owner = seen.owner, let host = state.hosts[uid] else { return }
@@ -44,6 +57,7 @@ enum HostHealth {
   /// A host that carries a machine says whose member it is; a re-imaged one says nothing.
   static func checkOwner(_ seen: HostObservation, of uid: UID, at time: Timestamp, in state: DecisionState) {
     if state.cluster == nil { return checkFree(seen, of: uid, at: time, in: state) }
+    if state.hosts[uid]?.status.fence != nil { state.updateHost(uid) { $0.status.fence = nil } }
     if state.hosts[uid]?.status.leftover != nil {
       // What it held has become a cluster of this site.
       state.updateHost(uid) {
@@ -64,7 +78,7 @@ enum HostHealth {
     guard known?.status != .no else { return }
     let message =
       "host \(machine.host?.name ?? "?") no longer runs cluster \(machine.spec.cluster.name): it was reinstalled or "
-      + "restored; remove machine \(machine.name), then add the host to the cluster again"
+      + "restored; replace its machine: easel replace machine \(machine.name)"
     state.updateMachine(machine.uid) {
       $0.status.conditions.set("HostOwned", .no, reason: "HostReimaged", message: message, at: time)
       $0.status.phase = .failed
@@ -74,6 +88,9 @@ enum HostHealth {
 
   /// A free host should be nobody's member.
   private static func checkFree(_ seen: HostObservation, of uid: UID, at time: Timestamp, in state: DecisionState) {
+    if let fence = state.hosts[uid]?.status.fence, fence.cluster.uid != seen.ownerCluster {
+      state.updateHost(uid) { $0.status.fence = nil }
+    }
     guard let host = state.hosts[uid], host.status.cluster == nil, host.status.leftover != seen.ownerCluster else {
       return
     }
@@ -84,7 +101,10 @@ enum HostHealth {
       }
     }
     let message =
-      "host \(host.name) reports that it is a member of cluster \(owner), which this site does not manage on it: adopt that "
+      host.status.fence.map {
+        "host \(host.name) has the data of a former member of \($0.cluster.name); to use it: easel host reset \(host.name)"
+      }
+      ?? "host \(host.name) reports that it is a member of cluster \(owner), which this site does not manage on it: adopt that "
       + "cluster if it is still needed, or reset the host before you use it"
     state.updateHost(uid) {
       $0.status.leftover = owner

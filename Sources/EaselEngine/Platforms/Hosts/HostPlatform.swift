@@ -22,6 +22,7 @@ struct HostPlatform: Platform {
     }
     var standing = MachineStanding(isReachable: host.takesChanges)
     standing.isAway = host.status.absence?.covers(state.now) ?? false
+    standing.isStopped = state.probe(of: machine)?.hasStoppedService ?? false
     standing.since = host.status.conditions["Reachable"]?.since
     if host.belongsToAnotherSite { standing.otherOwner = host.status.conditions[Host.owned]?.message ?? "" }
     if machine.status.conditions["HostOwned"]?.status == .no {
@@ -36,15 +37,33 @@ struct HostPlatform: Platform {
         case "Starting": "host has just started"
         default: "host does not respond"
         }
+    } else if standing.isStopped {
+      standing.trouble = state.probe(of: machine)?.runtime == nil ? "kubelet does not run" : "containerd does not run"
     }
     return standing
   }
 
+  /// Workers and pods are left out while an ordinary operation runs, which polls often.
   func request(in state: DecisionState) -> ObservationRequest? {
-    let via = state.speakers
-    guard let cluster = state.cluster, let first = via.first, let context = state.context(on: first) else { return nil }
+    let members = state.joinedMachines.filter { !$0.status.leftEtcd }
+    let planes = members.filter(\.isControlPlane)
+    guard let cluster = state.cluster, let first = planes.first, let context = state.context(on: first) else {
+      return nil
+    }
+    let isRequested = cluster.status.pollRequestedAt != nil
+    let isQuiet = isRequested || state.operation?.status.phase.isMoving != true
+    let workers = isQuiet || state.repair != nil ? members.filter { !$0.isControlPlane } : []
+    // A host that is known to be down would delay every poll.
+    let asksAll = isRequested || !planes.contains { state.host(of: $0)?.status.phase == .ready }
+    let targets = (planes + workers).compactMap { machine in
+      state.host(of: machine).map { host in
+        let isAsked = host.status.phase != .notReady || isRequested || asksAll && machine.isControlPlane
+        return PollRequest.Target(
+          host: host.uid, member: state.member(machine), failure: isAsked ? nil : "\(host.name) does not respond")
+      }
+    }
     return .cluster(
-      cluster.uid, via: via.compactMap { $0.host?.uid }, context: context, hasAgent: cluster.status.agent != nil)
+      PollRequest(context: context, targets: targets, hasAgent: cluster.status.agent != nil, includesPods: isQuiet))
   }
 
   /// On a healthy control plane, another one than the subject where there is one.
@@ -64,7 +83,10 @@ struct HostPlatform: Platform {
   }
 
   func reconcile(_ state: DecisionState) {
-    if state.cluster != nil, !state.clusterDeleted { HostHealth.endStarts(state) }
+    guard state.cluster != nil else { return HostFence.reconcile(state) }
+    guard !state.clusterDeleted else { return }
+    HostHealth.endStarts(state)
+    HostHealth.pollDoubtfulHosts(state)
   }
 }
 

@@ -6,7 +6,9 @@ extension DecisionState {
   /// Where the endpoint's name points on a machine: a control plane that serves uses itself, all others the first that answers.
   func endpointAddress(for machine: Machine) -> String {
     if machine.isControlPlane, machine.status.joinedAt != nil { return machine.address }
-    if let speaker = speaker() { return speaker.address }
+    // Not the speaker, which changes whenever an API server restarts.
+    let serving = servingControlPlanes
+    if let first = serving.first(where: isReachable) ?? serving.first { return first.address }
     return orderedMachines.first(where: \.isControlPlane)?.address ?? machine.address
   }
 
@@ -18,7 +20,12 @@ extension DecisionState {
 
   /// Every other machine that is or becomes a member, sorted by node name.
   func others(than machine: Machine) -> [TaskContext.Member] {
-    machines.values.filter { $0.uid != machine.uid && $0.status.phase != .deleting }.map(member)
+    // A host that has not followed a move of the site cannot be a gateway.
+    let subnet = repair == nil ? nil : host(of: machine)?.subnet
+    return machines.values.filter { other in
+      let isBehind = subnet.map { IPAddress(other.address).map($0.contains) == false && isLeftOut(other) } ?? false
+      return other.uid != machine.uid && other.status.phase != .deleting && !isBehind
+    }.map(member)
       .sorted { $0.nodeName < $1.nodeName }
   }
 

@@ -1,4 +1,5 @@
 import EaselAgentProtocol
+import EaselContent
 import EaselHostPlan
 import EaselHosts
 import EaselModel
@@ -10,6 +11,24 @@ extension HostTask {
   static let backup = afterPlan(.backup) { run, result in
     run.log(["copy the backup \(result.backup) to the site"])
     result.backupBytes = Quoted(try await run.backups.take(result.backup, from: run.session.client(), fence: run.fence))
+  }
+
+  /// The decrypted files stay neither here nor in the host's content store.
+  static let stageSnapshot = HostTask(verb: .stageSnapshot) { run in
+    var input = try TaskDefinition.stageSnapshot.input(of: run.task)
+    let (backups, name) = (run.backups, input.backup)
+    defer { backups.removeDecrypted(name) }
+    let files = try await onOwnThread { try backups.decrypt(name) }
+    input.files = files.map {
+      SnapshotInput.File(name: $0.reference.name, sha256: $0.reference.sha256, size: $0.reference.size)
+    }
+    let client = try await run.session.client()
+    try await run.requireMembership(client)
+    let plan = try run.plan(.stageSnapshot, TaskValue(input))
+    try await run.supply(plan, over: client, with: files)
+    _ = try await run.send(plan, over: client)
+    _ = await run.prune(keeping: (try? [run.plan(.prepare, .empty)]) ?? [])
+    return Completion(outcome: DurableTask.Outcome())
   }
 
   static let upgradeKubelet = afterPlan(.upgradeKubelet) { run, result in

@@ -13,7 +13,9 @@ struct HostTask: Sendable {
   let verb: TaskVerb
   let perform: @Sendable (TaskRun) async throws -> Completion
 
-  private static let all: [HostTask] = [.adopt, .takeOver, .upgradeAgent, .dismiss, .backup, .upgradeKubelet, .reset]
+  private static let all: [HostTask] = [
+    .adopt, .takeOver, .upgradeAgent, .dismiss, .backup, .upgradeKubelet, .reset, .stageSnapshot,
+  ]
 
   static func of(_ verb: TaskVerb) -> HostTask {
     all.first { $0.verb == verb } ?? HostTask(verb: verb) { try await $0.runPlan() }

@@ -24,11 +24,7 @@ struct HostAdmission: PlatformAdmission {
   func prepare(_ verb: Operation.Verb, on cluster: Cluster, about machine: Machine?, _ rules: IntentRules) throws
     -> Cluster
   {
-    guard verb == .replaceMachine, let machine else { return cluster }
-    throw EaselError(
-      .refused, "NotApplicable",
-      "cluster \(cluster.name) is in agent mode, where \(machine.name) has a host of its own",
-      advice: "remove the machine, then scale the cluster: easel remove machine \(machine.name)")
+    cluster
   }
 
   var fallbackAdvice: String { "use kubectl" }

@@ -267,22 +267,10 @@ extension IntentRules {
   }
 
   /// Operations on a cluster that was somebody else's meanwhile have stopped or wait, and cannot go on: what they meant to change is
-  /// not so any more. They end with the tasks that were never answered.
+  /// not so any more.
   private func closeOpen(on cluster: UID) -> [Record] {
-    site.operations.filter { $0.spec.target.uid == cluster && !$0.status.phase.isFinal }.flatMap { operation in
-      var closed = operation
-      closed.status.phase = .aborted
-      closed.status.reason = "Adopted"
-      closed.status.message = "closed: the cluster had another owner meanwhile"
-      closed.status.finishedAt = now
-      let tasks = site.tasks.filter { $0.spec.operation?.uid == operation.uid && !$0.status.state.isFinal }.map {
-        task in
-        var task = task
-        task.status.state = .cancelled
-        task.status.finishedAt = now
-        return Record(task)
-      }
-      return tasks + [Record(closed)]
+    site.operations.filter { $0.spec.target.uid == cluster && !$0.status.phase.isFinal }.flatMap {
+      close($0, reason: "Adopted", message: "closed: the cluster had another owner meanwhile")
     }
   }
 }

@@ -15,7 +15,11 @@ extension IntentRules {
       if let claim, let cluster = site.clusters.first(claim.cluster) { try requireOwned(cluster) }
       try requireOwned(host)
     }
-    if action == .powerOn { try requirePowerButton(hosts) }
+    if action == .powerOn || action == .powerOff { try requirePowerButton(hosts, action) }
+    // After a failure there may be no API to wait for.
+    if action == .powerOff || action == .powerOn && first.status.absence?.isOff != true {
+      return try free(hosts, action, operationUID: operationUID)
+    }
     guard let claim = claims[0], action != .upgrade else { return try free(hosts, action, operationUID: operationUID) }
     if let index = claims.firstIndex(where: { $0?.cluster != claim.cluster }) {
       let other = hosts[index].status.cluster.map { "a member of \($0)" } ?? "free"
@@ -63,7 +67,7 @@ extension IntentRules {
       case .uncordon: .uncordonMachine
       case .drain: .drainMachine
       case .powerOn: .powerOnMachines
-      case .cordon, .reset, .upgrade: .cordonMachine
+      case .cordon, .reset, .upgrade, .powerOff: .cordonMachine
       }
     let operation = makeOperation(
       verb, action.rawValue, on: ObjectReference(cluster), subjects: machines.map { ObjectReference($0) },
@@ -110,6 +114,7 @@ extension IntentRules {
     case .reset: verb = .resetHost
     case .upgrade: verb = .upgradeHost
     case .powerOn: verb = .powerOnHost
+    case .powerOff: verb = .powerOffHost
     case .cordon, .uncordon, .drain:
       throw EaselError(
         .refused, "HostFree", "host \(host.name) is in no cluster, so it has no node",
@@ -117,7 +122,9 @@ extension IntentRules {
     }
     let reference = ObjectReference(host)
     try requireIdle(reference)
-    if action == .shutDown, host.status.absence?.isOff ?? false {
+    if action == .shutDown && host.status.absence?.isOff ?? false
+      || action == .powerOff && host.status.phase == .notReady
+    {
       return nothing(reference, action.rawValue, "host \(host.name) is already off")
     }
     if action != .powerOn { try requireAnswer(host, action) }
@@ -128,16 +135,22 @@ extension IntentRules {
       operation, "host-\(action.rawValue)", "\(Self.words(action)) host \(host.name)", writing: [Record(host)])
   }
 
-  private func requirePowerButton(_ hosts: [Host]) throws {
+  private func requirePowerButton(_ hosts: [Host], _ action: HostAction) throws {
     for host in hosts {
+      if host.spec.transport != .simulated, action == .powerOff {
+        throw EaselError(
+          .refused, "NoPowerButton", "Easel cuts the power only of simulated hosts, and \(host.name) is real",
+          advice: "to turn it off in order: easel host shutdown \(host.name)")
+      }
       if host.spec.transport != .simulated {
         throw EaselError(
           .refused, "NoPowerButton", "Easel cannot power on \(host.name)",
           advice: "use its power button or management controller; the site detects when it is back")
       }
-      if host.status.absence?.isOff != true {
-        throw EaselError(
-          .refused, "NotOff", "host \(host.name) was not shut down on request, so there is nothing to power on")
+      if action == .powerOn, host.status.absence?.isOff != true,
+        host.status.phase != .notReady || host.status.absence != nil
+      {
+        throw EaselError(.refused, "NotOff", "host \(host.name) is not off, so there is nothing to power on")
       }
     }
   }
@@ -155,6 +168,7 @@ extension IntentRules {
     switch action {
     case .shutDown: "shut down"
     case .powerOn: "power on"
+    case .powerOff: "cut the power of"
     case .upgrade: "upgrade the agent on"
     default: action.rawValue
     }

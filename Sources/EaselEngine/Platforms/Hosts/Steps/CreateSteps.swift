@@ -72,6 +72,7 @@ extension WorkflowStep {
         let old = state.operation?.spec.before?.pools.first { $0.name == pool.name }
         let isNew = machine.metadata.labels["easel.dev/operation"] == state.operation?.name
         if isNew || state.operation?.spec.verb == .createCluster { return described }
+        if state.operation?.spec.verb == .restoreCluster { return described && !state.isLeftOut(machine) }
         guard let old else { return described }
         return old.labels != pool.labels || old.taints != pool.taints
       }.map { Item.machine($0) }
@@ -96,7 +97,9 @@ extension WorkflowStep {
 extension DecisionState {
   /// Machines that have not joined, those that are still to be given hosts included.
   func lacking(_ role: Machine.Role) -> Int {
-    let staying = machines.values.filter { $0.spec.role == role && $0.status.phase != .deleting }
+    let staying = machines.values.filter {
+      $0.spec.role == role && $0.status.phase != .deleting && !isBeingReplaced($0)
+    }
     let planes = cluster?.spec.controlPlane.replicas ?? 0
     let wanted = role == .controlPlane ? planes : (cluster?.spec.machineCount ?? 0) - planes
     return staying.count { $0.status.joinedAt == nil } + max(0, wanted - staying.count)

@@ -66,13 +66,18 @@ extension Stage {
 
   static let connect = Stage(
     name: "connect", title: "updating the routes to the members",
-    skip: .item("the host has no routes to new members until the next change"),
+    skip: .item("the host has no routes to new members until the next change or repair"),
     isDone: { state, item in
       guard let machine = state[item], machine.status.joinedAt != nil else { return true }
       return machine.status.connectedDigest == state.memberDigest(for: machine)
+        || state.isLeftOut(machine) && machine.status.connectedDigest == nil && !state.hasOpenTask(item, "connect")
     },
-    gate: { state, item in state.hostGate(item, needsOperator: true) },
-    act: { state, item in state.onOwnHost(.connect, item) })
+    gate: { state, item in state[item].map(state.isLeftOut) == true ? nil : state.hostGate(item, needsOperator: true) },
+    act: { state, item in
+      guard state[item].map(state.isLeftOut) == true else { return state.onOwnHost(.connect, item) }
+      state.forgetRoutes(item)
+      return .done
+    }, onSkip: { state, item in state.forgetRoutes(item) })
 
   static let describe = Stage(
     name: "describe", title: "setting labels and taints",
@@ -85,6 +90,15 @@ extension DecisionState {
 
   func onOwnHost(_ task: TaskDefinition<NoInput, some TaskData>, _ item: Item) -> Act {
     self[item].map { request(task, on: $0) } ?? .done
+  }
+
+  func hasOpenTask(_ item: Item, _ stage: String) -> Bool {
+    attempts(item: item.name, stage: stage).contains { !$0.status.state.isFinal }
+  }
+
+  /// A diagnosis then reports that the machine's routes are outdated.
+  fileprivate func forgetRoutes(_ item: Item) {
+    if let uid = item.machine { updateMachine(uid) { $0.status.connectedDigest = nil } }
   }
 
   func fromSpeaker(_ task: TaskDefinition<NodeInput, some TaskData>, _ item: Item) -> Act {

@@ -46,8 +46,9 @@ extension Stage {
 }
 
 extension DecisionState {
-  /// The operator has left the machine out of the running operation.
+  /// The operator, or a repair, has left the machine out of the running operation.
   func isSkipped(_ machine: Machine) -> Bool {
+    if isLeftOut(machine) { return true }
     guard let operation, !operation.spec.controls.isEmpty else { return false }
     return operation.status.steps.contains { step in
       step.items.contains { $0.name == machine.name && $0.state == .skipped }

@@ -35,10 +35,14 @@ extension Stage {
     skip: .stage("its pods are not evicted first; they stop when the host is reset"),
     isDone: { state, machine in
       machine.status.drained || machine.status.joinedAt == nil || machine.status.nodeDeleted
-        || state.isOnlyNode(machine)
+        || state.isOnlyNode(machine) || state.cannotEvict(from: machine)
     },
     // Nothing is moved off a machine that may not leave.
-    gate: { state, machine in state.mayRemoveMember(machine) },
+    gate: { state, machine in
+      if let block = state.mayRemoveMember(machine) { return block }
+      return state.observation(after: state.operation?.status.startedAt ?? .zero) == nil
+        ? .waiting("checking the node first") : nil
+    },
     act: { state, machine in
       // A drain cordons first: what we cordon here is ours to undo if the machine stays after all.
       let cordoned = state.cluster?.status.observed?.nodes.contains {
@@ -73,23 +77,19 @@ extension Stage {
   static let reset = leaving(
     "reset", "resetting the host",
     skip: .stage(
-      "the host becomes free but keeps the cluster's data; if it comes back, its old kubelet and "
-        + "etcd start again, so wipe or reinstall it before you use it"),
+      "the host becomes free but keeps the cluster's data; if it comes back, Easel stops its old member"),
     isDone: { state, machine in machine.status.hostReset || state.neverStarted(machine) },
     gate: { state, machine in
-      guard let host = state.host(of: machine), host.status.phase != .ready else { return nil }
+      guard let host = state.host(of: machine), host.status.phase != .ready, state.repair == nil else { return nil }
       return Block(
         "HostUnreachable", "host \(host.name) does not respond, so it cannot be reset: retry when it is back",
         needsOperator: true)
     },
-    act: { state, machine in state.request(.reset, on: machine) },
-    onSkip: { state, machine in
-      state.updateMachine(machine.uid) { $0.status.hostReset = true }
-      state.event(
-        .warning, "ResetSkipped",
-        "host \(machine.host?.name ?? "?") was released without a reset: wipe it before it comes back",
-        about: ObjectReference(machine))
-    })
+    act: { state, machine in
+      guard state.host(of: machine)?.status.phase != .ready else { return state.request(.reset, on: machine) }
+      state.releaseWithoutReset(machine)
+      return .done
+    }, onSkip: { state, machine in state.releaseWithoutReset(machine) })
 
   static let release = leaving(
     "release", "releasing the host",
@@ -106,6 +106,27 @@ extension DecisionState {
   func neverStarted(_ machine: Machine) -> Bool {
     machine.status.joinedAt == nil && machine.status.preparedVersion == nil
       && ["prepare", "initialize", "join"].allSatisfy { attempts(item: machine.name, stage: $0).isEmpty }
+  }
+
+  fileprivate func releaseWithoutReset(_ machine: Machine) {
+    guard let host = machine.host else { return }
+    updateMachine(machine.uid) { $0.status.hostReset = true }
+    updateHost(host.uid) { $0.status.fence = Host.Fence(cluster: machine.spec.cluster) }
+    event(
+      .warning, "ResetSkipped", "host \(host.name) was released without a reset: it is stopped when it comes back",
+      about: ObjectReference(machine))
+  }
+
+  /// Without a kubelet, evicted pods never end: a drain would only wait for its timeout. They go when the node is deleted.
+  fileprivate func cannotEvict(from machine: Machine) -> Bool {
+    guard attempts(item: machine.name, stage: "drain").allSatisfy(\.status.state.isFinal) else { return false }
+    if host(of: machine)?.isDown == true || machine.status.conditions["HostOwned"]?.status == .no { return true }
+    guard let status = cluster?.status, status.observedAt ?? .zero > operation?.status.startedAt ?? .zero else {
+      return false
+    }
+    if let probe = probe(of: machine), probe.hasStoppedService { return true }
+    return status.observed?.nodes.contains { $0.name == machine.spec.nodeName && !$0.ready && $0.observedAt == nil }
+      ?? false
   }
 
   /// A node whose pods could go nowhere: draining it would wait for nothing.

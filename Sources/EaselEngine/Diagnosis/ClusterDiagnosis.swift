@@ -1,0 +1,232 @@
+internal import EaselModel
+
+/// The findings about a cluster: those of its members, merged where they have one cause, and those of the whole.
+struct ClusterDiagnosis {
+  let cluster: Cluster
+  let machines: [Machine]
+  let site: SiteSnapshot
+
+  private var name: String { cluster.name }
+
+  var findings: [Finding] {
+    guard cluster.status.initializedAt != nil else { return conditions }
+    let time = site.observedAt(cluster)
+    guard let observed = cluster.status.observed, !site.isStale(time) else {
+      return [
+        Finding(
+          cause: .notObserved, summary: "its current state is unknown",
+          evidence: [time.map { "it was last observed at \($0)" } ?? "it was never observed"],
+          since: time, remedies: [Remedy("easel engine --until-idle", "observes it")])
+      ]
+    }
+    guard cluster.spec.has(.hosts), cluster.status.conditions[Host.owned]?.status != .no else { return conditions }
+    let members = members(observed)
+    var found = merge(members.compactMap { member in member.primary.map { (member, $0) } }, of: members, observed)
+    found +=
+      [certificates(observed), alarm(members, observed)].compactMap(\.self) + clocks(members)
+      + members.compactMap(\.routes)
+    // Pods fail for any of the causes above.
+    if found.allSatisfy({ $0.cause == .clockSkew || $0.severity == .notice }), let dns = dns(observed) {
+      found.append(dns)
+    }
+    found += (observed.failedPulls ?? []).map(pull)
+    let since = cluster.status.conditions["Ready"].flatMap { $0.status == .yes ? nil : $0.since }
+    for index in found.indices where found[index].since == nil { found[index].since = since }
+    return found.contains { $0.severity != .notice }
+      ? found + conditions.filter { $0.summary.hasPrefix("AddOns") } : found + conditions
+  }
+
+  private func members(_ observed: ClusterObservation) -> [MemberDiagnosis] {
+    let nodes = Dictionary(observed.nodes.map { ($0.name, $0) }) { first, _ in first }
+    let probes = Dictionary((observed.probes ?? []).map { ($0.node, $0) }) { first, _ in first }
+    let expired = Set(observed.certificates.filter { $0.expiresAt <= site.now }.map(\.node))
+    return machines.filter { $0.status.joinedAt != nil && $0.status.phase != .deleting }
+      .sorted { NaturalOrder.precedes($0.name, $1.name) }.compactMap { machine in
+        guard let host = machine.host.flatMap({ site.hosts.first($0.uid) }) else { return nil }
+        let node = machine.spec.nodeName
+        return MemberDiagnosis(
+          machine: machine, own: HostDiagnosis(host: host, now: site.now), cluster: cluster, observed: observed,
+          node: nodes[node],
+          probe: probes[node], hasExpiredCertificate: expired.contains(node),
+          isSimulated: site.site.spec.simulation != nil)
+      }
+  }
+
+  // MARK: Quorum
+
+  /// Control planes that are lost become one finding if the others cannot have a quorum, even when they are repaired.
+  private func merge(
+    _ found: [(MemberDiagnosis, Finding)], of members: [MemberDiagnosis], _ observed: ClusterObservation
+  ) -> [Finding] {
+    guard observed.hasQuorum != true else { return found.map(\.1) }
+    let planes = members.filter(\.machine.isControlPlane)
+    let failed = found.filter(\.0.machine.isControlPlane).map(\.1)
+    let lost = failed.filter { [.hostDown, .hostReinstalled, .memberDamaged].contains($0.cause) }
+    let isBeyondRepair = planes.count - lost.count <= planes.count / 2
+    let isUnexplained =
+      observed.hasQuorum == false && failed.count == lost.count && !planes.contains(where: \.hasExpiredCertificate)
+    guard isBeyondRepair || isUnexplained else {
+      return found.map { member, finding in
+        var finding = finding
+        if member.machine.isControlPlane, finding.severity == .warning { finding.severity = .critical }
+        return finding
+      }
+    }
+    let hosts = Set(lost.flatMap(\.hosts))
+    return [quorumLost(lost, planes)] + found.map(\.1).filter { hosts.isDisjoint(with: $0.hosts) }
+  }
+
+  private func quorumLost(_ lost: [Finding], _ planes: [MemberDiagnosis]) -> Finding {
+    let names = lost.flatMap(\.hosts)
+    let list = names.joined(separator: ", ")
+    let down = lost.filter { $0.cause == .hostDown }.flatMap(\.hosts)
+    let ifDead =
+      down.isEmpty
+      ? ""
+      : "if \(down.joined(separator: ", ")) cannot be switched on or reached under a new address (easel host set): "
+    let leaderless = planes.filter { $0.probe?.etcd == .noLeader }.map(\.own.host.name)
+    let hasData = lost.count < planes.count || planes.contains { $0.machine.status.hasStaleEtcd == true }
+    var finding = Finding(
+      cause: .quorumLost, severity: .critical,
+      summary: names.isEmpty ? "quorum is lost: etcd has no leader" : "quorum is lost without \(list)",
+      evidence: lost.flatMap { finding in [finding.summary] + finding.evidence.prefix(2).map { "  \($0)" } }
+        + leaderless.map { "etcd runs on \($0), but has no leader" }, hosts: planes.map(\.own.host.name),
+      since: lost.compactMap(\.since).max(),
+      remedies: [])
+    if names.isEmpty { finding.evidence.append("no member has failed: check the network between them, port 2380") }
+    if hasData {
+      finding.remedies.append(
+        Remedy(.recoverCluster, on: name, ifDead + "starts etcd over from the survivor with the newest data"))
+    }
+    finding.remedies.append(Remedy(.restoreCluster, on: name, ifDead + "restores the newest backup"))
+    finding.remedies += down.prefix(1).map(Remedy.powerOn)
+    let hasBackup = site.objects[Backup.self].contains {
+      $0.belongs(to: cluster) && (try? $0.requireSuitable(for: cluster, in: site)) != nil
+    }
+    finding.remedies.append(
+      hasBackup
+        ? Remedy("easel host add NAME", ifDead + "adds a host to restore on; then: easel restore cluster \(name)")
+        : Remedy(
+          "easel diagnose \(name)",
+          "the site has no backup to restore: bring \(list) back with the data, then check again"))
+    // Without a survivor nobody can tell whether there is a quorum.
+    if planes.count == 1, let only = lost.first {
+      (finding.cause, finding.summary, finding.evidence) = (
+        only.cause, only.summary, only.evidence + ["it is the only control plane"]
+      )
+    } else if down.count == planes.count {
+      (finding.cause, finding.summary) = (.hostDown, "no control plane responds")
+    }
+    return finding
+  }
+
+  // MARK: The whole cluster
+
+  private func certificates(_ observed: ClusterObservation) -> Finding? {
+    let expired = observed.certificates.filter { $0.expiresAt <= site.now }
+    guard let first = expired.min(by: { $0.expiresAt < $1.expiresAt }) else { return nil }
+    let byNode = Dictionary(grouping: expired, by: \.node).sorted { $0.key < $1.key }
+    let isAuthority = expired.contains { $0.name == "ca" || $0.name.hasSuffix("-ca") }
+    return Finding(
+      cause: .certificatesExpired, severity: .critical,
+      summary: "certificates have expired on \(byNode.count == 1 ? first.node : "\(byNode.count) nodes")",
+      evidence: byNode.prefix(7).map { node, list in
+        "\(node): \(list.map(\.name).joined(separator: ", ")); since \(list.map(\.expiresAt).min() ?? first.expiresAt)"
+      },
+      hosts: hosts(of: Set(byNode.map(\.key))), since: first.expiresAt,
+      remedies: [
+        isAuthority
+          ? Remedy(
+            "easel create cluster NAME",
+            "a certificate authority has expired, which Easel cannot renew: move the workloads to a new cluster")
+          : Remedy(.renewCertificates, on: name, "issues new ones for control planes and kubelets")
+      ])
+  }
+
+  private func alarm(_ members: [MemberDiagnosis], _ observed: ClusterObservation) -> Finding? {
+    guard let alarm = observed.alarms.first else { return nil }
+    let raised = observed.etcd.filter { $0.alarms?.contains(alarm) == true }
+    let isFull = alarm == "NOSPACE"
+    let machines = members.filter {
+      isFull ? $0.probe?.etcd == .serving : raised.map(\.name).contains($0.machine.spec.nodeName)
+    }.map(\.machine.name)
+    let canRepair = isFull || raised.count <= (observed.etcd.count - 1) / 2
+    let advice =
+      isFull ? "compacts and defragments etcd, then clears the alarm" : "replaces the member's data from the others"
+    return Finding(
+      cause: isFull ? .etcdNoSpace : .etcdCorrupt, severity: .critical,
+      summary: isFull ? "etcd is full (NOSPACE) and refuses writes" : "etcd reports corrupt data (\(alarm))",
+      evidence: raised.map { "\($0.name) has the alarm \(alarm); its database has \($0.databaseBytes >> 10) KiB" },
+      hosts: hosts(of: Set(raised.map(\.name))),
+      remedies: [
+        canRepair
+          ? Remedy(.repairCluster, on: name, advice) : Remedy(.restoreCluster, on: name, "restores the newest backup")
+      ],
+      fixes: canRepair ? [(isFull ? .defragment : .rejoinEtcd, machines)] : [])
+  }
+
+  /// If all members agree with one another, it is this machine's clock that is wrong.
+  private func clocks(_ members: [MemberDiagnosis]) -> [Finding] {
+    let skews = members.compactMap(\.own.skew)
+    guard skews.count == members.count, skews.count > 1, let least = skews.min(), let most = skews.max(),
+      most - least < 5
+    else {
+      return members.compactMap(\.own.clock)
+    }
+    let seconds = Int(least.rounded())
+    return [
+      Finding(
+        cause: .clockSkew,
+        summary: "this machine's clock is \(abs(least).asDuration) \(least > 0 ? "behind" : "ahead")",
+        evidence: ["the clocks of all \(members.count) members agree with one another"],
+        hosts: members.map(\.own.host.name),
+        remedies: [
+          Remedy(
+            "sudo date -s '\(seconds > 0 ? "+" : "")\(seconds) seconds'",
+            "sets it to theirs; then turn on time synchronisation here")
+        ])
+    ]
+  }
+
+  private func dns(_ observed: ClusterObservation) -> Finding? {
+    guard let problem = observed.dns?.problem else { return nil }
+    return Finding(
+      cause: .dnsDown, summary: "cluster DNS is down", evidence: ["no pod of CoreDNS is ready", problem],
+      since: cluster.status.conditions["DNSReady"]?.since,
+      remedies: [Remedy(.repairCluster, on: name, "restarts CoreDNS, or shows its log if it still fails")],
+      fixes: [(.restartDNS, [name])])
+  }
+
+  private func pull(_ pull: ClusterObservation.FailedPull) -> Finding {
+    Finding(
+      cause: .imagePull, summary: "cannot pull \(pull.image.split(separator: "/").last ?? "")",
+      evidence: ["pod \(pull.pod) on \(pull.node) is waiting for \(pull.image)", pull.message],
+      hosts: hosts(of: [pull.node]),
+      remedies: [
+        Remedy(
+          "easel content pull --image \(pull.image.shellWord)",
+          "if the name is right: brings the image into the site's content")
+      ])
+  }
+
+  /// What no rule above explains, and all that is known of a cluster without hosts.
+  private var conditions: [Finding] {
+    let status = cluster.status
+    let shown = [
+      "APIServing", "EtcdQuorum", "MembersConsistent", "ControlPlaneReady", "WorkersReady", "AddOnsReady", Host.owned,
+    ]
+    let objects = cluster.spec.has(.clusterAPI) ? " --objects" : ""
+    return shown.compactMap { status.conditions[$0] }.filter {
+      ($0.status == .no || $0.reason == "NotObserved") && $0.reason != Condition.awayOnRequest
+    }.map {
+      Finding(
+        cause: .condition, summary: "\($0.type) is \($0.status.rawValue)",
+        evidence: [$0.message.isEmpty ? $0.reason : $0.message], since: $0.since,
+        remedies: [Remedy("easel describe cluster \(name)\(objects)", "shows the details")])
+    }
+  }
+
+  private func hosts(of nodes: Set<String>) -> [String] {
+    machines.filter { nodes.contains($0.spec.nodeName) }.compactMap(\.host?.name).sorted(by: NaturalOrder.precedes)
+  }
+}

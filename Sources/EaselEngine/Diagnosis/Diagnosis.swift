@@ -1,0 +1,90 @@
+package import EaselModel
+
+/// What is wrong with a cluster or a host, and what repairs it. A function of a snapshot: it asks no host.
+package struct Diagnosis: Encodable, Sendable {
+  package struct Entry: Encodable, Sendable {
+    package let cause: Finding.Cause
+    package let severity: Finding.Severity
+    package let summary: String
+    package let hosts: [String]
+    package let since: Timestamp?
+    package let evidence: [String]
+    package let command: String
+    package let advice: String
+    /// What the command submits; nil if it is not a single change of Easel's.
+    package let intent: Intent?
+
+    private enum CodingKeys: CodingKey { case cause, severity, summary, hosts, since, evidence, command, advice }
+  }
+
+  package let kind = "Diagnosis"
+  /// One of them is set; both for a member.
+  package let cluster: String?
+  package let host: String?
+  package let simulated: Bool
+  package let observedAt: Timestamp?
+  /// The operation that is changing the cluster, which can explain findings.
+  package let operation: String?
+  package let healthy: Bool
+  /// The most severe first.
+  package let findings: [Entry]
+
+  package init(of cluster: Cluster, in site: SiteSnapshot) {
+    self.init(cluster, nil, Self.findings(of: cluster, in: site), site)
+  }
+
+  package init(of host: Host, in site: SiteSnapshot) {
+    guard let cluster = host.status.cluster.flatMap({ site.clusters.first(named: $0) }) else {
+      self.init(nil, host, HostDiagnosis(host: site.current(host), now: site.now).freeHostFindings, site)
+      return
+    }
+    self.init(
+      cluster, host,
+      Self.findings(of: cluster, in: site).filter { $0.hosts.contains(host.name) || $0.cause == .notObserved }, site)
+  }
+
+  private init(_ cluster: Cluster?, _ host: Host?, _ found: [Finding], _ site: SiteSnapshot) {
+    (self.cluster, self.host, simulated) = (cluster?.name, host?.name, site.site.spec.simulation != nil)
+    observedAt = cluster.map(site.observedAt) ?? host.flatMap(site.lastSeen)
+    let open = site.operations.first { $0.spec.target.uid == cluster?.uid && !$0.status.phase.isFinal }
+    (operation, healthy) = (open?.name, found.isEmpty)
+    findings = found.map { finding in
+      let remedy = Self.remedy(for: finding, in: site, during: open)
+      return Entry(
+        cause: finding.cause, severity: finding.severity, summary: finding.summary, hosts: finding.hosts,
+        since: finding.since,
+        evidence: finding.evidence, command: remedy.command, advice: remedy.advice, intent: remedy.intent)
+    }
+  }
+
+  private static func findings(of cluster: Cluster, in site: SiteSnapshot) -> [Finding] {
+    findings(of: cluster, machines: site.machines.filter { $0.spec.cluster.uid == cluster.uid }, in: site)
+  }
+
+  /// Without their remedies, which are costly to check. The most severe first.
+  package static func findings(of cluster: Cluster, machines: [Machine], in site: SiteSnapshot) -> [Finding] {
+    let found = ClusterDiagnosis(cluster: cluster, machines: machines, site: site).findings
+    return Finding.Severity.allCases.flatMap { severity in found.filter { $0.severity == severity } }
+  }
+
+  /// Whether a host that responds has a problem that no condition of its cluster shows.
+  package static func hasProblem(_ host: Host) -> Bool { HostDiagnosis.hasProblem(host) }
+
+  /// Admission is asked, so that the advised command works in this very situation.
+  private static func remedy(for finding: Finding, in site: SiteSnapshot, during open: Operation?) -> Remedy {
+    func isAdmitted(_ intent: Intent, _ site: SiteSnapshot) -> Bool {
+      (try? Admission.admit(intent, as: Actor(name: ""), in: site, now: site.now, newUID: { "diagnosis" })) != nil
+    }
+    var idle = site
+    if let open { idle.operations.remove(open.uid) }
+    for remedy in finding.remedies {
+      guard let intent = remedy.intent, !isAdmitted(intent, site) else { return remedy }
+      guard let open, isAdmitted(intent, idle) else { continue }
+      return open.status.phase.isMoving
+        ? Remedy(
+          "easel logs \(open.name) -f", "wait for this operation; if the problem remains after it: \(remedy.command)")
+        : Remedy("easel abort \(open.name) --wait && \(remedy.command)", remedy.advice)
+    }
+    return Remedy("easel events", "no command repairs this now: repair the other findings first")
+  }
+}

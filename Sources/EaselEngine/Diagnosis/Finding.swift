@@ -1,0 +1,75 @@
+package import EaselModel
+
+/// One cause of trouble, with the symptoms that it explains as its evidence.
+package struct Finding: Sendable {
+  package enum Cause: String, Encodable, Sendable, CaseIterable {
+    case hostDown = "HostDown"
+    case hostShutDown = "HostShutDown"
+    case hostStarting = "HostStarting"
+    case hostReinstalled = "HostReinstalled"
+    case noAccess = "NoAccess"
+    case addressChanged = "AddressChanged"
+    case formerMember = "FormerMember"
+    case memberDamaged = "MemberDamaged"
+    case quorumLost = "QuorumLost"
+    case etcdNoSpace = "EtcdNoSpace"
+    case etcdCorrupt = "EtcdCorrupt"
+    case certificatesExpired = "CertificatesExpired"
+    case diskFull = "DiskFull"
+    case clockSkew = "ClockSkew"
+    case routesMissing = "RoutesMissing"
+    case dnsDown = "DNSDown"
+    case imagePull = "ImagePull"
+    case kubeletStopped = "KubeletStopped"
+    case runtimeStopped = "RuntimeStopped"
+    case apiServerDown = "APIServerDown"
+    case nodeNotReady = "NodeNotReady"
+    case notObserved = "NotObserved"
+    /// A condition of the cluster that no other cause explains.
+    case condition = "Condition"
+  }
+
+  package enum Severity: String, Encodable, Sendable, Comparable, CaseIterable {
+    case critical, warning, notice
+
+    package static func < (a: Severity, b: Severity) -> Bool {
+      allCases.firstIndex(of: a) ?? 0 < allCases.firstIndex(of: b) ?? 0
+    }
+  }
+
+  package var cause: Cause
+  package var severity = Severity.warning
+  /// Short enough for a row of the overview.
+  package var summary: String
+  package var evidence: [String]
+  /// The hosts that it is about.
+  package var hosts: [String] = []
+  package var since: Timestamp?
+  /// In order of preference. The first one that admission accepts is advised.
+  var remedies: [Remedy]
+  /// What `easel repair cluster` does about it, and to which machines.
+  var fixes: [(fix: Operation.Repair.Fix, names: [String])] = []
+}
+
+/// What repairs a finding.
+package struct Remedy: Sendable {
+  package var command: String
+  /// What the command does, or when to use it.
+  package var advice: String
+  /// Nil if the command is not a change of Easel's.
+  package var intent: Intent?
+
+  init(_ command: String, _ advice: String, intent: Intent? = nil) {
+    (self.command, self.advice, self.intent) = (command, advice, intent)
+  }
+
+  init(_ verb: Operation.Verb, on cluster: String, machine: String? = nil, _ advice: String) {
+    let path = WorkflowCommand.of(verb)?.path.joined(separator: " ") ?? verb.words
+    self.init("easel \(path) \(machine ?? cluster)", advice, intent: .run(verb, cluster: cluster, machine: machine))
+  }
+
+  /// Only for a simulated host; admission refuses it for others.
+  static func powerOn(_ host: String) -> Remedy {
+    Remedy("easel host power-on \(host)", "powers the simulated host on", intent: .host(.powerOn, names: [host]))
+  }
+}

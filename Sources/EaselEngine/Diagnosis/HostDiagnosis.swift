@@ -1,0 +1,163 @@
+internal import EaselModel
+
+/// The findings that a host's own status shows, whether it is a member or not.
+struct HostDiagnosis {
+  /// What joining a cluster tolerates.
+  private static let maximumSkewSeconds = 5.0
+
+  let host: Host
+  let now: Timestamp
+
+  static func hasProblem(_ host: Host) -> Bool {
+    let diagnosis = HostDiagnosis(host: host, now: .zero)
+    return diagnosis.skew != nil || diagnosis.lacksAddress
+  }
+
+  var freeHostFindings: [Finding] {
+    if host.status.phase == .unknown {
+      return [
+        Finding(
+          cause: .notObserved, summary: "\(host.name) has not been observed", evidence: [], hosts: [host.name],
+          remedies: [Remedy("easel engine --until-idle", "observes all hosts")])
+      ]
+    }
+    if let away { return [away] }
+    if host.status.phase == .notReady {
+      let remove = Remedy(
+        "easel host remove \(host.name) --force", "if it cannot be switched on again",
+        intent: .removeHost(name: host.name, force: true))
+      return [silence(remedies: [.powerOn(host.name), remove])]
+    }
+    let disks = (host.status.inventory?.disks ?? []).filter { $0.mountPoint == "/" || $0.mountPoint.hasPrefix("/var") }
+      .map { ClusterObservation.Filesystem(path: $0.mountPoint, totalBytes: $0.totalBytes, freeBytes: $0.freeBytes) }
+      .filter(\.isFull)
+    let largest = Remedy(onHost("du -xhd 2 \(disks.first?.path ?? "/")"), "shows what fills it")
+    return [
+      changedAddress(from: host.spec.address), formerMember, disks.isEmpty ? nil : fullDisk(disks, remedy: largest),
+      clock,
+    ].compactMap(\.self)
+  }
+
+  /// Off or rebooting on request.
+  var away: Finding? {
+    guard let absence = host.status.absence, absence.covers(now) else { return nil }
+    let wait = Remedy(
+      "easel diagnose \(host.name)", absence.isOff ? "switch the host on, then check again" : "check again in a minute")
+    return Finding(
+      cause: absence.isOff ? .hostShutDown : .hostStarting, severity: .notice,
+      summary: absence.isOff ? "\(host.name) is shut down" : "\(host.name) is restarting", evidence: [absence.message],
+      hosts: [host.name],
+      since: absence.since, remedies: [.powerOn(host.name), wait])
+  }
+
+  /// - Parameter remedies: for a host that is dead.
+  func silence(remedies: [Remedy]) -> Finding {
+    let reachable = host.status.conditions["Reachable"]
+    var finding = Finding(
+      cause: .hostDown, summary: "\(host.name) does not respond",
+      evidence: [reachable?.message, host.status.lastSeen.map { "it last responded at \($0)" }].compactMap(\.self),
+      hosts: [host.name],
+      since: reachable?.since, remedies: remedies)
+    let access: Remedy
+    switch reachable?.reason ?? "" {
+    case "HostKeyChanged", "HostKeyUnknown":
+      access = Remedy("easel host trust \(host.name)", "if it was reinstalled: confirms its new key")
+    case "AgentMissing": access = Remedy("easel adopt host \(host.name)", "installs the agent again")
+    case "RunnerNotRunning": access = Remedy(onHost("systemctl restart easel-agent"), "starts the agent")
+    case let reason where DurableTask.Failure.credentialCodes.contains(reason):
+      access = Remedy(
+        "easel host key install \(host.name)",
+        "from a session that can log in there: lets the site log in with its own key")
+    default: return finding
+    }
+    (finding.cause, finding.summary, finding.remedies) = (.noAccess, "Easel has no access to \(host.name)", [access])
+    return finding
+  }
+
+  private var addresses: [String] {
+    (host.status.inventory?.interfaces ?? []).filter { $0.name != "lo" && $0.name != "cni0" }.flatMap(\.addresses)
+      .filter { !$0.contains(":") }.map { String($0.prefix { $0 != "/" }) }
+  }
+
+  /// A host that ssh reaches by its address may be behind NAT instead.
+  private var lacksAddress: Bool {
+    guard host.spec.transport == .local || host.spec.sshHost != nil, host.status.phase == .ready else { return false }
+    return !addresses.isEmpty && !addresses.contains(host.spec.address) && !host.spec.address.contains(":")
+  }
+
+  /// - Parameter configured: the address that its cluster uses.
+  func changedAddress(from configured: String, isPending: Bool = false) -> Finding? {
+    let isSet = isPending || configured != host.spec.address
+    guard isSet || lacksAddress, let address = isSet ? host.spec.address : addresses.first else { return nil }
+    var spec = host.spec
+    spec.address = address
+    return Finding(
+      cause: .addressChanged, summary: "\(host.name) has another address",
+      evidence: [
+        isSet
+          ? "the site has its new address \(address), but its cluster does not use it yet"
+          : "it has \(addresses.joined(separator: ", ")), but not \(configured)"
+      ], hosts: [host.name],
+      remedies: [
+        Remedy(
+          "easel host set \(host.name) --address \(address)", "configures it for that address",
+          intent: .changeAddresses([host.name: spec]))
+      ])
+  }
+
+  func fullDisk(_ filesystems: [ClusterObservation.Filesystem], remedy: Remedy) -> Finding {
+    Finding(
+      cause: .diskFull, summary: "a disk of \(host.name) is full",
+      evidence: filesystems.map {
+        $0.lacksInodes == true
+          ? "\($0.path) has almost no free inodes"
+          : "\($0.path) has \($0.freeBytes >> 20) of \($0.totalBytes >> 20) MiB free"
+      }, hosts: [host.name], remedies: [remedy])
+  }
+
+  var skew: Double? {
+    host.status.inventory?.clockSkewSeconds.flatMap {
+      host.status.phase == .ready && abs($0) > Self.maximumSkewSeconds ? $0 : nil
+    }
+  }
+
+  var clock: Finding? {
+    guard let skew else { return nil }
+    let words = "\(abs(skew).asDuration) \(skew > 0 ? "ahead" : "behind")"
+    return Finding(
+      cause: .clockSkew, summary: "the clock of \(host.name) is \(words)",
+      evidence: [
+        "compared with this machine's; certificates and leases need \(Int(Self.maximumSkewSeconds)) s or less"
+      ], hosts: [host.name],
+      remedies: [
+        Remedy(
+          onHost("date -s @$(date +%s)"), "sets it from this machine's clock; then turn on time synchronisation there")
+      ])
+  }
+
+  private var formerMember: Finding? {
+    guard host.status.leftover != nil else { return nil }
+    let fence = host.status.fence.map {
+      $0.stoppedAt.map { "Easel has stopped it at \($0)" } ?? "Easel has not stopped it yet"
+    }
+    return Finding(
+      cause: .formerMember, severity: .notice, summary: "\(host.name) has the data of an old member",
+      evidence: [host.status.conditions["Clean"]?.message, fence].compactMap(\.self), hosts: [host.name],
+      since: host.status.conditions["Clean"]?.since,
+      remedies: [
+        Remedy(
+          "easel host reset \(host.name)", "deletes that data, so that the host can be used",
+          intent: .host(.reset, names: [host.name]))
+      ])
+  }
+
+  /// A command as root on the host, as it is typed on this machine.
+  private func onHost(_ command: String) -> String {
+    let spec = host.spec
+    guard spec.transport != .local else { return "sudo \(command)" }
+    let options = (spec.sshConfig.map { " -F \($0.shellWord)" } ?? "") + (spec.port.map { " -p \($0)" } ?? "")
+    let destination = (spec.user.map { "\($0)@" } ?? "") + (spec.sshHost ?? spec.address)
+    return
+      "ssh\(spec.privilege == .sudoPassword ? " -t" : "")\(options) \(destination.shellWord) \(spec.privilege == .root ? "" : "sudo ")\(command)"
+  }
+}

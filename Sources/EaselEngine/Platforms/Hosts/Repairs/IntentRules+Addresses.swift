@@ -1,0 +1,103 @@
+internal import EaselModel
+
+/// The intent that gives hosts other addresses.
+extension IntentRules {
+  func changeAddresses(_ specs: [String: Host.Spec], operationUID: UID) throws -> Admitted {
+    var changed = site
+    var hosts: [Host] = []
+    for (name, spec) in specs.sorted(by: { NaturalOrder.precedes($0.key, $1.key) }) {
+      var host = try self.host(name)
+      try requireOwned(host)
+      try requireIdle(ObjectReference(host))
+      try throwAll(HostValidation.check(name: name, spec: spec))
+      if host.spec != spec { host.metadata.generation += 1 }
+      host.spec = spec
+      hosts.append(host)
+      changed.hosts.put(host)
+    }
+    guard let first = hosts.first else { throw EaselError(.usage, "NoHost", "no host was given") }
+    for host in hosts {
+      if let other = changed.hosts.first(where: { $0.uid != host.uid && $0.spec.address == host.spec.address }) {
+        throw EaselError(
+          .conflict, "AddressTaken", "host \(other.name) already has the address \(host.spec.address)",
+          field: "spec.address")
+      }
+    }
+    let clusters = Set(hosts.compactMap(\.status.cluster))
+    guard clusters.count <= 1 else {
+      throw EaselError(
+        .refused, "DifferentClusters", "the hosts are members of \(list(Array(clusters)))",
+        advice: "give those of one cluster at a time")
+    }
+    let words = hosts.map { "\($0.name) to \($0.spec.address)" }.joined(separator: ", ")
+    var stored = nothing(ObjectReference(first), "host-set", "set the address of \(words)")
+    stored.writes = hosts.map { Record($0) }
+    guard let cluster = try clusters.first.map(cluster) else { return stored }
+    let rules = IntentRules(site: changed, actor: actor, content: content, sealed: sealed, now: now, isTaken: isTaken)
+    return try rules.moveMembers(of: cluster, stored, operationUID: operationUID)
+  }
+
+  /// - Parameter stored: what is admitted if no operation starts.
+  private func moveMembers(of cluster: Cluster, _ stored: Admitted, operationUID: UID) throws -> Admitted {
+    try requireOwned(cluster)
+    var request = RepairRequest(rules: self, cluster: cluster)
+    let moved = request.machines.filter {
+      $0.status.hasStaleAddress == true || request.host(of: $0)?.spec.address != $0.address
+    }
+    guard !moved.isEmpty else { return stored }
+    for machine in moved { try requireUsableAddress(of: machine, request) }
+    var stored = stored
+    if let operation = running(on: cluster.uid), operation.spec.verb == .changeAddresses,
+      operation.status.phase.isMoving, operation.abortedAt == nil
+    {
+      // Writing it makes an engine that is about to end it decide again.
+      stored.writes.append(Record(operation))
+      stored.submission = Submission(
+        operation: ObjectReference(operation), message: "\(stored.auditDetail) (operation \(operation.name))")
+      return stored
+    }
+    let superseded = supersede(on: cluster)
+    if superseded.isEmpty { try requireIdle(ObjectReference(cluster)) }
+    let others = request.controlPlanes.filter { plane in !moved.contains { $0.uid == plane.uid } }
+    let failed = others.filter { !request.isHealthyMember($0) }
+    if others.count - failed.count <= request.controlPlanes.count / 2 {
+      let silent = others.compactMap(request.host(of:)).filter { $0.status.phase != .ready }.map(\.name)
+      if let next = silent.first {
+        stored.submission.message +=
+          "; cluster \(cluster.name) follows when \(list(silent)) \(silent.count == 1 ? "has its" : "have their") new address too: "
+          + "easel host set \(next) --address IP. Without them: easel recover cluster \(cluster.name)"
+        return stored
+      }
+      request.repair.rebuildsEtcd = moved.contains(where: \.isControlPlane)
+    } else if let other = failed.first, moved.contains(where: \.isControlPlane) {
+      throw EaselError(
+        .refused, "MemberUnhealthy",
+        "no control plane can join etcd again while the member of \(other.name) is not healthy",
+        advice: "give its new address too, or remove it first: easel remove machine \(other.name)")
+    }
+    var operation = makeOperation(
+      .changeAddresses, "address", on: ObjectReference(cluster), generation: cluster.metadata.generation,
+      before: cluster.spec, uid: operationUID)
+    operation.spec.repair = request.repair.superseding(superseded)
+    return accept(
+      operation, "host-set", "\(stored.auditDetail) in cluster \(cluster.name)", writing: stored.writes + superseded)
+  }
+
+  private func requireUsableAddress(of machine: Machine, _ request: RepairRequest) throws {
+    guard let host = request.host(of: machine) else { return }
+    let cluster = request.cluster
+    if let (_, network) = ClusterValidation.ownNetwork(of: cluster.spec, holding: host) {
+      throw EaselError(
+        .refused, "Overlap", "\(host.spec.address) is inside the network \(network) of cluster \(cluster.name)",
+        advice: "choose another address")
+    }
+    guard IPAddress(host.spec.address)?.family == IPAddress(machine.address)?.family else {
+      throw EaselError(.refused, "InvalidAddress", "a member needs an IPv4 address, not \(host.spec.address)")
+    }
+    guard cluster.endpointHost == machine.address, host.spec.address != machine.address else { return }
+    throw EaselError(
+      .refused, "EndpointFixed",
+      "\(machine.address) is the endpoint of cluster \(cluster.name), which cannot be changed",
+      advice: "give \(host.name) its old address again")
+  }
+}

@@ -1,0 +1,123 @@
+package import EaselModel
+
+/// The admission of repairs after which etcd starts over.
+extension RepairRequest {
+  mutating func admitRestore() throws {
+    let backup = try chooseBackup()
+    arguments["from"] = ObjectReference(backup)
+    let age = rules.now.seconds(since: backup.spec.takenAt).asDuration
+    repair.consequences.append(
+      "\(age) of changes are lost: everything written to the cluster since \(backup.spec.takenAt)")
+    try admitRebuild()
+  }
+
+  mutating func admitRecovery() throws {
+    let observed = try observation()
+    if observed.hasQuorum == true {
+      throw EaselError(
+        .refused, "HasQuorum", "etcd of cluster \(name) has its quorum, so there is nothing to recover",
+        advice: "find the cause and its repair: easel diagnose \(name)")
+    }
+    guard controlPlanes.contains(where: { !isGone($0) }) else {
+      let hasBackup = (try? chooseBackup()) != nil
+      throw EaselError(
+        .refused, "NoSurvivor", "no control plane of cluster \(name) is left to recover from",
+        advice: hasBackup
+          ? "restore a backup: easel restore cluster \(name)"
+          : "bring one of its hosts back: the site has no backup to restore")
+    }
+    repair.consequences.append("changes that only the lost members have received are lost")
+    try admitRebuild()
+  }
+
+  private func isGone(_ machine: Machine) -> Bool { isLost(machine) || machine.status.phase == .deleting }
+
+  /// Lost control planes leave the cluster. Other hosts take their places if there are enough for all of them.
+  mutating func admitRebuild() throws {
+    _ = try observation()
+    repair.rebuildsEtcd = true
+    let lost = controlPlanes.filter(isGone)
+    try requireNoSecondCluster()
+    for machine in lost {
+      retire(machine)
+      cluster.spec.forgetHost(of: machine)
+    }
+    let staying = machines.count { $0.isControlPlane } - lost.count
+    let missing = max(0, max(1, cluster.spec.controlPlane.replicas) - staying)
+    let hosts = lost.compactMap(host(of:)).filter(\.takesChanges) + freeHosts
+    var count = hosts.count >= missing ? missing : 0
+    if staying == 0, count == 0 { count = hosts.count.isMultiple(of: 2) ? max(0, hosts.count - 1) : hosts.count }
+    guard staying + count > 0 else {
+      throw EaselError(
+        .refused, "NoHost", "no control plane of cluster \(name) responds, and no host is free to take their place",
+        advice: "add a host first: easel host add NAME")
+    }
+    repair.hosts = hosts.prefix(count).map(\.name)
+    cluster.spec.controlPlane.replicas = staying + count
+    if !lost.isEmpty {
+      repair.consequences.append("\(rules.list(lost.map(\.name))) \(lost.count == 1 ? "leaves" : "leave") the cluster")
+    }
+    if count < missing {
+      let desired = staying + missing
+      repair.consequences.append(
+        "the control plane shrinks from \(desired) to \(staying + count); with free hosts: easel scale cluster \(name) --control-plane \(desired)"
+      )
+    }
+    if staying == 0, !cluster.endpointIsMembersOwn {
+      repair.consequences.append("the endpoint \(cluster.endpointOrDefault) must lead to \(repair.hosts[0])")
+    }
+    // An operation that is closed for this one may have waited for hosts.
+    for index in cluster.spec.pools.indices {
+      let pool = cluster.spec.pools[index].name
+      cluster.spec.pools[index].replicas = machines.count { $0.spec.pool == pool && $0.status.phase != .deleting }
+    }
+  }
+
+  /// A member that runs out of the site's reach cannot be stopped, and would continue with the old data.
+  private func requireNoSecondCluster() throws {
+    for machine in controlPlanes {
+      guard let host = host(of: machine) else { continue }
+      try rules.requireOwned(host)
+      guard host.status.phase != .ready, !host.isDown || isHealthyMember(machine) else { continue }
+      throw EaselError(
+        .refused, "HostUnreachable", "\(host.silence); but its control plane may still run",
+        advice: "restore the connection to it, or switch it off")
+    }
+  }
+
+  private func chooseBackup() throws -> Backup {
+    let backups = rules.site.objects[Backup.self]
+    if let named = arguments["from"].flatMap({ backups.first($0.uid) }) {
+      try named.requireSuitable(for: cluster, in: rules.site)
+      return named
+    }
+    guard let newest = backups.filter({ $0.belongs(to: cluster) }).max(by: { $0.spec.takenAt < $1.spec.takenAt }) else {
+      throw EaselError(
+        .refused, "NoBackup", "the site has no backup of cluster \(name)",
+        advice: "see what else can be done: easel diagnose \(name)")
+    }
+    try newest.requireSuitable(for: cluster, in: rules.site)
+    return newest
+  }
+}
+
+extension Backup {
+  /// - Throws: `BackupOfAnotherCluster`, or `BackupVersionDiffers` unless a control plane runs the backup's minor version.
+  package func requireSuitable(for cluster: Cluster, in site: SiteSnapshot) throws {
+    let advice = "choose another one with --from; list them with: easel get backups -o wide"
+    guard belongs(to: cluster) else {
+      let other = spec.cluster == cluster.name ? "an earlier cluster named \(spec.cluster)" : "cluster \(spec.cluster)"
+      throw EaselError(
+        .refused, "BackupOfAnotherCluster", "backup \(name) is of \(other), not of this \(cluster.name)", advice: advice
+      )
+    }
+    let running = site.machines.filter { $0.spec.cluster.uid == cluster.uid && $0.isControlPlane }.compactMap(
+      \.status.componentVersion)
+    let versions = running.isEmpty ? [cluster.spec.kubernetesVersion] : running
+    guard let version = spec.kubernetesVersion, !versions.contains(where: { $0.minor == version.minor }) else { return }
+    throw EaselError(
+      .refused, "BackupVersionDiffers",
+      "backup \(name) is of Kubernetes \(version), and \(cluster.name) runs \(versions[0]): only the same minor version can be restored",
+      advice: advice)
+  }
+}

@@ -1,0 +1,91 @@
+package import EaselModel
+internal import EaselPlans
+
+extension Operation.Verb {
+  package static let repairCluster = Operation.Verb("repair-cluster")
+}
+
+extension Workflow {
+  /// The repairs that lose nothing, for the causes that a diagnosis finds. Each needs only what the steps before it have brought back.
+  static let repairCluster = Workflow(
+    repair: WorkflowCommand(
+      .repairCluster, summary: "Repair stopped services, full disks, etcd alarms, missing routes and DNS",
+      action: WorkflowAction(
+        key: "F", label: "Repair services, disks, alarms, routes and DNS", title: "Repair {1}", confirm: "Repair")),
+    admit: { try $0.admitFixes() },
+    steps: [
+      fix(.freeDisk, "free-disk", "Free disk space", "freeing disk space", .freeDisk),
+      WorkflowStep(
+        "restart-services", "Restart services", isParallel: true, machines: { $0.machines(needing: .restartServices) },
+        [.restartServices]),
+      fix(
+        .defragment, "defragment-etcd", "Compact and defragment etcd, one member after another", "defragmenting etcd",
+        .defragmentEtcd, isParallel: false),
+      fix(.defragment, "disarm-etcd", "Clear the alarm", "clearing the alarm", .disarmEtcd),
+      discardData,
+      .rejoinEtcd,
+      fix(.routes, "apply-routes", "Apply the routes", "applying the routes", .connect),
+      restartDNS,
+      .waitReady,
+    ])
+
+  private static func fix(
+    _ fix: Operation.Repair.Fix, _ name: String, _ title: String, _ doing: String,
+    _ task: TaskDefinition<NoInput, NoResult>,
+    isParallel: Bool = true
+  ) -> WorkflowStep {
+    WorkflowStep(
+      name, title, isParallel: isParallel, machines: { $0.machines(needing: fix) },
+      [.task(name, doing, skip: .item("the problem may remain on this host")) { $0.request(task, on: $1) }])
+  }
+
+  private static let discardData = WorkflowStep(
+    "discard-data", "Mark the damaged members", machines: { $0.machines(needing: .rejoinEtcd) },
+    [
+      Stage(
+        name: "discard-data", title: "marking the member as damaged",
+        isDone: { state, item in
+          state[item]?.status.hasStaleEtcd == true || state.succeeded(item: item.name, stage: "rejoin-etcd")
+        },
+        act: { state, item in
+          if let uid = item.machine { state.updateMachine(uid) { $0.status.hasStaleEtcd = true } }
+          return .done
+        })
+    ])
+
+  private static let restartDNS = WorkflowStep(
+    "restart-dns", "Restart CoreDNS", items: { $0.repair?[.restartDNS].map { Item(name: $0) } ?? [] },
+    expected: { $0.repair?[.restartDNS].isEmpty == false },
+    [
+      Stage(
+        name: "restart-dns", title: "restarting CoreDNS", skip: .stage("pods still cannot resolve names"),
+        isDone: { state, item in state.succeeded(item: item.name, stage: "restart-dns") },
+        act: { state, _ in
+          state.speaker().map { state.request(.restartDNS, on: $0) }
+            ?? .blocked(Block("NoControlPlane", "no control-plane machine is available"))
+        })
+    ])
+}
+
+extension DecisionState {
+  fileprivate func machines(needing fix: Operation.Repair.Fix) -> [Machine] {
+    let names = repair?[fix] ?? []
+    return names.isEmpty ? [] : orderedMachines.filter { names.contains($0.name) }
+  }
+}
+
+extension RepairRequest {
+  fileprivate mutating func admitFixes() throws {
+    let observed = try observation()
+    let findings = Diagnosis.findings(of: cluster, machines: machines, in: rules.site)
+    for (fix, names) in findings.flatMap(\.fixes) where fix != .rejoinEtcd || observed.hasQuorum == true {
+      repair[fix] += names.filter { !repair[fix].contains($0) }
+    }
+    guard repair.fixes.isEmpty else { return }
+    throw EaselError(
+      .refused, "NothingToRepair",
+      findings.first.map { "this command does not repair the problem of \(name): \($0.summary)" }
+        ?? "cluster \(name) has no known problem",
+      advice: "see: easel diagnose \(name)")
+  }
+}

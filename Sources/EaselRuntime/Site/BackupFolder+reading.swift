@@ -1,0 +1,101 @@
+import EaselEngine
+import EaselHostPlan
+import EaselHosts
+import EaselModel
+import EaselStore
+import FoundationEssentials
+import Glibc
+
+/// Decrypts and verifies the backups of clusters.
+extension BackupFolder {
+  /// Outside the folder of backups, which a backup of the site copies.
+  private func decrypted(_ name: String) -> String { "\(directory.path)/restoring-\(name)" }
+
+  func decrypt(_ name: String) throws -> [ContentPush.File] {
+    removeDecrypted(name)
+    return try write(name, to: decrypted(name))
+  }
+
+  func removeDecrypted(_ name: String) { try? FileManager.default.removeItem(atPath: decrypted(name)) }
+
+  /// Creates the directory if necessary. Nothing is overwritten, and nothing is left after a failure.
+  func write(_ name: String, to target: String) throws -> [ContentPush.File] {
+    try? FileManager.default.createDirectory(
+      atPath: target, withIntermediateDirectories: true, attributes: [.posixPermissions: 0o700])
+    var created: [String] = []
+    do {
+      return try Self.files.map { file in
+        let path = "\(target)/\(file)"
+        let descriptor = open(path, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0o600)
+        guard descriptor >= 0 else { throw Self.notWritten(path) }
+        defer { close(descriptor) }
+        created.append(path)
+        var (hash, size) = (SHA256(), Int64(0))
+        try read(file, of: name) { piece in
+          hash.update(piece)
+          size += Int64(piece.count)
+          var rest = piece
+          while !rest.isEmpty {
+            let count = rest.withUnsafeBytes { Glibc.write(descriptor, $0.baseAddress, $0.count) }
+            guard count > 0 else { throw Self.notWritten(path) }
+            rest = rest.dropFirst(count)
+          }
+        }
+        guard fsync(descriptor) == 0 else { throw Self.notWritten(path) }
+        return ContentPush.File(ContentReference(sha256: hash.finishHex(), size: size, name: file), path: path)
+      }
+    } catch {
+      for path in created { unlink(path) }
+      throw error
+    }
+  }
+
+  /// Reads the whole backup, and compares what is in it with the cluster.
+  ///
+  /// - Parameter kubeconfig: the cluster's, for its certificate authority.
+  /// - Throws: `BackupDamaged`, `BackupOfAnotherCluster` or `BackupVersionDiffers` (refused).
+  func verify(_ backup: Backup, for cluster: Cluster, kubeconfig: Secret?, in site: SiteSnapshot) throws {
+    var snapshot = SnapshotScanner()
+    try read("etcd.db", of: backup.name) { snapshot.add($0) }
+    guard snapshot.hasValidChecksum else {
+      throw Self.damaged(backup.name, "its snapshot does not match etcd's checksum")
+    }
+    var keys: [UInt8] = []
+    try read("pki.tar", of: backup.name) { keys += $0 }
+    var found = backup
+    if let authority = kubeconfig.flatMap(Self.authority) {
+      found.spec.clusterUID = keys.firstRange(of: authority) == nil ? "another" : cluster.uid
+    }
+    found.spec.kubernetesVersion = backup.spec.kubernetesVersion ?? snapshot.kubernetesVersion
+    try found.requireSuitable(for: cluster, in: site)
+  }
+
+  private static func authority(in kubeconfig: Secret) -> [UInt8]? {
+    let words = kubeconfig.text.split(whereSeparator: \.isWhitespace)
+    return words.drop { $0 != "certificate-authority-data:" }.dropFirst().first.flatMap {
+      Data(base64Encoded: String($0))
+    }.map(Array.init)
+  }
+
+  private func read(_ file: String, of name: String, _ take: (ArraySlice<UInt8>) throws -> Void) throws {
+    let path = "\(folder)/\(name)/\(file).sealed"
+    guard access(path, F_OK) == 0 else { throw Self.damaged(name, "\(path) is missing") }
+    do {
+      try SealedCopy.open(path, in: directory.path, take)
+    } catch let error as EaselError where error.code != "FileNotWritten" {
+      throw Self.damaged(name, "\(path) cannot be decrypted with the site's key")
+    }
+  }
+
+  private static func damaged(_ name: String, _ why: String) -> EaselError {
+    EaselError(
+      .refused, "BackupDamaged", "backup \(name) is damaged: \(why)",
+      advice: "use another one; list them with: easel get backups")
+  }
+
+  private static func notWritten(_ path: String) -> EaselError {
+    EaselError(
+      .failed, "FileNotWritten", "writing \(path): \(String(cString: strerror(errno)))",
+      advice: "choose an empty directory with enough space")
+  }
+}

@@ -1,0 +1,148 @@
+import EaselEngine
+import EaselModel
+import EaselSimulation
+import Testing
+
+@Suite struct RepairTests {
+  private let restore = Intent.run(.restoreCluster, cluster: "edge")
+  private let recover = Intent.run(.recoverCluster, cluster: "edge")
+
+  private func replace(_ machine: String, with host: String? = nil) -> Intent {
+    .run(.replaceMachine, cluster: "edge", machine: machine, arguments: host.map { ["with": $0] } ?? [:])
+  }
+
+  private func backUp(_ scene: Scene, _ cluster: String = "edge") throws -> String {
+    try scene.run(.run(.backupCluster, cluster: cluster))
+    return try #require(try scene.site.snapshot().objects[Backup.self].max { $0.spec.takenAt < $1.spec.takenAt }).name
+  }
+
+  private func move(_ scene: Scene, _ names: String...) throws -> Intent {
+    .changeAddresses(
+      try Dictionary(
+        uniqueKeysWithValues: names.map { name in
+          var spec = try scene.host(name).spec
+          spec.address += "0"
+          return (name, spec)
+        }))
+  }
+
+  @Test func `a live control plane leaves after its successor has joined`() throws {
+    let scene = try Scene.running(3, free: 2)
+    let tasks = try scene.tasks(of: scene.repair(replace("edge-cp-1", with: "h5"))).map { $0.prefix { $0 != " " } }
+    #expect(
+      tasks.filter(["join", "drain", "remove-etcd-member", "reset"].contains) == [
+        "join", "drain", "remove-etcd-member", "reset",
+      ])
+    #expect(try scene.machines().map(\.host?.name) == ["h2", "h3", "h5"] && scene.host("h1").canBeTaken)
+  }
+
+  @Test func `a dead control plane is not drained, and is stopped when it returns`() throws {
+    let scene = try Scene.running(3, free: 1)
+    try scene.kill("h1")
+    let tasks = try scene.tasks(of: scene.repair(replace("edge-cp-1")))
+    #expect(!tasks.contains { $0.hasPrefix("drain") || $0.hasSuffix(" h1") })
+    try scene.revive("h1")
+    #expect(try scene.host("h1").status.fence?.stoppedAt != nil && !scene.host("h1").canBeTaken)
+    try scene.run(.host(.reset, names: ["h1"]))
+    #expect(try scene.host("h1").canBeTaken && scene.host("h1").status.fence == nil)
+  }
+
+  @Test func `the only control plane is replaced on another host, but not on its own`() throws {
+    #expect(try Scene.running(1).refusal(replace("edge-cp-1")) == "LastControlPlane")
+    let scene = try Scene.running(1, 1, free: 1)
+    #expect(scene.refusal(replace("edge-cp-1", with: "h2")) == "HostNotEligible")
+    try scene.repair(replace("edge-cp-1"))
+    #expect(try scene.machines().map(\.host?.name) == ["h3", "h2"])
+  }
+
+  @Test func `recovery starts from the survivor with the newest data`() throws {
+    let scene = try Scene.running(5)
+    #expect(scene.refusal(recover) == "HasQuorum")
+    let uid = try scene.cluster().uid
+    scene.site.world.edit(cluster: uid) { $0.members[3].lag = 40 }
+    try scene.kill("h1", "h2", "h3")
+    #expect(scene.refusal(replace("edge-cp-1")) == "QuorumLost")
+    try scene.repair(recover)
+    #expect(scene.site.world.clusters[uid]?.seed == "h5" && scene.site.world.clusters[uid]?.members.count == 2)
+    try scene.revive("h1", "h2", "h3")
+    #expect(try ["h1", "h2", "h3"].allSatisfy { try scene.host($0).status.fence?.stoppedAt != nil })
+  }
+
+  @Test func `recovery fills the control plane from free hosts`() throws {
+    let scene = try Scene.running(3, free: 2)
+    try scene.kill("h1", "h3")
+    try scene.repair(recover)
+    #expect(
+      try scene.machines().map(\.host?.name) == ["h2", "h4", "h5"] && scene.cluster().spec.controlPlane.replicas == 3)
+  }
+
+  @Test func `recovery ends an operation that waits for the lost quorum`() throws {
+    let scene = try Scene.running(3, free: 1)
+    try scene.kill("h1", "h2")
+    let waiting = try scene.run(scene.change { $0.pools = [Cluster.Pool(name: "workers", replicas: 1)] })
+    #expect(!waiting.status.phase.isFinal)
+    try scene.repair(scene.diagnosis().findings.first?.intent)
+    #expect(try scene.operation(waiting.name).status.phase == .aborted)
+  }
+
+  @Test func `the plan of a restore says how much time is lost, and nothing stops before the backup is unpacked`()
+    throws
+  {
+    let scene = try Scene.running(3, 1)
+    _ = try backUp(scene)
+    scene.site.advance(to: scene.site.now.adding(seconds: 7200))
+    let plan = try Preview.of(restore, as: Actor(name: "operator"), in: scene.site.snapshot())
+    #expect(plan.permanent.first?.hasPrefix("2h0m") == true && plan.obstacles == [], "\(plan.text)")
+    #expect(try scene.tasks(of: scene.repair(restore)).first == "stage-snapshot h1")
+  }
+
+  @Test func `a backup of another cluster or another minor version is refused`() throws {
+    let scene = try Scene.running(1, free: 1)
+    #expect(scene.refusal(restore) == "NoBackup")
+    try scene.create(1, 0, name: "other")
+    #expect(
+      try scene.refusal(.run(.restoreCluster, cluster: "edge", arguments: ["from": backUp(scene, "other")]))
+        == "BackupOfAnotherCluster")
+    let old = try backUp(scene)
+    try scene.run(scene.change { $0.kubernetesVersion = KubernetesVersion(major: 1, minor: 32, patch: 1) })
+    #expect(scene.refusal(.run(.restoreCluster, cluster: "edge", arguments: ["from": old])) == "BackupVersionDiffers")
+    // The upgrade has made the next backup due.
+    try scene.site.settle(seconds: 120)
+    try scene.repair(restore)
+  }
+
+  @Test func `a backup of an earlier cluster of the same name is refused`() throws {
+    let scene = try Scene.running(1)
+    let old = try backUp(scene)
+    try scene.run(.deleteCluster(name: "edge"))
+    try scene.create(1, 0)
+    #expect(scene.refusal(.run(.restoreCluster, cluster: "edge", arguments: ["from": old])) == "BackupOfAnotherCluster")
+  }
+
+  @Test func `a member that may still run out of reach prevents a restore`() throws {
+    let scene = try Scene.running(3)
+    _ = try backUp(scene)
+    scene.site.world.partition(try scene.uid("h2"), true)
+    try scene.site.settle(seconds: 60)
+    #expect(scene.refusal(restore) == "HostUnreachable")
+  }
+
+  @Test(arguments: ["h1", "h4"])
+  func `one member gets another address while the others keep serving`(name: String) throws {
+    let scene = try Scene.running(3, 1)
+    #expect(try !scene.tasks(of: scene.repair(move(scene, name))).contains { $0.hasPrefix("rebuild-etcd") })
+    #expect(try scene.machines().map(\.address) == ["h1", "h2", "h3", "h4"].map { try scene.host($0).spec.address })
+  }
+
+  @Test func `after all members have moved, etcd starts over under their new addresses`() throws {
+    let scene = try Scene.running(3, 1)
+    #expect(
+      try scene.tasks(of: scene.repair(move(scene, "h1", "h2", "h3", "h4"))).count { $0.hasPrefix("rejoin-etcd") } == 2)
+    #expect(try scene.machines().allSatisfy { $0.address.hasSuffix("0") })
+  }
+
+  @Test func `the address of another host is refused`() throws {
+    let scene = try Scene.running(1, free: 1)
+    #expect(try scene.refusal(.changeAddresses(["h1": scene.host("h2").spec])) == "AddressTaken")
+  }
+}
