@@ -20,6 +20,7 @@ package struct LocalPlanService: PlanService {
     var plans = try Preview.of(
       intents, as: actor, in: snapshot, content: { try directory.content(for: $0, in: snapshot) },
       tellsPlans: detailed, placing: locate)
+    for intent in intents { try directory.verifyBackup(of: intent, in: snapshot, store: directory.openStoreToRead()) }
     let upstream = Upstream(directory: directory, site: snapshot.site, tell: log)
     for index in plans.indices {
       do { plans[index].downloads = try upstream.downloads(plans[index].fetches) } catch let error as EaselError {

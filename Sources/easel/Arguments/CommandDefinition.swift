@@ -35,8 +35,9 @@ struct OptionDefinition: Sendable {
 
 /// The completions for an argument.
 enum Completes: Sendable, Hashable {
-  case nothing, files, types, clusters, machines, hosts, operations, profiles, accounts, managements, versions, choices(
-    [String])
+  case nothing, files, types, clusters, machines, hosts, operations, profiles, accounts, managements, backups, versions,
+    choices(
+      [String])
   /// Names of objects of the type in the first argument.
   case named
   /// Fields with choices, of the account in the first argument.

@@ -150,6 +150,7 @@ enum Completion {
     case .operations: names(of: "operations")
     case .profiles: names(of: "profiles")
     case .accounts: names(of: "accounts")
+    case .backups: names(of: "backups")
     case .managements: names(of: "managementclusters")
     case .named: names(of: "\"${arguments[0]}\"")
     case .fields: "$(easel \"${state[@]}\" account choices \"${arguments[0]}\" 2>/dev/null | cut -d\\  -f1)"

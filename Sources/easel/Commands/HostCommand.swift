@@ -31,11 +31,11 @@ let hostCommand = CommandDefinition(
         .flag("sudo-password-stdin", "Read the sudo password from standard input"),
         .value("label", "KEY=VALUE", "A label of the host", short: "l", repeats: true),
       ] + changeOptions, formats: OutputFormat.all, run: addHosts),
-    hostKeyCommand, hostUpgradeCommand,
+    hostSetCommand, hostKeyCommand, hostUpgradeCommand,
     CommandDefinition(name: "list", aliases: ["ls"], summary: "List hosts", formats: OutputFormat.all) { invocation in
       let snapshot = try SiteOpening.open(invocation, startsEngine: false).snapshot()
       try printObjects(
-        Array(snapshot.hosts), type: .host, single: false, in: snapshot, format: OutputFormat(invocation))
+        Kind.host.objects(in: snapshot), type: .host, single: false, in: snapshot, format: OutputFormat(invocation))
     },
     CommandDefinition(
       name: "remove", aliases: ["rm", "delete"], summary: "Remove a free host from the site and uninstall the agent",
@@ -93,11 +93,30 @@ let hostCommand = CommandDefinition(
       arguments: [hostNames], options: changeOptions, formats: OutputFormat.all
     ) { try actOnHosts(.shutDown, $0) },
     CommandDefinition(
-      name: "power-on", summary: "Power on simulated hosts that were shut down",
+      name: "power-off", summary: "Cut the power of simulated hosts, to practise repairs",
+      discussion:
+        "Nothing is drained, and the site reports a failure. To turn a host off in order, use: easel host shutdown",
+      arguments: [hostNames], options: changeOptions, formats: OutputFormat.all
+    ) { invocation in
+      try Change(invocation).perform(invocation.arguments.map { .host(.powerOff, names: [$0]) }, asks: false) { $1 }
+    },
+    CommandDefinition(
+      name: "power-on", summary: "Power on simulated hosts that are off",
       discussion:
         "Power on real hosts with their power button or management controller; Easel cannot.",
       arguments: [hostNames], options: changeOptions, formats: OutputFormat.all
-    ) { try actOnHosts(.powerOn, $0) },
+    ) { invocation in
+      let change = try Change(invocation)
+      let site = try change.gate.snapshot()
+      // Those that were shut down in order return in one operation of their cluster.
+      let (shutDown, failed) = (
+        invocation.arguments.filter { site.hosts.first(named: $0)?.status.absence != nil },
+        invocation.arguments.filter { site.hosts.first(named: $0)?.status.absence == nil }
+      )
+      try change.perform(
+        (failed.map { [$0] } + (shutDown.isEmpty ? [] : [shutDown])).map { .host(.powerOn, names: $0) }
+      ) { $1 }
+    },
     CommandDefinition(
       name: "reset", summary: "Remove everything that a cluster left on a free host",
       discussion:

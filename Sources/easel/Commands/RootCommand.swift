@@ -15,8 +15,9 @@ let rootCommand: CommandDefinition = CommandDefinition(
     .flag("print-keys", "Print the console's keys as a file for ~/.config/easel/keys"),
   ],
   subcommands: [
-    getCommand, describeCommand, createCommand, applyCommand, scaleCommand, pauseCommand, resumeCommand, upgradeCommand,
-    checkCommand, diffCommand, generateCommand,
+    getCommand, describeCommand, diagnoseCommand, createCommand, applyCommand, scaleCommand, pauseCommand,
+    resumeCommand, upgradeCommand,
+    checkCommand, diffCommand, generateCommand, clusterBackupCommand,
     removeCommand, deleteCommand, adoptCommand, forgetCommand, moveCommand,
     retryCommand, skipCommand, abortCommand, logsCommand, eventsCommand,
     auditCommand, kubeconfigCommand, hostCommand, accountCommand, managementCommand, siteCommand, contentCommand,

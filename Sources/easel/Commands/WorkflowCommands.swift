@@ -25,7 +25,7 @@ extension CommandDefinition {
   fileprivate init(_ command: WorkflowCommand) {
     let name = command.path.last ?? ""
     let aliases = ["machine": machineWords, "cluster": ["clusters", "cl"]]
-    let completions: [Kind: Completes] = [.machine: .machines, .host: .hosts]
+    let completions: [Kind: Completes] = [.machine: .machines, .host: .hosts, .backup: .backups]
     let options: [OptionDefinition] = command.arguments.map {
       .value($0.name, $0.kind.rawValue.uppercased(), $0.help, completes: completions[$0.kind] ?? .nothing)
     }

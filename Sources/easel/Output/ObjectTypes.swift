@@ -24,6 +24,7 @@ extension Kind {
     case .operations: self = .operation
     case .profiles: self = .profile
     case .accounts: self = .account
+    case .backups: self = .backup
     case .managements: self = .management
     default: return nil
     }

@@ -1,0 +1,63 @@
+import EaselHosts
+import EaselModel
+import EaselRuntime
+import EaselServices
+
+extension LocalHostService {
+  package func relocate(_ host: Host, to address: String) throws -> Host.Spec {
+    try relocate(host, to: address, sshHost: nil)
+  }
+
+  /// - Parameter sshHost: nil keeps the host's name for ssh if that still leads to it, and uses the address otherwise.
+  package func relocate(_ host: Host, to address: String, sshHost: String?) throws -> Host.Spec {
+    var moved = host
+    moved.spec.address = address
+    if let sshHost { moved.spec.sshHost = sshHost }
+    if let all = EaselError.all(HostValidation.check(name: host.name, spec: moved.spec)) { throw all }
+    guard host.spec.transport != .simulated else { return moved.spec }
+    if sshHost == nil, host.spec.transport == .ssh, host.spec.sshHost != nil {
+      do {
+        try requireSameHost(moved)
+        return moved.spec
+      } catch let error as EaselError where error.code != "AddressNotOnHost" {
+        moved.spec.sshHost = nil
+      }
+    }
+    if host.spec.transport == .ssh {
+      do {
+        moved.spec.hostKey = try verifyKey(of: moved)
+      } catch var error as EaselError where error.category == .failed {
+        error.advice = "configure \(address) on the host first; if ssh needs another name for it, give --ssh-host"
+        throw error
+      }
+    }
+    try requireSameHost(moved)
+    return moved.spec
+  }
+
+  private func requireSameHost(_ host: Host) throws {
+    guard let found = try withAccess({ try await $0.inventory(of: host) }) else { return }
+    let address = host.spec.address
+    if let known = host.status.inventory, !known.isOfSameHost(as: found) {
+      throw EaselError(
+        .refused, "AnotherHost", "the host at \(host.spec.sshHost ?? address) is \(found.hostname), not \(host.name)",
+        advice: "check the address")
+    }
+    let addresses = found.interfaces.filter { $0.name != "lo" }.flatMap(\.addresses).map {
+      String($0.prefix { $0 != "/" })
+    }
+    // A free host may be behind NAT. Kubernetes listens on the address of a member.
+    guard host.status.cluster != nil, !addresses.contains(address) else { return }
+    throw EaselError(
+      .refused, "AddressNotOnHost", "\(host.name) has \(addresses.joined(separator: ", ")), but not \(address)",
+      advice: "configure the address on the host first: Easel does not change its network")
+  }
+}
+
+extension Inventory {
+  /// The name can come from DHCP, and a network card can be replaced; one of them must be the same.
+  fileprivate func isOfSameHost(as other: Self) -> Bool {
+    let cards = Set(interfaces.filter { $0.name != "lo" }.map(\.hardwareAddress)).subtracting([""])
+    return hostname == other.hostname || other.interfaces.contains { cards.contains($0.hardwareAddress) }
+  }
+}

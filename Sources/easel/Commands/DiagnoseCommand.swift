@@ -1,0 +1,99 @@
+import EaselEngine
+import EaselLocalServices
+import EaselModel
+import EaselRuntime
+import EaselStore
+
+let diagnoseCommand = CommandDefinition(
+  name: "diagnose", summary: "Name what is wrong with a cluster or a host, and the command that repairs it",
+  discussion:
+    "It observes the cluster now, also while its API is down, and changes nothing. The exit status is 0 whatever it finds; with\n"
+    + "-o json, read the field healthy. See docs/recovery.md.",
+  arguments: [
+    ArgumentDefinition(
+      name: "NAME", help: "A cluster, a host or a machine; also cluster/NAME or host/NAME", repeats: true,
+      completes: .clusters)
+  ],
+  options: [
+    .value(
+      "bundle", "FILE", "Also write a support archive (.tar.gz) with status and logs, without secrets",
+      completes: .files)
+  ],
+  formats: OutputFormat.structures, run: diagnose)
+
+private func diagnose(_ invocation: Invocation) throws {
+  // A site on a full disk can still be read.
+  let writable = try? SiteOpening.open(invocation)
+  let (access, canWrite) = (try writable ?? SiteOpening.open(invocation, startsEngine: false), writable != nil)
+  let (cluster, host) = try subject(invocation, in: access.snapshot())
+  if let cluster, canWrite { try access.poll(cluster: cluster) }
+  let site = try access.snapshot()
+  let current = try cluster.map { try easel.cluster(named: $0, in: site) }
+  let diagnosis: Diagnosis
+  if let host {
+    let known = try easel.host(named: host, in: site)
+    diagnosis = Diagnosis(of: current == nil ? access.observe(known) : known, in: site)
+  } else {
+    diagnosis = Diagnosis(of: try easel.cluster(named: cluster ?? "", in: site), in: site)
+  }
+  let format = OutputFormat(invocation)
+  if format.isStructured {
+    try printValue(diagnosis, format: format)
+  } else {
+    Terminal.out(diagnosis.text(at: site.now))
+  }
+  guard let file = invocation.value("bundle").map(OperatorFile.absolute) else { return }
+  let suspects = (host.map { [$0] } ?? []) + diagnosis.findings.flatMap(\.hosts)
+  var bundle = try SupportBundle(of: current, suspects: suspects, in: access)
+  let count = try bundle.write(
+    to: file,
+    with: [
+      "diagnosis.txt": diagnosis.text(at: site.now) + "\n", "diagnosis.json": try jsonText(diagnosis) + "\n",
+      "version.txt": "easel \(Build.current)\n",
+    ])
+  Terminal.err("wrote \(count) files to \(file); secrets were removed, but names and addresses were not")
+}
+
+/// A cluster comes before a host of the same name. For a member, both are returned.
+private func subject(_ invocation: Invocation, in site: SiteSnapshot) throws -> (cluster: String?, host: String?) {
+  let words = invocation.arguments.flatMap { $0.split(separator: "/", maxSplits: 1).map(String.init) }
+  guard let name = words.last, words.count <= 2 else { throw invocation.usage("give one cluster or host") }
+  let kinds: [Kind] = words.count == 2 ? [try Kind(word: words[0])] : [.cluster, .host, .machine]
+  if kinds.contains(.cluster), site.clusters.first(named: name) != nil { return (name, nil) }
+  if kinds.contains(.host), let host = site.hosts.first(named: name) { return (host.status.cluster, name) }
+  if kinds.contains(.machine), let machine = try? machine(named: name, in: site) {
+    return (machine.spec.cluster.name, machine.host?.name)
+  }
+  guard kinds.count > 1 else { throw notFound(kinds[0], name, in: site) }
+  throw EaselError(
+    .notFound, "NoSuchObject", "there is no cluster, host or machine \"\(name)\"",
+    advice: suggestion(name, among: site.clusters.map(\.name) + site.hosts.names)
+      ?? "list them with: easel get clusters")
+}
+
+extension Diagnosis {
+  fileprivate func text(at now: Timestamp) -> String {
+    let subject = host.map { "host \($0)" + (cluster.map { " of cluster \($0)" } ?? "") } ?? "cluster \(cluster ?? "")"
+    let count = findings.count
+    let state = healthy ? "no problem found" : count == 1 ? "1 finding" : "\(count) findings"
+    let age = observedAt.map { "observed \(max(0, now.seconds(since: $0)).asDuration) ago" } ?? "never observed"
+    var lines = ["\(subject): \(state) (\(age)\(simulated ? ", simulated" : ""))"]
+    if let operation { lines.append("operation \(operation) has not ended") }
+    for finding in findings {
+      lines += ["", "\(finding.severity.rawValue): \(finding.summary) [\(finding.cause.rawValue)]"]
+      lines += finding.evidence.map { $0.hasPrefix(" ") ? "    \($0)" : "  - \($0)" }
+      lines += ["  run: \(finding.commandLine)", "       \(finding.advice.naming(Hints.program))"]
+    }
+    return lines.joined(separator: "\n")
+  }
+}
+
+extension Diagnosis.Entry {
+  /// With `--state`, if it was given.
+  fileprivate var commandLine: String {
+    command.split(separator: " && ").map {
+      $0.hasPrefix("easel ") ? Hints.program + $0.dropFirst("easel".count) : String($0)
+    }
+    .joined(separator: " && ")
+  }
+}
