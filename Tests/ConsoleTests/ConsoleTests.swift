@@ -94,7 +94,7 @@ struct ConsoleTests {
     snapshot.hosts[2].status.phase = .notReady
     snapshot.hosts[2].status.absence = Host.Absence(
       reason: "ShutDown", actor: "alice", since: Fixture.ago(70), bootID: "a", until: nil)
-    let found = Attention.list(SiteView(snapshot).snapshot)
+    let found = SiteView(snapshot).attention
     #expect(found.contains { $0.subject == "edge" && $0.urgency == .warning && $0.text.contains(said) }, "\(found)")
     let off = found.filter { $0.subject == "sim-3" }
     #expect(off.map(\.urgency) == [.notice] && off.first?.key == "P power on", "\(found)")
@@ -105,7 +105,7 @@ struct ConsoleTests {
     edge.status.observed?.etcd.append(
       .init(name: "sim-8", id: "8", voting: true, healthy: true, leader: false, databaseBytes: 1))
     snapshot.clusters[0] = edge
-    #expect(Attention.list(snapshot).first { $0.subject == "edge" && $0.text.contains(said) }?.urgency == .notice)
+    #expect(SiteView(snapshot).attention.first { $0.subject == "edge" && $0.text.contains(said) }?.urgency == .notice)
   }
 
   @Test func `what is wrong with the key file leads to help by its own key`() async {

@@ -108,6 +108,12 @@ extension FakeServices: VersionService, ContentService, TransferService {
 extension FakeServices: HostService, AccountService {
   func hostKey(at address: HostAddress) async throws -> String { try await fetchHostKey(address) }
   func logIn(to address: HostAddress, trusting key: String) async throws -> HostLogin { throw Self.unavailable }
+  func relocate(_ host: Host, to address: String) throws -> Host.Spec {
+    var spec = host.spec
+    spec.address = address
+    return spec
+  }
+
   func choices(for question: ChoicesQuestion) throws -> [Choices.Item] { try choices(question) }
   func check(_ account: Account, credentials: [String: Secret]?) throws -> AccountAnswer { throw Self.unavailable }
   func defaultPath(of file: CredentialsFile) -> String? { nil }

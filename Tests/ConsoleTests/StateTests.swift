@@ -321,7 +321,7 @@ struct WayOutTests {
     for (planes, isSaid) in [(1, false), (3, false), (4, true)] {
       edge.spec.controlPlane.replicas = planes
       snapshot.clusters[0] = edge
-      let found = Attention.list(snapshot).filter { $0.text.contains("tolerate no more failures") }
+      let found = SiteView(snapshot).attention.filter { $0.text.contains("tolerate no more failures") }
       #expect(!found.isEmpty == isSaid, "\(planes): \(found)")
     }
   }

@@ -38,6 +38,10 @@ package enum Reply: Sendable {
   case unitLog(Result<HostLogPage, EaselError>, unit: String)
   case hostKey(Result<String, EaselError>)
   case login(Result<HostLogin, EaselError>)
+  /// The spec of a host under its new address.
+  case relocated(Result<Host.Spec, EaselError>)
+  /// The paths of the files of a backup.
+  case exported(Result<[String], EaselError>)
   case site(Result<any SiteAccess, EaselError>)
   /// A program started by the screen has exited.
   case ran(Int32)

@@ -54,7 +54,7 @@ struct Destination {
       for cluster in site.snapshot.clusters { clusters(cluster, take) }
       for host in site.snapshot.hosts { hosts(host, site, take) }
       for operation in site.snapshot.operations { operations(operation, take) }
-      for machine in site.snapshot.machines { machines(machine, take) }
+      for machine in site.snapshot.machines { machines(machine, site, take) }
       plain(Phrase("create", "cluster"), tr("wizard"), .cluster("cluster.create", nil), changes: true)
       plain(Phrase("apply", "FILE"), tr("definitions from a file"), .ask("apply"), changes: true)
       for profile in site.snapshot.profiles {
@@ -148,10 +148,14 @@ struct Destination {
     }
   }
 
-  private static func machines(_ machine: Machine, _ take: Taker) {
+  private static func machines(_ machine: Machine, _ site: SiteView, _ take: Taker) {
     let name = machine.name
     for verb in ObjectVerb.machine {
       take(Phrase(verb.word, name)) {
+        if verb.action == "node.replace" {
+          return site.cluster(machine.spec.cluster.name).flatMap { ReplaceMachinePage.page(machine, of: $0, site) }
+            .map { page in verb.destination(name, .open { page }) }
+        }
         return verb.destination(name, .open { RemoveMachinePage.page(machine, of: machine.spec.cluster.name) })
       }
     }

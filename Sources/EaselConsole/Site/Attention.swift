@@ -1,3 +1,4 @@
+internal import EaselEngine
 internal import EaselModel
 internal import EaselServices
 internal import EaselTerminal
@@ -7,12 +8,22 @@ struct Attention: Sendable, Hashable {
   enum Urgency: Int, Sendable, Comparable {
     case critical, warning, notice
     static func < (a: Urgency, b: Urgency) -> Bool { a.rawValue < b.rawValue }
+
+    var mark: (text: String, style: Style) {
+      switch self {
+      case .critical: ("!! ", .critical)
+      case .warning: ("!  ", .warning)
+      case .notice: ("i  ", .info)
+      }
+    }
   }
 
   /// The page that Enter opens.
   enum Place: Sendable, Hashable {
     case cluster(String, tab: String)
     case host(String)
+    /// The plan of its remedy.
+    case finding(String, cluster: String)
     case operation(String)
     case engine
     case settings
@@ -24,21 +35,34 @@ struct Attention: Sendable, Hashable {
   var text: String
   var since: Timestamp?
   var place: Place
-  /// Whether it is a host that Easel can power on.
-  var powersOn = false
+  /// A host that Easel can power on.
+  var powersOn: String?
 
   /// The key to press.
   var key: String {
     if case .operation = place, urgency == .critical { return tr("r retry") }
-    return powersOn ? tr("P power on") : tr("Enter")
+    if case .host = place, powersOn != nil { return tr("P power on") }
+    return tr("Enter")
   }
 
   /// All problems, by urgency, then oldest first.
-  static func list(_ site: SiteSnapshot) -> [Attention] {
+  static func list(_ site: SiteSnapshot, machines: (Cluster) -> [Machine]) -> [Attention] {
     var found = engine(site)
     for operation in site.operations { found += self.operation(operation, site.tasks) }
-    for cluster in site.clusters { found += self.cluster(cluster, now: site.now) }
-    for host in site.hosts { found += self.host(host) }
+    let troubled = Set(
+      site.hosts.lazy.filter { $0.status.phase != .ready || Diagnosis.hasProblem($0) }.compactMap(\.status.cluster))
+    var explained: Set<String> = []
+    for cluster in site.clusters {
+      let findings =
+        troubled.contains(cluster.name) || hasSymptoms(cluster, in: site)
+        ? causes(of: cluster, machines(cluster), in: site) : []
+      explained.formUnion(findings.flatMap(\.hosts))
+      found += findings.map { Attention($0, of: cluster, in: site) }
+      found += self.cluster(cluster, now: site.now, isExplained: findings.contains { $0.cause != .imagePull })
+    }
+    for host in site.hosts where !explained.contains(host.name) || host.status.absence != nil {
+      found += self.host(host)
+    }
     return found.sorted {
       ($0.urgency, $0.since ?? .zero, $0.subject, $0.text) < ($1.urgency, $1.since ?? .zero, $1.subject, $1.text)
     }
@@ -99,17 +123,18 @@ struct Attention: Sendable, Hashable {
     }
   }
 
-  private static func cluster(_ cluster: Cluster, now: Timestamp) -> [Attention] {
+  /// - Parameter isExplained: whether findings name the causes of its bad conditions.
+  private static func cluster(_ cluster: Cluster, now: Timestamp, isExplained: Bool) -> [Attention] {
     var found: [Attention] = []
     func add(_ urgency: Urgency, _ text: String, _ since: Timestamp?, _ tab: String) {
       found.append(
         Attention(
           urgency: urgency, subject: cluster.name, text: text, since: since, place: .cluster(cluster.name, tab: tab)))
     }
-    let quorum = EtcdHealth(cluster.status.observed?.etcd ?? [])
+    let quorum = EtcdHealth(cluster.status.observed)
     let isAwayOnRequest = cluster.status.conditions["ControlPlaneReady"]?.reason == Condition.awayOnRequest
     // Do not report what a running operation is about to fix.
-    if cluster.status.operation == nil {
+    if cluster.status.operation == nil, !isExplained {
       let bad = cluster.status.conditions.filter { $0.isBad && $0.type != "CertificatesValid" }
       // "Ready" only summarises the others.
       for condition in bad where condition.type != "Ready" || bad.count == 1 {
@@ -136,7 +161,7 @@ struct Attention: Sendable, Hashable {
       let state = Words.word(addOn.phase)
       add(.warning, tr("add-on \(addOn.name) is \(state)") + addOn.message.prefixed(": "), nil, "profile")
     }
-    func isSaid(_ type: String) -> Bool { cluster.status.conditions[type]?.isBad == true }
+    func isSaid(_ type: String) -> Bool { isExplained || cluster.status.conditions[type]?.isBad == true }
     // Operations uncordon the nodes that they cordoned.
     let cordoned = cluster.status.operation == nil ? observed.nodes.filter { $0.cordoned && $0.ready }.map(\.name) : []
     if let first = cordoned.first {
@@ -162,7 +187,9 @@ struct Attention: Sendable, Hashable {
       let life = CertificateLife(first, at: now)
       let (days, name, node) = (life.days, first.name, first.node)
       if life.hasEnded {
-        add(.critical, tr("certificate \(name) on \(node) has expired"), first.expiresAt, "certificates")
+        if !isExplained {
+          add(.critical, tr("certificate \(name) on \(node) has expired"), first.expiresAt, "certificates")
+        }
       } else if life.isShort {
         let text = tr(
           days, one: "certificate \(name) on \(node) expires in \(days) day",
@@ -181,7 +208,7 @@ struct Attention: Sendable, Hashable {
       return [
         Attention(
           urgency: .notice, subject: host.name, text: tr("host is shut down (member of \(cluster))"),
-          since: absence.since, place: .host(host.name), powersOn: host.spec.transport == .simulated)
+          since: absence.since, place: .host(host.name), powersOn: host.canBePoweredOn ? host.name : nil)
       ]
     }
     // For members, the cluster reports it once for all hosts.
@@ -193,7 +220,10 @@ struct Attention: Sendable, Hashable {
       ]
     }
     if let owner = status.leftover, status.phase == .ready {
-      let text = tr("belongs to cluster \(owner) of another site: adopt the cluster, or reset the host")
+      let text =
+        status.fence == nil
+        ? tr("belongs to cluster \(owner) of another site: adopt the cluster, or reset the host")
+        : tr("has the data of an old member: reset the host")
       let since = status.conditions["Clean"]?.since
       return [Attention(urgency: .notice, subject: host.name, text: text, since: since, place: .host(host.name))]
     }

@@ -40,8 +40,13 @@ extension Condition {
 /// The quorum of the etcd members.
 struct EtcdHealth: Sendable {
   let members: [ClusterObservation.EtcdMember]
+  /// False if no member could say whether there is a quorum.
+  let isKnown: Bool
 
-  init(_ members: [ClusterObservation.EtcdMember]) { self.members = members }
+  init(_ observed: ClusterObservation?) {
+    members = observed?.etcd ?? []
+    isKnown = observed?.hasQuorum != nil || !members.contains { $0.observedAt != nil }
+  }
 
   var voters: Int { members.filter(\.voting).count }
   var healthy: Int { members.filter { $0.voting && $0.healthy }.count }
@@ -53,11 +58,21 @@ struct EtcdHealth: Sendable {
 
   var sentence: String {
     switch margin {
+    case _ where !isKnown: tr("unknown: no member could be asked")
     case ..<0: tr("quorum is lost: \(healthy) of \(voters) members respond, \(needed) are needed")
     case 0 where voters <= 1: tr("a single member: its loss stops the cluster")
     case 0: tr("no further member may fail")
     default: tr(margin, one: "\(margin) more member may fail", other: "\(margin) more members may fail")
     }
+  }
+}
+
+extension ClusterObservation.EtcdMember {
+  /// A member that the latest poll could not ask is not known to be down.
+  var healthPhrase: (text: String, style: Style) {
+    if observedAt != nil { return (tr("unknown"), .stale) }
+    if let alarm = alarms?.first { return (alarm, .critical) }
+    return healthy ? (tr("healthy"), .ok) : (tr("DOWN"), .critical)
   }
 }
 
@@ -83,9 +98,13 @@ extension Cluster {
     let bad = status.conditions.filter(\.isBad)
     switch status.phase {
     case .failed where status.operation != nil: return (tr("Stopped"), .critical)
+    case .unknown: return (tr("Unknown"), .stale)
     case .running, .failed:
+      if status.observed?.isBlind == true { return (tr("No response"), .critical) }
+      if status.observed?.hasQuorum == false { return (tr("Quorum lost"), .critical) }
+      if status.observed?.alarms.isEmpty == false { return (tr("etcd alarm"), .critical) }
       if let observed = status.observed, !observed.apiHealthy { return (tr("API down"), .critical) }
-      if EtcdHealth(status.observed?.etcd ?? []).unhealthy.isEmpty == false { return (tr("etcd degraded"), .warning) }
+      if EtcdHealth(status.observed).unhealthy.isEmpty == false { return (tr("etcd degraded"), .warning) }
       if !bad.isEmpty || status.phase == .failed { return (tr("Degraded"), .warning) }
       return isPaused ? (tr("Paused"), .info) : (tr("Running"), .ok)
     default: return (Words.word(status.phase), .info)
@@ -120,7 +139,9 @@ extension Host {
   /// Whether it was shut down on request.
   var isOff: Bool { status.absence?.isOff == true && status.phase != .ready }
   /// Whether Easel can power it on; only simulated hosts.
-  var canBePoweredOn: Bool { isOff && spec.transport == .simulated }
+  var canBePoweredOn: Bool {
+    spec.transport == .simulated && (isOff || status.phase == .notReady && status.absence == nil)
+  }
 
   /// The used share of the fullest disk, 0...1.
   var fullestDisk: Double? { status.inventory?.fullestDisk }
@@ -165,7 +186,7 @@ extension Operation.StepState {
 
 extension SiteView {
   func statusPhrase(of host: Host) -> (text: String, style: Style) {
-    host.statusPhrase(isCordoned: isCordoned(host))
+    snapshot.current(host).statusPhrase(isCordoned: isCordoned(host))
   }
 }
 

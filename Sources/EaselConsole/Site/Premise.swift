@@ -42,6 +42,8 @@ struct Premise: Sendable {
       (names.clusters, names.machines) = ([cluster], [machine])
     case .removeHost(let name, _), .setSiteKey(let name, _), .setMaintenance(let name, _), .setHostKey(let name, _):
       names.hosts.append(name)
+    case .changeAddresses(let specs):
+      names.hosts += specs.keys.sorted()
     case .host(_, let hosts):
       names.hosts += hosts
       names.clusters = Set(hosts.compactMap { site.host($0)?.status.cluster }).sorted()

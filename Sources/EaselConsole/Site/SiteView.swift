@@ -66,7 +66,8 @@ struct SiteView: Sendable {
       let verbs = Set(snapshot.operations.lazy.filter { !$0.status.phase.isFinal }.map(\.spec.verb))
       learnt = Dictionary(uniqueKeysWithValues: verbs.map { ($0, LearntTimes($0, in: snapshot.operations)) })
     }
-    attention = Attention.list(snapshot)
+    let (members, all) = (machinesByCluster, snapshot.machines)
+    attention = Attention.list(snapshot) { (members[$0.uid] ?? []).map { all[$0] } }
   }
 
   private static func cordoned(_ snapshot: SiteSnapshot, _ machines: [UID: [Int]]) -> Set<UID> {

@@ -68,9 +68,16 @@ struct ClusterDetailScreen: ListTabsScreen {
         "node.remove", [.character("R")], tr("Remove the selected machine; in controller mode, replace it"),
         hint: tr("remove"), group: tr("Node"), changes: true),
       Binding(
+        "node.replace", [.character("W")], tr("Replace the selected machine by a new one"), hint: tr("replace"),
+        group: tr("Node"), changes: true),
+      Binding(
         "list.mark", [.space], tr("Mark, to act on several at once"), hint: tr("mark"), group: tr("Node")),
       Binding("addon.logs", [.character("L")], tr("Live logs of an add-on"), hint: tr("logs"), group: tr("Cluster")),
+      ClusterActions.diagnose,
     ] + ClusterActions.changes + workflowBindings + [
+      Binding(
+        "cluster.export", [.character("X")], tr("Export a backup for etcd's own tools"), group: tr("Cluster"),
+        changes: true),
       Binding(
         "cluster.pause", [.character("Z")], tr("Pause or resume Cluster API's work on its machines"),
         group: tr("Cluster"), changes: true),
@@ -96,6 +103,7 @@ struct ClusterDetailScreen: ListTabsScreen {
     ] + ObjectList<NodeRow>.markBindings.filter { $0.action != "list.mark" })
 
   func offers(_ action: ActionID) -> Bool {
+    if action == "node.replace", replaces { return false }
     if action.rawValue.hasPrefix("node.") || action == "list.mark" { return open == .nodes && nodes.selected != nil }
     if action == "addon.logs" { return open == .profile && !addOns.isEmpty }
     if action == "open" {
@@ -133,7 +141,7 @@ struct ClusterDetailScreen: ListTabsScreen {
 
   mutating func refresh(_ surroundings: Surroundings) {
     guard let site = surroundings.site else { return }
-    cluster = site.cluster(name)
+    cluster = site.cluster(name).map(site.snapshot.current)
     guard let cluster else { return }
     switch open {
     case .overview: lines = ClusterPages.overview(cluster, site)
@@ -197,7 +205,7 @@ struct ClusterDetailScreen: ListTabsScreen {
       return [.menu(Menu(tr("Log of"), items))]
     case _ where action.rawValue.hasPrefix("addon:"):
       return [.open(AddOnLogScreen(String(action.rawValue.dropFirst(6)), of: name))]
-    case "node.cordon", "node.drain", "node.remove": return node(action, surroundings)
+    case "node.cordon", "node.drain", "node.remove", "node.replace": return node(action, surroundings)
     default: return ClusterActions.requests(action, cluster: cluster, surroundings)
     }
   }
@@ -214,12 +222,12 @@ struct ClusterDetailScreen: ListTabsScreen {
       return [.say(place, isProblem: false)]
     }
     guard let cluster, let site = surroundings.site else { return [] }
-    if action == "node.remove" {
+    if action == "node.remove" || action == "node.replace" {
       if nodes.chosen.count > 1 {
         return [.say(tr("machines are removed one at a time; for several, scale the cluster"), isProblem: true)]
       }
       let machine = nodes.chosen[0].machine
-      return replaces
+      return replaces || action == "node.replace"
         ? ReplaceMachinePage.open(machine, of: cluster, site) : [.open(RemoveMachinePage.page(machine, of: name))]
     }
     if let missing = missing(.drainMachine) { return [.say(missing, isProblem: true)] }
@@ -243,7 +251,7 @@ struct ClusterDetailScreen: ListTabsScreen {
   }
 
   /// Cluster API creates another machine for each that is deleted.
-  private var replaces: Bool { cluster.map { WorkflowIndex.has(.replaceMachine, for: $0) } ?? false }
+  private var replaces: Bool { cluster?.spec.has(.clusterAPI) ?? false }
 
   /// Why the cluster cannot do something in its mode; nil if it can.
   private func missing(_ verb: Operation.Verb) -> String? {
@@ -264,11 +272,12 @@ struct ClusterDetailScreen: ListTabsScreen {
       Menu.Item("cluster.edit", tr("Edit the definition ..."), key: .character("e"), disabledReason: locked ?? busy),
       Menu.Item("cluster.compare", tr("Compare with the previous definition"), key: .character("=")),
       Menu.Item("cluster.operation", tr("Latest operation"), key: .character("o")),
+      Menu.Item("cluster.diagnose", tr("Diagnose"), key: .character("i")),
     ]
     items += WorkflowActions.all.map { entry in
       Menu.Item(
         entry.binding.action, "\(entry.binding.help) ...", key: entry.binding.keys.first,
-        disabledReason: locked ?? busy ?? missing(entry.verb))
+        disabledReason: locked ?? (WorkflowActions.supersedes(entry.verb) ? nil : busy) ?? missing(entry.verb))
     }
     if let cluster, cluster.spec.has(.clusterAPI) {
       items += [
@@ -278,6 +287,10 @@ struct ClusterDetailScreen: ListTabsScreen {
           disabledReason: locked ?? busy),
       ]
     }
+    items.append(
+      Menu.Item(
+        "cluster.export", tr("Export a backup ..."), key: .character("X"),
+        disabledReason: locked ?? missing(.backupCluster)))
     items.append(Menu.Item("cluster.delete", tr("Delete ..."), key: .character("D"), disabledReason: locked ?? busy))
     guard let first = chosen.first else { return [.menu(Menu(tr("Actions on \(name)"), items))] }
     let isOne = chosen.count == 1
@@ -295,6 +308,12 @@ struct ClusterDetailScreen: ListTabsScreen {
           : isOne ? tr("Remove machine \(first.machine.name) ...") : tr("Remove machine ..."),
         key: .character("R"), disabledReason: locked ?? busy ?? (isOne ? nil : tr("one at a time"))),
     ]
+    if !replaces {
+      items.append(
+        Menu.Item(
+          "node.replace", tr("Replace machine ..."), key: .character("W"),
+          disabledReason: locked ?? busy ?? (isOne ? nil : tr("one at a time"))))
+    }
     return [.menu(Menu(tr("Actions on \(name) and \(which)"), items))]
   }
 

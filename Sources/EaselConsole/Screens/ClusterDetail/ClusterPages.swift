@@ -30,12 +30,13 @@ enum ClusterPages {
         tr("Pool \(pool.name)"), own, ("\(ready)/\(wanted)", style), in: pool.maxReplicas == nil ? nil : pool.size)
     }
     if let observed = cluster.status.observed {
-      let etcd = EtcdHealth(observed.etcd)
+      let etcd = EtcdHealth(observed)
+      let failure = observed.isBlind ? tr("unknown: \(observed.message)") : tr("does not respond: \(observed.message)")
       page.fact(
-        tr("API"), observed.apiHealthy ? tr("responds") : tr("does not respond: \(observed.message)"),
+        tr("API"), observed.apiHealthy ? tr("responds") : failure,
         observed.apiHealthy ? .ok : .critical)
       page.fact(
-        "etcd", tr("\(etcd.healthy) of \(etcd.voters) healthy; \(etcd.sentence)"),
+        "etcd", etcd.isKnown ? tr("\(etcd.healthy) of \(etcd.voters) healthy; \(etcd.sentence)") : etcd.sentence,
         etcd.unhealthy.isEmpty ? .ok : .warning)
       if let addOns = observed.addOns, !addOns.isEmpty {
         let healthy = addOns.count { $0.phase == .healthy }
@@ -83,13 +84,16 @@ enum ClusterPages {
       page.text(tr("The cluster has not reported its etcd members yet."), .muted)
       return page.lines
     }
-    let health = EtcdHealth(observed.etcd)
+    let health = EtcdHealth(observed)
     page.heading(tr("Quorum"))
     page.fact(tr("Voters"), tr("\(health.voters), of which \(health.healthy) healthy; \(health.needed) are needed"))
     page.fact(
       tr("Margin"), health.sentence,
       health.margin < 0 ? .critical : health.margin == 0 && health.voters > 1 ? .warning : .ok)
     page.seen(tr("Seen"), site.snapshot.observedAt(cluster), at: site.now)
+    if !health.unhealthy.isEmpty || !observed.alarms.isEmpty {
+      page.fact(tr("Remedy"), tr("i diagnoses the cluster"), .info)
+    }
     page.heading(tr("Members"))
     let width = CellText.widest(of: observed.etcd.map(\.name), least: 16)
     page.spans([
@@ -99,9 +103,10 @@ enum ClusterPages {
     for member in observed.etcd.sorted(by: { NaturalOrder.precedes($0.name, $1.name) }) {
       page.spans([
         .padded(member.name, width), Span(" "),
-        .padded(member.healthy ? tr("healthy") : tr("DOWN"), 9, member.healthy ? .ok : .critical),
+        .padded(member.healthPhrase.text, 9, member.healthPhrase.style),
         .padded(member.leader ? tr("leader") : member.voting ? tr("voter") : tr("learner"), 10),
-        .padded(Words.bytes(member.databaseBytes), 11), Span(member.id, .muted),
+        .padded(Words.bytes(member.databaseBytes), 11),
+        Span(member.observedAt.map { tr("as of \(Words.age($0, at: site.now)) ago") } ?? member.id, .muted),
       ])
     }
     return page.lines

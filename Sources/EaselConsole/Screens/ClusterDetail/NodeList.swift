@@ -26,6 +26,7 @@ struct NodeRow {
   /// Not "ready" while the host does not respond or the etcd member is missing.
   var condition: (text: String, style: Style) {
     guard let node else { return (tr("not seen"), .muted) }
+    if node.observedAt != nil { return (tr("unknown"), .stale) }
     if !isReady { return (tr("not ready"), .warning) }
     if machine.isControlPlane, machine.status.phase == .running {
       guard let etcd else { return (tr("no etcd"), .warning) }
@@ -51,8 +52,9 @@ struct NodeRow {
     ListColumn(Column("condition", tr("CONDITION"), min: 9, ideal: 10)) {
       TableCell($0.condition.text, $0.condition.style)
     },
-    ListColumn(Column("etcd", tr("ETCD"), min: 6, ideal: 8, drop: 4)) { row in
+    ListColumn(Column("etcd", tr("ETCD"), min: 7, ideal: 8, drop: 4)) { row in
       guard let etcd = row.etcd else { return TableCell(row.machine.isControlPlane ? "-" : "", .muted) }
+      if etcd.observedAt != nil { return TableCell(tr("unknown"), .stale) }
       if !etcd.healthy { return TableCell(tr("down"), .critical) }
       return TableCell(etcd.leader ? tr("leader") : etcd.voting ? tr("voter") : tr("learner"))
     },

@@ -4,6 +4,10 @@ internal import EaselTerminal
 
 /// The actions on a cluster, shared by the list, the detail page and the command line.
 enum ClusterActions {
+  static let diagnose = Binding(
+    "cluster.diagnose", [.character("i")], tr("Diagnose it: causes, evidence and remedies"), hint: tr("diagnose"),
+    group: tr("Cluster"))
+
   static let changes = [
     Binding(
       "cluster.scale", [.character("+")], tr("Scale the cluster"), hint: tr("scale"), group: tr("Cluster"),
@@ -28,7 +32,8 @@ enum ClusterActions {
       return cluster.status.operation == nil && cluster.spec.profile.name != Profile.builtInName
     case "cluster.scale", "cluster.upgrade", "cluster.edit", "cluster.pause", "cluster.delete":
       return cluster.status.operation == nil
-    default: return WorkflowActions.verb(of: action) == nil || cluster.status.operation == nil
+    default:
+      return cluster.status.operation == nil || WorkflowActions.verb(of: action).map(WorkflowActions.supersedes) ?? true
     }
   }
 
@@ -56,6 +61,12 @@ enum ClusterActions {
         return [.say(tr("\(cluster.name) has only had one definition"), isProblem: false)]
       }
       return [.open(CompareScreen(cluster, site: site))]
+    case "cluster.diagnose": return [.open(DiagnosisScreen(.cluster(cluster.name)))]
+    case "cluster.export":
+      return [
+        BackupExportScreen(cluster, site).map { .open($0) }
+          ?? .say(tr("\(cluster.name) has no backup yet"), isProblem: false)
+      ]
     case "cluster.objects":
       guard cluster.spec.has(.clusterAPI) else {
         return [.say(tr("only clusters in controller mode have Cluster API objects"), isProblem: false)]
@@ -70,6 +81,7 @@ enum ClusterActions {
       return [.open(OperationDetailScreen(name))]
     default:
       guard let verb = WorkflowActions.verb(of: action) else { return [] }
+      if WorkflowActions.supersedes(verb) { return WorkflowActions.open(verb, on: cluster, site) }
       return whenIdle(cluster, site) { WorkflowActions.open(verb, on: cluster, site) }
     }
   }

@@ -44,6 +44,7 @@ struct ClustersScreen: ListScreen {
         "cluster.create", [.character("c")], tr("Create a cluster"), hint: tr("create"), group: tr("Cluster"),
         changes: true),
     ] + ClusterActions.changes + [
+      ClusterActions.diagnose,
       Binding("cluster.operation", [.character("o")], tr("Its latest operation"), group: tr("Cluster")),
       Binding(
         "cluster.edit", [.character("e")], tr("Edit its definition in $EDITOR"), group: tr("Cluster"), changes: true),
@@ -99,7 +100,9 @@ struct ClustersScreen: ListScreen {
   static func rows(_ site: SiteView) -> some RandomAccessCollection<Row> {
     site.snapshot.clusters.lazy.map { cluster in
       let operation = cluster.status.operation.flatMap(site.operation).map { OperationProgress($0, site: site) }
-      return Row(cluster: cluster, operation: operation, now: site.now, seen: site.snapshot.observedAt(cluster))
+      return Row(
+        cluster: site.snapshot.current(cluster), operation: operation, now: site.now,
+        seen: site.snapshot.observedAt(cluster))
     }
   }
 

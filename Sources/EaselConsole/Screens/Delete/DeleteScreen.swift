@@ -16,12 +16,21 @@ enum DeleteScreen {
   }
 }
 
-/// Replaces a machine of a cluster in controller mode.
+/// Replaces a machine by a new one.
 enum ReplaceMachinePage {
+  static func page(_ machine: Machine, of cluster: Cluster, _ site: SiteView) -> (any ConsoleScreen)? {
+    if case .open(let screen)? = open(machine, of: cluster, site).first { screen } else { nil }
+  }
+
   static func open(_ machine: Machine, of cluster: Cluster, _ site: SiteView) -> [Request] {
     let preface: [[Span]] = [
       [Span(tr("Replacing \(machine.name) cannot be undone."), .critical)],
-      [Span(tr("  It is drained and deleted with the data on its disk. Cluster API then creates another machine."))],
+      [
+        Span(
+          cluster.spec.has(.hosts)
+            ? tr("  Its pods move to other nodes; their data on its host is lost.")
+            : tr("  It is drained and deleted with the data on its disk. Cluster API then creates another machine."))
+      ],
       [],
     ]
     return WorkflowActions.open(.replaceMachine, on: cluster, machine: machine.name, preface: preface, site)

@@ -80,7 +80,7 @@ struct HostDetailScreen: ListTabsScreen {
   }
   var wantsTicks: Bool { open == .units || open == .logs }
 
-  static let keys = KeyMap("host", hostBindings + ObjectList<TaskRow>.bindings)
+  static let keys = KeyMap("host", hostBindings + HostActions.repairs + ObjectList<TaskRow>.bindings)
 
   /// The actions on the host, available on all tabs.
   private static let hostBindings = [
@@ -157,7 +157,7 @@ struct HostDetailScreen: ListTabsScreen {
 
   mutating func refresh(_ surroundings: Surroundings) {
     guard let site = surroundings.site else { return }
-    host = site.host(name)
+    host = site.host(name).map(site.snapshot.current)
     now = site.now
     guard let host else { return }
     switch open {

@@ -21,7 +21,10 @@ enum HostPages {
       page.fact(tr("Offline"), tr("\(absence.message); requested \(Words.age(absence.since, at: site.now)) ago"), .info)
     }
     if let owner = host.status.leftover {
-      page.fact(tr("Cluster"), tr("cluster \(owner) of another site: reset it (Z)"), .warning)
+      page.fact(
+        tr("Cluster"),
+        host.status.fence == nil
+          ? tr("cluster \(owner) of another site: reset it (Z)") : tr("a former member: reset it (Z)"), .warning)
     }
     page.fact(tr("Agent"), host.status.agentVersion ?? tr("not installed"))
     page.heading(tr("Conditions"))

@@ -4,6 +4,15 @@ internal import EaselTerminal
 
 /// The actions on hosts, shared by the list, marked hosts and the detail page.
 enum HostActions {
+  static let repairs = [
+    Binding("host.diagnose", [.character("i")], tr("Diagnose it: causes, evidence and remedies"), group: tr("Host")),
+    Binding(
+      "host.set-address", [.character("I")], tr("Set the address that it has now"), group: tr("Host"), changes: true),
+    Binding(
+      "host.power-off", [.character("F")], tr("Cause a failure: cut the power of a simulated host"), group: tr("Host"),
+      changes: true),
+  ]
+
   /// Whether an action has an effect on a host in its current state.
   static func offers(_ action: ActionID, _ host: Host?) -> Bool {
     if action == "host.add" { return true }
@@ -12,6 +21,7 @@ enum HostActions {
     case "host.cordon", "host.uncordon", "host.drain", "host.cluster": return host.status.machine != nil
     case "host.reset", "host.remove": return host.status.cluster == nil
     case "host.reboot": return host.status.absence == nil
+    case "host.power-off": return host.spec.transport == .simulated && host.status.phase == .ready
     // Easel can power on only simulated hosts.
     case "host.shutdown": return !host.isOff || host.canBePoweredOn
     // A host that is off has no live log.
@@ -22,7 +32,7 @@ enum HostActions {
 
   /// The hint for the key if it depends on the host's state.
   static func hint(_ action: ActionID, _ host: Host?) -> String? {
-    action == "host.shutdown" && host?.isOff == true ? tr("power on") : nil
+    action == "host.shutdown" && (host?.isOff == true || host?.canBePoweredOn == true) ? tr("power on") : nil
   }
 
   static func requests(_ action: ActionID, hosts: [Host], _ surroundings: Surroundings) -> [Request] {
@@ -31,6 +41,14 @@ enum HostActions {
     switch action {
     case "host.maintenance": return maintenance(hosts, on: !first.spec.maintenance)
     case "host.upgrade-agent": return upgradeAgents(hosts)
+    case "host.diagnose": return [.open(DiagnosisScreen(.host(first.name)))]
+    case "host.set-address": return [.open(AddressScreen(first))]
+    case "host.power-off":
+      let changes = ChangeSet(hosts.map { .host(.powerOff, names: [$0.name]) })
+      return [
+        .open(
+          PlanScreen(changes, title: tr("Cut the power of \(names(hosts))"), confirm: tr("Cut the power"), tab: .hosts))
+      ]
     case "host.remove": return remove(hosts, surroundings)
     case "host.cluster":
       guard let cluster = first.status.cluster else { return [.say(tr("\(first.name) is free"), isProblem: false)] }

@@ -65,7 +65,7 @@ enum HostPlanPages {
 
   static func reset(_ host: Host) -> PlanScreen {
     var preface: [[Span]] = [[Span(tr("Resetting \(host.name) cannot be undone."), .critical)]]
-    if let owner = host.status.leftover {
+    if let owner = host.status.leftover, host.status.fence == nil {
       preface.append([
         Span(tr("  It reports that it is a member of cluster \(owner), which is not this site's."), .warning)
       ])

@@ -45,7 +45,7 @@ struct HostsScreen: ListScreen {
       Binding(
         "host.remove", [.character("D")], tr("Remove a free host from the site"), group: tr("Host"), changes: true),
       Binding("host.cluster", [.character("c")], tr("Go to its cluster"), group: tr("Host")),
-    ] + ObjectList<Row>.markBindings)
+    ] + HostActions.repairs + ObjectList<Row>.markBindings)
 
   static let columns: [ListColumn<Row>] = [
     ListColumn(Column("name", tr("NAME"), min: 8, ideal: 14, flex: 1, truncate: .middle)) { TableCell($0.host.name) },
@@ -86,7 +86,7 @@ struct HostsScreen: ListScreen {
   static func rows(_ site: SiteView) -> some RandomAccessCollection<Row> {
     site.snapshot.hosts.lazy.map {
       Row(
-        host: $0, role: site.role(of: $0), isCordoned: site.isCordoned($0), now: site.now,
+        host: site.snapshot.current($0), role: site.role(of: $0), isCordoned: site.isCordoned($0), now: site.now,
         seen: site.snapshot.lastSeen($0))
     }
   }

@@ -37,7 +37,7 @@ enum OperationActions {
       guard let site = surroundings.site, Standstill(of: operation, site) != nil else {
         return [.say(tr("\(name) needs no engine now"), isProblem: false)]
       }
-      return Attention.Place.engine.requests
+      return [.startEngine]
     case "operation.retry":
       guard operation.status.phase == .stopped else {
         return [.say(tr("\(name) has not stopped: there is nothing to retry"), isProblem: false)]

@@ -13,8 +13,8 @@ struct OverviewLine {
   var place: Attention.Place?
   /// The full text, if it may be truncated.
   var full: String?
-  /// Whether it is a host that Easel can power on.
-  var powersOn = false
+  /// A host that Easel can power on.
+  var powersOn: String?
   /// Identifies the line after an update.
   var identity: String
 

@@ -31,12 +31,7 @@ enum OverviewRows {
       return [.heading(tr("Nothing needs your attention")), .blank]
     }
     let lines = attention.prefix(50).map { item -> OverviewLine in
-      let (mark, style): (String, Style) =
-        switch item.urgency {
-        case .critical: ("!! ", .critical)
-        case .warning: ("!  ", .warning)
-        case .notice: ("i  ", .info)
-        }
+      let (mark, style) = item.urgency.mark
       return OverviewLine(
         body: .text(
           [Span(mark, style), .padded(item.subject, nameWidth), Span(" "), Span(item.text, style)],
@@ -59,6 +54,7 @@ enum OverviewRows {
       return [.heading(tr("Clusters"), mayChange ? tr("none yet; c creates one") : tr("none yet")), .blank]
     }
     let lines = clusters.prefix(100).map { cluster -> OverviewLine in
+      let cluster = site.snapshot.current(cluster)
       let status = cluster.statusPhrase
       var spans = [
         Span("   "), .padded(cluster.name, nameWidth), Span(" "),

@@ -24,6 +24,9 @@ struct OverviewScreen: ConsoleScreen {
     [
       Binding("open", [.enter], tr("Open what is selected"), hint: tr("open"), group: tr("Overview")),
       Binding(
+        "overview.diagnose", [.character("i")], tr("Diagnose the selected cluster or host"), hint: tr("diagnose"),
+        group: tr("Overview")),
+      Binding(
         "operation.retry", [.character("r")], tr("Retry the selected operation"), group: tr("Overview"), changes: true),
       Binding(
         "host.shutdown", [.character("P")], tr("Power on the selected host"), hint: tr("power on"),
@@ -57,12 +60,28 @@ struct OverviewScreen: ConsoleScreen {
   func offers(_ action: ActionID) -> Bool {
     switch action {
     case "open": chosen != nil
-    case "host.shutdown": chosen.map { lines[$0].powersOn } == true
+    case "host.shutdown": chosen.flatMap { lines[$0].powersOn } != nil
+    case "overview.diagnose": diagnosis != nil
     default: true
     }
   }
 
-  func actsOnRow(_ action: ActionID) -> Bool { action == "operation.retry" || action == "host.shutdown" }
+  func hint(_ action: ActionID) -> String? {
+    if action == "open", case .finding? = chosen.flatMap({ lines[$0].place }) { tr("remedy") } else { nil }
+  }
+
+  func actsOnRow(_ action: ActionID) -> Bool {
+    ["operation.retry", "host.shutdown", "overview.diagnose"].contains(action)
+  }
+
+  private var diagnosis: DiagnosisScreen? {
+    switch chosen.flatMap({ lines[$0].place }) {
+    case .finding(let summary, let cluster): DiagnosisScreen(.cluster(cluster), selecting: summary)
+    case .cluster(let name, _): DiagnosisScreen(.cluster(name))
+    case .host(let name): DiagnosisScreen(.host(name))
+    default: nil
+    }
+  }
 
   private var choices: [Int] { lines.indices.filter { lines[$0].place != nil } }
 
@@ -118,14 +137,16 @@ struct OverviewScreen: ConsoleScreen {
       guard let chosen, let target = lines[chosen].place else {
         return [.say(tr("nothing is selected: there is nothing to open yet"), isProblem: false)]
       }
-      return target.requests
+      return target.requests(surroundings)
+    case "overview.diagnose":
+      return [diagnosis.map { .open($0) } ?? .say(tr("select a cluster or a host"), isProblem: false)]
     case "operation.retry":
       guard let chosen, case .operation(let name) = lines[chosen].place,
         let operation = surroundings.site?.operation(name)
       else { return [.say(tr("select an operation that has stopped"), isProblem: false)] }
       return OperationActions.requests(action, operation: operation, line: nil, surroundings)
     case "host.shutdown":
-      guard let chosen, lines[chosen].powersOn, case .host(let name) = lines[chosen].place,
+      guard let chosen, let name = lines[chosen].powersOn,
         let host = surroundings.site?.host(name)
       else { return [.say(tr("select a host that is shut down and can be powered on from here"), isProblem: false)] }
       return HostActions.requests(action, hosts: [host], surroundings)
@@ -237,8 +258,9 @@ extension Attention.Place {
   }
 
   /// The requests that open it.
-  var requests: [Request] {
+  func requests(_ surroundings: Surroundings) -> [Request] {
     switch self {
+    case .finding(let summary, let cluster): RemedyPage.open(summary, of: cluster, surroundings)
     case .cluster(let name, let tab): [.open(ClusterDetailScreen(name, tab: tab))]
     case .host(let name): [.open(HostDetailScreen(name))]
     case .operation(let name): [.open(OperationDetailScreen(name))]

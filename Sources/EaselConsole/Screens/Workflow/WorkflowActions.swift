@@ -17,25 +17,35 @@ enum WorkflowActions {
       binding: Binding(id, [.character(key)], translated(action.label), group: tr("Cluster"), changes: true))
   }
 
+  /// Whether a workflow may start although an operation has not ended; its plan says what becomes of that.
+  static func supersedes(_ verb: Operation.Verb) -> Bool { WorkflowCommand.of(verb)?.supersedes == true }
+
   static func verb(of action: ActionID) -> Operation.Verb? { all.first { $0.binding.action == action }?.verb }
 
   /// Opens the workflow's form, or at once its plan if there is nothing to choose.
   static func open(
     _ verb: Operation.Verb, on cluster: Cluster, machine: String? = nil, preface: [[Span]] = [], _ site: SiteView
   ) -> [Request] {
-    guard let command = WorkflowCommand.of(verb), let action = command.action, WorkflowIndex.has(verb, for: cluster)
+    guard let command = WorkflowCommand.of(verb), let (title, confirm) = words(of: verb, on: machine ?? cluster.name),
+      WorkflowIndex.has(verb, for: cluster)
     else {
       return [.say(tr("not yet in \(Words.word(cluster.spec.mode)) mode"), isProblem: true)]
     }
-    let title = translated(action.title).replacing("{1}", with: machine ?? cluster.name)
+
     let screen = WorkflowScreen(title: title, form: Form(command.arguments.compactMap { field($0, cluster, site) })) {
       arguments in
       PlanScreen(
         .run(verb, cluster: cluster.name, machine: machine, arguments: arguments), title: title,
-        confirm: translated(action.confirm),
-        tab: .clusters, preface: preface)
+        confirm: confirm, tab: .clusters, preface: preface)
     }
     return [screen.form.fields.isEmpty ? .open(screen.plan([:])) : .open(screen)]
+  }
+
+  /// The title of a workflow's plan, and its button.
+  static func words(of verb: Operation.Verb, on subject: String) -> (title: String, confirm: String)? {
+    WorkflowCommand.of(verb)?.action.map {
+      (translated($0.title).replacing("{1}", with: subject), translated($0.confirm))
+    }
   }
 
   private static func field(_ argument: WorkflowArgument, _ cluster: Cluster, _ site: SiteView) -> Field? {

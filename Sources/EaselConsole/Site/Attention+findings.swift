@@ -1,0 +1,41 @@
+internal import EaselEngine
+internal import EaselModel
+
+/// One row for one cause, in place of the conditions that it makes false.
+extension Attention {
+  init(_ finding: Finding, of cluster: Cluster, in site: SiteSnapshot) {
+    self.init(
+      urgency: Urgency(finding.severity), subject: cluster.name, text: finding.summary, since: finding.since,
+      place: .finding(finding.summary, cluster: cluster.name),
+      powersOn: finding.hosts.first { site.hosts.first(named: $0)?.canBePoweredOn == true })
+  }
+
+  /// A quick test, which spares healthy clusters the diagnosis.
+  static func hasSymptoms(_ cluster: Cluster, in site: SiteSnapshot) -> Bool {
+    guard let observed = cluster.status.observed else { return false }
+    return site.isStale(site.observedAt(cluster)) || !observed.apiHealthy || observed.failedPulls != nil
+      || cluster.status.conditions.contains { $0.status != .yes } || observed.nodes.contains { $0.diskPressure == true }
+      || observed.probes?.contains {
+        $0.fullFilesystems != nil || $0.hasStoppedService || $0.isIncomplete == true || $0.apiReady == false
+      } == true
+  }
+
+  /// Without what has a row of its own: conditions, and hosts that are off on request. A running operation causes symptoms itself.
+  static func causes(of cluster: Cluster, _ machines: [Machine], in site: SiteSnapshot) -> [Finding] {
+    let phase = cluster.status.operation.flatMap { site.operations.first(named: $0) }?.status.phase
+    guard !site.isGlance, phase == nil || phase == .stopped || phase == .blocked else { return [] }
+    return Diagnosis.findings(of: cluster, machines: machines, in: site).filter {
+      $0.cause != .condition && $0.severity != .notice
+    }
+  }
+}
+
+extension Attention.Urgency {
+  init(_ severity: Finding.Severity) {
+    switch severity {
+    case .critical: self = .critical
+    case .warning: self = .warning
+    case .notice: self = .notice
+    }
+  }
+}
