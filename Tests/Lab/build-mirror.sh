@@ -61,7 +61,7 @@ version=$(version_of crictl)
 release kubernetes-sigs/cri-tools "$version" "crictl-v$version-linux-$arch.tar.gz" "crictl-v$version-linux-$arch.tar.gz.sha256" \
   "$here/stand-ins/crictl"
 version=$(version_of etcdctl)
-release etcd-io/etcd "$version" "etcd-v$version-linux-$arch.tar.gz" SHA256SUMS "$tools/etcdctl"
+release etcd-io/etcd "$version" "etcd-v$version-linux-$arch.tar.gz" SHA256SUMS "$tools"/{etcdctl,etcdutl}
 version=$(version_of runc)
 install -D -m 0755 "$base/usr/sbin/runc" "$out/files/github.com/opencontainers/runc/releases/download/v$version/runc.$arch"
 (cd "$out/files/github.com/opencontainers/runc/releases/download/v$version" && sha256sum "runc.$arch" >runc.sha256sum)

@@ -1,7 +1,7 @@
 # The lab: four real hosts on this machine (see Tests/Lab/README.md). Included by the top-level Makefile.
 LAB_DIR := $(patsubst %/,%,$(dir $(lastword $(MAKEFILE_LIST))))
 
-.PHONY: lab lab-down lab-status lab-build lab-selftest lab-test upgrade-test lab-bench package-test kube-test account-test kube-bench
+.PHONY: lab lab-down lab-status lab-build lab-selftest lab-test disaster-test upgrade-test lab-bench package-test kube-test account-test kube-bench
 
 lab: ## Start the lab: four hosts with systemd, sshd and containerd
 	@$(LAB_DIR)/lab.sh up
@@ -20,6 +20,9 @@ lab-selftest: ## Test the lab itself: reboot, isolation, clean end
 
 lab-test: build ## Drive Easel through create, scale, upgrade and delete on the lab's hosts
 	@$(LAB_DIR)/lab-test.sh
+
+disaster-test: build ## Cause each disaster of docs/recovery.md on the lab's hosts; check status, diagnosis, repair and data
+	@$(LAB_DIR)/disaster-test.sh
 
 kube-test: test-build ## Test the Kubernetes client, the cluster agent and moves against real API servers
 	@$(call tested,clusters,--no-parallel --filter 'RealClusterTests|KillTests|ChartTests',$(LAB_DIR)/kube-test.sh)

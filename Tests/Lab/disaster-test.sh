@@ -1,0 +1,203 @@
+#!/bin/bash
+# disaster-test.sh [PHASE...]: causes each disaster of docs/recovery.md on the lab's hosts, and runs the command that the diagnosis
+# advises. With names of functions, it runs only those, on the cluster that LAB_KEEP=1 has left.
+set -uo pipefail
+# shellcheck source=scenario.sh
+. "$(dirname "${BASH_SOURCE[0]}")/scenario.sh"
+# shellcheck source=disasters.sh
+. "$here/disasters.sh"
+
+# Hosts that have moved are found under their new addresses.
+lab_address() { cat "$LAB_STATE/test/address-$1" 2>/dev/null || echo "10.79.0.2${1#lab}"; }
+on() {
+  local host=$1
+  shift
+  in_lab ssh -F "$LAB_SSH_CONFIG" -o BatchMode=yes -o ConnectTimeout=5 -o "HostName=$(lab_address "$host")" -o "HostKeyAlias=10.79.0.2${host#lab}" "$host" "$@"
+}
+is_whole() { members_are "$1" "$2" "$FIRST" && data_is_kept && healthy; }
+
+created() {
+  easel site init --name lab && add_hosts && easel content pull "$FIRST" && internet_off &&
+    easel create cluster "$CLUSTER" --control-plane 3 --version "$FIRST" --yes --wait || return 1
+  members_are 3 0 "$FIRST" && write_data before && healthy
+}
+
+# --- repairs in place ----------------------------------------------------------------------------------------------------
+
+kubelet_stopped() { on lab2 systemctl stop kubelet && diagnosed KubeletStopped lab2 && repaired_by repair cluster "$CLUSTER" && is_whole 3 0; }
+runtime_stopped() { on lab3 systemctl stop containerd && diagnosed RuntimeStopped lab3 && repaired_by repair cluster "$CLUSTER" && is_whole 3 0; }
+routes_lost() {
+  on lab1 'systemctl stop easel-routes; ip route show | grep -E "^10\.244\..* via " | while read -r route; do ip route del $route; done' &&
+    diagnosed RoutesMissing lab1 && condition_is PodRoutes False && repaired_by repair cluster "$CLUSTER" &&
+    equal "the number of pod routes" "$(on lab1 'ip route show | grep -cE "^10\.244\..* via "')" 2 && is_whole 3 0
+}
+dns_down() {
+  kubectl -n kube-system scale deployment coredns --replicas 0 && diagnosed DNSDown && condition_is DNSReady False &&
+    repaired_by repair cluster "$CLUSTER" && is_whole 3 0
+}
+disk_full() {
+  local log=/var/log/pods/default_full/0.log.20260101-000000
+  on lab2 "cp -a /var/log /root/log && mount -t tmpfs -o size=200m tmpfs /var/log && cp -a /root/log/. /var/log && rm -r /root/log &&
+    mkdir ${log%/*} && { cat /dev/zero >$log 2>/dev/null; true; }" || return 1
+  diagnosed DiskFull lab2 && repaired_by repair cluster "$CLUSTER" && is_whole 3 0 && on lab2 umount -l /var/log
+}
+# The quota is a little above the database's size, and rewriting one key fills it with history.
+etcd_full() {
+  local host quota
+  quota=$(($(etcd_on lab1 endpoint status -w json | jq '.[0].Status.dbSize') + 12000000))
+  for host in $(member_hosts control-plane); do
+    on "$host" "sed -i 's|^\( *- \)--data-dir=.*|&\n\1--quota-backend-bytes=$quota|' /etc/kubernetes/manifests/etcd.yaml" &&
+      eventually 180 "etcd with a quota on $host" has_quota "$host" || return 1
+  done
+  for _ in {1..40}; do head -c 700000 /dev/urandom | base64 | etcd_on lab1 put filler >/dev/null 2>&1 || break; done
+  diagnosed EtcdNoSpace && condition_is EtcdWritable False && condition_is EtcdQuorum True && repaired_by repair cluster "$CLUSTER" &&
+    equal "the alarms" "$(etcd_on lab1 alarm list)" "" && is_whole 3 0
+}
+has_quota() { on "$1" pgrep -f -- "'--quota-backend-byte[s]'" && etcd_on "$1" endpoint health; }
+image_missing() {
+  local image=registry.k8s.io/e2e-test-images/busybox:1.29-4
+  kubectl run waiting --image "$image" --overrides '{"spec":{"tolerations":[{"operator":"Exists"}]}}' -- sleep 3600 &&
+    diagnosed ImagePull busybox || return 1
+  kubectl delete pod waiting --grace-period 1 && healthy
+}
+
+# --- machines ------------------------------------------------------------------------------------------------------------
+
+# etcd-io/etcd#10518. It is the first control plane, and the others must be asked.
+member_damaged() {
+  on lab1 systemctl stop kubelet && kill_container lab1 etcd &&
+    on lab1 'dd if=/dev/zero of=/var/lib/etcd/member/snap/db bs=4k count=4 conv=notrunc status=none && systemctl start kubelet' || return 1
+  diagnosed MemberDamaged lab1 && condition_is APIServing True && condition_is EtcdQuorum True || return 1
+  easel kubeconfig "$CLUSTER" >"$WORK/current" && in_lab "$KUBECTL" --kubeconfig "$WORK/current" get configmap before || return 1
+  bundle_has_no_secrets && repaired_by replace machine "$(machine_on lab1)" && is_whole 3 0
+}
+bundle_has_no_secrets() {
+  easel diagnose "$CLUSTER" --bundle "$WORK/bundle.tar.gz" >/dev/null && tar -xOzf "$WORK/bundle.tar.gz" >"$WORK/bundle.txt" &&
+    tar -tzf "$WORK/bundle.tar.gz" | grep -x "easel-$CLUSTER/hosts/lab1/etcd.log" || return 1
+  ! grep -E "PRIVATE KEY|[^a-z0-9.-][a-z0-9]{6}\.[a-z0-9]{16}[^a-z0-9]|$(awk '/client-key-data/ { print substr($2, 100, 40) }' "$WORK/kubeconfig" | head -n 1)" \
+    "$WORK/bundle.txt" || fail "the bundle has a secret"
+}
+live_replaced() {
+  local old new watcher
+  old=$(plane 1) new=$(free_host)
+  (while sleep 1; do etcd_on "$(plane 3)" member list -w simple | grep -c 'started.*false$'; done >"$WORK/voters" 2>/dev/null) &
+  watcher=$!
+  under_kills replace machine "$(machine_on "$old")" --with "$new"
+  kill "$watcher"
+  equal "the numbers of voters" "$(grep -vx 0 "$WORK/voters" | uniq | xargs)" "3 4 3" && equal "the free host" "$(free_host)" "$old" && is_whole 3 0
+}
+host_dead() {
+  local host
+  host=$(plane 1)
+  power_cut "$host" && diagnosed HostDown "$host" && condition_is EtcdQuorum True && repaired_by replace machine "$(machine_on "$host")" &&
+    returned "$host" && is_whole 3 0
+}
+move() {                               # move HOST ADDRESS
+  on "$1" "systemd-run -q --on-active=1 --timer-property=AccuracySec=1ms sh -c 'ip address del $(lab_address "$1")/24 dev eth0;
+    ip address add $2/24 dev eth0; ip route replace default via $LAB_GATEWAY'" && echo "$2" >"$WORK/address-$1" &&
+    eventually 30 "$1 at $2" on "$1" true
+}
+node_address_is() { equal "the address of node $1" "$(kubectl get node "$1" -o 'jsonpath={.status.addresses[0].address}')" "$2"; }
+member_moved() {
+  local host
+  host=$(plane 1)
+  move "$host" 10.79.0.28 && diagnosed HostDown "$host" && easel host set "$host" --address 10.79.0.28 --yes --wait &&
+    node_address_is "$host" 10.79.0.28 && is_whole 3 0
+}
+# All members, back and forth: the last move gives each host the address that it has after a power cut.
+site_moved() {
+  local host hosts addresses=() number=5
+  mapfile -t hosts < <(member_hosts control-plane)
+  for host in "${hosts[@]}"; do move "$host" "10.79.0.2$((number++))" && addresses+=(--address "$(lab_address "$host")") || return 1; done
+  diagnosed HostDown && under_kills host set "${hosts[@]}" "${addresses[@]}" && is_whole 3 0 || return 1
+  for host in "${hosts[@]}"; do move "$host" "10.79.0.2${host#lab}" || return 1; done
+  for host in "${hosts[@]}"; do easel host set "$host" --address "$(lab_address "$host")" --yes --wait || return 1; done
+  is_whole 3 0
+}
+
+# --- backups -------------------------------------------------------------------------------------------------------------
+
+newest_backup() { easel get backups -o json | jq -r '.items | max_by(.spec.takenAt) | .metadata.name'; }
+exported() {
+  easel backup cluster "$CLUSTER" --wait && easel backup export "$(newest_backup)" --to "$WORK/export" || return 1
+  "$(find "$WORK/site/content/bin" -name 'etcdutl*')" snapshot restore "$WORK/export/etcd.db" --data-dir "$WORK/export/data" 2>/dev/null &&
+    tar -xOf "$WORK/export/pki.tar" pki/ca.crt | cmp - "$(host_root "$(plane 1)")/etc/kubernetes/pki/ca.crt" && rm -r "$WORK/export"
+}
+damaged_backup_refused() {
+  local status=0
+  printf 'damage' | dd of="$WORK/site/backups/$(newest_backup)/etcd.db.sealed" bs=1 seek=100000 conv=notrunc status=none
+  easel restore cluster "$CLUSTER" --yes --wait 2>"$WORK/refused" || status=$?
+  equal "the exit status" "$status" 3 && grep -F 'is damaged' "$WORK/refused" && is_whole 3 0
+}
+# The free host takes the place of all three.
+all_hosts_lost() {
+  local hosts
+  mapfile -t hosts < <(member_hosts control-plane)
+  easel backup cluster "$CLUSTER" --wait && power_cut "${hosts[@]}" && diagnosed HostDown && condition_is EtcdQuorum Unknown &&
+    advised restore cluster "$CLUSTER" && under_kills restore cluster "$CLUSTER" && returned "${hosts[@]}" && is_whole 1 0
+}
+scaled() { easel scale cluster "$CLUSTER" --control-plane "$1" --workers "$2" --yes --wait && is_whole "$1" "$2"; }
+
+# --- certificates --------------------------------------------------------------------------------------------------------
+
+# expire FILE CA-DIRECTORY CA: signs the certificate in a PEM file again, with no validity left.
+expire() {
+  openssl x509 -in "$1" -CA "$2/$3.crt" -CAkey "$2/$3.key" -set_serial "$RANDOM" -days 0 -out "$WORK/expired.pem" 2>/dev/null &&
+    sed -n '/BEGIN.*PRIVATE KEY/,/END.*PRIVATE KEY/p' "$1" >>"$WORK/expired.pem" && cat "$WORK/expired.pem" >"$1"
+}
+# kubernetes/website#42944: on all members at once, while they are switched off.
+certificates_expired() {
+  local host hosts pki name current
+  mapfile -t hosts < <(member_hosts control-plane && member_hosts worker)
+  pki=$(host_root "${hosts[0]}")/etc/kubernetes/pki
+  cp -a "$pki" "$WORK/pki" || return 1
+  for host in $(member_hosts control-plane); do
+    on "$host" "printf 'apiVersion: kubeadm.k8s.io/v1beta4\nkind: ClusterConfiguration\nkubernetesVersion: $FIRST\ncertificateValidityPeriod: 1s\n' \
+      >/root/short.yaml && kubeadm certs renew all --config /root/short.yaml >/dev/null" || return 1
+  done
+  power_cut "${hosts[@]}" || return 1
+  for host in "${hosts[@]}"; do
+    current=$(lab_host_dir "$host")/kubelet/pki
+    name=$(readlink "$current/kubelet-client-current.pem")
+    expire "$current/${name##*/}" "$WORK/pki" ca || return 1
+  done
+  rm -r "$WORK/pki"
+  power_on "${hosts[@]}" && diagnosed CertificatesExpired && condition_is CertificatesValid False && advised renew certificates "$CLUSTER" &&
+    under_kills renew certificates "$CLUSTER" && is_whole "$1" "$2" && pod_runs "$FIRST"
+}
+
+if (($# > 0)); then
+  LAB_KEEP=1 begin_scenario --continue
+  for name in "$@"; do
+    # shellcheck disable=SC2086 # a name with its arguments
+    phase "$name" $name
+  done
+  end_scenario
+  exit
+fi
+
+begin_scenario
+phase "three control planes created" created
+phase "kubelet stopped" kubelet_stopped
+phase "containerd stopped" runtime_stopped
+phase "pod routes lost" routes_lost
+phase "DNS down" dns_down
+phase "disk full" disk_full
+phase "etcd full" etcd_full
+phase "image missing" image_missing
+phase "member damaged, replaced" member_damaged
+phase "live machine replaced, 3 -> 4 -> 3" live_replaced
+phase "host dead, replaced, fenced" host_dead
+phase "one member has another address" member_moved
+phase "all members have other addresses" site_moved
+phase "backup exported, read by etcdutl" exported
+phase "damaged backup refused" damaged_backup_refused
+phase "all hosts lost, restored on another" all_hosts_lost
+phase "a worker added" scaled 1 1
+phase "certificates expired, 1 + 1" certificates_expired 1 1
+phase "scaled to 3 + 1" scaled 3 1
+phase "certificates expired, 3 + 1" certificates_expired 3 1
+phase "backup restored on the same hosts" restored "$FIRST" 3 1
+phase "quorum lost, recovered" recovered "$FIRST" 1
+phase "cluster deleted, hosts clean" deleted
+end_scenario
