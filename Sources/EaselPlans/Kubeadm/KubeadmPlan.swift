@@ -46,8 +46,16 @@ struct KubeadmPlan: Sendable {
   /// cannot be changed, so kube-proxy must not try. The first control plane decides for the whole cluster.
   var leavesConntrackAlone: Bool { inventory.map { !$0.hasKernelModules } ?? false }
 
-  /// The kubeadm checks to ignore, each for a detected reason.
+  /// The kubeadm checks to ignore in init and join.
+  ///
+  /// kubeadm wants empty directories, which a disk of their own with its `lost+found` is not. The preflight plan checks them instead.
   var ignoredChecks: [String] {
+    ignoredHostChecks
+      + (isControlPlane ? ["DirAvailable--var-lib-etcd", "DirAvailable--etc-kubernetes-manifests"] : [])
+  }
+
+  /// The kubeadm checks to ignore for a reason that was detected on the host.
+  private var ignoredHostChecks: [String] {
     var ignored: [String] = []
     if !hasCoreDNS && isControlPlane { ignored.append("ImagePull") }
     if hasSwap { ignored.append("Swap") }
@@ -57,7 +65,7 @@ struct KubeadmPlan: Sendable {
 
   /// The kubeadm checks to ignore in an upgrade; without CoreDNS its migration check fails.
   var ignoredUpgradeChecks: [String] {
-    ignoredChecks + (hasCoreDNS ? [] : ["CoreDNSUnsupportedPlugins", "CoreDNSMigration"])
+    ignoredHostChecks + (hasCoreDNS ? [] : ["CoreDNSUnsupportedPlugins", "CoreDNSMigration"])
   }
 
   // MARK: - Content

@@ -1,13 +1,10 @@
 internal import EaselHostPlan
 internal import EaselModel
 
-/// `bridge-routes`: a bridge with a /24 on each machine, and routes to all others.
+/// `bridge-routes`: a bridge with a /24 on each machine, routes to all others (Routes.swift), and the cluster's names.
 extension KubeadmPlan {
-  /// Marks Easel's routes in the kernel, to find those of removed members.
-  static let routeProtocol = "73"
-
   /// Applies the current member list to a member.
-  func connect() -> [PlanStep] { (context.networkLayer == nil ? routes() : []) + hosts() }
+  func connect() -> [PlanStep] { routes() + hosts() }
 
   func network() -> [PlanStep] {
     [
@@ -41,75 +38,6 @@ extension KubeadmPlan {
 
     """
   }
-
-  /// Applied now and at each boot; routes of former members are removed.
-  func routes() -> [PlanStep] {
-    let lines = context.others.filter { $0.nodeName != member.nodeName }.sorted { $0.nodeName < $1.nodeName }
-      .map { "route replace \($0.podCIDR) via \($0.address) proto \(Self.routeProtocol)\n" }
-    return [
-      PlanStep(
-        "write-routes", "Write the routes to \(lines.count) other machine\(lines.count == 1 ? "" : "s")",
-        .write(FileSpec(path: Paths.routes, text: lines.joined())), undo: .remove([Paths.routes])),
-      PlanStep(
-        "write-network-script", "Write the script that applies the routes",
-        .write(FileSpec(path: Paths.networkScript, mode: 0o755, text: networkScript)),
-        undo: .remove([Paths.networkScript])),
-      PlanStep(
-        "write-routes-unit", "Write the routes unit",
-        .write(FileSpec(path: Paths.routesUnit, text: Self.routesUnit)), undo: .remove([Paths.routesUnit])),
-      PlanStep("reload-routes-unit", "Reload systemd units", .reloadUnits),
-      PlanStep(
-        "apply-routes", "Apply the routes", .run(Command(["/bin/sh", Paths.networkScript])),
-        check: .idempotent(because: "applying a route again changes nothing, and only Easel's own routes are removed")),
-      PlanStep(
-        "enable-routes", "Enable the routes unit",
-        .run(Command(["systemctl", "enable", "easel-routes.service"])),
-        check: .command(["systemctl", "is-enabled", "--quiet", "easel-routes.service"])),
-    ]
-  }
-
-  /// Traffic between pods keeps its source address; only traffic that leaves the pod network uses the host's.
-  private var networkScript: String {
-    """
-    #!/bin/sh
-    # Applies this member's routes to the other members' pods. Written by easel.
-    ip -force -batch \(Paths.routes) || exit 1
-    ip -4 route show proto \(Self.routeProtocol) | while read -r net rest; do
-      grep -qF -e "route replace $net via" \(Paths.routes) || ip -4 route del "$net" proto \(Self.routeProtocol)
-    done
-    iptables -w 30 -t nat -C POSTROUTING \(masquerade) 2>/dev/null ||
-      iptables -w 30 -t nat -A POSTROUTING \(masquerade)
-    # Docker drops what it does not know.
-    for side in -s -d; do
-      iptables -w 30 -C FORWARD "$side" \(forward) 2>/dev/null ||
-        iptables -w 30 -I FORWARD "$side" \(forward)
-    done
-
-    """
-  }
-
-  private var forward: String { "\(context.clusterPodCIDR) -m comment --comment easel-forward -j ACCEPT" }
-
-  private var masquerade: String {
-    "-s \(member.podCIDR) ! -d \(context.clusterPodCIDR) -m comment --comment easel-masquerade -j MASQUERADE"
-  }
-
-  private static let routesUnit = """
-    [Unit]
-    Description=Routes to the other members' pods (easel)
-    Wants=network-online.target
-    After=network-online.target systemd-networkd.service NetworkManager.service
-    ConditionPathExists=/etc/easel/network.sh
-
-    [Service]
-    Type=oneshot
-    RemainAfterExit=yes
-    ExecStart=/bin/sh /etc/easel/network.sh
-
-    [Install]
-    WantedBy=multi-user.target
-
-    """
 
   /// Makes the node's own name and Easel's default endpoint resolvable.
   func hosts() -> [PlanStep] {

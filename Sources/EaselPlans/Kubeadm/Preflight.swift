@@ -84,11 +84,6 @@ extension KubeadmPlan {
       require(
         "machine-id", "Check the machine ID", .reading(["test", "-s", "/etc/machine-id"]), "MachineIDMissing",
         "/etc/machine-id is empty, so the node would have no unique ID: run systemd-machine-id-setup"),
-      require(
-        "default-route", "Check the default route",
-        Script.printsSomething.reading(["ip", "-4", "route", "show", "default"]), "DefaultRouteMissing",
-        "Kubernetes needs a default route to find the host's address, also without a network: add one, on a dummy interface if necessary"
-      ),
     ]
   }
 
@@ -154,18 +149,27 @@ extension KubeadmPlan {
     return steps
   }
 
+  /// A stopped operation holds the host, so it must end before the reset.
+  private var resetAdvice: String {
+    "If that is no longer needed, abort this operation, run: easel host reset \(member.nodeName), and repeat your command"
+  }
+
   private func stateChecks() -> [PlanStep] {
     var steps = [
       require(
         "owner", "Check that the host belongs to no other cluster",
         Script(#"test ! -e "$1" || grep -qF -e "$2" "$1""#).reading([Paths.member, "\"\(context.clusterUID)\""]),
         "HostInOtherCluster",
-        "\(Paths.member) says that the host is a member of another cluster: remove it there, or reset the host"),
+        "\(Paths.member) says that the host is a member of another cluster: remove it there and retry. \(resetAdvice)"),
       require(
-        "leftovers", "Check for leftovers of another Kubernetes installation", Self.leftovers.reading(),
+        "distributions", "Check for k3s, RKE2 and k0s", Self.leftovers.reading(Self.otherDistributions),
         "HostHasLeftovers",
-        "the host has files of another Kubernetes installation: if it is no longer needed, reset the host",
-        check: isOurs),
+        "the host has files of k3s, RKE2 or k0s, which a reset does not remove: uninstall that (k3s-uninstall.sh, "
+          + "rke2-uninstall.sh, k0s reset), delete what remains of the listed paths, then retry", check: isOurs),
+      require(
+        "leftovers", "Check for leftovers of another Kubernetes installation",
+        Self.leftovers.reading(Self.kubeadmFiles),
+        "HostHasLeftovers", "the host has files of another Kubernetes installation. \(resetAdvice)", check: isOurs),
     ]
     let ports = isControlPlane ? [6443, 2379, 2380, 10250, 10257, 10259] : [10250]
     steps += ports.map { port in
@@ -243,13 +247,23 @@ extension KubeadmPlan {
   static let freeKilobytes = Script(
     #"test "$(df -Pk -- "$2" | awk 'NR == 2 {print $4}')" -ge "$1""#)
 
-  /// Files of any Kubernetes distribution.
+  /// A reset removes all of these.
+  static let kubeadmFiles = [
+    Paths.manifests, Paths.kubeletConfig, Paths.adminConfig, "/var/lib/etcd", "/var/lib/kubelet/config.yaml",
+  ]
+
+  /// Not /etc/rancher/node: it remains after k3s is uninstalled, and disturbs nothing.
+  static let otherDistributions = [
+    "/etc/rancher/k3s", "/etc/rancher/rke2", "/var/lib/rancher/k3s", "/var/lib/rancher/rke2", "/var/lib/k0s",
+    "/etc/k0s",
+  ]
+
+  /// None of the paths is a file, or a directory with anything but `lost+found` and hidden entries such as `.snapshot`.
   static let leftovers = Script(
     #"""
     found=
-    for path in /etc/kubernetes/manifests/* /etc/kubernetes/kubelet.conf /etc/kubernetes/admin.conf /var/lib/etcd/member \
-      /var/lib/kubelet/config.yaml /etc/rancher /var/lib/rancher/k3s /var/lib/rancher/rke2 /var/lib/k0s /etc/k0s; do
-      if [ -e "$path" ]; then found="$found $path"; fi
+    for path in "$@"; do
+      if [ -e "$path" ] && ls "$path" | grep -qvxF lost+found; then found="$found $path"; fi
     done
     test -z "$found" || { echo "there are$found" >&2; exit 1; }
     """#)

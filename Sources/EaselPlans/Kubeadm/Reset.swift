@@ -73,6 +73,14 @@ extension KubeadmPlan {
   private func networkReset() -> [PlanStep] {
     let routes = context.networkLayer == nil ? ["proto", Self.routeProtocol] : ["root", context.clusterPodCIDR]
     return [
+      // First, or it would restore the routes.
+      PlanStep(
+        "disable-routes", "Stop and disable the routes unit",
+        .run(
+          Script(
+            "systemctl disable easel-routes.service 2>/dev/null; systemctl stop easel-routes.service 2>/dev/null; true"
+          ).command()),
+        check: .idempotent(because: "a stopped unit stays stopped")),
       PlanStep(
         "remove-chains", "Remove Kubernetes' packet filter rules", .run(Self.removeChains.command()),
         check: Script("! \(Self.chains)").check(), timeLimitSeconds: 120),
@@ -84,26 +92,23 @@ extension KubeadmPlan {
         .run(Command(["ip", "-4", "route", "flush"] + routes)),
         check: Script.printsNothing.check(["ip", "-4", "route", "show"] + routes)),
       PlanStep(
-        "disable-routes", "Disable the routes unit",
-        .run(
-          Script(
-            "systemctl disable easel-routes.service 2>/dev/null; systemctl stop easel-routes.service 2>/dev/null; true"
-          ).command()),
-        check: Script("! systemctl is-enabled -q easel-routes.service 2>/dev/null").check()),
+        "remove-service-route", "Remove the route to the Services",
+        .run(Command(["ip", "-4", "route", "flush", "proto", Self.serviceRouteProtocol])),
+        check: Script.printsNothing.check(["ip", "-4", "route", "show", "proto", Self.serviceRouteProtocol])),
       PlanStep(
         "remove-names", "Remove the cluster's names from /etc/hosts",
         .block(path: "/etc/hosts", marker: "easel", text: "")), copyHosts,
     ]
   }
 
-  /// The directories of kubelet and etcd may be mount points, so they are emptied but not deleted.
+  /// The directories of kubelet and etcd may be mount points, so they are emptied but not deleted. So is their `lost+found`, which
+  /// fsck needs.
   private func fileReset(binaries: [String], plugins: [String]) -> [PlanStep] {
     [
       PlanStep(
         "empty-directories", "Empty the directories of kubelet and etcd",
         .run(Self.emptyDirectories.command(["/var/lib/kubelet", "/var/lib/etcd"])),
-        check: Script(#"test -z "$(ls -A /var/lib/kubelet /var/lib/etcd 2>/dev/null | grep -v -e ':$' -e '^$')""#)
-          .check(),
+        check: Script.printsNothing.check(["/bin/sh", "-c", Self.remainingData]),
         timeLimitSeconds: 120),
       PlanStep(
         "remove-plugins", "Remove the CNI plugins that Easel installed",
@@ -232,11 +237,14 @@ extension KubeadmPlan {
     done
     """#)
 
+  private static let remainingData =
+    "find /var/lib/kubelet/ /var/lib/etcd/ -mindepth 1 -maxdepth 2 ! -name lost+found 2>/dev/null; true"
+
   static let emptyDirectories = Script(
     #"""
     for directory in "$@"; do
       awk -v top="$directory/" 'index($2, top) == 1 {print $2}' /proc/self/mounts | sort -r | xargs -r -n 1 umount -l
-      if [ -d "$directory" ]; then find "$directory" -mindepth 1 -delete || exit 1; fi
+      if [ -d "$directory" ]; then find "$directory/" -mindepth 1 ! -path "$directory/lost+found" -delete || exit 1; fi
     done
     """#)
 
@@ -265,8 +273,7 @@ extension KubeadmPlan {
           /etc/systemd/system/easel-routes.service /sys/class/net/cni0 /etc/containerd/config.toml.easel-saved; do
           if [ -e "$path" ]; then echo "file $path"; fi
         done
-        ls -A /var/lib/etcd 2>/dev/null | sed 's/^/etcd data /'
-        ls -A /var/lib/kubelet 2>/dev/null | sed 's/^/kubelet data /'
+        \#(Self.remainingData)
         if command -v ctr >/dev/null; then ctr -n k8s.io containers ls -q | sed 's/^/container /'; fi
         iptables-save | grep -E 'KUBE-|CNI-' | head -n 3 | sed 's/^/packet filter /'
         awk '$2 ~ "^/var/lib/kubelet/" {print "mount " $2}' /proc/self/mounts

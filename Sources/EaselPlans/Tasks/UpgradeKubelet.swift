@@ -29,7 +29,7 @@ extension TaskDefinition<KubeletInput, KubeletResult> {
     simulation: Simulation((10, 4), parts: ["upgrade the kubelet", "restart the kubelet"]),
     plan: Plan(
       title: { context, _ in "upgrade the kubelet of \(context.here) to \(context.version)" },
-      steps: { plan, _ in try plan.upgradeKubelet() }),
+      steps: { plan, _ in try plan.routes() + plan.upgradeKubelet() }),
     read: { KubeletResult(kubeletVersion: $0.context.version, freedBytes: nil) },
     succeeded: { task, site in
       site.notePruned(task.result?.freedBytes)

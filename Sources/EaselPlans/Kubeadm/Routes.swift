@@ -1,0 +1,135 @@
+internal import EaselHostPlan
+internal import EaselModel
+
+/// The routes of a member, and the unit that keeps them.
+///
+/// The kernel drops routes when their link goes down, and network managers drop those of others when they restart. The unit polls:
+/// the kernel sends no notification for the former.
+extension KubeadmPlan {
+  /// Marks Easel's routes to pods in the kernel, to find those of removed members.
+  static let routeProtocol = "73"
+  /// Marks the route to the Services.
+  static let serviceRouteProtocol = "74"
+
+  /// Applied now, at each boot and whenever one is missing; routes of former members are removed.
+  func routes() -> [PlanStep] {
+    let peers = context.networkLayer == nil ? context.others.filter { $0.nodeName != member.nodeName } : []
+    let lines = peers.sorted { $0.nodeName < $1.nodeName }
+      .map { "route replace \($0.podCIDR) via \($0.address) proto \(Self.routeProtocol)\n" }
+    return [
+      PlanStep(
+        "write-routes", "Write the routes to \(lines.count) other machine\(lines.count == 1 ? "" : "s")",
+        .write(FileSpec(path: Paths.routes, text: lines.joined())), undo: .remove([Paths.routes])),
+      PlanStep(
+        "write-network-script", "Write the script that applies the routes",
+        .write(FileSpec(path: Paths.networkScript, mode: 0o755, text: networkScript)),
+        undo: .remove([Paths.networkScript])),
+      PlanStep(
+        "write-routes-unit", "Write the routes unit",
+        .write(FileSpec(path: Paths.routesUnit, text: Self.routesUnit)), undo: .remove([Paths.routesUnit])),
+      PlanStep("reload-routes-unit", "Reload systemd units", .reloadUnits),
+      PlanStep(
+        "apply-routes", "Apply the routes", .run(Command(["/bin/sh", Paths.networkScript])),
+        check: .idempotent(because: "applying a route again changes nothing, and only Easel's own routes are removed")),
+      PlanStep(
+        "enable-routes", "Enable the routes unit",
+        .run(Command(["systemctl", "enable", "easel-routes.service"])),
+        check: .command(["systemctl", "is-enabled", "--quiet", "easel-routes.service"])),
+      // The unit waits for network-online.target, which can take minutes on a host without a default route.
+      PlanStep(
+        "watch-routes", "Restart the routes unit, which restores lost routes",
+        .run(Command(["systemctl", "restart", "--no-block", "easel-routes.service"])),
+        check: .idempotent(because: "the routes stay while the unit restarts")),
+    ]
+  }
+
+  /// kube-proxy translates a Service's address after the host has chosen a route to it, so the host needs one. Without a default
+  /// route it gets one for the Services alone: a default route would change where all other traffic goes.
+  var networkScript: String {
+    """
+    #!/bin/sh
+    # Applies this member's routes; with `watch`, restores them whenever one is missing. Written by easel.
+    routes=${0%/*}/routes
+
+    # Prints the missing routes as commands for ip.
+    missing() {
+      ip -4 route show proto \(Self.routeProtocol) | awk -v file="$routes" '
+        { have[$1 " " $3] = 1 }
+        END { while ((getline <file) > 0) if (!(($3 " " $5) in have)) print }'
+      all=" $(ip -4 route show | awk '{printf "%s ", $1}')"
+      case $all in *" default "* | *" \(context.serviceCIDR) "*) ;; *)
+        ip -o -4 address show to \(member.address)/32 |
+          awk 'NR == 1 {print "route replace \(context.serviceCIDR) dev " $2 " src \(member.address) proto \(Self.serviceRouteProtocol)"}' ;;
+      esac
+    \(context.networkLayer == nil ? bridgeRoute : "")}
+
+    if [ "$1" = watch ]; then
+      while sleep 2; do
+        lost=$(missing)
+        if [ -z "$lost" ]; then reported=; continue; fi
+        # While a link is down, every attempt fails in the same way.
+        report=$(echo "$lost" | sed 's/^route replace/restoring the route to/'; /bin/sh "$0" 2>&1)
+        [ "$report" = "$reported" ] || echo "$report"
+        reported=$report
+      done
+      exit 1
+    fi
+
+    status=0
+    missing | ip -force -batch - || status=1
+    ip -4 route show proto \(Self.routeProtocol) | while read -r net rest; do
+      grep -qF -e "route replace $net via" "$routes" || ip -4 route del "$net" proto \(Self.routeProtocol)
+    done
+    \(context.networkLayer == nil ? packetFilter : "")exit $status
+
+    """
+  }
+
+  /// The route to the member's own pods, once the bridge is up.
+  private var bridgeRoute: String {
+    """
+      case $all in *" \(member.podCIDR) "*) ;; *)
+        ip -o -4 address show dev cni0 to \(member.podCIDR) up 2>/dev/null |
+          awk 'NR == 1 {sub("/.*", "", $4); print "route replace \(member.podCIDR) dev cni0 proto kernel src " $4}' ;;
+      esac
+
+    """
+  }
+
+  /// Traffic between pods keeps its source address; only traffic that leaves the pod network uses the host's.
+  private var packetFilter: String {
+    let masquerade =
+      "-s \(member.podCIDR) ! -d \(context.clusterPodCIDR) -m comment --comment easel-masquerade -j MASQUERADE"
+    let forward = "\(context.clusterPodCIDR) -m comment --comment easel-forward -j ACCEPT"
+    return """
+      iptables -w 30 -t nat -C POSTROUTING \(masquerade) 2>/dev/null ||
+        iptables -w 30 -t nat -A POSTROUTING \(masquerade) || status=1
+      # Docker drops what it does not know.
+      for side in -s -d; do
+        iptables -w 30 -C FORWARD "$side" \(forward) 2>/dev/null ||
+          iptables -w 30 -I FORWARD "$side" \(forward) || status=1
+      done
+
+      """
+  }
+
+  /// The kubelet starts after the first attempt, whether that succeeds or not.
+  private static let routesUnit = """
+    [Unit]
+    Description=Routes to the cluster's pods and Services (easel)
+    Wants=network-online.target
+    After=network-online.target systemd-networkd.service NetworkManager.service
+    ConditionPathExists=/etc/easel/network.sh
+    StartLimitIntervalSec=0
+
+    [Service]
+    ExecStartPre=-/bin/sh /etc/easel/network.sh
+    ExecStart=/bin/sh /etc/easel/network.sh watch
+    Restart=always
+    RestartSec=2
+
+    [Install]
+    WantedBy=multi-user.target
+
+    """
+}
