@@ -15,7 +15,9 @@ package enum AgentMethod: String, Codable, Sendable, Hashable, CaseIterable {
   case query
   /// `Empty` -> `InventoryReply`.
   case inventory
-  /// `LogsRequest` -> `LinesReply`: the log of a unit, or the end of a file below /var/log.
+  /// `Empty` -> `UsageReply`, after measuring for a moment.
+  case usage
+  /// `LogsRequest` -> `LinesReply`: the log of a unit or of a static pod's container, or the end of a file below /var/log.
   case logs
   /// `Empty` -> `UnitsReply`: the units that Kubernetes needs, and the containers with logs below /var/log/pods.
   case units

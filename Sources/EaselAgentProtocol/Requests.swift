@@ -49,6 +49,7 @@ package struct ProgressNote: Codable, Sendable, Hashable {
 
 /// The log of a unit (its journal) or of a file below /var/log (its end).
 package struct LogsRequest: Codable, Sendable, Hashable {
+  /// With `AgentCapability.containerLogs` also the container of a static pod, which takes precedence over a unit of its name.
   package var unit: String?
   package var path: String?
   /// In journalctl's format: `2026-01-31 09:30:00`, `-1h`.

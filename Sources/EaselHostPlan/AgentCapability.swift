@@ -5,6 +5,10 @@ package enum AgentCapability: String, Sendable, CaseIterable {
   case sendFiles = "send-files"
   /// Only the owner can run commands in a query that are not known to be read-only.
   case ownerOnlyQueries = "owner-only-queries"
+  /// The method `usage`.
+  case usage
+  /// `logs` takes the name of a static pod's container, and follows it through restarts.
+  case containerLogs = "container-logs"
 
   /// What an agent of this build reports.
   package static let allNames: [String] = allCases.map(\.rawValue)

@@ -55,7 +55,8 @@ package enum HostFailure: String, Sendable, Hashable, CaseIterable {
         advice: "make sure that your own ssh logs in without prompting, for example with ssh-add")
     case .agentMissing:
       return EaselError(
-        .failed, rawValue, "there is no easel-agent on \(host)\(why)", advice: "install it with: easel host add")
+        .failed, rawValue, "there is no easel-agent on \(host)\(why)",
+        advice: "remove the host with: easel host remove \(host) --force, then: easel host add \(host)")
     case .agentOutdated:
       return EaselError(
         .failed, rawValue, "the agent on \(host) is too old or too new\(why)",

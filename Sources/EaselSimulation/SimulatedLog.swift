@@ -6,7 +6,7 @@ package struct SimulatedLogLine: Codable, Sendable, Hashable {
   /// Grows by one for each line of the host.
   package var number: Int64
   package var at: Timestamp
-  /// `kubelet`, `containerd`, `easel-agent` or `systemd`.
+  /// `kubelet`, `containerd`, `easel-agent`, `systemd`, or one of `SimulatedHost.staticPods`.
   package var unit: String
   package var text: String
 
@@ -20,11 +20,23 @@ extension SimulatedHost {
   /// Lines that are kept.
   static let historyLimit = 60
 
+  static let staticPods = ["etcd", "kube-apiserver", "kube-controller-manager", "kube-scheduler"]
+
+  var runsControlPlane: Bool { owner != nil && history.contains { $0.unit == "etcd" } }
+
+  /// For a control plane in a world that an earlier release has stored, where static pods logged nothing.
+  package mutating func assumeControlPlane(since time: Timestamp) {
+    guard !runsControlPlane else { return }
+    history.insert(
+      contentsOf: Self.staticPods.map { SimulatedLogLine(number: 0, at: time, unit: $0, text: "started") }, at: 0)
+  }
+
   /// The units that the host runs now.
   var units: [(name: String, title: String)] {
     var units = [("easel-agent", "Easel agent (simulated)"), ("systemd", "the simulated host's system log")]
     if prepared != nil { units.insert(("containerd", "containerd (simulated)"), at: 0) }
     if owner != nil { units.insert(("kubelet", "kubelet (simulated)"), at: 0) }
+    if runsControlPlane { units += Self.staticPods.map { ($0, "the log of container \($0) (simulated)") } }
     return units
   }
 
@@ -34,7 +46,8 @@ extension SimulatedHost {
       try requireAnswer()
       return units.map { unit in
         HostUnit(
-          name: unit.name, title: unit.title, state: "active", detail: "running",
+          name: unit.name, title: unit.title, state: Self.staticPods.contains(unit.name) ? "container" : "active",
+          detail: Self.staticPods.contains(unit.name) ? "" : "running",
           since: log(of: unit.name).last { $0.text.hasPrefix("started") }?.at)
       }
     }
@@ -60,7 +73,7 @@ extension SimulatedHost {
 
   private func log(of unit: String) -> [SimulatedLogLine] { history.filter { $0.unit == unit } }
 
-  private func requireAnswer() throws {
+  func requireAnswer() throws {
     if answers { return }
     throw EaselError(
       .failed, "HostUnreachable", "no response from \(name): it is \(alive ? "cut off from the site" : "down")",
@@ -69,7 +82,10 @@ extension SimulatedHost {
 
   mutating func say(_ text: String, unit: String, at time: Timestamp) {
     history.append(SimulatedLogLine(number: (history.last?.number ?? 0) + 1, at: time, unit: unit, text: text))
-    if history.count > Self.historyLimit { history.removeFirst(history.count - Self.historyLimit) }
+    guard history.count > Self.historyLimit else { return }
+    // A quiet unit keeps its last line.
+    let oldest = history.indices.first { index in history[(index + 1)...].contains { $0.unit == history[index].unit } }
+    history.remove(at: oldest ?? 0)
   }
 }
 
@@ -77,6 +93,14 @@ extension SimulatedWorld {
   func sayStarted(at up: Timestamp, _ host: inout SimulatedHost) {
     host.say("started boot \(host.boots)", unit: "systemd", at: up)
     for unit in host.units where unit.name != "systemd" { host.say("started", unit: unit.name, at: up) }
+  }
+
+  private func sayStaticPodsStarted(after task: SimulatedHost.Running, _ host: inout SimulatedHost) {
+    guard task.role == .controlPlane else { return }
+    for pod in SimulatedHost.staticPods {
+      let version = task.version.map { " as \($0)" } ?? ""
+      host.say(pod == "etcd" ? "started; member \(task.node) serves clients" : "started\(version)", unit: pod, at: now)
+    }
   }
 
   /// What a finished task leaves in the logs of the host that it ran on.
@@ -92,10 +116,15 @@ extension SimulatedWorld {
     host.say("\(what) is done", unit: "easel-agent", at: now)
     switch task.verb {
     case .prepare: host.say("started", unit: "containerd", at: now)
-    case .initialize, .join: host.say("started; node \(task.node) is registered", unit: "kubelet", at: now)
+    case .initialize, .join:
+      host.say("started; node \(task.node) is registered", unit: "kubelet", at: now)
+      sayStaticPodsStarted(after: task, &host)
+    case .upgradeComponents, .renewCertificates: sayStaticPodsStarted(after: task, &host)
     case .upgradeKubelet:
       host.say("started as \(task.version.map { "\($0)" } ?? "another version")", unit: "kubelet", at: now)
-    case .reset: host.say("stopped: the host was reset", unit: "kubelet", at: now)
+    case .reset:
+      host.history.removeAll { SimulatedHost.staticPods.contains($0.unit) }
+      host.say("stopped: the host was reset", unit: "kubelet", at: now)
     default: break
     }
   }

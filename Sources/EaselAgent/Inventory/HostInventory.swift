@@ -61,7 +61,7 @@ package struct HostInventory: Sendable {
   }
 
   /// /proc/meminfo in bytes.
-  private func memory() -> [String: Int64] {
+  func memory() -> [String: Int64] {
     var values: [String: Int64] = [:]
     for line in (Files.text("/proc/meminfo") ?? "").split(separator: "\n") {
       let fields = line.split(whereSeparator: { $0 == ":" || $0 == " " })
@@ -90,7 +90,7 @@ package struct HostInventory: Sendable {
   }
 
   /// The file systems on devices, and the root in any case, each once.
-  private func disks() -> [InventoryReply.Disk] {
+  func disks() -> [InventoryReply.Disk] {
     var found: [FileSystem] = []
     for mount in MountTable.mounts().sorted(by: { $0.point < $1.point }) {
       guard mount.point == "/" || (mount.source.hasPrefix("/dev/") && mount.type != "devtmpfs"),

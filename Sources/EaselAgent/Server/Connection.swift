@@ -123,6 +123,7 @@ final class Connection: Sendable {
       try answer(id, try await runner.task(request)?.report ?? RunReport(key: request.key, state: .neverSeen))
     case .query: try answer(id, await runner.query(try RPC.parameters(QueryRequest.self, in: message)))
     case .inventory: try answer(id, HostInventory(memberFile: runner.configuration.memberFile).read())
+    case .usage: try answer(id, await UsageSampler().read())
     case .logs:
       let logs = HostLogs(searchPath: runner.configuration.searchPath)
       try answer(id, await logs.read(try RPC.parameters(LogsRequest.self, in: message)))

@@ -4,11 +4,11 @@ import EaselHostPlan
 import EaselProcess
 import Glibc
 
-/// Reads limited parts of the logs of units and of files.
+/// Reads limited parts of the logs of units, static pods and files.
 struct HostLogs {
   static let maximumLines = 5000
-  /// The maximum number of bytes read from the end of a file.
-  static let maximumTail: Int64 = 4 << 20
+  /// The cursor of a journal that has no entry yet.
+  private static let beginning = "beginning"
 
   var searchPath: String
   /// The directory of readable files, with a trailing slash.
@@ -17,7 +17,13 @@ struct HostLogs {
   func read(_ request: LogsRequest) async throws -> LinesReply {
     let count = min(max(1, request.lines), HostLogs.maximumLines)
     switch (request.unit, request.path) {
-    case (let unit?, nil): return try await journal(unit, request, count)
+    case (let unit?, nil):
+      if let reply = try StaticPodLogs(pods: folder + "pods").read(unit, after: request.after, count: count) {
+        return reply
+      }
+      // A static pod's files are gone for a moment while its manifest is replaced.
+      if request.after?.contains(":") == true { return LinesReply(lines: [], cursor: request.after) }
+      return try await journal(unit, request, count)
     case (nil, let path?): return try tail(path, after: request.after, count)
     default: throw RPCFailure(code: -32602, "BadParameters", "logs needs either a unit or a path")
     }
@@ -35,7 +41,7 @@ struct HostLogs {
       }
       arguments.append("--since=\(since)")
     }
-    if let after = request.after {
+    if let after = request.after, after != HostLogs.beginning {
       guard HostLogs.isCursor(after) else { throw RPCFailure(code: -32602, "BadParameters", "after is not a cursor") }
       arguments.append("--after-cursor=\(after)")
     }
@@ -48,12 +54,14 @@ struct HostLogs {
     } catch let error as SystemError {
       throw RPCFailure("NoJournal", "the journal of \(unit) cannot be read: \(error)")
     }
-    guard outcome.succeeded(command) else {
+    // Without an entry there is no cursor to show, and journalctl fails silently.
+    let isEmpty = outcome.status == .exited(1) && outcome.output.isEmpty && outcome.lastErrors.isEmpty
+    guard outcome.succeeded(command) || isEmpty else {
       throw RPCFailure(
         "NoJournal", "the journal of \(unit) cannot be read: \(outcome.lastErrors.last ?? outcome.status.description)")
     }
-    var lines = lines(outcome.output, count + 1)
-    var cursor = request.after
+    var lines = LogTail.lines(outcome.output, count + 1)
+    var cursor = request.after ?? HostLogs.beginning
     if let last = lines.last, last.hasPrefix(HostLogs.cursorMark) {
       cursor = String(last.dropFirst(HostLogs.cursorMark.count))
       lines.removeLast()
@@ -83,18 +91,8 @@ struct HostLogs {
     var status = csys_status()
     guard csys_status_of_fd(fd, &status) == 0 else { throw SystemError("check \(path)") }
     let known = (after ?? "").split(separator: ":").compactMap { UInt64($0) }
-    let size = UInt64(max(0, status.size))
-    let begin = known.count == 2 && known[0] == status.inode && known[1] <= size ? Int64(known[1]) : 0
-    let start = max(begin, Int64(size) - HostLogs.maximumTail)
-    var bytes = try Files.read(fd, path, from: start, to: Int64(size))
-    // An incomplete line is returned when it is complete.
-    let whole = bytes.lastIndex(of: 10).map { $0 + 1 } ?? 0
-    bytes.removeSubrange(whole...)
-    if start > begin, let first = bytes.firstIndex(of: 10) { bytes.removeSubrange(...first) }
-    return LinesReply(lines: lines(bytes, count), cursor: "\(status.inode):\(start + Int64(whole))")
-  }
-
-  private func lines(_ bytes: [UInt8], _ count: Int) -> [String] {
-    bytes.split(separator: 10).suffix(count).map { OutputLines.text(Array($0), dropped: 0) }
+    let offset = known.count == 2 && known[0] == status.inode ? Int64(clamping: known[1]) : 0
+    let tail = try LogTail(fd, path, from: offset, size: status.size, count: count)
+    return LinesReply(lines: tail.lines, cursor: "\(status.inode):\(tail.end)")
   }
 }

@@ -4,11 +4,12 @@ import EaselHostPlan
 import EaselProcess
 import Glibc
 
-/// The systemd units that Kubernetes needs on a host, and the containers of the control plane by their logs.
+/// The systemd units that Kubernetes needs on a host, and the containers of its static pods by their logs.
 struct HostUnits {
-  static let names = ["kubelet.service", "containerd.service", "easel-agent.service", "ssh.service", "sshd.service"]
-  /// The essential containers, whose logs are listed.
-  private static let containers = ["etcd", "kube-apiserver", "kube-controller-manager", "kube-scheduler"]
+  static let names = [
+    "kubelet.service", "containerd.service", "easel-agent.service", "easel-routes.service", "ssh.service",
+    "sshd.service",
+  ]
 
   var searchPath: String
   var pods = "/var/log/pods"
@@ -66,23 +67,15 @@ struct HostUnits {
     return units
   }
 
-  /// The newest log of each container, from directories `NAMESPACE_POD_UID/CONTAINER/N.log`.
+  /// The newest log of each container.
   private func containerLogs() -> [UnitsReply.Unit] {
-    var found: [UnitsReply.Unit] = []
-    for pod in (Files.names(in: pods) ?? []).sorted() where pod.hasPrefix("kube-system_") {
-      for container in HostUnits.containers {
-        let folder = "\(pods)/\(pod)/\(container)"
-        let logs = (Files.names(in: folder) ?? []).compactMap { name in
-          name.hasSuffix(".log") ? Int(name.dropLast(4)) : nil
-        }
-        guard let newest = logs.max() else { continue }
-        found.append(
-          UnitsReply.Unit(
-            name: "\(folder)/\(newest).log", title: "the log of container \(container)", state: "container",
-            detail: newest == 0 ? "" : "restarted \(newest) times"))
+    StaticPodLogs(pods: pods).files().sorted { $0.key < $1.key }.compactMap { container, files in
+      files.last.map { newest in
+        UnitsReply.Unit(
+          name: "\(pods)/\(newest.name)", title: "the log of container \(container)", state: "container",
+          detail: newest.run == 0 ? "" : "restarted \(newest.run) time\(newest.run == 1 ? "" : "s")")
       }
     }
-    return found
   }
 }
 

@@ -36,17 +36,20 @@ struct OwnerRecord {
     if asked.epoch > known.epoch { try write(asked, note: note) }
   }
 
+  private static let adoptionAdvice =
+    "adopt it with: easel adopt host HOST, or a member with: easel adopt cluster NAME --via HOST"
+
   /// Accepts only the owner. Does not change the owner.
   func confirm(_ asked: Fence?) throws {
     guard let known = fence, let asked else {
       throw RPCFailure(
         "OwnerOnly", "only the owner of this host may do that: \(fence.map(owner) ?? "it has no owner")",
-        advice: "add the host to a site with: easel host add; adopt it with: easel adopt")
+        advice: "add the host to a site with: easel host add HOST; adopt it with: easel adopt host HOST")
     }
     guard known.site == asked.site else {
       throw RPCFailure(
         "OwnedByAnotherSite", "this host belongs to \(owner(known)), not to site \(asked.site)",
-        advice: "adopt it with: easel adopt")
+        advice: Self.adoptionAdvice)
     }
     guard asked.epoch >= known.epoch else {
       throw RPCFailure(
@@ -68,7 +71,7 @@ struct OwnerRecord {
       guard request.force else {
         throw RPCFailure(
           "OwnedByAnotherSite", "this host belongs to \(owner(known))",
-          advice: "adopt it with: easel adopt; the former owner is refused from then on")
+          advice: "\(Self.adoptionAdvice); the former owner is refused from then on")
       }
       guard asked.epoch > known.epoch else {
         throw RPCFailure(

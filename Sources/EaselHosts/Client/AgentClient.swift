@@ -154,7 +154,7 @@ package actor AgentClient {
 
   private static let greeting = HelloRequest(protocolVersion: AgentProtocol.version, build: AgentProtocol.release)
 
-  private func call<Reply: Decodable & Sendable>(
+  func call<Reply: Decodable & Sendable>(
     _ method: AgentMethod, _ parameters: some Encodable & Sendable, as type: Reply.Type, seconds: Double = 60
   ) async throws -> Reply {
     do {

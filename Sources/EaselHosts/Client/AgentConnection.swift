@@ -28,7 +28,7 @@ package final class AgentConnection: Sendable {
     host = transport.host
     process = try await transport.start(["serve"])
     // Retains itself until the stream ends; `close` ends the stream.
-    Task.detached { await self.read() }
+    Task.detached { await self.read(hasLoginShell: transport.hasLoginShell) }
   }
 
   /// Whether the connection is closed.
@@ -113,7 +113,8 @@ package final class AgentConnection: Sendable {
       advice: UntrustedHostText.plain(failure.data?.advice ?? "", UntrustedHostText.message))
   }
 
-  private func read() async {
+  private func read(hasLoginShell: Bool) async {
+    var login = LoginOutputFilter(hasLoginShell: hasLoginShell, start: FirstLine.message)
     var splitter = LineSplitter(limit: AgentProtocol.maximumLine)
     var framing = MessageFraming()
     var defect: String?
@@ -121,13 +122,16 @@ package final class AgentConnection: Sendable {
       reading: while true {
         let bytes = try await process.output.read()
         if bytes.isEmpty { break }
-        for line in try splitter.add(bytes) where !line.isEmpty {
+        for line in try splitter.add(login.pass(bytes, of: process)) where !line.isEmpty {
           guard let message = try framing.message(from: line) else { continue }
           try take(message)
         }
       }
     } catch is SystemError {
       // Closed on us.
+    } catch is LoginOutputFilter.TooMuchOutput {
+      defect = LoginOutputFilter.TooMuchOutput.message
+      process.cut()
     } catch {
       defect = "it sent data that is not the agent protocol"
     }

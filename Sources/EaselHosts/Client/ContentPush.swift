@@ -52,19 +52,22 @@ package struct ContentPush: Sendable {
       var sent: Int64 = 0
       for (index, file) in wanted.enumerated() {
         if index >= parallelism { sent += try await group.next() ?? 0 }
-        group.addTask { try await send(file, progress) }
+        let isPartial = file.part(missing.missing[file.reference.sha256]) > 0
+        group.addTask { try await send(file, isPartial: isPartial, progress) }
       }
       for try await more in group { sent += more }
       return sent
     }
   }
 
-  private func send(_ file: File, _ progress: @escaping @Sendable (Progress) -> Void) async throws -> Int64 {
+  private func send(_ file: File, isPartial: Bool, _ progress: @escaping @Sendable (Progress) -> Void) async throws
+    -> Int64
+  {
     var left = attempts
     var sent: Int64 = 0
     while true {
       do {
-        sent += try await sendOnce(file, progress)
+        sent += try await sendOnce(file, mayResume: isPartial || left < attempts, progress)
         return sent
       } catch let error as EaselError {
         left -= 1
@@ -76,17 +79,22 @@ package struct ContentPush: Sendable {
     }
   }
 
-  private func sendOnce(_ file: File, _ progress: @escaping @Sendable (Progress) -> Void) async throws -> Int64 {
+  private func sendOnce(_ file: File, mayResume: Bool, _ progress: @escaping @Sendable (Progress) -> Void) async throws
+    -> Int64
+  {
     let reference = file.reference
     let source = try await SourceFile(file, host: client.host)
     let process = try await client.transport.start(["receive", "-"])
     var answers = LineSplitter(limit: 4096)
     var lines: [String] = []
+    var login = LoginOutputFilter(hasLoginShell: client.transport.hasLoginShell) { line in
+      FirstLine.offset(in: line) { $0 == 0 || $0 == reference.size || mayResume && $0 < reference.size }
+    }
     func nextLine() async throws -> String? {
       while lines.isEmpty {
         let bytes = try await process.output.read()
-        if bytes.isEmpty { return nil }
-        lines += try answers.add(bytes).map { String(decoding: $0, as: UTF8.self) }
+        if bytes.isEmpty { return login.refusal }
+        lines += try answers.add(login.pass(bytes, of: process)).map { String(decoding: $0, as: UTF8.self) }
       }
       return lines.removeFirst()
     }

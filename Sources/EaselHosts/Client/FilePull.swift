@@ -55,7 +55,11 @@ package struct FilePull: Sendable {
       try? await process.input.write(Array("\(name) \(offset) \(fence.site) \(fence.epoch)\n".utf8))
       process.input.close()
       var bytes: [UInt8] = []
-      while !bytes.contains(10), bytes.count < 8192, let more = await next(process) { bytes += more }
+      var login = LoginOutputFilter(hasLoginShell: client.transport.hasLoginShell, start: FirstLine.file)
+      while !bytes.contains(10), bytes.count < 8192, let more = await next(process) {
+        bytes += try login.pass(more, of: process)
+      }
+      if let refusal = login.refusal { bytes = Array(refusal.utf8) + [10] }
       guard let end = bytes.firstIndex(of: 10) else { throw await ended(process) }
       let file = try announced(String(decoding: bytes[..<end], as: UTF8.self), name)
       try await target.reserve(file.size)

@@ -20,12 +20,7 @@ package struct HostFacts: Sendable, Hashable {
       cgroupMode: word(reply.cgroupMode), canSetOOMScore: reply.canSetOOMScore,
       swapBytes: UntrustedHostText.bytes(reply.swapBytes), hasKernelModules: reply.hasKernelModules,
       machineID: word(reply.machineID), productUUID: word(reply.productUUID),
-      disks: reply.disks.prefix(UntrustedHostText.most).map {
-        let total = UntrustedHostText.bytes($0.totalBytes)
-        return Inventory.Disk(
-          mountPoint: UntrustedHostText.plain($0.mountPoint, UntrustedHostText.message), totalBytes: total,
-          freeBytes: min(UntrustedHostText.bytes($0.freeBytes), total))
-      },
+      disks: reply.disks.prefix(UntrustedHostText.most).map(\.bounded),
       interfaces: reply.interfaces.prefix(UntrustedHostText.most).map {
         Inventory.Interface(
           name: word($0.name), hardwareAddress: word($0.hardwareAddress),

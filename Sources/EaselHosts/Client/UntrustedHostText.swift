@@ -88,6 +88,15 @@ extension LinesReply {
   }
 }
 
+extension InventoryReply.Disk {
+  var bounded: Inventory.Disk {
+    let total = UntrustedHostText.bytes(totalBytes)
+    return Inventory.Disk(
+      mountPoint: UntrustedHostText.plain(mountPoint, UntrustedHostText.message), totalBytes: total,
+      freeBytes: min(UntrustedHostText.bytes(freeBytes), total))
+  }
+}
+
 extension UnitsReply.Unit {
   var bounded: UnitsReply.Unit {
     UnitsReply.Unit(

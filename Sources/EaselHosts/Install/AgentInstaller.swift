@@ -124,7 +124,7 @@ package struct AgentInstaller: Sendable {
       if [ "$(sha256sum "$f" | cut -c1-64)" = \(digest) ]; then echo "$f"; else rm -f "$f"; echo differs; fi
       """
     let said = try await run(script, input: Array(bytes)).split(separator: "\n").map(String.init)
-    guard let path = said.last, path.hasPrefix("/tmp/easel-agent.") else {
+    guard let path = said.first, path.hasPrefix("/tmp/easel-agent.") else {
       throw HostFailure.agentError.error(target.host, "the agent's binary was damaged in transfer")
     }
     return path
@@ -142,8 +142,18 @@ package struct AgentInstaller: Sendable {
     }
   }
 
+  /// Printed on both streams before a script, to separate its output from that of the login shell.
+  private static let marker = "easel-script-begins"
+
+  private func afterMarker(_ text: String) -> String {
+    text.utf8.firstRange(of: "\(Self.marker)\n".utf8).map {
+      String(decoding: text.utf8[$0.upperBound...], as: UTF8.self)
+    } ?? text
+  }
+
   private func run(_ command: String, input: [UInt8]) async throws -> String {
-    let process = try await HostProcess(try settings.launch(target, [], command), host: target.host)
+    let marked = "echo \(Self.marker); echo \(Self.marker) >&2; \(command)"
+    let process = try await HostProcess(try settings.launch(target, [], marked), host: target.host)
     let writer = Task.detached {
       // If the script stops reading, the reason is in its last message.
       try? await process.input.write(input)
@@ -151,16 +161,16 @@ package struct AgentInstaller: Sendable {
     }
     var said: [UInt8] = []
     while let bytes = try? await process.output.read(), !bytes.isEmpty { said = (said + bytes).suffix(65_536) }
-    let (status, complaints) = await process.finish(graceSeconds: 60)
+    let (status, messages) = await process.finish(graceSeconds: 60)
+    let (output, complaints) = (afterMarker(String(decoding: said, as: UTF8.self)), afterMarker(messages))
     writer.cancel()
     guard status == .exited(0) else {
-      let output = String(decoding: said, as: UTF8.self)
       let why = HostFailure.classify(status, complaints + output)
       let summary = HostFailure.summary(complaints.isEmpty ? output : complaints)
       // The script itself failed, not ssh or sudo.
       let real = why == .connectionLost || (why == .agentMissing && status != .exited(127)) ? .agentError : why
       throw real.error(target.host, "\(summary) (\(status))")
     }
-    return String(decoding: said, as: UTF8.self)
+    return output
   }
 }

@@ -1,10 +1,14 @@
 import EaselModel
 import EaselProcess
+import Synchronization
 
 /// A connection method that can start an agent's subcommand on a host.
 package protocol HostTransport: Sendable {
   /// The host's name, for messages.
   var host: String { get }
+
+  /// Whether a user's shell starts the agent, and may print before it.
+  var hasLoginShell: Bool { get }
 
   /// Starts `easel-agent ARGUMENTS` there.
   ///
@@ -16,6 +20,7 @@ package protocol HostTransport: Sendable {
 }
 
 extension HostTransport {
+  package var hasLoginShell: Bool { false }
   package func takeAnotherWay() -> Bool { false }
 }
 
@@ -24,7 +29,8 @@ package final class HostProcess: Sendable {
   package let child: ChildProcess
   package let input: ByteChannel
   package let output: ByteChannel
-  private let errors: Task<String, Never>
+  private let errors: Task<Void, Never>
+  private let messages = Messages()
   /// Whether the process is a runner: it may continue with a plan after its streams are closed, and is never killed.
   private let lingers: Bool
 
@@ -48,11 +54,11 @@ package final class HostProcess: Sendable {
     }
     (self.input, self.output) = (input, output)
     let stream = child.errors
-    errors = Task.detached {
-      var said: [UInt8] = []
+    errors = Task.detached { [messages] in
       // Keep only the end, to limit memory.
-      while let stream, let bytes = try? await stream.read(), !bytes.isEmpty { said = (said + bytes).suffix(16_384) }
-      return String(decoding: said, as: UTF8.self)
+      while let stream, let bytes = try? await stream.read(), !bytes.isEmpty {
+        messages.bytes.withLock { $0 = ($0 + bytes).suffix(16_384) }
+      }
     }
     if let first { try await input.write(first.withBytes { $0 } + [10]) }
   }
@@ -67,9 +73,16 @@ package final class HostProcess: Sendable {
       try await Task.sleep(for: .milliseconds(300))
       child.errors?.close()
     }
-    let said = await errors.value
+    await errors.value
     closer.cancel()
-    return (status, said)
+    return (status, String(decoding: messages.bytes.withLock { $0 }, as: UTF8.self))
+  }
+
+  /// Called when the agent has responded: what the login wrote to standard error explains no later failure.
+  func discardLoginMessages() { messages.bytes.withLock { $0 = [] } }
+
+  private final class Messages: Sendable {
+    let bytes = Mutex<[UInt8]>([])
   }
 
   /// Stops it as if the connection was lost; a runner only loses its streams.

@@ -25,6 +25,7 @@ package struct SSHTransport: HostTransport {
   private let password: Secret?
   private let siteKey: SiteKeyUse
   package var host: String { target.host }
+  package var hasLoginShell: Bool { true }
 
   /// - Parameter password: the sudo password, if needed; passed only to sudo's standard input.
   package init(_ target: SSHTarget, _ settings: SSHSettings, agent: Agent = Agent(), password: Secret? = nil) {

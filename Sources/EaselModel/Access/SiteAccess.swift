@@ -27,6 +27,8 @@ package protocol SiteAccess: AnyObject, Sendable {
   /// The units of a host, read through its agent. Blocks until the host responds or times out; works while the cluster
   /// is down.
   func units(ofHost name: String) throws -> [HostUnit]
+  /// What a host uses of its CPUs, memory and disks now, read through its agent. Blocks like `units`.
+  func usage(ofHost name: String) throws -> HostUsage
   /// The last lines of a unit's log, or the lines since a cursor; at most the newest `lines` (up to 5000). Blocks like
   /// `units`.
   func log(ofUnit unit: String, onHost name: String, after cursor: String?, lines: Int) throws -> HostLogPage

@@ -1,11 +1,10 @@
-import EaselAgentProtocol
 import EaselHosts
 import EaselModel
 import EaselSimulation
 import FoundationEssentials
 import Synchronization
 
-/// Reads units and logs of hosts over connections of its own: they stay open while somebody reads, and are closed a while after.
+/// Reads units, logs and usage of hosts over connections of its own: they stay open while somebody reads, and are closed a while after.
 final class HostReading: Sendable {
   /// Seconds that an unused connection stays open.
   static let patience = 30.0
@@ -25,26 +24,6 @@ final class HostReading: Sendable {
   deinit {
     let clients = open.withLock { $0.values.map(\.client) }
     Task.detached { for client in clients { await client.close() } }
-  }
-
-  func units(of host: Host) throws -> [HostUnit] {
-    try ask(host) { client in
-      try await client.units().map { unit in
-        HostUnit(
-          name: unit.name, title: unit.title, state: unit.state, detail: unit.detail,
-          since: unit.sinceMilliseconds.map { Timestamp(milliseconds: $0) })
-      }
-    }
-  }
-
-  func log(of unit: String, on host: Host, after cursor: String?, lines: Int) throws -> HostLogPage {
-    let request =
-      unit.hasPrefix("/")
-      ? LogsRequest(path: unit, lines: lines, after: cursor) : LogsRequest(unit: unit, lines: lines, after: cursor)
-    return try ask(host) { client in
-      let reply = try await client.logs(request)
-      return HostLogPage(lines: reply.lines, cursor: reply.cursor)
-    }
   }
 
   func ask<T: Sendable>(
@@ -97,8 +76,14 @@ final class HostReading: Sendable {
 extension LocalSiteAccess {
   package func units(ofHost name: String) throws -> [HostUnit] {
     let host = try host(named: name)
-    guard host.spec.transport == .simulated else { return try reading.units(of: host) }
+    guard host.spec.transport == .simulated else { return try reading.ask(host) { try await $0.hostUnits() } }
     return try simulated(host).hostUnits
+  }
+
+  package func usage(ofHost name: String) throws -> HostUsage {
+    let host = try host(named: name)
+    guard host.spec.transport == .simulated else { return try reading.ask(host) { try await $0.usage() } }
+    return try simulated(host).usage(at: .wallClock())
   }
 
   package func log(
@@ -106,7 +91,7 @@ extension LocalSiteAccess {
   ) throws -> HostLogPage {
     let host = try host(named: name)
     guard host.spec.transport == .simulated else {
-      return try reading.log(of: unit, on: host, after: cursor, lines: lines)
+      return try reading.ask(host) { try await $0.log(of: unit, after: cursor, lines: lines) }
     }
     return try simulated(host).logPage(of: unit, after: cursor, lines: lines)
   }
@@ -122,7 +107,13 @@ extension LocalSiteAccess {
       return SimulatedHost(uid: host.uid, name: host.name, address: host.spec.address)
     }
     do {
-      return try JSONDecoder().decode(SimulatedHost.self, from: Data(bytes))
+      var simulated = try JSONDecoder().decode(SimulatedHost.self, from: Data(bytes))
+      let machine = try host.status.machine.flatMap { name in try store.read { try $0.object(Machine.self, name: name) }
+      }
+      if let machine, machine.isControlPlane, let joined = machine.status.joinedAt {
+        simulated.assumeControlPlane(since: joined)
+      }
+      return simulated
     } catch {
       throw EaselError(.failed, "BadWorld", "reading host \(host.name) of the simulated world: \(error)")
     }

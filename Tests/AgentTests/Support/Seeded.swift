@@ -1,0 +1,11 @@
+/// SplitMix64: the same seed gives the same numbers.
+struct Seeded: RandomNumberGenerator {
+  var state: UInt64
+
+  mutating func next() -> UInt64 {
+    state &+= 0x9e37_79b9_7f4a_7c15
+    let first = (state ^ (state >> 30)) &* 0xbf58_476d_1ce4_e5b9
+    let second = (first ^ (first >> 27)) &* 0x94d0_49bb_1331_11eb
+    return second ^ (second >> 31)
+  }
+}
