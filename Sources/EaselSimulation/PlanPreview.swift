@@ -89,6 +89,8 @@ package struct PlanPreview: Codable, Sendable, Hashable {
   package var nodes: [NodeChange] = []
   /// In controller mode.
   package var machineChanges: [MachineChange] = []
+  /// What is wrong with its hosts without standing against it, as sentences; nil for nothing.
+  package var warnings: [String]?
 }
 
 extension PlanPreview {
@@ -155,6 +157,7 @@ extension PlanPreview {
     section("Permanent", permanent)
     section("Interruptions", interruptions)
     section("Obstacles", obstacles)
+    section("Warnings", warnings ?? [])
     section("Credentials", credentials)
     var order: [String] = []
     for step in steps where !order.contains(step.host) { order.append(step.host) }
@@ -175,7 +178,12 @@ extension PlanPreview {
     }
     lines.append("")
     let count = "\(steps.count) step\(steps.count == 1 ? "" : "s") on \(order.count) host\(order.count == 1 ? "" : "s")"
-    lines.append("\(count), about \(duration(expectedSeconds))")
+    if obstacles.isEmpty {
+      lines.append("\(count), about \(duration(expectedSeconds))")
+    } else {
+      lines.append(
+        "Blocked\(steps.isEmpty ? " before its first step" : ", with \(count) planned"): see the obstacles above")
+    }
     return lines.joined(separator: "\n") + "\n"
   }
 

@@ -88,6 +88,9 @@ package enum Preview {
     let after = try copy.snapshot()
     (plan.layers, plan.nodes) = layers(operation, plan, from: site, to: after)
     plan.machineChanges = machineChanges(operation, from: site, to: after)
+    let warnings = plan.hosts.compactMap { site.hosts.first(named: $0) }.filter { $0.status.cluster == nil }
+      .compactMap { $0.duplicateMachineID(among: site.hosts) }
+    plan.warnings = warnings.isEmpty ? nil : warnings
     return plan
   }
 
@@ -209,6 +212,10 @@ package enum Preview {
           inside: plan?.titles ?? [], text: tellsPlans ? plan?.text : nil))
     }
     let ended = operation.status.phase == .succeeded && obstacles.isEmpty
+    // The copy's clock runs on while an operation is blocked.
+    let seconds =
+      operation.status.finishedAt.map { Int($0.seconds(since: operation.spec.requestedAt)) }
+      ?? steps.map { $0.startsAfterSeconds + $0.lastsSeconds }.max() ?? 0
     return PlanPreview(
       summary: message, operation: operation.spec.verb, steps: steps,
       permanent: WorkflowIndex.permanent(
@@ -218,7 +225,7 @@ package enum Preview {
       interruptions: interruptions, obstacles: obstacles,
       hosts: Set(tasks.compactMap(\.spec.target.host?.name)).sorted(by: NaturalOrder.precedes),
       credentials: credentials(for: steps, hosts: hosts),
-      expectedSeconds: Int((operation.status.finishedAt ?? copy.now).seconds(since: operation.spec.requestedAt)),
+      expectedSeconds: seconds,
       completes: ended, timing: timing(of: operation), losses: losses(steps, in: site),
       machines: Dictionary(
         (Array(site.machines) + Array(try copy.snapshot().machines)).compactMap { machine in

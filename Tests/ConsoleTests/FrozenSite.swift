@@ -65,6 +65,16 @@ final class FrozenSite: SiteAccess {
     }
   }
 
+  func usage(ofHost name: String) throws -> HostUsage {
+    try answer { view in
+      let inventory = view.host(name)?.status.inventory
+      let memory = inventory?.memoryBytes ?? 0
+      return HostUsage(
+        cpu: 0.23, memory: HostUsage.Amount(usedBytes: memory / 8 * 3, totalBytes: memory),
+        disks: inventory?.disks ?? [])
+    }
+  }
+
   func log(ofUnit unit: String, onHost name: String, after cursor: String?, lines: Int) throws -> HostLogPage {
     try answer { _ in
       let lines = [

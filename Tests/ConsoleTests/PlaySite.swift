@@ -70,6 +70,10 @@ final class PlaySite: SiteAccess {
 
   func units(ofHost name: String) throws -> [HostUnit] { try lock.withLock { _ in try simulated(name).hostUnits } }
 
+  func usage(ofHost name: String) throws -> HostUsage {
+    try lock.withLock { _ in try simulated(name).usage(at: site.now) }
+  }
+
   func log(ofUnit unit: String, onHost name: String, after cursor: String?, lines: Int) throws -> HostLogPage {
     try lock.withLock { _ in try simulated(name).logPage(of: unit, after: cursor, lines: lines) }
   }

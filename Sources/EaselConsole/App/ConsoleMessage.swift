@@ -35,6 +35,7 @@ package enum Reply: Sendable {
   case plans(Result<[PlanPreview], EaselError>)
   case log(Result<[String], EaselError>, from: Int)
   case units(Result<[HostUnit], EaselError>)
+  case usage(Result<HostUsage, EaselError>, host: String)
   case unitLog(Result<HostLogPage, EaselError>, unit: String)
   case hostKey(Result<String, EaselError>)
   case login(Result<HostLogin, EaselError>)

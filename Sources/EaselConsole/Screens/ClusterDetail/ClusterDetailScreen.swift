@@ -13,6 +13,7 @@ struct ClusterDetailScreen: ListTabsScreen {
   private var lines: [[Span]] = []
   private var pager = PagerState(wraps: true)
   private var nodes = NodeRow.list
+  private var usage = UsagePoller()
   private var events = ObjectList<EaselModel.Event>(
     EventsScreen.columns, empty: tr("Nothing has happened yet."), identity: { "\($0.sequence)" })
   private var certificates = CertificateRow.list
@@ -131,6 +132,23 @@ struct ClusterDetailScreen: ListTabsScreen {
     progress = nil
   }
 
+  var wantsTicks: Bool { open == .nodes && cluster?.spec.has(.hosts) == true }
+
+  mutating func begin(_ surroundings: Surroundings) -> [Request] {
+    guard wantsTicks else { return [] }
+    let shown = usage.results.count
+    let requests = usage.requests(for: nodes.sampledHosts, surroundings.environment)
+    if usage.results.count != shown { refresh(surroundings) }
+    return requests
+  }
+
+  mutating func receive(_ reply: Reply, _ surroundings: Surroundings) -> [Request] {
+    guard case .usage(let result, let host) = reply else { return [] }
+    usage.take(result, of: host, at: surroundings.environment.clock())
+    if open == .nodes { refresh(surroundings) }
+    return []
+  }
+
   mutating func refresh(_ surroundings: Surroundings) {
     guard let site = surroundings.site else { return }
     cluster = site.cluster(name)
@@ -142,7 +160,7 @@ struct ClusterDetailScreen: ListTabsScreen {
     case .events: events.update(site.events(about: name, kind: .cluster))
     case .certificates: certificates.update(CertificateRow.rows(cluster, site))
     case .yaml: lines = Pager(text: surroundings.services.manifests.manifest(of: Record(cluster))).lines
-    case .nodes: nodes.update(NodeRow.rows(cluster, site))
+    case .nodes: nodes.update(NodeRow.rows(cluster, site, usage: usage))
     case .progress:
       let current = cluster.status.operation ?? site.operations(on: cluster.uid).first?.name
       if progress?.name != current { progress = current.map { OperationDetailScreen($0) } }

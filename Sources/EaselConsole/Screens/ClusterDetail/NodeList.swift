@@ -7,8 +7,9 @@ struct NodeRow {
   var host: Host?
   var node: ClusterObservation.Node?
   var etcd: ClusterObservation.EtcdMember?
+  var usage: HostUsage?
 
-  static func rows(_ cluster: Cluster, _ site: SiteView) -> [NodeRow] {
+  static func rows(_ cluster: Cluster, _ site: SiteView, usage: UsagePoller = UsagePoller()) -> [NodeRow] {
     let nodes = Dictionary(
       (cluster.status.observed?.nodes ?? []).map { ($0.name, $0) }, uniquingKeysWith: { a, _ in a })
     let members = Dictionary(
@@ -16,7 +17,8 @@ struct NodeRow {
     return site.machines(of: cluster).map { machine in
       NodeRow(
         machine: machine, host: (machine.host?.name).flatMap(site.host), node: nodes[machine.spec.nodeName],
-        etcd: members[machine.spec.nodeName] ?? members[machine.name])
+        etcd: members[machine.spec.nodeName] ?? members[machine.name],
+        usage: machine.host.flatMap { usage[$0.name] })
     }
   }
 
@@ -51,6 +53,8 @@ struct NodeRow {
     ListColumn(Column("condition", tr("CONDITION"), min: 9, ideal: 10)) {
       TableCell($0.condition.text, $0.condition.style)
     },
+    usageColumn("cpu", tr("CPU")) { $0.cpu }, usageColumn("memory", tr("MEM")) { $0.memory?.fraction },
+    usageColumn("disk", tr("DISK")) { $0.fullestDisk?.usage.fraction },
     ListColumn(Column("etcd", tr("ETCD"), min: 6, ideal: 8, drop: 4)) { row in
       guard let etcd = row.etcd else { return TableCell(row.machine.isControlPlane ? "-" : "", .muted) }
       if !etcd.healthy { return TableCell(tr("down"), .critical) }
@@ -67,7 +71,24 @@ struct NodeRow {
     },
   ]
 
+  private static func usageColumn(
+    _ id: String, _ title: String, _ fraction: @escaping @Sendable (HostUsage) -> Double?
+  ) -> ListColumn<NodeRow> {
+    ListColumn(
+      Column(id, title, min: 4, ideal: 4, align: .right, drop: 1), key: { .number($0.usage.flatMap(fraction) ?? -1) }
+    ) { UsageText.cell($0.usage.flatMap(fraction)) }
+  }
+
   static var list: ObjectList<NodeRow> {
     ObjectList(columns, empty: tr("No machines yet."), hasMarks: true, identity: { $0.machine.name })
+  }
+}
+
+extension ObjectList<NodeRow> {
+  /// The hosts whose usage is sampled: those of the rows around the selection. Each one costs a connection.
+  var sampledHosts: [String] {
+    let most = 50
+    let first = Swift.max(0, Swift.min(table.scroll.selected - most / 2, shown.count - most))
+    return shown.dropFirst(first).prefix(most).compactMap { rows[$0].host?.name }
   }
 }

@@ -3,7 +3,7 @@ internal import EaselPlans
 internal import EaselServices
 internal import EaselTerminal
 
-/// One host: conditions, inventory, units with live logs, tasks and definition.
+/// One host: live usage, conditions, inventory, units with live logs, tasks and definition.
 struct HostDetailScreen: ListTabsScreen {
   enum Tab: String, CaseIterable { case overview, hardware, units, logs, tasks, events, yaml }
 
@@ -31,6 +31,7 @@ struct HostDetailScreen: ListTabsScreen {
   /// The unit to open when the list of units arrives.
   private var wantedUnit: String?
   private var polling = Polling()
+  private var usage = UsagePoller()
   private var now = Timestamp.zero
   private var tasks = ObjectList<TaskRow>(
     Self.taskColumns, empty: tr("No recent tasks on this host."), identity: { $0.task.name })
@@ -78,7 +79,7 @@ struct HostDetailScreen: ListTabsScreen {
     default: nil
     }
   }
-  var wantsTicks: Bool { open == .units || open == .logs }
+  var wantsTicks: Bool { open == .overview && host != nil || open == .units || open == .logs }
 
   static let keys = KeyMap("host", hostBindings + ObjectList<TaskRow>.bindings)
 
@@ -161,7 +162,7 @@ struct HostDetailScreen: ListTabsScreen {
     now = site.now
     guard let host else { return }
     switch open {
-    case .overview: lines = HostPages.overview(host, site)
+    case .overview: lines = HostPages.overview(host, site, usage: usage.results[name])
     case .hardware: lines = HostPages.hardware(host, site)
     case .events: events.update(site.events(about: name, kind: .host))
     case .yaml: lines = Pager(text: surroundings.services.manifests.manifest(of: Record(host))).lines
@@ -179,11 +180,17 @@ struct HostDetailScreen: ListTabsScreen {
 
   /// Units every 3 seconds, a log every second; less often if the host does not respond.
   mutating func begin(_ surroundings: Surroundings) -> [Request] {
+    if open == .overview {
+      defer { refresh(surroundings) }
+      return usage.requests(for: host == nil ? [] : [name], surroundings.environment)
+    }
     guard wantsTicks, let site = surroundings.environment.site, host != nil, polling.isDue() else { return [] }
     let (name, environment) = (name, surroundings.environment)
     if open == .logs, let log {
+      // By its name, a container's log continues after a restart; its file does not.
+      let unit = log.unit.state == "container" ? log.unit.shortName : log.unit.name
       return [
-        log.request(from: name, environment) { [unit = log.unit.name] cursor, lines in
+        log.request(from: name, environment) { cursor, lines in
           try site.log(ofUnit: unit, onHost: name, after: cursor, lines: lines)
         }
       ]
@@ -200,6 +207,10 @@ struct HostDetailScreen: ListTabsScreen {
 
   mutating func receive(_ reply: Reply, _ surroundings: Surroundings) -> [Request] {
     switch reply {
+    case .usage(let result, let host):
+      usage.take(result, of: host, at: surroundings.environment.clock())
+      if open == .overview { refresh(surroundings) }
+      return []
     case .units(let result):
       units.take(result, at: now)
       polling.end(pause: units.problem == nil ? 6 : 10)

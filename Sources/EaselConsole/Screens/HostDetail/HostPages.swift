@@ -1,9 +1,9 @@
 internal import EaselModel
 internal import EaselTerminal
 
-/// The text tabs of a host, from the snapshot only.
+/// The text tabs of a host.
 enum HostPages {
-  static func overview(_ host: Host, _ site: SiteView) -> [[Span]] {
+  static func overview(_ host: Host, _ site: SiteView, usage: Result<HostUsage, EaselError>?) -> [[Span]] {
     var page = PageText()
     page.heading(tr("State"))
     page.fact(tr("Status"), site.statusPhrase(of: host).text, site.statusPhrase(of: host).style)
@@ -24,6 +24,8 @@ enum HostPages {
       page.fact(tr("Cluster"), tr("cluster \(owner) of another site: reset it (Z)"), .warning)
     }
     page.fact(tr("Agent"), host.status.agentVersion ?? tr("not installed"))
+    if let warning = host.duplicateMachineID(among: site.snapshot.hosts) { page.text(warning, .warning) }
+    UsageText.add(usage, of: host, to: &page)
     page.heading(tr("Conditions"))
     page.conditions(host.status.conditions, at: site.now)
     page.heading(tr("Connection"))

@@ -19,6 +19,7 @@ enum PlanLines {
       lines += plan.losses.map { [Span("  "), .padded($0.host, 14), Span(" "), Span($0.machine, .muted)] } + [[]]
     }
     list(tr("Blocked by"), plan.obstacles, .critical)
+    list(tr("Warnings"), plan.warnings ?? [], .warning)
     list(tr("Downloads"), plan.downloads, .info)
     list(tr("Interrupts"), plan.interruptions, .warning)
     list(tr("Permanent"), plan.permanent, .warning)
