@@ -21,6 +21,10 @@ lab-selftest: ## Test the lab itself: reboot, isolation, clean end
 lab-test: build ## Drive Easel through create, scale, upgrade and delete on the lab's hosts
 	@$(LAB_DIR)/lab-test.sh
 
+.PHONY: hosts-test
+hosts-test: build ## Run a cluster on hosts with printing shells, lost+found, no default route and flapping links
+	@$(LAB_DIR)/hosts-test.sh
+
 kube-test: test-build ## Test the Kubernetes client, the cluster agent and moves against real API servers
 	@$(call tested,clusters,--no-parallel --filter 'RealClusterTests|KillTests|ChartTests',$(LAB_DIR)/kube-test.sh)
 	@$(call tested,servers,--filter ServerTests,$(LAB_DIR)/kube-test.sh)
