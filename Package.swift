@@ -131,7 +131,7 @@ let package = Package(
       name: "SimulatedClusterAPI", dependencies: ["TestServers", "EaselKube", "EaselModel"], path: "Tests/Simulation",
       swiftSettings: settings),
 
-    tests("PackageTests", []),
+    tests("PackageTests", ["easel"]),
     tests("ModelTests", ["EaselModel", "EaselYAML", "EaselStore", "CSys"]),
     tests("EngineTests", ["EaselModel", "EaselPlans", "EaselEngine", "EaselSimulation"], exclude: ["Goldens"]),
     tests("PlansTests", ["EaselModel", "EaselPlans", "EaselHostPlan"], exclude: ["Goldens"]),

@@ -16,7 +16,7 @@ package enum ProviderProblem {
     ),
     (
       ["authfailure", "invalid credentials", "401", "expiredtoken"],
-      "replace the account's credentials: easel account add"
+      "replace the account's credentials: easel account add NAME --environment ENVIRONMENT"
     ),
     (["insufficientinstancecapacity", "no valid host", "zonal_resource_pool_exhausted"], "use another size or zone"),
   ]

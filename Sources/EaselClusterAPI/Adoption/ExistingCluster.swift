@@ -61,7 +61,8 @@ package struct ExistingCluster: Sendable {
       throw refusal("BeingDeleted", "cluster \(name) is being deleted", "wait until it is gone")
     }
     if cluster.metadata.annotations["easel.dev/move"] != .null {
-      throw refusal("BeingMoved", "cluster \(name) is being moved", "end the move first: easel move")
+      throw refusal(
+        "BeingMoved", "cluster \(name) is being moved", "end the move first: easel move \(name) --to KUBECONFIG")
     }
     if cluster.spec.topology != .null {
       throw refusal(

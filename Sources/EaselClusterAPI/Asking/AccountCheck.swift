@@ -50,7 +50,7 @@ extension Environment {
       }
       throw EaselError(
         .refused, "CredentialsRefused", "\(title) refuses the credentials (\(refusal.words))",
-        advice: "renew them, then run easel account add again")
+        advice: "renew them, then run: easel account add NAME --environment ENVIRONMENT")
     }
   }
 }

@@ -48,7 +48,7 @@ struct Definition: Sendable {
       throw EaselError(
         .notFound, "ProfileMissing",
         "the profile \(reference.name)@\(reference.version) is not in the cluster",
-        advice: "the site brings it with `easel upgrade cluster`")
+        advice: "the site brings it with `easel upgrade cluster NAME`")
     }
     let text = maps.sorted { number($0, ClusterResource.partAnnotation) < number($1, ClusterResource.partAnnotation) }
       .compactMap(\.data.profile.string).joined()

@@ -167,7 +167,8 @@ struct IntentRules {
   func busy(_ target: String, _ operation: Operation) -> EaselError {
     if operation.abortedAt != nil {
       return EaselError(
-        .refused, "OperationRunning", "operation \(operation.name) is being aborted", advice: "wait until it has ended")
+        .refused, "OperationRunning", "operation \(operation.name) is being aborted",
+        advice: operation.status.phase == .stopped ? operation.stoppedAdvice : "wait until it has ended")
     }
     let hasStopped = operation.status.phase == .stopped
     return EaselError(
@@ -175,7 +176,7 @@ struct IntentRules {
       hasStopped
         ? "operation \(operation.name) has stopped and still holds \(target)"
         : "operation \(operation.name) is still changing \(target)",
-      advice: "\(hasStopped ? "retry it" : "wait for it"), or abort it: easel abort \(operation.name)")
+      advice: hasStopped ? operation.stoppedAdvice : "wait for it, or abort it: easel abort \(operation.name)")
   }
 
   /// `create-edge-1`: what, whom, and a number that grows with each change of the same target.

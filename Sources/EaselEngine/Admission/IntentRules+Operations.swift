@@ -35,7 +35,7 @@ extension IntentRules {
     guard let skip = WorkflowIndex.skip(step, stage: stage, of: operation.spec.verb) else {
       throw EaselError(
         .refused, "NotSkippable", "\(stage) of \(item) cannot be skipped: later steps depend on it",
-        advice: "retry it, or abort the operation: easel abort \(name)")
+        advice: operation.stoppedAdvice)
     }
     operation.spec.controls.append(.skip(step: "\(step)/\(stage)", item: item, at: now))
     return control(operation, "skip", "skip \(skip.doing) at \(item) in \(name): \(skip.means)")

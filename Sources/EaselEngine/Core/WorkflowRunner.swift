@@ -221,7 +221,10 @@ struct WorkflowRunner {
     case .stopped(let failure, let task):
       return .stopped(
         stage: stage.name,
-        explained(Block(failure.code, "\(stage.title) failed: \(failure.message)", needsOperator: true), stage),
+        explained(
+          Block(
+            failure.code, "\(stage.title) failed\(task.place(ofFailureOn: state[item])): \(failure.message)",
+            needsOperator: true), stage),
         task: task)
     }
   }

@@ -36,7 +36,7 @@ extension ClusterMove {
   private func otherMove(_ cluster: KubeObject) -> EaselError {
     EaselError(
       .conflict, "OtherMove", "another move of \(name), between other management clusters, was interrupted",
-      advice: "repeat that move to continue it, or end it with easel move --abort")
+      advice: "repeat that move to continue it, or add --abort to end it")
   }
 
   var takenOver: EaselError {

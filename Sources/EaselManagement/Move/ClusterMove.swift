@@ -138,7 +138,7 @@ package struct ClusterMove: Sendable {
     } catch let failure as EaselError where failure.code == takenOver.code {
       return takenOver
     } catch {
-      outcome = "\(name) may still be paused: repeat the move to continue it, or end it with easel move --abort"
+      outcome = "\(name) may still be paused: repeat the move to continue it, or add --abort to end it"
     }
     error.advice += (error.advice.isEmpty ? "" : "; ") + outcome
     return error

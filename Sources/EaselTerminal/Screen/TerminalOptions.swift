@@ -56,7 +56,7 @@ package enum TerminalError: Error, CustomStringConvertible {
   package var description: String {
     switch self {
     case .notATerminal:
-      "Opening the screen: standard input or output is not a terminal; use --plain, or a command such as `easel get`."
+      "Opening the screen: standard input or output is not a terminal; use --plain, or a command such as `easel get clusters`."
     case .noDescription(let term):
       "Opening the screen: no terminal description for `\(CellText.sanitised(term))` nor any that resembles it is "
         + "installed; install ncurses-base, set TERM, or use --plain."

@@ -98,6 +98,12 @@ struct Change {
     }
     for (reference, var follower) in zip(operations, followers) {
       let ended = try follower.follow(reference)
+      if ended.spec.target.kind == .host {
+        let hosts = try gate.snapshot().hosts
+        if let warning = hosts.first(ended.spec.target.uid)?.duplicateMachineID(among: hosts) {
+          Terminal.err("warning: \(warning)")
+        }
+      }
       if format.isStructured {
         try printObject(ended, format: format)
         continue

@@ -49,6 +49,10 @@ struct Checkup {
       let state = store.refusal.map { ($0.description, Finding.Result.wrong) } ?? (directory.path, .fine)
       findings.append(Finding(name: "state", result: state.1, message: state.0))
       findings += checks(of: store)
+      let hosts = (try? store.read { try $0.records(.host, scope: nil) }.of(Host.self)) ?? []
+      findings += Dictionary(grouping: hosts, by: \.status.inventory?.machineID).values
+        .compactMap { $0.last?.duplicateMachineID(among: $0) }.sorted()
+        .map { Finding(name: "hosts", result: .note, message: $0) }
     } catch {
       let failure = EaselError(wrapping: error)
       let result: Finding.Result = failure.code == "NoSite" ? .note : .wrong

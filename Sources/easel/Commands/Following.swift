@@ -1,3 +1,4 @@
+import EaselEngine
 import EaselModel
 import EaselPlans
 import EaselRuntime
@@ -11,7 +12,12 @@ struct OperationFollower {
   var stream: Int32
   /// Whether they were told to abort: then that is what was asked for.
   var aborts: Bool
+  /// Set to print the logs of its tasks too.
+  var taskLogs: TaskLogFollower?
 
+  /// The operation as it was read last, and when its tasks' logs were.
+  private var operation: Operation?
+  private var logsReadAt: Int64 = 0
   private var shown: [String: Operation.StepState] = [:]
   /// The try of each item that was shown.
   private var tries: [String: Int] = [:]
@@ -45,7 +51,7 @@ struct OperationFollower {
         clearLive()
         throw EaselError(
           .interrupted, "Interrupted", "stopped waiting for \(reference.name); the operation continues",
-          advice: "follow it with: easel logs \(reference.name), stop it with: easel abort \(reference.name)")
+          advice: "follow it with: easel logs \(reference.name) -f, stop it with: easel abort \(reference.name)")
       }
       let latest = try gate.store.latestVersion()
       if latest != version {
@@ -54,6 +60,8 @@ struct OperationFollower {
       }
       let now = MonotonicClock.milliseconds()
       tellParts(now)
+      // Logs grow without a change in the store.
+      if now - logsReadAt >= 500 { try printTaskLogs() }
       if let timeoutSeconds, now - start > Int64(timeoutSeconds) * 1000 {
         clearLive()
         throw EaselError(
@@ -84,6 +92,8 @@ struct OperationFollower {
     let status = operation.status
     // What it stopped at is what it was just told to go on from.
     if status.phase == .stopped, operation.hasOpenControls { return nil }
+    self.operation = operation
+    try printTaskLogs()
     show(operation, in: snapshot)
     isBlocked = status.phase == .blocked
     switch status.phase {
@@ -97,7 +107,7 @@ struct OperationFollower {
       clearLive()
       throw EaselError(
         .failed, "OperationStopped", "\(operation.name) has stopped: \(status.message)",
-        advice: "retry it with: easel retry \(operation.name), or abort it with: easel abort \(operation.name)")
+        advice: operation.stoppedAdvice)
     case .failed, .aborted:
       clearLive()
       let word = status.phase == .failed ? "failed" : "was aborted"
@@ -108,9 +118,15 @@ struct OperationFollower {
     }
   }
 
+  private mutating func printTaskLogs() throws {
+    guard let operation, let lines = try taskLogs?.newLines(of: operation, in: gate) else { return }
+    logsReadAt = MonotonicClock.milliseconds()
+    for line in lines { print(line) }
+  }
+
   private mutating func show(_ operation: Operation, in snapshot: SiteSnapshot) {
     let tasks = snapshot.tasks.filter { $0.spec.operation?.uid == operation.uid }
-    tellFailures(of: tasks)
+    tellFailures(of: tasks, in: snapshot)
     noteParts(of: tasks)
     for step in operation.status.steps {
       for item in step.items {
@@ -137,7 +153,7 @@ struct OperationFollower {
   }
 
   /// A try that has failed is told with its cause, also where another one follows by itself.
-  private mutating func tellFailures(of tasks: [DurableTask]) {
+  private mutating func tellFailures(of tasks: [DurableTask], in snapshot: SiteSnapshot) {
     let failed = tasks.filter { $0.status.state == .failed }
     guard let told = failures else {
       failures = Set(failed.map(\.name))
@@ -145,8 +161,10 @@ struct OperationFollower {
     }
     for task in failed where !told.contains(task.name) {
       failures?.insert(task.name)
+      let place = task.place(ofFailureOn: snapshot.machines.first(named: task.spec.item))
       let cause = task.status.failure?.message ?? "no cause was given"
-      print("failed  \(task.title)\(task.spec.attempt > 1 ? " (try \(task.spec.attempt))" : ""): \(cause)")
+      print(
+        "failed  \(task.title)\(place)\(task.spec.attempt > 1 ? " (try \(task.spec.attempt))" : ""): \(cause)")
     }
   }
 
@@ -161,9 +179,9 @@ struct OperationFollower {
     parts = running
   }
 
-  /// On a terminal the live line says it.
+  /// On a terminal the live line says it, and so do the logs of the tasks.
   private mutating func tellParts(_ now: Int64) {
-    guard !live else { return }
+    guard !live, taskLogs == nil else { return }
     for (name, part) in parts.sorted(by: { $0.key < $1.key }) where !part.isTold && now - part.since >= 1000 {
       parts[name]?.isTold = true
       print("        \(part.text)")

@@ -55,15 +55,16 @@ private struct EventList: Encodable {
 }
 
 let logsCommand = CommandDefinition(
-  name: "logs", summary: "Show the log of an operation, a task, an add-on, or a systemd unit on a host",
+  name: "logs", summary: "Show the log of an operation, a task, an add-on, or a systemd unit or static pod on a host",
   discussion:
     "easel logs OPERATION prints the log of each task under its name; easel logs HOST/UNIT reads it through the host's agent, also\n"
-    + "when the cluster is down; easel logs CLUSTER/ADDON prints the logs of the add-on's pods.",
+    + "when the cluster is down: UNIT is a systemd unit such as kubelet, or a static pod such as etcd or kube-apiserver.\n"
+    + "easel logs CLUSTER/ADDON prints the logs of the add-on's pods.",
   arguments: [
     ArgumentDefinition(name: "NAME", help: "OPERATION, TASK, HOST/UNIT or CLUSTER/ADDON", completes: .operations)
   ],
   options: [
-    .flag("follow", "Follow the log until the operation has ended, or until Ctrl-C", short: "f"),
+    .flag("follow", "Follow the log until the operation or task has ended, or until Ctrl-C", short: "f"),
     .value("tail", "N", "Only the last N lines"),
   ]
 ) { invocation in
@@ -75,6 +76,7 @@ let logsCommand = CommandDefinition(
     return try printLog(of: operation, in: gate, invocation)
   }
   if try gate.store.read({ try $0.record(.task, name: name) }) != nil {
+    if invocation.has("follow") { return try followLog(ofTask: name, in: gate, invocation) }
     var lines = try gate.log(ofTask: name, from: 0)
     if let tail = try invocation.integer("tail") { lines = Array(lines.suffix(tail)) }
     return Terminal.out(lines.joined(separator: "\n"))
@@ -82,6 +84,9 @@ let logsCommand = CommandDefinition(
   let parts = name.split(separator: "/", maxSplits: 1).map(String.init)
   if parts.count == 2, snapshot.hosts.first(named: parts[0]) != nil {
     return try printUnitLog(host: parts[0], unit: parts[1], in: gate, invocation)
+  }
+  if parts.count == 2, let host = snapshot.machines.first(named: parts[0])?.host {
+    return try printUnitLog(host: host.name, unit: parts[1], in: gate, invocation)
   }
   if parts.count == 2, snapshot.clusters.first(named: parts[0]) != nil {
     return try printLog(of: parts[1], on: parts[0], invocation, everyMilliseconds: 4000) { cursor, lines in
@@ -101,10 +106,7 @@ let logsCommand = CommandDefinition(
 private func printLog(of operation: Operation, in gate: LocalSiteAccess, _ invocation: Invocation) throws {
   if !invocation.has("follow") {
     var lines: [String] = []
-    let tasks = try gate.store.read { try $0.records(.task, scope: operation.scope) }.of(DurableTask.self)
-      .filter { $0.spec.operation?.uid == operation.uid }
-      .sorted { ($0.status.startedAt ?? .never, $0.name) < ($1.status.startedAt ?? .never, $1.name) }
-    for task in tasks {
+    for task in try gate.tasks(of: operation) {
       lines.append("== \(task.name)  \(task.status.state.words)")
       lines += try gate.log(ofTask: task.name, from: 0)
     }
@@ -112,8 +114,26 @@ private func printLog(of operation: Operation, in gate: LocalSiteAccess, _ invoc
     Terminal.out(lines.joined(separator: "\n"))
     return try warnOfStandstill(of: [operation], in: gate.snapshot(), gate)
   }
+  var logs = TaskLogFollower()
+  let tail = try invocation.integer("tail") ?? .max
+  for line in try logs.newLines(of: operation, in: gate).suffix(tail) { Terminal.out(line) }
   var follower = OperationFollower(gate: gate, timeoutSeconds: nil, stream: 1, isNew: false)
+  follower.taskLogs = logs
   _ = try follower.follow(ObjectReference(operation))
+}
+
+private func followLog(ofTask name: String, in gate: LocalSiteAccess, _ invocation: Invocation) throws {
+  var logs = TaskLogFollower()
+  var tail = try invocation.integer("tail") ?? .max
+  Interrupts.catchThem()
+  while !Interrupts.pending {
+    guard let task = try gate.store.read({ try $0.object(DurableTask.self, name: name) }) else { return }
+    for line in try logs.newLines(of: task, in: gate).suffix(tail) { Terminal.out(line) }
+    if task.status.state.isFinal { return }
+    tail = .max
+    pause(milliseconds: 500)
+  }
+  throw Ending(status: 130)
 }
 
 /// Prints what a unit on a host has logged, as its agent reads it.
@@ -139,7 +159,7 @@ func printLog(
     guard page.cursor != nil else {
       throw EaselError(
         .failed, "NotFollowed", "the agent on \(host) is too old to follow the log of \(unit)",
-        advice: "upgrade the agent with: easel host add")
+        advice: "upgrade the agent with: easel host upgrade \(host)")
     }
     do {
       let more = try read(page.cursor, 5000)

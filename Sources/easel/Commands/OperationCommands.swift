@@ -1,3 +1,4 @@
+import EaselEngine
 import EaselModel
 import EaselRuntime
 
@@ -21,16 +22,28 @@ let retryCommand = CommandDefinition(
 let skipCommand = CommandDefinition(
   name: "skip", summary: "Skip a stopped step, if it can be skipped", arguments: [operationName],
   options: [
-    .value("step", "STEP", "The step to skip, by its name or its title"),
-    .value("item", "NAME", "The machine or host to skip it for"),
+    .value("step", "STEP", "If several have stopped: the step, by its name or its title"),
+    .value("item", "NAME", "If several have stopped: the machine or host"),
   ] + waitOptions, formats: formats
 ) { invocation in
-  guard let item = invocation.value("item"), invocation.has("step") else {
-    throw invocation.usage("easel skip needs --step STEP and --item NAME")
-  }
   let change = try Change(invocation)
-  guard let step = try stoppedStep(invocation, in: change.gate.snapshot()) else { return }
-  try change.perform(.skip(operation: invocation.arguments[0], step: step, item: item))
+  let (name, snapshot) = (invocation.arguments[0], try change.gate.snapshot())
+  let (step, item) = (try stoppedStep(invocation, in: snapshot), invocation.value("item"))
+  if let step, let item { return try change.perform(.skip(operation: name, step: step, item: item)) }
+  guard let operation = snapshot.operations.first(named: name) else { throw notFound(.operation, name, in: snapshot) }
+  let candidates = operation.stoppedItems.filter { (step ?? $0.step) == $0.step && (item ?? $0.item) == $0.item }
+  let skippable = candidates.filter(\.isSkippable)
+  guard let chosen = skippable.first ?? candidates.first, !operation.status.phase.isFinal else {
+    throw EaselError(
+      .refused, "NotStopped", "operation \(name) has no stopped step to skip",
+      advice: "it is \(operation.status.phase.words.lowercased())")
+  }
+  guard skippable.count <= 1 else {
+    throw EaselError(
+      .usage, "Usage", "\(name) has stopped at \(candidates.count) items",
+      advice: "choose one: " + skippable.map(operation.skipCommand).joined(separator: "; "))
+  }
+  try change.perform(.skip(operation: name, step: chosen.step, item: chosen.item))
 }
 
 let abortCommand = CommandDefinition(

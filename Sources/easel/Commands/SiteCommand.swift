@@ -103,7 +103,7 @@ private func initialiseSite(_ invocation: Invocation) throws {
   if format.isStructured { return try printObject(snapshot.site, format: format) }
   Terminal.out(
     count.map { "created the simulated site \(snapshot.site.name) with \($0) hosts in \(directory.path)" }
-      ?? "created the site \(snapshot.site.name) in \(directory.path); add hosts with: easel host add")
+      ?? "created the site \(snapshot.site.name) in \(directory.path); add hosts with: easel host add NAME")
 }
 
 private func loadSite(_ invocation: Invocation) throws {

@@ -62,7 +62,7 @@ struct HostChoice {
           "NotEnoughHosts",
           "\(needed) host\(needed == 1 ? " is" : "s are") needed and \(chosen.count) \(chosen.count == 1 ? "is" : "are") "
             + "free and ready; missing: \(which). "
-            + reasons.map { $0 + ". " }.joined() + "Add hosts, free some, or request fewer machines"))
+            + reasons.map { $0 + ". " }.joined() + shortageAdvice(cluster, free: free)))
     }
 
     var machines = NewMachines(state: state)
@@ -90,7 +90,19 @@ struct HostChoice {
     }
     return .done
   }
+
+  /// More hosts do not help a new cluster whose own network contains those of the site.
+  private func shortageAdvice(_ cluster: Cluster, free: [Host]) -> String {
+    guard let field = free.lazy.compactMap({ ClusterValidation.ownNetwork(of: cluster.spec, holding: $0)?.field }).first
+    else { return "Add hosts, free some, or request fewer machines" }
+    return cluster.status.initializedAt == nil
+      ? "Choose a network without hosts with \(networkOption(field)); if the creation has begun, abort it first"
+      : "The cluster's networks cannot be changed: add hosts outside of them"
+  }
 }
+
+/// The option of `easel create cluster` for a field of `spec.network`.
+func networkOption(_ field: String) -> String { field.hasSuffix("podCIDR") ? "--pod-cidr" : "--service-cidr" }
 
 extension HostEligibility.Blocker {
   /// How it blocks an operation whose spec names the host. Leftovers do not prevent the claim of a named host.

@@ -140,7 +140,8 @@ extension IntentRules {
       throw EaselError(
         .refused, "StillOwned", "cluster \(name) is owned by this site and cannot be forgotten",
         advice:
-          "delete it with: easel delete cluster \(name); to move it to another site, run there: easel adopt cluster")
+          "delete it with: easel delete cluster \(name); to move it to another site, run there: easel adopt cluster \(name) --via HOST"
+      )
     }
     let machines = site.machines.filter { $0.spec.cluster.uid == cluster.uid }
     var admitted = nothing(

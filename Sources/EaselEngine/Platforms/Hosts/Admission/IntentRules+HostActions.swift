@@ -38,7 +38,23 @@ extension IntentRules {
     return EaselError(
       .refused, "HostInUse",
       "host \(host.name) runs machine \(machine) of cluster \(host.status.cluster ?? "?"), so it cannot be reset",
-      advice: "remove the machine first, which resets its host: easel remove machine \(machine)")
+      advice: releaseAdvice(for: host))
+  }
+
+  /// How a host that a cluster has claimed becomes free.
+  func releaseAdvice(for host: Host) -> String {
+    guard let claim = site.claims[host.uid], let machine = site.machines.first(claim.machine) else {
+      return "remove its machine first"
+    }
+    if let operation = running(on: claim.cluster) {
+      let holds = "operation \(operation.name) holds it"
+      if operation.abortedAt == nil { return "\(holds); end that first: easel abort \(operation.name) --wait" }
+      return "\(holds): \(operation.status.phase == .stopped ? operation.stoppedAdvice : "wait until it has ended")"
+    }
+    let planes = site.machines.count { $0.spec.cluster.uid == claim.cluster && $0.isControlPlane }
+    return machine.isControlPlane && planes == 1
+      ? "it is the only control plane; this resets all hosts of the cluster: easel delete cluster \(machine.spec.cluster.name)"
+      : "remove the machine first, which resets its host: easel remove machine \(machine.name)"
   }
 
   private func members(

@@ -40,7 +40,7 @@ extension IntentRules {
       throw EaselError(
         .refused, "HostInUse",
         "host \(name) runs machine \(host.status.machine ?? "?") of cluster "
-          + "\(host.status.cluster ?? "?")", advice: "remove that machine first")
+          + "\(host.status.cluster ?? "?")", advice: releaseAdvice(for: host))
     }
     try requireIdle(ObjectReference(host))
     if host.status.phase != .ready, !force {

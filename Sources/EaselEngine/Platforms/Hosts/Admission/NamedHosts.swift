@@ -44,7 +44,8 @@ extension IntentRules {
       if cluster == nil, let (field, network) = ClusterValidation.ownNetwork(of: spec, holding: host) {
         throw EaselError(
           .refused, "Overlap", "\(network) contains the address \(host.spec.address) of host \(name)",
-          advice: "choose a network without hosts: it cannot be changed later", field: field)
+          advice: "choose a network without hosts with \(networkOption(field)): it cannot be changed later",
+          field: field)
       }
     }
   }

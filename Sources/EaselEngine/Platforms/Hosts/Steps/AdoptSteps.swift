@@ -96,7 +96,7 @@ extension WorkflowStep {
 extension Stage {
   static let takeOver = Stage(
     name: "take-over", title: "adopting the host",
-    skip: .item("it stays with its former owner until you run: easel adopt host"),
+    skip: .item("it stays with its former owner until you run: easel adopt host HOST"),
     isDone: { state, item in state.succeeded(item: item.name, stage: "take-over") },
     act: { state, item in
       guard let machine = state[item], let host = machine.host else { return .done }

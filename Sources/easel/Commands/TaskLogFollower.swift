@@ -1,0 +1,48 @@
+import EaselModel
+import EaselRuntime
+
+/// Reads the logs of an operation's tasks as they grow, each line once.
+struct TaskLogFollower {
+  /// The lines of each task that were returned.
+  private var returned: [String: [String]] = [:]
+  /// Tasks whose log was read after they had ended.
+  private var complete: Set<String> = []
+  private var lastTask: String?
+
+  /// The new lines, under the name of their task whenever that changes.
+  mutating func newLines(of operation: Operation, in site: LocalSiteAccess) throws -> [String] {
+    var lines: [String] = []
+    for task in try site.tasks(of: operation) {
+      let new = try newLines(of: task, in: site)
+      guard !new.isEmpty else { continue }
+      if lastTask != task.name { lines.append("== \(task.name)") }
+      lastTask = task.name
+      lines += new
+    }
+    return lines
+  }
+
+  mutating func newLines(of task: DurableTask, in site: LocalSiteAccess) throws -> [String] {
+    guard !complete.contains(task.name) else { return [] }
+    let all: [String]
+    do {
+      all = try site.log(ofTask: task.name, from: 0)
+    } catch let error as EaselError where error.category == .notFound {
+      return []
+    }
+    // Until a task writes a log, it has a summary whose lines change.
+    let known = zip(returned[task.name] ?? [], all).prefix { $0 == $1 }.count
+    returned[task.name] = task.status.state.isFinal ? nil : all
+    if task.status.state.isFinal { complete.insert(task.name) }
+    return Array(all[known...])
+  }
+}
+
+extension LocalSiteAccess {
+  /// All tasks of an operation, in the order of their start.
+  func tasks(of operation: Operation) throws -> [DurableTask] {
+    try store.read { try $0.records(.task, scope: operation.scope) }.of(DurableTask.self)
+      .filter { $0.spec.operation?.uid == operation.uid }
+      .sorted { ($0.status.startedAt ?? .never, $0.name) < ($1.status.startedAt ?? .never, $1.name) }
+  }
+}
