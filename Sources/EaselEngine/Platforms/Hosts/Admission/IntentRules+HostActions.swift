@@ -53,7 +53,7 @@ extension IntentRules {
     }
     let planes = site.machines.count { $0.spec.cluster.uid == claim.cluster && $0.isControlPlane }
     return machine.isControlPlane && planes == 1
-      ? "it is the only control plane; this resets all hosts of the cluster: easel delete cluster \(machine.spec.cluster.name)"
+      ? "remove the machine first; the only control plane goes with its whole cluster: easel delete cluster \(machine.spec.cluster.name)"
       : "remove the machine first, which resets its host: easel remove machine \(machine.name)"
   }
 
