@@ -45,6 +45,6 @@ struct UsageScreenTests {
     let player = try await play(PlaySite(hosts: 2))
     await player.press(.c("2"), .enter, .c("2"))
     await wait(player, seconds: 1)
-    #expect(player.shows("CPU") && player.shows("MEM") && player.shows("20%"))
+    #expect(player.shows("sim-1: CPU") && player.shows("of 8 GiB, disk / 20%"))
   }
 }

@@ -27,7 +27,9 @@ struct ClusterDetailScreen: ListTabsScreen {
   var title: String { name }
   var tab: RootTab { .clusters }
   var keyMap: KeyMap { Self.keys }
-  var footnote: String? { open == .events ? EventsScreen.footnote(events) : nil }
+  var footnote: String? {
+    open == .events ? EventsScreen.footnote(events) : open == .nodes ? nodes.selected?.usageSummary : nil
+  }
   var isTyping: Bool { isFiltering }
 
   var list: (any FilterableList)? {

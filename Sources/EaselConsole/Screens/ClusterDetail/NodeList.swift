@@ -36,6 +36,17 @@ struct NodeRow {
     return node.cordoned ? (tr("cordoned"), .info) : (tr("ready"), .ok)
   }
 
+  /// The usage in one line, since a narrow terminal has no room for its columns.
+  var usageSummary: String? {
+    guard let usage else { return nil }
+    let parts = [
+      usage.cpu.map { tr("CPU \(UsageText.percent($0))") },
+      usage.memory.map { tr("memory \(UsageText.percent($0.fraction)) of \(Words.bytes($0.totalBytes))") },
+      usage.fullestDisk.map { tr("disk \($0.mountPoint) \(UsageText.percent($0.usage.fraction))") },
+    ]
+    return "\(machine.spec.nodeName): " + parts.compactMap { $0 }.joined(separator: ", ")
+  }
+
   static let columns: [ListColumn<NodeRow>] = [
     ListColumn(Column("machine", tr("MACHINE"), min: 14, ideal: 14, flex: 2, truncate: .middle)) {
       TableCell($0.machine.name)
@@ -63,10 +74,10 @@ struct NodeRow {
     ListColumn(Column("version", tr("KUBELET"), min: 9, ideal: 9, drop: 3)) {
       TableCell($0.node?.kubeletVersion ?? $0.machine.status.kubeletVersion?.description ?? "-")
     },
-    ListColumn(Column("host", tr("HOST"), min: 12, ideal: 14, flex: 1, drop: 6)) {
+    ListColumn(Column("host", tr("HOST"), min: 12, ideal: 14, flex: 1, drop: 7)) {
       TableCell($0.machine.host?.name ?? "-", .muted)
     },
-    ListColumn(Column("address", tr("ADDRESS"), min: 15, ideal: 15, drop: 7)) {
+    ListColumn(Column("address", tr("ADDRESS"), min: 15, ideal: 15, drop: 8)) {
       TableCell($0.machine.address, .muted)
     },
   ]
@@ -75,7 +86,7 @@ struct NodeRow {
     _ id: String, _ title: String, _ fraction: @escaping @Sendable (HostUsage) -> Double?
   ) -> ListColumn<NodeRow> {
     ListColumn(
-      Column(id, title, min: 4, ideal: 4, align: .right, drop: 1), key: { .number($0.usage.flatMap(fraction) ?? -1) }
+      Column(id, title, min: 4, ideal: 4, align: .right, drop: 6), key: { .number($0.usage.flatMap(fraction) ?? -1) }
     ) { UsageText.cell($0.usage.flatMap(fraction)) }
   }
 
