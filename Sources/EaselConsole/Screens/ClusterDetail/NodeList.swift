@@ -7,8 +7,9 @@ struct NodeRow {
   var host: Host?
   var node: ClusterObservation.Node?
   var etcd: ClusterObservation.EtcdMember?
+  var usage: HostUsage?
 
-  static func rows(_ cluster: Cluster, _ site: SiteView) -> [NodeRow] {
+  static func rows(_ cluster: Cluster, _ site: SiteView, usage: UsagePoller = UsagePoller()) -> [NodeRow] {
     let nodes = Dictionary(
       (cluster.status.observed?.nodes ?? []).map { ($0.name, $0) }, uniquingKeysWith: { a, _ in a })
     let members = Dictionary(
@@ -16,7 +17,8 @@ struct NodeRow {
     return site.machines(of: cluster).map { machine in
       NodeRow(
         machine: machine, host: (machine.host?.name).flatMap(site.host), node: nodes[machine.spec.nodeName],
-        etcd: members[machine.spec.nodeName] ?? members[machine.name])
+        etcd: members[machine.spec.nodeName] ?? members[machine.name],
+        usage: machine.host.flatMap { usage[$0.name] })
     }
   }
 
@@ -33,6 +35,17 @@ struct NodeRow {
       if !etcd.healthy { return (tr("etcd down"), .critical) }
     }
     return node.cordoned ? (tr("cordoned"), .info) : (tr("ready"), .ok)
+  }
+
+  /// The usage in one line, since a narrow terminal has no room for its columns.
+  var usageSummary: String? {
+    guard let usage else { return nil }
+    let parts = [
+      usage.cpu.map { tr("CPU \(UsageText.percent($0))") },
+      usage.memory.map { tr("memory \(UsageText.percent($0.fraction)) of \(Words.bytes($0.totalBytes))") },
+      usage.fullestDisk.map { tr("disk \($0.mountPoint) \(UsageText.percent($0.usage.fraction))") },
+    ]
+    return "\(machine.spec.nodeName): " + parts.compactMap { $0 }.joined(separator: ", ")
   }
 
   static let columns: [ListColumn<NodeRow>] = [
@@ -52,6 +65,8 @@ struct NodeRow {
     ListColumn(Column("condition", tr("CONDITION"), min: 9, ideal: 10)) {
       TableCell($0.condition.text, $0.condition.style)
     },
+    usageColumn("cpu", tr("CPU")) { $0.cpu }, usageColumn("memory", tr("MEM")) { $0.memory?.fraction },
+    usageColumn("disk", tr("DISK")) { $0.fullestDisk?.usage.fraction },
     ListColumn(Column("etcd", tr("ETCD"), min: 7, ideal: 8, drop: 4)) { row in
       guard let etcd = row.etcd else { return TableCell(row.machine.isControlPlane ? "-" : "", .muted) }
       if etcd.observedAt != nil { return TableCell(tr("unknown"), .stale) }
@@ -61,15 +76,32 @@ struct NodeRow {
     ListColumn(Column("version", tr("KUBELET"), min: 9, ideal: 9, drop: 3)) {
       TableCell($0.node?.kubeletVersion ?? $0.machine.status.kubeletVersion?.description ?? "-")
     },
-    ListColumn(Column("host", tr("HOST"), min: 12, ideal: 14, flex: 1, drop: 6)) {
+    ListColumn(Column("host", tr("HOST"), min: 12, ideal: 14, flex: 1, drop: 7)) {
       TableCell($0.machine.host?.name ?? "-", .muted)
     },
-    ListColumn(Column("address", tr("ADDRESS"), min: 15, ideal: 15, drop: 7)) {
+    ListColumn(Column("address", tr("ADDRESS"), min: 15, ideal: 15, drop: 8)) {
       TableCell($0.machine.address, .muted)
     },
   ]
 
+  private static func usageColumn(
+    _ id: String, _ title: String, _ fraction: @escaping @Sendable (HostUsage) -> Double?
+  ) -> ListColumn<NodeRow> {
+    ListColumn(
+      Column(id, title, min: 4, ideal: 4, align: .right, drop: 6), key: { .number($0.usage.flatMap(fraction) ?? -1) }
+    ) { UsageText.cell($0.usage.flatMap(fraction)) }
+  }
+
   static var list: ObjectList<NodeRow> {
     ObjectList(columns, empty: tr("No machines yet."), hasMarks: true, identity: { $0.machine.name })
+  }
+}
+
+extension ObjectList<NodeRow> {
+  /// The hosts whose usage is sampled: those of the rows around the selection. Each one costs a connection.
+  var sampledHosts: [String] {
+    let most = 50
+    let first = Swift.max(0, Swift.min(table.scroll.selected - most / 2, shown.count - most))
+    return shown.dropFirst(first).prefix(most).compactMap { rows[$0].host?.name }
   }
 }
