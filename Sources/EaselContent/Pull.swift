@@ -41,7 +41,8 @@ package struct Pull: Sendable {
   /// - Parameter item: one of the step `fetch-content`.
   package init(_ item: FetchItem, sources: Sources, environment: [String: String]) throws {
     self.init(
-      versions: item.isHelm ? [] : [try VersionWish(item.name)], architectures: [item.arch], sources: sources,
+      versions: item.isHelm || item.isImages ? [] : [try VersionWish(item.name)], architectures: [item.arch],
+      sources: sources,
       environment: environment)
     includesHelm = item.isHelm
   }
@@ -173,13 +174,16 @@ package struct Pull: Sendable {
         let images = ContentIndex.synthetic(versions: [version]).items.flatMap(\.images)
         return try architectures.flatMap { try self.wishes(version, images, $0) }
       } + helm
-    let sizes = try threads.map(Array(Set(wishes))) { wish -> Int64 in
+    let named = try Set(images.map(ImageReference.init)).flatMap { image in
+      architectures.map { Wish.image(image, $0, "") }
+    }
+    let sizes = try threads.map(Array(Set(wishes + named))) { wish -> Int64 in
       do {
         let download = try lookup.download(wish)
         return lookup.isHere(download) ? 0 : download.size
       } catch {
         // Its name was a guess.
-        if case .image = wish { return 0 }
+        if case .image = wish, !named.contains(wish) { return 0 }
         throw error
       }
     }

@@ -9,6 +9,8 @@ package struct Wanted: Codable, Sendable {
   /// `v1.36`, or a full version; includes every version on the upgrade path.
   package var versions: [String]
   package var architectures: [String]
+  /// Those of the clusters' settings; nil for none.
+  package var images: [String]?
   /// The existing files.
   package var here: [ContentIndex.Item]
 

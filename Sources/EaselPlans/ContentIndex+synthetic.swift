@@ -56,6 +56,19 @@ extension ContentIndex {
     return index
   }
 
+  /// The same with further images.
+  package func including(images: [String]) -> ContentIndex {
+    var index = self
+    for image in images where !items.contains(where: { $0.images.contains(image) }) {
+      let digest = Self.fakeDigest(image)
+      index.items.append(
+        Item(
+          path: "images/\(digest.prefix(12)).tar", sha256: digest, size: 20_000_000, role: "image", name: "extra",
+          version: "", images: [image]))
+    }
+    return index
+  }
+
   /// 64 hex digits derived from the text (FNV-1a, four times); not a real digest.
   private static func fakeDigest(_ text: String) -> String {
     var digits = ""

@@ -30,6 +30,7 @@ package enum EffectClassifier {
           found.append((.repave, "pool \(name) is removed"))
         }
       }
+      found += SettingsChange.between(old, new, for: machine.spec.role).map { ($0.effect, $0.text) }
       if members { found.append((.reload, "the list of members changes: routes and the endpoint's address")) }
       let order = Effect.allCases
       found.sort { (order.firstIndex(of: $0.0) ?? 0) < (order.firstIndex(of: $1.0) ?? 0) }

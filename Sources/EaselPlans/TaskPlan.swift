@@ -12,7 +12,7 @@ package struct TaskPlan {
     guard let context = task.spec.context, let distribution = try? Distributions.named(context.distribution),
       let plan = try? distribution.plan(
         for: task.spec.verb, context: context, input: task.spec.input, inventory: inventory,
-        content: (content ?? .synthetic(versions: [context.version]))
+        content: (content ?? .synthetic(versions: [context.version]).including(images: context.settings?.images() ?? []))
           .including((task.input as? AgentInput)?.agent))
     else { return nil }
     self.plan = plan
@@ -20,6 +20,8 @@ package struct TaskPlan {
 
   /// The titles of its steps, in order.
   package var titles: [String] { plan.steps.map(\.title) }
+  /// The files that it overwrites, and in which somebody may have made changes.
+  package var overwrittenFiles: [String] { HandEdits.files(overwrittenBy: plan) }
   /// The full plan, as in golden files.
   package var text: String { PlanPrinter.text(plan) }
 }

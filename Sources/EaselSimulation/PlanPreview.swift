@@ -32,6 +32,8 @@ package struct PlanPreview: Codable, Sendable, Hashable {
     package var inside: [String]
     /// The host's plan in full, where it was asked for.
     package var text: String?
+    /// The files on the host in which a hand edit would be lost; nil for none.
+    package var overwrites: [String]?
 
     /// The title with its object: `drain edge-cp-1`.
     package var action: String { "\(title) \(item)" }
@@ -89,6 +91,10 @@ package struct PlanPreview: Codable, Sendable, Hashable {
   package var nodes: [NodeChange] = []
   /// In controller mode.
   package var machineChanges: [MachineChange] = []
+  /// The settings that are new or change, and their effect, a line each; nil for none.
+  package var settings: [String]?
+  /// The files that were edited by hand and are overwritten, as sentences, where somebody has asked the hosts; nil for none.
+  package var handEdits: [String]?
 }
 
 extension PlanPreview {
@@ -148,6 +154,8 @@ extension PlanPreview {
       lines += items.map { "  - \($0)" }
     }
     section("Hosts to reset (all data is lost)", losses.map { "\($0.host) (\($0.machine))" })
+    section("Edited by hand", handEdits ?? [])
+    section("Settings", settings ?? [])
     section("Layers", layers.map(\.text))
     section("Nodes", nodes.map { "\($0.node) (\($0.host)): \($0.effect)" })
     section("Machines", machineChanges.map { "\($0.machines): \($0.effect)" })

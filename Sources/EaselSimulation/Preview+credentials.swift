@@ -22,6 +22,9 @@ extension Preview {
         if secret.hasPrefix(Cluster.variableSecret) {
           return "the value of the variable \(secret.dropFirst(Cluster.variableSecret.count)), for: \(names)"
         }
+        if secret.hasSuffix(Cluster.Settings.Registry.loginSuffix) {
+          return "the login for \(secret.dropLast(Cluster.Settings.Registry.loginSuffix.count)), for: \(names)"
+        }
         return "\(secret), created by the cluster when needed, for: \(names)"
       }
   }

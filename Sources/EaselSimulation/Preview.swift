@@ -87,6 +87,7 @@ package enum Preview {
     plan.permanent = takeOver + plan.permanent
     let after = try copy.snapshot()
     (plan.layers, plan.nodes) = layers(operation, plan, from: site, to: after)
+    plan.settings = settings(operation, in: after)
     plan.machineChanges = machineChanges(operation, from: site, to: after)
     return plan
   }
@@ -206,7 +207,8 @@ package enum Preview {
           secrets: task.spec.secrets.map { String($0.split(separator: "/").last ?? "") },
           startsAfterSeconds: Int(task.metadata.createdAt.seconds(since: operation.spec.requestedAt)),
           lastsSeconds: Int(ended.seconds(since: task.metadata.createdAt)),
-          inside: plan?.titles ?? [], text: tellsPlans ? plan?.text : nil))
+          inside: plan?.titles ?? [], text: tellsPlans ? plan?.text : nil,
+          overwrites: (plan?.overwrittenFiles).flatMap { $0.isEmpty ? nil : $0 }))
     }
     let ended = operation.status.phase == .succeeded && obstacles.isEmpty
     return PlanPreview(

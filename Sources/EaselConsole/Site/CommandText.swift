@@ -84,9 +84,10 @@ enum CommandText {
     (step.map { " --step \($0)" } ?? "") + (item.map { " --item \($0)" } ?? "")
   }
 
-  /// Labels, taints and rollout of pools have no options.
+  /// Labels, taints and rollout of pools have no options, nor have all settings.
   private static func needsFile(_ spec: Cluster.Spec) -> Bool {
-    spec.pools.contains { !$0.labels.isEmpty || !$0.taints.isEmpty || $0.rollout != Cluster.Rollout() }
+    !spec.settings.isEmpty
+      || spec.pools.contains { !$0.labels.isEmpty || !$0.taints.isEmpty || $0.rollout != Cluster.Rollout() }
   }
 
   private static func create(_ spec: Cluster.Spec) -> String {
@@ -103,6 +104,8 @@ enum CommandText {
     if spec.network.podCIDR != standard.podCIDR { text += " --pod-cidr \(spec.network.podCIDR)" }
     if spec.network.serviceCIDR != standard.serviceCIDR { text += " --service-cidr \(spec.network.serviceCIDR)" }
     if let endpoint = spec.controlPlane.endpoint { text += " --endpoint \(endpoint)" }
+    if let address = spec.controlPlane.virtualIP { text += " --virtual-ip \(address.shellWord)" }
+    if let isSchedulable = spec.controlPlane.schedulable { text += " --schedulable \(isSchedulable)" }
     if spec.profile.name != Profile.builtInName { text += " --profile \(spec.profile.text)" }
     if let place = spec.infrastructure {
       text +=

@@ -46,6 +46,7 @@ enum SpecComparison {
       fields.append(("controlPlane.hosts", spec.controlPlane.hosts.joined(separator: ", ")))
     }
     if let endpoint = spec.controlPlane.endpoint { fields.append(("controlPlane.endpoint", endpoint)) }
+    fields += spec.settingsFields
     for (name, value) in spec.variables.sorted(by: { $0.key < $1.key }) { fields.append(("variables.\(name)", value)) }
     for pool in spec.pools {
       let path = "pools[\(pool.name)]"

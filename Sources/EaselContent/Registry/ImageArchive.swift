@@ -1,3 +1,4 @@
+internal import EaselModel
 internal import EaselHostPlan
 internal import FoundationEssentials
 

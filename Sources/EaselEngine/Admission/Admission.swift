@@ -35,7 +35,7 @@ package struct Admitted: Sendable {
 package enum Admission {
   /// - Parameters:
   ///   - content: what can be staged; nil where there is none to check against, as on a simulated site.
-  ///   - sealed: the masked variables that get a value with the intent; nil where that is not known, as in a preview.
+  ///   - sealed: the masked variables and registry logins that get a value with the intent; nil where that is not known, as in a preview.
   ///   - isTaken: whether an ended operation has a name, where the site was read without them.
   ///   - newUID: gives a fresh identity at each call.
   /// - Throws: `EaselError`; nothing has changed then.
@@ -43,8 +43,10 @@ package enum Admission {
     _ intent: Intent, as actor: Actor, in site: SiteSnapshot, content: ContentIndex? = nil,
     sealed: Set<String>? = nil, now: Timestamp, isTaken: @escaping (String) -> Bool = { _ in false }, newUID: () -> UID
   ) throws -> Admitted {
+    let logins = sealed?.filter { $0.hasSuffix(Cluster.Settings.Registry.loginSuffix) }
     let rules = IntentRules(
-      site: site, actor: actor, content: content, sealed: sealed, now: now, isTaken: isTaken)
+      site: site, actor: actor, content: content, sealed: sealed?.subtracting(logins ?? []), now: now, isTaken: isTaken,
+      sealedLogins: logins)
     let admitted = try admit(intent, by: rules, newUID: newUID)
     try rules.requireWorkflows(admitted)
     return admitted
@@ -121,6 +123,8 @@ struct IntentRules {
   let now: Timestamp
   /// See `Admission.admit`.
   var isTaken: (String) -> Bool = { _ in false }
+  /// The names of the logins among the secrets; they are not in `sealed`.
+  var sealedLogins: Set<String>?
 
   func cluster(_ name: String) throws -> Cluster {
     if let cluster = site.clusters.first(named: name) { return cluster }

@@ -27,6 +27,7 @@ extension IntentRules {
     var cluster = Cluster(
       metadata: Metadata(name: name, uid: clusterUID, createdAt: now, labels: labels), spec: spec)
     try seal(&cluster, profile)
+    _ = try sealLogins(of: &cluster, insteadOf: nil)
     var operation = makeOperation(
       .createCluster, "create", on: ObjectReference(cluster), generation: 1, uid: operationUID)
     operation.spec.fetches = fetches
@@ -83,6 +84,15 @@ extension IntentRules {
         joined.submission.operation = ObjectReference(operation)
         return joined
       }
+      let lacking = site.lackingSettings(cluster)
+      if !lacking.isEmpty, running(on: cluster.uid) == nil {
+        let operation = makeOperation(
+          .changeCluster, "change", on: reference, generation: cluster.metadata.generation, before: old,
+          uid: operationUID)
+        return accept(
+          operation, "change", "apply the settings of cluster \(name) to \(list(lacking.map(\.name)))",
+          writing: [Record(cluster)])
+      }
       let behind = site.behind(cluster)
       guard !behind.isEmpty, running(on: cluster.uid) == nil else {
         return nothing(reference, "change", "cluster \(name) is unchanged")
@@ -106,7 +116,10 @@ extension IntentRules {
       verb, word, on: reference, generation: cluster.metadata.generation, before: old, uid: operationUID)
     operation.spec.fetches = fetches
     operation.spec.deletesData = released.isEmpty ? nil : released
-    return accept(operation, word, detail, writing: [Record(cluster)])
+    let forgotten = try sealLogins(of: &cluster, insteadOf: old)
+    var admitted = accept(operation, word, detail, writing: [Record(cluster)])
+    admitted.forgottenSecrets = forgotten
+    return admitted
   }
 
   /// The definition stays as it is: machines that an abort or a skip has left behind are brought to its version.
@@ -157,7 +170,10 @@ extension IntentRules {
       let word = new.infrastructure?.paused == true ? "pause" : "resume"
       return (.changeCluster, word, (["\(word) cluster \(name)"] + parts).joined(separator: ", "))
     }
+    let settings = SettingsChange.between(old, new).map(\.part.words)
+    parts += settings
     let words = parts.isEmpty ? "its settings" : parts.joined(separator: ", ")
+    guard settings.isEmpty else { return (.changeCluster, "change", "change cluster \(name): \(words)") }
     switch (versions, planes, pools, profile) {
     case (false, false, false, true): return (.changeProfile, "change", "change cluster \(name): \(words)")
     case (true, false, false, false): return (.upgradeCluster, "upgrade", "upgrade cluster \(name) \(words)")

@@ -98,6 +98,10 @@ extension DecisionState {
     if let before = operation?.spec.before, !succeeded(item: cluster.name, stage: "install-agent") {
       (spec.profile, spec.variables) = (before.profile, before.variables)
     }
+    // Settings stand only when every member has them.
+    if let before = operation?.spec.before, standing.contains(where: { !missingParts(of: $0).isEmpty }) {
+      spec.takeNodeSettings(of: before)
+    }
     return spec
   }
 

@@ -9,6 +9,9 @@ extension WorkflowStep {
     [
       Stage(
         name: "fetch", title: "fetching", isDone: { state, item in state.succeeded(item: item.name, stage: "fetch") },
-        act: { _, _ in .task(TaskRequest(.fetchContent, on: .site)) })
+        act: { state, item in
+          guard FetchItem(item.name).isImages else { return .task(TaskRequest(.fetchContent, on: .site)) }
+          return .task(TaskRequest(.fetchImages, FetchImagesInput(images: state.nodeSettings.images()), on: .site))
+        })
     ])
 }

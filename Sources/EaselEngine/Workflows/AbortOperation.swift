@@ -11,6 +11,8 @@ extension Workflow {
       .abortRestoreCordons,
       .cleanUnjoined,
       .settleSpec,
+      .restoreSettings,
+      .restoreDNS,
     ])
 
   /// What an abort does to an operation about a host.

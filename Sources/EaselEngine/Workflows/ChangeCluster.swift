@@ -6,13 +6,17 @@ extension Operation.Verb {
 }
 
 extension Workflow {
-  /// A change of several parts: hosts are there first, then versions, then more members, then fewer.
+  /// A change of several parts: hosts are there first, then settings, then versions, then more members, then fewer.
   static let changeCluster = Workflow(
-    .changeCluster, changes: .members, phase: { $0.changesVersion ? .upgrading : .scaling },
+    .changeCluster, changes: .members,
+    phase: { $0.changesVersion ? .upgrading : $0.changesOnlySettings ? .running : .scaling },
     steps: [
       .fetchContent,
       .chooseHosts,
       .checkCluster,
+      .configureControlPlanes,
+      .configureWorkers,
+      .restartDNS,
       .upgradeHostAgents(while: \.isUpgradeBackupDue),
       .backupEtcd,
       .stageContent,

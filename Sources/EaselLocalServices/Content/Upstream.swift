@@ -43,34 +43,47 @@ struct Upstream: Sendable {
 
   /// How much the `fetches` of an operation are and where they come from, a sentence each.
   ///
+  /// - Parameter images: what the item of images stands for.
   /// - Throws: `SourceNotTrusted` (refused) or `DownloadFailed`: then the operation could not fetch them either.
-  func downloads(_ fetches: [String]) throws -> [String] {
+  func downloads(_ fetches: [String], images: [String] = []) throws -> [String] {
     try fetches.map { item in
       let item = FetchItem(item)
-      let what = "\(item.isHelm ? "" : "Kubernetes ")\(item.name) for \(item.arch)"
+      let images = item.isImages ? missing(images, arch: item.arch) : []
+      let what = "\(title(of: item, images)) for \(item.arch)"
       if site.spec.simulation != nil {
-        let size = ContentIndex.synthetic(versions: [KubernetesVersion(item.name)].compactMap { $0 }).items.reduce(0) {
-          $0 + $1.size
-        }
+        let content = ContentIndex.synthetic(versions: [KubernetesVersion(item.name)].compactMap { $0 })
+        let size = content.including(images: images).items.reduce(0) { $0 + $1.size }
         return "\(what): about \(megabytes(size)) from nowhere, because this site is simulated"
       }
-      let estimate = try estimate(item)
+      let estimate = try estimate(item, images)
       if estimate.size == 0 { return "\(what): all of it is here" }
       return "\(what): about \(megabytes(estimate.size)) from \(estimate.hosts.joined(separator: ", "))"
     }
   }
 
-  private func estimate(_ item: FetchItem) throws -> Pull.Estimate {
+  private func missing(_ images: [String], arch: String) -> [String] {
+    (try? directory.content(of: site))?.missing(images: images, arch: arch) ?? images
+  }
+
+  private func title(of item: FetchItem, _ images: [String]) -> String {
+    item.isImages ? images.joined(separator: ", ") : "\(item.isHelm ? "" : "Kubernetes ")\(item.name)"
+  }
+
+  private func estimate(_ item: FetchItem, _ images: [String]) throws -> Pull.Estimate {
     let environment = ProcessEnvironment.current()
     var pull = try Pull(item, sources: Sources(file: nil, environment: environment), environment: environment)
+    pull.images = images
     try TrustList(state: directory.path).check(hosts: pull.hosts)
-    let (key, now) = ("\(directory.path) \(item)", MonotonicClock.milliseconds())
+    let (key, now) = ("\(directory.path) \(item) \(images)", MonotonicClock.milliseconds())
     if let last = Self.known.withLock({ $0[key] }), now - last.at < 60_000 { return try last.answer.get() }
     tell(
-      "checking the size of \(item.isHelm ? "" : "Kubernetes ")\(item.name) at \(pull.hosts.joined(separator: ", "))")
+      "checking the size of \(title(of: item, images)) at \(pull.hosts.joined(separator: ", "))")
     pull.here = (try? ContentDirectory(path: directory.contentFolder(of: site)))?.present ?? []
-    let answer = Result { [pull] in try carrying(item.isHelm ? "--profile PROFILE" : item.name) { try pull.estimate() }
-    }.mapError(EaselError.init(wrapping:))
+    let arguments =
+      item.isImages
+      ? images.map { "--image \($0)" }.joined(separator: " ") : item.isHelm ? "--profile PROFILE" : item.name
+    let answer = Result { [pull] in try carrying(arguments) { try pull.estimate() } }.mapError(
+      EaselError.init(wrapping:))
     Self.known.withLock { $0[key] = (now, answer) }
     return try answer.get()
   }

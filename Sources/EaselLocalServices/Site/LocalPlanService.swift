@@ -3,7 +3,7 @@ import EaselRuntime
 import EaselServices
 import EaselSimulation
 
-/// Plans changes against the site's content, with an estimate of the downloads that they need.
+/// Plans changes against the site's content, with an estimate of the downloads that they need and the hand edits that they overwrite.
 package struct LocalPlanService: PlanService {
   private let directory: StateDirectory
   private let log: @Sendable (String) -> Void
@@ -22,10 +22,23 @@ package struct LocalPlanService: PlanService {
       tellsPlans: detailed, placing: locate)
     let upstream = Upstream(directory: directory, site: snapshot.site, tell: log)
     for index in plans.indices {
-      do { plans[index].downloads = try upstream.downloads(plans[index].fetches) } catch let error as EaselError {
+      do {
+        plans[index].downloads = try upstream.downloads(plans[index].fetches, images: intents[index].images)
+        let edits = try HandEditCheck.warnings(for: plans[index], in: snapshot, directory: directory)
+        plans[index].handEdits = edits.isEmpty ? nil : edits
+      } catch let error as EaselError {
         throw locate(index, error)
       }
     }
     return plans
+  }
+}
+
+extension Intent {
+  fileprivate var images: [String] {
+    switch self {
+    case .createCluster(_, let spec, _), .changeCluster(_, let spec, _, _): NodeSettings(spec).images()
+    default: []
+    }
   }
 }

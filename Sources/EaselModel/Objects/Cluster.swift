@@ -35,6 +35,10 @@ package struct Cluster: Resource {
     package var hosts: [String]
     /// `host:port` of the API servers; cannot be changed. Nil until it defaults to `api.<cluster>.easel.internal:6443`.
     package var endpoint: String?
+    /// Whether workloads run on control planes. Nil for no; a new cluster without workers gets true.
+    package var schedulable: Bool?
+    /// A free address of the control planes' subnet that one of them holds at a time, by kube-vip.
+    package var virtualIP: String?
 
     package init(replicas: Int = 1, hosts: [String] = [], endpoint: String? = nil) {
       (self.replicas, self.hosts, self.endpoint) = (replicas, hosts, endpoint)
@@ -105,10 +109,17 @@ package struct Cluster: Resource {
       set { filledVariables = newValue.isEmpty ? nil : newValue }
     }
     private var filledVariables: [String: String]?
+    /// Only in agent mode.
+    package var settings: Settings {
+      get { givenSettings?.value ?? Settings() }
+      set { givenSettings = newValue.isEmpty ? nil : Boxed(newValue) }
+    }
+    private var givenSettings: Boxed<Settings>?
 
     private enum CodingKeys: String, CodingKey {
       case mode, infrastructure, profile, kubernetesVersion, network, controlPlane, pools
       case filledVariables = "variables"
+      case givenSettings = "settings"
     }
 
     package init(
@@ -136,6 +147,7 @@ package struct Cluster: Resource {
       controlPlane = try fields.decodeIfPresent(ControlPlane.self, forKey: .controlPlane) ?? controlPlane
       pools = try fields.decodeIfPresent([Pool].self, forKey: .pools) ?? pools
       filledVariables = try fields.decodeIfPresent([String: String].self, forKey: .filledVariables)
+      if let given = try fields.decodeIfPresent(Settings.self, forKey: .givenSettings) { settings = given }
     }
 
     /// The number of machines of all roles in the spec.
@@ -264,6 +276,8 @@ extension Cluster.ControlPlane {
     replicas = try fields.decodeIfPresent(Int.self, forKey: .replicas) ?? replicas
     hosts = try fields.decodeIfPresent([String].self, forKey: .hosts) ?? hosts
     endpoint = try fields.decodeIfPresent(String.self, forKey: .endpoint)
+    schedulable = try fields.decodeIfPresent(Bool.self, forKey: .schedulable)
+    virtualIP = try fields.decodeIfPresent(String.self, forKey: .virtualIP)
   }
 }
 
@@ -318,7 +332,8 @@ extension Cluster {
       return .createCluster(name: name, spec: spec, labels: metadata.labels)
     }
     let wanted = spec.keepingDefaults(of: known.spec)
-    return wanted == known.spec ? nil : .changeCluster(name: name, spec: wanted, expecting: generation)
+    let isApplied = wanted == known.spec && (known.status.operation != nil || site.lackingSettings(known).isEmpty)
+    return isApplied ? nil : .changeCluster(name: name, spec: wanted, expecting: generation)
   }
 
   package func defects(in site: SiteSnapshot) -> [EaselError] {

@@ -74,6 +74,8 @@ package struct Machine: Resource {
     package var hostReset: Bool
     /// The images of the cluster's agent and of add-ons that its host was last given; nil for none.
     package var images: [String]?
+    /// The digests of the settings that its host was last given (`NodeSettings.digests`); nil for the defaults.
+    package var settings: [String: String]?
 
     package init() { self.init(phase: .pending) }
 

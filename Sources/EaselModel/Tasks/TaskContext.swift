@@ -27,10 +27,12 @@ package struct TaskContext: Codable, Sendable, Hashable {
   package var others: [Member]
   /// The address of the endpoint's name on this host.
   package var endpointAddress: String
+  /// Nil for the defaults.
+  package var settings: NodeSettings?
 
   enum CodingKeys: String, CodingKey {
     case clusterName, clusterUID, distribution, version, endpoint, clusterPodCIDR, networkLayer, serviceCIDR, member,
-      others, endpointAddress
+      others, endpointAddress, settings
   }
 
   package init(

@@ -38,6 +38,7 @@ extension TaskPayload: Codable {
       try container.encode(context.member, forKey: Key(.member))
       try container.encode(context.others, forKey: Key(.others))
       try container.encode(context.endpointAddress, forKey: Key(.endpointAddress))
+      try container.encodeIfPresent(context.settings, forKey: Key(.settings))
     }
     for (name, value) in try input.fields().sorted(by: { $0.key < $1.key }) {
       try container.encode(value, forKey: Key(stringValue: name))

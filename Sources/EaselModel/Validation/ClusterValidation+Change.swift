@@ -39,6 +39,7 @@ extension ClusterValidation {
       permanent("spec.controlPlane.endpoint", old.controlPlane.endpoint ?? "", endpoint)
     }
     checkVersions(from: old.kubernetesVersion, to: new.kubernetesVersion, &findings)
+    SettingsValidation.checkChange(from: old, to: new, &findings)
     return findings.errors
   }
 
@@ -60,12 +61,19 @@ extension ClusterValidation {
 }
 
 extension Cluster.Spec {
-  /// Fills in the endpoint and the profile's version from the current spec if they are not given.
+  /// Fills in what Easel has chosen, such as the endpoint and the profile's version, from the current spec if it is not given.
   package func keepingDefaults(of standing: Cluster.Spec) -> Cluster.Spec {
     var spec = self
     if spec.controlPlane.endpoint == nil { spec.controlPlane.endpoint = standing.controlPlane.endpoint }
     if spec.infrastructure?.management == nil { spec.infrastructure?.management = standing.infrastructure?.management }
     if spec.profile.version.isEmpty { spec.profile.version = standing.profile.version }
+    if spec.controlPlane.schedulable == nil || NodeSettings(spec).schedulable == NodeSettings(standing).schedulable {
+      spec.controlPlane.schedulable = standing.controlPlane.schedulable
+    }
+    for (index, registry) in spec.settings.registries.enumerated() where registry.login {
+      let revision = standing.settings[registry: registry.host].loginRevision
+      spec.settings.registries[index].loginRevision = max(registry.loginRevision, revision)
+    }
     return spec
   }
 }

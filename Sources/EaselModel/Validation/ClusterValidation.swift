@@ -29,6 +29,7 @@ package enum ClusterValidation {
     checkControlPlane(spec, &findings)
     checkPools(name: name, spec, &findings)
     checkHosts(spec, &findings)
+    SettingsValidation.check(spec, &findings)
     return findings.errors
   }
 

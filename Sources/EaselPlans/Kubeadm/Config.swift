@@ -15,7 +15,7 @@ extension KubeadmPlan {
     documents.map { $0.joined(separator: "\n") + "\n" }.joined(separator: "---\n")
   }
 
-  private func initDocument() -> [String] {
+  func initDocument() -> [String] {
     // kubeadm always creates a token, which expires after a day by default.
     var lines = [
       "apiVersion: \(rules.configAPI.rawValue)", "kind: InitConfiguration", "bootstrapTokens:", "- ttl: 15m0s",
@@ -32,10 +32,9 @@ extension KubeadmPlan {
       "kubernetesVersion: \(context.version)", "controlPlaneEndpoint: \(context.endpoint)",
       "imageRepository: \(content.imageRepository(for: context.version, arch: architecture))",
       "networking:", "  podSubnet: \(context.clusterPodCIDR)", "  serviceSubnet: \(context.serviceCIDR)",
-      "  dnsDomain: cluster.local", "apiServer:",
+      "  dnsDomain: cluster.local",
     ]
-    if !rules.hasTimeouts { lines.append("  timeoutForControlPlane: 10m0s") }
-    lines += ["  certSANs:", "  - \(endpointHost)", "  - 127.0.0.1"]
+    lines += apiServerSection
     guard context.networkLayer == nil else { return lines }
     // The site's store assigns the pod networks; the controller must not assign others.
     return lines + ["controllerManager:", "  extraArgs:"]
@@ -106,10 +105,11 @@ extension KubeadmPlan {
         "failSwapOn: \(!hasSwap)",
       ] + volumePluginSettings
     return volumePluginPatch + [
+      kubeletSettingsPatch,
       PlanStep(
         "write-kubelet-patch", "Write the kubelet settings of this host",
         .write(FileSpec(path: Paths.kubeletPatch, text: lines.map { $0 + "\n" }.joined())),
-        undo: .remove([Paths.kubeletPatch]))
+        undo: .remove([Paths.kubeletPatch])),
     ]
   }
 
@@ -122,7 +122,7 @@ extension KubeadmPlan {
     ]
   }
 
-  /// Nil keeps kubeadm's default taints: `NoSchedule` on control planes.
+  /// Nil keeps kubeadm's default taints: `NoSchedule` on control planes, unless they are schedulable.
   private func nodeRegistration(taints: [Cluster.Taint]?, joining: Bool = false) -> [String] {
     var lines = ["nodeRegistration:", "  name: \(member.nodeName)", "  criSocket: \(rules.criSocket)"]
     if rules.hasImagePullPolicy { lines.append("  imagePullPolicy: IfNotPresent") }
@@ -130,6 +130,7 @@ extension KubeadmPlan {
       lines.append("  ignorePreflightErrors:")
       lines += ignoredChecks.map { "  - \($0)" }
     }
+    if isControlPlane && settings.schedulable { lines.append("  taints: []") }
     if let taints, !taints.isEmpty {
       lines.append("  taints:")
       for taint in taints {
@@ -153,11 +154,11 @@ extension KubeadmPlan {
     return arguments + [("node-ip", member.address)]
   }
 
-  private func extraArguments(_ arguments: [(name: String, value: String)], indent: String) -> [String] {
+  func extraArguments(_ arguments: [(name: String, value: String)], indent: String) -> [String] {
     if rules.argumentsAreLists {
-      return arguments.flatMap { ["\(indent)- name: \($0.name)", "\(indent)  value: \"\($0.value)\""] }
+      return arguments.flatMap { ["\(indent)- name: \($0.name)", "\(indent)  value: \(JSON.string($0.value).text)"] }
     }
-    return arguments.map { "\(indent)  \($0.name): \"\($0.value)\"" }
+    return arguments.map { "\(indent)  \($0.name): \(JSON.string($0.value).text)" }
   }
 }
 

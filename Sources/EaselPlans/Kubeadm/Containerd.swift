@@ -38,7 +38,8 @@ extension KubeadmPlan {
       ]
     }
     let stamp = Self.containerdStamp
-    return steps + [
+    steps += [
+      saveHandEdits(containerdFiles),
       PlanStep(
         "save-containerd-config", "Back up containerd's original configuration",
         .run(
@@ -46,9 +47,9 @@ extension KubeadmPlan {
         check: Script(##"test -e "$2" || test ! -e "$1" || grep -q '^# Written by easel' "$1""##).check([
           Paths.containerdConfig, Paths.containerdSaved,
         ])),
-      PlanStep(
-        "write-containerd-config", "Write containerd's configuration",
-        .write(FileSpec(path: Paths.containerdConfig, text: containerdConfiguration))),
+    ]
+    return steps + writeContainerdSettings() + [
+      recordChecksums(containerdFiles),
       PlanStep(
         "enable-containerd", "Enable containerd",
         .unit(name: "containerd.service", state: .enabledAndStarted)),
@@ -63,9 +64,9 @@ extension KubeadmPlan {
         .wait(.reading(["ctr", "-n", "k8s.io", "version"]), everySeconds: 1), timeLimitSeconds: 60),
       PlanStep(
         "stamp-containerd", "Record the configuration that containerd runs with",
-        .run(Script(stamp + #"stamp >"$1""#).command([Paths.containerdStamp])),
+        .run(Script(stamp + #"write_stamp "$1""#).command([Paths.containerdStamp])),
         check: Script(stamp + #"stamp | cmp -s "$1" -"#).check([Paths.containerdStamp])),
-    ]
+    ] + checkContainerdSettings()
   }
 
   func networkPlugins() -> [PlanStep] {
@@ -76,37 +77,14 @@ extension KubeadmPlan {
     }
   }
 
-  /// Version 2 of the file: containerd 1.3 to 1.7 read it as it is, 2.x migrates it when it starts.
-  private var containerdConfiguration: String {
-    let image =
-      content.pause(for: context.version, arch: architecture)?.images.first
-      ?? "\(rules.defaultImageRepository)/pause:\(context.version.knownMinor.pause)"
-    return """
-      # Written by easel.
-      version = 2
-
-      [plugins."io.containerd.grpc.v1.cri"]
-        sandbox_image = "\(image)"
-      \(restrictsOOMScore ? "  restrict_oom_score_adj = true\n" : "")
-        [plugins."io.containerd.grpc.v1.cri".cni]
-          bin_dir = "\(Paths.plugins)"
-          conf_dir = "/etc/cni/net.d"
-
-        [plugins."io.containerd.grpc.v1.cri".containerd.runtimes.runc]
-          runtime_type = "io.containerd.runc.v2"
-
-          [plugins."io.containerd.grpc.v1.cri".containerd.runtimes.runc.options]
-            SystemdCgroup = \(usesSystemdCgroups)
-
-      """
-  }
-
-  /// What the running containerd was started with: its configuration, and the program by its version.
-  private static let containerdStamp = """
+  /// What the running containerd was started with: its configuration, which may contain logins, and the program by its version.
+  static let containerdStamp = """
     stamp() {
       cat \(Paths.containerdConfig)
       if [ -e \(Paths.runtime)/containerd ]; then \(Paths.runtime)/containerd --version; fi
+      if [ -e \(Paths.containerdProxy) ]; then cat \(Paths.containerdProxy); fi
     }
+    write_stamp() { rm -f "$1" && (umask 077 && stamp >"$1"); }
 
     """
 

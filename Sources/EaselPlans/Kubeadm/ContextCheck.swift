@@ -13,6 +13,7 @@ enum ContextCheck {
     if !context.endpointAddress.isEmpty {
       try check(Argument.isIPv4(context.endpointAddress), context.endpointAddress, "an address", "endpointAddress")
     }
+    if let problem = context.settings.flatMap({ SettingsValidation.check($0).first }) { throw problem }
     try check(context.member, "member")
     for (index, other) in context.others.enumerated() { try check(other, "others[\(index)]") }
   }

@@ -49,6 +49,11 @@ struct KubeadmRules: Sendable {
   /// their configuration, which came with v1beta4.
   var hasKubeletPatch: Bool { configAPI == .v1beta4 }
 
+  /// The keys of kubeadm's taints on a control plane: `master` was renamed, and 1.24 sets both.
+  var controlPlaneTaints: [String] {
+    ((minor <= 24 ? ["master"] : []) + (minor >= 24 ? ["control-plane"] : [])).map { "node-role.kubernetes.io/\($0)" }
+  }
+
   /// From 1.35 on the kubelet can refuse images that it has not pulled itself.
   var mayRefuseImages: Bool { minor >= 35 }
 

@@ -13,7 +13,13 @@ extension KubeadmPlan {
     // kubeadm's output is logged, so it must not contain the token.
     var arguments = [layout.program("kubeadm"), "init", "--config", Paths.kubeadmConfig, "--skip-token-print"]
     if !hasCoreDNS && !rules.hasSkipPhases { arguments.append("--skip-phases=addon/coredns") }
-    return kubeletPatch() + [
+    var steps = checkVirtualIP(isFirst: true).map { step in
+      var step = step
+      step.check = .exists(Paths.complete)
+      return step
+    }
+    steps += claimVirtualIP() + kubeletPatch()
+    steps += [
       PlanStep(
         "write-config", "Write the kubeadm configuration",
         .write(FileSpec(path: Paths.kubeadmConfig, mode: 0o600, text: initConfiguration)),
@@ -23,8 +29,11 @@ extension KubeadmPlan {
       PlanStep(
         "init", "Initialize the first control plane", .run(Command(arguments)), check: initialized.check,
         undo: .run(Command(resetCommand)), timeLimitSeconds: 900),
-      markComplete,
-    ] + waitForControlPlane() + [
+      recordChecksums(kubeadmFiles), markComplete,
+    ]
+    steps += waitForControlPlane() + checkKubeletSettings()
+    steps += startVirtualIP()
+    return steps + [
       PlanStep(
         "keep-kubeconfig", "Save the administrator's credentials",
         .capture(.reading(["cat", Paths.adminConfig]), output: SecretName.kubeconfig, secret: true))
@@ -62,10 +71,11 @@ extension KubeadmPlan {
         .run(Command([layout.program("kubeadm"), "join", "--config", Paths.joinConfig])), check: joined.check,
         undo: .run(Command(resetCommand)), timeLimitSeconds: 900),
       PlanStep("remove-config", "Remove the configuration with the token", .remove([Paths.joinConfig])),
-      markComplete,
+      recordChecksums(kubeadmFiles), markComplete,
     ]
     steps.insert(contentsOf: kubeletPatch(), at: 0)
     steps += isControlPlane ? waitForControlPlane() : []
+    steps += checkKubeletSettings() + startVirtualIP()
     // In a new cluster the layer that makes the nodes Ready is installed last.
     if context.networkLayer == nil { steps.append(waitForNode(kubectl: layout.kubectlAsNode([]))) }
     return steps

@@ -144,7 +144,7 @@ extension KubeadmPlan {
           "the built-in pod network reaches only members of one subnet, without a router in between: use hosts of one "
             + "subnet"))
     }
-    if hasCoreDNS {
+    if hasCoreDNS && settings.values.dns.upstreams.isEmpty {
       steps.append(
         require(
           "resolver", "Pods can use the host's resolver", Self.resolverIsReachable.reading(), "ResolverUnusable",

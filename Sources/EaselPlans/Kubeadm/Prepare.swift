@@ -18,10 +18,10 @@ extension KubeadmPlan {
         .write(FileSpec(path: Paths.member, text: memberFile)), undo: .remove([Paths.member])),
     ]
     steps += kernel()
-    steps += containerd() + networkPlugins()
+    steps += [writeLogins()] + containerd() + networkPlugins()
     for name in ContentIndex.versionedBinaries + ContentIndex.tools { steps.append(try place(binary: name)) }
-    steps += kubeletUnit()
-    steps += importImages(for: layout.program("kubeadm"))
+    steps += writeKubeletSettings() + kubeletUnit()
+    steps += try importExtraImages() + importImages(for: layout.program("kubeadm"))
     if context.networkLayer == nil { steps += network() }
     steps += connect()
     return steps

@@ -44,6 +44,7 @@ extension KubeadmPlan {
           ).command()),
         check: Script.printsNothing.check(["ctr", "-n", "k8s.io", "images", "ls", "-q"]), timeLimitSeconds: 300),
     ]
+    steps += removeSettings()
     steps += networkReset() + fileReset(binaries: binaries, plugins: plugins) + containerdReset()
     return steps + [
       PlanStep(

@@ -85,6 +85,7 @@ extension KubeadmPlan {
           "wait-for-api", "Wait until the machine's API server is ready",
           .wait(.reading(kubectl(["get", "--raw", "/readyz"])), everySeconds: 2), timeLimitSeconds: 300))
     }
+    steps.append(saveHandEdits(kubeadmFiles))
     if isApply {
       // Not every version takes --yes together with a configuration; all take the answer.
       var apply = tellingWhy([layout.program("kubeadm"), "upgrade", "apply", "\(context.version)"] + options)
@@ -101,6 +102,7 @@ extension KubeadmPlan {
           check: .idempotent(because: "kubeadm does not change components that already have their manifest"),
           timeLimitSeconds: 3000))
     }
+    steps.append(recordChecksums(kubeadmFiles))
     guard isControlPlane else { return steps }
     return steps + [
       PlanStep(
@@ -120,7 +122,7 @@ extension KubeadmPlan {
       PlanStep(
         "wait-for-etcd", "Wait until every member of etcd is healthy",
         .wait(.reading(layout.etcdctl(["endpoint", "health", "--cluster"])), everySeconds: 3), timeLimitSeconds: 600),
-    ]
+    ] + restartVirtualIP()
   }
 
   /// When kubeadm fails on a control plane, the newest warnings among Kubernetes' own events are its last words: that an image is
@@ -167,7 +169,7 @@ extension KubeadmPlan {
   func upgradeKubelet() throws -> [PlanStep] {
     try requireContent()
     let client = isControlPlane ? kubectl([]) : layout.kubectlAsNode([])
-    return containerd() + [
+    return containerd() + writeKubeletSettings() + [
       try place(binary: "kubelet"), try place(binary: "kubectl"), try place(binary: "kubeadm"),
       PlanStep("reload-units", "Reload systemd units", .reloadUnits),
       PlanStep(

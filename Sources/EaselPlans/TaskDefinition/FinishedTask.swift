@@ -51,6 +51,7 @@ extension Machine {
     status.joinedAt = task.endedAt
     status.componentVersion = task.context?.version
     status.kubeletVersion = task.context?.version
+    status.settings = task.context?.settings?.digests(for: spec.role)
     status.phase = .running
   }
 }

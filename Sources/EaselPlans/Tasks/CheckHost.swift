@@ -11,5 +11,5 @@ extension TaskDefinition<NoInput, NoResult> {
     simulation: Simulation((2, 1)),
     plan: Plan(
       title: { "check whether \($0.here) can be a \($0.member.role.words) node of \($0.clusterName)" },
-      steps: { try $0.preflight() }))
+      steps: { try $0.preflight() + $0.checkSettings() }))
 }

@@ -19,8 +19,12 @@ package struct ComponentsInput: TaskInput {
 
 package struct ComponentsResult: TaskData {
   package var componentVersion: KubernetesVersion
+  /// The copies of files that were edited by hand; nil for none.
+  package var savedEdits: String?
 
-  package init(componentVersion: KubernetesVersion) { self.componentVersion = componentVersion }
+  package init(componentVersion: KubernetesVersion, savedEdits: String? = nil) {
+    (self.componentVersion, self.savedEdits) = (componentVersion, savedEdits)
+  }
 }
 
 extension TaskDefinition<ComponentsInput, ComponentsResult> {
@@ -32,7 +36,7 @@ extension TaskDefinition<ComponentsInput, ComponentsResult> {
     plan: Plan(
       title: { context, _ in "upgrade the components of \(context.here) to \(context.version)" },
       steps: { try $0.upgradeComponents($1) }),
-    read: { ComponentsResult(componentVersion: $0.context.version) },
+    read: { ComponentsResult(componentVersion: $0.context.version, savedEdits: $0.savedEdits) },
     pause: { item, planes in
       switch planes {
       case 1: (60, "the API is unavailable for about 60 s while \(item), the only control plane, is upgraded")
@@ -41,6 +45,7 @@ extension TaskDefinition<ComponentsInput, ComponentsResult> {
       }
     },
     succeeded: { task, site in
+      site.noteSavedEdits(task.result?.savedEdits)
       site.updateMachine { $0.status.componentVersion = task.context?.version }
     })
 }

@@ -17,9 +17,11 @@ package struct KubeletResult: TaskData {
   package var kubeletVersion: KubernetesVersion?
   /// What was pruned from the host's content store; nil for nothing.
   package var freedBytes: Quoted<Int64>?
+  /// The copies of files that were edited by hand; nil for none.
+  package var savedEdits: String?
 
-  package init(kubeletVersion: KubernetesVersion?, freedBytes: Quoted<Int64>?) {
-    (self.kubeletVersion, self.freedBytes) = (kubeletVersion, freedBytes)
+  package init(kubeletVersion: KubernetesVersion?, freedBytes: Quoted<Int64>?, savedEdits: String? = nil) {
+    (self.kubeletVersion, self.freedBytes, self.savedEdits) = (kubeletVersion, freedBytes, savedEdits)
   }
 }
 
@@ -30,9 +32,10 @@ extension TaskDefinition<KubeletInput, KubeletResult> {
     plan: Plan(
       title: { context, _ in "upgrade the kubelet of \(context.here) to \(context.version)" },
       steps: { plan, _ in try plan.upgradeKubelet() }),
-    read: { KubeletResult(kubeletVersion: $0.context.version, freedBytes: nil) },
+    read: { KubeletResult(kubeletVersion: $0.context.version, freedBytes: nil, savedEdits: $0.savedEdits) },
     succeeded: { task, site in
       site.notePruned(task.result?.freedBytes)
+      site.noteSavedEdits(task.result?.savedEdits)
       site.updateMachine { $0.status.kubeletVersion = task.context?.version }
       if let machine = site.machine, let version = task.context?.version {
         site.event("Upgraded", "\(machine.name) now runs \(version)")

@@ -11,6 +11,7 @@ struct SiteTask: Sendable {
   static let all: [SiteTask] =
     [
       .fetchContent,
+      .fetchImages,
       .packAgent,
     ] + clusterAPI
 }

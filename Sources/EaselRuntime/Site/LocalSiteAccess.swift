@@ -178,9 +178,10 @@ package final class LocalSiteAccess: SiteAccess {
         try writer.setSecret(object.secret(name), value, expiresAt: nil)
         continue
       }
-      // The host puts it into a manifest, where values are in base64.
+      // The host puts it into a manifest or into containerd's configuration, where values are in base64.
       let text = value.withBytes { Data($0).base64EncodedString() }
-      try writer.setSecret(object.secret(Cluster.variableSecret + name), Secret(text), expiresAt: nil)
+      let prefix = name.hasSuffix(Cluster.Settings.Registry.loginSuffix) ? "" : Cluster.variableSecret
+      try writer.setSecret(object.secret(prefix + name), Secret(text), expiresAt: nil)
     }
     if admitted.submission.operation != nil, let takeOver = try SiteRestoration.confirm(snapshot.site, in: writer) {
       admitted.submission.message += "; \(takeOver)"

@@ -14,7 +14,8 @@ extension SiteSnapshot {
     }
     return ContentIndex.synthetic(
       versions: fetched + clusters.map { $0.status.kubernetesVersion ?? $0.spec.kubernetesVersion }
-    ).including(helm: "/usr/bin/helm", arch: "amd64")
+    ).including(helm: "/usr/bin/helm", arch: "amd64").including(
+      images: clusters.flatMap { NodeSettings($0.spec).images() })
   }
 }
 

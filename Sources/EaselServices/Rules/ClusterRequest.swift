@@ -7,6 +7,7 @@ package struct ClusterRequest: Sendable {
   package var controlPlaneReplicas: Int?
   package var controlPlaneHosts: [String] = []
   package var endpoint: String?
+  package var virtualIP: String?
   package var podCIDR: String?
   package var serviceCIDR: String?
   package var pools: [Cluster.Pool] = []
@@ -25,6 +26,7 @@ package struct ClusterRequest: Sendable {
     if let controlPlaneReplicas { spec.controlPlane.replicas = controlPlaneReplicas }
     spec.controlPlane.hosts = controlPlaneHosts
     spec.controlPlane.endpoint = endpoint
+    spec.controlPlane.virtualIP = virtualIP
     if let podCIDR { spec.network.podCIDR = podCIDR }
     if let serviceCIDR { spec.network.serviceCIDR = serviceCIDR }
     if let infrastructure { (spec.mode, spec.infrastructure) = (.controller, infrastructure) }

@@ -14,13 +14,15 @@ let applyCommand = CommandDefinition(
   options: [
     .value(
       "filename", "FILE", "A YAML or JSON file, or a profile's folder; - is standard input", short: "f", repeats: true,
-      completes: .files)
+      completes: .files),
+    registryLoginOption,
   ] + clusterChangeOptions, formats: OutputFormat.all
 ) { invocation in
-  let manifests = try readManifests(invocation)
-  let change = try Change(invocation)
+  var manifests = try readManifests(invocation)
+  var change = try Change(invocation)
   let snapshot = try change.gate.snapshot()
   try refuseDefects(of: manifests, in: snapshot)
+  change.secrets = try RegistryLoginFiles(invocation).attach(to: &manifests, in: snapshot, of: change.gate)
   let changes = try changes(by: manifests, in: snapshot, format: OutputFormat(invocation))
   if changes.isEmpty { return }
   let asks = changes.contains { if case .importProfile = $0.intent { false } else { true } }

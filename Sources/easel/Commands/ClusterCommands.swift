@@ -47,7 +47,7 @@ let createCommand = CommandDefinition(
           "set", "NAME=VALUE", "The value of one of the profile's variables, or of the environment's fields",
           repeats: true),
         variableOptions[1],
-      ] + clusterChangeOptions, formats: OutputFormat.all
+      ] + settingsOptions + clusterChangeOptions, formats: OutputFormat.all
     ) { invocation in
       var change = try Change(invocation)
       let snapshot = try change.gate.snapshot()
@@ -61,9 +61,13 @@ let createCommand = CommandDefinition(
       }
       let values = try GivenValues(invocation, for: profile)
       request.variables = values.plain.filter { infrastructure?.values[$0.key] == nil }
-      if !values.masked.isEmpty { change.secrets = [invocation.arguments[0]: values.masked] }
+      var spec = request.spec
+      let logins = try RegistryLoginFiles(invocation)
+      try spec.takeSettings(of: invocation, logins: logins)
+      let secrets = values.masked.merging(logins.secrets(for: spec.settings)) { $1 }
+      if !secrets.isEmpty { change.secrets = [invocation.arguments[0]: secrets] }
       try change.perform(
-        .createCluster(name: invocation.arguments[0], spec: request.spec, labels: try pairs(invocation, "label")))
+        .createCluster(name: invocation.arguments[0], spec: spec, labels: try pairs(invocation, "label")))
     }
   ])
 

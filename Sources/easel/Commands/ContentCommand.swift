@@ -13,6 +13,15 @@ private let architecture = OptionDefinition.value(
   "arch", "ARCH", "amd64, arm64 ...; can be repeated", repeats: true,
   choices: ["amd64", "arm64", "ppc64le", "s390x"])
 
+private let imageOptions: [OptionDefinition] = [
+  .value("image", "IMAGE", "An additional image, for clusters that list it; can be repeated", repeats: true),
+  .flag("virtual-ip", "Also kube-vip, for clusters with a virtual IP"),
+]
+
+private func images(_ invocation: Invocation) -> [String] {
+  invocation.all("image") + (invocation.has("virtual-ip") ? [NodeSettings.kubeVIPImage] : [])
+}
+
 let contentCommand = CommandDefinition(
   name: "content", summary: "Fetch, copy, verify and sign what Kubernetes needs",
   discussion:
@@ -32,7 +41,7 @@ let contentCommand = CommandDefinition(
         .value("to-version", "VERSION", "The last version of the upgrade path"),
         .value("for", "FILE", "Only what a site is missing, from its \"easel content wanted\"", completes: .files),
         architecture,
-        .value("image", "IMAGE", "An additional image; can be repeated", repeats: true),
+        imageOptions[0], imageOptions[1],
         .value("profile", "DIR", "Also a profile's images, and helm for its charts", repeats: true, completes: .files),
         .value(
           "provider", "ENVIRONMENT", "Also what a management cluster for an environment needs, such as aws",
@@ -47,7 +56,7 @@ let contentCommand = CommandDefinition(
       options: [
         .value("version", "VERSION", "v1.36, or v1.36.1; can be repeated", repeats: true),
         .value("from", "VERSION", "Every version on the upgrade path from here to --version"), architecture,
-      ], formats: [.json], run: printWanted),
+      ] + imageOptions, formats: [.json], run: printWanted),
     CommandDefinition(
       name: "add", summary: "Copy a folder's content into the site's",
       arguments: [
@@ -180,9 +189,11 @@ private func pull(_ invocation: Invocation) throws {
   let wanted = try invocation.value("for").map { try Wanted(file: OperatorFile.absolute($0)) }
   versions += try wanted?.versions.map(VersionWish.init) ?? []
   let environments = try invocation.all("provider").map(Environment.named)
-  guard !versions.isEmpty || !invocation.all("profile").isEmpty || !environments.isEmpty else {
+  let images = images(invocation) + (wanted?.images ?? [])
+  guard !versions.isEmpty || !images.isEmpty || !invocation.all("profile").isEmpty || !environments.isEmpty else {
     throw invocation.usage(
-      "easel content pull needs a version such as v1.35, --for FILE, --profile DIR or --provider ENVIRONMENT")
+      "easel content pull needs a version such as v1.35, --for FILE, --image IMAGE, --profile DIR or --provider ENVIRONMENT"
+    )
   }
   let target = try folder(invocation, invocation.value("to"))
   let environment = ProcessEnvironment.current()
@@ -193,7 +204,7 @@ private func pull(_ invocation: Invocation) throws {
     versions: versions, architectures: asked ?? architectures(invocation, here), sources: sources,
     environment: environment)
   let profiles = try invocation.all("profile").map { try ProfileContent(folder: OperatorFile.absolute($0)) }
-  pull.images = invocation.all("image") + profiles.flatMap { $0.images.sorted() }
+  pull.images = images + profiles.flatMap { $0.images.sorted() }
   pull.includesHelm = profiles.contains(where: \.hasCharts)
   pull.here = wanted?.here ?? []
   for release in environments.flatMap(\.releases) where !pull.providers.contains(release) {
@@ -209,10 +220,14 @@ private func pull(_ invocation: Invocation) throws {
   let format = OutputFormat(invocation)
   if format.isStructured { return try printValue(result, format: format) }
   let what =
-    result.versions + environments.map { "provider for \($0.title)" } + (profiles.isEmpty ? [] : ["profile"])
+    result.versions + environments.map { "provider for \($0.title)" } + (profiles.isEmpty ? [] : ["profile"]) + images
   Terminal.out(
     "\(what.joined(separator: ", ")) in \(target): \(result.fetched.count) files fetched, \(megabytes(result.size))"
   )
+  if invocation.has("image") {
+    Terminal.err(
+      "nodes get an image when their cluster lists it: create cluster --image IMAGE, or spec.settings.images")
+  }
 }
 
 private func printWanted(_ invocation: Invocation) throws {
@@ -220,8 +235,11 @@ private func printWanted(_ invocation: Invocation) throws {
   guard let last = versions.last else { throw invocation.usage("easel content wanted needs --version VERSION") }
   if let from = invocation.value("from") { versions = try VersionWish.path(from: VersionWish(from), to: last) }
   let here = try? ContentDirectory(path: try folder(invocation, nil))
-  let wanted = Wanted(
-    versions: versions, architectures: architectures(invocation, try site(invocation)), here: here?.present ?? [])
+  let site = try site(invocation)
+  var wanted = Wanted(versions: versions, architectures: architectures(invocation, site), here: here?.present ?? [])
+  let listed = site?.clusters.flatMap { NodeSettings($0.spec).images() } ?? []
+  let images = Set(try images(invocation).map { try ImageReference($0).description } + listed)
+  wanted.images = images.isEmpty ? nil : images.sorted()
   try printValue(wanted, format: .json)
 }
 

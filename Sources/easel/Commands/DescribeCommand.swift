@@ -51,6 +51,8 @@ private func description(of object: any Resource, type: Kind, in snapshot: SiteS
   switch object {
   case let cluster as Cluster:
     lines += conditions(cluster.status.conditions, snapshot.now)
+    let settings = cluster.spec.settingsFields
+    if !settings.isEmpty { lines += ["", "Settings:"] + settings.map { "  \($0.path): \($0.value)" } }
     lines += ["", "Machines:"]
     for machine in snapshot.machines where machine.scope == cluster.uid {
       let version = machine.status.kubeletVersion?.description ?? "-"

@@ -6,8 +6,8 @@ import FoundationEssentials
 let kubeconfigCommand = CommandDefinition(
   name: "kubeconfig", summary: "Print a cluster's administrator kubeconfig",
   discussion:
-    "It works from where it is asked for: where only members know the name of the cluster's endpoint, it names a control plane\n"
-    + "that answers here.",
+    "It works from where it is asked for: where only members know the name of the cluster's endpoint, it names the virtual IP,\n"
+    + "or else a control plane that answers here. Each control plane also has a context of its own, named after its machine.",
   arguments: [ArgumentDefinition(name: "CLUSTER", help: "The cluster's name", completes: .clusters)],
   options: [
     .value("file", "FILE", "Write it to a file that only you can read, instead of printing it", completes: .files)
@@ -29,9 +29,14 @@ let kubeconfigCommand = CommandDefinition(
   try gate.record(
     "read-kubeconfig", of: ObjectReference(cluster), as: Actor.current(), detail: "administrator's kubeconfig")
   var text = secret.text
-  if cluster.endpointIsMembersOwn {
-    let planes = snapshot.machines.filter { $0.spec.cluster.uid == cluster.uid && $0.isControlPlane }
-    let addresses = planes.filter { $0.status.joinedAt != nil }.map(\.address)
+  let planes = snapshot.machines.filter {
+    $0.spec.cluster.uid == cluster.uid && $0.isControlPlane && $0.status.joinedAt != nil && $0.host != nil
+  }
+  let isServed = planes.contains { !$0.missingParts(of: NodeSettings(cluster.spec)).contains(.virtualIP) }
+  if cluster.endpointIsMembersOwn, let address = cluster.spec.controlPlane.virtualIP, isServed {
+    text = Kubeconfig.text(text, through: address)
+  } else if cluster.endpointIsMembersOwn {
+    let addresses = planes.map(\.address)
     let open = hostService(invocation).reachableAPIServer(among: addresses)
     if let address = open ?? addresses.first { text = Kubeconfig.text(text, through: address) }
     if open == nil {
@@ -40,6 +45,7 @@ let kubeconfigCommand = CommandDefinition(
           + "or make one, for example ssh -L 6443:127.0.0.1:6443 HOST, and put https://127.0.0.1:6443 in as the server")
     }
   }
+  if !planes.isEmpty { text = try Kubeconfig.text(text, addingContextsFor: planes.map { ($0.name, $0.address) }) }
   guard let file = invocation.value("file") else { return Terminal.write(text, to: 1) }
   guard FileManager.default.createFile(atPath: file, contents: Data(text.utf8), attributes: [.posixPermissions: 0o600])
   else { throw EaselError(.failed, "FileNotWritten", "writing \(file) failed", advice: "choose another --file") }

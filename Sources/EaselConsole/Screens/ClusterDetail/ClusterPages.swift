@@ -59,6 +59,7 @@ enum ClusterPages {
     page.fact(tr("Profile"), "\(cluster.spec.profile.name) \(cluster.spec.profile.version)")
     page.fact(tr("Kubernetes"), version(cluster))
     page.fact(tr("Endpoint"), cluster.endpointOrDefault, permanent: true)
+    if let address = cluster.spec.controlPlane.virtualIP { page.fact(tr("Virtual IP"), address) }
     page.fact(tr("Pod network"), cluster.spec.network.podCIDR, permanent: true)
     page.fact(tr("Service network"), cluster.spec.network.serviceCIDR, permanent: true)
     page.fact(tr("Created"), Words.momentAndZone(cluster.metadata.createdAt))

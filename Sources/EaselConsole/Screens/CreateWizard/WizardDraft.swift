@@ -14,6 +14,8 @@ struct WizardDraft: Codable, Sendable, Hashable {
   var podCIDR = Cluster.Network().podCIDR
   var serviceCIDR = Cluster.Network().serviceCIDR
   var endpoint = ""
+  /// Nil for none.
+  var virtualIP: String?
   var controlPlane = String(Cluster.ControlPlane().replicas)
   var controlHosts: [String] = []
   /// At least one.
@@ -96,6 +98,7 @@ struct WizardDraft: Codable, Sendable, Hashable {
     if !environment.isUsed {
       request.controlPlaneHosts = controlHosts
       request.endpoint = endpoint.isEmpty ? nil : endpoint
+      request.virtualIP = virtualIP
     }
     return request.spec
   }

@@ -36,7 +36,7 @@ enum WizardForms {
     ("metadata.name", "name"), ("spec.profile", "profile"), ("spec.kubernetesVersion", "version"),
     ("spec.network.podCIDR", "podCIDR"), ("spec.network.serviceCIDR", "serviceCIDR"),
     ("spec.controlPlane.endpoint", "endpoint"), ("spec.controlPlane.hosts", "controlHosts"),
-    ("spec.controlPlane.replicas", "controlPlane"),
+    ("spec.controlPlane.replicas", "controlPlane"), ("spec.controlPlane.virtualIP", "virtualIP"),
   ])
 
   /// The fields of a pool's page for its errors.
@@ -54,6 +54,7 @@ enum WizardForms {
     if path.hasPrefix("spec.infrastructure") { return environment(draft, site) + 1 }
     if path.hasPrefix("spec.variables") { return firstPool + draft.pools.count }
     if path.hasPrefix("spec.network") || path.hasPrefix("spec.controlPlane.endpoint") { return 1 }
+    if path.hasPrefix("spec.controlPlane.virtualIP") { return 1 }
     if path.hasPrefix("spec.controlPlane") { return 2 }
     guard path.hasPrefix("spec.pools") else { return 0 }
     let index = path.dropFirst("spec.pools[".count).prefix { $0.isNumber }
@@ -134,9 +135,13 @@ enum WizardForms {
             """
           ),
         standard: "api.\(draft.name.isEmpty ? "NAME" : draft.name).easel.internal:6443", isPermanent: true),
+      Field(
+        "virtualIP", tr("Virtual IP"), .text(TextField(draft.virtualIP ?? "", limit: 60)),
+        help: tr(
+          "Optional. A free address of the control planes' subnet: the API responds there when any one of them fails.")),
     ]
     // An environment provides the endpoint.
-    return Form(draft.environment.isUsed ? Array(fields.dropLast()) : fields)
+    return Form(draft.environment.isUsed ? Array(fields.dropLast(2)) : fields)
   }
 
   private static func hosts(_ draft: WizardDraft, _ site: SiteSnapshot?, chosen: [String], without taken: [String])
@@ -261,6 +266,7 @@ enum WizardForms {
       case "podCIDR": draft.podCIDR = text
       case "serviceCIDR": draft.serviceCIDR = text
       case "endpoint": draft.endpoint = field.typed
+      case "virtualIP": draft.virtualIP = text.isEmpty ? nil : text
       case "controlPlane": draft.controlPlane = text
       case "controlHosts": draft.controlHosts = list
       case "pool": pool.name = text

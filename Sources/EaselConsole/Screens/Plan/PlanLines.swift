@@ -22,6 +22,8 @@ enum PlanLines {
     list(tr("Downloads"), plan.downloads, .info)
     list(tr("Interrupts"), plan.interruptions, .warning)
     list(tr("Permanent"), plan.permanent, .warning)
+    list(tr("Edited by hand"), plan.handEdits ?? [], .warning)
+    list(tr("Settings"), plan.settings ?? [], .info)
     lines += layers(plan)
     list(tr("Credentials"), plan.credentials, .muted)
     guard !plan.steps.isEmpty else { return lines }

@@ -30,12 +30,14 @@ extension DecisionState {
   /// The place of a machine in its cluster, which every plan on its host is made from.
   func context(on machine: Machine) -> TaskContext? {
     guard let cluster, let distribution else { return nil }
-    return TaskContext(
+    var context = TaskContext(
       clusterName: cluster.name, clusterUID: cluster.uid, distribution: distribution.name,
       version: cluster.spec.kubernetesVersion, endpoint: cluster.endpointOrDefault,
       clusterPodCIDR: cluster.spec.network.podCIDR, networkLayer: before.profile?.spec.networkLayer?.name,
       serviceCIDR: cluster.spec.network.serviceCIDR, member: member(machine), others: others(than: machine),
       endpointAddress: endpointAddress(for: machine))
+    if nodeSettings != NodeSettings() { context.settings = nodeSettings }
+    return context
   }
 
   /// For a plan on a machine's host; nil if it has none.
@@ -54,7 +56,8 @@ extension DecisionState {
     guard let placement = placement(on: machine) else {
       return .blocked(Block("NoHost", "\(machine.name) is not bound to a host"))
     }
-    return .task(TaskRequest(task, input, on: placement, secrets: secrets))
+    let logins = task.verb == .prepare ? loginSecrets : []
+    return .task(TaskRequest(task, input, on: placement, secrets: secrets + logins))
   }
 
   func request(_ task: TaskDefinition<NoInput, some TaskData>, on machine: Machine) -> Act {

@@ -15,8 +15,20 @@ extension SiteTask {
       ? here.helm(arch: item.arch) != nil
       : KubernetesVersion(item.name).map { here.missing(for: $0, arch: item.arch).isEmpty } ?? false
     if isHere { return FetchResult(fetchedBytes: nil) }
+    return try await fetch(item, in: run)
+  }
+
+  /// Images that the store has are not asked for again: a tag there stays what it is.
+  static let fetchImages = SiteTask(.fetchImages) { run, input in
+    let item = FetchItem(run.task.spec.item)
+    let missing = run.content.current().index.missing(images: input.images, arch: item.arch)
+    return missing.isEmpty ? FetchResult(fetchedBytes: nil) : try await fetch(item, images: missing, in: run)
+  }
+
+  private static func fetch(_ item: FetchItem, images: [String] = [], in run: SiteTaskRun) async throws -> FetchResult {
     let environment = ProcessEnvironment.current()
     var pull = try Pull(item, sources: Sources(file: nil, environment: environment), environment: environment)
+    pull.images = images
     try TrustList(state: run.directory.path).check(hosts: pull.hosts)
     run.log("asks \(pull.hosts.joined(separator: ", "))")
     let progress = pull.progress

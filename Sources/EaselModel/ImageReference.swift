@@ -1,20 +1,18 @@
-internal import EaselModel
-
 /// An image reference, with the defaults of Docker's short form filled in.
-struct ImageReference: Sendable, Hashable, CustomStringConvertible {
+package struct ImageReference: Sendable, Hashable, CustomStringConvertible {
   /// `registry.k8s.io`, `docker.io`, `localhost:5000`.
-  var registry: String
+  package var registry: String
   /// `coredns/coredns`.
-  var repository: String
+  package var repository: String
   /// A tag, or `sha256:...`.
-  var version: String
+  package var version: String
 
-  var isDigest: Bool { version.contains(":") }
-  var description: String { "\(registry)/\(repository)\(isDigest ? "@" : ":")\(version)" }
+  package var isDigest: Bool { version.contains(":") }
+  package var description: String { "\(registry)/\(repository)\(isDigest ? "@" : ":")\(version)" }
   /// The last part of the repository: `coredns`.
-  var name: String { repository.split(separator: "/").last.map(String.init) ?? repository }
+  package var name: String { repository.split(separator: "/").last.map(String.init) ?? repository }
 
-  init(_ text: String) throws {
+  package init(_ text: String) throws {
     var rest = text[...]
     var version = "latest"
     if let at = rest.firstIndex(of: "@") {

@@ -1,0 +1,113 @@
+extension Cluster {
+  /// How the runtime, the kubelets and the API servers of a cluster in agent mode differ from the defaults. All of it can be changed
+  /// later, and none of it is secret.
+  package struct Settings: Sendable, Hashable {
+    package var registries: [Registry] = []
+    package var proxy = Proxy()
+    package var dns = DNS()
+    package var kubelet = Kubelet()
+    package var apiServer = APIServer()
+    package var containerd = Containerd()
+    /// Images that every node gets from the site's content.
+    package var images: [String] = []
+
+    package init() {}
+
+    package var isEmpty: Bool { self == Settings() }
+  }
+}
+
+extension Cluster.Settings {
+  /// How containerd reaches a registry, or a mirror.
+  package struct Registry: Sendable, Hashable {
+    /// As in the names of images: `docker.io`, `registry.example.com:5443`.
+    package var host: String
+    /// URLs that are tried first, in order.
+    package var mirrors: [String] = []
+    /// Certificates in PEM that are trusted for this host, beside the system's.
+    package var ca = ""
+    package var plainHTTP = false
+    /// Whether it needs a login. User and password are a secret of the site.
+    package var login = false
+    /// Raised when the login is replaced, so that this is a change of the definition.
+    package var loginRevision = 0
+
+    package init(host: String) { self.host = host }
+
+    package static let loginSuffix = ".registry-login"
+
+    /// The name of its login in `status.secrets` and in the sealed store.
+    package var loginSecret: String { host + Self.loginSuffix }
+  }
+
+  /// For containerd's pulls.
+  package struct Proxy: Sendable, Hashable {
+    package var http = ""
+    package var https = ""
+    package var noProxy: [String] = []
+
+    package init() {}
+  }
+
+  package struct DNS: Sendable, Hashable {
+    /// The addresses that CoreDNS forwards to, instead of those in the host's resolv.conf.
+    package var upstreams: [String] = []
+
+    package init() {}
+  }
+
+  package struct Kubelet: Sendable, Hashable {
+    /// Fields of KubeletConfiguration.
+    package var config: [String: JSON] = [:]
+    /// Flags, without their dashes.
+    package var extraArgs: [String: String] = [:]
+
+    package init() {}
+  }
+
+  package struct APIServer: Sendable, Hashable {
+    /// Flags, without their dashes.
+    package var extraArgs: [String: String] = [:]
+    package var extraVolumes: [Volume] = []
+    /// Further names and addresses in its certificate.
+    package var certSANs: [String] = []
+
+    package init() {}
+  }
+
+  /// A path of the control-plane hosts that the API server sees.
+  package struct Volume: Sendable, Hashable {
+    package var name: String
+    package var hostPath: String
+    package var mountPath: String
+    package var readOnly = false
+
+    package init(name: String, hostPath: String, mountPath: String) {
+      (self.name, self.hostPath, self.mountPath) = (name, hostPath, mountPath)
+    }
+  }
+
+  package struct Containerd: Sendable, Hashable {
+    /// Tables and keys of config.toml in its version 2, which are merged into Easel's.
+    package var config: [String: JSON] = [:]
+
+    package init() {}
+
+    /// The table of the Kubernetes plugin, below `plugins`.
+    package static let criPlugin = "io.containerd.grpc.v1.cri"
+  }
+
+  /// The entry of a registry; assigning to a missing one adds it.
+  package subscript(registry host: String) -> Registry {
+    get { registries.first { $0.host == host } ?? Registry(host: host) }
+    set {
+      if let index = registries.firstIndex(where: { $0.host == host }) {
+        registries[index] = newValue
+      } else {
+        registries.append(newValue)
+      }
+    }
+  }
+
+  package var loginSecrets: [String] { registries.filter(\.login).map(\.loginSecret) }
+}

@@ -1,0 +1,26 @@
+internal import EaselHostPlan
+internal import EaselModel
+
+/// What the plans of all settings share.
+extension KubeadmPlan {
+  var settings: NodeSettings { context.settings ?? NodeSettings() }
+
+  /// Before a host is prepared.
+  func checkSettings() -> [PlanStep] { isControlPlane ? checkVolumes() + checkVirtualIP(isFirst: false) : [] }
+
+  /// In a reset, once the containers are gone.
+  func removeSettings() -> [PlanStep] {
+    [
+      releaseVirtualIP(), removeRegistries(),
+      PlanStep("remove-settings", "Remove the cluster's settings", .remove([Paths.containerdProxy, Paths.settings])),
+    ]
+  }
+}
+
+extension PlanStep {
+  /// Writes a file; without a text, makes sure that it does not exist.
+  static func file(_ name: String, _ what: String, at path: String, text: String?) -> PlanStep {
+    guard let text else { return PlanStep("remove-\(name)", "Remove \(what), if any", .remove([path])) }
+    return PlanStep("write-\(name)", "Write \(what)", .write(FileSpec(path: path, text: text)), undo: .remove([path]))
+  }
+}

@@ -1,0 +1,79 @@
+internal import EaselHostPlan
+package import EaselModel
+
+/// Each gives a member some parts of the cluster's changed settings.
+extension TaskVerb {
+  package static let configureContainerd = TaskVerb("configure-containerd")
+  package static let importExtraImages = TaskVerb("import-extra-images")
+  package static let configureKubelet = TaskVerb("configure-kubelet")
+  package static let issueCertificate = TaskVerb("issue-certificate")
+  package static let configureAPIServer = TaskVerb("configure-api-server")
+  package static let configureVirtualIP = TaskVerb("configure-virtual-ip")
+  package static let configureScheduling = TaskVerb("configure-scheduling")
+}
+
+package struct SettingsInput: TaskInput {
+  /// What the member lacks, of those parts that the task is for.
+  package var parts: [NodeSettings.Part]
+  /// Whether no other member has them yet.
+  package var isFirst: Bool
+
+  package init(parts: [NodeSettings.Part], isFirst: Bool) { (self.parts, self.isFirst) = (parts, isFirst) }
+}
+
+package struct SettingsResult: TaskData {
+  /// The copies of files that were edited by hand; nil for none.
+  package var savedEdits: String?
+}
+
+extension TaskDefinition<SettingsInput, SettingsResult> {
+  package static let configureContainerd = applying(
+    .configureContainerd, "configure containerd on", .servicesRestart, seconds: 5
+  ) { $0.configureContainerd($1) }
+
+  package static let importExtraImages = applying(
+    .importExtraImages, "import extra images on", .none, seconds: 8, limit: 3600
+  ) { plan, _ in try plan.importExtraImages() + [plan.releaseExtraImages()] }
+
+  package static let configureKubelet = applying(
+    .configureKubelet, "configure the kubelet of", .servicesRestart, seconds: 10
+  ) { $0.configureKubelet($1) }
+
+  package static let issueCertificate = applying(
+    .issueCertificate, "issue the API certificate of", .settingsChange, seconds: 3
+  ) { plan, _ in plan.issueCertificate() }
+
+  package static let configureAPIServer = applying(
+    .configureAPIServer, "configure the API server of", .servicesRestart, seconds: 45, limit: 1500,
+    pause: { item, planes in
+      planes == 1 ? (45, "the API is unavailable for about 45 s while the API server of \(item) restarts") : nil
+    }, steps: { plan, _ in plan.configureAPIServer() })
+
+  package static let configureVirtualIP = applying(
+    .configureVirtualIP, "configure the virtual IP on", .settingsChange, seconds: 10
+  ) { $0.configureVirtualIP($1) }
+
+  package static let configureScheduling = applying(
+    .configureScheduling, "update the taint of", .settingsChange, seconds: 1
+  ) { plan, _ in plan.configureScheduling() }
+
+  private static func applying(
+    _ verb: TaskVerb, _ words: String, _ impact: Impact, seconds: Int, limit: Int = 900,
+    pause: @escaping @Sendable (String, Int) -> (seconds: Int, message: String)? = { _, _ in nil },
+    steps: @escaping @Sendable (KubeadmPlan, SettingsInput) throws -> [PlanStep]
+  ) -> Self {
+    Self(
+      verb, words: words, impact: impact, timeLimitSeconds: limit, simulation: Simulation((seconds, 2)),
+      plan: Plan(title: { context, _ in "\(words) \(context.here)" }, steps: steps),
+      read: { SettingsResult(savedEdits: $0.savedEdits) }, pause: pause,
+      succeeded: { task, site in
+        site.noteSavedEdits(task.result?.savedEdits)
+        site.updateMachine { machine in
+          let desired = task.context?.settings?.digests(for: machine.spec.role)
+          var applied = machine.status.settings ?? [:]
+          for part in task.input?.parts ?? [] { applied[part.rawValue] = desired?[part.rawValue] }
+          machine.status.settings = applied.isEmpty ? nil : applied
+        }
+      })
+  }
+}

@@ -1,0 +1,28 @@
+import EaselModel
+import EaselYAML
+
+extension Kubeconfig {
+  /// The same with a further context for each API server, named after its machine. The current context stays.
+  package static func text(_ text: String, addingContextsFor servers: [(name: String, address: String)]) throws
+    -> String
+  {
+    var config = try YAMLReader.documents(bytes: Array(text.utf8), file: "the stored kubeconfig").first?.root.json ?? .null
+    guard var clusters = config.clusters.array, var contexts = config.contexts.array, let cluster = clusters.first,
+      let context = contexts.first, let url = cluster.cluster.server.string
+    else { return text }
+    let checkedName =
+      cluster.cluster["tls-server-name"].string ?? Endpoint(String(url.dropFirst("https://".count)))?.host
+    for (name, address) in servers {
+      var (cluster, context) = (cluster, context)
+      cluster.name = .string(name)
+      cluster.cluster.server = "https://\(address.contains(":") ? "[\(address)]" : address):6443"
+      cluster.cluster["tls-server-name"] = checkedName.map(JSON.string) ?? .null
+      context.name = .string(name)
+      context.context.cluster = .string(name)
+      clusters.append(cluster)
+      contexts.append(context)
+    }
+    (config.clusters, config.contexts) = (.array(clusters), .array(contexts))
+    return try ManifestWriter.yaml(value: config)
+  }
+}

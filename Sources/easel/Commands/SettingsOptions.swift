@@ -1,0 +1,135 @@
+import EaselModel
+import EaselRuntime
+import EaselYAML
+import FoundationEssentials
+
+let registryLoginOption = OptionDefinition.value(
+  "registry-login", "HOST=FILE",
+  "A registry's login, from a file with USER:PASSWORD; - is standard input, or asks for it",
+  repeats: true, completes: .files)
+
+/// The common settings of a new cluster. A file has all of them: docs/cluster-settings.md.
+let settingsOptions: [OptionDefinition] = [
+  .value(
+    "schedulable", "BOOL", "Whether workloads run on control planes (default: only without workers)",
+    choices: ["true", "false"]),
+  .value("virtual-ip", "ADDRESS", "A free address of the control planes' subnet that survives any one of them"),
+  .value("dns", "ADDRESS", "A name server that CoreDNS forwards to (default: those of the host)", repeats: true),
+  .value("proxy", "URL", "The proxy for pulling images"),
+  .value("no-proxy", "NAMES", "Hosts, domains and networks to reach without it, separated by commas", repeats: true),
+  .value("registry-mirror", "HOST=URL", "A mirror to try before a registry, such as docker.io", repeats: true),
+  .value(
+    "registry-ca", "HOST=FILE", "The certificate authority of a registry or a mirror", repeats: true, completes: .files),
+  registryLoginOption,
+  .value("image", "IMAGE", "An image that every node gets from the site's content", repeats: true),
+  .value("cert-san", "NAME", "A further name or address in the API servers' certificate", repeats: true),
+  .value("kubelet-arg", "NAME=VALUE", "A flag of the kubelets, such as max-pods=200", repeats: true),
+  .value("api-server-arg", "NAME=VALUE", "A flag of the API servers", repeats: true),
+]
+
+extension Cluster.Spec {
+  /// Takes the values of `settingsOptions`. Admission validates them.
+  mutating func takeSettings(of invocation: Invocation, logins: RegistryLoginFiles) throws {
+    func list(_ option: String) -> [String] {
+      invocation.all(option).flatMap { $0.split(separator: ",").map(\.trimmed) }
+    }
+    controlPlane.schedulable = invocation.value("schedulable").map { $0 == "true" }
+    controlPlane.virtualIP = invocation.value("virtual-ip")
+    settings.dns.upstreams = list("dns")
+    if let url = invocation.value("proxy") { (settings.proxy.http, settings.proxy.https) = (url, url) }
+    settings.proxy.noProxy = list("no-proxy")
+    for text in invocation.all("registry-mirror") {
+      guard let mark = text.firstIndex(of: "=") else {
+        throw invocation.usage("--registry-mirror takes HOST=URL, such as docker.io=https://mirror.example.com")
+      }
+      settings[registry: String(text[..<mark])].mirrors.append(String(text[mark...].dropFirst()))
+    }
+    for (host, file) in try pairs(invocation, "registry-ca").sorted(by: <) {
+      let text = String(decoding: try readFile(file), as: UTF8.self).withoutByteOrderMark
+      guard let certificates = PEM.certificates(in: text) else {
+        throw EaselError(
+          .usage, "InvalidCertificate", "--registry-ca: \(file) is not one or more complete certificates in PEM",
+          advice: "give a file without a key; convert DER with: openssl x509 -inform der -in FILE")
+      }
+      settings[registry: host].ca = PEM.text(of: certificates)
+    }
+    for host in logins.byHost.keys.sorted() { settings[registry: host].login = true }
+    settings.images = invocation.all("image")
+    settings.apiServer.certSANs = list("cert-san")
+    settings.kubelet.extraArgs = try pairs(invocation, "kubelet-arg")
+    settings.apiServer.extraArgs = try pairs(invocation, "api-server-arg")
+  }
+}
+
+/// The values of `--registry-login`. They are never arguments, which other users can read.
+struct RegistryLoginFiles {
+  private(set) var byHost: [String: Secret] = [:]
+
+  init(_ invocation: Invocation) throws {
+    // Not `pairs`, nor the error of `readFile`: they would repeat a password that was given in the place of the file.
+    for text in invocation.all("registry-login") {
+      let parts = text.split(separator: "=", maxSplits: 1).map(String.init)
+      guard parts.count == 2, WebAddress.isHost(parts[0]), byHost[parts[0]] == nil else {
+        throw invocation.usage("--registry-login takes HOST=FILE, once for each registry")
+      }
+      let (host, file) = (parts[0], parts[1])
+      let typed = file == "-" && Terminal.canAsk ? Terminal.askSecret("USER:PASSWORD for \(host): ") : nil
+      guard var login = typed ?? (try? readFile(file)).map({ String(decoding: $0, as: UTF8.self).withoutByteOrderMark })
+      else {
+        throw EaselError(
+          .notFound, "FileUnreadable", "the file of --registry-login for \(host) cannot be read",
+          advice: "give a file that contains USER:PASSWORD, or - to type it")
+      }
+      while login.last?.isNewline == true { login.removeLast() }
+      guard login.split(separator: ":", maxSplits: 1).count == 2, !login.hasPrefix(":"),
+        !login.unicodeScalars.contains(where: \.drivesTerminals)
+      else {
+        throw EaselError(.usage, "InvalidLogin", "the login for \(host) is not one line of the form USER:PASSWORD")
+      }
+      byHost[host] = Secret(login)
+    }
+  }
+
+  /// Those that the settings use, by the name of their secret.
+  func secrets(for settings: Cluster.Settings) -> [String: Secret] {
+    let used = settings.registries.filter(\.login).compactMap { registry in
+      byHost[registry.host].map { (registry.loginSecret, $0) }
+    }
+    return Dictionary(used) { first, _ in first }
+  }
+
+  /// Raises the revision of each login that an existing cluster does not have with this value, so that applying it is a change.
+  ///
+  /// - Returns: the secrets to submit, by cluster and name.
+  func attach(to manifests: inout [Manifest], in snapshot: SiteSnapshot, of site: LocalSiteAccess) throws -> [String:
+    [String: Secret]]
+  {
+    var sealed: [String: [String: Secret]] = [:]
+    var unused = Set(byHost.keys)
+    for index in manifests.indices {
+      guard var cluster = manifests[index].record.as(Cluster.self) else { continue }
+      let known = snapshot.clusters.first(named: cluster.name)
+      for registry in cluster.spec.settings.registries where registry.login {
+        guard let login = byHost[registry.host] else { continue }
+        unused.remove(registry.host)
+        sealed[cluster.name, default: [:]][registry.loginSecret] = login
+        guard let known, known.spec.settings[registry: registry.host].login else { continue }
+        let stored = try site.store.read { try $0.secret(ObjectReference(known).secret(registry.loginSecret)) }
+        guard stored?.text != login.withBytes({ Data($0).base64EncodedString() }) else { continue }
+        let revision = max(registry.loginRevision, known.spec.settings[registry: registry.host].loginRevision)
+        cluster.spec.settings[registry: registry.host].loginRevision = revision + 1
+      }
+      manifests[index].record = Record(cluster)
+    }
+    guard let host = unused.min() else { return sealed }
+    throw EaselError(
+      .usage, "UnknownRegistry", "--registry-login names \(host), for which no cluster in the files has a login",
+      advice: "add to its spec.settings.registries: {host: \"\(host)\", login: true}")
+  }
+}
+
+extension String {
+  fileprivate var withoutByteOrderMark: String {
+    unicodeScalars.first == "\u{feff}" ? String(unicodeScalars.dropFirst()) : self
+  }
+}
