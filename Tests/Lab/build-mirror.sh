@@ -15,6 +15,7 @@ mkdir -p "$work"/{deb,debian}
 (cd "$work/deb" && apt-get -oAPT::Sandbox::User=root download -q busybox-static docker-registry >/dev/null)
 for package in "$work"/deb/*.deb; do dpkg-deb -x "$package" "$work/debian"; done
 install -D -m 0755 "$work/debian/usr/bin/docker-registry" "$out/bin/docker-registry"
+install -m 0755 "$tools/coredns" "$out/bin/"
 
 # --- files ---------------------------------------------------------------------------------------------------------------
 
@@ -102,6 +103,15 @@ push_images() {
   with_libraries "$tools/etcd" "$work/etcd" usr/local/lib/etcd
   install -D "$here/stand-ins/etcd" "$work/etcd/usr/local/bin/etcd"
 
+  cp -r "$work/busybox" "$work/coredns"
+  with_libraries "$tools/coredns" "$work/coredns" usr/local/lib/coredns
+  install "$here/stand-ins/coredns" "$work/coredns/"
+
+  cp -r "$work/busybox" "$work/kube-vip"
+  with_libraries "$kubernetes/$1/kubectl" "$work/kube-vip" usr/local/bin/kubectl
+  install "$here/stand-ins/kube-vip" "$work/kube-vip/"
+  image kube-vip/kube-vip:v1.0.3 "$work/kube-vip" /kube-vip
+
   # kube-proxy needs iptables, conntrack and their libraries: taken from the hosts' base tree.
   mkdir -p "$proxy"/usr/{sbin,bin,local/bin,"lib/$triplet"} "$proxy"/{run,tmp,var,etc/alternatives}
   for link in sbin bin lib lib64; do ln -s "usr/$link" "$proxy/$link"; done
@@ -116,7 +126,8 @@ push_images() {
     for name in $("$kubernetes/$version/kubeadm" config images list --kubernetes-version "v$version" 2>/dev/null); do
       name=${name#registry.k8s.io/} component=${name%:*}
       case $component in
-        pause | coredns/coredns) stand_in "${component##*/}" "$name" ;;
+        pause) stand_in pause "$name" ;;
+        coredns/coredns) image "$name" "$work/coredns" /coredns ;;
         etcd) image "$name" "$work/etcd" etcd ;;
         kube-proxy)
           cp "$kubernetes/$version/kube-proxy" "$proxy/usr/local/bin/"

@@ -1,5 +1,5 @@
 #!/bin/bash
-# build-tools.sh OUT: etcd and etcdctl from Debian unstable, as an upgrade to Kubernetes 1.34 needs 3.5.24, and helm from conda-forge, in OUT/.
+# build-tools.sh OUT: etcd and etcdctl from Debian unstable, as an upgrade to Kubernetes 1.34 needs 3.5.24, and helm and CoreDNS from conda-forge, in OUT/.
 set -euo pipefail
 out=$1 work=$1/.work
 mkdir -p "$work"/{lists/partial,cache/archives/partial}
@@ -14,6 +14,7 @@ apt-get "${options[@]}" update -q >/dev/null
 for package in "$work"/*.deb; do dpkg-deb -x "$package" "$work/debian"; done
 cp "$work"/debian/usr/bin/{etcd,etcdctl} "$out/"
 
-MAMBA_ROOT_PREFIX=$work micromamba create --yes --quiet --no-deps --no-rc --prefix "$work/helm" --channel conda-forge kubernetes-helm=4.2.0 >/dev/null
-cp "$work/helm/bin/helm" "$out/"
+MAMBA_ROOT_PREFIX=$work micromamba create --yes --quiet --no-deps --no-rc --prefix "$work/helm" --channel conda-forge kubernetes-helm=4.2.0 \
+  coredns=1.8.4 >/dev/null
+cp "$work"/helm/bin/{helm,coredns} "$out/"
 rm -rf "$work"

@@ -4,6 +4,8 @@
 set -uo pipefail
 # shellcheck source=scenario.sh
 . "$(dirname "${BASH_SOURCE[0]}")/scenario.sh"
+# shellcheck source=settings.sh
+. "$here/settings.sh"
 
 # --- phases --------------------------------------------------------------------------------------------------------------
 
@@ -30,7 +32,7 @@ hosts_added() {
 }
 # The site itself has no network: a stick brings all that a new cluster needs.
 content_carried() {
-  easel content pull "$FIRST" --to "$WORK/stick" && internet_off || return 1
+  easel content pull "$FIRST" --image "$BUSYBOX" --to "$WORK/stick" && internet_off || return 1
   ! in_lab curl -s --max-time 2 "http://$LAB_INTERNET" || { fail "there still is a network"; return 1; }
   easel content add "$WORK/stick"
 }
@@ -43,9 +45,14 @@ difference_carried() {
 # lab4 is the host with the newer Debian: it stays the worker.
 created() {
   back_up_site empty || return 1
-  easel create cluster "$CLUSTER" --control-plane 1 --workers 1 --worker-hosts lab4 --version "$FIRST" --yes --wait || return 1
+  easel create cluster "$CLUSTER" --control-plane 1 --workers 1 --worker-hosts lab4 --version "$FIRST" \
+    --image "$BUSYBOX" --kubelet-arg max-pods=77 --api-server-arg event-ttl=2h --cert-san api.plant.example --yes --wait || return 1
   members_are 1 1 "$FIRST" && pod_runs "$FIRST"
 }
+# The hosts' resolv.conf is empty. settings-test.sh has the other settings, and their changes.
+settings_hold() { service_resolves lab4 && max_pods_are lab4 77 && api_servers_have --event-ttl=2h api.plant.example; }
+edit_named() { edited_by_hand lab4 /etc/containerd/config.toml upgrade cluster "$CLUSTER" --version "$SECOND"; }
+settings_kept() { settings_hold && edit_is_saved lab4 /etc/containerd/config.toml; }
 # The site returns to the time before the cluster, and does what docs/store.md advises.
 adopted_after_restore() {
   restore_site empty && easel adopt cluster "$CLUSTER" --via "$(control_plane_hosts)" --yes --wait || return 1
@@ -307,13 +314,16 @@ phase "the machine itself cannot reach the lab" machine_is_refused
 phase "four hosts added over ssh" hosts_added
 phase "content carried to a site without a network" content_carried
 phase "cluster created, 1 + 1, a pod runs" created
+phase "a pod resolves a service, settings hold" settings_hold
 phase "site restored, the same drain evicts again" drained_after_restore "$FIRST"
 phase "older site restored, cluster adopted" adopted_after_restore
 phase "agents upgraded" agents_upgraded
 phase "certificates renewed" renewed
 phase "scaled to 3 control planes" scaled
 phase "content for the upgrade carried" difference_carried
+phase "the upgrade's plan names a hand edit" edit_named
 phase "upgraded to $SECOND under kill and reboot" disturbed_upgrade
+phase "settings kept, the hand edit saved" settings_kept
 phase "backed up on request" backup_taken
 phase "adopted by another site and taken back" adopted_and_taken_back
 phase "worker rebooted, its kubelet's log followed" rebooted_worker

@@ -40,5 +40,9 @@ lab-bench: bench-packages build ## Create clusters and copy content, by Easel an
 upgrade-test: build ## Continue, with this build, a site that released builds have set up on the lab's hosts
 	@$(LAB_DIR)/upgrade-test.sh
 
+.PHONY: settings-test
+settings-test: build ## Give a cluster on the lab's hosts every setting, change them, and check their effect
+	@$(LAB_DIR)/settings-test.sh
+
 package-test: package ## Install the packages where nothing else is, and play a cluster's life there
 	@$(LAB_DIR)/package-test.sh

@@ -16,6 +16,7 @@ END
   {
     printf 'mirrors:\n  dl.k8s.io: [http://%s/dl.k8s.io]\n  github.com: [http://%s/github.com]\n' "$LAB_INTERNET" "$LAB_INTERNET"
     printf '  get.helm.sh: [http://%s/get.helm.sh]\n' "$LAB_INTERNET"
+    printf '  ghcr.io: [http://%s:5000]\n' "$LAB_INTERNET"
     printf '  registry.k8s.io: [http://%s:5000]\ntools:\n' "$LAB_INTERNET"
     sed 's/ /: v/; s/^/  /' "$LAB_MIRROR/tools"
   } >"$LAB_STATE/sources.yaml"
