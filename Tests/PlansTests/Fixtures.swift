@@ -63,6 +63,7 @@ func input(for verb: TaskVerb, role: Machine.Role = .controlPlane, about subject
   case .upgradeKubelet: KubeletInput(fromVersion: nil)
   case .reboot, .powerOff: PowerInput(bootID: "6ba7b810-9dad-11d1-80b4-00c04fd430c8")
   case .importImages, .installAgent: AgentInput(agent: agent)
+  case _ where settingsVerbs.contains(verb): SettingsInput(parts: NodeSettings.Part.allCases, isFirst: true)
   default: NoInput()
   }
 }

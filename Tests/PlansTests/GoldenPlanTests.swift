@@ -24,8 +24,10 @@ import Testing
   private func plan(_ verb: TaskVerb, _ version: KubernetesVersion, _ role: Machine.Role = .controlPlane) throws
     -> HostPlan
   {
-    try KubeadmDistribution().plan(
-      for: verb, context: context(version, role: role), inventory: server(), content: fullContent)
+    var context = context(version, role: role)
+    if settingsVerbs.contains(verb) { context.settings = allSettings }
+    return try KubeadmDistribution().plan(
+      for: verb, context: context, inventory: server(), content: fullContent.including(images: allSettings.images()))
   }
 
   @Test("each verb's plan on a control plane is as written down, for a current version", arguments: plannedVerbs)

@@ -6,7 +6,8 @@ extension Kubeconfig {
   package static func text(_ text: String, addingContextsFor servers: [(name: String, address: String)]) throws
     -> String
   {
-    var config = try YAMLReader.documents(bytes: Array(text.utf8), file: "the stored kubeconfig").first?.root.json ?? .null
+    var config =
+      try YAMLReader.documents(bytes: Array(text.utf8), file: "the stored kubeconfig").first?.root.json ?? .null
     guard var clusters = config.clusters.array, var contexts = config.contexts.array, let cluster = clusters.first,
       let context = contexts.first, let url = cluster.cluster.server.string
     else { return text }

@@ -61,11 +61,13 @@ import Testing
     let reference = ObjectReference(kind: .host, name: "h1", uid: "h")
     let version = KubernetesVersion(major: 1, minor: 31, patch: 4)
     let member = TaskContext.Member(nodeName: "h1", address: "192.0.2.1", podCIDR: "10.244.0.0/24", role: .worker)
-    let context = TaskContext(
+    var context = TaskContext(
       clusterName: "edge", clusterUID: "c", distribution: "kubeadm", version: version,
       endpoint: "api:6443", clusterPodCIDR: "10.244.0.0/16", networkLayer: "flannel", serviceCIDR: "10.96.0.0/12",
       member: member,
       others: [member], endpointAddress: "192.0.2.1")
+    context.settings = NodeSettings()
+    context.settings?.values.kubelet.config = ["maxPods": 200]
     try check(context)
     func spec(_ cause: DurableTask.Cause) -> DurableTask.Spec {
       var spec = DurableTask.Spec(

@@ -129,19 +129,21 @@ extension KubeadmPlan {
     rm -f "$config.before"
     """#)
 
-  /// The log `2.log` of a new pod means that the server has exited twice.
+  /// The logs of a new pod are numbered by restart: the server is given up when it has exited twice.
   private static let restartAPIServer = Rollback.script(
     #"""
     manifest=$1; shift
     api=$*
-    logs() { find /var/log/pods/kube-system_kube-apiserver-* -name "$1" -newer "$manifest" 2>/dev/null; }
+    logs() {
+      find /var/log/pods -maxdepth 1 -name 'kube-system_kube-apiserver-*' -newer "$manifest" -exec find {} -name '*.log' \;
+    }
     start() {
-      for try in $(seq 150); do
+      end=$(($(date +%s) + 300)) try=0
+      while [ "$(date +%s)" -lt $end ]; do
+        try=$((try + 1))
         pid=$(pgrep -nx kube-apiserver) && age=$(ps -o etimes= -p "$pid") || pid=
         if [ -z "$pid" ]; then
-          for log in $(logs 2.log); do
-            if [ "${log%/*}/0.log" -nt "$manifest" ] || [ "${log%/*}/1.log" -nt "$manifest" ]; then return 1; fi
-          done
+          if logs | grep -qv '/[01]\.log$'; then return 1; fi
         elif [ $(($(date +%s) - age)) -ge "$(stat -c %Y "$manifest")" ]; then
           if $api get --raw /readyz >/dev/null 2>&1; then return 0; fi
         elif [ "$try" = 30 ]; then
@@ -153,7 +155,7 @@ extension KubeadmPlan {
       return 1
     }
     reason() {
-      logs '*.log' | xargs -r grep -hE 'Error: |command failed' | cut -d ' ' -f 4- | grep . || echo "it was not ready in time"
+      logs | xargs -r grep -hE 'Error: |command failed' | cut -d ' ' -f 4- | grep . || echo "it was not ready in time"
     }
     """#)
 }

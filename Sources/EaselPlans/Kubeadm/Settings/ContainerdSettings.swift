@@ -18,7 +18,9 @@ extension KubeadmPlan {
       PlanStep(
         "install-containerd-config", "Install it as \(Paths.containerdConfig)",
         .run(
-          Self.installConfiguration.command([Paths.containerdConfig, Paths.containerdBase, Paths.containerdLogins])),
+          Self.installConfiguration.command([
+            Paths.containerdConfig, Paths.containerdBase, Paths.containerdLogins, Paths.containerdStamp,
+          ])),
         check: Script(#"cat "$2" "$3" 2>/dev/null | cmp -s "$1" -"#).check([
           Paths.containerdConfig, Paths.containerdBase, Paths.containerdLogins,
         ])),
@@ -150,8 +152,10 @@ extension KubeadmPlan {
 
   // MARK: - Scripts
 
+  /// It empties the stamp: containerd may have been started with a hand edit that is now replaced.
   static let installConfiguration = Script(
     #"""
+    if [ -e "$4" ]; then : >"$4"; fi
     mkdir -p "${1%/*}" && rm -f "$1.new" || exit 1
     if [ -e "$3" ]; then umask 077; cat "$2" "$3" >"$1.new"; else umask 022; cat "$2" >"$1.new"; fi &&
       sync "$1.new" && mv -f "$1.new" "$1"
@@ -182,7 +186,7 @@ extension KubeadmPlan {
     containerdStamp + health + """
       start() {
         if stamp | cmp -s \(Paths.containerdStamp) - && is_healthy; then return 0; fi
-        rm -f \(Paths.containerdStamp)
+        : >\(Paths.containerdStamp)
         systemctl daemon-reload && systemctl restart containerd.service || return 1
         for try in $(seq 10); do
           if is_healthy; then write_stamp \(Paths.containerdStamp); return; fi

@@ -102,8 +102,7 @@ extension DecisionState {
   }
 
   fileprivate func settingsTasks(of machine: Machine) -> [DurableTask] {
-    (Stage.settingsTasks.map(\.task.verb) + [.join]).flatMap { attempts(item: machine.name, stage: $0.rawValue) }
-      .filter { $0.spec.verb != .join || $0.spec.context?.settings != nil }
+    Stage.settingsTasks.flatMap { attempts(item: machine.name, stage: $0.task.verb.rawValue) }
   }
 
   fileprivate func wasGivenOtherSettings(_ machine: Machine) -> Bool {
