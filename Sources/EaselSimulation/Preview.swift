@@ -96,6 +96,7 @@ package enum Preview {
     plan.permanent = takeOver + plan.permanent
     let after = try copy.snapshot()
     (plan.layers, plan.nodes) = layers(operation, plan, from: site, to: after)
+    plan.settings = settings(operation, in: after)
     plan.machineChanges = machineChanges(operation, from: site, to: after)
     let warnings = plan.hosts.compactMap { site.hosts.first(named: $0) }.filter { $0.status.cluster == nil }
       .compactMap { $0.duplicateMachineID(among: site.hosts) }
@@ -219,7 +220,8 @@ package enum Preview {
           secrets: task.spec.secrets.map { String($0.split(separator: "/").last ?? "") },
           startsAfterSeconds: Int(task.metadata.createdAt.seconds(since: operation.spec.requestedAt)),
           lastsSeconds: Int(ended.seconds(since: task.metadata.createdAt)),
-          inside: plan?.titles ?? [], text: tellsPlans ? plan?.text : nil))
+          inside: plan?.titles ?? [], text: tellsPlans ? plan?.text : nil,
+          overwrites: (plan?.overwrittenFiles).flatMap { $0.isEmpty ? nil : $0 }))
     }
     let ended = operation.status.phase == .succeeded && obstacles.isEmpty
     // The copy's clock runs on while an operation is blocked.

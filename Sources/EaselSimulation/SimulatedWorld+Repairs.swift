@@ -63,7 +63,7 @@ extension SimulatedWorld {
     case .connect: edit(host: uid) { $0.defects.remove(.routesMissing) }
     case .freeDisk: edit(host: uid) { $0.diskFull = false }
     case .disarmEtcd: cluster { $0.alarm = nil }
-    case .restartDNS: cluster { $0.dnsProblem = nil }
+    case .repairDNS: cluster { $0.dnsProblem = nil }
     default: break
     }
     return outcome

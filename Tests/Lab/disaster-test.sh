@@ -57,8 +57,10 @@ has_quota() { on "$1" pgrep -f -- "'--quota-backend-byte[s]'" && etcd_on "$1" en
 image_missing() {
   local image=registry.k8s.io/e2e-test-images/busybox:1.29-4
   kubectl run waiting --image "$image" --overrides '{"spec":{"tolerations":[{"operator":"Exists"}]}}' -- sleep 3600 &&
-    diagnosed ImagePull busybox || return 1
-  kubectl delete pod waiting --grace-period 1 && healthy
+    diagnosed ImagePull busybox && advised content pull --image "$image" || return 1
+  internet_on && easel content pull --image "$image" && internet_off &&
+    easel get cluster "$CLUSTER" -o json | jq ".spec.settings.images = [\"$image\"]" | easel apply -f - --yes --wait &&
+    kubectl wait pod waiting --for condition=Ready --timeout 5m && kubectl delete pod waiting --grace-period 1 && healthy
 }
 
 # --- machines ------------------------------------------------------------------------------------------------------------

@@ -71,6 +71,7 @@ func input(for verb: TaskVerb, role: Machine.Role = .controlPlane, about subject
       files: ["etcd.db", "pki.tar"].map { .init(name: $0, sha256: String(repeating: "ab", count: 32), size: 4096) })
   case .rejoinEtcd: RejoinInput(etcd: etcdInput(usesOwnData: true), peerAddress: "192.0.2.2", staleMembers: ["one"])
   case .reconcileObjects: ReconcileInput(joinedNodes: ["one", "two"], retiredNodes: ["four"], isFromBackup: true)
+  case _ where settingsVerbs.contains(verb): SettingsInput(parts: NodeSettings.Part.allCases, isFirst: true)
   default: NoInput()
   }
 }

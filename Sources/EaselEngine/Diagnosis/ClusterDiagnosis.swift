@@ -205,7 +205,7 @@ struct ClusterDiagnosis {
       remedies: [
         Remedy(
           "easel content pull --image \(pull.image.shellWord)",
-          "if the name is right: brings the image into the site's content")
+          "if the name is right: fetches it; then list it in spec.settings.images, and the nodes get it with: easel apply -f FILE")
       ])
   }
 

@@ -25,7 +25,7 @@ extension Workflow {
       discardData,
       .rejoinEtcd,
       fix(.routes, "apply-routes", "Apply the routes", "applying the routes", .connect),
-      restartDNS,
+      repairDNS,
       .waitReady,
     ])
 
@@ -53,7 +53,7 @@ extension Workflow {
         })
     ])
 
-  private static let restartDNS = WorkflowStep(
+  private static let repairDNS = WorkflowStep(
     "restart-dns", "Restart CoreDNS", items: { $0.repair?[.restartDNS].map { Item(name: $0) } ?? [] },
     expected: { $0.repair?[.restartDNS].isEmpty == false },
     [
@@ -61,7 +61,7 @@ extension Workflow {
         name: "restart-dns", title: "restarting CoreDNS", skip: .stage("pods still cannot resolve names"),
         isDone: { state, item in state.succeeded(item: item.name, stage: "restart-dns") },
         act: { state, _ in
-          state.speaker().map { state.request(.restartDNS, on: $0) }
+          state.speaker().map { state.request(.repairDNS, on: $0) }
             ?? .blocked(Block("NoControlPlane", "no control-plane machine is available"))
         })
     ])

@@ -78,6 +78,8 @@ package struct Machine: Resource {
     package var hasStaleEtcd: Bool?
     /// True while its host is still configured for an earlier address.
     package var hasStaleAddress: Bool?
+    /// The digests of the settings that its host was last given (`NodeSettings.digests`); nil for the defaults.
+    package var settings: [String: String]?
 
     package init() { self.init(phase: .pending) }
 

@@ -15,6 +15,7 @@ enum ProbeOutput {
           report.probe.runtime = plain(words[2])
         }
       case "log" where words.count > 2 && (report.probe.logs?.count ?? 0) < 4:
+        guard !isRoutine(line[words[2].startIndex...]) else { continue }
         var logs = report.probe.logs ?? [:]
         logs[plain(words[1])] = gist(of: line[words[2].startIndex...])
         report.probe.logs = logs
@@ -63,6 +64,12 @@ enum ProbeOutput {
       name = "kubelet-client"
     }
     return ClusterObservation.Certificate(node: node, name: name, expiresAt: validity.notAfter)
+  }
+
+  /// The last line of a process that was killed does not say why: etcd's and klog's levels below error.
+  private static func isRoutine(_ line: Substring) -> Bool {
+    ["info", "warn"].contains { line.hasPrefix("{\"level\":\"\($0)\"") }
+      || (line.first == "I" || line.first == "W") && line.dropFirst().prefix(4).allSatisfy(\.isNumber)
   }
 
   /// The message and the error of one of etcd's JSON lines; other lines as they are.

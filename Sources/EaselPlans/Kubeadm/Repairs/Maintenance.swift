@@ -38,7 +38,7 @@ extension KubeadmPlan {
     ]
   }
 
-  func restartDNS() -> [PlanStep] {
+  func repairDNS() -> [PlanStep] {
     let kubectl = kubectl(["-n", "kube-system"], timeoutSeconds: 150)
     return [
       PlanStep(

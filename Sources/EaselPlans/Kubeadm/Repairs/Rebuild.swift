@@ -21,14 +21,13 @@ extension KubeadmPlan {
   /// On a prepared host. kubeadm init keeps the authorities and the data that it finds.
   func initializeFromSnapshot(_ input: EtcdInput) throws -> [PlanStep] {
     var steps = try initialize()
-    guard let index = steps.firstIndex(where: { $0.name == "init" }), case .run(var command) = steps[index].action
+    guard let index = steps.firstIndex(where: { $0.name == "init" })
     else {
       throw PlanDefect(step: "init", "it is missing")
     }
     // The data contains the objects by which a complete init is otherwise recognised.
     let isComplete = StepCheck.exists(Paths.complete)
-    command.arguments.append("--ignore-preflight-errors=DirAvailable--var-lib-etcd")
-    (steps[index].action, steps[index].check) = (.run(command), isComplete)
+    steps[index].check = isComplete
     if let clear = steps.firstIndex(where: { $0.name == "clear-half-made" }) { steps[clear].check = isComplete }
     let authorities =
       ["ca", "front-proxy-ca", "etcd/ca"].flatMap { ["pki/\($0).crt", "pki/\($0).key"] } + ["pki/sa.key", "pki/sa.pub"]
@@ -116,7 +115,7 @@ extension KubeadmPlan {
 
   /// `$3` names the members that are replaced. etcd refuses a change for five seconds after a member has connected.
   static let addLearner = Script(
-    #"""
+    HandEdits.editFunction + #"""
     name=$1; peer=$2; stale=" $3 "; shift 3
     retry() { for try in $(seq 60); do "$@" && return; sleep 1; done; exit 1; }
     list=$("$@" member list) || exit 1
@@ -128,8 +127,8 @@ extension KubeadmPlan {
     retry add "$@"
     list=$("$@" member list) || exit 1
     cluster=$(echo "$list" | awk -F', ' -v name="$name" -v peer="$peer" '{print ($4 == peer ? name : $3) "=" $4}' | paste -sd ,)
-    sed -i -e '/^ *- --initial-cluster-state=/d' \
-      -e "s|^\( *- \)--initial-cluster=.*|\1--initial-cluster=$cluster\n\1--initial-cluster-state=existing|" \#(Paths.manifests)/etcd.yaml
+    edit \#(Paths.manifests)/etcd.yaml -e '/^ *- --initial-cluster-state=/d' \
+      -e "s|^\( *- \)--initial-cluster=.*|\1--initial-cluster=$cluster\n\1--initial-cluster-state=existing|"
     """#)
 
   private static let promoteLearner = Script(
