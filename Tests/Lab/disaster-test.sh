@@ -16,17 +16,12 @@ on() {
 }
 is_whole() { members_are "$1" "$2" "$FIRST" && data_is_kept && healthy; }
 
-created() {
-  easel site init --name lab && add_hosts && easel content pull "$FIRST" && internet_off &&
-    easel create cluster "$CLUSTER" --control-plane 3 --version "$FIRST" --yes --wait || return 1
-  members_are 3 0 "$FIRST" && write_data before && healthy
-}
-
 # --- repairs in place ----------------------------------------------------------------------------------------------------
 
 kubelet_stopped() { on lab2 systemctl stop kubelet && diagnosed KubeletStopped lab2 && repaired_by repair cluster "$CLUSTER" && is_whole 3 0; }
 runtime_stopped() { on lab3 systemctl stop containerd && diagnosed RuntimeStopped lab3 && repaired_by repair cluster "$CLUSTER" && is_whole 3 0; }
 routes_lost() {
+  # shellcheck disable=SC2016 # expanded on the host
   on lab1 'systemctl stop easel-routes; ip route show | grep -E "^10\.244\..* via " | while read -r route; do ip route del $route; done' &&
     diagnosed RoutesMissing lab1 && condition_is PodRoutes False && repaired_by repair cluster "$CLUSTER" &&
     equal "the number of pod routes" "$(on lab1 'ip route show | grep -cE "^10\.244\..* via "')" 2 && is_whole 3 0
@@ -71,7 +66,7 @@ member_damaged() {
     on lab1 'dd if=/dev/zero of=/var/lib/etcd/member/snap/db bs=4k count=4 conv=notrunc status=none && systemctl start kubelet' || return 1
   diagnosed MemberDamaged lab1 && condition_is APIServing True && condition_is EtcdQuorum True || return 1
   easel kubeconfig "$CLUSTER" >"$WORK/current" && in_lab "$KUBECTL" --kubeconfig "$WORK/current" get configmap before || return 1
-  bundle_has_no_secrets && repaired_by replace machine "$(machine_on lab1)" && is_whole 3 0
+  bundle_has_no_secrets && advised replace machine "$(machine_on lab1)" && easel "$@" --yes --wait && is_whole 3 0
 }
 bundle_has_no_secrets() {
   easel diagnose "$CLUSTER" --bundle "$WORK/bundle.tar.gz" >/dev/null && tar -xOzf "$WORK/bundle.tar.gz" >"$WORK/bundle.txt" &&
@@ -119,7 +114,6 @@ site_moved() {
 
 # --- backups -------------------------------------------------------------------------------------------------------------
 
-newest_backup() { easel get backups -o json | jq -r '.items | max_by(.spec.takenAt) | .metadata.name'; }
 exported() {
   easel backup cluster "$CLUSTER" --wait && easel backup export "$(newest_backup)" --to "$WORK/export" || return 1
   "$(find "$WORK/site/content/bin" -name 'etcdutl*')" snapshot restore "$WORK/export/etcd.db" --data-dir "$WORK/export/data" 2>/dev/null &&
@@ -179,7 +173,7 @@ if (($# > 0)); then
 fi
 
 begin_scenario
-phase "three control planes created" created
+phase "three control planes created" three_planes_created
 phase "kubelet stopped" kubelet_stopped
 phase "containerd stopped" runtime_stopped
 phase "pod routes lost" routes_lost
@@ -187,7 +181,8 @@ phase "DNS down" dns_down
 phase "disk full" disk_full
 phase "etcd full" etcd_full
 phase "image missing" image_missing
-phase "member damaged, replaced" member_damaged
+phase "member damaged, its data replaced" member_damaged repair cluster "$CLUSTER"
+phase "member damaged, its machine replaced" member_damaged replace machine "$CLUSTER-cp-1"
 phase "live machine replaced, 3 -> 4 -> 3" live_replaced
 phase "host dead, replaced, fenced" host_dead
 phase "one member has another address" member_moved

@@ -11,7 +11,8 @@ data_is_kept() { eventually 60 "the data from before" has_data before && write_d
 etcd_on() {
   local host=$1
   shift
-  on "$host" etcdctl --endpoints=https://127.0.0.1:2379 --cacert=/etc/kubernetes/pki/etcd/ca.crt \
+  # shellcheck disable=SC2016 # expanded on the host, whose /usr can be read-only
+  on "$host" 'PATH=$PATH:/opt/easel/local/bin' etcdctl --endpoints=https://127.0.0.1:2379 --cacert=/etc/kubernetes/pki/etcd/ca.crt \
     --cert=/etc/kubernetes/pki/etcd/healthcheck-client.crt --key=/etc/kubernetes/pki/etcd/healthcheck-client.key "$@"
 }
 revision_on() { etcd_on "$1" endpoint status -w json | jq '.[0].Status.header.revision'; }
@@ -71,8 +72,16 @@ returned() {
   done
 }
 fenced_by_an_engine() { is_fenced "$1" || { easel engine --until-idle; false; }; }
+# shellcheck disable=SC2016 # expanded on the host
 old_data_is_kept() { on "$1" 'test -s "$(ls /var/lib/etcd/saved-*/member/snap/db | tail -n 1)"' || fail "$1 has not kept its old data"; }
 revision_is_bumped() { (($(revision_on "$1") >= $2 + 1000000000)) || fail "the revision of $1 was not raised from $2"; }
+
+three_planes_created() {
+  easel site init --name lab && add_hosts && easel content pull "$FIRST" && internet_off &&
+    easel create cluster "$CLUSTER" --control-plane 3 --version "$FIRST" --yes --wait || return 1
+  members_are 3 0 "$FIRST" && write_data before && healthy
+}
+newest_backup() { easel get backups -o json | jq -r '.items | max_by(.spec.takenAt) | .metadata.name'; }
 
 # --- disasters that CI causes too ----------------------------------------------------------------------------------------
 

@@ -6,6 +6,8 @@ set -uo pipefail
 . "$(dirname "${BASH_SOURCE[0]}")/scenario.sh"
 # shellcheck source=settings.sh
 . "$here/settings.sh"
+# shellcheck source=disasters.sh
+. "$here/disasters.sh"
 
 # --- phases --------------------------------------------------------------------------------------------------------------
 
@@ -75,10 +77,8 @@ scaled() {
   members_are 3 1 "$FIRST"
 }
 backup_taken() {
-  local count
-  count=$(easel get backups -o name | wc -l)
-  easel backup cluster "$CLUSTER" --from "$(host_field lab3 .status.machine)" --wait &&
-    equal "the number of backups" "$(easel get backups -o name | wc -l)" $((count + 1)) && on lab3 'test -s /var/lib/easel-backup/*/etcd.db'
+  write_data before && easel backup cluster "$CLUSTER" --from "$(machine_on lab3)" --wait &&
+    on lab3 test -s "/var/lib/easel-backup/$(newest_backup)/etcd.db"
 }
 image_is() { grep -q "kube-apiserver:$2" "$(host_root "$1")/etc/kubernetes/manifests/kube-apiserver.yaml"; }
 any_image_is() { local host; for host in $(control_plane_hosts); do image_is "$host" "$1" && return; done; return 1; }
@@ -329,6 +329,8 @@ phase "adopted by another site and taken back" adopted_and_taken_back
 phase "worker rebooted, its kubelet's log followed" rebooted_worker
 phase "worker shut down and powered on" shut_down_worker
 phase "worker removed and added back" worker_removed_and_back
+phase "backup restored under kill" restored "$SECOND" 3 1
+phase "quorum lost, recovered under kill" recovered "$SECOND" 1
 phase "cluster deleted, hosts clean" deleted
 phase "hosts used again: a stack, content downloaded" stack_created
 phase "stack upgraded while its agent is killed" stack_upgraded

@@ -1,7 +1,7 @@
 # The lab: four real hosts on this machine (see Tests/Lab/README.md). Included by the top-level Makefile.
 LAB_DIR := $(patsubst %/,%,$(dir $(lastword $(MAKEFILE_LIST))))
 
-.PHONY: lab lab-down lab-status lab-build lab-selftest lab-test disaster-test upgrade-test lab-bench package-test kube-test account-test kube-bench
+.PHONY: lab lab-down lab-status lab-build lab-selftest lab-test disaster-test upgrade-test lab-bench recovery-bench package-test kube-test account-test kube-bench
 
 lab: ## Start the lab: four hosts with systemd, sshd and containerd
 	@$(LAB_DIR)/lab.sh up
@@ -43,6 +43,10 @@ kube-bench: build ## Measure the cluster agent, moves and many clusters in contr
 lab-bench: bench-packages build ## Create clusters and copy content, by Easel and by hand on fresh hosts, and print the times (LAB_RUNS=3)
 	@$(RELEASE) --product easel-bench
 	@$(LAB_DIR)/lab-bench.sh $(SCRATCH)/release/easel-bench
+	@$(MAKE) recovery-bench
+
+recovery-bench: test-packages build ## Time the diagnosis and replacement of a dead host, and a restore, beside a join and a restore by hand
+	@$(LAB_DIR)/recovery-bench.sh
 
 upgrade-test: build ## Continue, with this build, a site that released builds have set up on the lab's hosts
 	@$(LAB_DIR)/upgrade-test.sh

@@ -1,4 +1,5 @@
 import FoundationEssentials
+import Glibc
 
 /// Removes secrets from text that leaves the site: the values that the site knows, and what has the form of one.
 package struct SecretFilter {
@@ -13,12 +14,14 @@ package struct SecretFilter {
 
   /// Each with a cheap test that spares most lines the expression. The first group stays.
   private let patterns: [(hints: [[UInt8]], expression: Regex<(Substring, Substring)>)] = [
-    (["://"], #/(://)[^/\s]+(?=@)/#),
+    (["@"], #/(://)[^/\s]+(?=@)/#),
     (["eyj"], #/()eyJ[\w-]{8,}\.[\w-]+\.[\w-]*/#),
-    (["token"], #/(^|[^a-z0-9.-])[a-z0-9]{6}\.[a-z0-9]{16}(?![a-z0-9])/#),
+    (["token ", "token=", "token:", "token\""], #/(^|[^a-z0-9.-])[a-z0-9]{6}\.[a-z0-9]{16}(?![a-z0-9])/#),
     (["bearer ", "basic "], #/(?i)(authorization\W{1,4}(?:bearer|basic) )[^\s"']+/#),
     (
-      ["passw", "token", "secret", "key"],
+      ["password", "passwd", "token", "secret", "key", "key-data"].flatMap { name in
+        ["=", ":", "\"", "'", "\\"].map { name + $0 }
+      },
       #/(?i)((?:passw(?:or)?d|token|secret|(?:api|access|private|secret|certificate)[_-]?key|key-data)\\?["']?(?:=|: ?)\\?["']?)[^\s"'\\,\[{]{4,}/#
     ),
   ].map { hints, expression in (hints.map { Array($0.utf8) }, expression) }
@@ -52,7 +55,16 @@ package struct SecretFilter {
   }
 
   private static func contains(_ bytes: [UInt8], _ part: [UInt8]) -> Bool {
-    guard let first = part.first, bytes.count >= part.count else { return false }
-    return (0...bytes.count - part.count).contains { bytes[$0] == first && bytes[$0...].starts(with: part) }
+    bytes.withUnsafeBytes { buffer in
+      guard let base = buffer.baseAddress, let first = part.first else { return false }
+      var start = 0
+      while start + part.count <= buffer.count,
+        let found = memchr(base + start, Int32(first), buffer.count - part.count - start + 1)
+      {
+        if memcmp(found, part, part.count) == 0 { return true }
+        start = UnsafeRawPointer(found) - base + 1
+      }
+      return false
+    }
   }
 }

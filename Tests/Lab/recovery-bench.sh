@@ -1,0 +1,80 @@
+#!/bin/bash
+# recovery-bench.sh: how long it takes, with three control planes on the lab's hosts, until the console names a dead host, until that
+# is replaced, and until a backup is restored. LAB_RUNS=3.
+set -uo pipefail
+# shellcheck source=scenario.sh
+. "$(dirname "${BASH_SOURCE[0]}")/scenario.sh"
+# shellcheck source=disasters.sh
+. "$here/disasters.sh"
+
+# timed NAME COMMAND...: appends the seconds to the file NAME.
+timed() {
+  local name=$1 started=$EPOCHREALTIME
+  shift
+  "$@" >"$WORK/output" 2>&1 || { tail -n 30 "$WORK/output"; return 1; }
+  awk -v a="$started" -v b="$EPOCHREALTIME" 'BEGIN { printf "%.1f\n", b - a }' | tee -a "$WORK/$name.seconds"
+}
+median_of() { sort -n "$WORK/$1.seconds" | awk '{ v[NR] = $1 } END { print NR % 2 ? v[(NR + 1) / 2] : (v[NR / 2] + v[NR / 2 + 1]) / 2 }'; }
+compare() { awk -v title="$1" -v a="$(median_of "$2")" -v peer="$3" -v b="$(median_of "$4")" -v goal="$5" \
+  'BEGIN { printf "  %s: %.1f s; %s: %.1f s; ratio %.2f, goal %s\n", title, a, peer, b, a / b, goal }'; }
+
+console() { in_lab tmux -S "$WORK/tmux" "$@"; }
+screen_shows() { console capture-pane -p | grep -qF "$1"; }
+cause_shown() { power_cut "$1" && eventually 120 "the cause on the screen" screen_shows "$1 does not respond"; }
+
+replacement() {
+  local dead
+  dead=$(plane 1)
+  console new-session -d -x 80 -y 24 "$EASEL --state $WORK/site" && eventually 120 "the overview" screen_shows "Nothing needs your attention" &&
+    timed cause cause_shown "$dead" && console capture-pane -p && timed replace easel replace machine "$(machine_on "$dead")" --yes --wait &&
+    returned "$dead" && easel remove machine "$(machine_on "$(plane 1)")" --yes --wait >/dev/null &&
+    timed join easel scale cluster "$CLUSTER" --control-plane 3 --yes --wait && console kill-server
+}
+
+stop_by_hand() {
+  on "$1" systemctl stop kubelet && for pod in kube-apiserver kube-controller-manager kube-scheduler etcd; do kill_container "$1" "$pod"; done
+}
+api_is_ready() { on "$1" kubectl --kubeconfig /etc/kubernetes/admin.conf --server "https://$(lab_address "$1"):6443" --request-timeout 5s get --raw /readyz; }
+all_nodes_are_ready() { [[ $(ready_nodes) == 3 ]]; }
+# The commands of Easel's plan: one member starts from the snapshot, and the others join it as learners.
+restore_by_hand() {
+  local hosts host pids=() url cluster id
+  mapfile -t hosts < <(member_hosts control-plane)
+  url=https://$(lab_address "${hosts[0]}"):2380 cluster=${hosts[0]}=$url
+  rm -rf "$WORK/export" && easel backup export "$(newest_backup)" --to "$WORK/export" &&
+    on "${hosts[0]}" 'cat >/root/etcdutl && chmod +x /root/etcdutl' <"$(find "$WORK/site/content/bin" -name 'etcdutl*')" &&
+    on "${hosts[0]}" "cat >/root/etcd.db && rm -rf /root/data && /root/etcdutl snapshot restore /root/etcd.db --data-dir /root/data --name ${hosts[0]} \
+      --initial-cluster $cluster --initial-advertise-peer-urls $url --initial-cluster-token $RANDOM --mark-compacted --bump-revision 2000000000" \
+      <"$WORK/export/etcd.db" || return 1
+  for host in "${hosts[@]}"; do stop_by_hand "$host" && on "$host" "mv /var/lib/etcd/member /var/lib/etcd/old-$RANDOM" & pids+=($!); done
+  wait "${pids[@]}"
+  on "${hosts[0]}" 'cp -a /root/data/member /var/lib/etcd/ && systemctl start kubelet' && eventually 300 "the first API server" api_is_ready "${hosts[0]}" || return 1
+  for host in "${hosts[@]:1}"; do
+    url=https://$(lab_address "$host"):2380 cluster+=,$host=$url
+    eventually 60 "the learner $host" etcd_on "${hosts[0]}" member add "$host" --learner --peer-urls "$url" &&
+      id=$(etcd_on "${hosts[0]}" member list | awk -F', ' -v url="$url" '$4 == url { print $1 }') &&
+      on "$host" "sed -i -e '/--initial-cluster-state=/d' \
+        -e 's|^\( *- \)--initial-cluster=.*|\1--initial-cluster=$cluster\n\1--initial-cluster-state=existing|' /etc/kubernetes/manifests/etcd.yaml &&
+        systemctl start kubelet" && eventually 300 "the promotion of $host" etcd_on "${hosts[0]}" member promote "$id" &&
+      eventually 300 "the API server of $host" api_is_ready "$host" || return 1
+  done
+  eventually 300 "three Ready nodes" all_nodes_are_ready
+}
+restoration() {
+  easel backup cluster "$CLUSTER" --wait >/dev/null && timed restore easel restore cluster "$CLUSTER" --yes --wait && healthy &&
+    timed hand restore_by_hand && healthy
+}
+
+begin_scenario "$@"
+[[ $# -gt 0 ]] || phase "three control planes created" three_planes_created
+for ((run = 1; run <= ${LAB_RUNS:-3}; run++)); do
+  phase "replacement $run" replacement
+  phase "restore $run" restoration
+done
+console kill-server 2>/dev/null
+end_scenario || exit
+echo
+echo "Lab: three control planes, $FIRST (median of ${LAB_RUNS:-3} runs)"
+echo "  from a power cut to its cause on the screen: $(median_of cause) s, goal 30"
+compare "replace a dead control plane" replace "join one" join 1.5
+compare "restore" restore "the same commands by hand" hand 1.2
