@@ -1,5 +1,6 @@
 import EaselEngine
 import EaselModel
+import EaselPlans
 import EaselRuntime
 import EaselStore
 

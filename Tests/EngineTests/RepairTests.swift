@@ -28,7 +28,7 @@ import Testing
 
   @Test func `a live control plane leaves after its successor has joined`() throws {
     let scene = try Scene.running(3, free: 2)
-    let tasks = try scene.tasks(of: scene.repair(replace("edge-cp-1", with: "h5"))).map { $0.prefix { $0 != " " } }
+    let tasks = try scene.tasks(of: scene.repair(replace("edge-cp-1", with: "h5"))).map { String($0.prefix { $0 != " " }) }
     #expect(
       tasks.filter(["join", "drain", "remove-etcd-member", "reset"].contains) == [
         "join", "drain", "remove-etcd-member", "reset",

@@ -12,8 +12,6 @@ extension Scene {
     return scene
   }
 
-  func uid(_ name: String) throws -> UID { try host(name).uid }
-
   func kill(_ names: String...) throws {
     for name in names { site.world.kill(try uid(name)) }
     try site.settle(seconds: 60)
@@ -40,7 +38,8 @@ extension Scene {
   /// Runs an intent, with a new engine after every few steps, and expects a healthy cluster.
   @discardableResult
   func repair(_ intent: Intent?, sourceLocation: SourceLocation = #_sourceLocation) throws -> Operation {
-    let name = try #require(try site.submit(#require(intent)).operation?.name, sourceLocation: sourceLocation)
+    let intent = try #require(intent, sourceLocation: sourceLocation)
+    let name = try #require(try site.submit(intent).operation?.name, sourceLocation: sourceLocation)
     var steps = 0
     _ = try runUntil {
       steps += 1

@@ -15,7 +15,6 @@ extension Story {
       try scene.site.settle(seconds: 30)
       _ = try scene.control { .abort(operation: $0.name) }
       try scene.run(.removeMachine(cluster: "edge", machine: "edge-cp-3"))
-      _ = try scene.control { .skip(operation: $0.name, step: "reset-host", item: "edge-cp-3") }
       try scene.run(scene.change { $0.controlPlane.replicas = 3 })
     },
     Story("a worker cannot be reached in an upgrade and is left out") { scene in

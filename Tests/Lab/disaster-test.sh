@@ -116,7 +116,8 @@ site_moved() {
 
 exported() {
   easel backup cluster "$CLUSTER" --wait && easel backup export "$(newest_backup)" --to "$WORK/export" || return 1
-  "$(find "$WORK/site/content/bin" -name 'etcdutl*')" snapshot restore "$WORK/export/etcd.db" --data-dir "$WORK/export/data" 2>/dev/null &&
+  install "$(find "$WORK/site/content/bin" -name 'etcdutl*')" "$WORK/export/etcdutl" &&
+    "$WORK/export/etcdutl" snapshot restore "$WORK/export/etcd.db" --data-dir "$WORK/export/data" 2>/dev/null &&
     tar -xOf "$WORK/export/pki.tar" pki/ca.crt | cmp - "$(host_root "$(plane 1)")/etc/kubernetes/pki/ca.crt" && rm -r "$WORK/export"
 }
 damaged_backup_refused() {
@@ -131,6 +132,16 @@ all_hosts_lost() {
   mapfile -t hosts < <(member_hosts control-plane)
   easel backup cluster "$CLUSTER" --wait && power_cut "${hosts[@]}" && diagnosed HostDown && condition_is EtcdQuorum Unknown &&
     advised restore cluster "$CLUSTER" && under_kills restore cluster "$CLUSTER" && returned "${hosts[@]}" && is_whole 1 0
+}
+# As f52f45e has left a site: its backups record neither UID nor version, and its content has no etcdutl. The backup is from before
+# the members changed.
+older_backup_restored() {
+  local index=$WORK/site/content/content.json
+  kill_easel engine
+  sqlite3 "$WORK/site/state.db" "update objects set body = json_remove(body, '\$.spec.clusterUID', '\$.spec.kubernetesVersion') where kind = 'Backup'" &&
+    cp "$index" "$WORK/content.json" && jq '(.items[] | select(.name == "etcdutl") | .name) = "unused"' "$WORK/content.json" >"$index" &&
+    easel restore cluster "$CLUSTER" --from "$(newest_backup)" --yes --wait && cp "$WORK/content.json" "$index" &&
+    equal "the number of nodes" "$(kubectl get nodes -o name | wc -l)" 2 && is_whole 1 1
 }
 scaled() { easel scale cluster "$CLUSTER" --control-plane "$1" --workers "$2" --yes --wait && is_whole "$1" "$2"; }
 
@@ -191,6 +202,7 @@ phase "backup exported, read by etcdutl" exported
 phase "damaged backup refused" damaged_backup_refused
 phase "all hosts lost, restored on another" all_hosts_lost
 phase "a worker added" scaled 1 1
+phase "a backup in the form of f52f45e restored" older_backup_restored
 phase "certificates expired, 1 + 1" certificates_expired 1 1
 phase "scaled to 3 + 1" scaled 3 1
 phase "certificates expired, 3 + 1" certificates_expired 3 1

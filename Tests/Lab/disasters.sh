@@ -1,5 +1,5 @@
 # disasters.sh: causes failures on the lab's hosts, and checks status, diagnosis, repair and data; sourced after scenario.sh.
-# shellcheck shell=bash
+# shellcheck shell=bash disable=SC2154 # scenario.sh sets the variables
 
 # --- tools ---------------------------------------------------------------------------------------------------------------
 
