@@ -166,6 +166,7 @@ virtual_ip_as_endpoint() {
     equal "the virtual IP on lab1" "$(on lab1 ip -o -4 address show to "$VIRTUAL_IP/32")" ""
 }
 
+# shellcheck disable=SC2119 # it needs no options
 begin_scenario
 trap end_services EXIT
 
