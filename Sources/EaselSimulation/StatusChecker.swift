@@ -34,7 +34,8 @@ struct StatusChecker: Sendable {
     if !world.hosts.values.contains(where: \.partitioned) || !world.servesAPI(truth) {
       compare("APIServing", with: world.servesAPI(truth))
     }
-    let staying = Set(site.machines.filter { $0.status.phase != .deleting }.map(\.spec.nodeName))
+    let staying = Set(
+      site.machines.filter { $0.status.phase != .deleting && $0.status.joinedAt != nil }.map(\.spec.nodeName))
     for member in observed.etcd where member.healthy && staying.contains(member.name) {
       if !truth.members.contains(where: { $0.node == member.name && world.isHealthy($0, of: truth) }) {
         found.append("\(cluster.name) says that the etcd member \(member.name) is healthy")

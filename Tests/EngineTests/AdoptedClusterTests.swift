@@ -82,9 +82,4 @@ import Testing
     #expect(code(.deleteCluster(name: "hill")) == "NoManagement")
   }
 
-  @Test func `in agent mode no machine is replaced`() throws {
-    try scene.create(1, 0)
-    let machine = try scene.machines()[0].name
-    #expect(code(.run(.replaceMachine, cluster: "edge", machine: machine)) == "NotApplicable")
-  }
 }

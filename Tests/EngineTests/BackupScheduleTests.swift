@@ -33,6 +33,22 @@ import Testing
     #expect(try scene.site.snapshot().tasks.allSatisfy { $0.spec.reconciler == nil } && backups(scene).count == 2)
   }
 
+  @Test func `an upgrade to another minor version is followed by a backup, and a requested one waits for it`() throws {
+    let scene = try Scene(hosts: 1)
+    try scene.create(1, 0)
+    let name = try #require(
+      try scene.site.submit(scene.change { $0.kubernetesVersion = KubernetesVersion(major: 1, minor: 32, patch: 1) })
+        .operation
+    ).name
+    #expect(try scene.runUntil { try scene.site.snapshot().tasks.contains { $0.spec.reconciler != nil } })
+    #expect(try scene.operation(name).status.phase == .succeeded)
+    let requested = try scene.run(.run(.backupCluster, cluster: "edge"))
+    let tasks = try scene.site.snapshot().tasks
+    let end = try #require(tasks.first { $0.spec.reconciler != nil }?.status.finishedAt)
+    #expect(tasks.filter { $0.spec.operation?.uid == requested.uid }.map { $0.metadata.createdAt > end } == [true])
+    #expect(try backups(scene).compactMap(\.spec.kubernetesVersion?.minor).sorted() == [31, 32, 32])
+  }
+
   @Test func `the interval is the site's, and 0 means never`() throws {
     let scene = try Scene(hosts: 1)
     try scene.create(1, 0)

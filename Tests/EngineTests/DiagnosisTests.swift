@@ -72,7 +72,7 @@ import Testing
     scene.site.world.setClockSkew(-600, on: try scene.uid("h2"))
     scene.site.world.edit(cluster: try scene.cluster().uid) { $0.missingImage = "registry.example/web:2" }
     try scene.site.settle(seconds: 60)
-    #expect(try scene.diagnosis().findings.map(\.summary) == ["the clock of h2 is 10m0s behind", "cannot pull web:2"])
+    #expect(try scene.diagnosis().findings.map(\.summary) == ["the clock of h2 is 10m behind", "cannot pull web:2"])
     #expect(try Diagnosis(of: scene.host("h2"), in: scene.site.snapshot()).findings.first?.cause == .clockSkew)
   }
 

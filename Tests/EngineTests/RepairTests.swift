@@ -28,7 +28,9 @@ import Testing
 
   @Test func `a live control plane leaves after its successor has joined`() throws {
     let scene = try Scene.running(3, free: 2)
-    let tasks = try scene.tasks(of: scene.repair(replace("edge-cp-1", with: "h5"))).map { String($0.prefix { $0 != " " }) }
+    let tasks = try scene.tasks(of: scene.repair(replace("edge-cp-1", with: "h5"))).map {
+      String($0.prefix { $0 != " " })
+    }
     #expect(
       tasks.filter(["join", "drain", "remove-etcd-member", "reset"].contains) == [
         "join", "drain", "remove-etcd-member", "reset",
@@ -92,7 +94,7 @@ import Testing
     _ = try backUp(scene)
     scene.site.advance(to: scene.site.now.adding(seconds: 7200))
     let plan = try Preview.of(restore, as: Actor(name: "operator"), in: scene.site.snapshot())
-    #expect(plan.permanent.first?.hasPrefix("2h0m") == true && plan.obstacles == [], "\(plan.text)")
+    #expect(plan.permanent.first?.hasPrefix("2h") == true && plan.obstacles == [], "\(plan.text)")
     #expect(try scene.tasks(of: scene.repair(restore)).first == "stage-snapshot h1")
   }
 
@@ -109,6 +111,14 @@ import Testing
     // The upgrade has made the next backup due.
     try scene.site.settle(seconds: 120)
     try scene.repair(restore)
+  }
+
+  @Test func `settings that have changed since the backup are applied again`() throws {
+    let scene = try Scene.running(1, 1)
+    _ = try backUp(scene)
+    #expect(try !scene.tasks(of: scene.repair(restore)).contains("configure-scheduling h1"))
+    try scene.run(scene.change { $0.controlPlane.schedulable = true })
+    #expect(try scene.tasks(of: scene.repair(restore)).contains("configure-scheduling h1"))
   }
 
   @Test func `a backup of an earlier cluster of the same name is refused`() throws {

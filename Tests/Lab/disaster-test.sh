@@ -28,25 +28,27 @@ routes_lost() {
 }
 dns_down() {
   kubectl -n kube-system scale deployment coredns --replicas 0 && diagnosed DNSDown && condition_is DNSReady False &&
-    repaired_by repair cluster "$CLUSTER" && is_whole 3 0
+    repaired_by repair cluster "$CLUSTER" && condition_is DNSReady True && healthy
 }
 disk_full() {
-  local log=/var/log/pods/default_full/0.log.20260101-000000
-  on lab2 "cp -a /var/log /root/log && mount -t tmpfs -o size=200m tmpfs /var/log && cp -a /root/log/. /var/log && rm -r /root/log &&
+  local host log=/var/log/pods/default_full/0.log.20260101-000000
+  host=$(plane 1)
+  on "$host" "cp -a /var/log /root/log && mount -t tmpfs -o size=200m tmpfs /var/log && cp -a /root/log/. /var/log && rm -r /root/log &&
     mkdir ${log%/*} && { cat /dev/zero >$log 2>/dev/null; true; }" || return 1
-  diagnosed DiskFull lab2 && repaired_by repair cluster "$CLUSTER" && is_whole 3 0 && on lab2 umount -l /var/log
+  diagnosed DiskFull "$host" && repaired_by repair cluster "$CLUSTER" && data_is_kept && healthy && on "$host" umount -l /var/log
 }
 # The quota is a little above the database's size, and rewriting one key fills it with history.
 etcd_full() {
-  local host quota
-  quota=$(($(etcd_on lab1 endpoint status -w json | jq '.[0].Status.dbSize') + 12000000))
+  local host quota first
+  first=$(plane 1)
+  quota=$(($(etcd_on "$first" endpoint status -w json | jq '.[0].Status.dbSize') + 12000000))
   for host in $(member_hosts control-plane); do
     on "$host" "sed -i 's|^\( *- \)--data-dir=.*|&\n\1--quota-backend-bytes=$quota|' /etc/kubernetes/manifests/etcd.yaml" &&
       eventually 180 "etcd with a quota on $host" has_quota "$host" || return 1
   done
-  for _ in {1..40}; do head -c 700000 /dev/urandom | base64 | etcd_on lab1 put filler >/dev/null 2>&1 || break; done
+  for _ in {1..40}; do head -c 700000 /dev/urandom | base64 | etcd_on "$first" put filler >/dev/null 2>&1 || break; done
   diagnosed EtcdNoSpace && condition_is EtcdWritable False && condition_is EtcdQuorum True && repaired_by repair cluster "$CLUSTER" &&
-    equal "the alarms" "$(etcd_on lab1 alarm list)" "" && is_whole 3 0
+    equal "the alarms" "$(etcd_on "$first" alarm list)" "" && data_is_kept && healthy
 }
 has_quota() { on "$1" pgrep -f -- "'--quota-backend-byte[s]'" && etcd_on "$1" endpoint health; }
 image_missing() {
@@ -149,7 +151,8 @@ scaled() { easel scale cluster "$CLUSTER" --control-plane "$1" --workers "$2" --
 
 # expire FILE CA-DIRECTORY CA: signs the certificate in a PEM file again, with no validity left.
 expire() {
-  openssl x509 -in "$1" -CA "$2/$3.crt" -CAkey "$2/$3.key" -set_serial "$RANDOM" -days 0 -out "$WORK/expired.pem" 2>/dev/null &&
+  openssl x509 -x509toreq -in "$1" -key "$1" |
+    openssl x509 -req -CA "$2/$3.crt" -CAkey "$2/$3.key" -set_serial "$RANDOM" -days 0 -out "$WORK/expired.pem" 2>/dev/null &&
     sed -n '/BEGIN.*PRIVATE KEY/,/END.*PRIVATE KEY/p' "$1" >>"$WORK/expired.pem" && cat "$WORK/expired.pem" >"$1"
 }
 # kubernetes/website#42944: on all members at once, while they are switched off.

@@ -93,8 +93,8 @@ extension KubeadmDistribution {
   }
 
   /// All queries of a poll.
-  func pollPlans(context: TaskContext, inventory: Inventory? = nil) throws -> [HostPlan] {
-    try [PollPart.member, .etcd, .api(hasAgent: true, includesPods: true)].flatMap {
+  func pollPlans(context: TaskContext, hasAgent: Bool = false, inventory: Inventory? = nil) throws -> [HostPlan] {
+    try [PollPart.member, .etcd, .api(hasAgent: hasAgent, includesPods: true)].flatMap {
       try pollPlans($0, context: context, inventory: inventory)
     }
   }

@@ -73,7 +73,8 @@ import Testing
   func look() throws {
     let version = KubernetesVersion(major: 1, minor: 34, patch: 0)
     try compare(
-      KubeadmDistribution().pollPlans(context: context(version)).map(PlanPrinter.text).joined(), with: "observation.txt"
+      KubeadmDistribution().pollPlans(context: context(version), hasAgent: true).map(PlanPrinter.text).joined(),
+      with: "observation.txt"
     )
   }
 

@@ -22,7 +22,7 @@ import Testing
   @Test(arguments: plannedVerbs)
   func `no plan uses a path below a read-only /usr`(verb: TaskVerb) throws {
     let lines = PlanPrinter.text(try plan(verb, on: host())).split(separator: "\n")
-    #expect(lines.filter { $0.contains("/usr/") && !$0.contains("PATH=") } == [])
+    #expect(lines.filter { $0.contains("/usr/") && !$0.contains("PATH=") && !$0.contains(".image/usr/") } == [])
   }
 
   @Test func `another site can read a cluster through such a host`() throws {

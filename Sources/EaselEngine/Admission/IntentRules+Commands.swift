@@ -34,10 +34,12 @@ extension IntentRules {
       resolved[key] = try resolve(key, value, of: command, in: cluster, acceptsAny: workflow?.admit != nil)
     }
     var repair: Operation.Repair?
+    var writes = superseded
     if let admit = workflow?.admit {
       var request = RepairRequest(rules: self, cluster: cluster, machine: machine, arguments: resolved)
       try admit(&request)
       (cluster, resolved, repair) = (request.changedCluster, request.arguments, request.repair)
+      writes += request.writes
     }
     let word = command.path[0]
     var operation = makeOperation(
@@ -47,7 +49,7 @@ extension IntentRules {
     for (key, value) in resolved.sorted(by: { $0.key < $1.key }) { detail += " \(key) \(value.name)" }
     operation.spec.arguments = resolved.isEmpty ? nil : resolved
     operation.spec.repair = repair?.superseding(superseded)
-    return accept(operation, word, detail, writing: superseded + (cluster == known ? [] : [Record(cluster)]))
+    return accept(operation, word, detail, writing: writes + (cluster == known ? [] : [Record(cluster)]))
   }
 
   private func resolve(

@@ -83,7 +83,7 @@ struct ClusterDiagnosis {
     let ifDead =
       down.isEmpty
       ? ""
-      : "if \(down.joined(separator: ", ")) cannot be switched on or reached under a new address (easel host set): "
+      : "if \(down.joined(separator: ", ")) cannot be switched on, and has not moved (easel host set NAME --address IP): "
     let leaderless = planes.filter { $0.probe?.etcd == .noLeader }.map(\.own.host.name)
     let hasData = lost.count < planes.count || planes.contains { $0.machine.status.hasStaleEtcd == true }
     var finding = Finding(
@@ -205,7 +205,8 @@ struct ClusterDiagnosis {
       remedies: [
         Remedy(
           "easel content pull --image \(pull.image.shellWord)",
-          "if the name is right: fetches it; then list it in spec.settings.images, and the nodes get it with: easel apply -f FILE")
+          "if the name is right: fetches it; then list it in spec.settings.images, and the nodes get it with: easel apply -f FILE"
+        )
       ])
   }
 

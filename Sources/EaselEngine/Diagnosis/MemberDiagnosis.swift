@@ -69,7 +69,7 @@ struct MemberDiagnosis {
   }
 
   private var silence: Finding {
-    let ifDead = "if \(host.name) cannot be switched on or reached under a new address (easel host set): "
+    let ifDead = "if \(host.name) cannot be switched on, and has not moved (easel host set NAME --address IP): "
     let remedies =
       observed.apiHealthy ? replacements.map { Remedy($0.command, ifDead + $0.advice, intent: $0.intent) } : []
     var finding = own.silence(
@@ -111,7 +111,8 @@ struct MemberDiagnosis {
     return repairable(
       probe.runtime == nil ? .kubeletStopped : .runtimeStopped, "\(unit) does not run on \(host.name)",
       // A unit that was stopped has not failed: its last error is an old one.
-["\(unit).service is \(state)"] + (state == "inactive" ? [] : log(of: unit)) + symptoms.prefix(1), [.restartServices],
+      ["\(unit).service is \(state)"] + (state == "inactive" ? [] : log(of: unit)) + symptoms.prefix(1),
+      [.restartServices],
       "starts containerd and the kubelet")
   }
 

@@ -27,6 +27,14 @@ struct BackupSchedule {
     state.start(request, item: cluster.name, stage: "backup", attempt: 1, for: name, "backing up etcd and the keys")
   }
 
+  /// A backup is named after its second, so two must not end in the same one.
+  static func waitForPrevious(in state: DecisionState) -> Block? {
+    let earliest = (state.cluster?.status.backedUpAt ?? .zero).adding(seconds: 1)
+    if state.now < earliest { state.lookAgain(at: earliest) }
+    let isRunning = state.lastTask(of: name)?.status.state.isFinal == false
+    return isRunning || state.now < earliest ? .waiting("waiting for the previous backup") : nil
+  }
+
   private static func note(_ last: DurableTask?, in state: DecisionState) {
     let done = state.cluster?.status.backedUpAt
     if let last, let failure = last.status.failure, last.status.finishedAt ?? .zero > done ?? .zero {

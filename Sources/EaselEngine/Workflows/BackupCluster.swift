@@ -29,13 +29,7 @@ extension Workflow {
   private static let saveSnapshot = Stage(
     name: "backup", title: "saving etcd and the keys",
     isDone: { state, item in state.succeeded(item: item.name, stage: "backup") },
-    gate: { state, _ in
-      // A backup is named after its second.
-      let earliest = (state.cluster?.status.backedUpAt ?? .zero).adding(seconds: 1)
-      guard state.now < earliest else { return nil }
-      state.lookAgain(at: earliest)
-      return .waiting("waiting for the previous backup")
-    },
+    gate: { state, _ in BackupSchedule.waitForPrevious(in: state) },
     act: { state, _ in
       guard let machine = state[source].map({ state.machines[$0.uid] }) ?? state.speaker() else {
         return .blocked(Block("NoControlPlane", "no control-plane machine is available", needsOperator: true))

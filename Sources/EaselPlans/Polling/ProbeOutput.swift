@@ -43,7 +43,7 @@ enum ProbeOutput {
 
   /// Path, ID, block size, all and available blocks, all and free inodes.
   private static func filesystem(_ words: [Substring]) -> ClusterObservation.Filesystem? {
-    let numbers = words.dropFirst(3).compactMap { UInt64($0) }.map(Double.init)
+    let numbers = words.dropFirst(3).compactMap { UInt64($0) }.map { Double($0) }
     guard numbers.count == 5, numbers[0] * max(numbers[1], numbers[2]) < 1e18 else { return nil }
     let lacksInodes = numbers[4] < numbers[3] * ClusterObservation.Filesystem.minimumFree.inodes
     return ClusterObservation.Filesystem(

@@ -1,3 +1,4 @@
+import EaselEngine
 import EaselModel
 import EaselSimulation
 import EaselTerminal

@@ -37,6 +37,8 @@ import Testing
     status.agentCapabilities = ["send-files"]
     status.absence = Host.Absence(reason: "ShutDown", actor: "alice", since: now, bootID: "boot", until: nil)
     status.leftover = "c"
+    status.fence = Host.Fence(cluster: ObjectReference(kind: .cluster, name: "edge", uid: "c"))
+    status.fence?.stoppedAt = now
     try check(status)
   }
 
@@ -54,6 +56,8 @@ import Testing
     spec.fetches = ["v1.31.4-amd64"]
     spec.arguments = ["from": reference]
     spec.deletesData = ["storage"]
+    spec.repair = Operation.Repair()
+    spec.repair?[.routes] = ["edge-cp-1"]
     try check(spec)
   }
 

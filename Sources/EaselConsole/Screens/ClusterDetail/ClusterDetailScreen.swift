@@ -107,6 +107,7 @@ struct ClusterDetailScreen: ListTabsScreen {
 
   func offers(_ action: ActionID) -> Bool {
     if action == "node.replace", replaces { return false }
+    if action == "cluster.diagnose", open == .progress { return false }
     if action.rawValue.hasPrefix("node.") || action == "list.mark" { return open == .nodes && nodes.selected != nil }
     if action == "addon.logs" { return open == .profile && !addOns.isEmpty }
     if action == "open" {

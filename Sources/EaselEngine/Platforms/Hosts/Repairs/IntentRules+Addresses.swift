@@ -11,6 +11,10 @@ extension IntentRules {
       try requireIdle(ObjectReference(host))
       try throwAll(HostValidation.check(name: name, spec: spec))
       if host.spec != spec { host.metadata.generation += 1 }
+      if host.spec != spec, host.status.phase == .notReady {
+        host.status.conditions.set(
+          "Reachable", .no, reason: "Moved", message: "it was not polled at \(spec.address) yet", at: now)
+      }
       host.spec = spec
       hosts.append(host)
       changed.hosts.put(host)

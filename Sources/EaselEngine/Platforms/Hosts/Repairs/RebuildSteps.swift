@@ -23,7 +23,7 @@ extension [WorkflowStep] {
     .connectMembers,
     .describeNodes,
     .restoreCordons,
-    .waitReady,
+    .waitReady, .configureControlPlanes,
     .publishDefinition,
     .packAgent,
     .importImages,

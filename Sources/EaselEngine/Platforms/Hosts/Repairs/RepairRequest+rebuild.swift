@@ -9,6 +9,22 @@ extension RepairRequest {
     repair.consequences.append(
       "\(age) of changes are lost: everything written to the cluster since \(backup.spec.takenAt)")
     try admitRebuild()
+    expireSettings(changedSince: backup.spec.takenAt)
+  }
+
+  /// The backup has the taints and the kubeadm configuration of its time.
+  private mutating func expireSettings(changedSince time: Timestamp) {
+    let current = NodeSettings(cluster.spec)
+    let earlier = rules.site.operations.filter {
+      $0.spec.target.uid == cluster.uid && $0.status.finishedAt ?? .never > time
+    }
+    guard earlier.contains(where: { $0.spec.before.map(NodeSettings.init) ?? current != current }) else { return }
+    for var machine in controlPlanes where !isGone(machine) {
+      var settings = machine.status.settings ?? [:]
+      for part in [NodeSettings.Part.apiServer, .certificate, .scheduling] { settings[part.rawValue] = "unknown" }
+      machine.status.settings = settings
+      writes.append(Record(machine))
+    }
   }
 
   mutating func admitRecovery() throws {

@@ -8,6 +8,8 @@ struct RepairRequest {
   let machine: Machine?
   var arguments: [String: ObjectReference]
   var repair = Operation.Repair()
+  /// Machines whose status it changes.
+  var writes: [Record] = []
   /// In natural order.
   let machines: [Machine]
 

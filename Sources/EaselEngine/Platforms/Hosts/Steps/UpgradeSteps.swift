@@ -13,6 +13,7 @@ extension WorkflowStep {
         name: "backup", title: "saving etcd and the keys",
         skip: .stage("there is no new snapshot to restore"),
         isDone: { state, _ in !state.isUpgradeBackupDue },
+        gate: { state, _ in BackupSchedule.waitForPrevious(in: state) },
         act: { state, _ in state.speaker().map { state.request(.backup, on: $0) } ?? .done })
     ])
 
