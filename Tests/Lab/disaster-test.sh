@@ -28,7 +28,7 @@ routes_lost() {
 }
 dns_down() {
   kubectl -n kube-system scale deployment coredns --replicas 0 && diagnosed DNSDown && condition_is DNSReady False &&
-    repaired_by repair cluster "$CLUSTER" && condition_is DNSReady True && healthy
+    repaired_by repair cluster "$CLUSTER" && healthy && condition_is DNSReady True
 }
 disk_full() {
   local host log=/var/log/pods/default_full/0.log.20260101-000000
@@ -106,12 +106,12 @@ member_moved() {
 # All members, back and forth: the last move gives each host the address that it has after a power cut.
 site_moved() {
   local host hosts addresses=() number=5
-  mapfile -t hosts < <(member_hosts control-plane)
+  mapfile -t hosts < <(member_hosts control-plane && member_hosts worker)
   for host in "${hosts[@]}"; do move "$host" "10.79.0.2$((number++))" && addresses+=(--address "$(lab_address "$host")") || return 1; done
-  diagnosed HostDown && under_kills host set "${hosts[@]}" "${addresses[@]}" && is_whole 3 0 || return 1
+  diagnosed HostDown && under_kills host set "${hosts[@]}" "${addresses[@]}" && is_whole "$1" "$2" || return 1
   for host in "${hosts[@]}"; do move "$host" "10.79.0.2${host#lab}" || return 1; done
   for host in "${hosts[@]}"; do easel host set "$host" --address "$(lab_address "$host")" --yes --wait || return 1; done
-  is_whole 3 0
+  is_whole "$1" "$2"
 }
 
 # --- backups -------------------------------------------------------------------------------------------------------------
@@ -200,7 +200,6 @@ phase "member damaged, its machine replaced" member_damaged replace machine "$CL
 phase "live machine replaced, 3 -> 4 -> 3" live_replaced
 phase "host dead, replaced, fenced" host_dead
 phase "one member has another address" member_moved
-phase "all members have other addresses" site_moved
 phase "backup exported, read by etcdutl" exported
 phase "damaged backup refused" damaged_backup_refused
 phase "all hosts lost, restored on another" all_hosts_lost
@@ -208,6 +207,7 @@ phase "a worker added" scaled 1 1
 phase "a backup in the form of f52f45e restored" older_backup_restored
 phase "certificates expired, 1 + 1" certificates_expired 1 1
 phase "scaled to 3 + 1" scaled 3 1
+phase "all members have other addresses" site_moved 3 1
 phase "certificates expired, 3 + 1" certificates_expired 3 1
 phase "backup restored on the same hosts" restored "$FIRST" 3 1
 phase "quorum lost, recovered" recovered "$FIRST" 1

@@ -66,10 +66,6 @@ struct OverviewScreen: ConsoleScreen {
     }
   }
 
-  func hint(_ action: ActionID) -> String? {
-    if action == "open", case .finding? = chosen.flatMap({ lines[$0].place }) { tr("remedy") } else { nil }
-  }
-
   func actsOnRow(_ action: ActionID) -> Bool {
     ["operation.retry", "host.shutdown", "overview.diagnose"].contains(action)
   }
