@@ -108,7 +108,7 @@ site_moved() {
   local host hosts addresses=() number=5
   mapfile -t hosts < <(member_hosts control-plane && member_hosts worker)
   for host in "${hosts[@]}"; do move "$host" "10.79.0.2$((number++))" && addresses+=(--address "$(lab_address "$host")") || return 1; done
-  diagnosed HostDown && under_kills host set "${hosts[@]}" "${addresses[@]}" && is_whole "$1" "$2" || return 1
+  diagnosed "HostDown HostDown" && under_kills host set "${hosts[@]}" "${addresses[@]}" && is_whole "$1" "$2" || return 1
   for host in "${hosts[@]}"; do move "$host" "10.79.0.2${host#lab}" || return 1; done
   for host in "${hosts[@]}"; do easel host set "$host" --address "$(lab_address "$host")" --yes --wait || return 1; done
   is_whole "$1" "$2"
@@ -143,7 +143,9 @@ older_backup_restored() {
   sqlite3 "$WORK/site/state.db" "update objects set body = json_remove(body, '\$.spec.clusterUID', '\$.spec.kubernetesVersion') where kind = 'Backup'" &&
     cp "$index" "$WORK/content.json" && jq '(.items[] | select(.name == "etcdutl") | .name) = "unused"' "$WORK/content.json" >"$index" &&
     easel restore cluster "$CLUSTER" --from "$(newest_backup)" --yes --wait && cp "$WORK/content.json" "$index" &&
-    equal "the number of nodes" "$(kubectl get nodes -o name | wc -l)" 2 && is_whole 1 1
+    equal "the number of nodes" "$(kubectl get nodes -o name | wc -l)" 2 &&
+    equal "the nodes that are marked as control planes" "$(kubectl get nodes -l node-role.kubernetes.io/control-plane -o name)" "node/$(plane 1)" &&
+    is_whole 1 1
 }
 scaled() { easel scale cluster "$CLUSTER" --control-plane "$1" --workers "$2" --yes --wait && is_whole "$1" "$2"; }
 
@@ -177,7 +179,7 @@ certificates_expired() {
 }
 
 if (($# > 0)); then
-  LAB_KEEP=1 begin_scenario --continue
+  LAB_KEEP=1 LAB_CONTINUE=1 begin_scenario
   for name in "$@"; do
     # shellcheck disable=SC2086 # a name with its arguments
     phase "$name" $name

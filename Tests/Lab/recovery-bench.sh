@@ -65,8 +65,8 @@ restoration() {
     timed hand restore_by_hand && healthy
 }
 
-begin_scenario "$@"
-[[ $# -gt 0 ]] || phase "three control planes created" three_planes_created
+begin_scenario
+[[ -n ${LAB_CONTINUE:-} ]] || phase "three control planes created" three_planes_created
 for ((run = 1; run <= ${LAB_RUNS:-3}; run++)); do
   phase "replacement $run" replacement
   phase "restore $run" restoration

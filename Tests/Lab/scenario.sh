@@ -224,7 +224,7 @@ finish() {
   if [[ -n $brought_up && -z ${LAB_KEEP:-} ]]; then "$here/lab.sh" down; rm -rf "$WORK"; fi
 }
 
-# begin_scenario [--continue]: with the option, the site of an earlier run is kept.
+# With LAB_CONTINUE=1, the site of an earlier run is kept.
 begin_scenario() {
   [[ $EUID == 0 ]] || die "not permitted here: the lab needs root (user id 0), this is user id $EUID"
   [[ -x $EASEL ]] || die "there is no $EASEL; run 'make build' first"
@@ -234,7 +234,7 @@ begin_scenario() {
   . "$LAB_STATE/lab-env"
   WORK=$LAB_STATE/test
   KUBECTL=$LAB_MIRROR/files/dl.k8s.io/release/$FIRST/bin/linux/$(dpkg --print-architecture)/kubectl
-  [[ ${1:-} == --continue ]] || rm -rf "$WORK"
+  [[ -n ${LAB_CONTINUE:-} ]] || rm -rf "$WORK"
   export XDG_CONFIG_HOME=$WORK/config    # where Easel looks for its sources
   install -D -m 0644 "$LAB_SOURCES" "$XDG_CONFIG_HOME/easel/sources.yaml"
   internet_on && site_online             # a test that was ended may have taken them away

@@ -55,7 +55,8 @@ struct HostDiagnosis {
     let reachable = host.status.conditions["Reachable"]
     var finding = Finding(
       cause: .hostDown, summary: "\(host.name) does not respond",
-      evidence: [reachable?.message, host.status.lastSeen.map { "it last responded at \($0)" }].compactMap(\.self),
+      evidence: [reachable?.message, host.status.lastSeen.map { "its last recorded response is of \($0)" }].compactMap(
+        \.self),
       hosts: [host.name],
       since: reachable?.since, remedies: remedies)
     let access: Remedy

@@ -46,10 +46,10 @@ extension KubeadmPlan {
 
   static let replaceAddress = Script(
     HandEdits.editFunction + #"""
-    old=$(sed -n 's/.*--node-ip=\([0-9.]*\).*/\1/p' "$2" | sed 's/\./\\./g')
-    test -n "$old" || { echo "$2 has no --node-ip" >&2; exit 1; }
-    for file in /etc/kubernetes/manifests/*.yaml /etc/kubernetes/*.conf /etc/easel/kubeadm.yaml "$2"; do
-      test ! -e "$file" || edit "$file" "s/\\b$old\\b/$1/g" || exit 1
-    done
-    """#)
+      old=$(sed -n 's/.*--node-ip=\([0-9.]*\).*/\1/p' "$2" | sed 's/\./\\./g')
+      test -n "$old" || { echo "$2 has no --node-ip" >&2; exit 1; }
+      for file in /etc/kubernetes/manifests/*.yaml /etc/kubernetes/*.conf /etc/easel/kubeadm.yaml "$2"; do
+        test ! -e "$file" || edit "$file" "s/\\b$old\\b/$1/g" || exit 1
+      done
+      """#)
 }

@@ -96,7 +96,9 @@ extension KubeadmPlan {
           check: .idempotent(because: "deleting a node that does not exist changes nothing"), timeLimitSeconds: 120))
     }
     guard input.isFromBackup else { return steps }
-    let planes = members.filter { $0.role == .controlPlane }.map(\.nodeName).joined(separator: " ")
+    let names = [Machine.Role.controlPlane, .worker].map { role in
+      members.filter { $0.role == role }.map(\.nodeName).joined(separator: " ")
+    }
     return steps + [
       PlanStep(
         "delete-strangers", "Delete the nodes that have left since the backup",
@@ -105,7 +107,7 @@ extension KubeadmPlan {
         timeLimitSeconds: 180),
       PlanStep(
         "mark-nodes", "Mark the nodes that have joined since the backup",
-        .run(Self.markNodes.command([planes, rules.criSocket] + kubectl([]))),
+        .run(Self.markNodes.command(names + [rules.criSocket] + kubectl([]))),
         check: .idempotent(because: "it adds only what is missing"), timeLimitSeconds: 300),
       PlanStep(
         "set-version", "Record the version that the control plane runs", .run(Self.setVersion.command(kubectl([]))),
@@ -116,20 +118,20 @@ extension KubeadmPlan {
   /// `$3` names the members that are replaced. etcd refuses a change for five seconds after a member has connected.
   static let addLearner = Script(
     HandEdits.editFunction + #"""
-    name=$1; peer=$2; stale=" $3 "; shift 3
-    retry() { for try in $(seq 60); do "$@" && return; sleep 1; done; exit 1; }
-    list=$("$@" member list) || exit 1
-    for id in $(echo "$list" | awk -F', ' -v stale="$stale" '$3 != "" && index(stale, " " $3 " ") {print $1}'); do
-      retry "$@" member remove "$id"
-    done
-    retry "$@" alarm disarm
-    add() { "$@" member list | grep -qF ", $peer," || "$@" member add "$name" --learner "--peer-urls=$peer" >/dev/null; }
-    retry add "$@"
-    list=$("$@" member list) || exit 1
-    cluster=$(echo "$list" | awk -F', ' -v name="$name" -v peer="$peer" '{print ($4 == peer ? name : $3) "=" $4}' | paste -sd ,)
-    edit \#(Paths.manifests)/etcd.yaml -e '/^ *- --initial-cluster-state=/d' \
-      -e "s|^\( *- \)--initial-cluster=.*|\1--initial-cluster=$cluster\n\1--initial-cluster-state=existing|"
-    """#)
+      name=$1; peer=$2; stale=" $3 "; shift 3
+      retry() { for try in $(seq 60); do "$@" && return; sleep 1; done; exit 1; }
+      list=$("$@" member list) || exit 1
+      for id in $(echo "$list" | awk -F', ' -v stale="$stale" '$3 != "" && index(stale, " " $3 " ") {print $1}'); do
+        retry "$@" member remove "$id"
+      done
+      retry "$@" alarm disarm
+      add() { "$@" member list | grep -qF ", $peer," || "$@" member add "$name" --learner "--peer-urls=$peer" >/dev/null; }
+      retry add "$@"
+      list=$("$@" member list) || exit 1
+      cluster=$(echo "$list" | awk -F', ' -v name="$name" -v peer="$peer" '{print ($4 == peer ? name : $3) "=" $4}' | paste -sd ,)
+      edit \#(Paths.manifests)/etcd.yaml -e '/^ *- --initial-cluster-state=/d' \
+        -e "s|^\( *- \)--initial-cluster=.*|\1--initial-cluster=$cluster\n\1--initial-cluster-state=existing|"
+      """#)
 
   private static let promoteLearner = Script(
     #"""
@@ -156,15 +158,21 @@ extension KubeadmPlan {
     """#)
 
   /// A kubelet registers its node again without what kubeadm had added. The control planes of `$1` get the taint if others have it.
+  /// A worker of `$2` can have been a control plane in the backup.
   private static let markNodes = Script(
     #"""
-    planes=$1; socket=$2; shift 2
+    planes=$1; workers=" $2 "; socket=$3; shift 3
     role=node-role.kubernetes.io/control-plane
     marked=$("$@" get nodes -l "$role" -o 'jsonpath={.items[*].spec.taints[*].key}') || exit 1
     for node in $planes; do
       until "$@" get node "$node" -o name >/dev/null 2>&1; do sleep 1; done
       "$@" label node "$node" --overwrite "$role=" node.kubernetes.io/exclude-from-external-load-balancers= >/dev/null || exit 1
       case " $marked " in *" $role "*) "$@" taint node "$node" --overwrite "$role:NoSchedule" >/dev/null || exit 1 ;; esac
+    done
+    for node in $("$@" get nodes -l "$role" -o 'jsonpath={.items[*].metadata.name}'); do
+      case $workers in *" $node "*) ;; *) continue ;; esac
+      "$@" taint node "$node" "$role-" >/dev/null 2>&1
+      "$@" label node "$node" "$role-" node.kubernetes.io/exclude-from-external-load-balancers- >/dev/null || exit 1
     done
     "$@" annotate nodes --all --overwrite "kubeadm.alpha.kubernetes.io/cri-socket=$socket" >/dev/null
     """#)
