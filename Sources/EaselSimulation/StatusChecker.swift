@@ -34,8 +34,12 @@ struct StatusChecker: Sendable {
     if !world.hosts.values.contains(where: \.partitioned) || !world.servesAPI(truth) {
       compare("APIServing", with: world.servesAPI(truth))
     }
+    // A simulated site polls only after news, and has none from a host that it cannot reach.
     let staying = Set(
-      site.machines.filter { $0.status.phase != .deleting && $0.status.joinedAt != nil }.map(\.spec.nodeName))
+      site.machines.filter { machine in
+        machine.status.phase != .deleting && machine.status.joinedAt != nil
+          && machine.host.flatMap { world.hosts[$0.uid] }?.partitioned != true
+      }.map(\.spec.nodeName))
     for member in observed.etcd where member.healthy && staying.contains(member.name) {
       if !truth.members.contains(where: { $0.node == member.name && world.isHealthy($0, of: truth) }) {
         found.append("\(cluster.name) says that the etcd member \(member.name) is healthy")

@@ -111,7 +111,8 @@ struct ClusterHealth {
   }
 
   private func trouble(_ conditions: [Condition]) -> String {
-    conditions.filter { $0.status != .yes && $0.type != "Ready" && !$0.message.isEmpty }
+    // `BackedUp` is written after this, and does not decide the phase.
+    conditions.filter { $0.status != .yes && $0.type != "Ready" && $0.type != "BackedUp" && !$0.message.isEmpty }
       .map { "\($0.type): \($0.message)" }.joined(separator: "; ")
   }
 
