@@ -34,11 +34,13 @@ struct StatusChecker: Sendable {
     if !world.hosts.values.contains(where: \.partitioned) || !world.servesAPI(truth) {
       compare("APIServing", with: world.servesAPI(truth))
     }
-    // A simulated site polls only after news, and has none from a host that it cannot reach.
+    // Status does not count a machine whose host is known to be silent, and a simulated site has no news of one that is cut off.
+    let silent = Set(site.leader.state.hosts.filter { $0.status.phase != .ready }.map(\.uid))
     let staying = Set(
       site.machines.filter { machine in
         machine.status.phase != .deleting && machine.status.joinedAt != nil
           && machine.host.flatMap { world.hosts[$0.uid] }?.partitioned != true
+          && machine.host.map { silent.contains($0.uid) } != true
       }.map(\.spec.nodeName))
     for member in observed.etcd where member.healthy && staying.contains(member.name) {
       if !truth.members.contains(where: { $0.node == member.name && world.isHealthy($0, of: truth) }) {

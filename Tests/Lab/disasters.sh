@@ -8,13 +8,6 @@ write_data() { eventually 60 "a write of '$1'" kubectl create configmap "$1" --f
 has_data() { kubectl get configmap "$1" -o 'jsonpath={.data.value}' | grep -qxF "$1"; }
 # data_is_kept: what was written first is there, and the cluster takes writes.
 data_is_kept() { eventually 60 "the data from before" has_data before && write_data "after-$RANDOM$RANDOM"; }
-etcd_on() {
-  local host=$1
-  shift
-  # shellcheck disable=SC2016 # expanded on the host, whose /usr can be read-only
-  on "$host" 'PATH=$PATH:/opt/easel/local/bin' etcdctl --endpoints=https://127.0.0.1:2379 --cacert=/etc/kubernetes/pki/etcd/ca.crt \
-    --cert=/etc/kubernetes/pki/etcd/healthcheck-client.crt --key=/etc/kubernetes/pki/etcd/healthcheck-client.key "$@"
-}
 revision_on() { etcd_on "$1" endpoint status -w json | jq '.[0].Status.header.revision'; }
 kill_container() {                     # kill_container HOST POD: the kubelet starts it again, unless it is stopped
   on "$1" "ctr -n k8s.io containers ls -q 'labels.\"io.kubernetes.container.name\"==$2' | xargs -n 1 ctr -n k8s.io tasks kill -s KILL" 2>/dev/null

@@ -56,10 +56,15 @@ workers() {
 }
 ready_nodes() { kubectl get nodes --no-headers | awk '$2 == "Ready"' | wc -l; }
 nodes_at() { kubectl get nodes -o 'jsonpath={range .items[*]}{.status.nodeInfo.kubeletVersion}{"\n"}{end}' | grep -cxF "$1"; }
+etcd_on() {
+  local host=$1
+  shift
+  # shellcheck disable=SC2016 # expanded on the host, whose /usr can be read-only
+  on "$host" 'PATH=$PATH:/opt/easel/local/bin' etcdctl --endpoints=https://127.0.0.1:2379 --cacert=/etc/kubernetes/pki/etcd/ca.crt \
+    --cert=/etc/kubernetes/pki/etcd/healthcheck-client.crt --key=/etc/kubernetes/pki/etcd/healthcheck-client.key "$@"
+}
 voting_members() {
-  on "$(control_plane_hosts | head -n 1)" etcdctl --endpoints=https://127.0.0.1:2379 --cacert=/etc/kubernetes/pki/etcd/ca.crt \
-    --cert=/etc/kubernetes/pki/etcd/healthcheck-client.crt --key=/etc/kubernetes/pki/etcd/healthcheck-client.key member list -w simple |
-    awk -F', ' '$2 == "started" && $6 == "false"' | wc -l
+  etcd_on "$(control_plane_hosts | head -n 1)" member list -w simple | awk -F', ' '$2 == "started" && $6 == "false"' | wc -l
 }
 cluster_phase() { easel get cluster "$CLUSTER" -o json | jq -r .status.phase; }
 members_are() {                        # members_are CONTROL-PLANES WORKERS VERSION

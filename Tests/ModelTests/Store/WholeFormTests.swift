@@ -97,7 +97,9 @@ import Testing
         reachable: true, reason: "r", message: "m", bootID: "boot", agentVersion: "0.1.0",
         agentCapabilities: ["send-files"], inventory: inventory,
         ownerCluster: "c", owner: HostOwner(site: "s", name: "plant", epoch: 3, by: "alice", since: now)))
-    try check(
-      ClusterObservation.Node(name: "h1", ready: true, cordoned: true, kubeletVersion: "v1.31.4", bootID: "boot"))
+    var node = ClusterObservation.Node(
+      name: "h1", ready: true, cordoned: true, kubeletVersion: "v1.31.4", bootID: "boot")
+    (node.diskPressure, node.observedAt) = (true, now)
+    try check(node)
   }
 }
