@@ -4,6 +4,9 @@ package enum HostProbe {
   /// Each line of its output starts with a keyword.
   package static let command = ["/bin/sh", "-c", script]
 
+  /// The paths whose file systems a member needs space on.
+  package static let filesystems = "/ /var/lib/etcd /var/lib/kubelet /var/lib/containerd /var/log"
+
   private static let script = #"""
     for unit in kubelet containerd; do
       state=$(systemctl is-active $unit.service)
@@ -11,7 +14,7 @@ package enum HostProbe {
       test "$state" = active || journalctl -q -o cat -n 30 -u $unit.service | grep -iE 'err|fail' | grep -vF $unit.service |
         tail -n 1 | cut -c 1-600 | sed "s/^/log $unit /"
     done
-    stat -f -c 'filesystem %n %i %S %b %a %c %d' / /var/lib/etcd /var/lib/kubelet /var/lib/containerd /var/log 2>/dev/null
+    stat -f -c 'filesystem %n %i %S %b %a %c %d' \#(filesystems) 2>/dev/null
     if [ -e /etc/easel/routes ]; then
       ip -4 route show | awk '!listed {have[$1 " " $3] = 1; next}
         $1 == "route" && !(($3 " " $5) in have) {print "missing-route", $3}' - listed=1 /etc/easel/routes

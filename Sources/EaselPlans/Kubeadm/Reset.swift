@@ -122,7 +122,7 @@ extension KubeadmPlan {
             "/run/kubernetes", "/run/flannel", "/var/log/pods",
             "/var/log/containers", layout.kubernetesPlugins, Paths.kubeletUnit,
             "/etc/systemd/system/kubelet.service.d", Paths.routesUnit, Paths.sysctls, Paths.modules, layout.staged,
-            Paths.archives, Paths.backups,
+            Paths.archives, Paths.backups, repairTools,
           ] + binaries), timeLimitSeconds: 120),
       PlanStep("reload-units", "Reload systemd units", .reloadUnits),
       PlanStep(

@@ -89,26 +89,30 @@ extension KubeadmPlan {
   /// Also those of repairs that were given up.
   var removeWorkDirectories: PlanStep {
     PlanStep(
-      "remove-work", "Remove the temporary files", .run(Script(#"rm -rf "$1"/.restore-*"#).command([Paths.backups])),
+      "remove-work", "Remove the temporary files",
+      .run(Script(#"rm -rf "$1"/.restore-* "$2""#).command([Paths.backups, repairTools])),
       check: .idempotent(because: "it only removes temporary files"), timeLimitSeconds: 120)
   }
 
-  private func tool(_ input: EtcdInput) -> String { workDirectory(input) + "/etcdutl" }
+  /// With the other programs, as /var can be mounted `noexec`.
+  var repairTools: String { "\(layout.library)/repair" }
+  private func tool(_ input: EtcdInput) -> String { "\(repairTools)/etcdutl-\(input.stamp)" }
 
   /// etcdutl of the content; content of earlier releases has none.
   func findTool(_ input: EtcdInput) -> [PlanStep] {
-    let directory = PlanStep(
-      "make-work", "Create a temporary directory", .directory(path: workDirectory(input), mode: 0o700))
+    let directories = [
+      PlanStep("make-work", "Create a temporary directory", .directory(path: workDirectory(input), mode: 0o700)),
+      PlanStep("make-tools", "Create a directory for etcd's tool", .directory(path: repairTools, mode: 0o700)),
+    ]
     if let item = content.items(role: "binary", name: "etcdutl", for: context.version, arch: architecture).first {
-      return [directory, place(item, at: tool(input), step: "place-etcdutl")]
+      return directories + [place(item, at: tool(input), step: "place-etcdutl")]
     }
-    return [
-      directory,
+    return directories + [
       PlanStep(
         "find-etcdutl", "Find a program that restores snapshots",
         .run(Self.linkTool.command([tool(input), layout.program("etcdctl"), "\(context.version)"])),
         check: .exists(tool(input)),
-        timeLimitSeconds: 120),
+        timeLimitSeconds: 120)
     ]
   }
 

@@ -102,7 +102,7 @@ extension KubeadmPlan {
   /// The same limits as `ClusterObservation.Filesystem`.
   private static let hasFreeSpace = Script(
     #"""
-    full=$(stat -f -c '%n %b %a %c %d' / /var/lib/etcd /var/lib/kubelet /var/lib/containerd /var/log 2>/dev/null |
+    full=$(stat -f -c '%n %b %a %c %d' \#(HostProbe.filesystems) 2>/dev/null |
       awk '$3 < $2 * \#(ClusterObservation.Filesystem.minimumFree.bytes) || $5 < $4 * \#(ClusterObservation.Filesystem.minimumFree.inodes) {print $1; exit}')
     test -n "$full" || exit 0
     echo "the largest in $full, in MiB: $(du -xam -d 3 "$full" 2>/dev/null | sort -rn | sed -n 2,5p | tr '\t\n' ' ,')" >&2
