@@ -5,6 +5,18 @@ import Testing
 @testable import EaselRuntime
 
 @Suite struct KubeconfigTests {
+  @Test func `an API server whose etcd has failed comes last`() {
+    var observed = ClusterObservation(apiHealthy: true, message: "")
+    observed.probes = [("a", ClusterObservation.Probe.Etcd.notRunning), ("b", .serving)].map { node, etcd in
+      var probe = ClusterObservation.Probe(node: node)
+      (probe.etcd, probe.apiReady) = (etcd, true)
+      return probe
+    }
+    let planes = [("a", "192.0.2.1"), ("b", "192.0.2.2"), ("c", "192.0.2.3")]
+    #expect(Kubeconfig.servers(among: planes, observed: observed) == (["192.0.2.2"], ["192.0.2.1", "192.0.2.3"]))
+    #expect(Kubeconfig.servers(among: planes, observed: nil).others == planes.map(\.1))
+  }
+
   @Test func `credentials go by way of an address, and the certificate is checked against the endpoint's name`() {
     let text = """
       clusters:

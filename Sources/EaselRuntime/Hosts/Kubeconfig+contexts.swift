@@ -2,6 +2,17 @@ import EaselModel
 import EaselYAML
 
 extension Kubeconfig {
+  /// The addresses of the control planes that served at the last poll, and those of the others. An API server whose etcd has failed
+  /// still accepts connections.
+  package static func servers(
+    among planes: [(node: String, address: String)], observed: ClusterObservation?
+  ) -> (serving: [String], others: [String]) {
+    let serving = planes.filter { plane in
+      observed?.probe(of: plane.node).map { $0.apiReady == true && $0.etcd == .serving } ?? false
+    }.map(\.address)
+    return (serving, planes.map(\.address).filter { !serving.contains($0) })
+  }
+
   /// The same with a further context for each API server, named after its machine. The current context stays.
   package static func text(_ text: String, addingContextsFor servers: [(name: String, address: String)]) throws
     -> String

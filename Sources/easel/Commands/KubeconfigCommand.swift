@@ -36,8 +36,10 @@ let kubeconfigCommand = CommandDefinition(
   if cluster.endpointIsMembersOwn, let address = cluster.spec.controlPlane.virtualIP, isServed {
     text = Kubeconfig.text(text, through: address)
   } else if cluster.endpointIsMembersOwn {
-    let addresses = planes.map(\.address)
-    let open = hostService(invocation).reachableAPIServer(among: addresses)
+    let (serving, others) = Kubeconfig.servers(
+      among: planes.map { ($0.spec.nodeName, $0.address) }, observed: cluster.status.observed)
+    let (addresses, hosts) = (serving + others, hostService(invocation))
+    let open = hosts.reachableAPIServer(among: serving) ?? hosts.reachableAPIServer(among: others)
     if let address = open ?? addresses.first { text = Kubeconfig.text(text, through: address) }
     if open == nil {
       Terminal.err(
