@@ -7,11 +7,15 @@ extension LocalSiteAccess {
   private static let pollTimeoutSeconds = 45.0
 
   /// Has an engine poll a cluster and its hosts now, and waits for the result. After a timeout, the status says how old it is.
-  package func poll(cluster name: String) throws {
+  ///
+  /// - Parameters:
+  ///   - resumes: whether an engine may be started that would also continue interrupted operations.
+  ///   - onDelay: called once if the result is not there after a few seconds.
+  package func poll(cluster name: String, resumes: Bool, onDelay: () -> Void) throws {
     let site = try snapshot()
     // A simulated site does not change while no engine runs.
     guard let known = site.clusters.first(named: name), known.status.initializedAt != nil,
-      site.site.spec.simulation == nil || site.engineRuns
+      site.engineRuns || site.site.spec.simulation == nil && (resumes || !site.isMoving)
     else { return }
     try store.write(epoch: nil) { writer in
       guard var cluster = try writer.object(Cluster.self, uid: known.uid) else { return }
@@ -19,25 +23,33 @@ extension LocalSiteAccess {
       try writer.put(cluster, expecting: cluster.metadata.resourceVersion)
     }
     try ensureEngine()
-    let deadline = Timestamp.wallClock().adding(seconds: Self.pollTimeoutSeconds)
-    while Timestamp.wallClock() < deadline, try !isPolled(known.uid, in: snapshot()) {
-      Wakeup().wait(milliseconds: 50)
+    let start = Timestamp.wallClock()
+    func wait(seconds: Double) throws -> Bool {
+      while try !isPolled(known.uid, in: snapshot()) {
+        guard Timestamp.wallClock().seconds(since: start) < seconds else { return false }
+        Wakeup().wait(milliseconds: 100)
+      }
+      return true
     }
+    guard try !wait(seconds: 4) else { return }
+    onDelay()
+    _ = try wait(seconds: Self.pollTimeoutSeconds)
   }
 
-  /// Polls the clusters whose observed state decides what intents do.
-  package func poll(before intents: [Intent]) throws {
+  /// The clusters whose observed state decides what intents do.
+  package func clustersToPoll(before intents: [Intent]) throws -> [String] {
+    var names: Set<String> = []
     for intent in intents {
-      let name: String? =
-        switch intent {
-        case .run(let verb, let cluster, _, _) where WorkflowCommand.of(verb)?.isRepair == true: cluster
-        case .removeMachine(let cluster, _): cluster
-        case .changeAddresses(let specs):
-          try snapshot().hosts.first { specs[$0.name] != nil && $0.status.cluster != nil }?.status.cluster
-        default: nil
-        }
-      if let name, try snapshot().clusters.first(named: name)?.spec.has(.hosts) == true { try poll(cluster: name) }
+      switch intent {
+      case .run(let verb, let cluster, _, _) where WorkflowCommand.of(verb)?.isRepair == true: names.insert(cluster)
+      case .removeMachine(let cluster, _): names.insert(cluster)
+      case .changeAddresses(let specs):
+        names.formUnion(try snapshot().hosts.filter { specs[$0.name] != nil }.compactMap(\.status.cluster))
+      default: break
+      }
     }
+    return names.isEmpty
+      ? [] : try snapshot().clusters.filter { names.contains($0.name) && $0.spec.has(.hosts) }.map(\.name)
   }
 
   /// A host is called silent only after several attempts of its own poll.

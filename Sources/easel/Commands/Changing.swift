@@ -50,7 +50,9 @@ struct Change {
     let format = OutputFormat(invocation)
     let timeout = try invocation.integer("timeout", in: 1...1_000_000)
     if timeout != nil, !invocation.has("wait") { throw invocation.usage("--timeout needs --wait") }
-    try gate.poll(before: intents)
+    for cluster in try gate.clustersToPoll(before: intents) {
+      try poll(cluster: cluster, in: gate, resumes: !invocation.has("dry-run"))
+    }
     if invocation.has("dry-run") {
       if format == .name {
         throw invocation.usage("--dry-run creates no object to name: -o takes json, yaml, wide")

@@ -7,8 +7,9 @@ import EaselStore
 let diagnoseCommand = CommandDefinition(
   name: "diagnose", summary: "Name what is wrong with a cluster or a host, and the command that repairs it",
   discussion:
-    "It observes the cluster now, also while its API is down, and changes nothing. The exit status is 0 whatever it finds; with\n"
-    + "-o json, read the field healthy. See docs/recovery.md.",
+    "It observes the cluster now, also while its API is down, and repairs nothing. For that it starts the site's engine, unless\n"
+    + "that would continue an interrupted operation. The exit status is 0 whatever it finds; with -o json, read the field healthy.\n"
+    + "See docs/recovery.md.",
   arguments: [
     ArgumentDefinition(
       name: "NAME", help: "A cluster, a host or a machine; also cluster/NAME or host/NAME", repeats: true,
@@ -26,29 +27,25 @@ private func diagnose(_ invocation: Invocation) throws {
   let writable = try? SiteOpening.open(invocation)
   let (access, canWrite) = (try writable ?? SiteOpening.open(invocation, startsEngine: false), writable != nil)
   let (cluster, host) = try subject(invocation, in: access.snapshot())
-  if let cluster, canWrite { try access.poll(cluster: cluster) }
+  if let cluster, canWrite { try poll(cluster: cluster, in: access, resumes: false) }
   let site = try access.snapshot()
   let current = try cluster.map { try easel.cluster(named: $0, in: site) }
   let diagnosis: Diagnosis
-  if let host {
-    let known = try easel.host(named: host, in: site)
+  if let current, host == nil {
+    diagnosis = Diagnosis(of: current, in: site)
+  } else {
+    let known = try easel.host(named: host ?? "", in: site)
     diagnosis = Diagnosis(of: current == nil ? access.observe(known) : known, in: site)
-  } else {
-    diagnosis = Diagnosis(of: try easel.cluster(named: cluster ?? "", in: site), in: site)
   }
-  let format = OutputFormat(invocation)
-  if format.isStructured {
-    try printValue(diagnosis, format: format)
-  } else {
-    Terminal.out(diagnosis.text(at: site.now))
-  }
+  let (format, text) = (OutputFormat(invocation), diagnosis.text(at: site.now))
+  if format.isStructured { try printValue(diagnosis, format: format) } else { Terminal.out(text) }
   guard let file = invocation.value("bundle").map(OperatorFile.absolute) else { return }
   let suspects = (host.map { [$0] } ?? []) + diagnosis.findings.flatMap(\.hosts)
   var bundle = try SupportBundle(of: current, suspects: suspects, in: access)
   let count = try bundle.write(
     to: file,
     with: [
-      "diagnosis.txt": diagnosis.text(at: site.now) + "\n", "diagnosis.json": try jsonText(diagnosis) + "\n",
+      "diagnosis.txt": text + "\n", "diagnosis.json": try jsonText(diagnosis) + "\n",
       "version.txt": "easel \(Build.current)\n",
     ])
   Terminal.err("wrote \(count) files to \(file); secrets were removed, but names and addresses were not")

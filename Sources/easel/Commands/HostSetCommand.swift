@@ -6,7 +6,7 @@ let hostSetCommand = CommandDefinition(
   name: "set", summary: "Give hosts the addresses that they have now, and configure their cluster for them",
   discussion:
     "Change the address on the host first. After a site has moved, give all members at once or one after another; the cluster\n"
-    + "follows when a majority of its control planes is known:\n\n"
+    + "follows when all its control planes are known:\n\n"
     + "  easel host set lab1 lab2 lab3 --address 10.1.0.21,10.1.0.22,10.1.0.23",
   arguments: [ArgumentDefinition(name: "NAME", help: "The hosts' names", repeats: true, completes: .hosts)],
   options: [

@@ -22,6 +22,18 @@ func warnOfAge(of objects: [any Resource], in snapshot: SiteSnapshot) {
   )
 }
 
+/// Polls a cluster now, and tells the reader what takes so long, or why it is not polled.
+///
+/// - Parameter resumes: false for a command that changes nothing, as a new engine would continue interrupted operations.
+func poll(cluster: String, in gate: LocalSiteAccess, resumes: Bool) throws {
+  try gate.poll(cluster: cluster, resumes: resumes) {
+    Terminal.err("waiting for the hosts of \(cluster) to respond ...")
+  }
+  guard !resumes else { return }
+  let site = try gate.snapshot()
+  try warnOfStandstill(of: Array(site.operations), in: site, gate)
+}
+
 /// Tells the reader of operations, or of what they change, that nothing moves them: no engine runs.
 func warnOfStandstill(of objects: [any Resource], in snapshot: SiteSnapshot, _ gate: LocalSiteAccess) throws {
   let shown = Set(objects.map(\.metadata.uid))
