@@ -40,6 +40,7 @@ import Testing
       ("repair cluster edge --yes", 3, "no known problem"), ("backup export none --to /nonexistent", 4, "no backup"),
       ("host set host1 host2 --address 198.18.0.50", 2, "one --address for each host"),
       ("host set host1 --address 198.18.0.3 --yes", 5, "already has"),
+      ("host set host1 --address banana", 3, "the IP address that the host has now"),
       ("diagnose edge --bundle /nonexistent/bundle.tar.gz", 1, "No such file"),
     ]
     for (command, status, words) in refusals {

@@ -76,6 +76,16 @@ import Testing
     #expect(try Diagnosis(of: scene.host("h2"), in: scene.site.snapshot()).findings.first?.cause == .clockSkew)
   }
 
+  @Test func `an advised ssh command knows the host keys of the site`() throws {
+    let scene = try Scene.running(1, free: 1)
+    scene.site.world.setClockSkew(-600, on: try scene.uid("h2"))
+    try scene.site.settle(seconds: 60)
+    var site = try scene.site.snapshot()
+    site.knownHosts = "/srv/my site/known_hosts"
+    let command = try #require(try Diagnosis(of: scene.host("h2"), in: site).findings.first?.command)
+    #expect(command.hasPrefix(#"ssh -o GlobalKnownHostsFile='"/srv/my site/known_hosts"' "#), "\(command)")
+  }
+
   @Test func `status follows the members that are left, not the first`() throws {
     let scene = try Scene.running(3)
     try scene.damage("h1", .etcdDamaged)

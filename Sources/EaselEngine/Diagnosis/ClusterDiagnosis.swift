@@ -36,6 +36,11 @@ struct ClusterDiagnosis {
       ? found + conditions.filter { $0.summary.hasPrefix("AddOns") } : found + conditions
   }
 
+  /// The members that have a failure of their own.
+  var failedMachines: [Machine] {
+    (cluster.status.observed.map(members) ?? []).filter { $0.hasExpiredCertificate || $0.primary != nil }.map(\.machine)
+  }
+
   private func members(_ observed: ClusterObservation) -> [MemberDiagnosis] {
     let nodes = Dictionary(observed.nodes.map { ($0.name, $0) }) { first, _ in first }
     let probes = Dictionary((observed.probes ?? []).map { ($0.node, $0) }) { first, _ in first }
@@ -45,7 +50,8 @@ struct ClusterDiagnosis {
         guard let host = machine.host.flatMap({ site.hosts.first($0.uid) }) else { return nil }
         let node = machine.spec.nodeName
         return MemberDiagnosis(
-          machine: machine, own: HostDiagnosis(host: host, now: site.now), cluster: cluster, observed: observed,
+          machine: machine, own: HostDiagnosis(host: host, now: site.now, knownHosts: site.knownHosts),
+          cluster: cluster, observed: observed,
           node: nodes[node],
           probe: probes[node], hasExpiredCertificate: expired.contains(node),
           isSimulated: site.site.spec.simulation != nil)
@@ -80,10 +86,7 @@ struct ClusterDiagnosis {
     let names = lost.flatMap(\.hosts)
     let list = names.joined(separator: ", ")
     let down = lost.filter { $0.cause == .hostDown }.flatMap(\.hosts)
-    let ifDead =
-      down.isEmpty
-      ? ""
-      : "if \(down.joined(separator: ", ")) cannot be switched on, and has not moved (easel host set NAME --address IP): "
+
     let leaderless = planes.filter { $0.probe?.etcd == .noLeader }.map(\.own.host.name)
     let hasData = lost.count < planes.count || planes.contains { $0.machine.status.hasStaleEtcd == true }
     var finding = Finding(
@@ -96,16 +99,17 @@ struct ClusterDiagnosis {
     if names.isEmpty { finding.evidence.append("no member has failed: check the network between them, port 2380") }
     if hasData {
       finding.remedies.append(
-        Remedy(.recoverCluster, on: name, ifDead + "starts etcd over from the survivor with the newest data"))
+        Remedy(.recoverCluster, on: name, "starts etcd over from the survivor with the newest data").unlessAlive(down))
     }
-    finding.remedies.append(Remedy(.restoreCluster, on: name, ifDead + "restores the newest backup"))
+    finding.remedies.append(Remedy(.restoreCluster, on: name, "restores the newest backup").unlessAlive(down))
     finding.remedies += down.prefix(1).map(Remedy.powerOn)
     let hasBackup = site.objects[Backup.self].contains {
       $0.belongs(to: cluster) && (try? $0.requireSuitable(for: cluster, in: site)) != nil
     }
     finding.remedies.append(
       hasBackup
-        ? Remedy("easel host add NAME", ifDead + "adds a host to restore on; then: easel restore cluster \(name)")
+        ? Remedy("easel host add NAME", "adds a host, on which easel restore cluster \(name) can then restore")
+          .unlessAlive(down)
         : Remedy(
           "easel diagnose \(name)",
           "the site has no backup to restore: bring \(list) back with the data, then check again"))

@@ -35,7 +35,9 @@ package struct Diagnosis: Encodable, Sendable {
 
   package init(of host: Host, in site: SiteSnapshot) {
     guard let cluster = host.status.cluster.flatMap({ site.clusters.first(named: $0) }) else {
-      self.init(nil, host, HostDiagnosis(host: site.current(host), now: site.now).freeHostFindings, site)
+      self.init(
+        nil, host, HostDiagnosis(host: site.current(host), now: site.now, knownHosts: site.knownHosts).freeHostFindings,
+        site)
       return
     }
     self.init(

@@ -68,6 +68,16 @@ package struct Remedy: Sendable {
     self.init("easel \(path) \(machine ?? cluster)", advice, intent: .run(verb, cluster: cluster, machine: machine))
   }
 
+  /// The same remedy, with what to try first for hosts that do not respond.
+  func unlessAlive(_ hosts: [String]) -> Remedy {
+    guard let first = hosts.first else { return self }
+    let names = hosts.joined(separator: ", ")
+    var remedy = self
+    remedy.advice +=
+      ". Not needed if \(names) can be switched on, or \(hosts.count == 1 ? "has" : "have") only moved: easel host set \(first) --address IP"
+    return remedy
+  }
+
   /// Only for a simulated host; admission refuses it for others.
   static func powerOn(_ host: String) -> Remedy {
     Remedy("easel host power-on \(host)", "powers the simulated host on", intent: .host(.powerOn, names: [host]))

@@ -7,6 +7,7 @@ struct HostDiagnosis {
 
   let host: Host
   let now: Timestamp
+  var knownHosts: String?
 
   static func hasProblem(_ host: Host) -> Bool {
     let diagnosis = HostDiagnosis(host: host, now: .zero)
@@ -75,10 +76,7 @@ struct HostDiagnosis {
     return finding
   }
 
-  private var addresses: [String] {
-    (host.status.inventory?.interfaces ?? []).filter { $0.name != "lo" && $0.name != "cni0" }.flatMap(\.addresses)
-      .filter { !$0.contains(":") }.map { String($0.prefix { $0 != "/" }) }
-  }
+  private var addresses: [String] { host.status.inventory?.addresses.filter { !$0.contains(":") } ?? [] }
 
   /// A host that ssh reaches by its address may be behind NAT instead.
   private var lacksAddress: Bool {
@@ -156,7 +154,10 @@ struct HostDiagnosis {
   private func onHost(_ command: String) -> String {
     let spec = host.spec
     guard spec.transport != .local else { return "sudo \(command)" }
-    let options = (spec.sshConfig.map { " -F \($0.shellWord)" } ?? "") + (spec.port.map { " -p \($0)" } ?? "")
+    // The user's own known_hosts may not have the key that was confirmed for the site.
+    let keys =
+      knownHosts.map { $0.shellWord == $0 ? $0 : "\"\($0)\"".shellWord }.map { " -o GlobalKnownHostsFile=\($0)" } ?? ""
+    let options = keys + (spec.sshConfig.map { " -F \($0.shellWord)" } ?? "") + (spec.port.map { " -p \($0)" } ?? "")
     let destination = (spec.user.map { "\($0)@" } ?? "") + (spec.sshHost ?? spec.address)
     return
       "ssh\(spec.privilege == .sudoPassword ? " -t" : "")\(options) \(destination.shellWord) \(spec.privilege == .root ? "" : "sudo ")\(command)"

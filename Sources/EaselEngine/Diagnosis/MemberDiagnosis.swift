@@ -69,9 +69,7 @@ struct MemberDiagnosis {
   }
 
   private var silence: Finding {
-    let ifDead = "if \(host.name) cannot be switched on, and has not moved (easel host set NAME --address IP): "
-    let remedies =
-      observed.apiHealthy ? replacements.map { Remedy($0.command, ifDead + $0.advice, intent: $0.intent) } : []
+    let remedies = observed.apiHealthy ? replacements.map { $0.unlessAlive([host.name]) } : []
     var finding = own.silence(
       remedies: remedies + [.powerOn(host.name), Remedy(again.command, "switch \(host.name) on, then check again")])
     if finding.cause == .hostDown { finding.summary += " (\(machine.isControlPlane ? "control plane" : "worker"))" }

@@ -20,8 +20,10 @@ package struct SSHSettings: Sendable, Hashable {
 
   /// The settings for a state directory. Control sockets are elsewhere if its path is too long.
   package static func inState(_ folder: String) throws -> SSHSettings {
-    SSHSettings(knownHosts: "\(folder)/known_hosts", controlFolder: try shortFolder(beside: folder))
+    SSHSettings(knownHosts: knownHosts(inState: folder), controlFolder: try shortFolder(beside: folder))
   }
+
+  package static func knownHosts(inState folder: String) -> String { "\(folder)/known_hosts" }
 
   /// The common options. The site's keys are passed as a global file, so that the user's own files stay in effect.
   func options(_ target: SSHTarget) -> [String] {

@@ -13,7 +13,14 @@ extension LocalHostService {
     var moved = host
     moved.spec.address = address
     if let sshHost { moved.spec.sshHost = sshHost }
-    if let all = EaselError.all(HostValidation.check(name: host.name, spec: moved.spec)) { throw all }
+    let problems = HostValidation.check(name: host.name, spec: moved.spec).map { problem in
+      // The values are not from a file: there is no field to name.
+      var problem = problem
+      problem.field = nil
+      if IPAddress(address) == nil { problem.advice = "give the IP address that the host has now, such as 10.0.0.5" }
+      return problem
+    }
+    if let all = EaselError.all(problems) { throw all }
     guard host.spec.transport != .simulated else { return moved.spec }
     if sshHost == nil, host.spec.transport == .ssh, host.spec.sshHost != nil {
       do {
@@ -43,9 +50,7 @@ extension LocalHostService {
         .refused, "AnotherHost", "the host at \(host.spec.sshHost ?? address) is \(found.hostname), not \(host.name)",
         advice: "check the address")
     }
-    let addresses = found.interfaces.filter { $0.name != "lo" }.flatMap(\.addresses).map {
-      String($0.prefix { $0 != "/" })
-    }
+    let addresses = found.addresses
     // A free host may be behind NAT. Kubernetes listens on the address of a member.
     guard host.status.cluster != nil, !addresses.contains(address) else { return }
     throw EaselError(

@@ -99,6 +99,8 @@ package struct SiteSnapshot: Sendable {
   package var engineExpectedUntil: Timestamp?
   /// Why the last engine exited, if that was unexpected and none is running now.
   package var engineEnd: EngineEnd?
+  /// The file with the host keys that were confirmed for the site, for ssh commands that are advised.
+  package var knownHosts: String?
 
   package init(
     version: Int64, site: Site, now: Timestamp, objects: SiteIndex = SiteIndex(), lease: Lease, engineRuns: Bool

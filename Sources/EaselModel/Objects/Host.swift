@@ -207,6 +207,13 @@ package struct Inventory: Codable, Sendable, Hashable {
   /// The directory below which programs are installed; nil if the agent reports none.
   package var installPrefix: String?
 
+  /// Without prefix lengths, and without those of the loopback interface and the pods' bridge.
+  package var addresses: [String] {
+    interfaces.filter { $0.name != "lo" && $0.name != "cni0" }.flatMap(\.addresses).map {
+      String($0.prefix { $0 != "/" })
+    }
+  }
+
   package init(
     hostname: String, architecture: String, operatingSystem: String, kernel: String, cpuCount: Int, memoryBytes: Int64,
     cgroupMode: String, canSetOOMScore: Bool, swapBytes: Int64, hasKernelModules: Bool, machineID: String,

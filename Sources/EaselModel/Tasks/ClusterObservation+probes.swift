@@ -1,7 +1,7 @@
 extension ClusterObservation {
   /// What the host of a member reports without the help of the cluster's API.
   package struct Probe: Codable, Sendable, Hashable {
-    package enum Etcd: String, Codable, Sendable, Hashable {
+    package enum Etcd: String, Codable, Sendable, Hashable, CaseIterable {
       case serving = "Serving"
       /// It responds, but is not in contact with a majority.
       case noLeader = "NoLeader"

@@ -1,4 +1,5 @@
 import EaselEngine
+import EaselHosts
 import EaselModel
 import EaselPlans
 import FoundationEssentials
@@ -31,6 +32,7 @@ package final class LocalSiteAccess: SiteAccess {
     try requireSite()
     return try cache.withLock { cache in
       var snapshot = try store.read { try cache.snapshot(from: $0) }
+      snapshot.knownHosts = SSHSettings.knownHosts(inState: directory.path)
       // One that was killed holds its lease for some seconds more, which matters to who waits for it.
       if snapshot.engineRuns, snapshot.isMoving {
         snapshot.engineRuns = snapshot.lease.isLed(in: directory) && snapshot.lease.hindrance(in: directory) == nil

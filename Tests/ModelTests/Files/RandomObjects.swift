@@ -159,7 +159,3 @@ func randomRecord(_ kind: Kind, seed: UInt64) throws -> Record {
   func make<Object: Resource>(_ type: Object.Type) throws -> Record { Record(try decoder.make(type)) }
   return try make(kind.type!)
 }
-
-extension ClusterObservation.Probe.Etcd: CaseIterable {
-  package static let allCases: [Self] = [.serving, .noLeader, .diverged, .notResponding, .notRunning]
-}
