@@ -236,9 +236,10 @@ extension IntentRules {
     var operation = makeOperation(
       .removeMachine, "remove", on: ObjectReference(cluster), subjects: [ObjectReference(machine)],
       generation: cluster.metadata.generation, before: old, uid: operationUID)
-    if let host = machine.host.flatMap({ site.hosts.first($0.uid) }), host.isDown {
-      operation.spec.repair = Operation.Repair()
-      operation.spec.repair?.consequences = [host.fenceWords]
+    if cluster.spec.has(.hosts) {
+      var request = RepairRequest(rules: self, cluster: cluster)
+      if let host = request.host(of: machine), host.isDown { request.repair.consequences = [host.fenceWords] }
+      if request.isLost(machine) || request.hasFailed(machine) { operation.spec.repair = request.repair }
     }
     return accept(
       operation, "remove", "remove machine \(machine.name) from cluster \(name)\(left)", writing: [Record(cluster)])

@@ -30,9 +30,11 @@ extension DecisionState {
   /// Nil unless the running operation is a repair.
   var repair: Operation.Repair? { operation?.status.phase.isFinal == false ? operation?.spec.repair : nil }
 
-  /// A repair continues without the hosts that do not respond.
+  /// A repair continues without the hosts that do not respond, or were reinstalled.
   func isLeftOut(_ machine: Machine) -> Bool {
-    repair != nil && !isReachable(machine) && machine.status.hasStaleAddress != true
+    guard repair != nil else { return false }
+    return machine.status.conditions["HostOwned"]?.status == .no
+      || !isReachable(machine) && machine.status.hasStaleAddress != true
   }
 
   func isBeingReplaced(_ machine: Machine) -> Bool {

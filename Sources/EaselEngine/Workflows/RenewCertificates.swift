@@ -13,7 +13,11 @@ extension Workflow {
       summary: "Renew the certificates of control planes and kubelets, also after they have expired",
       action: WorkflowAction(
         key: "N", label: "Renew the certificates", title: "Renew the certificates of {1}", confirm: "Renew")),
-    phase: { $0.cluster?.status.conditions["CertificatesValid"]?.status == .no ? nil : .running }, admit: { _ in },
+    // The restarts of a healthy cluster's components are no failure.
+    phase: {
+      $0.repair?.stillFailing != nil || $0.joinedMachines.contains(where: $0.hasExpiredCertificate) ? nil : .running
+    },
+    admit: { $0.admitRenewal() },
     steps: [
       .renewCertificates,
       .renewKubeletCertificates,
@@ -24,7 +28,7 @@ extension Workflow {
 extension WorkflowStep {
   fileprivate static let renewCertificates = WorkflowStep(
     "renew-certificates", "Renew certificates, one control plane after another",
-    items: { state in state.servingControlPlanes.filter { state.takesPart($0, in: "renew") }.map { Item.machine($0) } },
+    items: { state in state.servingControlPlanes.filter { state.renews($0, in: "renew") }.map { Item.machine($0) } },
     // With expired certificates they do not talk to each other: each waits for all others.
     lane: { state, _ in state.hasExpiredCertificates ? .unlimited : .serial },
     [
@@ -46,7 +50,7 @@ extension WorkflowStep {
 
   fileprivate static let renewKubeletCertificates = WorkflowStep(
     "renew-kubelet-certificates", "Renew the certificates of the workers", isParallel: true,
-    machines: { state in state.earlierMembers.filter { !$0.isControlPlane && state.takesPart($0, in: "renew-kubelet") }
+    machines: { state in state.earlierMembers.filter { !$0.isControlPlane && state.renews($0, in: "renew-kubelet") }
     },
     [
       .task("renew-kubelet", "renewing the certificates", skip: .item("its certificates stay unchanged")) {
@@ -58,7 +62,28 @@ extension WorkflowStep {
     ])
 }
 
+extension RepairRequest {
+  /// Beside a failed control plane, the healthy ones cannot restart without losing the quorum. What has expired cannot wait for that.
+  fileprivate mutating func admitRenewal() {
+    let nodes = Set((cluster.status.observed?.certificates ?? []).filter { $0.expiresAt <= rules.now }.map(\.node))
+    let expired = machines.filter { nodes.contains($0.spec.nodeName) }.map(\.name)
+    markRepaired(expired)
+    guard !expired.isEmpty, cluster.status.observed?.apiHealthy == true,
+      let failed = controlPlanes.first(where: { hasFailed($0) && !isHealthyMember($0) })
+    else { return }
+    repair[.renewCertificates] = expired
+    repair.consequences.append(
+      "only the certificates of \(rules.list(expired)) are renewed, as \(failed.name) has failed; renew the others after its repair"
+    )
+  }
+}
+
 extension DecisionState {
+  fileprivate func renews(_ machine: Machine, in stage: String) -> Bool {
+    let chosen = repair?[.renewCertificates] ?? []
+    return (chosen.isEmpty || chosen.contains(machine.name)) && takesPart(machine, in: stage)
+  }
+
   /// On so many control planes that the others have no quorum, or no API.
   fileprivate var hasExpiredCertificates: Bool {
     cluster?.status.observed?.apiHealthy == false && standingControlPlanes.contains(where: hasExpiredCertificate)

@@ -81,6 +81,7 @@ extension RepairRequest {
     for (fix, names) in findings.flatMap(\.fixes) where fix != .rejoinEtcd || observed.hasQuorum == true {
       repair[fix] += names.filter { !repair[fix].contains($0) }
     }
+    markRepaired(repair[.restartServices] + repair[.rejoinEtcd])
     guard repair.fixes.isEmpty else { return }
     throw EaselError(
       .refused, "NothingToRepair",

@@ -1,7 +1,7 @@
 extension Operation {
   /// What was decided when a repair was admitted. The plan shows it, so the engine does not decide it again.
   package struct Repair: Codable, Sendable, Hashable {
-    /// What `easel repair cluster` does to a machine or to the cluster.
+    /// What a repair does to a machine or to the cluster.
     package enum Fix: String, Codable, Sendable, Hashable, CaseIterable {
       case freeDisk = "free-disk"
       case restartServices = "restart-services"
@@ -9,6 +9,8 @@ extension Operation {
       case rejoinEtcd = "rejoin-etcd"
       case routes
       case restartDNS = "restart-dns"
+      /// If any machine has it, a renewal leaves the others alone.
+      case renewCertificates = "renew-certificates"
     }
 
     /// Machines that leave before others join, and the names of their nodes.
@@ -24,6 +26,8 @@ extension Operation {
     package var fixes: [String: [String]] = [:]
     /// What cannot be undone, as sentences for the plan.
     package var consequences: [String] = []
+    /// The names of machines with a failure that this repair does not address. It does not wait for them.
+    package var stillFailing: [String]?
 
     package init() {}
 

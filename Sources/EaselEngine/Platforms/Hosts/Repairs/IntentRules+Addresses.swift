@@ -1,5 +1,10 @@
 internal import EaselModel
 
+extension Host {
+  /// The reason of `Reachable` from a change of the address until the next poll.
+  static let moved = "Moved"
+}
+
 /// The intent that gives hosts other addresses.
 extension IntentRules {
   func changeAddresses(_ specs: [String: Host.Spec], operationUID: UID) throws -> Admitted {
@@ -13,7 +18,7 @@ extension IntentRules {
       if host.spec != spec { host.metadata.generation += 1 }
       if host.spec != spec, host.status.phase == .notReady {
         host.status.conditions.set(
-          "Reachable", .no, reason: "Moved", message: "it was not polled at \(spec.address) yet", at: now)
+          "Reachable", .no, reason: Host.moved, message: "it was not polled at \(spec.address) yet", at: now)
       }
       host.spec = spec
       hosts.append(host)
@@ -79,6 +84,7 @@ extension IntentRules {
         "no control plane can join etcd again while the member of \(other.name) is not healthy",
         advice: "give its new address too, or remove it first: easel remove machine \(other.name)")
     }
+    request.markRepaired((moved + (request.repair.rebuildsEtcd ? others : [])).map(\.name))
     var operation = makeOperation(
       .changeAddresses, "address", on: ObjectReference(cluster), generation: cluster.metadata.generation,
       before: cluster.spec, uid: operationUID)

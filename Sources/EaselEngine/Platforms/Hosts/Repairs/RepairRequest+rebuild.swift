@@ -52,6 +52,7 @@ extension RepairRequest {
   mutating func admitRebuild() throws {
     _ = try observation()
     repair.rebuildsEtcd = true
+    markRepaired(controlPlanes.map(\.name))
     let lost = controlPlanes.filter(isGone)
     try requireNoSecondCluster()
     for machine in lost {

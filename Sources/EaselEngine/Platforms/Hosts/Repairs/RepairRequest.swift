@@ -19,6 +19,14 @@ struct RepairRequest {
       NaturalOrder.precedes($0.name, $1.name)
     }
     repair.revision = cluster.status.observed?.etcd.compactMap(\.revision).max() ?? 0
+    let failed = ClusterDiagnosis(cluster: cluster, machines: machines, site: rules.site).failedMachines.map(\.name)
+    repair.stillFailing = failed.isEmpty ? nil : failed
+  }
+
+  /// The repair ends the failures of these machines, so it waits until they are ready.
+  mutating func markRepaired(_ names: [String]) {
+    let others = repair.stillFailing?.filter { !names.contains($0) }
+    repair.stillFailing = others?.isEmpty == true ? nil : others
   }
 
   var changedCluster: Cluster {
@@ -38,6 +46,8 @@ struct RepairRequest {
       .refused, "NotObserved", "the current state of cluster \(name) is unknown",
       advice: "observe it first: easel diagnose \(name)")
   }
+
+  func hasFailed(_ machine: Machine) -> Bool { repair.stillFailing?.contains(machine.name) ?? false }
 
   func isHealthyMember(_ machine: Machine) -> Bool {
     cluster.status.observed?.etcd.contains { $0.name == machine.spec.nodeName && $0.voting && $0.healthy } ?? false
