@@ -60,6 +60,30 @@ image_missing() {
     kubectl wait pod waiting --for condition=Ready --timeout 5m && kubectl delete pod waiting --grace-period 1 && healthy
 }
 
+# A new engine would continue the operation, which a command that changes nothing must not cause.
+diagnosis_resumes_nothing() {
+  local operation
+  operation=$(easel renew certificates "$CLUSTER" --yes -o name) && eventually 60 "the start of $operation" operation_is_running "$operation" &&
+    kill_easel engine || return 1
+  { easel diagnose "$CLUSTER"; easel restore cluster "$CLUSTER" --dry-run; } >"$WORK/notes" 2>&1
+  equal "the number of notes" "$(grep -c 'no engine is running' "$WORK/notes")" 2 &&
+    equal "the engines" "$(easel_processes engine)" "" && easel abort "${operation#operation/}" --yes --wait && healthy
+}
+operation_is_running() { [[ $(operation_phase "${1#operation/}") == Running ]]; }
+# The hosts share the kernel's clock, so it is the site's programs that get another one. The advised command reads the time, not sets it.
+clock_skewed() {
+  local host command faked=(faketime -m --exclude-monotonic -f +30)
+  host=$(free_host)
+  in_lab "${faked[@]}" "$EASEL" --state "$WORK/site" diagnose "$host" -o json >"$WORK/diagnosis" &&
+    grep -E "the clock of $host is (29|30|31)s behind" "$WORK/diagnosis" || { cat "$WORK/diagnosis"; return 1; }
+  command=$(jq -r '.findings[0].command' "$WORK/diagnosis")
+  [[ $command == "ssh "*" date -s @"* ]] && in_lab bash -c "${command/ date -s / date -d }" || return 1
+  kill_easel engine
+  in_lab "${faked[@]}" "$EASEL" --state "$WORK/site" diagnose "$CLUSTER" | grep -E "this machine's clock is (29|30|31)s ahead" || return 1
+  kill_easel engine
+  healthy
+}
+
 # --- machines ------------------------------------------------------------------------------------------------------------
 
 # etcd-io/etcd#10518. It is the first control plane, and the others must be asked.
@@ -147,6 +171,14 @@ older_backup_restored() {
     equal "the nodes that are marked as control planes" "$(kubectl get nodes -l node-role.kubernetes.io/control-plane -o name)" "node/$(plane 1)" &&
     is_whole 1 1
 }
+restored_without_exec() {
+  local host
+  for host in $(member_hosts control-plane); do
+    on "$host" 'mkdir -p /var/lib/easel-backup && mount --bind -o noexec /var/lib/easel-backup /var/lib/easel-backup' || return 1
+  done
+  restored "$FIRST" 3 1 || return 1
+  for host in $(member_hosts control-plane); do on "$host" umount /var/lib/easel-backup || return 1; done
+}
 scaled() { easel scale cluster "$CLUSTER" --control-plane "$1" --workers "$2" --yes --wait && is_whole "$1" "$2"; }
 
 # --- certificates --------------------------------------------------------------------------------------------------------
@@ -197,6 +229,8 @@ phase "DNS down" dns_down
 phase "disk full" disk_full
 phase "etcd full" etcd_full
 phase "image missing" image_missing
+phase "clock skewed" clock_skewed
+phase "a diagnosis continues no operation" diagnosis_resumes_nothing
 phase "member damaged, its data replaced" member_damaged repair cluster "$CLUSTER"
 phase "member damaged, its machine replaced" member_damaged replace machine "$CLUSTER-cp-1"
 phase "live machine replaced, 3 -> 4 -> 3" live_replaced
@@ -211,7 +245,7 @@ phase "certificates expired, 1 + 1" certificates_expired 1 1
 phase "scaled to 3 + 1" scaled 3 1
 phase "all members have other addresses" site_moved 3 1
 phase "certificates expired, 3 + 1" certificates_expired 3 1
-phase "backup restored on the same hosts" restored "$FIRST" 3 1
+phase "backup restored, /var is noexec" restored_without_exec
 phase "quorum lost, recovered" recovered "$FIRST" 1
 phase "cluster deleted, hosts clean" deleted
 end_scenario

@@ -22,6 +22,7 @@ lab-test: build ## Drive Easel through create, scale, upgrade and delete on the 
 	@$(LAB_DIR)/lab-test.sh
 
 disaster-test: build ## Cause each disaster of docs/recovery.md on the lab's hosts; check status, diagnosis, repair and data
+	@$(call install,faketime)
 	@$(LAB_DIR)/disaster-test.sh
 
 .PHONY: hosts-test
