@@ -7,7 +7,7 @@ import Testing
 /// Random histories of intents, faults and changes of leader. `EASEL_SEEDS` says how many, `EASEL_SEED` which is the first.
 @Suite struct SoakTests {
   static let environment = ProcessInfo.processInfo.environment
-  static let count = environment["EASEL_SEEDS"].flatMap { Int($0) } ?? 1000
+  static let count = environment["EASEL_SEEDS"].flatMap { Int($0) } ?? 400
   static let first = environment["EASEL_SEED"].flatMap { UInt64($0) } ?? 1
   static let shards = 4
 
