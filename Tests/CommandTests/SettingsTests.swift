@@ -13,7 +13,7 @@ import Testing
     let plan = try await site.easel(create + ["--dry-run", "-o", "wide"], input: "me:first-word\r\n")
     #expect(
       plan.output.contains("the login for r.example") && plan.output.contains(NodeSettings.kubeVIPImage), "\(plan)")
-    let created = try await site.easel(create + ["--yes", "--wait"], input: "me:first-word\r\n")
+    let created = try await site.easel(create + ["--yes", "--wait"], input: "\nme:first-word\r\n \n")
     #expect(created.status == 0, "\(created)")
 
     let file = site.path + "/edge.yaml"

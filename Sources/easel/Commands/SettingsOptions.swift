@@ -67,20 +67,21 @@ struct RegistryLoginFiles {
 
   init(_ invocation: Invocation) throws {
     // Not `pairs`, nor the error of `readFile`: they would repeat a password that was given in the place of the file.
-    for text in invocation.all("registry-login") {
-      let parts = text.split(separator: "=", maxSplits: 1).map(String.init)
+    for value in invocation.all("registry-login") {
+      let parts = value.split(separator: "=", maxSplits: 1).map(String.init)
       guard parts.count == 2, WebAddress.isHost(parts[0]), byHost[parts[0]] == nil else {
         throw invocation.usage("--registry-login takes HOST=FILE, once for each registry")
       }
       let (host, file) = (parts[0], parts[1])
       let typed = file == "-" && Terminal.canAsk ? Terminal.askSecret("USER:PASSWORD for \(host): ") : nil
-      guard var login = typed ?? (try? readFile(file)).map({ String(decoding: $0, as: UTF8.self).withoutByteOrderMark })
+      guard let text = typed ?? (try? readFile(file)).map({ String(decoding: $0, as: UTF8.self).withoutByteOrderMark })
       else {
         throw EaselError(
           .notFound, "FileUnreadable", "the file of --registry-login for \(host) cannot be read",
           advice: "give a file that contains USER:PASSWORD, or - to type it")
       }
-      while login.last?.isNewline == true { login.removeLast() }
+      let login = text.split(whereSeparator: \.isNewline).filter { !$0.allSatisfy(\.isWhitespace) }.joined(
+        separator: "\n")
       guard login.split(separator: ":", maxSplits: 1).count == 2, !login.hasPrefix(":"),
         !login.unicodeScalars.contains(where: \.drivesTerminals)
       else {
