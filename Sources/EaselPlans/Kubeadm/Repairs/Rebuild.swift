@@ -4,7 +4,13 @@ internal import EaselModel
 /// Starts etcd over on one control plane, and lets the others join it with empty data directories.
 extension KubeadmPlan {
   func stopForRebuild(_ input: EtcdInput) -> [PlanStep] {
-    input.usesOwnData ? findTool(input) + stopControlPlane() + readRevision(input) : stopControlPlane()
+    if input.usesOwnData { return findTool(input) + stopControlPlane() + readRevision(input) }
+    // The old data is only kept, and etcd's log makes it whole. A leader would wait for a successor among members that stop too.
+    return [
+      startContainerd, stopKubelet,
+      stopContainers(
+        "stop-control-plane", "Stop etcd and the other static pods", Self.apiComponents + ["etcd"], graceSeconds: 1),
+    ]
   }
 
   /// On a control plane that is stopped.
