@@ -74,8 +74,8 @@ operation_is_running() { [[ $(operation_phase "${1#operation/}") == Running ]]; 
 clock_skewed() {
   local host command faked=(faketime -m --exclude-monotonic -f +30)
   host=$(free_host)
-  in_lab "${faked[@]}" "$EASEL" --state "$WORK/site" diagnose "$host" -o json >"$WORK/diagnosis" &&
-    grep -E "the clock of $host is (29|30|31)s behind" "$WORK/diagnosis" || { cat "$WORK/diagnosis"; return 1; }
+  in_lab "${faked[@]}" "$EASEL" --state "$WORK/site" diagnose "$host" -o json >"$WORK/diagnosis" || return 1
+  grep -E "the clock of $host is (29|30|31)s behind" "$WORK/diagnosis" || { cat "$WORK/diagnosis"; return 1; }
   command=$(jq -r '.findings[0].command' "$WORK/diagnosis")
   [[ $command == "ssh "*" date -s @"* ]] && in_lab bash -c "${command/ date -s / date -d }" || return 1
   kill_easel engine
