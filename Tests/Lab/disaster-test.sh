@@ -53,7 +53,7 @@ etcd_full() {
 has_quota() { on "$1" pgrep -f -- "'--quota-backend-byte[s]'" && etcd_on "$1" endpoint health; }
 image_missing() {
   local image=registry.k8s.io/e2e-test-images/busybox:1.29-4
-  kubectl run waiting --image "$image" --overrides '{"spec":{"tolerations":[{"operator":"Exists"}]}}' -- sleep 3600 &&
+  kubectl run waiting --image "$image" --overrides '{"spec":{"tolerations":[{"operator":"Exists"}]}}' --command -- sleep 3600 &&
     diagnosed ImagePull busybox && advised content pull --image "$image" || return 1
   internet_on && easel content pull --image "$image" && internet_off &&
     easel get cluster "$CLUSTER" -o json | jq ".spec.settings.images = [\"$image\"]" | easel apply -f - --yes --wait &&
