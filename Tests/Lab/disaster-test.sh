@@ -121,13 +121,16 @@ move() {                               # move HOST ADDRESS
     eventually 30 "$1 at $2" on "$1" true
 }
 node_address_is() { equal "the address of node $1" "$(kubectl get node "$1" -o 'jsonpath={.status.addresses[0].address}')" "$2"; }
+# Back and forth, as after a power cut a host has its first address.
 member_moved() {
-  local host
+  local host address
   host=$(plane 1)
-  move "$host" 10.79.0.28 && diagnosed HostDown "$host" && easel host set "$host" --address 10.79.0.28 --yes --wait &&
-    node_address_is "$host" 10.79.0.28 && is_whole 3 0
+  for address in 10.79.0.28 "$(lab_address "$host")"; do
+    move "$host" "$address" && diagnosed HostDown "$host" && easel host set "$host" --address "$address" --yes --wait &&
+      node_address_is "$host" "$address" && is_whole 3 0 || return 1
+  done
 }
-# All members, back and forth: the last move gives each host the address that it has after a power cut.
+# All members at once, and back one after another.
 site_moved() {
   local host hosts addresses=() number=5
   mapfile -t hosts < <(member_hosts control-plane && member_hosts worker)
@@ -197,7 +200,7 @@ certificates_expired() {
   cp -a "$pki" "$WORK/pki" || return 1
   for host in $(member_hosts control-plane); do
     on "$host" "printf 'apiVersion: kubeadm.k8s.io/v1beta4\nkind: ClusterConfiguration\nkubernetesVersion: $FIRST\ncertificateValidityPeriod: 1s\n' \
-      >/root/short.yaml && kubeadm certs renew all --config /root/short.yaml >/dev/null" || return 1
+      >/root/short.yaml && kubeadm certs renew all --config /root/short.yaml >/dev/null && rm /root/short.yaml" || return 1
   done
   power_cut "${hosts[@]}" || return 1
   for host in "${hosts[@]}"; do
