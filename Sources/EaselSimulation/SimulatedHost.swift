@@ -100,7 +100,7 @@ package struct SimulatedHost: Codable, Sendable, Hashable {
   package var observation: HostObservation {
     guard answers else {
       return HostObservation(
-        reachable: false, reason: "Timeout", message: "no response within 10 seconds")
+        reachable: false, reason: "Timeout", message: "no response within 10 seconds", address: address)
     }
     return HostObservation(
       reachable: true, bootID: bootID, agentVersion: "simulated", inventory: inventory,

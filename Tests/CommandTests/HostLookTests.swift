@@ -1,4 +1,5 @@
 import EaselAgentProtocol
+import EaselEngine
 import EaselModel
 import EaselStore
 import Glibc
@@ -36,7 +37,11 @@ import Testing
     for change in changes {
       change(&host.spec)
       executor.notice([host])
-      try await site.eventually("the host is looked at again") { !inbox.take().isEmpty }
+      try await site.eventually("the host is looked at again") {
+        inbox.take().contains {
+          if case .host(let observed) = $0.observation.value { observed.address == host.spec.address } else { false }
+        }
+      }
     }
   }
 

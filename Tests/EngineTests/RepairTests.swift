@@ -151,6 +151,21 @@ import Testing
     #expect(try scene.machines().allSatisfy { $0.address.hasSuffix("0") })
   }
 
+  @Test func `a failed poll of the former address does not block a move`() throws {
+    let scene = try Scene.running(3)
+    let old = try scene.host("h1")
+    let name = try #require(try scene.site.submit(move(scene, "h1")).operation?.name)
+    let time = scene.site.now.adding(seconds: 1)
+    let failure = HostObservation(reachable: false, reason: "Timeout", address: old.spec.address)
+    scene.site.overhear(
+      [Observation(object: old.uid, source: "agent/h1", sequence: 1, observedAt: time, value: .host(failure))],
+      now: time)
+    _ = try scene.runUntil {
+      try scene.host("h1").status.phase != .ready || !scene.operation(name).status.phase.isMoving
+    }
+    #expect(try scene.operation(name).status.phase == .succeeded)
+  }
+
   @Test func `the address of another host is refused`() throws {
     let scene = try Scene.running(1, free: 1)
     #expect(try scene.refusal(.changeAddresses(["h1": scene.host("h2").spec])) == "AddressTaken")

@@ -29,6 +29,8 @@ package struct HostObservation: Codable, Sendable, Hashable {
   /// The reason and message if the host is not reachable.
   package var reason: String
   package var message: String
+  /// The address at which the host was not reachable.
+  package var address: String?
   package var bootID: String?
   package var agentVersion: String?
   /// Nil if they were not observed.
@@ -44,19 +46,21 @@ package struct HostObservation: Codable, Sendable, Hashable {
   package var owner: HostOwner?
 
   private enum CodingKeys: String, CodingKey {
-    case reachable, reason, message, bootID, agentVersion, agentCapabilities
+    case reachable, reason, message, address, bootID, agentVersion, agentCapabilities
     case boxedInventory = "inventory"
     case ownerCluster, owner
   }
 
   package init(
-    reachable: Bool, reason: String = "", message: String = "", bootID: String? = nil, agentVersion: String? = nil,
+    reachable: Bool, reason: String = "", message: String = "", address: String? = nil, bootID: String? = nil,
+    agentVersion: String? = nil,
     agentCapabilities: [String]? = nil,
     inventory: Inventory? = nil, ownerCluster: UID? = nil, owner: HostOwner? = nil
   ) {
     self.reachable = reachable
     self.reason = reason
     self.message = message
+    self.address = address
     self.bootID = bootID
     self.agentVersion = agentVersion
     self.agentCapabilities = agentCapabilities

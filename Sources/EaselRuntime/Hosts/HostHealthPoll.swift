@@ -32,7 +32,7 @@ final class HostHealthPoll: Sendable {
   /// - Parameter fence: who leads, which the host is told where it knows of an earlier one only: whoever led then, be it the original of
   ///   a restored site, is refused there from that moment on. Nil for who only looks.
   init(_ session: HostSession, host: Host, inbox: Inbox, fence: Fence?, pauses: Pauses) {
-    let (uid, source) = (host.uid, "agent/\(host.name)")
+    let (uid, source, address) = (host.uid, "agent/\(host.name)", host.spec.address)
     let task = Task { [weak self] in
       await session.update(host)
       var failures = host.status.phase == .ready ? 0 : Self.patience
@@ -50,7 +50,8 @@ final class HostHealthPoll: Sendable {
           failures += 1
           if failures >= Self.patience {
             let failure = HostErrorMeaning(error).failure
-            let seen = HostObservation(reachable: false, reason: failure.code, message: failure.message)
+            let seen = HostObservation(
+              reachable: false, reason: failure.code, message: failure.message, address: address)
             inbox.put(.host(seen), about: uid, source: source)
           }
         }

@@ -31,7 +31,8 @@ extension DecisionState {
   private func apply(_ seen: HostObservation, at time: Timestamp, into uid: UID) {
     guard let host = hosts[uid], host.status.lastSeen.map({ $0 < time }) ?? true else { return }
     if !seen.reachable {
-      applySilence(seen, at: time, of: host)
+      // A failed poll of a former address says nothing about the present one.
+      if seen.address == nil || seen.address == host.spec.address { applySilence(seen, at: time, of: host) }
       return
     }
     let wasDown = host.status.phase != .ready

@@ -115,9 +115,7 @@ extension DecisionState {
       return Block(owned.reason, "host \(host.name) belongs to another site: \(owned.message)", needsOperator: true)
     }
     guard host.status.phase != .ready else { return nil }
-    // A poll of the old address can still end after the change.
-    let isRecent = hasMoved(machine) && now.seconds(since: operation?.spec.requestedAt ?? .zero) < 20
-    if isRecent || host.status.conditions["Reachable"]?.reason == Host.moved {
+    if host.status.conditions["Reachable"]?.reason == Host.moved {
       recheck()
       return .waiting("connecting to \(host.name) at \(host.spec.address)")
     }
