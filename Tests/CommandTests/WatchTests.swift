@@ -80,7 +80,7 @@ import Testing
     let site = try TestSite()
     try #require(try await site.easel("site", "init", "--name", "real").status == 0)
     let store = try SQLiteStore.open(directory: site.path, create: false)
-    func seen(_ secondsAgo: Double) throws {
+    func seen(_ secondsAgo: Double, isDown: Bool = false) throws {
       let known = try store.read { try $0.object(Host.self, name: "one") }
       var host =
         known
@@ -88,6 +88,7 @@ import Testing
           metadata: Metadata(name: "one", uid: "host-one", createdAt: .wallClock()),
           spec: Host.Spec(transport: .ssh, address: "192.0.2.9"))
       host.status.lastSeen = Timestamp.wallClock().adding(seconds: -secondsAgo)
+      if isDown { host.status.phase = .notReady }
       try store.write(epoch: nil) { try $0.put(host, expecting: nil) }
     }
     try seen(3)
@@ -102,6 +103,9 @@ import Testing
     #expect(try await site.easel("get", "hosts", "-o", "wide").output.contains("2h2m ago"))
     // What programs read is never mixed with words for people.
     #expect(try await site.easel("get", "hosts", "-o", "json").errors.isEmpty)
+    // The advised refresh would not end the note.
+    try seen(7320, isDown: true)
+    #expect(try await site.easel("get", "hosts").errors.isEmpty)
   }
 
   private func phase(_ site: TestSite) async throws -> JSON? {

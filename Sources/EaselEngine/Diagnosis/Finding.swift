@@ -74,7 +74,7 @@ package struct Remedy: Sendable {
     let names = hosts.joined(separator: ", ")
     var remedy = self
     remedy.advice +=
-      ". Not needed if \(names) can be switched on, or \(hosts.count == 1 ? "has" : "have") only moved: easel host set \(first) --address IP"
+      "; not needed if \(names) can be switched on, or \(hosts.count == 1 ? "has" : "have") only moved: easel host set \(first) --address IP"
     return remedy
   }
 

@@ -25,8 +25,9 @@ struct HostDiagnosis {
     if let away { return [away] }
     if host.status.phase == .notReady {
       let remove = Remedy(
-        "easel host remove \(host.name) --force", "if it cannot be switched on again",
-        intent: .removeHost(name: host.name, force: true))
+        "easel host remove \(host.name) --force", "removes it from the site",
+        intent: .removeHost(name: host.name, force: true)
+      ).unlessAlive([host.name])
       return [silence(remedies: [.powerOn(host.name), remove])]
     }
     let disks = (host.status.inventory?.disks ?? []).filter { $0.mountPoint == "/" || $0.mountPoint.hasPrefix("/var") }

@@ -16,8 +16,10 @@ extension LocalHostService {
     let problems = HostValidation.check(name: host.name, spec: moved.spec).map { problem in
       // The values are not from a file: there is no field to name.
       var problem = problem
+      if problem.field == "spec.address" {
+        problem.advice = "give the IP address that the host has now, such as 10.0.0.5"
+      }
       problem.field = nil
-      if IPAddress(address) == nil { problem.advice = "give the IP address that the host has now, such as 10.0.0.5" }
       return problem
     }
     if let all = EaselError.all(problems) { throw all }

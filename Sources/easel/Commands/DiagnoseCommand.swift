@@ -73,7 +73,9 @@ extension Diagnosis {
     let subject = host.map { "host \($0)" + (cluster.map { " of cluster \($0)" } ?? "") } ?? "cluster \(cluster ?? "")"
     let count = findings.count
     let state = healthy ? "no problem found" : count == 1 ? "1 finding" : "\(count) findings"
-    let age = observedAt.map { "observed \(max(0, now.seconds(since: $0)).asDuration) ago" } ?? "never observed"
+    let event =
+      cluster == nil && findings.contains { [.hostDown, .noAccess].contains($0.cause) } ? "last response" : "observed"
+    let age = observedAt.map { "\(event) \(max(0, now.seconds(since: $0)).asDuration) ago" } ?? "never observed"
     var lines = ["\(subject): \(state) (\(age)\(simulated ? ", simulated" : ""))"]
     if let operation { lines.append("operation \(operation) has not ended") }
     for finding in findings {
