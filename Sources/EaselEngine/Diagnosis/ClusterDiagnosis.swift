@@ -44,7 +44,7 @@ struct ClusterDiagnosis {
   private func members(_ observed: ClusterObservation) -> [MemberDiagnosis] {
     let nodes = Dictionary(observed.nodes.map { ($0.name, $0) }) { first, _ in first }
     let probes = Dictionary((observed.probes ?? []).map { ($0.node, $0) }) { first, _ in first }
-    let expired = Set(observed.certificates.filter { $0.expiresAt <= site.now }.map(\.node))
+    let expired = observed.nodesWithExpiredCertificates(at: site.now)
     return machines.filter { $0.status.joinedAt != nil && $0.status.phase != .deleting }
       .sorted { NaturalOrder.precedes($0.name, $1.name) }.compactMap { machine in
         guard let host = machine.host.flatMap({ site.hosts.first($0.uid) }) else { return nil }
@@ -86,7 +86,6 @@ struct ClusterDiagnosis {
     let names = lost.flatMap(\.hosts)
     let list = names.joined(separator: ", ")
     let down = lost.filter { $0.cause == .hostDown }.flatMap(\.hosts)
-
     let leaderless = planes.filter { $0.probe?.etcd == .noLeader }.map(\.own.host.name)
     let hasData = lost.count < planes.count || planes.contains { $0.machine.status.hasStaleEtcd == true }
     var finding = Finding(

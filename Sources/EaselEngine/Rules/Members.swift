@@ -16,7 +16,7 @@ extension DecisionState {
   func speaker(except: UID? = nil) -> Machine? {
     let all = servingControlPlanes.filter { $0.uid != except }
     let reachable = all.filter(isReachable)
-    return reachable.first { probe(of: $0).map { $0.apiReady == true && $0.etcd == .serving } ?? false } ?? reachable
+    return reachable.first { probe(of: $0)?.isServing == true } ?? reachable
       .first ?? all.first
   }
 

@@ -65,7 +65,7 @@ extension WorkflowStep {
 extension RepairRequest {
   /// Beside a failed control plane, the healthy ones cannot restart without losing the quorum. What has expired cannot wait for that.
   fileprivate mutating func admitRenewal() {
-    let nodes = Set((cluster.status.observed?.certificates ?? []).filter { $0.expiresAt <= rules.now }.map(\.node))
+    let nodes = cluster.status.observed?.nodesWithExpiredCertificates(at: rules.now) ?? []
     let expired = machines.filter { nodes.contains($0.spec.nodeName) }.map(\.name)
     markRepaired(expired)
     guard !expired.isEmpty, cluster.status.observed?.apiHealthy == true,

@@ -33,6 +33,8 @@ extension ClusterObservation {
     package init(node: String, error: String? = nil) { (self.node, self.error) = (node, error) }
 
     package var hasStoppedService: Bool { kubelet != nil || runtime != nil }
+    /// An API server whose etcd has failed can still say that it is ready.
+    package var isServing: Bool { apiReady == true && etcd == .serving }
   }
 
   package struct Filesystem: Codable, Sendable, Hashable {
@@ -80,6 +82,10 @@ extension ClusterObservation {
 
   /// Whether no control plane could be asked, so that nothing is known of the API.
   package var isBlind: Bool { !apiHealthy && probes?.contains { $0.apiReady != nil } == false }
+
+  package func nodesWithExpiredCertificates(at now: Timestamp) -> Set<String> {
+    Set(certificates.lazy.filter { $0.expiresAt <= now }.map(\.node))
+  }
 
   /// The alarms of all etcd members, sorted.
   package var alarms: [String] { Set(etcd.flatMap { $0.observedAt == nil ? $0.alarms ?? [] : [] }).sorted() }

@@ -2,14 +2,11 @@ import EaselModel
 import EaselYAML
 
 extension Kubeconfig {
-  /// The addresses of the control planes that served at the last poll, and those of the others. An API server whose etcd has failed
-  /// still accepts connections.
+  /// The addresses of the control planes that served at the last poll, and those of the others.
   package static func servers(
     among planes: [(node: String, address: String)], observed: ClusterObservation?
   ) -> (serving: [String], others: [String]) {
-    let serving = planes.filter { plane in
-      observed?.probe(of: plane.node).map { $0.apiReady == true && $0.etcd == .serving } ?? false
-    }.map(\.address)
+    let serving = planes.filter { observed?.probe(of: $0.node)?.isServing == true }.map(\.address)
     return (serving, planes.map(\.address).filter { !serving.contains($0) })
   }
 

@@ -40,7 +40,7 @@ extension DecisionState {
   var reconcilesObjects: Bool { backup != nil || repair?.retiredNodes.isEmpty == false }
 
   func hasExpiredCertificate(_ machine: Machine) -> Bool {
-    cluster?.status.observed?.certificates.contains { $0.node == machine.spec.nodeName && $0.expiresAt <= now } ?? false
+    cluster?.status.observed?.nodesWithExpiredCertificates(at: now).contains(machine.spec.nodeName) ?? false
   }
 
   func etcdInput(_ machine: Machine) -> EtcdInput {
