@@ -36,6 +36,14 @@ import Testing
     try compare(PlanPrinter.text(plan(verb, version)), with: "\(verb.rawValue)-\(version).txt")
   }
 
+  @Test func `the stop for a restore is as written down`() throws {
+    let version = KubernetesVersion(major: 1, minor: 34, patch: 0)
+    let plan = try KubeadmDistribution().plan(
+      for: .stopControlPlane, context: context(version, role: .controlPlane), input(for: .initializeFromSnapshot),
+      inventory: server(), content: fullContent)
+    try compare(PlanPrinter.text(plan), with: "stop-control-plane-restore-\(version).txt")
+  }
+
   @Test(
     "a worker's plans are as written down",
     arguments: [TaskVerb.preflight, .prepare, .join, .stage, .upgradeComponents, .upgradeKubelet])
