@@ -9,7 +9,8 @@ ARCH      := $(shell uname -m)
 LIBDIR    := /usr/lib/$(ARCH)-linux-gnu
 SCRATCH   := .build
 # On a terminal SwiftPM adds a compiler flag for colour, so a piped build after one on a terminal would compile everything again.
-SWIFTPM   := --scratch-path $(SCRATCH) --no-color-diagnostics
+# Debug information and the index take time, and no test reads them. For a debugger, use `swift build --scratch-path DIR`.
+SWIFTPM   := --scratch-path $(SCRATCH) --no-color-diagnostics -debug-info-format none --disable-index-store
 STATIC    := .build/static-libraries
 SEEDS     ?= 20000
 SEED      ?= 1
@@ -54,9 +55,9 @@ $(STATIC): Makefile
 	  ln -sfn "$$archive" $(STATIC)/$${archive##*/}; done
 	@touch $(STATIC)
 
-# The same options for every product, so that they share their modules. The programs are stripped, so they get no debug information.
+# The same options for every product, so that they share their modules.
 # Functions that are the same to the byte are kept once; nobody links against a program, so it exports nothing.
-RELEASE := swift build -c release $(SWIFTPM) --static-swift-stdlib -debug-info-format none \
+RELEASE := swift build -c release $(SWIFTPM) --static-swift-stdlib \
 	-Xlinker -L$(CURDIR)/$(STATIC) -Xlinker --icf=safe -Xlinker --no-export-dynamic
 
 bin/easel bin/easel-agent: FORCE $(STATIC)

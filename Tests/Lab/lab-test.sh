@@ -1,6 +1,7 @@
 #!/bin/bash
-# lab-test.sh: drives Easel from hosts to a cluster and back on real hosts, and prints what each phase took.
+# lab-test.sh [--short]: drives Easel from hosts to a cluster and back on real hosts, and prints what each phase took.
 # Every client runs inside the lab's namespace. The lab is brought up, and taken down again, if it was not up.
+# --short, which CI uses, leaves out the phases that are marked `long`.
 set -uo pipefail
 # shellcheck source=scenario.sh
 . "$(dirname "${BASH_SOURCE[0]}")/scenario.sh"
@@ -307,6 +308,10 @@ stack_deleted() {
   easel audit verify && return "$status"
 }
 
+mode=${1:-}
+[[ -z $mode || $mode == --short ]] || die "usage: lab-test.sh [--short]"
+long() { [[ $mode == --short ]] || "$@"; }
+
 begin_scenario
 STACK=$WORK/stack
 
@@ -315,26 +320,26 @@ phase "four hosts added over ssh" hosts_added
 phase "content carried to a site without a network" content_carried
 phase "cluster created, 1 + 1, a pod runs" created
 phase "a pod resolves a service, settings hold" settings_hold
-phase "site restored, the same drain evicts again" drained_after_restore "$FIRST"
-phase "older site restored, cluster adopted" adopted_after_restore
+long phase "site restored, the same drain evicts again" drained_after_restore "$FIRST"
+long phase "older site restored, cluster adopted" adopted_after_restore
 phase "agents upgraded" agents_upgraded
-phase "certificates renewed" renewed
+long phase "certificates renewed" renewed
 phase "scaled to 3 control planes" scaled
 phase "content for the upgrade carried" difference_carried
 phase "the upgrade's plan names a hand edit" edit_named
 phase "upgraded to $SECOND under kill and reboot" disturbed_upgrade
 phase "settings kept, the hand edit saved" settings_kept
 phase "backed up on request" backup_taken
-phase "adopted by another site and taken back" adopted_and_taken_back
-phase "worker rebooted, its kubelet's log followed" rebooted_worker
-phase "worker shut down and powered on" shut_down_worker
-phase "worker removed and added back" worker_removed_and_back
+long phase "adopted by another site and taken back" adopted_and_taken_back
+long phase "worker rebooted, its kubelet's log followed" rebooted_worker
+long phase "worker shut down and powered on" shut_down_worker
+long phase "worker removed and added back" worker_removed_and_back
 phase "backup restored under kill" restored "$SECOND" 3 1
 phase "quorum lost, recovered under kill" recovered "$SECOND" 1
 phase "cluster deleted, hosts clean" deleted
 phase "hosts used again: a stack, content downloaded" stack_created
-phase "stack upgraded while its agent is killed" stack_upgraded
-phase "missing image named, cured by the next version" missing_image_cured
+long phase "stack upgraded while its agent is killed" stack_upgraded
+long phase "missing image named, cured by the next version" missing_image_cured
 phase "add-on repaired without the site" repaired_without_site
 phase "stack deleted, hosts clean" stack_deleted
 

@@ -1,7 +1,7 @@
 # The lab: four real hosts on this machine (see Tests/Lab/README.md). Included by the top-level Makefile.
 LAB_DIR := $(patsubst %/,%,$(dir $(lastword $(MAKEFILE_LIST))))
 
-.PHONY: lab lab-down lab-status lab-build lab-selftest lab-test disaster-test upgrade-test lab-bench recovery-bench package-test kube-test account-test kube-bench
+.PHONY: lab lab-down lab-status lab-build lab-selftest lab-test lab-test-short disaster-test upgrade-test lab-bench recovery-bench package-test kube-test account-test kube-bench
 
 lab: ## Start the lab: four hosts with systemd, sshd and containerd
 	@$(LAB_DIR)/lab.sh up
@@ -21,6 +21,9 @@ lab-selftest: ## Test the lab itself: reboot, isolation, clean end
 lab-test: build ## Drive Easel through create, scale, upgrade and delete on the lab's hosts
 	@$(LAB_DIR)/lab-test.sh
 
+lab-test-short: build ## The phases of lab-test that CI runs
+	@$(LAB_DIR)/lab-test.sh --short
+
 disaster-test: build ## Cause each disaster of docs/recovery.md on the lab's hosts; check status, diagnosis, repair and data
 	@$(call install,faketime)
 	@$(LAB_DIR)/disaster-test.sh
@@ -32,7 +35,7 @@ hosts-test: build ## Run a cluster on hosts with printing shells, lost+found, no
 kube-test: test-build ## Test the Kubernetes client, the cluster agent and moves against real API servers
 	@$(call tested,clusters,--no-parallel --filter 'RealClusterTests|KillTests|ChartTests',$(LAB_DIR)/kube-test.sh)
 	@$(call tested,servers,--filter ServerTests,$(LAB_DIR)/kube-test.sh)
-	@$(MAKE) lives
+	@$(MAKE) lives LIVES=4
 
 account-test: build ## Test accounts against Keystone, simulated clouds and stand-ins
 	@$(LAB_DIR)/account-test.sh $(CURDIR)/bin/easel
