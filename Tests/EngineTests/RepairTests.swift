@@ -166,6 +166,14 @@ import Testing
     #expect(try scene.operation(name).status.phase == .succeeded)
   }
 
+  @Test func `the kubelets get their name servers before CoreDNS is restarted`() throws {
+    let scene = try Scene.running(1, 1)
+    scene.site.world.edit(cluster: try scene.cluster().uid) { $0.dnsProblem = "pod coredns keeps crashing" }
+    try scene.site.settle(seconds: 60)
+    let tasks = try scene.tasks(of: scene.repair(.run(.repairCluster, cluster: "edge")))
+    #expect(tasks.map { $0.prefix { $0 != " " } } == ["configure-kubelet", "configure-kubelet", "repair-dns"])
+  }
+
   @Test func `the address of another host is refused`() throws {
     let scene = try Scene.running(1, free: 1)
     #expect(try scene.refusal(.changeAddresses(["h1": scene.host("h2").spec])) == "AddressTaken")

@@ -39,17 +39,22 @@ upgraded() {
 }
 all_agents_upgraded() { easel host upgrade --all --yes --wait && agents_are "$(agent_build "$EASEL-agent")" "${LAB_HOSTS[@]}"; }
 
+# The hosts belong to the first site.
+hosts_replaced() { kill_easel engine; "$here/lab.sh" down && begin_scenario; }
+
 # f52f45e takes a backup only when one is due, so the cluster is made older. It has kept no etcdutl in the content.
 backed_up_by_release() {
-  rm -rf "$WORK/site" && easel site init --name lab && add_hosts &&
+  easel site init --name lab && add_hosts &&
     easel create cluster "$CLUSTER" --control-plane 1 --workers 1 --version "$FIRST" --yes --wait && members_are 1 1 "$FIRST" &&
     write_data before && eventually 120 "the exit of the old engine" no_engine_runs || return 1
   sqlite3 "$WORK/site/state.db" "update objects set body = json_set(body, '\$.status.initializedAt', '2020-01-01T00:00:00Z') where kind = 'Cluster'" &&
     easel engine --until-idle && backed_up && write_data lost
 }
 restored_from_release() {
-  internet_off && easel restore cluster "$CLUSTER" --yes --wait && members_are 1 1 "$FIRST" && data_is_kept && ! has_data lost && healthy
+  internet_off && easel restore cluster "$CLUSTER" --yes --wait && members_are 1 1 "$FIRST" && data_is_kept && ! has_data lost
 }
+# f52f45e gave CoreDNS the hosts' empty resolv.conf.
+dns_repaired() { diagnosed DNSDown && repaired_by repair cluster "$CLUSTER" && healthy; }
 
 for release in 324f2b8 f52f45e; do build_release "$release" || die "cannot build $release: does this clone have the whole history?"; done
 begin_scenario
@@ -61,6 +66,8 @@ phase "the control plane has its old agent again" agent_fell_back
 phase "upgraded to $SECOND" upgraded
 phase "the agents of free hosts upgraded" all_agents_upgraded
 phase "cluster deleted, hosts clean" deleted
+phase "fresh hosts" hosts_replaced
 phase "another site, backed up by f52f45e" with_release f52f45e backed_up_by_release
 phase "that backup restored" restored_from_release
+phase "its DNS repaired" dns_repaired
 end_scenario

@@ -196,7 +196,9 @@ struct ClusterDiagnosis {
     return Finding(
       cause: .dnsDown, summary: "cluster DNS is down", evidence: ["no pod of CoreDNS is ready", problem],
       since: cluster.status.conditions["DNSReady"]?.since,
-      remedies: [Remedy(.repairCluster, on: name, "restarts CoreDNS, or shows its log if it still fails")],
+      remedies: [
+        Remedy(.repairCluster, on: name, "restarts the kubelets and CoreDNS, or shows its log if it still fails")
+      ],
       fixes: [(.restartDNS, [name])])
   }
 

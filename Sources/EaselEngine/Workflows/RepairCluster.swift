@@ -25,6 +25,7 @@ extension Workflow {
       discardData,
       .rejoinEtcd,
       fix(.routes, "apply-routes", "Apply the routes", "applying the routes", .connect),
+      chooseNameServers,
       repairDNS,
       .waitReady,
     ])
@@ -51,6 +52,19 @@ extension Workflow {
           if let uid = item.machine { state.updateMachine(uid) { $0.status.hasStaleEtcd = true } }
           return .done
         })
+    ])
+
+  /// A kubelet chooses them when it starts. One that f52f45e set up passes on an empty resolv.conf, with which CoreDNS crashes.
+  private static let chooseNameServers = WorkflowStep(
+    "choose-name-servers", "Give the kubelets their name servers", isParallel: true,
+    machines: { state in
+      guard state.repair?[.restartDNS].isEmpty == false else { return [] }
+      return state.joinedMachines.filter { state.takesPart($0, in: "configure-kubelet") }
+    },
+    [
+      .task("configure-kubelet", "configuring the kubelet", skip: .item("CoreDNS may still fail on this host")) {
+        $0.request(.configureKubelet, SettingsInput(parts: [.dns], isFirst: false), on: $1)
+      }
     ])
 
   private static let repairDNS = WorkflowStep(
