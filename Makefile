@@ -9,8 +9,8 @@ ARCH      := $(shell uname -m)
 LIBDIR    := /usr/lib/$(ARCH)-linux-gnu
 SCRATCH   := .build
 # On a terminal SwiftPM adds a compiler flag for colour, so a piped build after one on a terminal would compile everything again.
-# Debug information and the index take time, and no test reads them. For a debugger, use `swift build --scratch-path DIR`.
-SWIFTPM   := --scratch-path $(SCRATCH) --no-color-diagnostics -debug-info-format none --disable-index-store
+# Debug information takes time, and no test reads it. For a debugger, use `swift build --scratch-path DIR`.
+SWIFTPM   := --scratch-path $(SCRATCH) --no-color-diagnostics -debug-info-format none
 STATIC    := .build/static-libraries
 SEEDS     ?= 20000
 SEED      ?= 1
