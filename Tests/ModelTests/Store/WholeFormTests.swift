@@ -94,7 +94,7 @@ import Testing
   @Test func `an observation is stored whole`() throws {
     try check(
       HostObservation(
-        reachable: true, reason: "r", message: "m", bootID: "boot", agentVersion: "0.1.0",
+        reachable: true, reason: "r", message: "m", address: "192.0.2.1", bootID: "boot", agentVersion: "0.1.0",
         agentCapabilities: ["send-files"], inventory: inventory,
         ownerCluster: "c", owner: HostOwner(site: "s", name: "plant", epoch: 3, by: "alice", since: now)))
     var node = ClusterObservation.Node(
