@@ -1,7 +1,7 @@
 #!/bin/bash
 # lab-test.sh [--short]: drives Easel from hosts to a cluster and back on real hosts, and prints what each phase took.
 # Every client runs inside the lab's namespace. The lab is brought up, and taken down again, if it was not up.
-# --short, which CI uses, leaves out the phases that are marked `long`.
+# --short, which CI uses, runs the phases that are marked `short` instead of those marked `long`.
 set -uo pipefail
 # shellcheck source=scenario.sh
 . "$(dirname "${BASH_SOURCE[0]}")/scenario.sh"
@@ -75,8 +75,9 @@ agents_upgraded() {
 }
 scaled() {
   easel scale cluster "$CLUSTER" --control-plane 3 --yes --wait || return 1
-  members_are 3 1 "$FIRST"
+  members_are 3 1 "$1"
 }
+upgraded() { easel upgrade cluster "$CLUSTER" --version "$SECOND" --yes --wait && members_are 1 1 "$SECOND" && backed_up; }
 backup_taken() {
   write_data before && easel backup cluster "$CLUSTER" --from "$(machine_on lab3)" --wait &&
     on lab3 test -s "/var/lib/easel-backup/$(newest_backup)/etcd.db"
@@ -311,6 +312,7 @@ stack_deleted() {
 mode=${1:-}
 [[ -z $mode || $mode == --short ]] || die "usage: lab-test.sh [--short]"
 long() { [[ $mode == --short ]] || "$@"; }
+short() { [[ $mode != --short ]] || "$@"; }
 
 begin_scenario
 STACK=$WORK/stack
@@ -324,10 +326,12 @@ long phase "site restored, the same drain evicts again" drained_after_restore "$
 long phase "older site restored, cluster adopted" adopted_after_restore
 phase "agents upgraded" agents_upgraded
 long phase "certificates renewed" renewed
-phase "scaled to 3 control planes" scaled
+long phase "scaled to 3 control planes" scaled "$FIRST"
 phase "content for the upgrade carried" difference_carried
 phase "the upgrade's plan names a hand edit" edit_named
-phase "upgraded to $SECOND under kill and reboot" disturbed_upgrade
+long phase "upgraded to $SECOND under kill and reboot" disturbed_upgrade
+short phase "upgraded to $SECOND" upgraded
+short phase "scaled to 3 control planes" scaled "$SECOND"
 phase "settings kept, the hand edit saved" settings_kept
 phase "backed up on request" backup_taken
 long phase "adopted by another site and taken back" adopted_and_taken_back
