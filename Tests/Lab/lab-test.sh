@@ -77,7 +77,6 @@ scaled() {
   easel scale cluster "$CLUSTER" --control-plane 3 --yes --wait || return 1
   members_are 3 1 "$1"
 }
-upgraded() { easel upgrade cluster "$CLUSTER" --version "$SECOND" --yes --wait && members_are 1 1 "$SECOND" && backed_up; }
 backup_taken() {
   write_data before && easel backup cluster "$CLUSTER" --from "$(machine_on lab3)" --wait &&
     on lab3 test -s "/var/lib/easel-backup/$(newest_backup)/etcd.db"
@@ -330,7 +329,7 @@ long phase "scaled to 3 control planes" scaled "$FIRST"
 phase "content for the upgrade carried" difference_carried
 phase "the upgrade's plan names a hand edit" edit_named
 long phase "upgraded to $SECOND under kill and reboot" disturbed_upgrade
-short phase "upgraded to $SECOND" upgraded
+short phase "upgraded to $SECOND" two_nodes_upgraded
 short phase "scaled to 3 control planes" scaled "$SECOND"
 phase "settings kept, the hand edit saved" settings_kept
 phase "backed up on request" backup_taken

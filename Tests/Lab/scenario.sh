@@ -150,6 +150,7 @@ backed_up() {
   [[ $(easel get backups -o json | jq "[.items[] | select(.spec.cluster == \"$CLUSTER\" and .status.sizeBytes > 0)] | length") -gt 0 ]] ||
     fail "the site has no backup of $CLUSTER: $(easel get backups)"
 }
+two_nodes_upgraded() { easel upgrade cluster "$CLUSTER" --version "$SECOND" --yes --wait && members_are 1 1 "$SECOND" && backed_up; }
 # A question that was asked before the cluster went may still wait for its answer.
 host_is_clean() {
   local try

@@ -34,8 +34,7 @@ agent_fell_back() {
   install_agent "$LAB_CACHE/release-324f2b8/easel-agent" lab3 && eventually 60 "the old agent" runs_agent 0.1.0 lab3
 }
 upgraded() {
-  easel upgrade cluster "$CLUSTER" --version "$SECOND" --yes --wait && members_are 1 1 "$SECOND" && backed_up &&
-    agents_are "$(agent_build "$EASEL-agent")" lab3 lab4 && agents_are 0.1.0 lab1 lab2
+  two_nodes_upgraded && agents_are "$(agent_build "$EASEL-agent")" lab3 lab4 && agents_are 0.1.0 lab1 lab2
 }
 all_agents_upgraded() { easel host upgrade --all --yes --wait && agents_are "$(agent_build "$EASEL-agent")" "${LAB_HOSTS[@]}"; }
 
