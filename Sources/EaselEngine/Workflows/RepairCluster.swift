@@ -54,7 +54,7 @@ extension Workflow {
         })
     ])
 
-  /// A kubelet chooses them when it starts. One that f52f45e set up passes on an empty resolv.conf, with which CoreDNS crashes.
+  /// CoreDNS crashes without a name server. A kubelet gets a fallback only when it starts, and never if f52f45e has set it up.
   private static let chooseNameServers = WorkflowStep(
     "choose-name-servers", "Give the kubelets their name servers", isParallel: true,
     machines: { state in

@@ -8,7 +8,7 @@ func warnOfAge(of objects: [any Resource], in snapshot: SiteSnapshot) {
   let clusters = Dictionary(uniqueKeysWithValues: snapshot.clusters.map { ($0.uid, $0) })
   let looks = objects.compactMap { object -> Timestamp? in
     switch object {
-    // No poll changes when a host that is down has last responded.
+    // The last response of a host that is down stays old, however often it is polled.
     case let host as Host: host.status.phase == .notReady ? nil : host.status.lastSeen
     case let cluster as Cluster: cluster.status.observedAt
     case let machine as Machine: clusters[machine.spec.cluster.uid].flatMap(snapshot.observedAt)
