@@ -75,7 +75,7 @@ let package = Package(
       [
         "EaselServices", "EaselRuntime", "EaselModel", "EaselPlans", "EaselSimulation", "EaselStore", "EaselHosts",
         "EaselHostPlan", "EaselAgentProtocol", "EaselProcess", "EaselContent", "EaselYAML", "EaselKube",
-        "EaselClusterAPI", "EaselManagement", "CSys",
+        "EaselClusterAPI", "EaselManagement", "CSys", "CAssets", "CSodium",
       ], small),
     library("EaselTerminal", ["CNcurses", "CSys", "CAssets"]),
     library(
@@ -90,7 +90,8 @@ let package = Package(
     library("EaselClusterAPI", ["EaselYAML", "EaselModel", "CLibcrypto"], small),
     library("EaselPlans", ["EaselModel", "EaselHostPlan"], small),
     library(
-      "EaselHosts", ["EaselModel", "EaselPlans", "EaselHostPlan", "EaselAgentProtocol", "EaselProcess", "CSys"],
+      "EaselHosts",
+      ["EaselModel", "EaselPlans", "EaselHostPlan", "EaselAgentProtocol", "EaselProcess", "CSys", "CSodium"],
       small),
     library(
       "EaselContent",

@@ -246,6 +246,8 @@ package struct InventoryReply: Codable, Sendable, Hashable {
   package var member: Member?
   /// An `InstallLayout`; nil from agents of Easel 0.1.
   package var installPrefix: String?
+  /// The status file of a box; nil on other hosts.
+  package var appliance: String?
 
   package init() {}
 }

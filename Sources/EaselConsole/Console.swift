@@ -1,4 +1,5 @@
 internal import EaselModel
+package import EaselServices
 package import EaselTerminal
 
 /// The entry point of the console.
@@ -22,5 +23,17 @@ package enum Console {
     environment.post = { mailbox.post(newest: $0, topic: "site") }
     environment.preferences.watchThemes { mailbox.post(.themeChanged($0)) }
     return try UILoop.run(ConsoleApp(environment), mailbox: mailbox, options: options).status
+  }
+
+  /// Runs the console of a box; see `BoxApp.init`.
+  package static func run(
+    box service: any BoxService, siteConsole: [String], isRemote: Bool, options: TerminalOptions,
+    blocking: @escaping @Sendable (@escaping @Sendable () -> Void) -> Void
+  ) throws -> Int32 {
+    let mailbox = Mailbox<BoxApp.Message>()
+    let app = BoxApp(service: service, siteConsole: siteConsole, isRemote: isRemote, blocking: blocking) {
+      mailbox.post($0)
+    }
+    return try UILoop.run(app, mailbox: mailbox, options: options).status
   }
 }

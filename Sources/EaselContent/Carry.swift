@@ -25,6 +25,7 @@ package struct Carry: Sendable {
     let missing = source.index.items.filter { item in
       !here.contains { $0.sha256 == item.sha256 && $0.isSameThing(as: item) }
     }
+    try refuseChangedImages(missing, in: writer.index)
     let size = missing.reduce(0) { $0 + $1.size }
     try requireSpace(size, at: path)
     progress.expect(size, files: missing.count)
@@ -54,5 +55,18 @@ package struct Carry: Sendable {
     }
     return Result(
       releases: complete.map { "\($0.version) \($0.arch)" }.sorted(), added: missing.map(\.title).sorted(), size: size)
+  }
+
+  /// Boxes know an image by its version alone: they would never take the second one.
+  private func refuseChangedImages(_ new: [ContentIndex.Item], in index: ContentIndex) throws {
+    for item in new {
+      guard let image = item.osImage,
+        index.items.contains(where: { $0.osImage == image && $0.name == item.name && $0.sha256 != item.sha256 })
+      else { continue }
+      throw EaselError(
+        .conflict, "ImageDiffers", "the content already has another image \(image)",
+        advice:
+          "raise the version in appliance.yaml and build again; or, if no box runs it: easel content remove \(image)")
+    }
   }
 }

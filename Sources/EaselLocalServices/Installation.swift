@@ -26,7 +26,7 @@ extension Installation {
   package static func address() -> String? { addresses().first }
 
   /// All of these.
-  package static func addresses() -> [String] {
+  package static func addresses(except interface: String = "") -> [String] {
     var list: UnsafeMutablePointer<ifaddrs>?
     guard getifaddrs(&list) == 0 else { return [] }
     defer { freeifaddrs(list) }
@@ -35,7 +35,8 @@ extension Installation {
     while let entry = next?.pointee {
       next = entry.ifa_next
       guard let address = entry.ifa_addr, address.pointee.sa_family == sa_family_t(AF_INET),
-        entry.ifa_flags & UInt32(IFF_LOOPBACK) == 0, entry.ifa_flags & UInt32(IFF_UP) != 0
+        entry.ifa_flags & UInt32(IFF_LOOPBACK) == 0, entry.ifa_flags & UInt32(IFF_UP) != 0,
+        String(cString: entry.ifa_name) != interface
       else { continue }
       var text = [CChar](repeating: 0, count: Int(NI_MAXHOST))
       if getnameinfo(

@@ -7,7 +7,8 @@ extension Services {
     return Services(
       site: site, planner: LocalPlanService(directory), versions: LocalVersionService(directory),
       content: LocalContentService(directory: directory), transfers: LocalTransferService(directory),
-      hosts: LocalHostService(directory), accounts: LocalAccountService(directory), manifests: YAMLManifestService(),
+      hosts: LocalHostService(directory), invitations: LocalInvitationService(directory),
+      accounts: LocalAccountService(directory), manifests: YAMLManifestService(),
       files: LocalFileService(), drafts: Drafts(directory))
   }
 }

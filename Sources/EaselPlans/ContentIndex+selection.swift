@@ -28,7 +28,7 @@ extension ContentIndex {
   }
 
   /// A program: of the version where it belongs to one, else the newest.
-  func binary(_ name: String, for version: KubernetesVersion, arch: String) -> Item? {
+  package func binary(_ name: String, for version: KubernetesVersion, arch: String) -> Item? {
     let own = items(role: "binary", name: name, for: version, arch: arch).first
     return Self.versionedBinaries.contains(name) ? own : own ?? newest(role: "binary", name: name, arch: arch)
   }

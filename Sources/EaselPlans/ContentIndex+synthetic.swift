@@ -70,7 +70,7 @@ extension ContentIndex {
   }
 
   /// 64 hex digits derived from the text (FNV-1a, four times); not a real digest.
-  private static func fakeDigest(_ text: String) -> String {
+  static func fakeDigest(_ text: String) -> String {
     var digits = ""
     for round in UInt64(1)...4 {
       var hash: UInt64 = 0xcbf2_9ce4_8422_2325 &+ round

@@ -2,7 +2,7 @@ package import EaselModel
 
 extension ContentIndex {
   /// The valid roles of items.
-  package static let roles = ["binary", "cni", "image", "provider"]
+  package static let roles = ["binary", "cni", "image", "provider", "os"]
 
   /// The maximum size of a file in bytes, so that sums do not overflow.
   private static let mostBytes: Int64 = 1 << 44
@@ -36,7 +36,8 @@ extension ContentIndex {
     var identities: Set<[String]> = []
     for (index, item) in items.enumerated() {
       if !paths.insert(item.path).inserted { report(index, "path", "\(item.path) is listed twice") }
-      let identity = [item.role, item.name, item.version, item.arch] + item.images.sorted()
+      let identity =
+        [item.role, item.name, item.version, item.arch, item.osImage?.description ?? ""] + item.images.sorted()
       if !identities.insert(identity).inserted {
         report(index, "name", "\(item.role) \(item.name) \(item.version) for \(item.arch) is listed twice")
       }
@@ -53,6 +54,9 @@ extension ContentIndex {
       }
       if item.role == "image" && item.images.isEmpty {
         report(index, "images", "\(item.path) does not list its image references")
+      }
+      if (item.role == "os") != (item.osImage != nil) {
+        report(index, "osImage", "\(item.path): files of the role os, and only they, name their image")
       }
       for image in item.images where !Argument.isImageReference(image) {
         report(index, "images", "\"\(image)\" is not an image reference such as registry/name:tag")

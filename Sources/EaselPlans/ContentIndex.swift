@@ -1,3 +1,5 @@
+package import EaselModel
+
 /// `content.json` of a content directory: the files that hosts can install, by digest.
 package struct ContentIndex: Codable, Sendable, Hashable {
   package struct Item: Codable, Sendable, Hashable {
@@ -7,7 +9,7 @@ package struct ContentIndex: Codable, Sendable, Hashable {
     package var sha256: String
     /// Bytes.
     package var size: Int64
-    /// `binary`, `image`, `cni` for a plugin of the pod network, or `provider` for a file of a Cluster API provider.
+    /// `binary`, `image`, `cni` for a plugin of the pod network, `provider` for a file of a Cluster API provider, or `os`.
     package var role: String
     /// `kubelet`, `kubeadm`, `etcdctl`, ...; for an image its short name.
     package var name: String
@@ -21,6 +23,8 @@ package struct ContentIndex: Codable, Sendable, Hashable {
     /// image index. Nil in version 1.
     package var source: String?
     package var digest: String?
+    /// For the role `os`: the appliance image that the file is a part of.
+    package var osImage: OSImage.Reference?
 
     package init(
       path: String, sha256: String, size: Int64, role: String, name: String, version: String, arch: String = "amd64",

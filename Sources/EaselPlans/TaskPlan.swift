@@ -13,7 +13,7 @@ package struct TaskPlan {
       let plan = try? distribution.plan(
         for: task.spec.verb, context: context, input: task.spec.input, inventory: inventory,
         content: (content ?? .synthetic(versions: [context.version]).including(images: context.settings?.images() ?? []))
-          .including((task.input as? AgentInput)?.agent))
+          .including((task.input as? AgentInput)?.agent).including(osImages: content == nil ? OSImage.demos : []))
     else { return nil }
     self.plan = plan
   }

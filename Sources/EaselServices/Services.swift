@@ -6,6 +6,7 @@ package struct Services: Sendable {
   package let content: any ContentService
   package let transfers: any TransferService
   package let hosts: any HostService
+  package let invitations: any InvitationService
   package let accounts: any AccountService
   package let manifests: any ManifestService
   package let files: any FileService
@@ -13,7 +14,8 @@ package struct Services: Sendable {
 
   package init(
     site: any SiteService, planner: any PlanService, versions: any VersionService, content: any ContentService,
-    transfers: any TransferService, hosts: any HostService, accounts: any AccountService,
+    transfers: any TransferService, hosts: any HostService, invitations: any InvitationService,
+    accounts: any AccountService,
     manifests: any ManifestService, files: any FileService, drafts: any DraftStore
   ) {
     self.site = site
@@ -22,6 +24,7 @@ package struct Services: Sendable {
     self.content = content
     self.transfers = transfers
     self.hosts = hosts
+    self.invitations = invitations
     self.accounts = accounts
     self.manifests = manifests
     self.files = files

@@ -26,7 +26,7 @@ extension Preview {
   ) -> [NodeChange] {
     let importing = Set(plan.steps.filter { $0.verb == .importImages }.map(\.host))
     func pods(_ action: LayerChange.Action, _ words: String) -> String? {
-      let names = layers.filter { $0.kind != .kubernetes && $0.action == action }.map(\.name)
+      let names = layers.filter { $0.kind.isAddOn && $0.action == action }.map(\.name)
       return names.isEmpty ? nil : "\(words) pods of \(names.joined(separator: ", "))"
     }
     let moves = [pods(.install, "starts"), pods(.change, "restarts"), pods(.remove, "stops")].compactMap(\.self)

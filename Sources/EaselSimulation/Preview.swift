@@ -98,10 +98,26 @@ package enum Preview {
     (plan.layers, plan.nodes) = layers(operation, plan, from: site, to: after)
     plan.settings = settings(operation, in: after)
     plan.machineChanges = machineChanges(operation, from: site, to: after)
-    let warnings = plan.hosts.compactMap { site.hosts.first(named: $0) }.filter { $0.status.cluster == nil }
+    let warnings =
+      plan.hosts.compactMap { site.hosts.first(named: $0) }.filter { $0.status.cluster == nil }
       .compactMap { $0.duplicateMachineID(among: site.hosts) }
+      + boxWarnings(plan, image: after.clusters.first(operation.spec.target.uid)?.spec.image, in: site)
     plan.warnings = warnings.isEmpty ? nil : warnings
     return plan
+  }
+
+  /// What new boxes lack of Trusted Boot, and which boxes have fallen back from the image before.
+  private static func boxWarnings(_ plan: PlanPreview, image: OSImage.Reference?, in site: SiteSnapshot) -> [String] {
+    guard let image else { return [] }
+    let booted = Set(plan.steps.filter { $0.verb == .bootImage }.map(\.host))
+    return plan.hosts.compactMap { site.hosts.first(named: $0) }.flatMap { host -> [String] in
+      guard let box = host.appliance else { return [] }
+      let isRetry = booted.contains(host.name) && box.failedVersions.contains(image.version)
+      return
+        ((isRetry ? ["it has fallen back from \(image) before"] : [])
+        + (host.status.cluster == nil ? box.warnings : []))
+        .map { "\(host.name): \($0)" }
+    }
   }
 
   /// What the first operation of a restored site means for all hosts, and for operations that were under way in the backup.

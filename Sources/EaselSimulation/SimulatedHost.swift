@@ -27,6 +27,9 @@ package struct SimulatedHost: Codable, Sendable, Hashable {
     package var agent: ClusterAgentSpec?
     /// The nodes that `reconcile-objects` deletes, or the members that `rejoin-etcd` removes.
     package var others: [String]?
+    /// What `stage-image` and `boot-image` are about, and the trial of the latter.
+    package var image: OSImage.Reference?
+    package var trial: String?
   }
 
   /// What is broken on a member whose host runs.
@@ -87,6 +90,8 @@ package struct SimulatedHost: Codable, Sendable, Hashable {
   package var foreignEffects: Int?
   /// Requests with an older epoch that it refused.
   package var refused = 0
+  /// Nil unless it is a box.
+  package var box: SimulatedBox?
 
   package init(uid: UID, name: String, address: String) { (self.uid, self.name, self.address) = (uid, name, address) }
 
@@ -108,7 +113,7 @@ package struct SimulatedHost: Codable, Sendable, Hashable {
   }
 
   private var inventory: Inventory {
-    Inventory(
+    var inventory = Inventory(
       hostname: name, architecture: "x86_64", operatingSystem: "Simulated Linux", kernel: "6.1.0", cpuCount: 4,
       memoryBytes: 8 << 30, cgroupMode: "v2", canSetOOMScore: true, swapBytes: 0, hasKernelModules: true,
       machineID: "machine-\(name)", productUUID: "product-\(name)",
@@ -117,6 +122,9 @@ package struct SimulatedHost: Codable, Sendable, Hashable {
         Inventory.Interface(name: "eth0", hardwareAddress: "02:00:00:00:00:01", addresses: ["\(address)/15"], up: true)
       ],
       clockSkewSeconds: clockSkewSeconds)
+    inventory.appliance = box?.status
+    if box != nil { inventory.installPrefix = "/usr" }
+    return inventory
   }
 }
 
@@ -154,6 +162,7 @@ extension SimulatedHost {
     site = try fields.decodeIfPresent(HostOwner.self, forKey: .site)
     foreignEffects = try fields.decodeIfPresent(Int.self, forKey: .foreignEffects)
     refused = try read(.refused, or: refused)
+    box = try fields.decodeIfPresent(SimulatedBox.self, forKey: .box)
   }
 }
 

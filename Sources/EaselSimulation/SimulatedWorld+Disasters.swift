@@ -54,6 +54,7 @@ extension SimulatedWorld {
     guard let old = hosts[uid] else { return }
     var host = SimulatedHost(uid: uid, name: old.name, address: old.address)
     host.boots = old.boots + 1
+    host.box = old.box.map { SimulatedBox($0.status) }
     update(uid, host)
     for task in old.running.map(\.uid) + old.unheard.values.sorted() {
       queue.add(.refuse(task: task, lost(by: host)), at: now.adding(seconds: 15))

@@ -80,6 +80,8 @@ extension SimulatedWorld {
       reset(task, host)
     case .reboot, .powerOff:
       if task.bootID == host.bootID, let failure = quorumIsLost(without: host) { return .failure(failure) }
+    case .stageImage: if let failure = stageImage(task, on: host) { return .failure(failure) }
+    case .bootImage: if let failure = bootImage(task, on: host) { return .failure(failure) }
     case .backup:
       let second = time.description.prefix(19).filter { !"-:".contains($0) }
       outcome.facts = TaskValue(BackupResult(backup: "\(second)Z-\(task.item)", backupBytes: Quoted(24 << 20)))
@@ -177,7 +179,7 @@ extension SimulatedWorld {
     update(host.uid, host)
   }
 
-  private mutating func editNode(_ task: SimulatedHost.Running, _ change: (inout SimulatedCluster.Node) -> Void) {
+  mutating func editNode(_ task: SimulatedHost.Running, _ change: (inout SimulatedCluster.Node) -> Void) {
     guard let uid = task.cluster, var cluster = clusters[uid], var node = cluster.nodes[task.node] else { return }
     change(&node)
     cluster.nodes[task.node] = node

@@ -10,12 +10,15 @@ extension SimulatedWorld {
   mutating func goesDown(
     _ task: SimulatedHost.Running, on uid: UID, at time: Timestamp, _ seen: inout [Observation]
   ) -> Bool {
-    guard task.verb == .reboot || task.verb == .powerOff, var host = hosts[uid], task.bootID == host.bootID,
-      host.journal[task.key]?.status.state == .succeeded
-    else { return false }
-    let reboots = task.verb == .reboot
+    guard var host = hosts[uid] else { return false }
+    let isSentDown =
+      [.reboot, .powerOff].contains(task.verb) && task.bootID == host.bootID
+      && host.journal[task.key]?.status.state == .succeeded
+    guard isSentDown || host.box?.rebootsFor == task.key else { return false }
+    host.box?.rebootsFor = nil
+    let reboots = task.verb != .powerOff
     // Two sites may have operations of the same name.
-    let operation = "\(task.site.map { "\($0) " } ?? "")\(task.key.prefix { $0 != "/" })"
+    let operation = task.trial ?? "\(task.site.map { "\($0) " } ?? "")\(task.key.prefix { $0 != "/" })"
     host.sentDown[operation, default: 0] += 1
     // Before it is gone, a host that powers off says so; one that reboots says it once it is up again.
     if !reboots, task.fault != .lostReply, task.fault != .crashAfter, let status = host.journal[task.key]?.status {

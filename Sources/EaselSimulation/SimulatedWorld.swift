@@ -21,6 +21,8 @@ package struct SimulatedWorld: Sendable {
   package var checksReconfiguration = true
   /// Whether agents refuse a site that is not their owner; a test turns it off to see that the invariant notices.
   package var checksOwner = true
+  /// The image of new hosts, which makes them boxes.
+  package var installedImage: OSImage?
   /// How long an observation takes.
   package var observationSeconds = 1.0
   package internal(set) var now: Timestamp
@@ -73,7 +75,9 @@ package struct SimulatedWorld: Sendable {
       if known.owner != nil { setDefect(.staleAddress, on: host.uid) }
       return queue.add(.tellHost(host.uid), at: now.adding(seconds: 1))
     }
-    update(host.uid, SimulatedHost(uid: host.uid, name: host.name, address: host.spec.address))
+    var new = SimulatedHost(uid: host.uid, name: host.name, address: host.spec.address)
+    new.box = (host.appliance ?? installedImage.map(ApplianceStatus.init)).map(SimulatedBox.init)
+    update(host.uid, new)
   }
 
   package mutating func forgetHost(_ uid: UID) {
@@ -141,7 +145,9 @@ package struct SimulatedWorld: Sendable {
       node: task.subject?.nodeName ?? task.spec.context?.member.nodeName ?? host.name,
       role: role(of: task), startedAt: now, endsAt: now.adding(seconds: seconds), fault: fault,
       bootID: (task.input as? PowerInput)?.bootID, agent: (task.input as? AgentInput)?.agent,
-      others: (task.input as? ReconcileInput)?.retiredNodes ?? (task.input as? RejoinInput)?.staleMembers)
+      others: (task.input as? ReconcileInput)?.retiredNodes ?? (task.input as? RejoinInput)?.staleMembers,
+      image: (task.input as? StageImageInput)?.image ?? (task.input as? BootImageInput)?.image,
+      trial: (task.input as? BootImageInput)?.trial)
     host.running.append(running)
     schedule(running, on: host.uid)
     if fault == .reboot { queue.add(.boot(host.uid), at: now.adding(seconds: seconds / 2)) }
@@ -286,7 +292,7 @@ package struct SimulatedWorld: Sendable {
     guard faultRate > 0, random.chance() < faultRate else { return nil }
     let possible = SimulatedFault.allCases.filter { fault in
       switch fault {
-      case .diskFull: verb == .stage || verb == .prepare
+      case .diskFull: verb == .stage || verb == .prepare || verb == .stageImage
       case .secretsExpired: verb == .join
       case .drainBlocked: verb == .drain
       // A host that is told to go down, or up, does that and nothing else: a boot of its own would bring it back.

@@ -71,7 +71,7 @@ extension ProfileForm.Layer {
   init(_ layer: Profile.Layer) {
     (name, kind, version) = (layer.name, layer.kind, PlainText(layer.version))
     // Only what the agent installs has more than a version.
-    guard kind != .kubernetes else { return }
+    guard kind.isAddOn else { return }
     namespace = layer.namespace
     manifests = layer.manifests.isEmpty ? nil : layer.manifests.map(\.path)
     (chart, values) = (layer.chart?.path, layer.chart?.values?.path)

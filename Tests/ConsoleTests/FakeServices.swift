@@ -10,6 +10,7 @@ import FoundationEssentials
 
 /// The console's dependencies in memory. Plans come from the real engine; a test replaces the responses that it is about.
 struct FakeServices: Sendable {
+  var storedInvitations: [Invitation] = []
   private static let unavailable = EaselError(.failed, "Unavailable", "this test does not provide it")
 
   var createSite: @Sendable (SiteChoice) async throws -> any SiteAccess = { _ in throw unavailable }
@@ -51,7 +52,8 @@ struct FakeServices: Sendable {
 
   fileprivate var services: Services {
     Services(
-      site: self, planner: self, versions: self, content: self, transfers: self, hosts: self, accounts: self,
+      site: self, planner: self, versions: self, content: self, transfers: self, hosts: self, invitations: self,
+      accounts: self,
       manifests: self, files: self, drafts: self)
   }
 
@@ -92,6 +94,7 @@ extension FakeServices: SiteService, PlanService {
 
 extension FakeServices: VersionService, ContentService, TransferService {
   func localVersions(in site: SiteSnapshot) -> [KubernetesVersion] { versions(site) }
+  func osImages(in site: SiteSnapshot) -> [OSImage] { OSImage.demos }
   func publishedVersions(for site: SiteSnapshot) throws -> [KubernetesVersion] { try published(site) }
   func folder(of site: SiteSnapshot) -> String { contentFolder(site) }
   func content(of site: SiteSnapshot) throws -> SiteContent { try content(site) }
@@ -103,6 +106,20 @@ extension FakeServices: VersionService, ContentService, TransferService {
   }
   func start(_ source: ContentTransfer.Source, into site: SiteSnapshot) throws { try startTransfer(source, site) }
   func cancel() { stopTransfer() }
+}
+
+extension FakeServices: InvitationService {
+  func invite() throws -> IssuedInvitation {
+    IssuedInvitation(
+      Invitation(id: "5f2c91ab", key: "", expiresAt: .never, uses: 1),
+      code: "192.0.2.1/K3QF-8ZTM-0D4W-HX72-9BNC-5RAV-E61Y", script: "true")
+  }
+  func invitations() throws -> [Invitation] { storedInvitations }
+  func acceptance(of registration: Registration, in site: SiteSnapshot) throws -> Intent {
+    .addHost(
+      name: registration.name, spec: Host.Spec(transport: .simulated, address: registration.address), labels: [:])
+  }
+  func reject(_ registration: Registration) throws { throw Self.unavailable }
 }
 
 extension FakeServices: HostService, AccountService {

@@ -8,18 +8,19 @@ import Testing
 struct Story: Sendable, CustomTestStringConvertible {
   let name: String
   let hosts: Int
+  let image: OSImage?
   let play: @Sendable (Scene) throws -> Void
   var testDescription: String { name }
 
-  init(_ name: String, hosts: Int = 5, _ play: @escaping @Sendable (Scene) throws -> Void) {
-    (self.name, self.hosts, self.play) = (name, hosts, play)
+  init(_ name: String, hosts: Int = 5, image: OSImage? = nil, _ play: @escaping @Sendable (Scene) throws -> Void) {
+    (self.name, self.hosts, self.image, self.play) = (name, hosts, image, play)
   }
 }
 
 @Suite struct GoldenTests {
   @Test(arguments: Story.all)
   func theTranscriptIsAsItWas(story: Story) throws {
-    let scene = try Scene(hosts: story.hosts)
+    let scene = try Scene(hosts: story.hosts, image: story.image)
     try story.play(scene)
     for operation in try scene.site.snapshot().operations { Checker.checkEnded(operation, scene.site) }
     #expect(scene.site.violations.isEmpty, "\(scene.site.violations)")

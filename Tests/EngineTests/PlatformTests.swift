@@ -85,16 +85,6 @@ extension WorkflowStep {
     }
   }
 
-  @Test func `a stored cluster of an unsupported mode does not get the workflows of hosts`() throws {
-    let scene = try Scene(hosts: 1)
-    try scene.create(1, 0)
-    var cluster = try scene.cluster()
-    cluster.spec.mode = .appliance
-    try scene.site.store.write(epoch: nil) { _ = try $0.put(cluster, expecting: nil) }
-    let error = #expect(throws: EaselError.self) { try scene.site.submit(.deleteCluster(name: "edge")) }
-    #expect(error?.code == "NotYet")
-  }
-
   @Test func `a cluster of machines that appear by themselves is created, scaled and deleted`() throws {
     var rules = EngineRules()
     rules.platform = SelfMadeMachines()

@@ -8,12 +8,18 @@ import EaselSimulation
 /// A simulated site with hosts `h1`, `h2`, ... for tests.
 struct Scene {
   let site: SimulatedSite
+  /// What its hosts run at first, if they are boxes.
+  let image: OSImage?
 
   static let start = Timestamp("2026-01-01T00:00:00Z")!
 
-  init(hosts: Int, seed: UInt64 = 1, faultRate: Double = 0, rules: EngineRules = EngineRules(), isReal: Bool = false)
+  init(
+    hosts: Int, seed: UInt64 = 1, faultRate: Double = 0, rules: EngineRules = EngineRules(), isReal: Bool = false,
+    image: OSImage? = nil
+  )
     throws
   {
+    self.image = image
     let store = MemoryStore()
     try store.write(epoch: nil) { writer in
       try writer.put(
@@ -26,7 +32,9 @@ struct Scene {
           metadata: Metadata(name: "h\(number)", uid: UID("host-\(number)"), createdAt: Scene.start),
           spec: Host.Spec(transport: .simulated, address: "192.168.77.\(number)"))
         host.status.phase = .ready
-        host.status.inventory = nil
+        var box = SimulatedHost(uid: host.uid, name: host.name, address: host.spec.address)
+        box.box = image.map { SimulatedBox(ApplianceStatus($0)) }
+        if image != nil { (host.status.inventory, host.status.bootID) = (box.observation.inventory, box.bootID) }
         try writer.put(host, expecting: 0)
       }
     }
@@ -36,10 +44,12 @@ struct Scene {
   }
 
   func spec(_ planes: Int, _ workers: Int, _ version: String = "v1.31.4") -> Cluster.Spec {
-    Cluster.Spec(
+    var spec = Cluster.Spec(
       profile: Cluster.ProfileReference(name: "kubeadm", version: "1.0.0"),
       kubernetesVersion: KubernetesVersion(version)!, controlPlane: Cluster.ControlPlane(replicas: planes),
       pools: workers > 0 ? [Cluster.Pool(name: "workers", replicas: workers)] : [])
+    if let image { spec.use(image) }
+    return spec
   }
 
   @discardableResult

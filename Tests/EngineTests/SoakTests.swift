@@ -43,12 +43,16 @@ final class History {
   let hasProfile: Bool
   /// How often the definition was changed in the cluster itself.
   private var edits = 0
+  /// The version of the newest image, on a site of boxes.
+  private var images = 1
 
   init(seed: UInt64, keepsTranscript: Bool, rules: EngineRules = EngineRules()) throws {
     random = RandomSource(seed: seed, for: "history")
     disasters = seed % 4 != 0
     hasProfile = seed % 5 == 2
-    scene = try Scene(hosts: 4 + Int(seed % 4), seed: seed, faultRate: seed % 3 == 0 ? 0 : 0.08, rules: rules)
+    scene = try Scene(
+      hosts: 4 + Int(seed % 4), seed: seed, faultRate: seed % 3 == 0 ? 0 : 0.08, rules: rules,
+      image: seed % 10 == 3 || seed % 10 == 9 ? .shop(1) : nil)
     scene.site.keepsTranscript = keepsTranscript
     scene.site.checksStatus = true
     scene.site.decidesTwice = seed % 3 == 1 || keepsTranscript
@@ -82,6 +86,11 @@ final class History {
       if try site.snapshot().operations.allSatisfy({ $0.status.phase != .running }) { break }
     }
     for operation in try site.snapshot().operations { Checker.checkEnded(operation, site) }
+    let operations = try site.snapshot().operations
+    let retries = operations.flatMap(\.spec.controls).count { if case .retry = $0 { true } else { false } }
+    for host in site.world.hosts.values where host.box?.trials.count ?? 0 > operations.count + retries {
+      site.violate("\(host.name) has tried images more often than anybody asked")
+    }
     let followed = try scene.fromDefinition().count
     if followed > edits { site.violate("\(edits) changes in the cluster have started \(followed) operations") }
     for operation in try site.snapshot().operations where !operation.status.phase.isFinal {
@@ -165,6 +174,7 @@ final class History {
       let replicas = random.below(4)
       if spec.pools.isEmpty { spec.pools = [Cluster.Pool(name: "workers", replicas: replicas)] }
       spec.pools[0].replicas = replicas
+    case 4...5 where scene.image != nil, 7 where scene.image != nil: return rollout(of: cluster)
     case 4, 5:
       let next = KubernetesVersion(major: 1, minor: spec.kubernetesVersion.minor + 1, patch: 1)
       spec.kubernetesVersion = next
@@ -179,6 +189,15 @@ final class History {
       return .run(.drainMachine, cluster: cluster.name, machine: machine.name)
     default: return random.chance() < 0.6 ? .deleteCluster(name: cluster.name) : .removeHost(name: "h1", force: true)
     }
+    return .changeCluster(name: cluster.name, spec: spec, expecting: nil)
+  }
+
+  /// The next image, on which some boxes may fall back.
+  private func rollout(of cluster: Cluster) -> Intent {
+    var spec = cluster.spec
+    images += 1
+    spec.use(.shop(images, minor: spec.kubernetesVersion.minor + random.below(2)))
+    for host in site.world.hosts.keys.sorted() where random.chance() < 0.2 { site.world.breakImage(images, on: host) }
     return .changeCluster(name: cluster.name, spec: spec, expecting: nil)
   }
 

@@ -10,7 +10,7 @@ private let table: [String: Set<String>] = [
   "EaselLocalServices": [
     "EaselServices", "EaselRuntime", "EaselModel", "EaselPlans", "EaselSimulation", "EaselStore", "EaselHosts",
     "EaselHostPlan", "EaselAgentProtocol", "EaselProcess", "EaselContent", "EaselYAML", "EaselKube",
-    "EaselClusterAPI", "EaselManagement", "CSys",
+    "EaselClusterAPI", "EaselManagement", "CSys", "CAssets", "CSodium",
   ],
   "EaselTerminal": ["CNcurses", "CSys", "CAssets"],
   "EaselRuntime": [
@@ -22,7 +22,7 @@ private let table: [String: Set<String>] = [
   "EaselEngine": ["EaselModel", "EaselPlans", "EaselClusterAPI"],
   "EaselClusterAPI": ["EaselYAML", "EaselModel", "CLibcrypto"],
   "EaselPlans": ["EaselModel", "EaselHostPlan"],
-  "EaselHosts": ["EaselModel", "EaselPlans", "EaselHostPlan", "EaselAgentProtocol", "EaselProcess", "CSys"],
+  "EaselHosts": ["EaselModel", "EaselPlans", "EaselHostPlan", "EaselAgentProtocol", "EaselProcess", "CSys", "CSodium"],
   "EaselContent": [
     "EaselModel", "EaselPlans", "EaselYAML", "EaselHostPlan", "EaselClusterAPI", "EaselProcess", "CCurl", "CArchive",
     "CSodium", "CSys",

@@ -22,7 +22,7 @@ let agent = ClusterAgentSpec(
           ])
       ], variables: [Profile.Variable(name: "port"), Profile.Variable(name: "key", masked: true)]),
     deleteData: ["metrics"], masked: ["key"]))
-let fullContent = ContentIndex.synthetic().including(agent)
+let fullContent = ContentIndex.synthetic().including(agent).including(osImages: OSImage.demos)
 let plannedVerbs = TaskType.all.filter { $0.plan != nil }.map(\.verb)
 
 /// An ordinary server.
@@ -62,6 +62,8 @@ func input(for verb: TaskVerb, role: Machine.Role = .controlPlane, about subject
   case .upgradeComponents: ComponentsInput(fromVersion: nil, isFirst: role == .controlPlane)
   case .upgradeKubelet: KubeletInput(fromVersion: nil)
   case .reboot, .powerOff: PowerInput(bootID: "6ba7b810-9dad-11d1-80b4-00c04fd430c8")
+  case .stageImage: StageImageInput(image: OSImage.demos[1].reference)
+  case .bootImage: BootImageInput(image: OSImage.demos[1].reference, trial: "trial-1", bootID: "boot-1")
   case .importImages, .installAgent: AgentInput(agent: agent)
   case .stopControlPlane, .rebuildEtcd: etcdInput(usesOwnData: true)
   case .initializeFromSnapshot: etcdInput(usesOwnData: false)

@@ -22,7 +22,26 @@ import Testing
   @Test(arguments: plannedVerbs)
   func `no plan uses a path below a read-only /usr`(verb: TaskVerb) throws {
     let lines = PlanPrinter.text(try plan(verb, on: host())).split(separator: "\n")
-    #expect(lines.filter { $0.contains("/usr/") && !$0.contains("PATH=") && !$0.contains(".image/usr/") } == [])
+    #expect(
+      lines.filter {
+        $0.contains("/usr/") && !$0.contains("PATH=") && !$0.contains(".image/usr/") && !$0.contains("/usr/lib/easel/")
+      } == [])
+  }
+
+  @Test(arguments: plannedVerbs)
+  func `no plan writes into the image of a box`(verb: TaskVerb) throws {
+    for step in try plan(verb, on: host(InstallLayout.appliance.rawValue)).steps {
+      let paths: [String] =
+        switch step.action {
+        case .write(let file): [file.path]
+        case .place(_, let path, _), .directory(let path, _), .block(let path, _, _): [path]
+        case .remove(let paths): paths
+        default: []
+        }
+      #expect(
+        paths.allSatisfy { path in ["/etc/", "/var/", "/opt/", "/run/", "/root/"].contains(where: path.hasPrefix) },
+        "\(step.name)")
+    }
   }
 
   @Test func `another site can read a cluster through such a host`() throws {

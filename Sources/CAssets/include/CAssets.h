@@ -10,3 +10,6 @@ typedef struct {
 
 /// The theme files that are built in; how many is put in `count`.
 const cassets_file *_Nonnull cassets_themes(size_t *_Nonnull count);
+
+/// The files of assets/appliance, named by their paths there.
+const cassets_file *_Nonnull cassets_appliance(size_t *_Nonnull count);

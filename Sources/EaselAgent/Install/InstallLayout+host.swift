@@ -12,8 +12,9 @@ extension InstallLayout {
 
   /// Where Kubernetes is, or is to be installed. A member keeps its layout when /usr is mounted differently.
   static func ofKubernetes(isMember: Bool) -> InstallLayout {
-    if ofAgent() == .readOnlyUsr { return .readOnlyUsr }
-    return allCases.last { isMember && Files.status($0.program("kubeadm")) != nil } ?? writable("")
+    let agent = ofAgent()
+    if agent != .standard { return agent }
+    return [.standard, .readOnlyUsr].last { isMember && Files.status($0.program("kubeadm")) != nil } ?? writable("")
   }
 
   private static func writable(_ root: String) -> InstallLayout {

@@ -34,6 +34,7 @@ package struct HostInventory: Sendable {
       reply.member = try? JSONDecoder().decode(InventoryReply.Member.self, from: Data(bytes))
     }
     reply.installPrefix = InstallLayout.ofKubernetes(isMember: reply.member != nil).rawValue
+    reply.appliance = Files.text("/run/easel-box/status")
     return reply
   }
 
@@ -92,7 +93,9 @@ package struct HostInventory: Sendable {
   /// The file systems on devices, and the root in any case, each once.
   func disks() -> [InventoryReply.Disk] {
     var found: [FileSystem] = []
-    for mount in MountTable.mounts().sorted(by: { $0.point < $1.point }) {
+    // The root of a box is read-only and always full, and all that is writable is a part of /var.
+    let isBox = InstallLayout.ofAgent() == .appliance
+    for mount in MountTable.mounts().sorted(by: { $0.point < $1.point }) where !isBox || mount.point.hasPrefix("/var") {
       guard mount.point == "/" || (mount.source.hasPrefix("/dev/") && mount.type != "devtmpfs"),
         let status = Files.status(mount.point), status.is_directory
       else { continue }

@@ -83,12 +83,12 @@ package struct ConsoleApp: Application {
     switch event {
     case .started(let size):
       self.size = size
-      return look() + begin()
+      return look() + begin() + idleTimer
     case .resized(let size):
       self.size = size
       return []
-    case .resumed: return look()
-    case .key(let key): return handle(key)
+    case .resumed: return look() + idleTimer
+    case .key(let key): return handle(key) + idleTimer
     case .paste(let text):
       paste(text)
       return []
@@ -99,6 +99,10 @@ package struct ConsoleApp: Application {
       for entry in stack { keepDraft(of: entry.screen, now: true) }
       return []
     }
+  }
+
+  private var idleTimer: [ConsoleEffect] {
+    environment.endsWhenIdle ? [.startTimer("idle", after: .seconds(BoxApp.idleSeconds))] : []
   }
 
   var surroundings: Surroundings {
@@ -258,6 +262,7 @@ package struct ConsoleApp: Application {
   private mutating func timer(_ name: String) -> [ConsoleEffect] {
     switch name {
     case "look": return look()
+    case "idle": return [.quit(status: BoxApp.idleStatus)]
     case "clock": return tick()
     case "stale":
       if stale == nil { stale = (freshUntil, tr("the state store does not respond")) }

@@ -27,6 +27,8 @@ package struct ConsoleEnvironment: Sendable {
   /// The program and arguments from `$PAGER` and `$EDITOR`; empty if not set.
   package var pager: [String] = []
   package var editor: [String] = []
+  /// Whether the console ends after `BoxApp.idleSeconds` without a key, as on a box.
+  package var endsWhenIdle = false
   /// Disables everything that changes something.
   package var isReadOnly = false
   /// Why the site is shown as a copy from when the console started.

@@ -41,6 +41,8 @@ package enum Reply: Sendable {
   case login(Result<HostLogin, EaselError>)
   /// The spec of a host under its new address.
   case relocated(Result<Host.Spec, EaselError>)
+  /// All invitations, and the one that was just created.
+  case invitations(Result<(issued: IssuedInvitation?, all: [Invitation]), EaselError>)
   /// The paths of the files of a backup.
   case exported(Result<[String], EaselError>)
   case site(Result<any SiteAccess, EaselError>)

@@ -88,7 +88,7 @@ struct KeyBook: Sendable {
     OverviewScreen.keys, ClustersScreen.keys, ClusterDetailScreen.keys, HostsScreen.keys, HostDetailScreen.keys,
     HostDetailScreen.logKeys,
     OperationsScreen.keys, OperationDetailScreen.keys, LogScreen.keys, AddOnLogScreen.keys, ObjectTreeScreen.keys,
-    DiagnosisScreen.keys,
+    DiagnosisScreen.keys, InviteScreen.keys,
     EventsScreen.keys,
     AuditScreen.keys,
     ProfilesScreen.keys, ProfileDetailScreen.keys, AccountsScreen.keys, StartScreen.keys, PlanScreen.keys,

@@ -31,6 +31,8 @@ enum CommandText {
     case .removeMachine(_, let machine): "easel remove machine \(machine)"
     case .deleteCluster(let name): "easel delete cluster \(name)"
     case .run(let verb, let cluster, let machine, let arguments): run(verb, on: machine ?? cluster, arguments)
+    case .addHost(let name, let spec, _) where spec.tunnel != nil:
+      "easel host accept \(name) --fingerprint \(spec.hostKey ?? "")"
     case .addHost(let name, let spec, _): "easel host add \(name)" + host(spec)
     case .removeHost(let name, let force): "easel host remove \(name)" + (force ? " --force" : "")
     case .adoptCluster(let adoption):
@@ -58,6 +60,7 @@ enum CommandText {
       switch action {
       case .reboot, .shutDown, .reset, .powerOn, .powerOff, .upgrade:
         "easel host \(action == .shutDown ? "shutdown" : action.rawValue) \(names.joined(separator: " "))"
+      case .factoryReset: "easel host reset \(names.joined(separator: " ")) --factory"
       case .cordon, .uncordon, .drain: "easel \(action.rawValue) \(machines(names, site))"
       }
     case .importProfile: "easel apply -f DIR"
@@ -94,7 +97,8 @@ enum CommandText {
   }
 
   private static func create(_ spec: Cluster.Spec) -> String {
-    var text = " --version \(spec.kubernetesVersion) --control-plane \(spec.controlPlane.replicas)"
+    var text = spec.image.map { " --mode appliance --image \($0)" } ?? " --version \(spec.kubernetesVersion)"
+    text += " --control-plane \(spec.controlPlane.replicas)"
     for pool in spec.pools { text += self.pool(pool) }
     if !spec.controlPlane.hosts.isEmpty {
       text += " --control-plane-hosts \(spec.controlPlane.hosts.joined(separator: ","))"
@@ -148,6 +152,10 @@ enum CommandText {
       (probe.profile, probe.variables) = (new.profile, new.variables)
       let profile = new.profile == old.profile ? "" : " --profile \(new.profile.text)"
       return probe == new ? ("upgrade", profile + values(new.variables, since: old.variables)) : nil
+    }
+    if let image = new.image, image != old.image {
+      (probe.image, probe.kubernetesVersion) = (image, new.kubernetesVersion)
+      return probe == new ? ("upgrade", " --image \(image)") : nil
     }
     if new.kubernetesVersion != old.kubernetesVersion {
       probe.kubernetesVersion = new.kubernetesVersion

@@ -82,6 +82,7 @@ extension ContentIndex.Release {
 extension ContentIndex.Item {
   /// For people: `kubelet v1.35.6 amd64`.
   package var title: String {
+    if let osImage { return "\(osImage) \(name)" }
     let what = role == "image" ? images.first ?? name : version.isEmpty ? name : "\(name) \(version)"
     return arch.isEmpty ? what : "\(what) \(arch)"
   }
@@ -98,6 +99,6 @@ extension ContentIndex.Item {
   /// Whether both are the same item, possibly with different bytes.
   func isSameThing(as other: Self) -> Bool {
     role == other.role && name == other.name && version == other.version && arch == other.arch
-      && images.sorted() == other.images.sorted()
+      && osImage == other.osImage && images.sorted() == other.images.sorted()
   }
 }

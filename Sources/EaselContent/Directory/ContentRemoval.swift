@@ -1,7 +1,7 @@
 internal import EaselModel
 package import EaselPlans
 
-/// Removes Kubernetes versions from a content directory.
+/// Removes Kubernetes versions and appliance images from a content directory.
 package enum ContentRemoval {
   /// - Returns: the removed items; files that other versions need are kept.
   package static func remove(_ version: String, from path: String) throws -> [ContentIndex.Item] {
@@ -16,5 +16,7 @@ package enum ContentRemoval {
 }
 
 extension ContentIndex {
-  fileprivate var knownVersions: [String] { (releases ?? []).map(\.version) + kubernetesVersions }
+  fileprivate var knownVersions: [String] {
+    (releases ?? []).map(\.version) + kubernetesVersions + items.compactMap { $0.osImage?.description }
+  }
 }

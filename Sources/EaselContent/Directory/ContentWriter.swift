@@ -75,7 +75,7 @@ final class ContentWriter: Sendable {
     }
   }
 
-  /// Removes the releases of a version and the files that no other one needs.
+  /// Removes the releases of a version and the files that no other one needs, or the files of an appliance image.
   ///
   /// - Returns: the removed items.
   func remove(_ version: String) throws -> [ContentIndex.Item] {
@@ -86,7 +86,8 @@ final class ContentWriter: Sendable {
       let kept = Set((index.releases ?? []).flatMap(\.files))
       let candidates = Set(gone.flatMap(\.files))
       removed = index.items.filter { item in
-        !kept.contains(item.sha256) && (item.version == version || candidates.contains(item.sha256))
+        !kept.contains(item.sha256)
+          && (item.version == version || item.osImage?.description == version || candidates.contains(item.sha256))
       }
       let paths = Set(removed.map(\.path))
       index.items.removeAll { paths.contains($0.path) }

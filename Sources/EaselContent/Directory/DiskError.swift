@@ -19,7 +19,7 @@ func diskError(_ doing: String, _ path: String) -> EaselError {
 }
 
 /// Creates a folder with its parents.
-func makeFolder(_ path: String) throws {
+package func makeFolder(_ path: String) throws {
   var status = csys_status()
   if csys_status_of(path, true, &status) == 0, status.is_directory { return }
   let parent = folder(of: path)
@@ -33,7 +33,7 @@ func folder(of path: String) -> String {
 }
 
 /// Replaces a small file atomically, even on power loss.
-func writeDurably(_ bytes: [UInt8], to path: String, mode: UInt32 = 0o644) throws {
+package func writeDurably(_ bytes: [UInt8], to path: String, mode: UInt32 = 0o644) throws {
   let new = path + ".new"
   _ = unlink(new)
   let file = try OpenFile(new, mode: mode)

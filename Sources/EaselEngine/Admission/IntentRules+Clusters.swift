@@ -32,7 +32,9 @@ extension IntentRules {
       .createCluster, "create", on: ObjectReference(cluster), generation: 1, uid: operationUID)
     operation.spec.fetches = fetches
     return accept(
-      operation, "create", "create cluster \(name) with \(machines(of: spec)) at \(spec.kubernetesVersion)",
+      operation, "create",
+      "create cluster \(name) with \(machines(of: spec)) at \(spec.kubernetesVersion)"
+        + (spec.image.map { " on \($0)" } ?? ""),
       writing: [Record(cluster)])
   }
 
@@ -131,7 +133,8 @@ extension IntentRules {
       for: cluster.spec, insteadOf: nil, cluster, nil, self)
     return accept(
       operation, "upgrade",
-      "upgrade \(list(behind.map(\.name))) of cluster \(cluster.name) to \(cluster.spec.kubernetesVersion)",
+      "upgrade \(list(behind.map(\.name))) of cluster \(cluster.name) to "
+        + (cluster.spec.image?.description ?? "\(cluster.spec.kubernetesVersion)"),
       writing: [Record(cluster)])
   }
 
@@ -149,7 +152,11 @@ extension IntentRules {
     let fields = (new.infrastructure?.values ?? [:]).changes(since: old.infrastructure?.values ?? [:])
     let values = changed.union(fields).sorted()
     if !values.isEmpty { parts.append("values of \(values.joined(separator: ", "))") }
-    if versions { parts.append("from \(old.kubernetesVersion) to \(new.kubernetesVersion)") }
+    let image = old.image != new.image
+    if image, let before = old.image, let after = new.image { parts.append("from \(before) to \(after)") }
+    if versions {
+      parts.append((image ? "Kubernetes " : "") + "from \(old.kubernetesVersion) to \(new.kubernetesVersion)")
+    }
     if planes { parts.append("control plane from \(old.controlPlane.replicas) to \(new.controlPlane.replicas)") }
     for pool in new.pools {
       let before = old.pools.first { $0.name == pool.name }
@@ -174,7 +181,7 @@ extension IntentRules {
     parts += settings
     let words = parts.isEmpty ? "its settings" : parts.joined(separator: ", ")
     guard settings.isEmpty else { return (.changeCluster, "change", "change cluster \(name): \(words)") }
-    switch (versions, planes, pools, profile) {
+    switch (versions || image, planes, pools, profile) {
     case (false, false, false, true): return (.changeProfile, "change", "change cluster \(name): \(words)")
     case (true, false, false, false): return (.upgradeCluster, "upgrade", "upgrade cluster \(name) \(words)")
     case (false, true, false, false): return (.scaleControlPlane, "scale", "scale cluster \(name): \(words)")

@@ -12,10 +12,10 @@ struct Workflow: Sendable {
   /// What the cluster's phase is meanwhile; nil where that follows from how it stands.
   let phase: @Sendable (DecisionState) -> Cluster.Phase?
   /// What cannot be taken back, for the plan.
-  let permanent: @Sendable (Operation, Cluster?) -> [String]
+  var permanent: @Sendable (Operation, Cluster?) -> [String]
   /// Nil for a workflow that an intent of its own starts.
   private(set) var command: WorkflowCommand?
-  let steps: [WorkflowStep]
+  var steps: [WorkflowStep]
   /// Refuses a repair, or decides what it does; nil for other workflows.
   private(set) var admit: (@Sendable (inout RepairRequest) throws -> Void)?
 

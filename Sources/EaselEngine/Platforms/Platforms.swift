@@ -7,7 +7,7 @@ enum Platforms {
   static func of(_ mode: Cluster.Mode) -> any Platform {
     switch mode {
     case .agent: HostPlatform()
-    case .appliance: UnsupportedPlatform()
+    case .appliance: AppliancePlatform()
     case .controller: ClusterAPIPlatform()
     }
   }

@@ -237,6 +237,8 @@ struct ClusterHealth {
 extension DecisionState {
   /// Whether the running operation brings another Kubernetes version.
   var changesVersion: Bool {
-    operation?.spec.before.map { $0.kubernetesVersion != cluster?.spec.kubernetesVersion } ?? false
+    operation?.spec.before.map {
+      $0.kubernetesVersion != cluster?.spec.kubernetesVersion || $0.image != cluster?.spec.image
+    } ?? false
   }
 }

@@ -94,6 +94,7 @@ extension DecisionState {
     }
     let versions = standing.filter(\.isControlPlane).compactMap(\.status.componentVersion)
     if let lowest = versions.min() { spec.kubernetesVersion = lowest }
+    spec.image = settledImage(of: standing, at: spec.kubernetesVersion)
     // The cluster's agent keeps what it was given last.
     if let before = operation?.spec.before, !succeeded(item: cluster.name, stage: "install-agent") {
       (spec.profile, spec.variables) = (before.profile, before.variables)

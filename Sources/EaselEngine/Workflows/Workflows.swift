@@ -31,6 +31,7 @@ extension Workflow {
     .powerOnHost,
     .powerOffHost,
     .resetHost,
+    .factoryResetHost,
     .adoptCluster,
     .adoptHost,
   ]

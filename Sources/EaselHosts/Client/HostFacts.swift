@@ -28,6 +28,7 @@ package struct HostFacts: Sendable, Hashable {
       },
       clockSkewSeconds: Double(skew) / 1000)
     inventory.installPrefix = reply.installPrefix.map(word)
+    inventory.appliance = reply.appliance.flatMap(ApplianceStatus.init(lines:))
     bootID = word(reply.bootID)
     ownerCluster = reply.member.map { UID(word($0.cluster)) }
   }

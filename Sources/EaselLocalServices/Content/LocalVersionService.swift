@@ -20,6 +20,10 @@ package struct LocalVersionService: VersionService {
     return (content?.kubernetesVersions ?? []).compactMap { KubernetesVersion($0) }.sorted()
   }
 
+  package func osImages(in site: SiteSnapshot) -> [OSImage] {
+    (site.site.spec.simulation == nil ? try? directory.content(of: site.site) : site.simulatedContent)?.osImages ?? []
+  }
+
   package func publishedVersions(for site: SiteSnapshot) throws -> [KubernetesVersion] {
     // Upstream maintains only the recent minors, but a profile's range may end before them.
     var minors = Set(KubernetesMinor.known.suffix(7).map(\.number))

@@ -24,6 +24,11 @@ extension LocalHostService {
     }
     if let all = EaselError.all(problems) { throw all }
     guard host.spec.transport != .simulated else { return moved.spec }
+    if host.spec.tunnel != nil {
+      moved.spec.sshHost = host.spec.sshHost
+      try requireSameHost(moved)
+      return moved.spec
+    }
     if sshHost == nil, host.spec.transport == .ssh, host.spec.sshHost != nil {
       do {
         try requireSameHost(moved)

@@ -84,6 +84,8 @@ package enum HostAction: String, Codable, Sendable, Hashable, CaseIterable, Spok
   case powerOn = "power-on"
   /// Removes everything that a cluster left on a free host.
   case reset
+  /// Erases all data of a free box, and removes it from the site.
+  case factoryReset = "factory-reset"
   /// Replaces the agent of one host, free or not.
   case upgrade
   case cordon, uncordon, drain

@@ -143,8 +143,11 @@ package struct SiteSnapshot: Sendable {
   /// The names of a cluster's machines that have joined but run another version, for example after an abort or a skip.
   package func behind(_ cluster: Cluster) -> [Machine] {
     guard cluster.status.initializedAt != nil else { return [] }
-    return machines.filter {
-      $0.spec.cluster.uid == cluster.uid && $0.differs(from: cluster.spec.kubernetesVersion)
+    return machines.filter { machine in
+      guard machine.spec.cluster.uid == cluster.uid else { return false }
+      if machine.differs(from: cluster.spec.kubernetesVersion) { return true }
+      guard let image = cluster.spec.image, machine.status.joinedAt != nil else { return false }
+      return machine.host.flatMap { hosts.first($0.uid)?.appliance }.map { $0.image.version < image.version } ?? false
     }.sorted { $0.name < $1.name }
   }
 

@@ -98,6 +98,8 @@ package struct Cluster: Resource {
     package var mode: Mode
     /// Only in controller mode.
     package var infrastructure: Infrastructure?
+    /// Only in appliance mode: the operating system of its boxes, which contains `kubernetesVersion`.
+    package var image: OSImage.Reference?
     package var profile: ProfileReference
     package var kubernetesVersion: KubernetesVersion
     package var network: Network
@@ -109,7 +111,7 @@ package struct Cluster: Resource {
       set { filledVariables = newValue.isEmpty ? nil : newValue }
     }
     private var filledVariables: [String: String]?
-    /// Only in agent mode.
+    /// Not in controller mode.
     package var settings: Settings {
       get { givenSettings?.value ?? Settings() }
       set { givenSettings = newValue.isEmpty ? nil : Boxed(newValue) }
@@ -117,7 +119,7 @@ package struct Cluster: Resource {
     private var givenSettings: Boxed<Settings>?
 
     private enum CodingKeys: String, CodingKey {
-      case mode, infrastructure, profile, kubernetesVersion, network, controlPlane, pools
+      case mode, infrastructure, image, profile, kubernetesVersion, network, controlPlane, pools
       case filledVariables = "variables"
       case givenSettings = "settings"
     }
@@ -143,6 +145,7 @@ package struct Cluster: Resource {
       let version = try fields.decode(KubernetesVersion.self, forKey: .kubernetesVersion)
       self.init(mode: mode ?? .agent, profile: profile, kubernetesVersion: version)
       infrastructure = try fields.decodeIfPresent(Infrastructure.self, forKey: .infrastructure)
+      image = try fields.decodeIfPresent(OSImage.Reference.self, forKey: .image)
       network = try fields.decodeIfPresent(Network.self, forKey: .network) ?? network
       controlPlane = try fields.decodeIfPresent(ControlPlane.self, forKey: .controlPlane) ?? controlPlane
       pools = try fields.decodeIfPresent([Pool].self, forKey: .pools) ?? pools

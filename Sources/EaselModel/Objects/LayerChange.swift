@@ -69,6 +69,9 @@ extension LayerChange {
       LayerChange(
         name: layer.name, kind: layer.kind, from: old?.version, to: layer.version, action: action, effect: effect)
     }
+    if layer.kind == .os, old != layer {
+      return result(old == nil ? .install : .change, "boxes run \(layer.name)@\(layer.version)")
+    }
     guard let old else {
       if layer.kind == .kubernetes { return result(.install, "allows Kubernetes \(layer.version)") }
       return result(.install, "installs \(layer.contents)\(layer.newImages(since: nil))")

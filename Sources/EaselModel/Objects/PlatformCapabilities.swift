@@ -10,14 +10,16 @@ package struct PlatformCapabilities: OptionSet, Sendable {
   package static let clusterAPI = PlatformCapabilities(rawValue: 1 << 1)
   /// A pool's size can be a range.
   package static let autoscaling = PlatformCapabilities(rawValue: 1 << 2)
+  /// Its hosts are boxes, whose system is replaced whole: it has `spec.image`.
+  package static let images = PlatformCapabilities(rawValue: 1 << 3)
 }
 
 extension Cluster.Spec {
-  /// Empty for a mode that this build cannot run. The model's half of the selector; the engine's is `Platforms.of`.
+  /// The model's half of the selector; the engine's is `Platforms.of`.
   package var capabilities: PlatformCapabilities {
     switch mode {
     case .agent: .hosts
-    case .appliance: []
+    case .appliance: [.hosts, .images]
     case .controller: [.clusterAPI, .autoscaling]
     }
   }

@@ -45,8 +45,12 @@ package struct Profile: Resource {
 }
 
 extension Profile.Spec {
-  /// The layers that the cluster's agent installs: all but Kubernetes.
-  package var addOns: [Profile.Layer] { layers.filter { $0.kind != .kubernetes } }
+  /// The layers that the cluster's agent installs: all but the system and Kubernetes.
+  package var addOns: [Profile.Layer] { layers.filter(\.kind.isAddOn) }
+  /// The image of its `os` layer.
+  package var osImage: OSImage.Reference? {
+    layers.first { $0.kind == .os }.flatMap { OSImage.Reference("\($0.name)@\($0.version)") }
+  }
   /// The one that connects the pods, instead of the built-in bridge network.
   package var networkLayer: Profile.Layer? { layers.first { $0.kind == .network } }
 

@@ -2,7 +2,10 @@ extension Profile {
   /// One element of the stack: manifests, or a Helm chart.
   package struct Layer: Codable, Sendable, Hashable {
     package enum Kind: String, Codable, Sendable, Hashable, CaseIterable, Spoken {
-      case kubernetes, network, storage, addon
+      case os, kubernetes, network, storage, addon
+
+      /// Whether the cluster's agent installs it.
+      package var isAddOn: Bool { self != .os && self != .kubernetes }
     }
 
     /// What the agent does when somebody else has changed an object of the layer.
@@ -12,7 +15,7 @@ extension Profile {
 
     package var name: String
     package var kind: Kind
-    /// Of the layer; for Kubernetes the allowed minors, such as `v1.33-v1.35`.
+    /// Of the layer; for Kubernetes the allowed minors, such as `v1.33-v1.35`. An `os` layer has the name and version of an image.
     package var version: String
     /// Where objects without a namespace of their own go; `default` if nil.
     package var namespace: String?

@@ -33,6 +33,8 @@ package struct Site: Resource {
     package var seed: UInt64
     /// The probability of a fault per task, 0...1. Default 0.
     package var faultRate: Double
+    /// True if its hosts are boxes with the first of `OSImage.demos`.
+    package var appliance: Bool?
 
     package init(seed: UInt64 = 1, faultRate: Double = 0) { (self.seed, self.faultRate) = (seed, faultRate) }
   }

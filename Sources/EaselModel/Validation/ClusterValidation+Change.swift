@@ -39,6 +39,12 @@ extension ClusterValidation {
       permanent("spec.controlPlane.endpoint", old.controlPlane.endpoint ?? "", endpoint)
     }
     checkVersions(from: old.kubernetesVersion, to: new.kubernetesVersion, &findings)
+    if let before = old.image, let after = new.image, !before.canReach(after) {
+      findings.add(
+        "spec.image", before.name == after.name ? "Downgrade" : "Permanent",
+        "boxes that run \(before) take only higher versions of \(before.name), not \(after)",
+        advice: "build what you want as \(before.name)@\(before.version + 1)")
+    }
     SettingsValidation.checkChange(from: old, to: new, &findings)
     return findings.errors
   }
@@ -66,6 +72,7 @@ extension Cluster.Spec {
     var spec = self
     if spec.controlPlane.endpoint == nil { spec.controlPlane.endpoint = standing.controlPlane.endpoint }
     if spec.infrastructure?.management == nil { spec.infrastructure?.management = standing.infrastructure?.management }
+    if spec.image == nil { spec.image = standing.image }
     if spec.profile.version.isEmpty { spec.profile.version = standing.profile.version }
     if spec.controlPlane.schedulable == nil || NodeSettings(spec).schedulable == NodeSettings(standing).schedulable {
       spec.controlPlane.schedulable = standing.controlPlane.schedulable

@@ -1,17 +1,32 @@
 extension ClusterValidation {
   /// What a mode needs, and what it has no use for. The values of an environment's fields are checked by the environment.
   static func checkMode(_ spec: Cluster.Spec, _ profile: Profile?, _ findings: inout Findings) {
-    if spec.capabilities.isEmpty {
-      findings.add(
-        "spec.mode", "NotYet", "the mode \"\(spec.mode.rawValue)\" is not supported yet",
-        advice: "use mode agent, the default, or controller")
-    } else if spec.has(.clusterAPI) {
+    checkImage(spec, profile, &findings)
+    if spec.has(.clusterAPI) {
       checkController(spec, profile, &findings)
     } else if spec.infrastructure != nil {
       findings.add(
         "spec.infrastructure", "NotApplicable",
         "a cluster in \(spec.mode.words) mode has its machines on the site's own hosts",
         advice: "set spec.mode to controller, or remove spec.infrastructure")
+    }
+  }
+
+  private static func checkImage(_ spec: Cluster.Spec, _ profile: Profile?, _ findings: inout Findings) {
+    let layer = profile?.spec.osImage
+    if !spec.has(.images), spec.image != nil || layer != nil {
+      findings.add(
+        spec.image == nil ? "spec.profile" : "spec.image", "NotApplicable",
+        "only a cluster in appliance mode has an operating system image",
+        advice: "set spec.mode to appliance, or remove the image")
+    } else if spec.has(.images), spec.image == nil {
+      findings.add(
+        "spec.image", "MissingValue", "a cluster in appliance mode needs an image",
+        advice: "name the one that its boxes run, such as shop-os@1: easel get hosts -o wide")
+    } else if let layer, let image = spec.image, layer != image {
+      findings.add(
+        "spec.image", "ImageOfProfile", "profile \(spec.profile.text) has the image \(layer), not \(image)",
+        advice: "use a version of the profile whose os layer has that image")
     }
   }
 

@@ -30,6 +30,11 @@ package enum HostValidation {
       findings.add(
         "spec.siteKey", "InvalidSSH", "a site key is used only over ssh", advice: "remove spec.siteKey")
     }
+    if let tunnel = spec.tunnel, !isPublicKey(tunnel.key) || spec.port == nil || spec.transport != .ssh {
+      findings.add(
+        "spec.tunnel", "InvalidSSH", "a tunnel needs an Ed25519 key, ssh and a port",
+        advice: "let the host register itself: easel host invite")
+    }
     if let key = spec.hostKey, !isFingerprint(key) {
       findings.add(
         "spec.hostKey", "InvalidHostKey", "\"\(key)\" is not a host key's SHA-256 fingerprint",
@@ -52,10 +57,17 @@ package enum HostValidation {
     }
   }
 
+  /// Whether the text is an Ed25519 key as the second field of authorized_keys has it.
+  package static func isPublicKey(_ text: String) -> Bool {
+    text.hasPrefix("AAAAC3NzaC1lZDI1NTE5AAAAI") && isBase64(text.utf8, count: 68)
+  }
+
   private static func isFingerprint(_ text: String) -> Bool {
-    guard text.hasPrefix("SHA256:") else { return false }
-    let digits = text.utf8.dropFirst(7)
-    return digits.count == 43
+    text.hasPrefix("SHA256:") && isBase64(text.utf8.dropFirst(7), count: 43)
+  }
+
+  private static func isBase64(_ digits: some Collection<UInt8>, count: Int) -> Bool {
+    digits.count == count
       && digits.allSatisfy {
         (97...122).contains($0) || (65...90).contains($0) || (48...57).contains($0) || $0 == UInt8(ascii: "+")
           || $0 == UInt8(ascii: "/")

@@ -50,8 +50,12 @@ package enum ProfileValidation {
           "\(field).name", "DuplicateLayer", "there is another layer \"\(layer.name)\"",
           advice: "give each layer a unique name")
       }
-      if layer.kind == .kubernetes {
-        checkKubernetes(layer, field, isFirst: index == 0, hasAnother: hasKubernetes, &findings)
+      if layer.kind == .os {
+        checkSystem(layer, field, isFirst: index == 0, &findings)
+      } else if layer.kind == .kubernetes {
+        checkKubernetes(
+          layer, field, isFirst: spec.layers[..<index].allSatisfy { $0.kind == .os }, hasAnother: hasKubernetes,
+          &findings)
         hasKubernetes = true
       } else {
         if layer.kind == .network && layer != spec.addOns.first {
@@ -69,6 +73,19 @@ package enum ProfileValidation {
       findings.add(
         "spec.layers", "ProfileTooLarge", "the profile has \(size) bytes, at most \(mostBytes) are possible",
         advice: "leave out files of charts that are not needed, such as their documentation")
+    }
+  }
+
+  private static func checkSystem(_ layer: Profile.Layer, _ field: String, isFirst: Bool, _ findings: inout Findings) {
+    if !isFirst {
+      findings.add(
+        field, "LayerOrder", "the system is below all other layers",
+        advice: "move the only layer of the kind os to the top")
+    }
+    if OSImage.Reference("\(layer.name)@\(layer.version)") == nil || !layer.manifests.isEmpty || layer.chart != nil {
+      findings.add(
+        field, "InvalidLayer", "a layer of the kind os has only the name and the version of an image",
+        advice: "for shop-os@2 write: {name: shop-os, kind: os, version: 2}")
     }
   }
 

@@ -33,8 +33,8 @@ extension KubeadmPlan {
         PlanStep("reload-containerd-unit", "Tell systemd about it", .reloadUnits, check: own),
         PlanStep(
           "link-ctr", "Let containerd's client be found",
-          .run(Command(["ln", "-s", "\(Paths.runtime)/ctr", layout.program("ctr")])),
-          check: Script("command -v ctr >/dev/null").check(), undo: .remove([layout.program("ctr")])),
+          .run(Command(["ln", "-s", "\(Paths.runtime)/ctr", layout.writable.program("ctr")])),
+          check: Script("command -v ctr >/dev/null").check(), undo: .remove([layout.writable.program("ctr")])),
       ]
     }
     let stamp = Self.containerdStamp

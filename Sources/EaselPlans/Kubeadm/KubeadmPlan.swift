@@ -101,8 +101,10 @@ struct KubeadmPlan: Sendable {
       undo: .remove([path]), timeLimitSeconds: 300)
   }
 
-  func place(binary name: String) throws(EaselError) -> PlanStep {
-    place(try binary(name), at: "\(layout.binaries)/\(name)", step: "place-\(name)")
+  /// No steps on a box, whose image has them.
+  func place(binaries names: [String]) throws -> [PlanStep] {
+    guard layout != .appliance else { return [] }
+    return try names.map { place(try binary($0), at: layout.program($0), step: "place-\($0)") }
   }
 
   /// Bytes that the plan's files take on the host while they are placed and imported.

@@ -7,7 +7,7 @@ extension KubeadmPlan {
   /// The reboot stops the agent while it waits; it then continues after the new boot.
   func reboot(_ input: PowerInput) throws(EaselError) -> [PlanStep] {
     let boot = try bootID(input)
-    return quorumCheck(boot) + [
+    return quorumCheck(unless: Self.newBoot.check([boot])) + [
       PlanStep(
         "reboot", "Reboot the host", .run(Command(["systemctl", "reboot"])), check: Self.newBoot.check([boot]),
         timeLimitSeconds: 60),
@@ -19,7 +19,7 @@ extension KubeadmPlan {
 
   func powerOff(_ input: PowerInput) throws(EaselError) -> [PlanStep] {
     let boot = try bootID(input)
-    return quorumCheck(boot) + [
+    return quorumCheck(unless: Self.newBoot.check([boot])) + [
       PlanStep(
         "power-off", "Power off the host", .run(Command(["systemctl", "poweroff"])),
         check: Self.newBoot.check([boot]), timeLimitSeconds: 60)
@@ -34,7 +34,7 @@ extension KubeadmPlan {
   }
 
   /// A last check before a control plane goes down, because the engine's observation is some seconds old.
-  private func quorumCheck(_ boot: String) -> [PlanStep] {
+  func quorumCheck(unless isDone: StepCheck) -> [PlanStep] {
     guard isControlPlane else { return [] }
     return [
       PlanStep(
@@ -42,7 +42,7 @@ extension KubeadmPlan {
         .require(
           Self.othersKeepQuorum.reading(layout.etcdctl([], commandTimeoutSeconds: 5)), code: "QuorumAtRisk",
           message: "without this host, etcd would lose its quorum"),
-        check: Self.newBoot.check([boot]), timeLimitSeconds: 60)
+        check: isDone, timeLimitSeconds: 60)
     ]
   }
 

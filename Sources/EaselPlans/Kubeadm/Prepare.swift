@@ -19,7 +19,7 @@ extension KubeadmPlan {
     ]
     steps += kernel()
     steps += [writeLogins()] + containerd() + networkPlugins()
-    for name in ContentIndex.versionedBinaries + ContentIndex.tools { steps.append(try place(binary: name)) }
+    steps += try place(binaries: ContentIndex.versionedBinaries + ContentIndex.tools)
     steps += writeKubeletSettings() + kubeletUnit()
     steps += try importExtraImages() + importImages(for: layout.program("kubeadm"))
     if context.networkLayer == nil { steps += network() }

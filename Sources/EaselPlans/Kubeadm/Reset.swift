@@ -11,7 +11,7 @@ extension KubeadmPlan {
     }
     var kubeadm = resetCommand
     kubeadm.append("--skip-phases=remove-etcd-member")
-    let binaries = (ContentIndex.versionedBinaries + ContentIndex.tools).map { "\(layout.binaries)/\($0)" }
+    let binaries = (ContentIndex.versionedBinaries + ContentIndex.tools).map(layout.writable.program)
     var steps = [
       PlanStep(
         "stop-kubelet", "Stop the kubelet",
@@ -154,7 +154,7 @@ extension KubeadmPlan {
         check: .absent(Paths.containerdStamp), timeLimitSeconds: 120),
       PlanStep(
         "remove-containerd", "Remove the containerd that we brought, and start the host's own again",
-        .run(Self.removeContainerd.command([Paths.runtime, Paths.containerdUnit, layout.program("ctr")])),
+        .run(Self.removeContainerd.command([Paths.runtime, Paths.containerdUnit, layout.writable.program("ctr")])),
         check: .absent(Paths.runtime), timeLimitSeconds: 120),
     ]
   }
@@ -270,7 +270,7 @@ extension KubeadmPlan {
       #"""
       left=$(
         for path in /etc/kubernetes /etc/easel/member.json /etc/cni/net.d/00-easel.conflist /var/lib/cni /var/log/pods \
-          \#(layout.binaries)/kubeadm \#(layout.binaries)/kubelet \#(layout.binaries)/kubectl /etc/systemd/system/kubelet.service \
+          \#(ContentIndex.versionedBinaries.map(layout.writable.program).joined(separator: " ")) /etc/systemd/system/kubelet.service \
           /etc/systemd/system/easel-routes.service /sys/class/net/cni0 /etc/containerd/config.toml.easel-saved; do
           if [ -e "$path" ]; then echo "file $path"; fi
         done

@@ -10,7 +10,7 @@ extension KubeadmPlan {
   func stage() throws -> [PlanStep] {
     try requireContent()
     var steps = upgradeChecks()
-    for name in ContentIndex.versionedBinaries {
+    for name in layout == .appliance ? ["kubeadm"] : ContentIndex.versionedBinaries {
       steps.append(place(try binary(name), at: "\(stagedDirectory)/\(name)", step: "stage-\(name)"))
     }
     return steps + importImages(for: "\(stagedDirectory)/kubeadm")
@@ -65,7 +65,10 @@ extension KubeadmPlan {
   func upgradeComponents(_ input: ComponentsInput) throws -> [PlanStep] {
     try requireContent()
     let isApply = input.isFirst && isControlPlane
-    var steps = [try place(binary: "kubeadm")] + importImages(for: layout.program("kubeadm")) + kubeletPatch()
+    // A box still runs its old image.
+    let kubeadm = layout == .appliance ? "\(stagedDirectory)/kubeadm" : layout.program("kubeadm")
+    var steps = [place(try binary("kubeadm"), at: kubeadm, step: "place-kubeadm")]
+    steps += importImages(for: kubeadm) + kubeletPatch()
     var options: [String] = []
     if rules.hasUpgradeConfiguration {
       options = ["--config", Paths.upgradeConfig]
@@ -88,7 +91,7 @@ extension KubeadmPlan {
     steps.append(saveHandEdits(kubeadmFiles))
     if isApply {
       // Not every version takes --yes together with a configuration; all take the answer.
-      var apply = tellingWhy([layout.program("kubeadm"), "upgrade", "apply", "\(context.version)"] + options)
+      var apply = tellingWhy([kubeadm, "upgrade", "apply", "\(context.version)"] + options)
       apply.input = "y\n"
       steps.append(
         PlanStep(
@@ -98,7 +101,7 @@ extension KubeadmPlan {
       steps.append(
         PlanStep(
           "upgrade-node", "Upgrade the machine's components to \(context.version)",
-          .run(tellingWhy([layout.program("kubeadm"), "upgrade", "node"] + options)),
+          .run(tellingWhy([kubeadm, "upgrade", "node"] + options)),
           check: .idempotent(because: "kubeadm does not change components that already have their manifest"),
           timeLimitSeconds: 3000))
     }
@@ -169,8 +172,8 @@ extension KubeadmPlan {
   func upgradeKubelet() throws -> [PlanStep] {
     try requireContent()
     let client = isControlPlane ? kubectl([]) : layout.kubectlAsNode([])
-    return containerd() + writeKubeletSettings() + [
-      try place(binary: "kubelet"), try place(binary: "kubectl"), try place(binary: "kubeadm"),
+    let placed = try place(binaries: ["kubelet", "kubectl", "kubeadm"])
+    return containerd() + writeKubeletSettings() + placed + [
       PlanStep("reload-units", "Reload systemd units", .reloadUnits),
       PlanStep(
         "restart-kubelet", "Restart the kubelet", .unit(name: "kubelet.service", state: .restarted),

@@ -16,6 +16,7 @@ extension TaskDefinition<NoInput, NoResult> {
 extension Host {
   /// Whether its agent lacks a capability that this build's has. A simulated host has all, unless it reports otherwise.
   package var lacksAgentCapabilities: Bool {
+    if appliance != nil { return false }
     guard let reported = status.agentCapabilities else { return spec.transport != .simulated }
     return !AgentCapability.allNames.allSatisfy(reported.contains)
   }

@@ -18,6 +18,7 @@ final class HostExecutor {
   private let pauses: HostHealthPoll.Pauses
   private let inbox: Inbox
   private let backups: BackupFolder
+  private let gateway: GatewaySupervisor
   /// As the engine knows them: plans are made from their inventories.
   private var hosts: [UID: Host] = [:]
   private var sessions: [UID: HostSession] = [:]
@@ -31,6 +32,7 @@ final class HostExecutor {
   ) {
     (self.inbox, self.siteName, self.onlyLooks, self.backups) = (inbox, siteName, onlyLooks, backups)
     self.pauses = pauses
+    gateway = GatewaySupervisor(ways.gateway, log: log)
     (self.store, self.ways, self.content, self.fence, self.logs, self.log) = (store, ways, content, fence, logs, log)
   }
 
@@ -44,6 +46,7 @@ final class HostExecutor {
       if let session = sessions.removeValue(forKey: uid) { Task { await session.close() } }
     }
     notice(hosts)
+    gateway.update(hosts)
   }
 
   func notice(_ hosts: [Host]) {
@@ -57,6 +60,7 @@ final class HostExecutor {
       health[host.uid] = HostHealthPoll(
         session, host: host, inbox: inbox, fence: onlyLooks ? nil : fence, pauses: pauses)
     }
+    if hosts.contains(where: { $0.spec.tunnel != nil }) { gateway.update(self.hosts.values) }
   }
 
   private func session(of host: Host) -> HostSession {
@@ -139,6 +143,7 @@ final class HostExecutor {
   private func isDone(_ uid: UID) -> Bool { lookEnds[uid]?.isRaised ?? true }
 
   func end() {
+    gateway.end()
     for poll in health.values { poll.stop() }
     for look in looks.values { look.cancel() }
     let sessions = Array(self.sessions.values)

@@ -123,7 +123,14 @@ struct TaskRun: Sendable {
   ///
   /// - Parameter others: files that are not in the site's content.
   func supply(_ plan: HostPlan, over client: AgentClient, with others: [ContentPush.File] = []) async throws {
-    let files = try await plan.neededContent(by: client, fence: fence).map { reference in
+    try await push(plan.neededContent(by: client, fence: fence), before: plan, over: client, with: others)
+  }
+
+  func push(
+    _ references: [ContentReference], before plan: HostPlan, over client: AgentClient,
+    with others: [ContentPush.File] = []
+  ) async throws {
+    let files = try references.map { reference in
       if let file = others.first(where: { $0.reference == reference }) { return file }
       guard let path = try content.file(sha256: reference.sha256) else {
         throw EaselError(

@@ -25,6 +25,8 @@ package struct HostAccess: Sendable {
     connection.siteKey = SiteKey.file(in: directory.path)
   }
 
+  var gateway: Gateway { directory.gateway }
+
   /// - Parameter password: of sudo, while somebody who typed it is there.
   package func client(for host: Host, password: Secret? = nil) throws -> AgentClient {
     AgentClient(try connection.transport(for: host, password: password))
@@ -93,10 +95,17 @@ package struct HostAccess: Sendable {
   func adopt(
     _ host: Host, fence: Fence, name: String, by: String, force: Bool = false
   ) async throws -> HostObservation {
-    try await trust(host)
+    do { try await trust(host) } catch var error as EaselError {
+      if let tunnel = host.spec.tunnel {
+        error.advice =
+          gateway.lastError(of: tunnel.key).map { "the host reports: \($0)" } ?? "it has not opened its tunnel yet"
+      }
+      throw error
+    }
     let client = try client(for: host)
     // Where sudo asks, whoever added the host has installed the agent: nobody is here to type the password.
-    if host.spec.privilege != .sudoPassword { try await install(on: host) }
+    // A host with a tunnel has installed it itself.
+    if host.spec.privilege != .sudoPassword, host.spec.tunnel == nil { try await install(on: host) }
     _ = try await client.adopt(fence, force: force, name: name, by: by)
     let seen = try await HostAccess.observe(client)
     await client.close()
@@ -106,6 +115,7 @@ package struct HostAccess: Sendable {
   /// Puts the site's key on a host, by whatever credentials are at hand now. Returns its fingerprint.
   package func installSiteKey(on host: Host) async throws -> String {
     let key = try await SiteKey.ensure(in: directory.path)
+    if host.spec.tunnel != nil { return key.fingerprint }
     let layout = try await AgentInstaller(SSHTarget(host), connection.settings, binary: connection.agentBinary).probe()
       .layout
     try await SiteKeyInstaller(SSHTarget(host), connection.settings, key: key, layout: layout).install()
@@ -113,6 +123,11 @@ package struct HostAccess: Sendable {
   }
 
   package func removeSiteKey(from host: Host) async throws {
+    guard host.spec.tunnel == nil else {
+      throw EaselError(
+        .refused, "KeyOfTunnel", "\(host.name) has registered itself, and admits only the site's key",
+        advice: "to end the site's access: easel host remove \(host.name)")
+    }
     guard let key = try await SiteKey.existing(in: directory.path) else { return }
     try await SiteKeyInstaller(SSHTarget(host), connection.settings, key: key).remove()
   }

@@ -12,9 +12,11 @@ extension SiteSnapshot {
     }.flatMap { $0.spec.fetches ?? [] }.compactMap {
       KubernetesVersion(FetchItem($0).name)
     }
+    let images = site.spec.simulation?.appliance == true ? OSImage.demos : []
     return ContentIndex.synthetic(
       versions: fetched + clusters.map { $0.status.kubernetesVersion ?? $0.spec.kubernetesVersion }
-    ).including(helm: "/usr/bin/helm", arch: "amd64").including(
+        + images.map(\.kubernetesVersion)
+    ).including(osImages: images).including(helm: "/usr/bin/helm", arch: "amd64").including(
       images: clusters.flatMap { NodeSettings($0.spec).images() })
   }
 }

@@ -15,6 +15,8 @@ package struct ClusterRequest: Sendable {
   package var variables: [String: String] = [:]
   /// Nil for a cluster on the site's own hosts.
   package var infrastructure: Cluster.Infrastructure?
+  /// For a cluster in appliance mode; it replaces `version`.
+  package var image: OSImage?
 
   package init(profile: Cluster.ProfileReference, version: KubernetesVersion) {
     (self.profile, self.version) = (profile, version)
@@ -30,6 +32,7 @@ package struct ClusterRequest: Sendable {
     if let podCIDR { spec.network.podCIDR = podCIDR }
     if let serviceCIDR { spec.network.serviceCIDR = serviceCIDR }
     if let infrastructure { (spec.mode, spec.infrastructure) = (.controller, infrastructure) }
+    if let image { spec.use(image) }
     return spec
   }
 }

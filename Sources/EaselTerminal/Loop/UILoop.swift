@@ -183,6 +183,7 @@ package struct UILoop<App: Application> {
   }
 
   private mutating func suspend() {
+    guard options.canSuspend else { return }
     screen.leave()
     csys_tty_stop_self()
     readSignals(afterStop: true)

@@ -8,6 +8,8 @@ package struct TerminalOptions: Sendable {
   package var noColour = false
   /// ASCII only, regardless of the locale.
   package var asciiOnly = false
+  /// False where no shell could continue the program after Ctrl-Z.
+  package var canSuspend = true
   /// Nil means on, but off over SSH, because it disables the terminal's own selection.
   package var mouse: Bool?
   /// Directories with compiled terminal descriptions that are tried after the system's.

@@ -31,6 +31,10 @@ let createCommand = CommandDefinition(
         + "--set region=eu-central-1.",
       arguments: [clusterName],
       options: definitionOptions + [
+        .value(
+          "mode", "MODE",
+          "Where it runs (default: controller with --environment, appliance if all hosts are boxes, else agent)",
+          choices: Cluster.Mode.allCases.map(\.rawValue)),
         environmentOption,
         .value("account", "NAME", "The account in the environment (default: the only one)", completes: .accounts),
         .value(
@@ -53,7 +57,8 @@ let createCommand = CommandDefinition(
       let snapshot = try change.gate.snapshot()
       let profile = try profile(meaning: invocation.value("profile") ?? Profile.builtInName, in: snapshot)
       let infrastructure = try infrastructure(invocation, with: profile, in: snapshot)
-      var request = try clusterRequest(invocation, of: profile, in: change.gate)
+      let image = try applianceImage(invocation, for: profile, in: change.gate)
+      var request = try clusterRequest(invocation, of: profile, image: image, in: change.gate)
       if let infrastructure {
         request.infrastructure = infrastructure
       } else if !invocation.has("dry-run") {
@@ -71,11 +76,15 @@ let createCommand = CommandDefinition(
     }
   ])
 
-func clusterRequest(_ invocation: Invocation, of profile: Profile, in gate: LocalSiteAccess) throws -> ClusterRequest {
+func clusterRequest(_ invocation: Invocation, of profile: Profile, image: OSImage? = nil, in gate: LocalSiteAccess)
+  throws -> ClusterRequest
+{
   var request = ClusterRequest(
-    profile: profile.reference, version: try kubernetesVersion(invocation, for: profile, in: gate))
+    profile: profile.reference,
+    version: try image?.kubernetesVersion ?? kubernetesVersion(invocation, for: profile, in: gate))
+  request.image = image
   request.controlPlaneReplicas = try invocation.integer("control-plane")
-  request.controlPlaneHosts = list(invocation.value("control-plane-hosts"))
+  request.controlPlaneHosts = commaList(invocation.value("control-plane-hosts"))
   request.endpoint = invocation.value("endpoint")
   request.podCIDR = invocation.value("pod-cidr")
   request.serviceCIDR = invocation.value("service-cidr")
@@ -84,9 +93,9 @@ func clusterRequest(_ invocation: Invocation, of profile: Profile, in gate: Loca
     guard let index = request.pools.firstIndex(where: { $0.name == pool }) else {
       throw invocation.usage("--pool-hosts names the pool \"\(pool)\", which does not exist")
     }
-    request.pools[index].hosts = list(hosts)
+    request.pools[index].hosts = commaList(hosts)
   }
-  let workerHosts = list(invocation.value("worker-hosts"))
+  let workerHosts = commaList(invocation.value("worker-hosts"))
   if !workerHosts.isEmpty {
     guard let index = request.pools.firstIndex(where: { $0.name == ClusterDefaults.poolName }) else {
       throw invocation.usage("--worker-hosts needs --workers N")
@@ -143,7 +152,7 @@ private func pausing(
     guard spec.has(.clusterAPI) else {
       throw EaselError(
         .refused, "NotApplicable",
-        "cluster \(cluster.name) is in agent mode: only clusters in controller mode can be paused")
+        "cluster \(cluster.name) is in \(spec.mode.words) mode: only clusters in controller mode can be paused")
     }
     spec.infrastructure?.paused = isPaused ? true : nil
     try change.perform(.changeCluster(name: cluster.name, spec: spec, expecting: cluster.metadata.generation))
@@ -163,14 +172,18 @@ let upgradeCommand = CommandDefinition(
       arguments: [clusterName],
       options: [
         .value("version", "VERSION", "v1.35.6, or v1.35 for its newest patch", completes: .versions), profileOption,
+        .value(
+          "image", "NAME@NUMBER",
+          "For a cluster of boxes: their next system, with its Kubernetes; NAME alone for the newest"),
         .value("delete-data", "ADDON", "Also delete the data of an add-on that leaves the profile", repeats: true),
       ]
         + variableOptions + clusterChangeOptions, formats: OutputFormat.all, run: upgrade)
   ])
 
 private func upgrade(_ invocation: Invocation) throws {
-  guard ["version", "profile", "set", "set-file"].contains(where: invocation.has) else {
-    throw invocation.usage("\(invocation.path) needs --version or --profile, for example --version v1.35")
+  guard ["version", "image", "profile", "set", "set-file"].contains(where: invocation.has) else {
+    throw invocation.usage(
+      "\(invocation.path) needs --version or --profile, or --image for boxes; for example --version v1.35")
   }
   var change = try Change(invocation)
   let snapshot = try change.gate.snapshot()
@@ -181,7 +194,14 @@ private func upgrade(_ invocation: Invocation) throws {
   let values = try GivenValues(invocation, for: wanted, known: cluster.maskedValues)
   spec.variables.merge(values.plain) { $1 }
   if !values.masked.isEmpty { change.secrets = [cluster.name: values.masked] }
-  if invocation.has("version") {
+  if let name = invocation.value("image") {
+    guard spec.has(.images) else {
+      throw EaselError(
+        .refused, "NotApplicable", "cluster \(cluster.name) is in \(spec.mode.words) mode, and has no system image",
+        advice: "use --version")
+    }
+    spec.use(try osImage(named: name, invocation, in: change.gate))
+  } else if invocation.has("version") {
     spec.kubernetesVersion = try kubernetesVersion(invocation, for: wanted, in: change.gate)
   }
   let intent = Intent.changeCluster(
@@ -285,10 +305,10 @@ func pairs(_ invocation: Invocation, _ option: String) throws -> [String: String
   return result
 }
 
-private func list(_ text: String?) -> [String] { text?.split(separator: ",").map(String.init) ?? [] }
+func commaList(_ text: String?) -> [String] { text?.split(separator: ",").map(String.init) ?? [] }
 
 /// Waits for hosts that are just being added, where a cluster needs them: a plan without them would say nothing.
-private func waitForHosts(_ count: Int, in gate: LocalSiteAccess) throws {
+func waitForHosts(_ count: Int, in gate: LocalSiteAccess) throws {
   let snapshot = try gate.snapshot()
   guard snapshot.freeHosts.count < count else { return }
   for operation in snapshot.operations where operation.spec.verb == .addHost && operation.status.phase.isMoving {

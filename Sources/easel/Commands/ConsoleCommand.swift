@@ -7,7 +7,9 @@ import EaselTerminal
 import FoundationEssentials
 
 /// Opens the console on the site, or on the start page when there is none; in lines where there is no screen.
-func openConsole(_ invocation: Invocation) throws {
+///
+/// - Parameter isOnBox: allows nothing that leads to a shell.
+func openConsole(_ invocation: Invocation, isOnBox: Bool = false) throws {
   if invocation.has("version") { return Terminal.out("easel \(Build.current)") }
   if invocation.has("print-keys") { return Terminal.write(Console.keyFile, to: 1) }
   let variables = ProcessInfo.processInfo.environment
@@ -26,6 +28,12 @@ func openConsole(_ invocation: Invocation) throws {
   if inLines, (variables["VISUAL"] ?? variables["EDITOR"]) == nil { environment.editor = [] }
   if invocation.has("read-only") { environment.isReadOnly = true }
   environment.mouse = !options.isRemote
+  if isOnBox {
+    (environment.pager, environment.editor) = (
+      ["env", "LESSSECURE=1", "less"], ["nano", "--restricted", "--ignorercfiles"]
+    )
+    (environment.endsWhenIdle, environment.mouse, options.canSuspend) = (true, false, false)
+  }
   if invocation.has("state") { environment.program = SiteOpening.program(directory) }
   options.log = directory.holdsSite ? directory.path + "/console.log" : nil
   if let name = invocation.value("theme") {

@@ -73,8 +73,9 @@ let contentCommand = CommandDefinition(
       options: [.value("key", "KEY", "The public key that must have signed it, or its file", completes: .files)],
       formats: OutputFormat.structures, run: verify),
     CommandDefinition(
-      name: "remove", summary: "Remove a Kubernetes version and the files that only it needs",
-      arguments: [ArgumentDefinition(name: "VERSION", help: "Such as v1.34.2"), directoryArgument], run: remove),
+      name: "remove", summary: "Remove a Kubernetes version and the files that only it needs, or a system image",
+      arguments: [ArgumentDefinition(name: "VERSION", help: "Such as v1.34.2, or shop-os@1"), directoryArgument],
+      run: remove),
     CommandDefinition(
       name: "keygen", summary: "Create a key to sign content with",
       arguments: [
@@ -258,7 +259,7 @@ private func add(_ invocation: Invocation) throws {
   let format = OutputFormat(invocation)
   if format.isStructured { return try printValue(result, format: format) }
   Terminal.out(
-    "\(result.releases.joined(separator: ", ")) in \(target): \(result.added.count) files added, \(megabytes(result.size))"
+    "\((source.index.osImages.map(\.reference.description) + result.releases).joined(separator: ", ")) in \(target): \(result.added.count) files added, \(megabytes(result.size))"
       + (signer.map { ", signed by \($0)" } ?? ""))
 }
 
@@ -275,8 +276,15 @@ private func list(_ invocation: Invocation) throws {
     ])
   }
   let listed = Set((directory.index.releases ?? []).flatMap(\.files))
-  let others = directory.index.items.filter { !listed.contains($0.sha256) }
+  let images = directory.index.osImages
+  let others = directory.index.items.filter { item in
+    !listed.contains(item.sha256) && !images.contains { $0.reference == item.osImage }
+  }
   if !table.rows.isEmpty { Terminal.out(table.text()) }
+  for image in images {
+    let size = (directory.index.files(of: image.reference) ?? []).reduce(0) { $0 + $1.size }
+    Terminal.out("\(image.reference)  system image with Kubernetes \(image.kubernetesVersion), \(megabytes(size))")
+  }
   for item in others { Terminal.out("\(item.title)  \(megabytes(item.size))") }
 }
 
@@ -315,7 +323,9 @@ private func remove(_ invocation: Invocation) throws {
   let version = invocation.arguments[0]
   let target = try folder(invocation, invocation.argument(1))
   if invocation.argument(1) == nil,
-    let cluster = try site(invocation)?.clusters.first(where: { $0.status.kubernetesVersion?.description == version })
+    let cluster = try site(invocation)?.clusters.first(where: {
+      $0.status.kubernetesVersion?.description == version || $0.spec.image?.description == version
+    })
   {
     throw EaselError(
       .refused, "ContentInUse", "cluster \(cluster.name) runs \(version), and new hosts need its content",

@@ -122,12 +122,16 @@ let hostCommand = CommandDefinition(
       discussion:
         "For a host that is free in this site but has leftovers: of a cluster of another site, or of a failed installation.\n"
         + "All Kubernetes data on it is lost. Members of this site's clusters are refused: remove the machine instead.",
-      arguments: [hostName], options: changeOptions, formats: OutputFormat.all
+      arguments: [hostName],
+      options: [.flag("factory", "Of a box: erase all its data and settings, and remove it from the site")]
+        + changeOptions,
+      formats: OutputFormat.all
     ) { invocation in
       let name = invocation.arguments[0]
-      try Change(invocation, typedName: name).perform(.host(.reset, names: [name]))
+      try Change(invocation, typedName: name).perform(
+        .host(invocation.has("factory") ? .factoryReset : .reset, names: [name]))
     },
-  ])
+  ] + inviteCommands)
 
 private let hostNames = ArgumentDefinition(
   name: "NAME", help: "The hosts' names", repeats: true, completes: .hosts)

@@ -21,7 +21,7 @@ let rootCommand: CommandDefinition = CommandDefinition(
     removeCommand, deleteCommand, adoptCommand, forgetCommand, moveCommand,
     retryCommand, skipCommand, abortCommand, logsCommand, eventsCommand,
     auditCommand, kubeconfigCommand, hostCommand, accountCommand, managementCommand, siteCommand, contentCommand,
-    imageCommand,
+    imageCommand, applianceCommand, boxCommand,
     planCommand,
     engineCommand, clusterAgentCommand, doctorCommand, versionCommand, completionCommand, helpCommand, versionsCommand,
     manualCommand,

@@ -21,7 +21,9 @@ let settingsOptions: [OptionDefinition] = [
   .value(
     "registry-ca", "HOST=FILE", "The certificate authority of a registry or a mirror", repeats: true, completes: .files),
   registryLoginOption,
-  .value("image", "IMAGE", "An image that every node gets from the site's content", repeats: true),
+  .value(
+    "image", "IMAGE", "An image that every node gets from the site's content; or the system of boxes, as NAME@NUMBER",
+    repeats: true),
   .value("cert-san", "NAME", "A further name or address in the API servers' certificate", repeats: true),
   .value("kubelet-arg", "NAME=VALUE", "A flag of the kubelets, such as max-pods=200", repeats: true),
   .value("api-server-arg", "NAME=VALUE", "A flag of the API servers", repeats: true),
@@ -54,7 +56,7 @@ extension Cluster.Spec {
       settings[registry: host].ca = PEM.text(of: certificates)
     }
     for host in logins.byHost.keys.sorted() { settings[registry: host].login = true }
-    settings.images = invocation.all("image")
+    settings.images = invocation.all("image").filter { OSImage.Reference($0) == nil }
     settings.apiServer.certSANs = list("cert-san")
     settings.kubelet.extraArgs = try pairs(invocation, "kubelet-arg")
     settings.apiServer.extraArgs = try pairs(invocation, "api-server-arg")

@@ -12,6 +12,7 @@ let siteCommand = CommandDefinition(
         "On a simulated site all of Easel works, on hosts that exist only in memory; every screen says that it is simulated.",
       options: [
         .value("simulated", "N", "With N simulated hosts, 1 to 10000"),
+        .flag("appliance", "The simulated hosts are boxes with the image demo-os@1; the site also has demo-os@2"),
         .value("name", "NAME", "The site's name (default: site)"),
         .value("content", "DIR", "The folder with content.json", completes: .files),
         .value("seed", "SEED", "Seed of the simulated world"),
@@ -76,10 +77,11 @@ let siteCommand = CommandDefinition(
 private func initialiseSite(_ invocation: Invocation) throws {
   let directory = SiteOpening.directory(invocation)
   let count = try invocation.integer("simulated", in: 1...10_000)
-  for option in ["seed", "fault-rate"] where count == nil && invocation.has(option) {
+  for option in ["seed", "fault-rate", "appliance"] where count == nil && invocation.has(option) {
     throw invocation.usage("--\(option) needs --simulated N")
   }
   var simulation = count.map { _ in Site.Simulation() }
+  if invocation.has("appliance") { simulation?.appliance = true }
   if let seed = invocation.value("seed") {
     guard let number = UInt64(seed) else { throw invocation.usage("--seed takes a whole number, not \"\(seed)\"") }
     simulation?.seed = number

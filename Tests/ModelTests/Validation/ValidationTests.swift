@@ -31,9 +31,10 @@ struct ValidationTests {
     arguments: ["", "Edge", "-a", "a-", "a.b", "a_b", "ä", String(repeating: "a", count: 41), "a b", "a\n"])
   func names(_ name: String) { #expect(found(name: name) { _ in } == ["metadata.name InvalidName"]) }
 
-  @Test("modes that are not supported yet are refused by name")
+  @Test("appliance mode, and only it, has an image")
   func modes() {
-    #expect(found { $0.mode = .appliance } == ["spec.mode NotYet"])
+    #expect(found { $0.mode = .appliance } == ["spec.image MissingValue"])
+    #expect(found { $0.image = OSImage.demos[0].reference } == ["spec.image NotApplicable"])
   }
 
   @Test("controller mode needs an environment, which has machines and an endpoint of its own")

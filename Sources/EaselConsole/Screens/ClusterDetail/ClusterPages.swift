@@ -59,6 +59,7 @@ enum ClusterPages {
     }
     page.fact(tr("Profile"), "\(cluster.spec.profile.name) \(cluster.spec.profile.version)")
     page.fact(tr("Kubernetes"), version(cluster))
+    if let image = cluster.spec.image { page.fact(tr("Image"), image.description) }
     page.fact(tr("Endpoint"), cluster.endpointOrDefault, permanent: true)
     if let address = cluster.spec.controlPlane.virtualIP { page.fact(tr("Virtual IP"), address) }
     page.fact(tr("Pod network"), cluster.spec.network.podCIDR, permanent: true)

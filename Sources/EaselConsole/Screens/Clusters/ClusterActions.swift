@@ -44,6 +44,8 @@ enum ClusterActions {
     guard let cluster else { return [.say(tr("no cluster is selected"), isProblem: false)] }
     switch action {
     case "cluster.scale": return whenIdle(cluster, site) { [.open(ScaleScreen(cluster))] }
+    case "cluster.upgrade" where cluster.spec.has(.images):
+      return whenIdle(cluster, site) { [.open(UpgradeImageScreen(cluster, surroundings))] }
     case "cluster.upgrade": return whenIdle(cluster, site) { [.open(UpgradeScreen(cluster, surroundings))] }
     case "cluster.change-profile":
       return whenIdle(cluster, site) {

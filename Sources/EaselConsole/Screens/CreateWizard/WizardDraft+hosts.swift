@@ -44,6 +44,8 @@ extension HostEligibility {
     case .notReady: host.statusPhrase(isCordoned: false).text.lowercased()
     case .overlap(let network): tr("its address is inside \(network.description)")
     case .subnetDiffers: tr("in another subnet")
+    case .systemDiffers:
+      host.appliance.map { tr("a box with \($0.image.description)") } ?? tr("not a box")
     case .leftovers: tr("has leftovers of another cluster")
     }
   }

@@ -99,8 +99,17 @@ struct WizardDraft: Codable, Sendable, Hashable {
       request.controlPlaneHosts = controlHosts
       request.endpoint = endpoint.isEmpty ? nil : endpoint
       request.virtualIP = virtualIP
+      request.image = image(site)
     }
     return request.spec
+  }
+
+  /// Set if the cluster can only be one of boxes.
+  func image(_ site: SiteSnapshot?) -> OSImage? {
+    let named = controlHosts + pools.flatMap(\.hosts)
+    guard let site, !environment.isUsed, site.hasOnlyBoxes(among: named) else { return nil }
+    let layer = stored(site)?.spec.osImage
+    return site.osImages(with: []).first { $0.reference == layer } ?? site.installedImage(on: named)
   }
 
   /// The chosen profile.
@@ -108,7 +117,7 @@ struct WizardDraft: Codable, Sendable, Hashable {
 
   /// Nil if no known version fits the chosen profile.
   func proposedVersion(_ catalog: VersionCatalog, _ site: SiteSnapshot?) -> KubernetesVersion? {
-    catalog.proposal(allowed: stored(site)?.spec.minors).version
+    image(site)?.kubernetesVersion ?? catalog.proposal(allowed: stored(site)?.spec.minors).version
   }
 
   func changes(_ site: SiteSnapshot?) -> ChangeSet {

@@ -104,6 +104,13 @@ enum WizardForms {
 
   /// A list of the known versions; a text field if there are none.
   static func versions(_ draft: WizardDraft, _ offer: VersionOffer, _ site: SiteSnapshot?) -> FieldValue {
+    if let image = draft.image(site) {
+      let version = image.kubernetesVersion.description
+      return .choice(
+        Choice(
+          [Option(version, version, detail: tr("in the boxes' image \(image.reference.description)"))],
+          chosen: [version]))
+    }
     var versions = Set(offer.catalog.all)
     if let proposed = draft.proposedVersion(offer.catalog, site) { versions.insert(proposed) }
     if versions.isEmpty { return .text(TextField(draft.version, limit: 40)) }

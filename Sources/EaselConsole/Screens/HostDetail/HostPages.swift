@@ -50,6 +50,16 @@ enum HostPages {
     page.heading(tr("System"))
     page.fact(tr("Host name"), inventory.hostname)
     page.fact(tr("Operating system"), inventory.operatingSystem)
+    if let box = inventory.appliance {
+      page.fact(tr("Image"), box.blessed ? box.image.description : tr("\(box.image.description), on trial"))
+      if !box.failedVersions.isEmpty {
+        page.fact(
+          tr("Fell back from"), box.failedVersions.map { "\(box.image.name)@\($0)" }.joined(separator: ", "), .warning)
+      }
+      page.fact(tr("Secure Boot"), box.secureBoot ? tr("on") : tr("off"), box.secureBoot ? .plain : .warning)
+      page.fact(
+        tr("Data"), box.encrypted ? tr("encrypted to the TPM") : tr("not encrypted"), box.encrypted ? .plain : .warning)
+    }
     page.fact(tr("Kernel"), inventory.kernel)
     page.fact(tr("Architecture"), inventory.architecture)
     page.fact(

@@ -15,7 +15,7 @@ enum HostActions {
 
   /// Whether an action has an effect on a host in its current state.
   static func offers(_ action: ActionID, _ host: Host?) -> Bool {
-    if action == "host.add" { return true }
+    if action == "host.add" || action == "host.invite" { return true }
     guard let host else { return false }
     switch action {
     case "host.cordon", "host.uncordon", "host.drain", "host.cluster": return host.status.machine != nil
@@ -37,6 +37,7 @@ enum HostActions {
 
   static func requests(_ action: ActionID, hosts: [Host], _ surroundings: Surroundings) -> [Request] {
     if action == "host.add" { return [.open(AddHostScreen())] }
+    if action == "host.invite" { return [.open(InviteScreen())] }
     guard let first = hosts.first else { return [.say(tr("no host is selected"), isProblem: false)] }
     switch action {
     case "host.maintenance": return maintenance(hosts, on: !first.spec.maintenance)

@@ -24,6 +24,10 @@ struct HostsScreen: ListScreen {
       Binding(
         "host.add", [.character("a")], tr("Add a host over SSH"), hint: tr("add"), group: tr("Host"), changes: true),
       Binding(
+        "host.invite", [.character("J")], tr("Invite a box or another host, and accept it"), hint: tr("invite"),
+        group: tr("Host"),
+        changes: true),
+      Binding(
         "host.maintenance", [.character("m")], tr("Maintenance on or off"), group: tr("Host"),
         changes: true),
       Binding("host.cordon", [.character("x")], tr("Cordon the nodes"), group: tr("Host"), changes: true),
@@ -75,7 +79,7 @@ struct HostsScreen: ListScreen {
       TableCell($0.host.spec.address)
     },
     ListColumn(Column("system", tr("SYSTEM"), min: 18, ideal: 22, flex: 1, drop: 7)) {
-      TableCell($0.host.status.inventory?.operatingSystem ?? "-", .muted)
+      TableCell($0.host.system ?? "-", .muted)
     },
     ListColumn(
       Column("seen", tr("SEEN"), min: 6, ideal: 6, align: .right, drop: 6),

@@ -55,7 +55,9 @@ struct HostChoice {
     if !short.isEmpty {
       let needed = missing.reduce(0) { $0 + $1.count }
       let blocks = free.compactMap { eligibility.blocker(of: $0, claimedBy: nil)?.block(for: $0) }
-      let reasons = ["Overlap", "SubnetDiffers"].compactMap { reason in blocks.first { $0.reason == reason }?.message }
+      let reasons = ["SystemDiffers", "Overlap", "SubnetDiffers"].compactMap { reason in
+        blocks.first { $0.reason == reason }?.message
+      }
       let which = short.map { "\($0.1) for \($0.0)" }.joined(separator: ", ")
       return .blocked(
         Block(
@@ -118,6 +120,7 @@ extension HostEligibility.Blocker {
         "host \(host.name) cannot be a member: its address \(host.spec.address) is inside the cluster's own network \(network)",
         needsOperator: true)
     case .subnetDiffers(let message): Block("SubnetDiffers", message, needsOperator: true)
+    case .systemDiffers(let message): Block("SystemDiffers", message, needsOperator: true)
     case .leftovers: nil
     }
   }

@@ -13,6 +13,8 @@ package struct HostEligibility {
     case overlap(CIDR)
     /// The built-in pod network cannot connect it to the other members.
     case subnetDiffers(message: String)
+    /// It is a box and the cluster is not in appliance mode, or the reverse; or it cannot be updated to the cluster's image.
+    case systemDiffers(message: String)
     /// It has files of an earlier cluster.
     case leftovers
   }
@@ -42,6 +44,7 @@ package struct HostEligibility {
     if busyHosts.contains(host.uid) { return .busy }
     if host.spec.maintenance { return .maintenance }
     if host.status.phase != .ready { return .notReady }
+    if let message = host.systemMismatch(with: spec) { return .systemDiffers(message: message) }
     if let (_, network) = ClusterValidation.ownNetwork(of: spec, holding: host) { return .overlap(network) }
     if let message = host.farness(from: neighbour, networkLayer) { return .subnetDiffers(message: message) }
     return host.status.leftover == nil ? nil : .leftovers
@@ -55,6 +58,17 @@ package struct HostEligibility {
 }
 
 extension Host {
+  /// Why its operating system does not suit a cluster; nil also while that is not known.
+  func systemMismatch(with spec: Cluster.Spec) -> String? {
+    switch (appliance?.image, spec.image) {
+    case (nil, nil): nil
+    case (.some, nil): "host \(name) is a box, which only a cluster in appliance mode can use"
+    case (nil, .some): status.inventory == nil ? nil : "host \(name) is not a box: it has no appliance image"
+    case (let own?, let image?):
+      own.canReach(image) ? nil : "host \(name) runs \(own), and cannot be updated to \(image)"
+    }
+  }
+
   /// Why it and another host cannot be members of one cluster: the built-in pod network has no way through a router.
   ///
   /// - Parameter layer: of the profile, which connects the pods instead.

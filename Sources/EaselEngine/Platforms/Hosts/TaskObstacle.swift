@@ -14,7 +14,7 @@ extension DecisionState {
     guard task.spec.verb != .adopt, task.spec.verb != .dismiss, let host = hosts[target.uid],
       host.status.phase == .notReady || host.status.phase == .unknown && task.spec.verb != .takeOver
     else { return nil }
-    if task.spec.verb == .reboot || task.spec.verb == .powerOn {
+    if [.reboot, .powerOn, .bootImage].contains(task.spec.verb) {
       return waitForHost(Item(name: task.spec.item, machine: machine(named: task.spec.item)?.uid, host: target.uid))
     }
     if let block = Block.credentials(for: host) { return block }

@@ -95,7 +95,7 @@ extension KubeadmPlan {
   }
 
   /// With the other programs, as /var can be mounted `noexec`.
-  var repairTools: String { "\(layout.library)/repair" }
+  var repairTools: String { "\(layout.writable.library)/repair" }
   private func tool(_ input: EtcdInput) -> String { "\(repairTools)/etcdutl-\(input.stamp)" }
 
   /// etcdutl of the content; content of earlier releases has none.

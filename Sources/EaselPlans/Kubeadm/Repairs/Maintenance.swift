@@ -32,7 +32,7 @@ extension KubeadmPlan {
       PlanStep(
         "check-space", "Check the free space",
         .require(
-          Self.hasFreeSpace.reading(), code: "DiskFull",
+          hasFreeSpace.reading(), code: "DiskFull",
           message: "the disk of \(member.nodeName) is still full: remove files there or enlarge it, then retry"),
         timeLimitSeconds: 300),
     ]
@@ -100,14 +100,18 @@ extension KubeadmPlan {
     """#)
 
   /// The same limits as `ClusterObservation.Filesystem`.
-  private static let hasFreeSpace = Script(
-    #"""
-    full=$(stat -f -c '%n %b %a %c %d' \#(HostProbe.filesystems) 2>/dev/null |
-      awk '$3 < $2 * \#(ClusterObservation.Filesystem.minimumFree.bytes) || $5 < $4 * \#(ClusterObservation.Filesystem.minimumFree.inodes) {print $1; exit}')
-    test -n "$full" || exit 0
-    echo "the largest in $full, in MiB: $(du -xam -d 3 "$full" 2>/dev/null | sort -rn | sed -n 2,5p | tr '\t\n' ' ,')" >&2
-    exit 1
-    """#)
+  private var hasFreeSpace: Script {
+    // The root of a box is read-only, and always full.
+    let paths = HostProbe.filesystems.split(separator: " ").filter { $0 != "/" || layout != .appliance }
+    return Script(
+      #"""
+      full=$(stat -f -c '%n %b %a %c %d' \#(paths.joined(separator: " ")) 2>/dev/null |
+        awk '$3 < $2 * \#(ClusterObservation.Filesystem.minimumFree.bytes) || $5 < $4 * \#(ClusterObservation.Filesystem.minimumFree.inodes) {print $1; exit}')
+      test -n "$full" || exit 0
+      echo "the largest in $full, in MiB: $(du -xam -d 3 "$full" 2>/dev/null | sort -rn | sed -n 2,5p | tr '\t\n' ' ,')" >&2
+      exit 1
+      """#)
+  }
 
   private static let restartCoreDNS = Script(
     #"""

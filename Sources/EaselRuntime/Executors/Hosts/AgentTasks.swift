@@ -46,6 +46,12 @@ extension HostTask {
   }
 
   static let dismiss = direct(.dismiss) { run in
+    if run.host.spec.tunnel != nil {
+      let script = run.host.appliance == nil ? "/etc/easel-join/join" : "/usr/lib/easel/join"
+      let step = PlanStep.delayed("leave", "End the tunnel and forget the site", ["/bin/sh", script, "leave"])
+      _ = try await run.send(HostPlan(title: "leave the site", steps: [step]), over: run.session.client())
+      return (NoResult(), nil)
+    }
     await run.session.close()
     try await run.session.ways.dismiss(run.host, site: run.fence.site)
     return (NoResult(), nil)

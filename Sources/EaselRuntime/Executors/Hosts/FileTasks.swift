@@ -31,6 +31,21 @@ extension HostTask {
     return Completion(outcome: DurableTask.Outcome())
   }
 
+  static let stageImage = HostTask(verb: .stageImage) { run in
+    let image = try TaskDefinition.stageImage.input(of: run.task).image
+    let plan = try run.plan(.stageImage, run.task.spec.input)
+    let client = try await run.session.client()
+    try await run.requireMembership(client)
+    let files = (run.content.index.files(of: image) ?? []).map {
+      ContentReference(sha256: $0.sha256, size: $0.size, name: $0.path)
+    }
+    try await run.requireSpace(for: files, named: image.description, over: client)
+    try await run.push(files, before: plan, over: client)
+    _ = try await run.send(plan, over: client)
+    _ = await run.prune(keeping: (try? [run.plan(.prepare, .empty), run.plan(.stage, .empty)]) ?? [])
+    return Completion(outcome: DurableTask.Outcome())
+  }
+
   static let upgradeKubelet = afterPlan(.upgradeKubelet) { run, result in
     let plans = try? [
       run.plan(.prepare, .empty), run.plan(.stage, .empty),
@@ -44,6 +59,22 @@ extension HostTask {
 }
 
 extension TaskRun {
+  /// By default the kubelet evicts pods when less than 15 % are free.
+  fileprivate func requireSpace(for files: [ContentReference], named name: String, over client: AgentClient)
+    async throws
+  {
+    let partial = try await client.missingContent(files.map(\.sha256)).missing
+    let size = files.reduce(0) { sum, file in sum + (partial[file.sha256].map { file.size - $0 } ?? 0) }
+    guard size > 0, let disk = try await client.inventory().inventory.disks.first(where: { $0.mountPoint == "/var" })
+    else { return }
+    let needed = size + disk.totalBytes * 15 / 100
+    guard disk.freeBytes < needed else { return }
+    throw EaselError(
+      .failed, "NoSpaceForImage",
+      "\(name) needs \(megabytes(needed)) free on \(host.name), with the kubelet's reserve, and \(megabytes(disk.freeBytes)) are",
+      advice: "delete data of its pods, then retry")
+  }
+
   /// Deletes what the plans do not place from the host's content store. That happens before the task ends, so the next plan of
   /// the operation has not been supplied yet.
   ///

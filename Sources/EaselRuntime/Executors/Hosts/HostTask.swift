@@ -14,7 +14,7 @@ struct HostTask: Sendable {
   let perform: @Sendable (TaskRun) async throws -> Completion
 
   private static let all: [HostTask] = [
-    .adopt, .takeOver, .upgradeAgent, .dismiss, .backup, .upgradeKubelet, .reset, .stageSnapshot,
+    .adopt, .takeOver, .upgradeAgent, .dismiss, .backup, .upgradeKubelet, .reset, .stageSnapshot, .stageImage,
   ]
 
   static func of(_ verb: TaskVerb) -> HostTask {

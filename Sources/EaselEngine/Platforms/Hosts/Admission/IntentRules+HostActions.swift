@@ -15,6 +15,7 @@ extension IntentRules {
       if let claim, let cluster = site.clusters.first(claim.cluster) { try requireOwned(cluster) }
       try requireOwned(host)
     }
+    for host in hosts { try requireSuitable(host, for: action) }
     if action == .powerOn || action == .powerOff { try requirePowerButton(hosts, action) }
     // After a failure there may be no API to wait for.
     if action == .powerOff || action == .powerOn && first.status.absence?.isOff != true {
@@ -28,13 +29,31 @@ extension IntentRules {
         "\(first.name) is a member of \(first.status.cluster ?? "?") and \(hosts[index].name) is \(other)",
         advice: "choose hosts of one cluster at a time")
     }
-    if action == .reset { throw inUse(first) }
+    if action == .reset || action == .factoryReset { throw inUse(first) }
     guard let cluster = site.clusters.first(claim.cluster) else { throw inUse(first) }
     // What an operation of the cluster may wait for is possible while it waits: the host comes back, its node is the other's to await.
     if action == .powerOn, hosts.count == 1, running(on: cluster.uid) != nil {
       return try free(hosts, action, operationUID: operationUID)
     }
     return try members(hosts, of: cluster, action, operationUID: operationUID)
+  }
+
+  private func requireSuitable(_ host: Host, for action: HostAction) throws {
+    if action == .upgrade, host.appliance != nil {
+      throw EaselError(
+        .refused, "AgentOfImage", "the agent of box \(host.name) is part of its image",
+        advice: "build a new image, then: easel upgrade cluster CLUSTER --image NAME@VERSION")
+    }
+    guard action == .factoryReset else { return }
+    if host.appliance == nil {
+      throw EaselError(
+        .refused, "NotABox", "host \(host.name) is not a box",
+        advice: "to remove what a cluster left: easel host reset \(host.name)")
+    }
+    if host.spec.transport == .local {
+      throw EaselError(
+        .refused, "SiteOnBox", "this site runs on \(host.name)", advice: "choose Factory reset in the box's own menu")
+    }
   }
 
   private func inUse(_ host: Host) -> EaselError {
@@ -83,7 +102,7 @@ extension IntentRules {
       case .uncordon: .uncordonMachine
       case .drain: .drainMachine
       case .powerOn: .powerOnMachines
-      case .cordon, .reset, .upgrade, .powerOff: .cordonMachine
+      case .cordon, .reset, .factoryReset, .upgrade, .powerOff: .cordonMachine
       }
     let operation = makeOperation(
       verb, action.rawValue, on: ObjectReference(cluster), subjects: machines.map { ObjectReference($0) },
@@ -128,6 +147,7 @@ extension IntentRules {
     case .reboot: verb = .rebootHost
     case .shutDown: verb = .shutDownHost
     case .reset: verb = .resetHost
+    case .factoryReset: verb = .factoryResetHost
     case .upgrade: verb = .upgradeHost
     case .powerOn: verb = .powerOnHost
     case .powerOff: verb = .powerOffHost
@@ -185,6 +205,7 @@ extension IntentRules {
     case .shutDown: "shut down"
     case .powerOn: "power on"
     case .powerOff: "cut the power of"
+    case .factoryReset: "erase"
     case .upgrade: "upgrade the agent on"
     default: action.rawValue
     }

@@ -37,6 +37,9 @@ extension IntentRules {
           .refused, "HostClaimed", "host \(name) is in use by cluster \(owner)",
           advice: "choose another host, or remove it from \(owner) first", field: path)
       }
+      if claims[host.uid] == nil, let message = host.systemMismatch(with: spec) {
+        throw EaselError(.refused, "SystemDiffers", message, advice: "choose another host", field: path)
+      }
       if let far = host.farness(from: neighbour, layer) {
         throw EaselError(.refused, "SubnetDiffers", far, advice: "name hosts of one subnet", field: path)
       }

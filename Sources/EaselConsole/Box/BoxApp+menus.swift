@@ -1,0 +1,94 @@
+internal import EaselModel
+internal import EaselServices
+internal import EaselTerminal
+
+/// What a box offers after a login, and in its installer.
+extension BoxApp {
+  func menu(_ status: BoxStatus) -> Menu {
+    var items: [Menu.Item] = []
+    func add(_ action: ActionID, _ key: Character, _ label: String) {
+      items.append(Menu.Item(action, label, key: .character(key)))
+    }
+    switch status.role {
+    case .site:
+      add("site", "s", tr("Open the site: clusters, hosts, operations"))
+      add("sticks", "u", tr("Add an update from a stick"))
+    case .none, .member:
+      if status.role == .none || status.isJoining { add("start", "s", tr("Start a site here")) }
+      add("join", "j", status.role == .none ? tr("Join a site") : tr("Join with another code"))
+    }
+    add("network", "n", tr("Name, network and time"))
+    add("password", "p", tr("Change the password"))
+    if status.system?.encrypted == true { add("key", "k", tr("Show the recovery key")) }
+    if status.hasShell { add("shell", "!", tr("Open a shell")) }
+    add("reboot", "R", tr("Reboot"))
+    add("off", "P", tr("Shut down"))
+    add("reset", "Z", tr("Factory reset"))
+    add("logout", "l", tr("Log out"))
+    return Menu(status.hostname, items)
+  }
+
+  static func diskMenu(_ disks: [BoxStatus.Disk]) -> Menu {
+    let installed = disks.first { $0.contents == .installed }
+    let start = installed.map { [Menu.Item("boot", tr("Start the system on \($0.path)"))] } ?? []
+    let items = disks.map { disk in
+      Menu.Item(
+        ActionID(rawValue: disk.path), tr("Install on \(disk.summary)"),
+        disabledReason: disk.bytes < BoxStatus.Disk.minimumBytes ? tr("needs 18 GiB") : nil)
+    }
+    return Menu(tr("Choose a disk"), start + items + [Menu.Item("off", tr("Shut down"))])
+  }
+
+  mutating func choose(_ action: ActionID, _ status: BoxStatus) -> [Effect<Message>] {
+    func confirm(_ title: String, _ text: String, _ button: String, typing name: String? = nil, _ action: BoxAction) {
+      page = .confirmation(Dialog(title, body: [[Span(text)]], confirm: button, typedName: name), action)
+    }
+    let undrained = tr("Its pods stop without a drain. To drain them first, use the Hosts tab of its site.")
+    switch action {
+    case "site": return openSite()
+    case "sticks": return perform(.addSticks)
+    case "start": return perform(.startSite)
+    case "join": page = .form(.join)
+    case "network": page = .form(.network(status))
+    case "password": page = .form(.newPassword)
+    case "key": return perform(.showRecoveryKey)
+    case "shell": return [.runProgram(["bash", "--login"]) { .returned($0) }]
+    case "reboot": confirm(tr("Reboot \(status.hostname)?"), undrained, tr("Reboot"), .reboot)
+    case "off" where status.disks != nil: return perform(.powerOff)
+    case "off": confirm(tr("Shut down \(status.hostname)?"), undrained, tr("Shut down"), .powerOff)
+    case "reset":
+      confirm(
+        tr("Erase all data of \(status.hostname)?"),
+        tr("Its clusters' data, its site, its network settings and its password are lost. The system stays."),
+        tr("Erase"), typing: status.hostname, .factoryReset)
+    case "logout": return logOut()
+    case "boot":
+      return status.disks?.first { $0.contents == .installed }.map { perform(.bootInstalled(disk: $0.path)) } ?? []
+    default:
+      guard let disk = status.disks?.first(where: { $0.path == action.rawValue }) else { break }
+      confirm(
+        tr("Erase \(disk.path)?"), tr("Everything on \(disk.summary) is lost."), tr("Erase and install"),
+        typing: "erase",
+        .install(disk: disk.path))
+    }
+    return []
+  }
+}
+
+extension BoxStatus {
+  /// It has dialled a site without success.
+  fileprivate var isJoining: Bool { if case .member(_, let isProblem) = role { isProblem } else { false } }
+}
+
+extension BoxStatus.Disk {
+  var summary: String {
+    let state =
+      switch contents {
+      case .empty: tr("empty")
+      case .used: tr("has data")
+      case .installed: tr("has Easel")
+      }
+    return "\(path) ("
+      + [Words.bytes(bytes), String(model.prefix(20)), state].filter { !$0.isEmpty }.joined(separator: ", ") + ")"
+  }
+}

@@ -1,0 +1,153 @@
+internal import EaselModel
+internal import EaselServices
+internal import EaselTerminal
+
+/// Shows the code of a new invitation, and the hosts that wait to be accepted.
+struct InviteScreen: ConsoleScreen {
+  private var issued: IssuedInvitation?
+  private var invitations: [Invitation] = []
+  private var pending: [Registration] = []
+  private var selected = 0
+  private var problem: EaselError?
+  private var isAsking = false
+  private var ticks = 0
+
+  var title: String { tr("Invite hosts") }
+  var tab: RootTab { .hosts }
+  var keyMap: KeyMap { Self.keys }
+  var isFlow: Bool { true }
+  var wantsTicks: Bool { true }
+
+  static let keys = KeyMap(
+    "invite",
+    [
+      Binding("open", [.enter], tr("Accept the selected host"), hint: tr("accept"), group: tr("Invitation")),
+      Binding(
+        "invite.new", [.character("n")], tr("Create an invitation for one host"), hint: tr("new code"),
+        group: tr("Invitation"),
+        changes: true),
+      Binding(
+        "invite.reject", [.character("D")], tr("Reject the selected host"), hint: tr("reject"), group: tr("Invitation"),
+        changes: true),
+      Binding(
+        "invite.copy", [.character("y")], tr("Copy the line for any other Linux"), hint: tr("copy line"),
+        group: tr("Invitation")),
+    ])
+
+  private var registration: Registration? { pending.dropFirst(selected).first }
+
+  func offers(_ action: ActionID) -> Bool {
+    action == "invite.new" || (action == "invite.copy" ? issued != nil : registration != nil)
+  }
+  func actsOnRow(_ action: ActionID) -> Bool { action == "open" || action == "invite.reject" }
+
+  mutating func begin(_ surroundings: Surroundings) -> [Request] {
+    defer { ticks += 1 }
+    return ticks % 4 == 0 && !isAsking ? ask(surroundings) { _ in nil } : []
+  }
+
+  /// Runs a request, then reads the invitations.
+  private mutating func ask(
+    _ surroundings: Surroundings, _ request: @escaping @Sendable (any InvitationService) throws -> IssuedInvitation?
+  ) -> [Request] {
+    isAsking = true
+    let environment = surroundings.environment
+    return [
+      .perform {
+        await environment.onThread {
+          let service = environment.services.invitations
+          return .invitations(Result(doing: tr("inviting")) { (try request(service), try service.invitations()) })
+        }
+      }
+    ]
+  }
+
+  mutating func receive(_ reply: Reply, _ surroundings: Surroundings) -> [Request] {
+    guard case .invitations(let result) = reply else { return [] }
+    isAsking = false
+    switch result {
+    case .success(let answer): (issued, invitations) = (answer.issued ?? issued, answer.all)
+    case .failure(let error): problem = error
+    }
+    refresh(surroundings)
+    return []
+  }
+
+  mutating func refresh(_ surroundings: Surroundings) {
+    let key = registration?.key
+    pending = surroundings.site.map { invitations.pending(in: $0.snapshot) } ?? []
+    selected = pending.firstIndex { $0.key == key } ?? 0
+  }
+
+  mutating func handle(_ key: Key, _ surroundings: Surroundings) -> [Request]? {
+    guard key == .up || key == .down || key == .home else { return nil }
+    selected = key == .home ? 0 : max(0, min(pending.count - 1, selected + (key == .up ? -1 : 1)))
+    return []
+  }
+
+  mutating func perform(_ action: ActionID, _ surroundings: Surroundings) -> [Request] {
+    problem = nil
+    if action == "invite.new" { return ask(surroundings) { try $0.invite() } }
+    if action == "invite.copy", let issued {
+      return [.effect(.copy(issued.command)), .say(tr("copied"), isProblem: false)]
+    }
+    guard let registration, let site = surroundings.site?.snapshot else {
+      return [.say(tr("no host is waiting"), isProblem: false)]
+    }
+    if action == "invite.reject" {
+      let service = surroundings.services.invitations
+      let dialog = Dialog(
+        tr("Reject \(registration.name)?"), body: [[Span(tr("It needs a new invitation to try again."))]],
+        confirm: tr("Reject"))
+      let environment = surroundings.environment
+      let reject = Request.perform {
+        await environment.onThread {
+          .invitations(
+            Result(doing: tr("rejecting")) {
+              try service.reject(registration)
+              return (nil, try service.invitations())
+            })
+        }
+      }
+      return [.ask(dialog, [reject])]
+    }
+    switch Result(
+      doing: tr("accepting"), { try surroundings.services.invitations.acceptance(of: registration, in: site) })
+    {
+    case .success(let intent):
+      return [.open(PlanScreen(intent, title: tr("Accept \(registration.name)"), confirm: tr("Accept"), tab: tab))]
+    case .failure(let error): return [.say(error.description, isProblem: true)]
+    }
+  }
+
+  mutating func draw(on canvas: Canvas, _ surroundings: Surroundings) {
+    let page = canvas.part(Rect(x: 1, width: canvas.width - 2, height: canvas.height))
+    var y = 0
+    func say(_ text: String, _ style: Style = .plain) {
+      for line in CellText.wrap(text, width: max(1, page.width)) {
+        page.text(line, y: y, style)
+        y += 1
+      }
+    }
+    if let issued {
+      say(tr("On the box, choose Join a site and type this code. It is valid for one host and an hour."))
+      say(issued.code, .accent)
+      if let refusal = invitations.first(where: { $0.id == issued.id })?.refusal { say(refusal, .warning) }
+    } else {
+      let key = surroundings.keys["invite"].keys(for: "invite.new").first?.label ?? ""
+      say(tr("Press \(key) for a code with which a box, or any other Linux, registers itself."))
+    }
+    if let problem { say(problem.description, .critical) }
+    y += 1
+    say(
+      pending.isEmpty
+        ? tr("No host is waiting.") : tr("Accept a host only if its own screen shows the same fingerprint."), .heading)
+    let first = max(0, selected - max(1, (page.height - y) / 2) + 1)
+    for (index, host) in pending.enumerated().dropFirst(first).prefix(max(0, page.height)) {
+      if index == selected { page.put(.selected, x: 0, y: y, .selection) }
+      page.text("\(host.name)  \(host.address)", x: 2, y: y, index == selected ? .selection : .plain)
+      page.text(host.fingerprint, x: 4, y: y + 1, .accent)
+      y += 2
+    }
+  }
+}

@@ -1,0 +1,104 @@
+import EaselModel
+import EaselRuntime
+import EaselServices
+import EaselStore
+import FoundationEssentials
+import Synchronization
+
+extension LocalBoxService {
+  package func status() -> BoxStatus {
+    var status = BoxStatus()
+    let release = (TextFile.read("/usr/lib/os-release") ?? "").split(separator: "\n")
+    (status.hostname, status.now) = (Installation.hostName(), .wallClock())
+    (status.activity, status.failure) = (
+      TextFile.read(Self.runtime + "/activity"), TextFile.read(Self.runtime + "/failure")
+    )
+    guard !isInstaller else {
+      status.system = installerSystem(release)
+      let partitions = TextFile.read("/proc/partitions")
+      status.disks = knownDisks.withLock { known in
+        if known.partitions != partitions { known = (partitions, disks()) }
+        return known.disks
+      }
+      return status
+    }
+    status.system = TextFile.read(Self.runtime + "/status").flatMap(ApplianceStatus.init(lines:))
+    status.addresses = Installation.addresses(except: "cni0")
+    (status.interfaces, status.settings, status.role) = (wiredInterfaces, storedSettings, role)
+    status.hasPassword = TextFile.exists(Self.state + "/password")
+    status.hasShell = release.contains("EASEL_SHELL=yes")
+    if let system = status.system, let failed = system.failedVersions.last, failed > system.image.version {
+      status.fallbackReason = TextFile.read("\(Self.state)/failed/\(failed)")?.split(separator: "\n").last.map(
+        String.init)
+    }
+    // Until the answers are applied, nobody may choose a password of their own.
+    if status.activity == nil, status.failure == nil, TextFile.exists(Self.answers) {
+      status.activity = "reading box.yaml"
+    }
+    return status
+  }
+
+  var storedSettings: BoxSettings {
+    TextFile.read(Self.state + "/settings.json").flatMap {
+      try? JSONDecoder().decode(BoxSettings.self, from: Data($0.utf8))
+    }
+      ?? BoxSettings()
+  }
+
+  /// Those with a cable first.
+  var wiredInterfaces: [String] {
+    let names = ((try? FileManager.default.contentsOfDirectory(atPath: "/sys/class/net")) ?? []).sorted().filter {
+      ($0.hasPrefix("en") || $0.hasPrefix("eth")) && TextFile.exists("/sys/class/net/\($0)/device")
+    }
+    let connected = names.filter { TextFile.read("/sys/class/net/\($0)/carrier")?.trimmed == "1" }
+    return connected + names.filter { !connected.contains($0) }
+  }
+
+  func snapshot() -> SiteSnapshot? {
+    site.withLock { access in
+      let directory = StateDirectory(given: Self.sitePath)
+      if access == nil, let store = try? directory.openStoreToRead(memory: .follower) {
+        access = LocalSiteAccess(directory: directory, store: store, starter: nil)
+      }
+      return try? access?.snapshot()
+    }
+  }
+
+  private var role: BoxStatus.Role {
+    if TextFile.exists(Self.state + "/site") {
+      guard let site = snapshot() else { return .site([]) }
+      let clusters = site.clusters.map { cluster in
+        let ready = cluster.status.controlPlaneReady + cluster.status.workersReady
+        return "\(cluster.name): \(cluster.status.phase.words), \(ready) of \(cluster.spec.machineCount) nodes ready"
+      }
+      return .site(
+        clusters + site.operations.filter { !$0.status.phase.isFinal }.map { "\($0.name): \($0.status.phase.words)" })
+    }
+    guard TextFile.exists("/etc/easel-join/site") else { return .none }
+    let words = (TextFile.read("/run/easel-join/status")?.trimmed ?? "pending dialling the site").split(
+      separator: " ", maxSplits: 1)
+    return .member(message: String(words.last ?? ""), isProblem: words.first == "error")
+  }
+
+  func disks() -> [BoxStatus.Disk] {
+    ((try? Program.run([Self.scripts + "/install", "disks"])) ?? "").split(separator: "\n").compactMap { line in
+      let fields = line.split(separator: "\t", omittingEmptySubsequences: false).map(String.init)
+      guard fields.count == 4, let bytes = Int64(fields[1]), let contents = BoxStatus.Disk.Contents(rawValue: fields[2])
+      else { return nil }
+      return BoxStatus.Disk(path: fields[0], bytes: bytes, contents: contents, model: fields[3])
+    }
+  }
+
+  private func installerSystem(_ release: [Substring]) -> ApplianceStatus? {
+    func field(_ name: String) -> String {
+      release.last { $0.hasPrefix(name + "=") }?.dropFirst(name.count + 1).filter { $0 != "\"" } ?? ""
+    }
+    var system = ApplianceStatus(
+      lines:
+        "image=\(field("IMAGE_ID"))@\(field("IMAGE_VERSION"))\nkubernetes=\(field("EASEL_KUBERNETES"))\nblessed=yes")
+    system?.secureBoot =
+      TextFile.read("/sys/firmware/efi/efivars/SecureBoot-8be4df61-93ca-11d2-aa0d-00e098032b8c")?.utf8.last == 1
+    system?.encrypted = TextFile.exists("/sys/firmware/acpi/tables/TPM2")
+    return system
+  }
+}

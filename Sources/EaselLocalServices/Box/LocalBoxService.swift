@@ -1,0 +1,195 @@
+import CSodium
+import EaselContent
+import EaselHosts
+import EaselModel
+import EaselPlans
+import EaselRuntime
+import EaselServices
+import FoundationEssentials
+import Glibc
+import Synchronization
+
+/// Changes the box on which it runs, through the scripts of its image and through `easel` itself.
+package final class LocalBoxService: BoxService {
+  package static let sitePath = "/var/lib/easel"
+  static let state = "/var/lib/easel-box"
+  static let runtime = "/run/easel-box"
+  static let scripts = "/usr/lib/easel"
+
+  let site = Mutex<LocalSiteAccess?>(nil)
+  /// The disks are probed again only when the kernel's list has changed.
+  let knownDisks = Mutex<(partitions: String?, disks: [BoxStatus.Disk])>((nil, []))
+
+  /// - Throws: `NotABox` (refused) on any other machine.
+  package init() throws {
+    guard TextFile.exists(Self.scripts + "/update") else {
+      throw EaselError(.refused, "NotABox", "this command runs only on a box", advice: "see: easel appliance --help")
+    }
+  }
+
+  var isInstaller: Bool { TextFile.exists(Self.runtime + "/medium") }
+
+  package func perform(_ action: BoxAction, progress: @escaping @Sendable (String) -> Void) throws -> String {
+    switch action {
+    case .logIn(let password): try verify(password)
+    case .stay: try TextFile.write("", to: Self.runtime + "/stay")
+    case .showRecoveryKey: return TextFile.read(Self.state + "/recovery-key")?.trimmed ?? ""
+    default:
+      // The screen, the serial line and SSH each have a console.
+      guard let lock = try TextFile.lock(Self.runtime + "/change.lock") else {
+        throw EaselError(
+          .conflict, "BoxBusy", "another console is changing this box", advice: "wait until it has finished")
+      }
+      defer { _ = close(lock) }
+      _ = unlink(Self.runtime + "/failure")
+      return try change(action, progress: progress)
+    }
+    return ""
+  }
+
+  private func change(_ action: BoxAction, progress: @escaping @Sendable (String) -> Void) throws -> String {
+    switch action {
+    case .setPassword(let password): try setPassword(password)
+    case .configure(let settings, let time): try configure(settings, time: time)
+    case .startSite: try startSite(progress: progress)
+    case .join(let code): try join(InvitationCode(code))
+    case .addSticks: return try addSticks(progress: progress)
+    case .reboot: try Program.run(["systemctl", "reboot"])
+    case .powerOff: try Program.run(["systemctl", "poweroff"])
+    case .factoryReset: try Program.run([Self.scripts + "/factory-reset"])
+    case .install(let disk):
+      let answers = try answersOnStick()
+      try Program.run([Self.scripts + "/install", "write", disk] + (answers.map { [$0.path] } ?? []), onLine: progress)
+      try Program.run(["systemctl", "reboot"])
+    case .bootInstalled(let disk):
+      try Program.run([Self.scripts + "/install", "boot", disk])
+      try Program.run(["systemctl", "reboot"])
+    case .logIn, .stay, .showRecoveryKey: break
+    }
+    return ""
+  }
+
+  // MARK: Password
+
+  private func setPassword(_ password: String) throws {
+    var hash = [CChar](repeating: 0, count: Int(crypto_pwhash_STRBYTES))
+    // Argon2id with OWASP's limits: 19 MiB, two passes.
+    guard sodium_init() >= 0, crypto_pwhash_str(&hash, password, UInt64(password.utf8.count), 2, 19 << 20) == 0 else {
+      throw EaselError(.failed, "OutOfMemory", "there is not enough memory to store the password")
+    }
+    let text = String(decoding: hash.prefix { $0 != 0 }.map { UInt8(bitPattern: $0) }, as: UTF8.self)
+    try TextFile.write(text, to: Self.state + "/password", mode: 0o600)
+  }
+
+  private func verify(_ password: String) throws {
+    let hash = TextFile.read(Self.state + "/password") ?? ""
+    guard sodium_init() >= 0, crypto_pwhash_str_verify(hash, password, UInt64(password.utf8.count)) == 0 else {
+      sleep(2)
+      throw EaselError(.refused, "WrongPassword", "the password is wrong")
+    }
+  }
+
+  // MARK: Network
+
+  private func configure(_ settings: BoxSettings, time: Timestamp?) throws {
+    let interfaces = wiredInterfaces
+    if let problem = EaselError.all(settings.problems) { throw problem }
+    if let name = settings.interface, !interfaces.contains(name) {
+      throw EaselError(
+        .usage, "InvalidSetting", "the box has no interface \(name)",
+        advice: "it has: \(interfaces.joined(separator: ", "))")
+    }
+    let old = storedSettings
+    for (name, text) in settings.files(firstInterface: interfaces.first ?? "eth0") {
+      if let text { try TextFile.write(text, to: "/etc/\(name)") } else { _ = unlink("/etc/\(name)") }
+    }
+    try TextFile.write(
+      String(decoding: try JSONEncoder().encode(settings), as: UTF8.self), to: Self.state + "/settings.json",
+      mode: 0o600)
+    if let name = settings.hostname {
+      try TextFile.write(name + "\n", to: "/etc/hostname")
+      _ = sethostname(name, name.utf8.count)
+    }
+    if let vlan = old.vlan, vlan != settings.vlan { _ = try? Program.run(["ip", "link", "delete", "vlan\(vlan)"]) }
+    try Program.run(["networkctl", "reload"])
+    if let time {
+      try Program.run(["date", "--set", "@\(time.milliseconds / 1000)"]);
+      _ = try? Program.run(["hwclock", "--systohc", "--utc"])
+    }
+    if old.ntp != settings.ntp { try Program.run(["systemctl", "try-restart", "systemd-timesyncd"]) }
+    if old.proxy != settings.proxy {
+      try Program.run(["systemctl", "daemon-reload"])
+      try Program.run(["systemctl", "try-restart", "containerd", "easel-engine"])
+    }
+  }
+
+  // MARK: Site
+
+  @discardableResult
+  private func easel(_ arguments: String...) throws -> String {
+    try Program.run([EngineStarter.thisProgram(), "--state", Self.sitePath] + arguments)
+  }
+
+  /// Each step can be repeated after a failure.
+  private func startSite(progress: @Sendable (String) -> Void) throws {
+    progress("waiting for an address")
+    for _ in 0..<30 where Installation.address() == nil { sleep(1) }
+    guard Installation.address() != nil else {
+      throw EaselError(
+        .refused, "NoAddress", "the box has no address", advice: "connect it to a network, or give it a static address")
+    }
+    try leave()
+    let (name, shared) = (Installation.hostName(), "/usr/share/easel")
+    if !StateDirectory(given: Self.sitePath).holdsSite { try easel("site", "init", "--name", name) }
+    progress("adding the preloaded content")
+    try easel("content", "trust", "add", shared + "/content.pub", "--name", "image")
+    try easel("content", "add", shared + "/content")
+    if TextFile.exists(shared + "/profile") { try easel("apply", "-f", shared + "/profile", "--yes") }
+    progress("adding this box as a host")
+    try TextFile.write("", to: Self.state + "/site")
+    do {
+      try Program.run(["systemctl", "start", "easel-engine"])
+      if snapshot()?.hosts.isEmpty != false {
+        try easel("host", "add", name, "--local", "--yes", "--wait", "--timeout", "300")
+      }
+    } catch {
+      _ = unlink(Self.state + "/site")
+      throw error
+    }
+  }
+
+  private func join(_ code: InvitationCode) throws {
+    try leave()
+    try TextFile.write(code.key.privateFile, to: "/etc/easel-join/invitation", mode: 0o600)
+    try TextFile.write(code.siteLine + "\n", to: "/etc/easel-join/site", mode: 0o600)
+    try Program.run(["systemctl", "start", "easel-join"])
+  }
+
+  /// Ends an earlier attempt to join.
+  private func leave() throws {
+    guard !TextFile.exists("/etc/easel/member.json") else {
+      throw EaselError(
+        .refused, "HostInUse", "this box is a member of a cluster",
+        advice: "remove its machine at the site, or choose Factory reset")
+    }
+    if TextFile.exists("/etc/easel-join/site") { try Program.run([Self.scripts + "/join", "leave"]) }
+  }
+
+  private func addSticks(progress: @Sendable (String) -> Void) throws -> String {
+    defer { _ = try? Program.run([Self.scripts + "/sticks", "unmount"]) }
+    let folders = try Program.run([Self.scripts + "/sticks", "mount"]).split(separator: "\n").map(String.init)
+    guard !folders.isEmpty else {
+      throw EaselError(
+        .notFound, "ContentUnreadable", "found no stick with content",
+        advice: "copy the output of easel appliance build to a stick with FAT, exFAT, NTFS or ext4")
+    }
+    var images: [OSImage] = []
+    for folder in folders {
+      progress("copying \(folder)")
+      try easel("content", "add", folder)
+      images += try ContentDirectory(path: folder).index.osImages
+    }
+    let names = images.map(\.reference.description).joined(separator: ", ")
+    return "Added \(images.isEmpty ? "the content" : names). You can remove the stick."
+  }
+}

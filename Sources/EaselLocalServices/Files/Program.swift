@@ -1,0 +1,71 @@
+import CSys
+import EaselContent
+import EaselModel
+import EaselProcess
+import EaselRuntime
+import Glibc
+
+/// Runs a program of this machine to its end. Blocks.
+enum Program {
+  /// - Parameter onLine: gets each line of its output and of its errors.
+  /// - Returns: its output.
+  /// - Throws: `ProgramFailed` with its last errors.
+  @discardableResult
+  static func run(_ arguments: [String], onLine: @escaping @Sendable (String) -> Void = { _ in }) throws -> String {
+    var launch = ChildProcess.Launch(arguments)
+    (launch.output, launch.errors) = (.pipe, .pipe)
+    @Sendable func lines(of channel: ByteChannel?) async throws -> [String] {
+      var (splitter, lines) = (LineSplitter(limit: 1 << 24), [String]())
+      while let bytes = try await channel?.read() {
+        for line in try splitter.add(bytes.isEmpty ? [10] : bytes) where !line.isEmpty {
+          lines.append(String(decoding: line, as: UTF8.self))
+          onLine(lines[lines.count - 1])
+        }
+        if bytes.isEmpty { break }
+      }
+      return lines
+    }
+    return try blocking { [launch] in
+      let child = try ChildProcess(launch)
+      async let errors = lines(of: child.errors)
+      let (output, complaints) = (try await lines(of: child.output), try await errors)
+      let status = await child.wait()
+      guard status == .exited(0) else {
+        let reason = complaints.suffix(4).map { $0.prefix(300) }.joined(separator: "; ")
+        throw EaselError(.failed, "ProgramFailed", reason.isEmpty ? "\(arguments[0]): \(status)" : reason)
+      }
+      return output.joined(separator: "\n")
+    }
+  }
+}
+
+/// Small text files of this machine.
+enum TextFile {
+  /// Nil if it cannot be read. Files of /proc and /sys have no size, so it reads to the end.
+  static func read(_ path: String) -> String? {
+    let file = csys_open_read(path, true)
+    guard file >= 0 else { return nil }
+    defer { _ = close(file) }
+    var (bytes, buffer) = ([UInt8](), [UInt8](repeating: 0, count: 65_536))
+    while case let count = Glibc.read(file, &buffer, buffer.count), count > 0 { bytes += buffer[..<count] }
+    return String(decoding: bytes, as: UTF8.self)
+  }
+
+  /// Creates its folder too.
+  static func write(_ text: String, to path: String, mode: UInt32 = 0o644) throws {
+    try makeFolder(String(path[..<(path.lastIndex(of: "/") ?? path.startIndex)]))
+    try writeDurably(Array(text.utf8), to: path, mode: mode)
+    _ = chmod(path, mode)
+  }
+
+  static func exists(_ path: String) -> Bool { access(path, F_OK) == 0 }
+
+  /// Opens and locks a file; closing the result unlocks it. Nil while another process has it.
+  static func lock(_ path: String) throws -> Int32? {
+    let file = csys_open_append(path, 0o600)
+    guard file >= 0 else { throw EaselError(.failed, "FileNotWritten", SystemError("open \(path)").description) }
+    if csys_lock_file(file, true, false) == 0 { return file }
+    _ = close(file)
+    return nil
+  }
+}

@@ -1,0 +1,72 @@
+import EaselModel
+
+/// The box on which this program runs. All methods block.
+package protocol BoxService: Sendable {
+  func status() -> BoxStatus
+  /// - Returns: a sentence about the result; empty if there is nothing to say.
+  func perform(_ action: BoxAction, progress: @escaping @Sendable (String) -> Void) throws -> String
+}
+
+package enum BoxAction: Sendable, Hashable {
+  case logIn(password: String)
+  case setPassword(String)
+  /// With the time to set the clock to, if any.
+  case configure(BoxSettings, time: Timestamp?)
+  case startSite
+  case join(code: String)
+  /// Adds the content on all sticks to the box's site.
+  case addSticks
+  case showRecoveryKey
+  case reboot, powerOff, factoryReset
+  /// In the installer: erases a disk, installs, and reboots.
+  case install(disk: String)
+  /// In the installer: someone is at the console, so it does not leave for the installed system.
+  case stay
+  case bootInstalled(disk: String)
+}
+
+package struct BoxStatus: Sendable, Hashable {
+  package enum Role: Sendable, Hashable {
+    case none
+    /// With a line for each cluster and each running operation.
+    case site([String])
+    case member(message: String, isProblem: Bool)
+  }
+
+  package struct Disk: Sendable, Hashable {
+    package enum Contents: String, Sendable { case empty, used, installed }
+
+    /// Two slots, the ESP, and 8 GiB of data.
+    package static let minimumBytes: Int64 = 18 << 30
+
+    package var path: String
+    package var bytes: Int64
+    package var contents: Contents
+    package var model: String
+
+    package init(path: String, bytes: Int64, contents: Contents, model: String) {
+      (self.path, self.bytes, self.contents, self.model) = (path, bytes, contents, model)
+    }
+  }
+
+  package var hostname = ""
+  /// In the installer, what the box would have.
+  package var system: ApplianceStatus?
+  package var addresses: [String] = []
+  package var interfaces: [String] = []
+  package var now = Timestamp.zero
+  package var settings = BoxSettings()
+  package var role = Role.none
+  package var hasPassword = false
+  package var hasShell = false
+  /// Why the newest image that the box has fallen back from failed.
+  package var fallbackReason: String?
+  /// What runs without a person, such as the answers of box.yaml; changes wait for it.
+  package var activity: String?
+  /// Why that has failed.
+  package var failure: String?
+  /// Nil unless this is the installer.
+  package var disks: [Disk]?
+
+  package init() {}
+}

@@ -1,0 +1,115 @@
+import EaselContent
+import EaselLocalServices
+import EaselModel
+import EaselProcess
+
+private let cacheOption = OptionDefinition.value(
+  "cache", "DIR", "Where tools, packages and downloads are kept (default: \(Forge.defaultCache))", completes: .files)
+
+let applianceCommand = CommandDefinition(
+  name: "appliance", summary: "Build the operating system of boxes: installer and updates",
+  discussion:
+    "A box runs one signed image with Kubernetes and Easel in it, which is replaced whole. See docs/appliance.md.",
+  subcommands: [
+    CommandDefinition(
+      name: "init", summary: "Create the definition of an image, and its signing keys outside it",
+      arguments: [
+        ArgumentDefinition(name: "NAME", help: "The folder to create; its name is the image's", completes: .files)
+      ],
+      options: [
+        .value("keys", "DIR", "The folder of the keys (default: ~/.config/easel/appliance/NAME)", completes: .files)
+      ],
+      run: initialize),
+    CommandDefinition(
+      name: "build", summary: "Build the installer and the image, as signed content",
+      discussion: "Needs root and mmdebstrap. The first build sets up the other tools, and takes some minutes.",
+      arguments: [ArgumentDefinition(name: "DIR", help: "The folder with appliance.yaml", completes: .files)],
+      options: [
+        .value("to", "DIR", "The folder to fill (default: out)", completes: .files),
+        .flag("no-installer", "Only the content, for an update"),
+        .flag("refresh", "Install the newest packages instead of the cached ones"),
+        .value("sources", "FILE", "Mirrors of Kubernetes' files, as for easel content pull", completes: .files),
+        cacheOption,
+      ], formats: OutputFormat.structures, run: build),
+    CommandDefinition(
+      name: "check", summary: "Test an image of your own, or a box.yaml, before a box gets it",
+      discussion:
+        "The contract is in docs/appliance-image.md. Testing an image needs root, and runs its kubelet and kubeadm.",
+      arguments: [
+        ArgumentDefinition(
+          name: "PATH", help: "A folder with boot.efi, root.raw and verity.raw, a build's output, or a box.yaml",
+          completes: .files)
+      ],
+      options: [
+        .value("to", "DIR", "A content folder that gets the image if it passes", completes: .files), cacheOption,
+      ],
+      formats: OutputFormat.structures, run: check),
+  ])
+
+/// Without a slash at its end, which completion adds.
+private func folder(_ path: String) -> String {
+  "/" + OperatorFile.absolute(path).split(separator: "/").joined(separator: "/")
+}
+
+private func initialize(_ invocation: Invocation) throws {
+  let path = folder(invocation.arguments[0])
+  let name = path.split(separator: "/").last ?? ""
+  let keys = folder(
+    invocation.value("keys") ?? "\(PreferenceFiles(ProcessEnvironment.current()).folder)/appliance/\(name)")
+  let isNew = try ApplianceDefinition.create(folder: path, keys: keys)
+  Terminal.out(
+    """
+    created \(path)/\(ApplianceDefinition.fileName)
+    \(isNew ? "created" : "uses") the keys in \(keys); back them up, as boxes take no update without them
+    next, as root: easel appliance build \(invocation.arguments[0].shellWord) --to out
+    """)
+}
+
+private func build(_ invocation: Invocation) throws {
+  let (path, output) = (folder(invocation.arguments[0]), folder(invocation.value("to") ?? "out"))
+  let definition = try ApplianceDefinition.read(folder: path)
+  let sources = try Sources(
+    file: invocation.value("sources").map(OperatorFile.absolute), environment: ProcessEnvironment.current())
+  var forge = Forge(definition, folder: path, sources: sources)
+  if let profile = try definition.profile.map(ProfileContent.init(folder:)) {
+    (forge.profileImages, forge.includesHelm) = (profile.images.sorted(), profile.hasCharts)
+  }
+  forge.cache = folder(invocation.value("cache") ?? forge.cache)
+  (forge.buildsInstaller, forge.refreshes) = (!invocation.has("no-installer"), invocation.has("refresh"))
+  let start = Timestamp.wallClock()
+  forge.progress = { Terminal.err("[\(Int(Timestamp.wallClock().seconds(since: start))) s] \($0)") }
+  forge.transfer = { pull, folder in
+    var pull = pull
+    _ = try showing(pull.progress) { tick in
+      pull.tick = tick
+      return try pull.run(to: folder)
+    }
+  }
+  let result = try forge.build(to: output)
+  let format = OutputFormat(invocation)
+  if format.isStructured { return try printValue(result, format: format) }
+  Terminal.out("built \(result.image) with Kubernetes \(result.kubernetesVersion) and \(result.packageCount) packages")
+  for file in result.files { Terminal.out("  \(file)") }
+  Terminal.out("bring it to a site with: easel content add \(output.shellWord)")
+}
+
+private func check(_ invocation: Invocation) throws {
+  let (path, format) = (folder(invocation.arguments[0]), OutputFormat(invocation))
+  if [".yaml", ".yml", ".txt"].contains(where: path.lowercased().hasSuffix) {
+    let answers = try BoxAnswers.read(path, named: path)
+    return format.isStructured ? try printValue(answers.settings, format: format) : Terminal.out("\(path) is valid")
+  }
+  let check = try ImageCheck(
+    folder: path, addingTo: invocation.value("to").map(folder),
+    cache: folder(invocation.value("cache") ?? Forge.defaultCache)
+  ) { Terminal.err($0) }
+  if format.isStructured {
+    try printValue(check, format: format)
+  } else {
+    for rule in check.rules { Terminal.out("\(rule.passed ? "ok    " : "FAILED")  \(rule.rule)") }
+    let name = check.image?.description ?? "the image"
+    Terminal.out(
+      check.passed ? "\(name) keeps the contract" : "\(name) breaks \(check.rules.count { !$0.passed }) rules")
+  }
+  if !check.passed { throw Ending(status: 1) }
+}

@@ -1,0 +1,188 @@
+import EaselLocalServices
+import EaselModel
+import EaselProcess
+import EaselRuntime
+import EaselServices
+import Glibc
+
+private let pendingName = ArgumentDefinition(name: "NAME", help: "The pending host's name, from easel host invitations")
+
+/// The subcommands of `easel host` for hosts that register themselves.
+let inviteCommands = [
+  CommandDefinition(
+    name: "invite", summary: "Let a box or another host register itself",
+    discussion:
+      "Prints a code for a box, and a line and a cloud-init snippet for any other Linux. The host dials this machine, also from\n"
+      + "behind NAT, and can do nothing until you accept it. On a terminal the command waits for the host and asks.",
+    options: [
+      .value("address", "ADDRESS", "The address or name under which hosts reach this machine (default: its first)"),
+      .value("port", "PORT", "The port that hosts dial (default 7422)"),
+      .value("uses", "N", "How many hosts may use it, for an OS image (default 1)"),
+      .value("expires", "HOURS", "When it expires (default 1)"),
+      .flag("no-wait", "Do not wait for the host"),
+    ], formats: OutputFormat.structures, run: invite),
+  CommandDefinition(
+    name: "invitations", summary: "List invitations, and the hosts that have used them",
+    formats: OutputFormat.structures,
+    run: listInvitations),
+  CommandDefinition(
+    name: "accept", summary: "Add a host that has registered itself",
+    discussion: "Compare the fingerprint with the one that the host shows.", arguments: [pendingName],
+    options: [
+      .value("fingerprint", "SHA256:...", "As the host shows it; then nothing is asked"),
+      .value("address", "IP", "The address at which other members reach it (default: the one that it has reported)"),
+    ] + changeOptions, formats: OutputFormat.all
+  ) { try accept(try pending($0), $0) },
+  CommandDefinition(name: "reject", summary: "Refuse a host that has registered itself", arguments: [pendingName]) {
+    invocation in
+    try service(invocation).reject(pending(invocation))
+    Terminal.out("rejected \(invocation.arguments[0])")
+  },
+  CommandDefinition(
+    name: "revoke", summary: "End an invitation, and reject its pending hosts",
+    arguments: [ArgumentDefinition(name: "INVITATION", help: "Its ID")]
+  ) { invocation in
+    try service(invocation).revoke(invocation.arguments[0])
+    Terminal.out("revoked invitation \(invocation.arguments[0])")
+  },
+  CommandDefinition(
+    name: "gateway", summary: "Answer a host; the gateway's sshd starts it",
+    arguments: [
+      ArgumentDefinition(name: "ROLE", help: "invitation or host"),
+      ArgumentDefinition(name: "NAME", help: "Whose key it is"),
+    ],
+    hidden: true, run: answerHost),
+]
+
+private func service(_ invocation: Invocation) -> LocalInvitationService {
+  LocalInvitationService(SiteOpening.directory(invocation))
+}
+
+private func invite(_ invocation: Invocation) throws {
+  let (uses, port) = (
+    try invocation.integer("uses", in: 1...10_000) ?? 1, try invocation.integer("port", in: 1...65_535)
+  )
+  let hours = try invocation.integer("expires", in: 1...8760)
+  let site = try SiteOpening.openOrMake(invocation)
+  let issued = try service(invocation).invite(
+    address: invocation.value("address"), port: port, uses: uses,
+    seconds: hours.map { Double($0) * 3600 } ?? LocalInvitationService.defaultSeconds)
+  let format = OutputFormat(invocation)
+  if format.isStructured { return try printValue(issued, format: format) }
+  Terminal.out(
+    """
+    With cloud-init:
+    \(issued.cloudInit)
+    On any other Linux:
+    \(issued.command)
+
+    On a box, choose "Join a site" and type:
+      \(issued.code)
+
+    Invitation \(issued.id) is for \(uses == 1 ? "one host" : "\(uses) hosts"), until \(issued.expiresAt).
+    """)
+  guard Terminal.canAsk, !invocation.has("no-wait"), uses == 1 else {
+    return Terminal.out("Then: easel host invitations, and easel host accept NAME")
+  }
+  Terminal.err("Waiting for the host. After Ctrl-C, continue with: easel host invitations")
+  while let invitation = try service(invocation).invitations().first(where: { $0.id == issued.id }) {
+    if let registration = [invitation].pending(in: try site.snapshot()).first {
+      return try accept(registration, invocation)
+    }
+    let state = invitation.state(at: .wallClock())
+    guard state == .open else { return Terminal.out("the invitation is \(state.rawValue)") }
+    sleep(1)
+  }
+}
+
+private func pending(_ invocation: Invocation) throws -> Registration {
+  let site = try SiteOpening.open(invocation, startsEngine: false).snapshot()
+  let waiting = try service(invocation).invitations().pending(in: site)
+  guard let registration = waiting.first(where: { $0.name == invocation.arguments[0] }) else {
+    throw EaselError(
+      .notFound, "NotPending", "no host \"\(invocation.arguments[0])\" is waiting",
+      advice: waiting.isEmpty
+        ? "invite it: easel host invite" : "waiting are: \(waiting.map(\.name).joined(separator: ", "))")
+  }
+  return registration
+}
+
+private func accept(_ registration: Registration, _ invocation: Invocation) throws {
+  var registration = registration
+  let isInvite = invocation.command.name == "invite"
+  if !isInvite, let address = invocation.value("address") { registration.address = address }
+  if let given = invocation.value("fingerprint") {
+    guard given == registration.fingerprint else {
+      throw EaselError(
+        .refused, "HostKeyDiffers",
+        "\(registration.name) has the fingerprint \(registration.fingerprint), not \(given)",
+        advice: "if another host has used the invitation: easel host reject \(registration.name)")
+    }
+  } else if !invocation.has("yes"), !invocation.has("dry-run") {
+    guard Terminal.canAsk else {
+      throw invocation.usage("without a terminal, give --fingerprint as the host shows it, or --yes")
+    }
+    Terminal.err("\(registration.name) at \(registration.address) has the fingerprint\n  \(registration.fingerprint)")
+    guard isYes(Terminal.ask("Does the host show the same? [y/N] ")) else {
+      throw EaselError(
+        .refused, "NotConfirmed", "\(registration.name) was not accepted",
+        advice: "to refuse it: easel host reject \(registration.name)")
+    }
+  }
+  let change = try Change(invocation)
+  let intent = try service(invocation).acceptance(of: registration, in: change.gate.snapshot())
+  guard isInvite else { return try change.perform(intent, asks: false) }
+  if let operation = try change.gate.submit(intent, as: change.actor).operation {
+    try waitSilently(for: operation, in: change.gate)
+  }
+  Terminal.out("added host \(registration.name)")
+}
+
+private func listInvitations(_ invocation: Invocation) throws {
+  struct List: Encodable {
+    var kind = "List"
+    var items: [Invitation]
+  }
+  let site = try SiteOpening.open(invocation, startsEngine: false).snapshot()
+  let invitations = try service(invocation).invitations()
+  let format = OutputFormat(invocation)
+  if format.isStructured { return try printValue(List(items: invitations), format: format) }
+  guard !invitations.isEmpty else {
+    return Terminal.err("There are no invitations. Create one with: easel host invite")
+  }
+  var (list, hosts) = (
+    Table(["INVITATION", "STATE", "USED", "EXPIRES"]), Table(["HOST", "STATE", "ADDRESS", "FINGERPRINT"])
+  )
+  let waiting = invitations.pending(in: site)
+  for invitation in invitations {
+    let used = "\(invitation.registrations.count)/\(invitation.uses)"
+    list.rows.append([
+      invitation.id, invitation.state(at: .wallClock()).rawValue, used, invitation.expiresAt.description,
+    ])
+    for host in invitation.registrations {
+      let state = host.state == .pending && !waiting.contains(host) ? .accepted : host.state
+      hosts.rows.append([host.name, state.rawValue, host.address, host.fingerprint])
+    }
+  }
+  Terminal.out(list.text() + (hosts.rows.isEmpty ? "" : "\n\n" + hosts.text()))
+  for invitation in invitations {
+    if let refusal = invitation.refusal { Terminal.out("\(invitation.id): \(refusal)") }
+    for host in invitation.registrations {
+      if let error = host.error { Terminal.out("\(host.name) reports: \(error)") }
+    }
+  }
+}
+
+/// The host shows the last line of the errors.
+private func answerHost(_ invocation: Invocation) throws {
+  let request = ProcessEnvironment.current()["SSH_ORIGINAL_COMMAND"] ?? ""
+  do {
+    let bytes = try service(invocation).answer(request, role: invocation.arguments[0], name: invocation.arguments[1])
+    guard fwrite(bytes, 1, bytes.count, fdopen(1, "w")) == bytes.count, fflush(nil) == 0 else {
+      throw Ending(status: 1)
+    }
+  } catch let error as EaselError {
+    Terminal.err("the site says: \(error.description)")
+    throw Ending(status: 1)
+  }
+}

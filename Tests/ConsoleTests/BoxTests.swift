@@ -1,0 +1,119 @@
+import EaselModel
+import EaselServices
+import EaselTerminal
+import Synchronization
+import Testing
+
+@testable import EaselConsole
+
+/// A box in memory.
+private final class FakeBox: BoxService {
+  let state = Mutex((status: BoxStatus(), password: "", actions: [BoxAction]()))
+
+  init(_ change: (inout BoxStatus) -> Void = { _ in }) {
+    state.withLock {
+      ($0.status.hostname, $0.status.system, $0.status.interfaces) = (
+        "box-1", ApplianceStatus(OSImage.demos[0]), ["enp1s0"]
+      )
+      change(&$0.status)
+    }
+  }
+
+  var actions: [BoxAction] { state.withLock { $0.actions } }
+
+  func status() -> BoxStatus { state.withLock { $0.status } }
+
+  func perform(_ action: BoxAction, progress: @escaping @Sendable (String) -> Void) throws -> String {
+    try state.withLock { box in
+      switch action {
+      case .logIn(let password) where password != box.password:
+        throw EaselError(.refused, "WrongPassword", "the password is wrong")
+      case .logIn, .stay: return ""
+      case .showRecoveryKey: return "recovery-key"
+      case .setPassword(let password): (box.password, box.status.hasPassword) = (password, true)
+      case .startSite: box.status.role = .site([])
+      default: break
+      }
+      box.actions.append(action)
+      return ""
+    }
+  }
+}
+
+struct BoxTests {
+  private func open(_ box: FakeBox) async -> ScriptedUser<BoxApp> {
+    let mailbox = Mailbox<BoxApp.Message>()
+    let app = BoxApp(service: box, siteConsole: ["site"], isRemote: false, blocking: { $0() }) { mailbox.post($0) }
+    let user = ScriptedUser(app, mailbox: mailbox)
+    await user.settle()
+    return user
+  }
+
+  /// Types each text, followed by Enter.
+  private func answer(_ user: ScriptedUser<BoxApp>, _ texts: String...) async {
+    for text in texts {
+      user.type(text)
+      user.press(.enter)
+      await user.settle()
+    }
+  }
+
+  @Test func `the first boot asks for password and network, then starts a site`() async {
+    let box = FakeBox()
+    let user = await open(box)
+    await answer(user, "", "long enough", "long enough")
+    #expect(user.screen.contains("recovery-key"))
+    await answer(user, "", "shop-1", "", "192.0.2.10", "", "", "", "", "2030-01-31 14:05", "")
+    #expect(user.screen.contains("prefix length") && box.actions.count == 1)
+    await answer(user, "/24", "", "", "", "", "", "")
+    var settings = BoxSettings()
+    (settings.hostname, settings.address) = ("shop-1", "192.0.2.10/24")
+    #expect(box.actions.last == .configure(settings, time: Timestamp("2030-01-31T14:05:00Z")))
+    #expect(
+      user.screen.contains("Start a site here") && user.screen.contains("Join a site") && !user.screen.contains("shell")
+    )
+    await answer(user, "")
+    #expect(box.actions.last == .startSite && user.programs == [["site"]])
+  }
+
+  @Test func `without a login no key changes anything, and a login ends when it is idle`() async {
+    let box = FakeBox {
+      ($0.hasPassword, $0.hasShell, $0.role) = (true, true, .site(["shop: Running"]))
+      $0.system?.secureBoot = false
+      $0.system?.encrypted = false
+    }
+    box.state.withLock { $0.password = "long enough" }
+    let user = await open(box)
+    for text in ["shop: Running", "does not verify", "no TPM"] { #expect(user.screen.contains(text)) }
+    for key in "sujnpk!RPZl" {
+      await answer(user, "\(key)", "\(key)")
+      user.press(.escape)
+    }
+    #expect(box.actions.isEmpty && user.programs.isEmpty)
+    await answer(user, "", "long enough")
+    #expect(user.screen.contains("Factory reset"))
+    user.advance(by: .seconds(BoxApp.idleSeconds + 1))
+    await answer(user, "")
+    #expect(user.screen.contains("Log in"))
+  }
+
+  @Test func `the installer erases a disk only after a typed word`() async {
+    let box = FakeBox { $0.disks = [BoxStatus.Disk(path: "/dev/sda", bytes: 64 << 30, contents: .used, model: "SSD")] }
+    let user = await open(box)
+    await answer(user, "", "", "", "", "", "", "", "")
+    #expect(box.actions.isEmpty)
+    await answer(user, "", "", "erase", "")
+    #expect(box.actions == [.install(disk: "/dev/sda")])
+  }
+
+  @Test func `a pending host is shown with its fingerprint, and accepted through a plan`() async {
+    var invitation = Invitation(id: "5f2c91ab", key: "", expiresAt: .never, uses: 1)
+    invitation.registrations = [Registration(name: "shop-2", address: "192.0.2.2", key: "k", fingerprint: "SHA256:abc")]
+    let player = Player(PlaySite(hosts: 1)) { $0.fake.storedInvitations = [invitation] }
+    await player.user.settle()
+    await player.press(.c("3"), .c("J"), .c("n"))
+    #expect(player.shows("192.0.2.1/K3QF") && player.shows("SHA256:abc"))
+    await player.press(.enter)
+    #expect(player.shows("Accept shop-2"))
+  }
+}

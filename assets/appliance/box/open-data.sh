@@ -1,0 +1,99 @@
+#!/bin/bash
+# Runs in the root before systemd does. Creates or unlocks the data partition, and mounts what is writable.
+# The partition is labelled easel-new until it is complete, so a power cut during the first boot only repeats it.
+set -euo pipefail
+# shellcheck source=common.sh
+. /usr/lib/easel/common.sh
+umask 077
+unlocked=/dev/mapper/easel-data key=$runtime/key
+
+has_tpm() { [[ -e /dev/tpmrm0 ]]; }
+
+# PCR 7 is the Secure Boot state, which an update does not change. PCR 15 is extended below: only this script can unseal.
+enroll_tpm() { systemd-cryptenroll --unlock-key-file=$key --tpm2-device=auto --tpm2-pcrs=7+15 --wipe-slot="$1" "$partition"; }
+
+create() {
+  wipefs --quiet --all "$partition"
+  blkdiscard --quiet --force "$partition" 2>/dev/null || true
+  local device=$partition
+  if has_tpm; then
+    head -c 32 /dev/urandom | base64 >$key
+    cryptsetup luksFormat --batch-mode --pbkdf pbkdf2 --pbkdf-force-iterations 1000 --key-file $key "$partition"
+    cryptsetup open --allow-discards --key-file $key "$partition" easel-data
+    recovery_key=$(systemd-cryptenroll --unlock-key-file=$key --recovery-key "$partition" 2>/dev/null)
+    enroll_tpm password
+    device=$unlocked
+  fi
+  mkfs.ext4 -q -F -m 1 -E nodiscard "$device"
+  mount -t ext4 "$device" /var
+  mkdir $state
+  [[ -z ${recovery_key:-} ]] || echo "$recovery_key" >$state/recovery-key
+  with_esp take_answers
+  sync -f /var
+  relabel "$disk" "$number" easel-data
+}
+
+take_answers() { [[ ! -e $esp/box.yaml ]] || cp $esp/box.yaml $state/answers.yaml; }
+
+# They may contain a password, and the ESP is not encrypted.
+remove_answers() { [[ ! -e $esp/box.yaml ]] || shred --iterations=1 --remove $esp/box.yaml; }
+
+# Prints the first line that is typed on the screen or on the serial line.
+ask() {
+  local terminal readers=() line
+  mkfifo $runtime/typed
+  for terminal in tty1 ttyS0; do
+    (exec <>"/dev/$terminal" >&0 && printf '\n%s ' "$1" && read -r line && echo "$line" >$runtime/typed) 2>/dev/null &
+    readers+=($!)
+  done
+  cat $runtime/typed
+  kill "${readers[@]}" 2>/dev/null || true
+  rm $runtime/typed
+}
+
+unlock() {
+  if has_tpm && systemd-cryptsetup attach easel-data "$partition" - tpm2-device=auto,headless,discard; then return; fi
+  modprobe --quiet --all atkbd usbhid hid_generic hyperv_keyboard || true
+  local prompt="The TPM did not unlock the data: has the firmware or Secure Boot changed? Recovery key:"
+  until ask "$prompt" | tr -dc 'a-zA-Z' | tr '[:upper:]' '[:lower:]' | sed -E 's/.{8}/&-/g; s/-$//' >$key &&
+    cryptsetup open --allow-discards --key-file $key "$partition" easel-data; do
+    prompt="That is not the key. Recovery key:"
+  done
+  # The next boot needs nobody.
+  if has_tpm; then enroll_tpm tpm2 || true; fi
+}
+
+open_partition() {
+  disk=$(system_disk)
+  read -r partition number _ label < <(partitions "$disk" | grep -E ' easel-(data|new)$') || die "$disk has no data partition"
+  # The kernel would ask the initrd for these, which does not have them.
+  modprobe --quiet --all dm_crypt xts aesni_intel ext4 || true
+  if [[ $label == easel-new ]]; then
+    create
+  else
+    local device=$partition
+    if cryptsetup isLuks "$partition"; then unlock; device=$unlocked; fi
+    e2fsck -p "$device" >/dev/null || (($? < 4)) || e2fsck -y "$device" || (($? < 4))
+    mount -t ext4 "$device" /var
+  fi
+  rm -f $key
+  if [[ -e $state/answers.yaml ]]; then with_esp remove_answers; fi
+}
+
+if [[ -d $runtime/medium ]]; then mount -t tmpfs -o mode=755 tmpfs /var; else open_partition; fi
+if has_tpm; then SYSTEMD_FORCE_MEASURE=1 SYSTEMD_LOG_LEVEL=warning /usr/lib/systemd/systemd-pcrextend --pcr=15 easel-data-opened; fi
+
+umask 022
+mkdir -p /var/{etc/upper,etc/work,opt,root,log/journal,tmp}
+chmod 700 /var/root
+chmod 1777 /var/tmp
+mount -t overlay -o lowerdir=/etc,upperdir=/var/etc/upper,workdir=/var/etc/work overlay /etc
+mount --bind /var/opt /opt
+mount --bind /var/root /root
+grep -qsE '^[0-9a-f]{32}$' /etc/machine-id || systemd-id128 new | save /etc/machine-id
+[[ -s /etc/hostname ]] || echo "box-$(cut -c 1-6 /etc/machine-id)" | save /etc/hostname
+if [[ ! -s /etc/ssh/ssh_host_ed25519_key.pub && -d $state ]]; then
+  rm -f /etc/ssh/ssh_host_ed25519_key
+  ssh-keygen -q -t ed25519 -N '' -C '' -f /etc/ssh/ssh_host_ed25519_key
+  sync -f /var
+fi
