@@ -55,6 +55,13 @@ recovery-bench: test-packages build ## Time the diagnosis and replacement of a d
 upgrade-test: build ## Continue, with this build, a site that released builds have set up on the lab's hosts
 	@$(LAB_DIR)/upgrade-test.sh
 
+.PHONY: appliance-test invite-test
+appliance-test: build ## Build, install, update and break two boxes in virtual machines (PHASES="built installed" for some)
+	@$(LAB_DIR)/appliance-test.sh $(PHASES)
+
+invite-test: build ## Let the lab's hosts register themselves, and run a cluster through their tunnels
+	@$(LAB_DIR)/invite-test.sh
+
 .PHONY: settings-test
 settings-test: build ## Give a cluster on the lab's hosts every setting, change them, and check their effect
 	@$(LAB_DIR)/settings-test.sh

@@ -256,3 +256,9 @@ end_scenario() {
   echo "$passed passed, $failed failed"
   [[ $failed == 0 ]]
 }
+
+# The gateway's sshd outlives the engine.
+end_gateway() {
+  local pid
+  pid=$(cat "$WORK/site/gateway/sshd.pid" 2>/dev/null) && grep -qsaF "$WORK/site/gateway" "/proc/$pid/cmdline" && kill "$pid"
+}

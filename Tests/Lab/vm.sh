@@ -46,7 +46,7 @@ vm_start() {
   vm_tmux new-session -d -s "$name" -x 80 -y 24 ip netns exec "$LAB_NETNS" \
     "$libraries/ld-linux-x86-64.so.2" --library-path "$libraries" "$LAB_QEMU/usr/bin/qemu-system-x86_64" \
     -L "$LAB_QEMU/usr/share/qemu" -L "$LAB_QEMU/usr/share/seabios" -name "$name" -pidfile "$home/qemu.pid" \
-    -accel tcg,thread=multi,tb-size=1024 -cpu Westmere,+sha-ni -M q35,smm=on -m 4096 -smp 2 -nodefaults -display none -device VGA \
+    -accel tcg,thread=multi,tb-size=1024 -cpu Westmere,+sha-ni -M q35,smm=on -m 4096 -smp 2 -nodefaults -display none -device VGA,xres=640,yres=480 \
     -uuid "00000000-0000-4000-8000-00000000000${name#box}" -global driver=cfi.pflash01,property=secure,value=on \
     -global ICH9-LPC.disable_s3=1 -drive "if=pflash,format=raw,readonly=on,file=$LAB_QEMU/usr/share/OVMF/$firmware" \
     -drive "if=pflash,format=raw,file=$home/vars.fd" -device virtio-rng-pci -device qemu-xhci \

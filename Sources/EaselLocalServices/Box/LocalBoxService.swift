@@ -175,6 +175,13 @@ package final class LocalBoxService: BoxService {
     if TextFile.exists("/etc/easel-join/site") { try Program.run([Self.scripts + "/join", "leave"]) }
   }
 
+  /// Nobody has a shell here to remove them, and each takes a gigabyte.
+  private func removeOldImages() throws {
+    guard let oldest = snapshot()?.clusters.compactMap({ $0.spec.image?.version }).min() else { return }
+    let stored = (try? ContentDirectory(path: StateDirectory(given: Self.sitePath).ownContent))?.index.osImages ?? []
+    for image in stored where image.reference.version < oldest { try easel("content", "remove", image.reference.description) }
+  }
+
   private func addSticks(progress: @Sendable (String) -> Void) throws -> String {
     defer { _ = try? Program.run([Self.scripts + "/sticks", "unmount"]) }
     let folders = try Program.run([Self.scripts + "/sticks", "mount"]).split(separator: "\n").map(String.init)
@@ -183,6 +190,7 @@ package final class LocalBoxService: BoxService {
         .notFound, "ContentUnreadable", "found no stick with content",
         advice: "copy the output of easel appliance build to a stick with FAT, exFAT, NTFS or ext4")
     }
+    try removeOldImages()
     var images: [OSImage] = []
     for folder in folders {
       progress("copying \(folder)")

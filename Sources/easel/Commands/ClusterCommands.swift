@@ -161,11 +161,11 @@ private func pausing(
 }
 
 let upgradeCommand = CommandDefinition(
-  name: "upgrade", summary: "Upgrade a cluster to another version of Kubernetes or of its profile",
+  name: "upgrade", summary: "Upgrade a cluster to another version of Kubernetes, of its profile, or of its boxes' image",
   subcommands: [
     CommandDefinition(
       name: "cluster", aliases: ["clusters", "cl"],
-      summary: "Upgrade a cluster to another version of Kubernetes or of its profile",
+      summary: "Upgrade a cluster to another version of Kubernetes, of its profile, or of its boxes' image",
       discussion:
         "Add-ons that leave the profile are removed. Their volume claims and custom resources stay unless --delete-data names the add-on;\n"
         + "--yes does not delete them.",

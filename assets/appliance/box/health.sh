@@ -28,9 +28,6 @@ problem() {
 }
 
 $update start
-# dm-verity checks a block when it is read. Damage must stop the box while its boot is still counted.
-ionice -c 3 nice dd if=/dev/mapper/root of=/dev/null bs=4M iflag=direct status=none
-
 if $update is-on-trial; then
   while found=$(problem) && [[ -n $found ]]; do
     if ((SECONDS > deadline)); then
@@ -42,5 +39,9 @@ if $update is-on-trial; then
     fi
     sleep 5
   done
+else
+  timeout 600 systemctl is-system-running --wait >/dev/null || true
 fi
+# dm-verity checks a block when it is read. Damage must stop the box while its boot is still counted.
+dd if=/dev/mapper/root of=/dev/null bs=4M iflag=direct status=none
 $update bless

@@ -11,9 +11,17 @@ mount -t tmpfs -o nosuid,nodev,mode=755,size=20% tmpfs /run
 mkdir -p $runtime /run/cryptsetup
 ln -s /proc/self/fd /dev/fd
 
-fail() { echo "<2>easel: $1" >/dev/kmsg; sleep 10; exit 1; }
+# The kernel's messages reach both the screen and the serial line.
+say() { echo "<2>easel: $1" >/dev/kmsg; }
+fail() {
+  tail -n 6 $runtime/boot.log | while read -r line; do say "$line"; done
+  say "$1"
+  sleep 10
+  exit 1
+}
+exec 2>$runtime/boot.log
 
-echo "<2>easel: starting" >/dev/kmsg
+say starting
 read -r options </proc/cmdline
 hash=${options##*roothash=} hash=${hash%% *}
 case " $options " in *" easel.install "*) is_installer=true ;; *) is_installer=false ;; esac
@@ -60,4 +68,4 @@ for directory in dev proc sys run; do mount --bind /$directory /sysroot/$directo
 chroot /sysroot /usr/lib/easel/open-data || fail "the data partition could not be opened"
 umount /sysroot/dev /sysroot/proc /sysroot/sys /sysroot/run
 unset DM_DISABLE_UDEV
-exec switch_root /sysroot /usr/lib/systemd/systemd
+exec switch_root /sysroot /usr/lib/systemd/systemd 2>&1

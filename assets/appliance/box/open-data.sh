@@ -26,6 +26,7 @@ create() {
   fi
   mkfs.ext4 -q -F -m 1 -E nodiscard "$device"
   mount -t ext4 "$device" /var
+  mkdir -m 755 /var/lib
   mkdir $state
   [[ -z ${recovery_key:-} ]] || echo "$recovery_key" >$state/recovery-key
   with_esp take_answers

@@ -22,6 +22,7 @@ rule "boot.efi is a unified kernel image with roothash= on its command line" tes
 rule "its os-release has EASEL_CONTRACT=1" test "$(field EASEL_CONTRACT)" = 1
 rule "its os-release has IMAGE_ID, a whole number as IMAGE_VERSION, and EASEL_KUBERNETES" \
   grep -qxE '[a-z0-9-]+ [1-9][0-9]{0,8} v1\.[0-9]+\.[0-9]+' <<<"$(field IMAGE_ID) $(field IMAGE_VERSION) $(field EASEL_KUBERNETES)"
+rule "its os-release has EASEL_HEALTH_TIMEOUT" grep -qxE '[0-9]+' <<<"$(field EASEL_HEALTH_TIMEOUT)"
 rule "root.raw and verity.raw match that root hash" veritysetup verify root.raw verity.raw "$hash"
 rule "root.raw fits a slot of 4 GiB" fits root.raw 4096
 rule "verity.raw fits a slot of 64 MiB" fits verity.raw 64

@@ -10,6 +10,9 @@ mkdir -p medium/easel/esp esp definitions
 mcopy -s -i image.esp.raw ::EFI ::loader medium/easel/esp/
 rm -rf medium/easel/esp/{EFI/Linux,loader/random-seed}
 cp -r medium/easel/esp/. esp/
+# The stick keeps its menu, from which keys are enrolled. On a box, noise on the serial line would open it, and stop the boot.
+printf 'editor no\n' >esp/loader/loader.conf
+printf 'editor no\ntimeout menu-disabled\n' >medium/easel/esp/loader/loader.conf
 mkdir -p esp/EFI/Linux esp/loader/addons
 ln image.efi esp/EFI/Linux/easel-installer.efi
 ln image.efi medium/easel/boot.efi

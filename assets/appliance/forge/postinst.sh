@@ -23,7 +23,7 @@ initrd=$(mktemp -d)
 mkdir -p "$initrd"/{dev,proc,sys,run,sysroot,usr/{bin,sbin,lib,lib64}} "$ARTIFACTDIR/io.mkosi.initrd"
 ln -s usr/{bin,sbin,lib,lib64} "$initrd/"
 mv /usr/lib/easel/initrd "$initrd/init"
-programs=(/usr/bin/{sh,cat,ln,mkdir,mount,umount,sed,sleep,sort} /usr/sbin/{blkid,chroot,losetup,modprobe,switch_root,veritysetup})
+programs=(/usr/bin/{sh,cat,ln,mkdir,mount,umount,sed,sleep,sort,tail} /usr/sbin/{blkid,chroot,losetup,modprobe,switch_root,veritysetup})
 { printf '%s\n' "${programs[@]}"; ldd "${programs[@]}" | grep -oE '/lib(64)?/\S+ ' | sed 's,^,/usr,'; } | sort -u |
   xargs cp --dereference --parents --target-directory "$initrd"
 (cd "$initrd" && find . | sort | cpio --quiet --create --format newc --owner 0:0 | zstd -9 >"$ARTIFACTDIR/io.mkosi.initrd/easel.cpio.zst")

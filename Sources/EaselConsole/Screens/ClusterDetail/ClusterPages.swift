@@ -69,7 +69,8 @@ enum ClusterPages {
   }
 
   private static func mode(_ spec: Cluster.Spec) -> String {
-    spec.has(.hosts) ? tr("\(Words.word(spec.mode)): Easel's agent on each host") : Words.word(spec.mode)
+    if spec.has(.images) { return tr("\(Words.word(spec.mode)): boxes with one signed image") }
+    return spec.has(.hosts) ? tr("\(Words.word(spec.mode)): Easel's agent on each host") : Words.word(spec.mode)
   }
 
   private static func version(_ cluster: Cluster) -> String {

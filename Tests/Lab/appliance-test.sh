@@ -1,0 +1,186 @@
+#!/bin/bash
+# appliance-test.sh [PHASE...]: the life of two boxes in virtual machines, without a network beyond their bridge. box1 runs the site, and
+# is used by keys on its serial line, as the README says. box2 has neither a TPM nor Secure Boot.
+# With LAB_KEEP=1 and then LAB_CONTINUE=1, named phases continue an earlier run.
+set -uo pipefail
+# shellcheck source=boxes.sh
+. "$(dirname "${BASH_SOURCE[0]}")/boxes.sh"
+
+easel() { on box1 easel --state /var/lib/easel "$@"; }
+kubectl() { on box1 kubectl --kubeconfig /etc/kubernetes/admin.conf "$@"; }
+last_operation() { easel get operations -o json | jq -r "[.items[] | select(.spec.target.name == \"$CLUSTER\")] | max_by(.metadata.createdAt) | $1"; }
+operation_is() { [[ $(last_operation .status.phase) =~ ^($1)$ ]]; }
+# The site reboots with box1, so no command can wait for an operation.
+ends_as() {
+  until operation_is 'Succeeded|Stopped|Failed|Aborted' 2>/dev/null && ! last_operation .status.message | grep -q 'has not come back'; do
+    ((SECONDS < phase_start + 2 * STEP_LIMIT)) || break
+    sleep 20
+  done
+  operation_is "$1" || fail "the operation is not $1: $(last_operation '.status.phase + " " + .status.message')"
+}
+
+# --- keys ----------------------------------------------------------------------------------------------------------------
+
+log_in() {
+  see "$1" 'Enter log in' "$BOOT_LIMIT" && answer "$1" "" && see "$1" Password && answer "$1" "$PASSWORD" && see "$1" 'Log out'
+}
+log_out() { press "$1" Q && see "$1" 'Enter menu' && answer "$1" "" && see "$1" 'Log out' && press "$1" l; }
+open_site() { log_in box1 && press box1 s && see box1 '2 Clusters' 120; }
+confirm_plan() { see box1 "> Cancel < \[ $1 \]" 180 && press box1 Tab Enter; }
+
+# --- data ----------------------------------------------------------------------------------------------------------------
+
+data_survived() {
+  eventually "$BOOT_LIMIT" "the API responding" kubectl get configmap proof &&
+    equal "the file on the data partition" "$(on box1 cat /var/lib/proof)" "$(<"$WORK/proof")" &&
+    eventually "$BOOT_LIMIT" "the deployment running" kubectl wait --for=condition=Available deployment/probe --timeout=30s
+}
+
+# --- phases --------------------------------------------------------------------------------------------------------------
+
+built() {
+  define 1 "$FIRST" && forge 1 && grep -q '^linux-image-amd64 ' "$WORK/out-1/shop-os-1.packages.txt" &&
+    "$EASEL" content verify "$WORK/out-1" --key "$XDG_CONFIG_HOME/easel/appliance/shop-os/content.key.pub" &&
+    (cd "$WORK/out-1" && sha256sum --check shop-os-1.sha256) && "$EASEL" appliance check "$WORK/out-1" --cache "$FORGE_CACHE" | tail -n 1
+}
+
+install_by_keys() {
+  see box1 'Enter choose a disk' "$BOOT_LIMIT" && answer box1 "" && see box1 'Install on /dev/vda' && answer box1 "" &&
+    see box1 'Erase /dev/vda' && answer box1 erase ""
+}
+
+installed() {
+  vm_create box1 && vm_start box1 "$WORK/out-1/shop-os-1.raw" && install_by_keys && see box1 'Enter set up this box' $((2 * BOOT_LIMIT)) &&
+    see box1 'Secure Boot on Data encrypted to the TPM'
+}
+
+set_up() {
+  answer box1 "" && see box1 'Choose a password' && answer box1 "$PASSWORD" "$PASSWORD" && see box1 'Recovery key' || return 1
+  screen_of box1 | grep -oE '([a-z]{8}-){7}[a-z]{8}' >"$WORK/recovery-key" && answer box1 "" && see box1 Interface &&
+    answer box1 box1 "" "$(vm_address box1)/24" "" "" "" "" "" "" && see box1 'Start a site here' && press box1 s &&
+    see box1 'Hosts 1, 1 ready' "$BOOT_LIMIT"
+}
+
+created() {
+  press box1 c && see box1 'Step 1 of 4' && type_in box1 "$CLUSTER" && press box1 C-n C-n C-n C-n && confirm_plan Create &&
+    see box1 "create cluster $CLUSTER (Succeeded|Stopped)" "$STEP_LIMIT" && see box1 Succeeded 1 && log_out box1 || return 1
+  echo "$RANDOM$RANDOM" | tee "$WORK/proof" | on box1 'cat >/var/lib/proof && sync' && kubectl create configmap proof &&
+    kubectl create deployment probe --image "$(on box1 "ctr -n k8s.io images ls -q | grep -m 1 /pause:")" && data_survived
+}
+
+# From the ISO, with the answers on a stick, as Windows saves them.
+second_box_installed() {
+  printf '%s\r\n' "disk: auto" "password: $PASSWORD" "hostname: box2" "address: $(vm_address box2)/24" >"$WORK/box.yaml"
+  stick_of "$WORK/answers.img" "$WORK/box.yaml" && vm_create box2 && rm -r "$WORK/box2/tpm" && touch "$WORK/box2/plain" &&
+    vm_start box2 "$WORK/out-1/shop-os-1.iso" "$WORK/answers.img" && see box2 "Address $(vm_address box2).*Enter log in" $((2 * BOOT_LIMIT)) &&
+    see box2 'off: the firmware does not verify.*no TPM'
+}
+
+joined() {
+  local code fingerprint
+  open_site && press box1 3 J && see box1 'for a code' && press box1 n && see box1 'type this code' 120 || return 1
+  code=$(screen_of box1 | grep -oE '[0-9.]+/[0-9A-Z-]{34}')
+  log_in box2 && press box2 j && see box2 Code && answer box2 "${code,,}" && see box2 'waiting to be accepted as box2' 300 || return 1
+  fingerprint=$(screen_of box2 | grep -oE 'SHA256:\S+')
+  see box1 'box2 .*SHA256' 120 && screen_of box1 | grep -qF "$fingerprint" && answer box1 "" && confirm_plan Accept &&
+    see box1 'add host box2 Succeeded' "$BOOT_LIMIT" && see box2 'connected to the site' && log_out box1
+}
+
+scaled() { easel scale cluster "$CLUSTER" --workers 1 --yes && ends_as Succeeded && equal "box2's image" "$(image_of box2)" "$(image_of box1)"; }
+
+# add_update VERSION: from a stick, by keys.
+add_update() {
+  stick_of "$WORK/update.img" "$WORK/out-$1" && vm_plug box1 "$WORK/update.img" && log_in box1 &&
+    eventually 60 "the stick appearing" on box1 test -e /dev/disk/by-label/EASEL && press box1 u &&
+    see box1 "Added shop-os@$1" "$BOOT_LIMIT" && vm_unplug box1 && answer box1 "" && see box1 'Log out' && press box1 l
+}
+
+updated() {
+  local boots
+  boots=$(boots_of box1)
+  { [[ -d $WORK/out-2 ]] || { define 2 "$SECOND" && forge 2 --no-installer; }; } && add_update 2 && open_site && press box1 2 u &&
+    see box1 'shop-os@2 Kubernetes' && answer box1 "" && see box1 'cannot go back' 180 && confirm_plan Upgrade &&
+    see box1 'upgrade cluster shop Running' 120 && ends_as Succeeded && is_blessed box1 shop-os@2 &&
+    equal "the reboots of box1" $(($(boots_of box1) - boots)) 1 &&
+    equal "the kubelets" "$(kubectl get nodes --no-headers | awk '{ print $5 }' | sort -u)" "$SECOND" && data_survived
+}
+
+# rolled_out VERSION: by the command.
+rolled_out() { add_update "$1" && easel upgrade cluster "$CLUSTER" --image "shop-os@$1" --yes; }
+
+# stops_with REGEX: the rollout has stopped, box1 runs the image before, and an abort leaves the cluster as it was.
+stops_with() {
+  ends_as Stopped && last_operation .status.message | grep -E "$1" && is_blessed box1 shop-os@2 && data_survived &&
+    easel abort "$(last_operation .metadata.name)" --yes && ends_as Aborted &&
+    equal "the cluster's image" "$(easel get cluster "$CLUSTER" -o json | jq -r .spec.image)" shop-os@2
+}
+
+image_does_not_boot() {
+  { [[ -d $WORK/out-3 ]] || { define 3 "$SECOND" "kernelOptions: [rdinit=/missing]" && forge 3 --no-installer; }; } && rolled_out 3 &&
+    stops_with 'fell back from shop-os@3.*did not finish booting' && see box1 'fell back from version 3'
+}
+
+kubelet_fails() {
+  if [[ ! -d $WORK/out-4 ]]; then
+    install -D /dev/stdin "$WORK/shop-os/files/usr/bin/kubelet" <<<$'#!/bin/sh\necho "this kubelet is broken" >&2\nexit 1'
+    define 4 "$SECOND" "healthTimeout: 120" && forge 4 --no-installer && rm -r "$WORK/shop-os/files/usr" || return 1
+  fi
+  ! "$EASEL" appliance check "$WORK/out-4" --cache "$FORGE_CACHE" >/dev/null && rolled_out 4 && ends_as Stopped &&
+    easel logs "$(last_operation .metadata.name)" | grep -m 1 'this kubelet is broken' && stops_with 'fell back from shop-os@4.*Ready'
+}
+
+# The site trusts the content, and only the box can notice.
+wrong_key() {
+  local keys=$WORK/other-keys
+  if [[ ! -d $WORK/out-5 ]]; then
+    "$EASEL" appliance init "$WORK/other-os" --keys "$keys" >/dev/null && cp "$XDG_CONFIG_HOME"/easel/appliance/shop-os/content.key "$keys/" &&
+      define 5 "$SECOND" "keys: $keys" && forge 5 --no-installer || return 1
+  fi
+  rolled_out 5 && stops_with "not signed with this box's key"
+}
+
+cut_power_when() {
+  eventually "$STEP_LIMIT" "$1" "${@:2}" && vm_power_cut box1 && vm_start box1 &&
+    eventually "$BOOT_LIMIT" "box1 coming back" on box1 true
+}
+has_booted_since() { (($(boots_of box1) > $1)); }
+
+power_cuts() {
+  { [[ -d $WORK/out-6 ]] || { define 6 "$SECOND" && forge 6 --no-installer; }; } && rolled_out 6 &&
+    cut_power_when "the copy" on box1 'ls /var/lib/easel-agent/partial | grep -q .' &&
+    cut_power_when "the writing of the slot" on box1 pgrep -f 'easel/[u]pdate.stage' &&
+    cut_power_when "the first boot of the image" has_booted_since "$(boots_of box1)" &&
+    cut_power_when "the trial" on box1 'grep -qx blessed=no /run/easel-box/status' &&
+    ends_as Succeeded && is_blessed box1 shop-os@6 && data_survived
+}
+
+flipped_bit() {
+  local disk=$WORK/box1/disk.raw running offset byte
+  running=$(image_of box1) && on box1 sync && vm_power_cut box1 || return 1
+  offset=$(sfdisk --json "$disk" | jq "[.partitiontable.partitions[] | select(.name == \"easel_${running#*@}\")][0].start * 512 + 1100")
+  byte=$(od -An -tu1 -j "$offset" -N 1 "$disk")
+  printf '%b' "\\$(printf %03o $((byte ^ 1)))" | dd of="$disk" bs=1 seek="$offset" conv=notrunc status=none
+  vm_start box1 && see box1 "fell back from version ${running#*@}" $((3 * BOOT_LIMIT)) && data_survived
+}
+
+# Other firmware is another state, in which the TPM keeps the secret. The next boot, with the stick left in, needs nobody.
+recovered_with_the_key() {
+  on box1 sync && vm_power_cut box1 && touch "$WORK/box1/plain" && vm_start box1 && see box1 'Recovery key:' "$BOOT_LIMIT" &&
+    answer box1 wrong && see box1 'not the key' && answer box1 "$(<"$WORK/recovery-key")" && see box1 'Enter log in' "$BOOT_LIMIT" &&
+    vm_power_cut box1 && vm_start box1 "$WORK/out-1/shop-os-1.raw" && see box1 'already installed' "$BOOT_LIMIT" &&
+    see box1 'Enter log in' "$BOOT_LIMIT" && data_survived
+}
+
+deleted() {
+  easel delete cluster "$CLUSTER" --yes --wait && easel host reset box2 --factory --yes --wait &&
+    see box2 'none yet.*Enter set up this box' "$BOOT_LIMIT"
+}
+
+run() { phase_start=$SECONDS && "$1"; }
+
+[[ ${BASH_SOURCE[0]} == "$0" ]] || return 0
+(($# > 0)) || set -- built installed set_up created updated image_does_not_boot kubelet_fails wrong_key second_box_installed joined scaled \
+  power_cuts flipped_bit recovered_with_the_key deleted
+begin_boxes
+for name in "$@"; do phase "${name//_/ }" run "$name"; done
+end_scenario

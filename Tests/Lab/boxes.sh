@@ -1,0 +1,91 @@
+# boxes.sh: what the tests and the benchmark of appliance mode share; sourced.
+# shellcheck shell=bash
+# shellcheck source=scenario.sh
+. "$(dirname "${BASH_SOURCE[0]}")/scenario.sh"
+for part in requirements build vm; do
+  # shellcheck source=/dev/null
+  . "$here/$part.sh"
+done
+CLUSTER=shop PASSWORD="lab password" FORGE_CACHE=$LAB_CACHE/forge
+# Seconds for a boot, and for an operation: the emulation is 20 to 50 times slower than a box.
+BOOT_LIMIT=600 STEP_LIMIT=${LAB_STEP_LIMIT:-3000}
+
+# The bridge and the mirror, without the lab's hosts. Kubernetes' files are pulled into $WORK/VERSION.
+begin_boxes() {
+  [[ $EUID == 0 ]] || die "not permitted here: the lab needs root (user id 0), this is user id $EUID"
+  [[ -x $EASEL ]] || die "there is no $EASEL; run 'make build' first"
+  install_missing "${LAB_COMMANDS[@]}" "${VM_COMMANDS[@]}"
+  build_all
+  build_part qemu "$(part_key "$LAB_DIR/build-qemu.sh")" build-qemu.sh
+  WORK=$LAB_STATE/boxes
+  [[ -n ${LAB_CONTINUE:-} ]] || rm -rf "$WORK"
+  mkdir -p "$WORK"
+  export XDG_CONFIG_HOME=$WORK/config
+  [[ -e /run/netns/$LAB_NETNS ]] || brought_up=yes
+  trap finish_boxes EXIT
+  guard_route
+  mirror_up
+  [[ -e $WORK/key ]] || ssh-keygen -q -t ed25519 -N '' -f "$WORK/key"
+}
+
+finish_boxes() {
+  local home
+  [[ -z ${LAB_KEEP:-} ]] || return 0
+  for home in "$WORK"/box?; do [[ ! -d $home ]] || vm_power_cut "${home##*/}"; done
+  kill_easel engine >/dev/null 2>&1
+  kill_easel ssh >/dev/null 2>&1
+  end_gateway
+  rm -rf "$WORK"
+  [[ -z $brought_up ]] || "$here/lab.sh" down
+}
+
+show_logs() {
+  local home
+  for home in "$WORK"/box?; do
+    [[ -e $home/qemu.pid ]] || continue
+    screen_of "${home##*/}"
+    on "${home##*/}" 'journalctl --boot --priority warning --lines 30 --no-pager' 2>/dev/null
+  done
+}
+
+# on BOX COMMAND...: the images of the tests grant a shell.
+on() {
+  in_lab ssh -F /dev/null -i "$WORK/key" -o BatchMode=yes -o ConnectTimeout=60 -o StrictHostKeyChecking=no -o UserKnownHostsFile=/dev/null \
+    -o LogLevel=ERROR -o ServerAliveInterval=20 "root@$(vm_address "$1")" "${@:2}"
+}
+
+# define VERSION KUBERNETES [LINE...]: writes the definition as `init` and an editor would. A line replaces the one of the same key.
+define() {
+  local file=$WORK/shop-os/appliance.yaml line
+  [[ -e $WORK/pristine.yaml ]] || { "$EASEL" appliance init "$WORK/shop-os" && cp "$file" "$WORK/pristine.yaml"; } || return 1
+  [[ -e $WORK/$2/content.json ]] || in_lab "$EASEL" content pull "$2" --to "$WORK/$2" --sources "$LAB_STATE/sources.yaml" >/dev/null 2>&1 || return 1
+  cp "$WORK/pristine.yaml" "$file"
+  # Address randomization and the mitigations make the emulator translate the same code again and again.
+  for line in "version: $1" "kubernetes: $2" "content: [../$2]" "sshKeys: [$(cut -d ' ' -f 1,2 "$WORK/key.pub")]" "shell: true" \
+    "firmware: false" "kernelOptions: [mitigations=off, norandmaps, nomodeset]" "${@:3}"; do
+    sed -i "/^${line%%:*}:/d" "$file"
+    echo "$line" >>"$file"
+  done
+}
+
+# forge VERSION [OPTION...]: builds the definition into $WORK/out-VERSION. It needs Debian's packages, so it runs outside the lab.
+forge() { "$EASEL" appliance build "$WORK/shop-os" --to "$WORK/out-$1" --cache "$FORGE_CACHE" "${@:2}" 2>&1 | tail -n 5 && ((PIPESTATUS[0] == 0)); }
+
+# stick_of FILE PATH...: a stick with a FAT file system, as people have them.
+stick_of() {
+  rm -f "$1"
+  truncate -s $(($(du -smc "${@:2}" | tail -n 1 | cut -f 1) + 64))M "$1"
+  mformat -i "$1" -F -v EASEL :: && mcopy -s -i "$1" "${@:2}" ::
+}
+
+# answer BOX TEXT...: each followed by Enter.
+answer() {
+  local text
+  for text in "${@:2}"; do
+    [[ -z $text ]] || type_in "$1" "$text"
+    press "$1" Enter
+  done
+}
+
+image_of() { on "$1" "sed -n 's/^image=//p' /run/easel-box/status"; }
+is_blessed() { on "$1" "grep -qx image=$2 /run/easel-box/status && grep -qx blessed=yes /run/easel-box/status"; }
