@@ -26,7 +26,7 @@ log_in() {
 }
 log_out() { press "$1" Q && see "$1" 'Enter menu' && answer "$1" "" && see "$1" 'Log out' && press "$1" l; }
 open_site() { log_in box1 && press box1 s && see box1 '2 Clusters' 120; }
-confirm_plan() { see box1 "> Cancel < \[ $1 \]" 180 && press box1 Tab Enter; }
+confirm_plan() { see box1 "\(operation .*> Cancel < \[ $1 \]" 180 && press box1 Tab && see box1 "> $1 <" && press box1 Enter; }
 
 # --- data ----------------------------------------------------------------------------------------------------------------
 
@@ -62,8 +62,14 @@ set_up() {
 }
 
 created() {
-  press box1 c && see box1 'Step 1 of 4' && type_in box1 "$CLUSTER" && press box1 C-n C-n C-n C-n && confirm_plan Create &&
-    see box1 "create cluster $CLUSTER (Succeeded|Stopped)" "$STEP_LIMIT" && see box1 Succeeded 1 && log_out box1 || return 1
+  local step
+  press box1 c && see box1 'Step 1 of 4' && type_in box1 "$CLUSTER" || return 1
+  for step in 2 3 4; do press box1 C-n && see box1 "Step $step of 4" || return 1; done
+  press box1 C-n && confirm_plan Create &&
+    see box1 "create cluster $CLUSTER (Succeeded|Stopped)" "$STEP_LIMIT" && see box1 Succeeded 1 && log_out box1
+}
+
+pod_runs() {
   echo "$RANDOM$RANDOM" | tee "$WORK/proof" | on box1 'cat >/var/lib/proof && sync' && kubectl create configmap proof &&
     kubectl create deployment probe --image "$(on box1 "ctr -n k8s.io images ls -q | grep -m 1 /pause:")" && data_survived
 }
@@ -179,7 +185,7 @@ deleted() {
 run() { phase_start=$SECONDS && "$1"; }
 
 [[ ${BASH_SOURCE[0]} == "$0" ]] || return 0
-(($# > 0)) || set -- built installed set_up created updated image_does_not_boot kubelet_fails wrong_key second_box_installed joined scaled \
+(($# > 0)) || set -- built installed set_up created pod_runs updated image_does_not_boot kubelet_fails wrong_key second_box_installed joined scaled \
   power_cuts flipped_bit recovered_with_the_key deleted
 begin_boxes
 for name in "$@"; do phase "${name//_/ }" run "$name"; done

@@ -7,7 +7,7 @@ set -uo pipefail
 
 invite() { easel host invite --address "$LAB_GATEWAY" -o json "$@" >"$WORK/invitation.json"; }
 invitation() { jq -r ".$1" "$WORK/invitation.json"; }
-is_listed() { easel host invitations | grep -qE "$1"; }
+is_listed() { grep -qE "$1" <<<"$(easel host invitations)"; }
 is_ready() { [[ $(easel get host "$1" -o json | jq -r .status.phase) == Ready ]]; }
 says() { on "$1" "grep -qF '$2' /run/easel-join/status"; }
 accept() { easel host accept "$1" --fingerprint "$(on "${2:-$1}" cat /run/easel-join/fingerprint)" --wait; }
@@ -23,8 +23,10 @@ registered_by_cloud_init() {
   invite && on lab3 "sh -ec '$(invitation cloudInit | sed -n "s/^  - \[sh, -ec, '\(.*\)'\]$/\1/p")'" && accept lab3
 }
 
+# The same line again must not harm the host that has used it.
 refused_on_both_sides() {
-  on lab2 "$(invitation command)" 2>&1 | grep -F "the invitation was already used" && is_listed "was refused: the invitation was already used"
+  [[ $(on lab3 "$(invitation command)" 2>&1) == *"the invitation was already used"* ]] &&
+    is_listed "was refused: the invitation was already used" && on lab3 test -s /etc/easel-join/join
 }
 
 # lab4 gets lab2's files, as a disk image would have them.
@@ -39,8 +41,8 @@ clone_has_its_own_identity() {
 
 # Nothing can connect to the host, as behind NAT.
 reached_without_inbound_connections() {
-  on lab1 "systemd-run --quiet --on-active=1 iptables -A INPUT -s $LAB_GATEWAY -p tcp --syn -j REJECT" || return 1
-  eventually 30 "the host refusing connections" refuses lab1 && easel host units lab1 | grep -q easel-agent &&
+  on lab1 "iptables -A INPUT -s $LAB_GATEWAY -p tcp --syn -j REJECT" || return 1
+  eventually 30 "the host refusing connections" refuses lab1 && easel host units lab1 | grep easel-agent &&
     easel host reboot lab1 --yes --wait
 }
 refuses() { ! on "$1" true; }

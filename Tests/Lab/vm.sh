@@ -2,11 +2,20 @@
 # A box's serial line is a window of 80x24 in a tmux server of the test's own. Its files are in $WORK/NAME.
 # shellcheck shell=bash
 
+# Time passes this many times slower in the boxes. Otherwise an emulated API server does not start before its probe kills it.
+VM_DILATION=${VM_DILATION:-5}
+VM_FAKETIME=/usr/lib/x86_64-linux-gnu/faketime/libfaketimeMT.so.1
 # shellcheck disable=SC2034 # for install_missing
 VM_COMMANDS=(swtpm:swtpm swtpm_setup:swtpm-tools tmux:tmux
-  socat:socat mcopy:mtools openssl:openssl /usr/sbin/sshd:openssh-server sfdisk:fdisk)
+  socat:socat mcopy:mtools openssl:openssl /usr/sbin/sshd:openssh-server sfdisk:fdisk "$VM_FAKETIME:libfaketime")
 
 vm_tmux() { tmux -u -S "$WORK/tmux" -f /dev/null "$@"; }
+
+# The time that all boxes of this test share.
+vm_now() {
+  [[ -e $WORK/epoch ]] || echo "$EPOCHSECONDS" >"$WORK/epoch"
+  date -u +%FT%T -d "@$(($(<"$WORK/epoch") + (EPOCHSECONDS - $(<"$WORK/epoch")) / VM_DILATION))"
+}
 vm_address() { echo "10.79.0.3${1#box}"; }
 
 # vm_create NAME: an empty disk, and firmware in setup mode. `NAME` is box1 to box9.
@@ -44,7 +53,8 @@ vm_start() {
   done
   # The emulation is faster without AVX, and with the SHA instructions.
   vm_tmux new-session -d -s "$name" -x 80 -y 24 ip netns exec "$LAB_NETNS" \
-    "$libraries/ld-linux-x86-64.so.2" --library-path "$libraries" "$LAB_QEMU/usr/bin/qemu-system-x86_64" \
+    env "FAKETIME=+0 x$(awk "BEGIN { print 1 / $VM_DILATION }")" "$libraries/ld-linux-x86-64.so.2" --library-path "$libraries" \
+    --preload "$VM_FAKETIME" "$LAB_QEMU/usr/bin/qemu-system-x86_64" -rtc "base=$(vm_now)" \
     -L "$LAB_QEMU/usr/share/qemu" -L "$LAB_QEMU/usr/share/seabios" -name "$name" -pidfile "$home/qemu.pid" \
     -accel tcg,thread=multi,tb-size=1024 -cpu Westmere,+sha-ni -M q35,smm=on -m 4096 -smp 2 -nodefaults -display none -device VGA,xres=640,yres=480 \
     -uuid "00000000-0000-4000-8000-00000000000${name#box}" -global driver=cfi.pflash01,property=secure,value=on \

@@ -112,6 +112,7 @@ import Testing
       filesystem /var/lib/etcd b2 4096 1000 10 100 50
       filesystem /var/lib/kubelet b2 4096 1000 10 100 50
       filesystem /var/log c3 4096 1000 900 100 1
+      filesystem /erofs d4 4096 66782 0 18446744073709551615 -10600
       missing-route 10.244.2.0/24
       log etcd {"level":"panic","msg":"failed to open database","path":"db","error":"invalid database"}
       """

@@ -47,7 +47,7 @@ extension BoxApp {
           """), y: 5)
       hints = [KeyHint(key: "Enter", text: tr("continue"))]
     }
-    canvas.hints(hints, y: canvas.height - 1)
+    canvas.part(Rect(x: 1, y: canvas.height - 1, width: canvas.width - 1, height: 1)).hints(hints)
   }
 
   private func enterHint(_ status: BoxStatus) -> String {

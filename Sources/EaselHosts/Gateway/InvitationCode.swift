@@ -71,14 +71,15 @@ package struct InvitationCode: Sendable, Hashable, CustomStringConvertible {
     return "\(user) \(address) \(port) \(String(repeating: "0", count: 15 - digest.count))\(digest)"
   }
 
-  /// Makes any Linux join, as root. It has no single quotes, so that it can be put into them.
+  /// Makes any Linux join, as root. It has no single quotes, so that it can be put into them. A host that has joined
+  /// keeps its files if the site refuses it.
   func script(siteKey: String) -> String {
     let options = "-oHostKeyAlias=easel-site -oUserKnownHostsFile=known_hosts -oIdentitiesOnly=yes -oBatchMode=yes"
     return [
-      "umask 077", "mkdir -p /etc/easel-join", "cd /etc/easel-join", "echo \(siteLine) >site",
+      "umask 077", "mkdir -p /etc/easel-join/new", "cd /etc/easel-join/new", "echo \(siteLine) >site",
       "echo easel-site ssh-ed25519 \(siteKey) >known_hosts",
       "echo \(Data(key.privateFile.utf8).base64EncodedString()) | base64 -d >invitation",
-      "ssh -nF /dev/null -i invitation \(options) -p \(port) \(user)@\(address) script >join", "sh join install",
+      "ssh -nF /dev/null -i invitation \(options) -p \(port) \(user)@\(address) script >join", "mv * ..", "sh ../join install",
     ].joined(separator: "; ")
   }
 }

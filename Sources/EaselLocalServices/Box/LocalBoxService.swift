@@ -92,6 +92,8 @@ package final class LocalBoxService: BoxService {
   // MARK: Network
 
   private func configure(_ settings: BoxSettings, time: Timestamp?) throws {
+    // Early in a boot, udev has not renamed them yet.
+    _ = try? Program.run(["udevadm", "settle"])
     let interfaces = wiredInterfaces
     if let problem = EaselError.all(settings.problems) { throw problem }
     if let name = settings.interface, !interfaces.contains(name) {

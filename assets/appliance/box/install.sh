@@ -47,7 +47,8 @@ write() {
   echo "writing $1"
   # The partition table is written last: after a power cut the disk is not taken for an installed one.
   wipefs --quiet --all "$1"
-  SYSTEMD_LOG_LEVEL=warning systemd-repart --no-pager --dry-run=no --empty=force --seed=random --definitions="$work/definitions" "$1" >/dev/null
+  systemd-repart --no-pager --dry-run=no --empty=force --seed=random --definitions="$work/definitions" "$1" >/dev/null 2>"$work/log" ||
+    die "$(tr '\r' '\n' <"$work/log" | tail -n 1)"
   sync
   boot "$1"
 }

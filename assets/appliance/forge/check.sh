@@ -34,6 +34,7 @@ for path in /usr/bin/{easel,kubectl,crictl,etcdctl,containerd,ctr,sbverify} /usr
   /usr/lib/easel/{easel-agent,open-data,update,health,factory-reset,join} /usr/lib/systemd/systemd-sysupdate; do
   rule "$path exists" has "$path"
 done
+rule "/usr/lib/modules/VERSION/config exists, for kubeadm" compgen -G "$root/usr/lib/modules/*/config"
 rule "/usr/bin/kubelet has the version of EASEL_KUBERNETES" has_version /usr/bin/kubelet --version
 rule "/usr/bin/kubeadm has the version of EASEL_KUBERNETES" has_version /usr/bin/kubeadm version -o short
 for unit in easel-agent easel-health containerd ssh; do rule "$unit.service is enabled" is_enabled "$unit.service"; done

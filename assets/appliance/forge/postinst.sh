@@ -3,6 +3,8 @@
 set -euo pipefail
 cat /usr/share/easel/os-release >>/usr/lib/os-release
 rm /usr/share/easel/os-release
+# kubeadm reads the kernel's configuration, and /boot is not part of the root.
+for file in /boot/config-*; do cp "$file" "/usr/lib/modules/${file#/boot/config-}/config"; done
 # Each box creates its own.
 rm -f /etc/ssh/ssh_host_*
 ln -sfn ../run/systemd/resolve/stub-resolv.conf /etc/resolv.conf
