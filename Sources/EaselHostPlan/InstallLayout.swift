@@ -5,7 +5,7 @@ package enum InstallLayout: String, Sendable, CaseIterable {
   /// For a host whose /usr is read-only.
   case readOnlyUsr = "/opt/easel/local"
   /// For a box, whose image has the agent and Kubernetes' programs.
-  case appliance = "/usr"
+  case image = "/usr"
 
   /// - Parameter prefix: what a host reported; agents of Easel 0.1 report none.
   package init(prefix: String?) { self = prefix.flatMap(Self.init(rawValue:)) ?? .standard }
@@ -17,7 +17,7 @@ package enum InstallLayout: String, Sendable, CaseIterable {
   package var agent: String { "\(library)/easel-agent" }
   package var agentLink: String { program("easel-agent") }
   /// Where plans can put programs.
-  package var writable: InstallLayout { self == .appliance ? .readOnlyUsr : self }
+  package var writable: InstallLayout { self == .image ? .readOnlyUsr : self }
   /// The programs of the next Kubernetes version, during an upgrade.
   package var staged: String { "\(writable.library)/kubernetes" }
   /// Where kubelet and controller manager create their directory of volume plugins.

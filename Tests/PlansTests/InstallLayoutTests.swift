@@ -30,7 +30,7 @@ import Testing
 
   @Test(arguments: plannedVerbs)
   func `no plan writes into the image of a box`(verb: TaskVerb) throws {
-    for step in try plan(verb, on: host(InstallLayout.appliance.rawValue)).steps {
+    for step in try plan(verb, on: host(InstallLayout.image.rawValue)).steps {
       let paths: [String] =
         switch step.action {
         case .write(let file): [file.path]

@@ -72,7 +72,7 @@ package struct Installation: Sendable {
   /// Writes link, unit and, if requested, the sudoers rule; starts the runner, or restarts it between plans.
   /// Idempotent.
   package func install() async throws {
-    guard layout != .appliance else { return say("the agent is part of this box's image") }
+    guard layout != .image else { return say("the agent is part of this box's image") }
     try replaceLink()
     try write(Installation.unit, Installation.unitText(layout), 0o644)
     if let user = authorizedUser ?? authorizedBefore { try authorize(user) }
@@ -88,7 +88,7 @@ package struct Installation: Sendable {
 
   /// Stops the runner and deletes what `install` wrote; `purge` also deletes the state: owner, journals, content.
   package func uninstall(purge: Bool) async throws {
-    guard layout != .appliance else { return say("the agent is part of this box's image") }
+    guard layout != .image else { return say("the agent is part of this box's image") }
     if hasSystemd {
       try? await systemctl("disable", "--now", "easel-agent.service")
     }
@@ -118,7 +118,7 @@ package struct Installation: Sendable {
 
   /// Copies this program to its installation path, if it was started from another one.
   package func placeBinary() throws {
-    if layout == .appliance { return }
+    if layout == .image { return }
     let place = prefix + layout.agent
     let own = Files.status("/proc/self/exe", followLinks: true)
     if let own, let there = Files.status(place), own.device == there.device, own.inode == there.inode { return }

@@ -94,7 +94,7 @@ package struct HostInventory: Sendable {
   func disks() -> [InventoryReply.Disk] {
     var found: [FileSystem] = []
     // The root of a box is read-only and always full, and all that is writable is a part of /var.
-    let isBox = InstallLayout.ofAgent() == .appliance
+    let isBox = InstallLayout.ofAgent() == .image
     for mount in MountTable.mounts().sorted(by: { $0.point < $1.point }) where !isBox || mount.point.hasPrefix("/var") {
       guard mount.point == "/" || (mount.source.hasPrefix("/dev/") && mount.type != "devtmpfs"),
         let status = Files.status(mount.point), status.is_directory

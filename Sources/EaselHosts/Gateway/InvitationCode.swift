@@ -79,7 +79,8 @@ package struct InvitationCode: Sendable, Hashable, CustomStringConvertible {
       "umask 077", "mkdir -p /etc/easel-join/new", "cd /etc/easel-join/new", "echo \(siteLine) >site",
       "echo easel-site ssh-ed25519 \(siteKey) >known_hosts",
       "echo \(Data(key.privateFile.utf8).base64EncodedString()) | base64 -d >invitation",
-      "ssh -nF /dev/null -i invitation \(options) -p \(port) \(user)@\(address) script >join", "mv * ..", "sh ../join install",
+      "ssh -nF /dev/null -i invitation \(options) -p \(port) \(user)@\(address) script >join", "mv * ..",
+      "sh ../join install",
     ].joined(separator: "; ")
   }
 }

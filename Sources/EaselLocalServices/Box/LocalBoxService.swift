@@ -181,7 +181,9 @@ package final class LocalBoxService: BoxService {
   private func removeOldImages() throws {
     guard let oldest = snapshot()?.clusters.compactMap({ $0.spec.image?.version }).min() else { return }
     let stored = (try? ContentDirectory(path: StateDirectory(given: Self.sitePath).ownContent))?.index.osImages ?? []
-    for image in stored where image.reference.version < oldest { try easel("content", "remove", image.reference.description) }
+    for image in stored where image.reference.version < oldest {
+      try easel("content", "remove", image.reference.description)
+    }
   }
 
   private func addSticks(progress: @Sendable (String) -> Void) throws -> String {

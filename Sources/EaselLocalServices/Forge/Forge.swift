@@ -37,7 +37,7 @@ package struct Forge: Sendable {
     package var contentKey: String
   }
 
-  var work: String { cache + "/work" }
+  var work: String { cache + "/build" }
   private var keys: ApplianceKeys { ApplianceKeys(folder: definition.keys) }
 
   package func build(to output: String) throws -> Result {

@@ -103,7 +103,7 @@ struct KubeadmPlan: Sendable {
 
   /// No steps on a box, whose image has them.
   func place(binaries names: [String]) throws -> [PlanStep] {
-    guard layout != .appliance else { return [] }
+    guard layout != .image else { return [] }
     return try names.map { place(try binary($0), at: layout.program($0), step: "place-\($0)") }
   }
 

@@ -10,7 +10,7 @@ extension KubeadmPlan {
   func stage() throws -> [PlanStep] {
     try requireContent()
     var steps = upgradeChecks()
-    for name in layout == .appliance ? ["kubeadm"] : ContentIndex.versionedBinaries {
+    for name in layout == .image ? ["kubeadm"] : ContentIndex.versionedBinaries {
       steps.append(place(try binary(name), at: "\(stagedDirectory)/\(name)", step: "stage-\(name)"))
     }
     return steps + importImages(for: "\(stagedDirectory)/kubeadm")
@@ -66,7 +66,7 @@ extension KubeadmPlan {
     try requireContent()
     let isApply = input.isFirst && isControlPlane
     // A box still runs its old image.
-    let kubeadm = layout == .appliance ? "\(stagedDirectory)/kubeadm" : layout.program("kubeadm")
+    let kubeadm = layout == .image ? "\(stagedDirectory)/kubeadm" : layout.program("kubeadm")
     var steps = [place(try binary("kubeadm"), at: kubeadm, step: "place-kubeadm")]
     steps += importImages(for: kubeadm) + kubeletPatch()
     var options: [String] = []

@@ -14,7 +14,7 @@ let applianceCommand = CommandDefinition(
     CommandDefinition(
       name: "init", summary: "Create the definition of an image, and its signing keys outside it",
       arguments: [
-        ArgumentDefinition(name: "NAME", help: "The folder to create; its name is the image's", completes: .files)
+        ArgumentDefinition(name: "NAME", help: "Of the image, and of the folder to create", completes: .files)
       ],
       options: [
         .value("keys", "DIR", "The folder of the keys (default: ~/.config/easel/appliance/NAME)", completes: .files)

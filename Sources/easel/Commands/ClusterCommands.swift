@@ -161,7 +161,8 @@ private func pausing(
 }
 
 let upgradeCommand = CommandDefinition(
-  name: "upgrade", summary: "Upgrade a cluster to another version of Kubernetes, of its profile, or of its boxes' image",
+  name: "upgrade",
+  summary: "Upgrade a cluster to another version of Kubernetes, of its profile, or of its boxes' image",
   subcommands: [
     CommandDefinition(
       name: "cluster", aliases: ["clusters", "cl"],

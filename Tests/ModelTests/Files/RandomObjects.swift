@@ -68,6 +68,7 @@ final class RandomDecoder: Decoder {
     case is Timestamp.Type: return time()
     case is KubernetesVersion.Type:
       return KubernetesVersion(pick(["v1.31.4", "v1.32.0-rc.1", "v1.30.1+k3s1", "v0.0.0"]))!
+    case is OSImage.Reference.Type: return pick(OSImage.demos).reference
     case is Condition.Status.Type: return pick([Condition.Status.yes, .no, .unknown])
     case is Machine.Phase.Type: return pick([Machine.Phase.pending, .running, .failed])
     case is Machine.Binding.Type:

@@ -4,7 +4,9 @@ set -euo pipefail
 # shellcheck source=common.sh
 . /usr/lib/easel/common.sh
 update=/usr/lib/easel/update
-deadline=$((SECONDS + $(release_field EASEL_HEALTH_TIMEOUT)))
+# Not the wall clock, which a time server may set during the trial.
+uptime() { cut -d . -f 1 /proc/uptime; }
+deadline=$(($(uptime) + $(release_field EASEL_HEALTH_TIMEOUT)))
 
 # Prints what is not healthy, and the unit whose log says why.
 problem() {
@@ -30,7 +32,7 @@ problem() {
 $update start
 if $update is-on-trial; then
   while found=$(problem) && [[ -n $found ]]; do
-    if ((SECONDS > deadline)); then
+    if (($(uptime) > deadline)); then
       {
         journalctl --quiet --boot --unit "${found%%:*}" --lines 8 --output cat | cut -c 1-200 || true
         echo "${found#*: } within $(release_field EASEL_HEALTH_TIMEOUT) s"

@@ -102,7 +102,7 @@ extension KubeadmPlan {
   /// The same limits as `ClusterObservation.Filesystem`.
   private var hasFreeSpace: Script {
     // The root of a box is read-only, and always full.
-    let paths = HostProbe.filesystems.split(separator: " ").filter { $0 != "/" || layout != .appliance }
+    let paths = HostProbe.filesystems.split(separator: " ").filter { $0 != "/" || layout != .image }
     return Script(
       #"""
       full=$(stat -f -c '%n %b %a %c %d' \#(paths.joined(separator: " ")) 2>/dev/null |
