@@ -31,6 +31,14 @@ import Testing
 
   private func write(_ bytes: [UInt8]) throws { try Data(bytes).write(to: URL(filePath: folder + "/content.json")) }
 
+  @Test func `an item with every field that Easel writes is read`() throws {
+    var index = ContentIndex().including(osImages: [OSImage.demos[0]])
+    (index.items[0].source, index.items[0].digest) = ("example.org/boot", "sha256:" + Self.digest)
+    #expect(Mirror(reflecting: index.items[0]).children.allSatisfy { "\($0.value)" != "nil" })
+    try write(Array(try JSONEncoder().encode(index)))
+    #expect(try ContentFolder(path: folder).index.osImages == [OSImage.demos[0]])
+  }
+
   private func problems(_ text: String) throws -> [EaselError] {
     try write(Array(text.utf8))
     return problems()

@@ -1,5 +1,5 @@
 # boxes.sh: what the tests and the benchmark of appliance mode share; sourced.
-# shellcheck shell=bash
+# shellcheck shell=bash disable=SC2034 # the scenarios use the variables
 # shellcheck source=scenario.sh
 . "$(dirname "${BASH_SOURCE[0]}")/scenario.sh"
 for part in requirements build vm; do

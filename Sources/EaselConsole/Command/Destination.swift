@@ -63,6 +63,8 @@ struct Destination {
           .open { ProfileDetailScreen(profile.name) })
       }
       plain(Phrase("add", "host"), tr("over SSH"), .host("host.add", ""), changes: true)
+      plain(
+        Phrase("invite", "host"), tr("a box, or a host that dials the site"), .host("host.invite", ""), changes: true)
     }
     for name in surroundings.environment.preferences.themeNames {
       plain(Phrase("theme", name), tr("colours"), .settings({ $0.theme = name }, said: tr("theme \(name)")))

@@ -35,6 +35,7 @@ extension Words {
     "reboot-machines": tr("reboot machines"), "shut-down-machines": tr("shut down machines"),
     "power-on-machines": tr("power on machines"), "reboot-host": tr("reboot host"),
     "shut-down-host": tr("shut down host"), "power-on-host": tr("power on host"), "reset-host": tr("reset host"),
+    "factory-reset-host": tr("factory reset host"), "factory-reset": tr("factory reset"),
     "adopt-cluster": tr("adopt cluster"), "adopt-host": tr("adopt host"), "upgrade-host": tr("upgrade host"),
     "change-profile": tr("change profile"), "upgrade-agent": tr("upgrade agent"),
     "restore-cluster": tr("restore cluster"),

@@ -138,7 +138,9 @@ private struct IndexShape: Decodable {
     let fields = try decoder.container(keyedBy: Key.self)
     unknown = fields.allKeys.map(\.stringValue).filter { !["version", "items", "releases"].contains($0) }.min()
     if unknown != nil { return }
-    let known: Set = ["path", "sha256", "size", "role", "name", "version", "arch", "images", "source", "digest"]
+    let known: Set = [
+      "path", "sha256", "size", "role", "name", "version", "arch", "images", "source", "digest", "osImage",
+    ]
     let items = try fields.decodeIfPresent([Names].self, forKey: Key(stringValue: "items")) ?? []
     for (index, item) in items.enumerated() {
       if let name = item.names.filter({ !known.contains($0) }).min() {

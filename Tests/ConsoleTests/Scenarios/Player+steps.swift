@@ -131,7 +131,7 @@ extension Player {
 extension Player {
   /// Keys that share nothing with the default ones: what an operator's key file may do to every action.
   static let otherKeys: [String: [String]] = {
-    let letters = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789!#%&=~;@_$*?^|<>(){}".map {
+    let letters = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789!#%&=~;@_$*?^|<>(){}+,.:/'`".map {
       "alt-\($0)"
     }
     let names = letters + (2...24).map { "f\($0)" } + (2...24).map { "alt-f\($0)" }
