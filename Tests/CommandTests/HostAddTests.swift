@@ -27,8 +27,7 @@ struct HostAddTests {
     let added = try await site.easel(words + ["--wait"] + keys.flatMap { ["--host-key", $0] })
     #expect(added.status == 0, "\(added.errors)")
     let seen = try JSON(try await site.easel("get", "host", "n2", "-o", "json").output)
-    #expect(
-      seen["spec.address"] == .string("192.0.2.\(hosts[1].port % 200 + 10)") && seen["spec.sshHost"] == .string("n2"))
+    #expect(seen["spec.address"] == .string(hosts[1].address) && seen["spec.sshHost"] == .string("n2"))
     #expect(seen["status.phase"] == .string("Ready"))
   }
 

@@ -2,6 +2,7 @@ import EaselModel
 import EaselProcess
 import FoundationEssentials
 import Glibc
+import Synchronization
 
 /// A host on loopback: a real sshd that lets one key in and starts the built agent, with its state in a folder, in place of an
 /// installed one. Whatever else is asked of it is refused or only noted, so that nothing of this machine is touched.
@@ -10,6 +11,9 @@ final class AgentHost: Sendable {
 
   let folder: String
   let port: Int
+  /// The address that the host reports. Counted, since a site refuses two hosts with one address.
+  let address = "192.0.2.\(AgentHost.count.add(1, ordering: .relaxed).oldValue % 200 + 10)"
+  private static let count = Atomic<Int>(0)
   private let daemons = Daemons()
 
   private actor Daemons {
@@ -38,7 +42,7 @@ final class AgentHost: Sendable {
       case "$SSH_ORIGINAL_COMMAND" in
         "") exit 1 ;;
         true) exit 0 ;;
-        *sha256sum\\ /usr/local/lib/easel*) echo machine=x86_64; echo user=root; echo address=192.0.2.\(port % 200 + 10); echo digest=$(sha256sum '\(agent)' | cut -c1-64) ;;
+        *sha256sum\\ /usr/local/lib/easel*) echo machine=x86_64; echo user=root; echo address=\(address); echo digest=$(sha256sum '\(agent)' | cut -c1-64) ;;
         *install-unit*) exit 0 ;;
         *uninstall*) echo dismissed >> '\(folder)/dismissed' ;;
         *easel-agent\\ serve*)
