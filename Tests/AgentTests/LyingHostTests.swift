@@ -49,7 +49,8 @@ import Testing
 
   private func program(_ text: String) -> AgentClient {
     folder.write("liar", "#!/bin/sh\n\(text)\n", mode: 0o755)
-    return AgentClient(LocalTransport(host: "liar", agent: folder("liar"), state: nil))
+    // On a busy machine, reaching the size limit of a reply takes longer than the usual timeout.
+    return AgentClient(LocalTransport(host: "liar", agent: folder("liar"), state: nil), connectTimeout: 600)
   }
 
   private func failure<T>(_ attempt: () async throws -> T) async -> EaselError? {

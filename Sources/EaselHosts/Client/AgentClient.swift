@@ -21,11 +21,16 @@ package actor AgentClient {
 
   package nonisolated let transport: any HostTransport
   package nonisolated var host: String { transport.host }
+  private nonisolated let connectTimeout: Double
   private var connection: AgentConnection?
   private var connecting: Task<AgentConnection, any Error>?
   private var greeting: HelloReply?
 
-  package init(_ transport: any HostTransport) { self.transport = transport }
+  /// - Parameter connectTimeout: how long a new connection waits for the agent's first reply, in seconds.
+  package init(_ transport: any HostTransport, connectTimeout: Double = 40) {
+    self.transport = transport
+    self.connectTimeout = connectTimeout
+  }
 
   deinit { connection?.close() }
 
@@ -182,10 +187,10 @@ package actor AgentClient {
     }
   }
 
-  private static func connect(_ transport: any HostTransport) async throws -> AgentConnection {
+  private static func connect(_ transport: any HostTransport, timeout: Double) async throws -> AgentConnection {
     let new = try await AgentConnection(transport)
     do {
-      let reply = try await new.call(.hello, AgentClient.greeting, as: HelloReply.self, seconds: 40)
+      let reply = try await new.call(.hello, AgentClient.greeting, as: HelloReply.self, seconds: timeout)
       guard reply.protocolVersion == AgentProtocol.version else {
         new.close()
         throw HostFailure.agentOutdated.error(
@@ -203,10 +208,10 @@ package actor AgentClient {
     if let connection, !connection.isEnded { return connection }
     if let connecting { return try await connecting.value }
     let task = Task { [transport] in
-      do { return try await AgentClient.connect(transport) } catch let error as EaselError
+      do { return try await AgentClient.connect(transport, timeout: connectTimeout) } catch let error as EaselError
         where HostFailure(error) == .authenticationFailed && transport.takeAnotherWay()
       {
-        return try await AgentClient.connect(transport)
+        return try await AgentClient.connect(transport, timeout: connectTimeout)
       }
     }
     connecting = task
