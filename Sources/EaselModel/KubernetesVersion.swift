@@ -1,7 +1,7 @@
 /// A Kubernetes release such as `v1.31.4`, optionally with a pre-release part (`v1.32.0-rc.1`).
 ///
 /// Build metadata (`+k3s1`) is kept and printed but does not take part in ordering.
-package struct KubernetesVersion: Hashable, Comparable, Sendable, Codable, CustomStringConvertible {
+package struct KubernetesVersion: Hashable, Comparable, Sendable, TextCodable {
   // Kept small, because a machine stores several.
   private var numbers: (major: UInt16, minor: UInt16, patch: UInt16)
   /// `-prerelease+build`; both parts are optional.
@@ -78,18 +78,5 @@ package struct KubernetesVersion: Hashable, Comparable, Sendable, Codable, Custo
     return a.prerelease < b.prerelease
   }
 
-  package init(from decoder: any Decoder) throws {
-    let container = try decoder.singleValueContainer()
-    let text = try container.decode(String.self)
-    guard let version = KubernetesVersion(text) else {
-      throw DecodingError.dataCorruptedError(
-        in: container, debugDescription: "\"\(text)\" is not a Kubernetes version such as v1.31.4")
-    }
-    self = version
-  }
-
-  package func encode(to encoder: any Encoder) throws {
-    var container = encoder.singleValueContainer()
-    try container.encode(description)
-  }
+  package static let expectedText = "a Kubernetes version such as v1.31.4"
 }

@@ -1,7 +1,7 @@
 /// A version of an appliance's operating system, with the Kubernetes that it contains.
 package struct OSImage: Sendable, Hashable {
   /// `shop-os@2`.
-  package struct Reference: Sendable, Hashable, Codable, CustomStringConvertible {
+  package struct Reference: Sendable, Hashable, TextCodable {
     package var name: String
     /// A box boots the highest version that it has, so versions only increase.
     package var version: Int
@@ -25,20 +25,7 @@ package struct OSImage: Sendable, Hashable {
     /// Whether a box that runs this image runs the other one, or can be updated to it.
     package func canReach(_ other: Reference) -> Bool { name == other.name && version <= other.version }
 
-    package init(from decoder: any Decoder) throws {
-      let container = try decoder.singleValueContainer()
-      let text = try container.decode(String.self)
-      guard let reference = Reference(text) else {
-        throw DecodingError.dataCorruptedError(
-          in: container, debugDescription: "\"\(text)\" is not an image such as shop-os@2")
-      }
-      self = reference
-    }
-
-    package func encode(to encoder: any Encoder) throws {
-      var container = encoder.singleValueContainer()
-      try container.encode(description)
-    }
+    package static let expectedText = "an image such as shop-os@2"
   }
 
   package var reference: Reference

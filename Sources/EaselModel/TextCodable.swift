@@ -1,0 +1,23 @@
+/// A value that is encoded as its description.
+package protocol TextCodable: Codable, CustomStringConvertible {
+  init?(_ text: String)
+
+  /// Completes "... is not", for example `a time such as 2026-01-31T09:30:00Z`.
+  static var expectedText: String { get }
+}
+
+extension TextCodable {
+  package init(from decoder: any Decoder) throws {
+    let container = try decoder.singleValueContainer()
+    let text = try container.decode(String.self)
+    guard let value = Self(text) else {
+      throw DecodingError.dataCorruptedError(in: container, debugDescription: "\"\(text)\" is not \(Self.expectedText)")
+    }
+    self = value
+  }
+
+  package func encode(to encoder: any Encoder) throws {
+    var container = encoder.singleValueContainer()
+    try container.encode(description)
+  }
+}
