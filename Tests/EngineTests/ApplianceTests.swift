@@ -39,6 +39,28 @@ struct ApplianceTests {
     #expect(try scene.machines().allSatisfy { $0.status.kubeletVersion?.minor == 32 } && scene.site.violations.isEmpty)
   }
 
+  @Test func `the diagnosis names a box that is behind, and its advice updates it`() throws {
+    let scene = try Scene(hosts: 2, image: .shop(1))
+    try scene.create(1, 1)
+    scene.site.world.breakImage(2, on: "host-2")
+    try scene.run(.abort(operation: try scene.upgrade(to: .shop(2)).name))
+    scene.site.world.breakImage(2, on: "host-2", false)
+    try scene.site.settle(seconds: 120)
+    let finding = try #require(try scene.diagnosis().findings.first)
+    #expect(finding.summary == "h2 runs shop-os@1, not shop-os@2")
+    #expect(finding.command == "easel upgrade cluster edge --image shop-os@2")
+    try scene.repair(finding.intent)
+  }
+
+  @Test func `no advice for a box needs a shell`() throws {
+    let scene = try Scene(hosts: 2, image: .shop(1))
+    try scene.create(1, 1)
+    scene.site.world.setClockSkew(-600, on: "host-2")
+    try scene.site.settle(seconds: 60)
+    let finding = try #require(try scene.diagnosis().findings.first)
+    #expect(finding.command == "easel diagnose h2" && finding.advice.contains("Name, network and time"))
+  }
+
   @Test func `no control plane reboots while another is down`() throws {
     let scene = try Scene(hosts: 3, image: .shop(1))
     try scene.create(3, 0)

@@ -30,6 +30,10 @@ struct ClusterDiagnosis {
       found.append(dns)
     }
     found += (observed.failedPulls ?? []).map(pull)
+    let newest = members.compactMap { $0.own.host.appliance?.running }.max {
+      $0.reference.version < $1.reference.version
+    }
+    found += members.compactMap { $0.image(newestRunning: newest) }
     let since = cluster.status.conditions["Ready"].flatMap { $0.status == .yes ? nil : $0.since }
     for index in found.indices where found[index].since == nil { found[index].since = since }
     return found.contains { $0.severity != .notice }

@@ -24,6 +24,7 @@ package struct Finding: Sendable {
     case runtimeStopped = "RuntimeStopped"
     case apiServerDown = "APIServerDown"
     case nodeNotReady = "NodeNotReady"
+    case otherImage = "OtherImage"
     case notObserved = "NotObserved"
     /// A condition of the cluster that no other cause explains.
     case condition = "Condition"

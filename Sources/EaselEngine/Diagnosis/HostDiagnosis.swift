@@ -11,7 +11,7 @@ struct HostDiagnosis {
 
   static func hasProblem(_ host: Host) -> Bool {
     let diagnosis = HostDiagnosis(host: host, now: .zero)
-    return diagnosis.skew != nil || diagnosis.lacksAddress
+    return diagnosis.skew != nil || diagnosis.lacksAddress || host.appliance?.failedVersions.isEmpty == false
   }
 
   var freeHostFindings: [Finding] {
@@ -33,7 +33,9 @@ struct HostDiagnosis {
     let disks = (host.status.inventory?.disks ?? []).filter { $0.mountPoint == "/" || $0.mountPoint.hasPrefix("/var") }
       .map { ClusterObservation.Filesystem(path: $0.mountPoint, totalBytes: $0.totalBytes, freeBytes: $0.freeBytes) }
       .filter(\.isFull)
-    let largest = Remedy(onHost("du -xhd 2 \(disks.first?.path ?? "/")"), "shows what fills it")
+    let largest = onHost(
+      "du -xhd 2 \(disks.first?.path ?? "/")", "shows what fills it",
+      onBox: "choose \"Factory reset\", which erases all its data")
     return [
       changedAddress(from: host.spec.address), formerMember, disks.isEmpty ? nil : fullDisk(disks, remedy: largest),
       clock,
@@ -66,7 +68,8 @@ struct HostDiagnosis {
     case "HostKeyChanged", "HostKeyUnknown":
       access = Remedy("easel host trust \(host.name)", "if it was reinstalled: confirms its new key")
     case "AgentMissing": access = Remedy("easel adopt host \(host.name)", "installs the agent again")
-    case "RunnerNotRunning": access = Remedy(onHost("systemctl restart easel-agent"), "starts the agent")
+    case "RunnerNotRunning":
+      access = onHost("systemctl restart easel-agent", "starts the agent", onBox: "choose \"Reboot\"")
     case let reason where DurableTask.Failure.credentialCodes.contains(reason):
       access = Remedy(
         "easel host key install \(host.name)",
@@ -130,8 +133,9 @@ struct HostDiagnosis {
         "compared with this machine's; certificates and leases need \(Int(Self.maximumSkewSeconds)) s or less"
       ], hosts: [host.name],
       remedies: [
-        Remedy(
-          onHost("date -s @$(date +%s)"), "sets it from this machine's clock; then turn on time synchronisation there")
+        onHost(
+          "date -s @$(date +%s)", "sets it from this machine's clock; then turn on time synchronisation there",
+          onBox: "choose \"Name, network and time\", and enter the time or a time server")
       ])
   }
 
@@ -151,8 +155,16 @@ struct HostDiagnosis {
       ])
   }
 
+  /// A box has a menu instead of a shell.
+  private func onHost(_ command: String, _ advice: String, onBox choice: String) -> Remedy {
+    guard host.appliance == nil else {
+      return Remedy("easel diagnose \(host.name)", "on the console of \(host.name), \(choice); then check again")
+    }
+    return Remedy(asRoot(command), advice)
+  }
+
   /// A command as root on the host, as it is typed on this machine.
-  private func onHost(_ command: String) -> String {
+  private func asRoot(_ command: String) -> String {
     let spec = host.spec
     guard spec.transport != .local else { return "sudo \(command)" }
     // The user's own known_hosts may not have the key that was confirmed for the site.

@@ -56,6 +56,29 @@ struct MemberDiagnosis {
       .routesMissing, "pod routes are missing on \(host.name)", [evidence], [.routes], "applies the routes again")
   }
 
+  /// A box that has fallen back outside a rollout, or that an aborted rollout has left behind.
+  func image(newestRunning newest: OSImage?) -> Finding? {
+    guard cluster.status.operation == nil, let box = host.appliance, let desired = cluster.spec.image else {
+      return nil
+    }
+    let target =
+      newest.flatMap { $0.reference.version > desired.version ? $0 : nil }
+      ?? OSImage(desired, kubernetesVersion: cluster.spec.kubernetesVersion)
+    guard box.image != target.reference else { return nil }
+    var spec = cluster.spec
+    spec.use(target)
+    let hasFailed = box.failedVersions.contains(target.reference.version)
+    return finding(
+      .otherImage, "\(host.name) runs \(box.image), not \(target.reference)",
+      [hasFailed ? "it has fallen back from \(target.reference)" : "a rollout has ended without it"],
+      [
+        Remedy(
+          "easel upgrade cluster \(cluster.name) --image \(target.reference)",
+          hasFailed ? "writes and tries that image again; if it fails again, build a higher version" : "updates it",
+          intent: .changeCluster(name: cluster.name, spec: spec, expecting: nil))
+      ])
+  }
+
   private var again: Remedy { Remedy("easel diagnose \(cluster.name)", "check again in a minute") }
 
   private var replacements: [Remedy] {
