@@ -106,6 +106,19 @@ struct BoxTests {
     #expect(box.actions == [.install(disk: "/dev/sda")])
   }
 
+  @Test func `on a site with other hosts too, the first chosen host decides for boxes`() throws {
+    var site = try PlaySite(hosts: 2).snapshot()
+    var box = try #require(site.hosts.first(named: "sim-1"))
+    let other = try #require(site.hosts.first(named: "sim-2"))
+    box.status.inventory?.appliance = ApplianceStatus(OSImage.demos[0])
+    site.hosts.put(box)
+    var draft = WizardDraft()
+    #expect([box, other].map(draft.blocker(members: [], site)) == [nil, nil])
+    draft.controlHosts = [box.name]
+    #expect([box, other].map(draft.blocker(members: [], site)) == [nil, "not a box"])
+    #expect(draft.spec(site).image == OSImage.demos[0].reference)
+  }
+
   @Test func `a pending host is shown with its fingerprint, and accepted through a plan`() async {
     var invitation = Invitation(id: "5f2c91ab", key: "", expiresAt: .never, uses: 1)
     invitation.registrations = [Registration(name: "shop-2", address: "192.0.2.2", key: "k", fingerprint: "SHA256:abc")]

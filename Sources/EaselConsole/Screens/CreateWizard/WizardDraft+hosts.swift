@@ -10,6 +10,18 @@ extension WizardDraft {
       members: members.compactMap { site.hosts.first(named: $0) })
   }
 
+  /// Why a host cannot be chosen. The first one that is chosen decides whether the cluster is one of boxes.
+  func blocker(members: [String], _ site: SiteSnapshot) -> (Host) -> String? {
+    let common = eligibility(members: members, site)
+    let isUndecided = controlHosts.isEmpty && pools.allSatisfy(\.hosts.isEmpty) && image(site) == nil
+    return { host in
+      guard isUndecided, host.appliance != nil else { return common.reason(against: host) }
+      var draft = self
+      draft.controlHosts = [host.name]
+      return draft.eligibility(members: members, site).reason(against: host)
+    }
+  }
+
   /// An error for each selected host that is not eligible.
   func hostErrors(_ spec: Cluster.Spec, _ site: SiteSnapshot) -> [EaselErrorText] {
     var selected = spec.controlPlane.hosts.map { (name: $0, path: "spec.controlPlane.hosts") }

@@ -155,15 +155,14 @@ enum WizardForms {
     -> [Option]
   {
     guard let site else { return [] }
-    let eligibility = draft.eligibility(members: taken, site)
+    let blocker = draft.blocker(members: taken, site)
     return site.hosts.filter { $0.status.cluster == nil || chosen.contains($0.name) }.map { host in
       let inventory = host.status.inventory.map {
         tr(
           $0.cpuCount, one: "\($0.cpuCount) core, \(Words.bytes($0.memoryBytes))",
           other: "\($0.cpuCount) cores, \(Words.bytes($0.memoryBytes))")
       }
-      let reason =
-        eligibility.reason(against: host) ?? (taken.contains(host.name) ? tr("chosen for the other role") : nil)
+      let reason = blocker(host) ?? (taken.contains(host.name) ? tr("chosen for the other role") : nil)
       return Option(host.name, host.name, detail: inventory ?? host.spec.address, disabledReason: reason)
     }
   }
