@@ -127,6 +127,7 @@ let package = Package(
 
     // A server for tests alone.
     .target(name: "TestServers", dependencies: ["CSys"], path: "Tests/Servers", swiftSettings: settings),
+    .target(name: "TestFiles", path: "Tests/Files", swiftSettings: settings),
     // Cluster API's controllers, an environment and an API server, for tests and benches.
     .target(
       name: "SimulatedClusterAPI", dependencies: ["TestServers", "EaselKube", "EaselModel"], path: "Tests/Simulation",
@@ -135,10 +136,12 @@ let package = Package(
     tests("PackageTests", ["easel"]),
     tests("ModelTests", ["EaselModel", "EaselYAML", "EaselStore", "CSys"]),
     tests("EngineTests", ["EaselModel", "EaselPlans", "EaselEngine", "EaselSimulation"], exclude: ["Goldens"]),
-    tests("PlansTests", ["EaselModel", "EaselPlans", "EaselHostPlan", "EaselSimulation"], exclude: ["Goldens"]),
+    tests(
+      "PlansTests", ["EaselModel", "EaselPlans", "EaselHostPlan", "EaselSimulation", "TestFiles"], exclude: ["Goldens"]),
     tests(
       "AgentTests",
       [
+        "TestFiles",
         "EaselAgent", "EaselHosts", "EaselModel", "EaselPlans", "EaselHostPlan", "EaselAgentProtocol", "EaselProcess",
         "CSys", "easel-agent",
       ]),
@@ -148,7 +151,7 @@ let package = Package(
         "EaselContent", "EaselClusterAPI", "EaselModel", "EaselPlans", "EaselHostPlan", "EaselProcess", "CSys",
         "TestServers", "easel",
       ]),
-    tests("KubeTests", ["EaselKube", "EaselModel", "EaselProcess", "CSys", "TestServers"]),
+    tests("KubeTests", ["EaselKube", "EaselModel", "EaselProcess", "CSys", "TestServers", "TestFiles"]),
     tests(
       "ClusterAgentTests",
       ["EaselClusterAgent", "EaselKube", "EaselPlans", "EaselYAML", "EaselModel", "EaselProcess", "CSys", "easel"]),

@@ -1,6 +1,7 @@
 import EaselHostPlan
 import EaselModel
 import Foundation
+import TestFiles
 import Testing
 
 @testable import EaselPlans
@@ -22,8 +23,7 @@ import Testing
       try Data((text + "esac\n").utf8).write(to: directory.appendingPathComponent("client"))
       // Scripts call containerd's client by its name.
       let named = directory.appendingPathComponent("ctr")
-      try Data("#!/bin/sh\nexec /bin/sh '\(directory.path)/client' \"$@\"\n".utf8).write(to: named)
-      try FileManager.default.setAttributes([.posixPermissions: 0o755], ofItemAtPath: named.path)
+      writeTestFile(named.path, "#!/bin/sh\nexec /bin/sh '\(directory.path)/client' \"$@\"\n", mode: 0o755)
     }
 
     var client: [String] { ["/bin/sh", directory.appendingPathComponent("client").path] }

@@ -5,6 +5,7 @@ import EaselHosts
 import FoundationEssentials
 import Glibc
 import Synchronization
+import TestFiles
 import Testing
 
 @testable import EaselAgent
@@ -22,18 +23,7 @@ final class TestFolder: Sendable {
 
   func callAsFunction(_ name: String) -> String { "\(path)/\(name)" }
 
-  func write(_ name: String, _ text: String, mode: UInt32 = 0o644) {
-    // A process that another test is starting inherits the descriptor until its exec, and the file cannot run meanwhile (ETXTBSY).
-    // The lock goes with the descriptor, so the second one is granted when the last copy is closed.
-    let writer = open(self(name), O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0o600)
-    precondition(writer >= 0 && flock(writer, LOCK_EX) == 0, "cannot create \(name)")
-    precondition(Glibc.write(writer, text, text.utf8.count) == text.utf8.count, "cannot write \(name)")
-    close(writer)
-    let reader = open(self(name), O_RDONLY | O_CLOEXEC)
-    while flock(reader, LOCK_SH) != 0 && errno == EINTR {}
-    close(reader)
-    chmod(self(name), mode)
-  }
+  func write(_ name: String, _ text: String, mode: UInt32 = 0o644) { writeTestFile(self(name), text, mode: mode) }
 
   func read(_ name: String) -> String? {
     (try? Data(contentsOf: URL(filePath: self(name)))).map { String(decoding: $0, as: UTF8.self) }

@@ -1,5 +1,6 @@
 import FoundationEssentials
 import Glibc
+import TestFiles
 
 /// A folder that goes with its last reference.
 final class TestFolder: Sendable {
@@ -17,6 +18,6 @@ final class TestFolder: Sendable {
   func write(_ name: String, _ text: String) throws {
     let file = URL(filePath: "\(path)/\(name)")
     try FileManager.default.createDirectory(at: file.deletingLastPathComponent(), withIntermediateDirectories: true)
-    try Data(text.utf8).write(to: file)
+    writeTestFile(file.path, text, mode: 0o644)
   }
 }
