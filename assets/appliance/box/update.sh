@@ -1,6 +1,6 @@
 #!/bin/bash
 # Replaces the image of a box. The agent runs these in order; each can be repeated after a power cut.
-#   stage VERSION BOOT ROOT VERITY   writes and verifies the other slot; the box still boots the running image
+#   stage VERSION BOOT ROOT VERITY   verifies the image and writes the other slot; the box still boots the running image
 #   activate VERSION TOKEN           lets the next boots try it, once for each token
 #   result VERSION                   succeeds if it runs and is blessed; otherwise prints why not
 # Checks: is-staged VERSION BOOT_SHA256, is-activated VERSION TOKEN, has-rebooted, is-settled.
@@ -66,17 +66,15 @@ stage() {
   mkdir -p $source
   # sysupdate takes version and partition UUID from the name, and follows no link.
   touch "$source/$version.$(as_uuid "${hash:0:32}").root" "$source/$version.$(as_uuid "${hash:32}").verity"
+  veritysetup verify "$root" "$verity" "$hash" &
   # shellcheck disable=SC2016
   unshare --mount sh -ec 'mount --bind "$1" "$3"/*.root; mount --bind "$2" "$3"/*.verity; exec /usr/lib/systemd/systemd-sysupdate update "$4"' \
     sh "$root" "$verity" $source "$version"
-  veritysetup verify "$(slot "$disk" $root_type "$version")" "$(slot "$disk" $verity_type "$version")" "$hash" ||
-    die "the written image does not match its signed root hash: the file or the disk is damaged"
+  wait $! || die "the image does not match its signed root hash: it is damaged"
   save $state/staged.efi <"$boot"
   echo "$version $(sha256sum <"$boot" | cut -d ' ' -f 1)" | save $state/staged
   publish
 }
-
-slot() { partitions "$1" | awk -v type="$2" -v label="easel_$3" '$3 == type && $4 == label { print $1 }'; }
 
 fits() {
   local size space
