@@ -26,6 +26,7 @@ log_in() {
 }
 log_out() { press "$1" Q && see "$1" 'Enter menu' && answer "$1" "" && see "$1" 'Log out' && press "$1" l; }
 open_site() { log_in box1 && press box1 s && see box1 '2 Clusters' 120; }
+open_clusters() { open_site && press box1 2 && see box1 "> $CLUSTER " 120; }
 confirm_plan() { see box1 "\(operation .*> Cancel < \[ $1 \]" 180 && press box1 Tab && see box1 "> $1 <" && press box1 Enter; }
 
 # --- data ----------------------------------------------------------------------------------------------------------------
@@ -79,7 +80,7 @@ second_box_installed() {
   printf '%s\r\n' "disk: auto" "password: $PASSWORD" "hostname: box2" "address: $(vm_address box2)/24" >"$WORK/box.yaml"
   stick_of "$WORK/answers.img" "$WORK/box.yaml" && vm_create box2 && rm -r "$WORK/box2/tpm" && touch "$WORK/box2/plain" &&
     vm_start box2 "$WORK/out-1/shop-os-1.iso" "$WORK/answers.img" && see box2 "Address $(vm_address box2).*Enter log in" $((2 * BOOT_LIMIT)) &&
-    see box2 'off: the firmware does not verify.*no TPM'
+    see box2 'off: the firmware does not verify.*no TPM' && ! grep -a 'Error opening boot entry' "$WORK/box2/serial.log"
 }
 
 joined() {
@@ -92,7 +93,11 @@ joined() {
     see box1 'add host box2 Succeeded' "$BOOT_LIMIT" && see box2 'connected to the site' && log_out box1
 }
 
-scaled() { easel scale cluster "$CLUSTER" --workers 1 --yes && ends_as Succeeded && equal "box2's image" "$(image_of box2)" "$(image_of box1)"; }
+scaled() {
+  open_clusters && press box1 + && see box1 'How many machines' && press box1 Tab && type_in box1 1 && press box1 C-n && confirm_plan Scale &&
+    see box1 "scale pool of $CLUSTER Running" 120 && log_out box1 && ends_as Succeeded &&
+    equal "the Ready nodes" "$(kubectl get nodes --no-headers | grep -c ' Ready')" 2
+}
 
 # add_update VERSION: from a stick, by keys.
 add_update() {
@@ -104,7 +109,7 @@ add_update() {
 updated() {
   local boots
   boots=$(boots_of box1)
-  { [[ -d $WORK/out-2 ]] || { define 2 "$SECOND" && forge 2 --no-installer; }; } && add_update 2 && open_site && press box1 2 u &&
+  { [[ -d $WORK/out-2 ]] || { define 2 "$SECOND" && forge 2 --no-installer; }; } && add_update 2 && open_clusters && press box1 u &&
     see box1 'shop-os@2 Kubernetes' && answer box1 "" && see box1 'cannot go back' 180 && confirm_plan Upgrade &&
     see box1 'upgrade cluster shop Running' 120 && ends_as Succeeded && is_blessed box1 shop-os@2 &&
     equal "the reboots of box1" $(($(boots_of box1) - boots)) 1 &&

@@ -38,6 +38,8 @@ write() {
   cp -r $medium/easel/esp/. "$work/esp/"
   cp $medium/easel/boot.efi "$work/esp/EFI/Linux/easel_$version+$tries-0.efi"
   [[ -z ${2:-} ]] || cp "$2" "$work/esp/box.yaml"
+  # The files of a disc are read-only, and the boot loader cannot count the boots of such an entry.
+  chmod -R u+w "$work/esp"
   partition 00-esp esp esp 1G Format=vfat "CopyFiles=$work/esp:/"
   partition 10-root root "easel_$version" 4G CopyBlocks=/dev/loop100 "UUID=${hash:0:32}"
   partition 11-verity root-verity "easel_$version" 64M CopyBlocks=/dev/loop101 "UUID=${hash:32}"
