@@ -24,9 +24,8 @@ struct HostsScreen: ListScreen {
       Binding(
         "host.add", [.character("a")], tr("Add a host over SSH"), hint: tr("add"), group: tr("Host"), changes: true),
       Binding(
-        "host.invite", [.character("J")], tr("Invite a box or another host, and accept it"),
-        group: tr("Host"),
-        changes: true),
+        "host.invite", [.character("J")], tr("Invite a box or another host, and accept it"), hint: tr("invite"),
+        group: tr("Host"), changes: true),
       Binding(
         "host.maintenance", [.character("m")], tr("Maintenance on or off"), group: tr("Host"),
         changes: true),
