@@ -13,6 +13,9 @@ let settings: [SwiftSetting] = [
 /// is neither copied to a site nor kept in its memory.
 let small: [SwiftSetting] = settings + [.unsafeFlags(["-Osize"], .when(configuration: .release))]
 
+/// For the targets in which the tests spend most of their time: they are optimized in a debug build too, and keep their assertions.
+let hot: [SwiftSetting] = settings + [.unsafeFlags(["-O", "-assert-config", "Debug"], .when(configuration: .debug))]
+
 /// One row of the target table: a target's name and the targets it may import. The import test reads the same rows.
 func library(_ name: String, _ imports: [String] = [], _ settings: [SwiftSetting] = settings) -> Target {
   .target(name: name, dependencies: imports.map { .byName(name: $0) }, swiftSettings: settings)
@@ -77,7 +80,7 @@ let package = Package(
         "EaselHostPlan", "EaselAgentProtocol", "EaselProcess", "EaselContent", "EaselYAML", "EaselKube",
         "EaselClusterAPI", "EaselManagement", "CSys", "CAssets", "CSodium",
       ], small),
-    library("EaselTerminal", ["CNcurses", "CSys", "CAssets"]),
+    library("EaselTerminal", ["CNcurses", "CSys", "CAssets"], hot),
     library(
       "EaselRuntime",
       [
@@ -106,7 +109,7 @@ let package = Package(
     library("EaselManagement", ["EaselClusterAPI", "EaselClusterAgent", "EaselKube", "EaselModel"], small),
     library("EaselStore", ["EaselModel", "CSQLite", "CSodium", "CSys"]),
     library("EaselYAML", ["EaselModel", "CYAML"], small),
-    library("EaselModel"),
+    library("EaselModel", [], hot),
     library("EaselHostPlan", ["COpenSSL"], small),
     library("EaselAgentProtocol", ["EaselHostPlan"], small),
     library("EaselAgent", ["EaselHostPlan", "EaselAgentProtocol", "EaselProcess", "CSys"]),
