@@ -55,9 +55,15 @@ recovery-bench: test-packages build ## Time the diagnosis and replacement of a d
 upgrade-test: build ## Continue, with this build, a site that released builds have set up on the lab's hosts
 	@$(LAB_DIR)/upgrade-test.sh
 
-.PHONY: appliance-test invite-test
+.PHONY: appliance-test appliance-test-short appliance-bench invite-test
 appliance-test: build ## Build, install, update and break two boxes in virtual machines (PHASES="built installed" for some)
 	@$(LAB_DIR)/appliance-test.sh $(PHASES)
+
+appliance-test-short: build ## Build an image, install it with Trusted Boot, and start a site on the box; CI runs this
+	@$(LAB_DIR)/appliance-test.sh $(or $(PHASES),built installed set_up)
+
+appliance-bench: build ## Time a build beside mkosi and staging beside systemd-sysupdate, and measure an idle box's memory
+	@$(LAB_DIR)/appliance-bench.sh
 
 invite-test: build ## Let the lab's hosts register themselves, and run a cluster through their tunnels
 	@$(LAB_DIR)/invite-test.sh

@@ -6,17 +6,8 @@ set -uo pipefail
 . "$(dirname "${BASH_SOURCE[0]}")/scenario.sh"
 # shellcheck source=disasters.sh
 . "$here/disasters.sh"
-
-# timed NAME COMMAND...: appends the seconds to the file NAME.
-timed() {
-  local name=$1 started=$EPOCHREALTIME
-  shift
-  "$@" >"$WORK/output" 2>&1 || { tail -n 30 "$WORK/output"; return 1; }
-  awk -v a="$started" -v b="$EPOCHREALTIME" 'BEGIN { printf "%.1f\n", b - a }' | tee -a "$WORK/$name.seconds"
-}
-median_of() { sort -n "$WORK/$1.seconds" | awk '{ v[NR] = $1 } END { print NR % 2 ? v[(NR + 1) / 2] : (v[NR / 2] + v[NR / 2 + 1]) / 2 }'; }
-compare() { awk -v title="$1" -v a="$(median_of "$2")" -v peer="$3" -v b="$(median_of "$4")" -v goal="$5" \
-  'BEGIN { printf "  %s: %.1f s; %s: %.1f s; ratio %.2f, goal %s\n", title, a, peer, b, a / b, goal }'; }
+# shellcheck source=timing.sh
+. "$here/timing.sh"
 
 console() { in_lab tmux -S "$WORK/tmux" "$@"; }
 screen_shows() { console capture-pane -p | grep -qF "$1"; }

@@ -16,7 +16,7 @@ install_missing() {
   [[ $EUID == 0 ]] || die "needs root to install the Debian packages ${packages[*]}"
   say "installing ${packages[*]}"
   refresh_package_lists
-  DEBIAN_FRONTEND=noninteractive apt-get install -y -q --no-install-recommends "${packages[@]}" >/dev/null ||
+  DEBIAN_FRONTEND=noninteractive apt-get install -y -q -o DPkg::Lock::Timeout=600 --no-install-recommends "${packages[@]}" >/dev/null ||
     die "apt-get could not install ${packages[*]}; run it by hand to see why"
 }
 
