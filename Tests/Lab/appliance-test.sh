@@ -52,7 +52,7 @@ install_by_keys() {
 
 installed() {
   vm_create box1 && vm_start box1 "$WORK/out-1/shop-os-1.raw" && install_by_keys && see box1 'Enter set up this box' $((2 * BOOT_LIMIT)) &&
-    see box1 'Secure Boot on Data encrypted to the TPM'
+    see box1 'Secure Boot on Data encrypted to the TPM' && vm_remove_media box1
 }
 
 set_up() {
@@ -80,7 +80,8 @@ second_box_installed() {
   printf '%s\r\n' "disk: auto" "password: $PASSWORD" "hostname: box2" "address: $(vm_address box2)/24" >"$WORK/box.yaml"
   stick_of "$WORK/answers.img" "$WORK/box.yaml" && vm_create box2 && rm -r "$WORK/box2/tpm" && touch "$WORK/box2/plain" &&
     vm_start box2 "$WORK/out-1/shop-os-1.iso" "$WORK/answers.img" && see box2 "Address $(vm_address box2).*Enter log in" $((2 * BOOT_LIMIT)) &&
-    see box2 'off: the firmware does not verify.*no TPM' && ! grep -a 'Error opening boot entry' "$WORK/box2/serial.log"
+    see box2 'off: the firmware does not verify.*no TPM' && ! grep -a 'Error opening boot entry' "$WORK/box2/serial.log" &&
+    vm_remove_media box2
 }
 
 joined() {

@@ -11,10 +11,10 @@ VM_COMMANDS=(swtpm:swtpm swtpm_setup:swtpm-tools tmux:tmux
 
 vm_tmux() { tmux -u -S "$WORK/tmux" -f /dev/null "$@"; }
 
-# The time that all boxes of this test share.
+# The time that all boxes of this test share. It starts a day ahead, as a boot advances the clock to the time of the image's build.
 vm_now() {
   [[ -e $WORK/epoch ]] || echo "$EPOCHSECONDS" >"$WORK/epoch"
-  date -u +%FT%T -d "@$(($(<"$WORK/epoch") + (EPOCHSECONDS - $(<"$WORK/epoch")) / VM_DILATION))"
+  date -u +%FT%T -d "@$(($(<"$WORK/epoch") + 86400 + (EPOCHSECONDS - $(<"$WORK/epoch")) / VM_DILATION))"
 }
 vm_address() { echo "10.79.0.3${1#box}"; }
 
@@ -85,6 +85,8 @@ vm_plug() {
   vm_monitor "$1" "drive_add 0 if=none,id=stick,format=raw,readonly=on,file=$2"
   vm_monitor "$1" "device_add usb-storage,id=stick,drive=stick,removable=on"
 }
+# The firmware would start the installer before each boot.
+vm_remove_media() { vm_monitor "$1" "eject -f medium1"; }
 vm_unplug() { vm_monitor "$1" "device_del stick"; }
 
 screen_of() { vm_tmux capture-pane -p -t "$1"; }
