@@ -55,7 +55,7 @@ ask() {
 unlock() {
   if has_tpm && systemd-cryptsetup attach easel-data "$partition" - tpm2-device=auto,headless,discard; then return; fi
   modprobe --quiet --all atkbd usbhid hid_generic hyperv_keyboard || true
-  local prompt="The TPM did not unlock the data: has the firmware or Secure Boot changed? Recovery key:"
+  local prompt=$'The TPM did not unlock the data: has the firmware or Secure Boot changed?\nRecovery key:'
   until ask "$prompt" | tr -dc 'a-zA-Z' | tr '[:upper:]' '[:lower:]' | sed -E 's/.{8}/&-/g; s/-$//' >$key &&
     cryptsetup open --allow-discards --key-file $key "$partition" easel-data; do
     prompt="That is not the key. Recovery key:"
