@@ -97,7 +97,7 @@ joined() {
 scaled() {
   open_clusters && press box1 + && see box1 'How many machines' && press box1 Tab && type_in box1 1 && press box1 C-n && confirm_plan Scale &&
     see box1 "scale pool of $CLUSTER Running" 120 && log_out box1 && ends_as Succeeded &&
-    equal "the Ready nodes" "$(kubectl get nodes --no-headers | grep -c ' Ready')" 2
+    equal "the Ready nodes" "$(kubectl get nodes --no-headers | grep -c ' Ready')" 2 && equal "box2's image" "$(image_of box2)" "$(image_of box1)"
 }
 
 # add_update VERSION: from a stick, by keys.
