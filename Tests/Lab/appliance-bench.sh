@@ -41,7 +41,7 @@ memory() {
 
 # The names of its sources are those that the last staging has left.
 sysupdate_alone() {
-  on "$1" bash -e <<'END'
+  on box1 bash -e <<'END'
 . /usr/lib/easel/common.sh
 disk=$(system_disk)
 partitions "$disk" | while read -r _ number _ label; do [[ $label != easel_99 ]] || relabel "$disk" "$number" _empty; done
@@ -51,11 +51,11 @@ END
 }
 
 staging() {
-  local box=${BOX:-box1} run file
+  local run file
   [[ -d $WORK/out-99 ]] || { define 99 "$FIRST" && forge 99 --no-installer; } || return 1
-  for file in boot.efi root.raw verity.raw; do on "$box" "cat >/var/tmp/$file && sync" <"$(find "$WORK/out-99/os" -name "$file")" || return 1; done
+  for file in boot.efi root.raw verity.raw; do on box1 "cat >/var/tmp/$file && sync" <"$(find "$WORK/out-99/os" -name "$file")" || return 1; done
   for ((run = 0; run < runs; run++)); do
-    timed stage on "$box" '/usr/lib/easel/update stage 99 /var/tmp/{boot.efi,root.raw,verity.raw}' && timed sysupdate sysupdate_alone "$box" || return 1
+    timed stage on box1 '/usr/lib/easel/update stage 99 /var/tmp/{boot.efi,root.raw,verity.raw}' && timed sysupdate sysupdate_alone || return 1
   done
   compare staging stage "systemd-sysupdate alone" sysupdate 1.2
 }
