@@ -119,6 +119,27 @@ struct BoxTests {
     #expect(draft.spec(site).image == OSImage.demos[0].reference)
   }
 
+  @Test func `the overview names a box that an aborted rollout has left behind`() throws {
+    let play = PlaySite(hosts: 2)
+    let spec = Cluster.Spec(
+      profile: Cluster.ProfileReference(name: "kubeadm", version: "1.0.0"),
+      kubernetesVersion: OSImage.demos[0].kubernetesVersion, controlPlane: Cluster.ControlPlane(replicas: 1),
+      pools: [Cluster.Pool(name: "workers", replicas: 1)])
+    _ = try play.elsewhere(.createCluster(name: "shop", spec: spec, labels: [:]))
+    play.finish()
+    play.wait(seconds: 40)
+    var site = try play.snapshot()
+    var cluster = try #require(site.clusters.first(named: "shop"))
+    cluster.spec.image = OSImage.demos[0].reference
+    site.clusters.put(cluster)
+    for (name, image) in zip(["sim-1", "sim-2"], OSImage.demos) {
+      var host = try #require(site.hosts.first(named: name))
+      host.status.inventory?.appliance = ApplianceStatus(image)
+      site.hosts.put(host)
+    }
+    #expect(Attention.list(site) { _ in Array(site.machines) }.map(\.text) == ["sim-1 runs demo-os@1, not demo-os@2"])
+  }
+
   @Test func `a pending host is shown with its fingerprint, and accepted through a plan`() async {
     var invitation = Invitation(id: "5f2c91ab", key: "", expiresAt: .never, uses: 1)
     invitation.registrations = [Registration(name: "shop-2", address: "192.0.2.2", key: "k", fingerprint: "SHA256:abc")]

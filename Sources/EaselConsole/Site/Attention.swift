@@ -50,7 +50,8 @@ struct Attention: Sendable, Hashable {
     var found = engine(site)
     for operation in site.operations { found += self.operation(operation, site.tasks) }
     let troubled = Set(
-      site.hosts.lazy.filter { $0.status.phase != .ready || Diagnosis.hasProblem($0) }.compactMap(\.status.cluster))
+      site.hosts.lazy.filter { $0.status.phase != .ready || Diagnosis.hasProblem($0) || runsOtherImage($0, in: site) }
+        .compactMap(\.status.cluster))
     var explained: Set<String> = []
     for cluster in site.clusters {
       let findings =

@@ -11,7 +11,7 @@ struct HostDiagnosis {
 
   static func hasProblem(_ host: Host) -> Bool {
     let diagnosis = HostDiagnosis(host: host, now: .zero)
-    return diagnosis.skew != nil || diagnosis.lacksAddress || host.appliance?.failedVersions.isEmpty == false
+    return diagnosis.skew != nil || diagnosis.lacksAddress
   }
 
   var freeHostFindings: [Finding] {
