@@ -23,6 +23,9 @@ status() {
 
 fail() { status error "$1"; exit 1; }
 
+# The last line of ssh's errors. At its log level here, ssh ends silently when the site stops responding.
+last_error() { tr -d '\r' | awk 'NF { line = $0 } END { print line ? line : "the connection was lost" }'; }
+
 # dial KEY SSH-ARGUMENT...
 dial() {
   key=$1
@@ -68,7 +71,7 @@ register() {
   else
     case $reply in
       *"Permission denied"*) fail "the site does not know this invitation: check the code, or ask for a new one" ;;
-      *) fail "$(echo "$reply" | tail -n 1 | tr -d '\r')" ;;
+      *) fail "$(echo "$reply" | last_error)" ;;
     esac
   fi
 }
@@ -99,7 +102,7 @@ run() {
   ensure_identity
   verify_site
   until reply=$(dial $state/key "$address" connect 2>$runtime/error); do
-    grep -q 'Permission denied' $runtime/error || fail "the site does not respond: $(tail -n 1 $runtime/error | tr -d '\r')"
+    grep -q 'Permission denied' $runtime/error || fail "the site does not respond: $(last_error <$runtime/error)"
     [ ! -e $state/authorized_keys ] || fail "the site has removed this host: join with a new invitation"
     register
     sleep 3
@@ -110,7 +113,7 @@ run() {
   trap 'kill "$(cat $runtime/sshd.pid)"' EXIT
   status connected "connected to the site at $address as $1"
   dial $state/key -N -R "127.0.0.1:$2:127.0.0.1:$local_port" "$address" 2>$runtime/error || true
-  report "the tunnel has ended: $(tail -n 1 $runtime/error | tr -d '\r')"
+  report "the tunnel has ended: $(last_error <$runtime/error)"
 }
 
 install() {
