@@ -66,14 +66,26 @@ stage() {
   mkdir -p $source
   # sysupdate takes version and partition UUID from the name, and follows no link.
   touch "$source/$version.$(as_uuid "${hash:0:32}").root" "$source/$version.$(as_uuid "${hash:32}").verity"
-  veritysetup verify "$root" "$verity" "$hash" &
+  save $state/staged.efi <"$boot" &
   # shellcheck disable=SC2016
   unshare --mount sh -ec 'mount --bind "$1" "$3"/*.root; mount --bind "$2" "$3"/*.verity; exec /usr/lib/systemd/systemd-sysupdate update "$4"' \
     sh "$root" "$verity" $source "$version"
-  wait $! || die "the image does not match its signed root hash: it is damaged"
-  save $state/staged.efi <"$boot"
+  wait $!
+  matches_root_hash "$disk" "$version" "$hash" || die "the root does not match its signed hash: the image's files are damaged, or of different builds"
   echo "$version $(sha256sum <"$boot" | cut -d ' ' -f 1)" | save $state/staged
   publish
+}
+
+# matches_root_hash DISK VERSION HASH: reads the superblock of the written slot through dm-verity. The agent has verified the digests of
+# the files, and a boot verifies every block before it is blessed.
+matches_root_hash() {
+  local slot=easel-staged root verity status=0
+  read -r root verity < <(partitions "$1" | awk -v label="easel_$2" -v root=$root_type '$4 == label { path[$3 == root] = $1 } END { print path[1], path[0] }')
+  [[ ! -e /dev/mapper/$slot ]] || veritysetup close $slot
+  veritysetup open "$root" $slot "$verity" "$3" || return 1
+  dd if=/dev/mapper/$slot of=/dev/null bs=4096 count=1 iflag=direct status=none || status=1
+  veritysetup close --deferred $slot
+  return $status
 }
 
 fits() {
