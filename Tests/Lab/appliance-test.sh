@@ -1,10 +1,12 @@
 #!/bin/bash
-# appliance-test.sh [PHASE...]: the life of two boxes in virtual machines, without a network beyond their bridge. box1 runs the site, and
+# appliance-test.sh [PHASE...]: the life of boxes in virtual machines, without a network beyond their bridge. box1 runs the site, and
 # is used by keys on its serial line, as the README says. box2 has neither a TPM nor Secure Boot.
 # With LAB_KEEP=1 and then LAB_CONTINUE=1, named phases continue an earlier run.
 set -uo pipefail
 # shellcheck source=boxes.sh
 . "$(dirname "${BASH_SOURCE[0]}")/boxes.sh"
+# shellcheck source=shipped-box.sh
+. "$here/shipped-box.sh"
 
 easel() { on box1 easel --state /var/lib/easel "$@"; }
 kubectl() { on box1 kubectl --kubeconfig /etc/kubernetes/admin.conf "$@"; }
@@ -117,26 +119,27 @@ updated() {
     equal "the kubelets" "$(kubectl get nodes --no-headers | awk '{ print $5 }' | sort -u)" "$SECOND" && data_survived
 }
 
+# forge_update VERSION [LINE...]: with the Kubernetes that box1 runs, so that the phases below also work without `updated`.
+forge_update() { [[ -d $WORK/out-$1 ]] || { define "$1" "$(status_of box1 kubernetes)" "${@:2}" && forge "$1" --no-installer; }; }
+
 # rolled_out VERSION: by the command.
-rolled_out() { add_update "$1" && easel upgrade cluster "$CLUSTER" --image "shop-os@$1" --yes; }
+rolled_out() { image_of box1 >"$WORK/before" && add_update "$1" && easel upgrade cluster "$CLUSTER" --image "shop-os@$1" --yes; }
 
 # stops_with REGEX: the rollout has stopped, box1 runs the image before, and an abort leaves the cluster as it was.
 stops_with() {
-  ends_as Stopped && last_operation .status.message | grep -E "$1" && is_blessed box1 shop-os@2 && data_survived &&
+  ends_as Stopped && last_operation .status.message | grep -E "$1" && is_blessed box1 "$(<"$WORK/before")" && data_survived &&
     easel abort "$(last_operation .metadata.name)" --yes && ends_as Aborted &&
-    equal "the cluster's image" "$(easel get cluster "$CLUSTER" -o json | jq -r .spec.image)" shop-os@2
+    equal "the cluster's image" "$(easel get cluster "$CLUSTER" -o json | jq -r .spec.image)" "$(<"$WORK/before")"
 }
 
 image_does_not_boot() {
-  { [[ -d $WORK/out-3 ]] || { define 3 "$SECOND" "kernelOptions: [rdinit=/missing]" && forge 3 --no-installer; }; } && rolled_out 3 &&
+  forge_update 3 "kernelOptions: [rdinit=/missing]" && rolled_out 3 &&
     stops_with 'fell back from shop-os@3.*did not finish booting' && see box1 'fell back from version 3'
 }
 
 kubelet_fails() {
-  if [[ ! -d $WORK/out-4 ]]; then
-    install -D /dev/stdin "$WORK/shop-os/files/usr/bin/kubelet" <<<$'#!/bin/sh\necho "this kubelet is broken" >&2\nexit 1'
-    define 4 "$SECOND" "healthTimeout: 120" && forge 4 --no-installer && rm -r "$WORK/shop-os/files/usr" || return 1
-  fi
+  install -D /dev/stdin "$WORK/shop-os/files/usr/bin/kubelet" <<<$'#!/bin/sh\necho "this kubelet is broken" >&2\nexit 1'
+  forge_update 4 "healthTimeout: 30" && rm -r "$WORK/shop-os/files/usr" || return 1
   ! "$EASEL" appliance check "$WORK/out-4" --cache "$FORGE_CACHE" >/dev/null && rolled_out 4 && ends_as Stopped &&
     easel logs "$(last_operation .metadata.name)" | grep -m 1 'this kubelet is broken' && stops_with 'fell back from shop-os@4.*Ready'
 }
@@ -146,7 +149,7 @@ wrong_key() {
   local keys=$WORK/other-keys
   if [[ ! -d $WORK/out-5 ]]; then
     "$EASEL" appliance init "$WORK/other-os" --keys "$keys" >/dev/null && cp "$XDG_CONFIG_HOME"/easel/appliance/shop-os/content.key "$keys/" &&
-      define 5 "$SECOND" "keys: $keys" && forge 5 --no-installer || return 1
+      forge_update 5 "keys: $keys" || return 1
   fi
   rolled_out 5 && stops_with "not signed with this box's key"
 }
@@ -158,7 +161,7 @@ cut_power_when() {
 has_booted_since() { (($(boots_of box1) > $1)); }
 
 power_cuts() {
-  { [[ -d $WORK/out-6 ]] || { define 6 "$SECOND" && forge 6 --no-installer; }; } && rolled_out 6 &&
+  forge_update 6 && rolled_out 6 &&
     cut_power_when "the copy" on box1 'ls /var/lib/easel-agent/partial | grep -q .' &&
     cut_power_when "the writing of the slot" on box1 pgrep -f 'easel/[u]pdate.stage' &&
     cut_power_when "the first boot of the image" has_booted_since "$(boots_of box1)" &&
@@ -183,6 +186,25 @@ recovered_with_the_key() {
     see box1 'Enter log in' "$BOOT_LIMIT" && data_survived
 }
 
+is_diagnosed() { [[ $(easel diagnose "$CLUSTER" -o json | jq -r '.findings[0].cause') == "$1" ]]; }
+
+repaired() {
+  on box1 systemctl stop kubelet && eventually "$BOOT_LIMIT" "the diagnosis" is_diagnosed KubeletStopped &&
+    easel repair cluster "$CLUSTER" --yes --wait && data_survived
+}
+
+restored() {
+  easel backup cluster "$CLUSTER" --wait && kubectl delete configmap proof && easel restore cluster "$CLUSTER" --yes --wait && data_survived
+}
+
+# A listener stands in for the proxy.
+proxied() {
+  in_lab timeout 300 socat -u "TCP-LISTEN:3128,bind=$LAB_GATEWAY,reuseaddr,readbytes=40" "CREATE:$WORK/proxy" 7>&- &
+  log_in box1 && press box1 n && see box1 Interface && answer box1 "" "" "" "" "" "" "" "http://$LAB_GATEWAY:3128" "" &&
+    see box1 'Enter menu' 180 && ! on box1 crictl pull registry.example/web:1 2>/dev/null && wait $! &&
+    grep -a 'CONNECT registry.example:443' "$WORK/proxy"
+}
+
 deleted() {
   easel delete cluster "$CLUSTER" --yes --wait && easel host reset box2 --factory --yes --wait &&
     see box2 'none yet.*Enter set up this box' "$BOOT_LIMIT"
@@ -191,8 +213,9 @@ deleted() {
 run() { phase_start=$SECONDS && "$1"; }
 
 [[ ${BASH_SOURCE[0]} == "$0" ]] || return 0
-(($# > 0)) || set -- built installed set_up created pod_runs updated image_does_not_boot kubelet_fails wrong_key second_box_installed joined scaled \
-  power_cuts flipped_bit recovered_with_the_key deleted
+(($# > 0)) || set -- built installed set_up created pod_runs repaired restored updated image_does_not_boot kubelet_fails wrong_key \
+  second_box_installed joined scaled power_cuts flipped_bit recovered_with_the_key deleted proxied \
+  shipped_built shipped_installed shipped_over_ssh shipped_on_vlan shipped_reset
 begin_boxes
 for name in "$@"; do phase "${name//_/ }" run "$name"; done
 end_scenario

@@ -6,7 +6,9 @@ for part in requirements build vm; do
   # shellcheck source=/dev/null
   . "$here/$part.sh"
 done
-CLUSTER=shop PASSWORD="lab password" FORGE_CACHE=$LAB_CACHE/forge
+CLUSTER=shop PASSWORD="lab password" FORGE_CACHE=$LAB_CACHE/forge WORK=$LAB_STATE/boxes
+SSH_OPTIONS=(-F /dev/null -i "$WORK/key" -o BatchMode=yes -o ConnectTimeout=60 -o StrictHostKeyChecking=no -o UserKnownHostsFile=/dev/null
+  -o LogLevel=ERROR -o ServerAliveInterval=20)
 # Seconds for a boot, and for an operation: the emulation is 20 to 50 times slower than a box.
 BOOT_LIMIT=600 STEP_LIMIT=${LAB_STEP_LIMIT:-3000}
 
@@ -17,7 +19,6 @@ begin_boxes() {
   install_missing "${LAB_COMMANDS[@]}" "${VM_COMMANDS[@]}"
   build_all
   build_part qemu "$(part_key "$LAB_DIR/build-qemu.sh")" build-qemu.sh
-  WORK=$LAB_STATE/boxes
   [[ -n ${LAB_CONTINUE:-} ]] || rm -rf "$WORK"
   mkdir -p "$WORK"
   export XDG_CONFIG_HOME=$WORK/config
@@ -49,10 +50,7 @@ show_logs() {
 }
 
 # on BOX COMMAND...: the images of the tests grant a shell.
-on() {
-  in_lab ssh -F /dev/null -i "$WORK/key" -o BatchMode=yes -o ConnectTimeout=60 -o StrictHostKeyChecking=no -o UserKnownHostsFile=/dev/null \
-    -o LogLevel=ERROR -o ServerAliveInterval=20 "root@$(vm_address "$1")" "${@:2}"
-}
+on() { in_lab ssh "${SSH_OPTIONS[@]}" "root@$(vm_address "$1")" "${@:2}"; }
 
 # define VERSION KUBERNETES [LINE...]: writes the definition as `init` and an editor would. A line replaces the one of the same key.
 define() {
@@ -87,5 +85,6 @@ answer() {
   done
 }
 
-image_of() { on "$1" "sed -n 's/^image=//p' /run/easel-box/status"; }
+status_of() { on "$1" "sed -n 's/^$2=//p' /run/easel-box/status"; }
+image_of() { status_of "$1" image; }
 is_blessed() { on "$1" "grep -qx image=$2 /run/easel-box/status && grep -qx blessed=yes /run/easel-box/status"; }

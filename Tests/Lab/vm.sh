@@ -7,7 +7,7 @@ VM_DILATION=${VM_DILATION:-5}
 VM_FAKETIME=/usr/lib/x86_64-linux-gnu/faketime/libfaketimeMT.so.1
 # shellcheck disable=SC2034 # for install_missing
 VM_COMMANDS=(swtpm:swtpm swtpm_setup:swtpm-tools tmux:tmux
-  socat:socat mcopy:mtools openssl:openssl /usr/sbin/sshd:openssh-server sfdisk:fdisk "$VM_FAKETIME:libfaketime")
+  socat:socat mcopy:mtools openssl:openssl /usr/sbin/sshd:openssh-server sfdisk:fdisk arping:arping "$VM_FAKETIME:libfaketime")
 
 vm_tmux() { tmux -u -S "$WORK/tmux" -f /dev/null "$@"; }
 
