@@ -36,7 +36,12 @@ confirm_plan() { see box1 "\(operation .*> Cancel < \[ $1 \]" 180 && press box1 
 data_survived() {
   eventually "$BOOT_LIMIT" "the API responding" kubectl get configmap proof &&
     equal "the file on the data partition" "$(on box1 cat /var/lib/proof)" "$(<"$WORK/proof")" &&
-    eventually "$BOOT_LIMIT" "the deployment running" kubectl wait --for=condition=Available deployment/probe --timeout=30s
+    eventually "$BOOT_LIMIT" "the pod running" probe_runs
+}
+# The API may still have the status from before a reboot, so the runtime is asked.
+probe_runs() {
+  local running='ctr -n k8s.io tasks ls | grep RUNNING | grep -Ff <(ctr -n k8s.io containers ls -q labels.\"io.kubernetes.container.name\"==pause)'
+  on box1 "$running" || on box2 "$running"
 }
 
 # --- phases --------------------------------------------------------------------------------------------------------------
@@ -200,9 +205,9 @@ restored() {
 # A listener stands in for the proxy.
 proxied() {
   in_lab timeout 300 socat -u "TCP-LISTEN:3128,bind=$LAB_GATEWAY,reuseaddr,readbytes=40" "CREATE:$WORK/proxy" 7>&- &
-  log_in box1 && press box1 n && see box1 Interface && answer box1 "" "" "" "" "" "" "" "http://$LAB_GATEWAY:3128" "" &&
-    see box1 'Enter menu' 180 && ! on box1 crictl pull registry.example/web:1 2>/dev/null && wait $! &&
-    grep -a 'CONNECT registry.example:443' "$WORK/proxy"
+  log_in box1 && press box1 n && see box1 Interface && answer box1 "" "" "" "" "" "" "" "" "http://$LAB_GATEWAY:3128" &&
+    see box1 'Enter menu' 180 && ! on box1 kubeadm config images pull --image-repository registry.example --kubernetes-version "$FIRST" \
+    2>/dev/null && wait $! && grep -a 'CONNECT registry.example:443' "$WORK/proxy"
 }
 
 deleted() {

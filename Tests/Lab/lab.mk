@@ -56,7 +56,7 @@ upgrade-test: build ## Continue, with this build, a site that released builds ha
 	@$(LAB_DIR)/upgrade-test.sh
 
 .PHONY: appliance-test appliance-test-short appliance-bench invite-test
-appliance-test: build ## Build, install, update and break two boxes in virtual machines (PHASES="built installed" for some)
+appliance-test: build ## Build, install, update and break boxes in virtual machines (PHASES="built installed" for some)
 	@$(LAB_DIR)/appliance-test.sh $(PHASES)
 
 appliance-test-short: build ## Build an image, install it with Trusted Boot, and start a site on the box; CI runs this
