@@ -159,6 +159,15 @@ wrong_key() {
   rolled_out 5 && stops_with "not signed with this box's key"
 }
 
+wrong_root() {
+  local file
+  forge_update 99 || return 1
+  for file in boot.efi verity.raw; do on box1 "cat >/var/tmp/$file" <"$(find "$WORK/out-99/os" -name "$file")" || return 1; done
+  on box1 'head -c 1M /dev/urandom >/var/tmp/root.raw; ! /usr/lib/easel/update stage 99 /var/tmp/{boot.efi,root.raw,verity.raw} 2>&1' |
+    grep 'does not match its signed hash' && ! on box1 test -e /var/lib/easel-box/staged &&
+    eventually 60 "the slot closing" on box1 test ! -e /dev/mapper/easel-staged
+}
+
 cut_power_when() {
   eventually "$STEP_LIMIT" "$1" "${@:2}" && vm_power_cut box1 && vm_start box1 &&
     eventually "$BOOT_LIMIT" "box1 coming back" on box1 true
@@ -219,7 +228,7 @@ run() { phase_start=$SECONDS && "$1"; }
 
 [[ ${BASH_SOURCE[0]} == "$0" ]] || return 0
 (($# > 0)) || set -- built installed set_up created pod_runs repaired restored updated image_does_not_boot kubelet_fails wrong_key \
-  second_box_installed joined scaled power_cuts flipped_bit recovered_with_the_key deleted proxied \
+  wrong_root second_box_installed joined scaled power_cuts flipped_bit recovered_with_the_key deleted proxied \
   shipped_built shipped_installed shipped_over_ssh shipped_on_vlan shipped_reset
 begin_boxes
 for name in "$@"; do phase "${name//_/ }" run "$name"; done

@@ -58,6 +58,7 @@ stage() {
   # From here on the other slot cannot be booted.
   rm -f $state/staged
   sync $state
+  publish
   with_esp remove_other_entries
   while read -r path number type label; do
     if [[ $type == @("$root_type"|"$verity_type") && $label != "easel_$running" ]]; then relabel "$disk" "$number" _empty; fi
