@@ -51,9 +51,9 @@ END
 }
 
 staging() {
-  local run file
+  local run
   [[ -d $WORK/out-99 ]] || { define 99 "$FIRST" && forge 99 --no-installer; } || return 1
-  for file in boot.efi root.raw verity.raw; do on box1 "cat >/var/tmp/$file && sync" <"$(find "$WORK/out-99/os" -name "$file")" || return 1; done
+  copy_image_files 99 boot.efi root.raw verity.raw || return 1
   for ((run = 0; run < runs; run++)); do
     timed stage on box1 '/usr/lib/easel/update stage 99 /var/tmp/{boot.efi,root.raw,verity.raw}' && timed sysupdate sysupdate_alone || return 1
   done

@@ -36,9 +36,10 @@ confirm_plan() { see box1 "\(operation .*> Cancel < \[ $1 \]" 180 && press box1 
 data_survived() {
   eventually "$BOOT_LIMIT" "the API responding" kubectl get configmap proof &&
     equal "the file on the data partition" "$(on box1 cat /var/lib/proof)" "$(<"$WORK/proof")" &&
+    eventually "$BOOT_LIMIT" "the deployment running" kubectl wait --for=condition=Available deployment/probe --timeout=30s &&
     eventually "$BOOT_LIMIT" "the pod running" probe_runs
 }
-# The API may still have the status from before a reboot, so the runtime is asked.
+# The API may still have the status from before a reboot, so the runtime is asked too.
 probe_runs() {
   local running='ctr -n k8s.io tasks ls | grep RUNNING | grep -Ff <(ctr -n k8s.io containers ls -q labels.\"io.kubernetes.container.name\"==pause)'
   on box1 "$running" || on box2 "$running"
@@ -160,9 +161,7 @@ wrong_key() {
 }
 
 wrong_root() {
-  local file
-  forge_update 99 || return 1
-  for file in boot.efi verity.raw; do on box1 "cat >/var/tmp/$file" <"$(find "$WORK/out-99/os" -name "$file")" || return 1; done
+  forge_update 99 && copy_image_files 99 boot.efi verity.raw || return 1
   on box1 'head -c 1M /dev/urandom >/var/tmp/root.raw; ! /usr/lib/easel/update stage 99 /var/tmp/{boot.efi,root.raw,verity.raw} 2>&1' |
     grep 'does not match its signed hash' && ! on box1 test -e /var/lib/easel-box/staged &&
     eventually 60 "the slot closing" on box1 test ! -e /dev/mapper/easel-staged

@@ -69,6 +69,12 @@ define() {
 # forge VERSION [OPTION...]: builds the definition into $WORK/out-VERSION. It needs Debian's packages, so it runs outside the lab.
 forge() { "$EASEL" appliance build "$WORK/shop-os" --to "$WORK/out-$1" --cache "$FORGE_CACHE" "${@:2}" 2>&1 | tail -n 5 && ((PIPESTATUS[0] == 0)); }
 
+# copy_image_files VERSION FILE...: into /var/tmp of box1.
+copy_image_files() {
+  local file
+  for file in "${@:2}"; do on box1 "cat >/var/tmp/$file && sync" <"$(find "$WORK/out-$1/os" -name "$file")" || return 1; done
+}
+
 # stick_of FILE PATH...: a stick with a FAT file system, as people have them.
 stick_of() {
   rm -f "$1"

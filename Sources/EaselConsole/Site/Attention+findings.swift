@@ -10,12 +10,12 @@ extension Attention {
       powersOn: finding.hosts.first { site.hosts.first(named: $0)?.canBePoweredOn == true })
   }
 
-  /// A quick test, which spares healthy clusters the diagnosis.
   static func runsOtherImage(_ host: Host, in site: SiteSnapshot) -> Bool {
     guard let image = host.appliance?.image, let name = host.status.cluster else { return false }
     return site.clusters.first(named: name)?.spec.image != image
   }
 
+  /// A quick test, which spares healthy clusters the diagnosis.
   static func hasSymptoms(_ cluster: Cluster, in site: SiteSnapshot) -> Bool {
     guard let observed = cluster.status.observed else { return false }
     return site.isStale(site.observedAt(cluster)) || !observed.apiHealthy || observed.failedPulls != nil
