@@ -54,7 +54,7 @@ let package = Package(
         "EaselConsole", "EaselTerminal", "EaselRuntime", "EaselSimulation", "EaselEngine", "EaselPlans",
         "EaselStore", "EaselYAML", "EaselModel", "EaselHostPlan", "EaselProcess", "CSys",
         "EaselContent", "EaselKube", "EaselClusterAgent", "EaselClusterAPI", "EaselManagement", "EaselServices",
-        "EaselLocalServices",
+        "EaselLocalServices", "EaselFiles",
       ], small),
     executable(
       "easel-bench",
@@ -78,7 +78,7 @@ let package = Package(
       [
         "EaselServices", "EaselRuntime", "EaselModel", "EaselPlans", "EaselSimulation", "EaselStore", "EaselHosts",
         "EaselHostPlan", "EaselAgentProtocol", "EaselProcess", "EaselContent", "EaselYAML", "EaselKube",
-        "EaselClusterAPI", "EaselManagement", "CSys", "CAssets", "CSodium",
+        "EaselClusterAPI", "EaselManagement", "EaselFiles", "CSys", "CAssets", "CSodium",
       ], small),
     library("EaselTerminal", ["CNcurses", "CSys", "CAssets"], hot),
     library(
@@ -90,7 +90,7 @@ let package = Package(
       ], small),
     library("EaselSimulation", ["EaselModel", "EaselPlans", "EaselEngine", "EaselClusterAPI"]),
     library("EaselEngine", ["EaselModel", "EaselPlans", "EaselClusterAPI"]),
-    library("EaselClusterAPI", ["EaselYAML", "EaselModel", "CLibcrypto"], small),
+    library("EaselClusterAPI", ["EaselYAML", "EaselModel", "EaselFiles", "CLibcrypto"], small),
     library("EaselPlans", ["EaselModel", "EaselHostPlan"], small),
     library(
       "EaselHosts",
@@ -99,13 +99,17 @@ let package = Package(
     library(
       "EaselContent",
       [
-        "EaselModel", "EaselPlans", "EaselYAML", "EaselHostPlan", "EaselClusterAPI", "EaselProcess", "CCurl",
-        "CArchive",
+        "EaselModel", "EaselPlans", "EaselYAML", "EaselHostPlan", "EaselClusterAPI", "EaselProcess", "EaselFiles",
+        "CCurl", "CArchive",
         "CSodium", "CSys",
       ],
       small),
-    library("EaselKube", ["EaselModel", "EaselYAML", "EaselProcess", "CCurl", "CSys"], small),
-    library("EaselClusterAgent", ["EaselKube", "EaselModel", "EaselYAML", "EaselProcess", "CSys"], small),
+    library("EaselKube", ["EaselModel", "EaselYAML", "EaselFiles", "EaselProcess", "CCurl", "CSys"], small),
+    library(
+      "EaselClusterAgent",
+      ["EaselKube", "EaselModel", "EaselYAML", "EaselFiles", "EaselHostPlan", "EaselProcess", "CSys"],
+      small),
+    library("EaselFiles", ["EaselModel", "CArchive"], small),
     library("EaselManagement", ["EaselClusterAPI", "EaselClusterAgent", "EaselKube", "EaselModel"], small),
     library("EaselStore", ["EaselModel", "CSQLite", "CSodium", "CSys"]),
     library("EaselYAML", ["EaselModel", "CYAML"], small),
@@ -152,12 +156,15 @@ let package = Package(
       "ContentTests",
       [
         "EaselContent", "EaselClusterAPI", "EaselModel", "EaselPlans", "EaselHostPlan", "EaselProcess", "CSys",
-        "TestServers", "easel",
+        "EaselFiles", "EaselYAML", "EaselLocalServices", "TestServers", "easel",
       ]),
     tests("KubeTests", ["EaselKube", "EaselModel", "EaselProcess", "CSys", "TestServers", "TestFiles"]),
     tests(
       "ClusterAgentTests",
-      ["EaselClusterAgent", "EaselKube", "EaselPlans", "EaselYAML", "EaselModel", "EaselProcess", "CSys", "easel"]),
+      [
+        "EaselClusterAgent", "EaselContent", "EaselKube", "EaselPlans", "EaselYAML", "EaselModel", "EaselProcess",
+        "CSys", "easel",
+      ]),
     tests(
       "ManagementTests",
       [

@@ -1,3 +1,4 @@
+internal import EaselFiles
 internal import EaselModel
 internal import EaselYAML
 internal import FoundationEssentials
@@ -126,9 +127,10 @@ extension CredentialsFile {
     guard let name = values["cloud"] ?? (clouds.count == 1 ? clouds.keys.first : nil), let cloud = clouds[name] else {
       throw invalid("name one of its clouds with --set cloud=NAME: \(clouds.keys.sorted().joined(separator: ", "))")
     }
+    _ = try KeystoneRequest.body(auth: cloud.auth)
     var credentials = ["clouds.yaml": (["clouds": [name: cloud]] as JSON).text]
     if let path = cloud.cacert.string {
-      guard let certificate = try? String(contentsOfFile: path, encoding: .utf8) else {
+      guard let certificate = try InputFile.read(path).flatMap(TextEncoding.text) else {
         throw invalid("the cacert \(path) of the cloud \(name) cannot be read")
       }
       credentials["cacert"] = certificate
@@ -137,7 +139,25 @@ extension CredentialsFile {
   }
 
   private static func yaml(_ text: String) throws -> JSON {
-    try YAMLReader.documents(bytes: Array(text.utf8), file: "the file").first?.root.json ?? .null
+    try YAMLReader.documents(bytes: Array(text.utf8), file: "the file", dialect: .kubernetes).first.map {
+      value($0.root)
+    } ?? .null
+  }
+
+  /// Credentials are texts as they are written: the password `012345` is no number.
+  private static func value(_ node: YAMLNode, isCredential: Bool = true) -> JSON {
+    guard !node.fields.isEmpty else {
+      return isCredential ? node.writtenText.map { .string($0) } ?? node.json : node.json
+    }
+    return .object(
+      Dictionary(
+        uniqueKeysWithValues: node.fields.map { key, _, field in
+          // A cloud's own fields are settings, such as `verify: false`.
+          (
+            key,
+            value(field, isCredential: node["auth"] == nil && isCredential || key == "auth" || key == "region_name")
+          )
+        }))
   }
 
   /// `username: …` and `password: …`.

@@ -51,10 +51,21 @@ package struct Field: Sendable {
     return Field(name: name, form: .choice(choices), help: help, standard: first, example: first, isPermanent: true)
   }
 
+  /// A line of `authorized_keys`: options, the type, and the key in base64, which starts with the type's length.
+  private static func isPublicKey(_ text: String) -> Bool {
+    let words = text.split(separator: " ")
+    return zip(words, words.dropFirst()).contains { type, key in
+      ["ssh-", "ecdsa-", "sk-"].contains(where: type.hasPrefix) && key.hasPrefix("AAAA")
+    }
+  }
+
   /// Why a value does not fit; nil if it does.
   private func problem(_ value: String) -> String? {
     switch form {
     case .text:
+      if name == Field.sshPublicKey.name, !Self.isPublicKey(value) {
+        return "it is not a public key such as \"ssh-ed25519 AAAA...\"; give the contents of the .pub file"
+      }
       // The texts go into templates that cloud-init and YAML read.
       return value.unicodeScalars.contains { $0.value < 32 || $0.value == 127 } ? "it has control characters" : nil
     case .address: return IPAddress(value) == nil ? "it is not an IP address" : nil

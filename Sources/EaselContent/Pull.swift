@@ -14,6 +14,10 @@ package struct Pull: Sendable {
   package var architectures: [String]
   /// Images in addition to those of kubeadm.
   package var images: [String] = []
+  /// Images that may not exist: one that cannot be fetched is listed in the result.
+  package var likelyImages: [String] = []
+  /// The manifests and charts that profiles name by address.
+  package var profileFiles: [ProfileSources.Fetched] = []
   /// Also `helm`, which the agent installs charts with.
   package var includesHelm = false
   /// Providers of Cluster API, and what they need.
@@ -89,6 +93,8 @@ package struct Pull: Sendable {
     package var fetched: [String]
     /// Bytes that were written.
     package var size: Int64
+    /// The likely images that were not fetched, with the reasons; nil for none.
+    package var skipped: [String: String]?
   }
 
   /// Blocks until everything is fetched. Do not call it on Swift's thread pool.
@@ -111,7 +117,9 @@ package struct Pull: Sendable {
     wishes += helm
     let unique = Array(Set(wishes))
     let downloads = try threads.map(unique, store.lookup.download)
-    let missing = downloads.filter { !store.lookup.isHere($0) }
+    let (likely, skipped) = try lookUpLikelyImages(besides: listed.union(more), threads)
+    let missing = (downloads + likely).filter { !store.lookup.isHere($0) }
+    for file in profileFiles { try writer.add(file) }
     try store.checkSpace(missing)
     _ = try threads.map(missing, store.fetch)
 
@@ -130,7 +138,24 @@ package struct Pull: Sendable {
     let fetched = store.lookup.present().filter { !before.contains($0.path) }
     return Result(
       versions: exact.map(\.description), fetched: fetched.map(\.title).sorted(),
-      size: progress.now.done - progress.now.found)
+      size: progress.now.done - progress.now.found, skipped: skipped.isEmpty ? nil : skipped)
+  }
+
+  private func lookUpLikelyImages(
+    besides known: Set<ImageReference>, _ threads: OwnThreads
+  ) throws -> (found: [Download], skipped: [String: String]) {
+    let images = Array(Set(try likelyImages.map(ImageReference.init)).subtracting(known))
+    let results = try threads.map(images) { image in
+      Swift.Result {
+        try admitsImages?(hosts(of: ["\(image)"]))
+        return try architectures.map { try Lookup(pull: hasty).download(.image(image, $0, "")) }
+      }
+    }
+    var skipped: [String: String] = [:]
+    for case (let image, .failure(let error)) in zip(images, results) {
+      skipped["\(image)"] = EaselError(wrapping: error).message
+    }
+    return (results.flatMap { (try? $0.get()) ?? [] }, skipped)
   }
 
   /// What a pull would fetch, asked of the sources without fetching it.
@@ -159,7 +184,7 @@ package struct Pull: Sendable {
   }
 
   /// For somebody who waits for an answer, not for a file.
-  private var hasty: Pull {
+  var hasty: Pull {
     var pull = self
     pull.patience.attempts = 2
     return pull

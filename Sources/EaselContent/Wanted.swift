@@ -1,7 +1,7 @@
+internal import EaselFiles
 internal import EaselModel
 package import EaselPlans
 internal import EaselYAML
-internal import FoundationEssentials
 
 /// The content that a site needs: a small file to take to a machine with a network, so that only the difference is
 /// fetched.
@@ -9,8 +9,12 @@ package struct Wanted: Codable, Sendable {
   /// `v1.36`, or a full version; includes every version on the upgrade path.
   package var versions: [String]
   package var architectures: [String]
-  /// Those of the clusters' settings; nil for none.
+  /// Those of the clusters' settings and profiles; nil for none.
   package var images: [String]?
+  /// Those that profiles seem to name outside their containers; nil for none.
+  package var likelyImages: [String]?
+  /// Whether a profile has charts; nil for false.
+  package var helm: Bool?
   /// The existing files.
   package var here: [ContentIndex.Item]
 
@@ -20,10 +24,10 @@ package struct Wanted: Codable, Sendable {
 
   /// Reads the output of `easel content wanted`.
   package init(file: String) throws {
-    guard let data = FileManager.default.contents(atPath: file) else {
+    guard let data = try InputFile.read(file) else {
       throw EaselError(.notFound, "WantedUnreadable", "it does not exist or cannot be read", file: file)
     }
-    guard let wanted = try YAMLReader.value(Wanted.self, bytes: Array(data), file: file) else {
+    guard let wanted = try YAMLReader.value(Wanted.self, bytes: data, file: file) else {
       throw EaselError(
         .usage, "WantedUnreadable", "the file is empty", advice: "create it at the site with: easel content wanted",
         file: file)

@@ -8,7 +8,8 @@ extension Services {
       site: site, planner: LocalPlanService(directory), versions: LocalVersionService(directory),
       content: LocalContentService(directory: directory), transfers: LocalTransferService(directory),
       hosts: LocalHostService(directory), invitations: LocalInvitationService(directory),
-      accounts: LocalAccountService(directory), manifests: YAMLManifestService(),
+      accounts: LocalAccountService(directory), manifests: YAMLManifestService(directory: directory),
+      profiles: LocalProfileService(directory: directory),
       files: LocalFileService(), drafts: Drafts(directory))
   }
 }

@@ -27,14 +27,16 @@ package struct ImageReference: Sendable, Hashable, CustomStringConvertible {
     registry = "docker.io"
     if parts.count > 1, parts[0].contains(".") || parts[0].contains(":") || parts[0] == "localhost" {
       registry = parts.removeFirst()
-    } else if parts.count == 1 {
-      parts.insert("library", at: 0)
     }
+    // As ParseDockerRef of github.com/distribution/reference, which containerd uses.
+    if registry == "index.docker.io" { registry = "docker.io" }
+    if registry == "docker.io", parts.count == 1 { parts.insert("library", at: 0) }
     let allowed = Set("abcdefghijklmnopqrstuvwxyz0123456789._-")
     let isPlain = parts.allSatisfy { part in
       part.allSatisfy(allowed.contains) && part.first.map { $0.isLetter || $0.isNumber } ?? false
     }
     guard isPlain, !version.isEmpty,
+      registry.allSatisfy({ $0.isASCII && ($0.isLetter || $0.isNumber || ".-:[]".contains($0)) }),
       version.allSatisfy({ $0.isASCII && ($0.isLetter || $0.isNumber || "._-:".contains($0)) })
     else {
       throw EaselError(

@@ -2,7 +2,7 @@ package import EaselModel
 
 extension ContentIndex {
   /// The valid roles of items.
-  package static let roles = ["binary", "cni", "image", "provider", "os"]
+  package static let roles = ["binary", "cni", "image", "provider", "os", "source"]
 
   /// The maximum size of a file in bytes, so that sums do not overflow.
   private static let mostBytes: Int64 = 1 << 44

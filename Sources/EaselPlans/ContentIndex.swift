@@ -9,7 +9,8 @@ package struct ContentIndex: Codable, Sendable, Hashable {
     package var sha256: String
     /// Bytes.
     package var size: Int64
-    /// `binary`, `image`, `cni` for a plugin of the pod network, `provider` for a file of a Cluster API provider, or `os`.
+    /// `binary`, `image`, `cni` for a plugin of the pod network, `provider` for a file of a Cluster API provider, `os`,
+    /// or `source` for a manifest or chart that a profile names by address.
     package var role: String
     /// `kubelet`, `kubeadm`, `etcdctl`, ...; for an image its short name.
     package var name: String

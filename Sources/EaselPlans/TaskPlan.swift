@@ -7,12 +7,15 @@ package struct TaskPlan {
 
   /// Nil for tasks without a plan, and if the content is incomplete.
   ///
-  /// - Parameter content: nil for a simulated site, which has everything.
-  package init?(_ task: DurableTask, inventory: Inventory?, content: ContentIndex?) {
+  /// - Parameters:
+  ///   - content: nil for one that has Kubernetes: a simulated site, or one that fetches it first.
+  ///   - addOnImages: the images of add-ons that such a content has.
+  package init?(_ task: DurableTask, inventory: Inventory?, content: ContentIndex?, addOnImages: [String] = []) {
     guard let context = task.spec.context, let distribution = try? Distributions.named(context.distribution),
       let plan = try? distribution.plan(
         for: task.spec.verb, context: context, input: task.spec.input, inventory: inventory,
-        content: (content ?? .synthetic(versions: [context.version]).including(images: context.settings?.images() ?? []))
+        content: (content
+          ?? .synthetic(versions: [context.version]).including(images: (context.settings?.images() ?? []) + addOnImages))
           .including((task.input as? AgentInput)?.agent).including(osImages: content == nil ? OSImage.demos : []))
     else { return nil }
     self.plan = plan

@@ -9,6 +9,7 @@ package struct Services: Sendable {
   package let invitations: any InvitationService
   package let accounts: any AccountService
   package let manifests: any ManifestService
+  package let profiles: any ProfileService
   package let files: any FileService
   package let drafts: any DraftStore
 
@@ -16,7 +17,7 @@ package struct Services: Sendable {
     site: any SiteService, planner: any PlanService, versions: any VersionService, content: any ContentService,
     transfers: any TransferService, hosts: any HostService, invitations: any InvitationService,
     accounts: any AccountService,
-    manifests: any ManifestService, files: any FileService, drafts: any DraftStore
+    manifests: any ManifestService, profiles: any ProfileService, files: any FileService, drafts: any DraftStore
   ) {
     self.site = site
     self.planner = planner
@@ -27,6 +28,7 @@ package struct Services: Sendable {
     self.invitations = invitations
     self.accounts = accounts
     self.manifests = manifests
+    self.profiles = profiles
     self.files = files
     self.drafts = drafts
   }

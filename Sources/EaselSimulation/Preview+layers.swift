@@ -9,16 +9,34 @@ extension Preview {
   ) -> (layers: [LayerChange], nodes: [NodeChange]) {
     // An operation that could not end may have returned to the old definition.
     guard let cluster = after.clusters.first(operation.spec.target.uid), operation.spec.verb != .deleteCluster,
-      let profile = after.profiles.first(cluster.spec.profile), !profile.spec.layers.isEmpty
+      let profile = after.profiles.composed(for: cluster.spec), !profile.spec.layers.isEmpty
     else { return ([], []) }
     let old = operation.spec.verb == .createCluster ? nil : operation.spec.before
     let variables = cluster.spec.variables.changes(since: old?.variables ?? [:])
     let isNew = operation.spec.verb == .createCluster
-    guard isNew || old?.profile != profile.reference || !variables.isEmpty else { return ([], []) }
+    guard isNew || old?.profiles != cluster.spec.profiles || !variables.isEmpty else { return ([], []) }
     let layers = LayerChange.between(
-      old.flatMap { site.profiles.first($0.profile) }, and: profile, variables: isNew ? [] : variables,
+      old.flatMap(site.profiles.composed), and: profile, variables: isNew ? [] : variables,
       deletingDataOf: operation.spec.deletesData ?? [])
     return (layers, nodes(of: cluster, layers, plan, after))
+  }
+
+  /// What the layers that a plan installs need, and which of their images the hosts do not get.
+  static func layerWarnings(_ plan: PlanPreview, of cluster: Cluster?, in site: SiteSnapshot, content: ContentIndex?)
+    -> [String]
+  {
+    guard let cluster, !plan.layers.isEmpty, let profile = site.profiles.composed(for: cluster.spec) else { return [] }
+    let needs = profile.spec.addOns.filter { layer in
+      plan.layers.contains { $0.name == layer.name && $0.action == .install }
+    }
+    .compactMap { layer in
+      layer.needs.map { "\(layer.name) needs, which is not checked: \($0.joined(separator: "; "))" }
+    }
+    guard let content, cluster.spec.has(.hosts), site.site.spec.simulation == nil else { return needs }
+    let machine = plan.hosts.lazy.compactMap { site.hosts.first(named: $0)?.status.inventory?.architecture }.first
+    let check = AddOnImageCheck(
+      profile, for: cluster.spec, content: content, arch: ContentIndex.architecture(of: machine))
+    return check.warnings(isOffline: site.site.spec.downloads == .forbid) + needs
   }
 
   private static func nodes(

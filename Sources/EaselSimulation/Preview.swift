@@ -37,9 +37,25 @@ package enum Preview {
     _ intent: Intent, as actor: Actor, after rehearsal: inout Rehearsal, content: ContentIndex? = nil,
     tellsPlans: Bool = false
   ) throws -> PlanPreview {
-    let site = try rehearsal.site()
-    let admitted = try Admission.admit(
-      intent, as: actor, in: site, content: content, now: site.now, newUID: { rehearsal.newUID() })
+    guard case .addHost = intent else {
+      let site = try rehearsal.site()
+      let admitted = try Admission.admit(
+        intent, as: actor, in: site, content: content, now: site.now, newUID: { rehearsal.newUID() })
+      return try of(intent, admitted, in: site, after: &rehearsal, content: content, tellsPlans: tellsPlans)
+    }
+    // Adding a host touches nothing else. On a copy of the whole site, a file of many hosts would take quadratic time.
+    let (admitted, empty) = try rehearsal.admitAlone(intent, as: actor)
+    var alone = Rehearsal(of: empty)
+    let plan = try of(intent, admitted, in: empty, after: &alone, content: content, tellsPlans: tellsPlans)
+    rehearsal.add(try alone.site())
+    return plan
+  }
+
+  private static func of(
+    _ intent: Intent, _ admitted: Admitted, in site: SiteSnapshot, after rehearsal: inout Rehearsal,
+    content: ContentIndex?,
+    tellsPlans: Bool
+  ) throws -> PlanPreview {
     guard let reference = admitted.submission.operation, isNew(intent),
       !site.operations.contains(where: { $0.uid == reference.uid })
     else {
@@ -88,10 +104,9 @@ package enum Preview {
       obstacles += self.obstacles(of: operation).filter { !obstacles.contains($0) }
     }
     rehearsal.leads(to: copy)
-    // What is fetched first is there when the hosts' plans are made.
     var plan = try describe(
       operation, copy, from: site, message: admitted.submission.message, obstacles: obstacles,
-      content: operation.spec.fetches == nil ? content : nil, tellsPlans: tellsPlans)
+      content: content, tellsPlans: tellsPlans)
     plan.fetches = operation.spec.fetches ?? []
     plan.permanent = takeOver + plan.permanent
     let after = try copy.snapshot()
@@ -101,6 +116,7 @@ package enum Preview {
     let warnings =
       plan.hosts.compactMap { site.hosts.first(named: $0) }.filter { $0.status.cluster == nil }
       .compactMap { $0.duplicateMachineID(among: site.hosts) }
+      + layerWarnings(plan, of: after.clusters.first(operation.spec.target.uid), in: site, content: content)
       + boxWarnings(plan, image: after.clusters.first(operation.spec.target.uid)?.spec.image, in: site)
     plan.warnings = warnings.isEmpty ? nil : warnings
     return plan
@@ -224,9 +240,11 @@ package enum Preview {
       if task.spec.verb == .removeEtcdMember { planes -= 1 }
       var place = task.spec.target.host?.name ?? PlanPreview.engineHost
       if case .kubernetes = task.spec.target { place = task.spec.item }
+      // What is fetched first is there when the hosts' plans are made.
       let plan = TaskPlan(
-        task,
-        inventory: task.spec.target.host.flatMap { hosts.first($0.uid) }?.status.inventory, content: content)
+        task, inventory: task.spec.target.host.flatMap { hosts.first($0.uid) }?.status.inventory,
+        content: operation.spec.fetches == nil ? content : nil,
+        addOnImages: task.spec.verb == .importImages ? content?.items.flatMap(\.images) ?? [] : [])
       steps.append(
         PlanPreview.Step(
           number: index + 1, host: place, item: task.spec.item,

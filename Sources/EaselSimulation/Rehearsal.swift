@@ -17,6 +17,25 @@ package struct Rehearsal {
     return site
   }
 
+  /// Admits an intent whose operation depends on no other object.
+  ///
+  /// - Returns: also the site without its objects.
+  mutating func admitAlone(_ intent: Intent, as actor: Actor) throws -> (Admitted, SiteSnapshot) {
+    (start, last) = (try site(), nil)
+    var empty = start
+    let admitted = try Admission.admit(intent, as: actor, in: empty, now: start.now, newUID: { newUID() })
+    empty.objects = SiteIndex()
+    // The first operation of a restored site names those that continue.
+    if start.site.takeOver != nil { empty.operations = start.operations }
+    return (admitted, empty)
+  }
+
+  /// Takes over the hosts and operations that such an intent has led to.
+  mutating func add(_ result: SiteSnapshot) {
+    for host in result.hosts { start.hosts.put(host) }
+    for operation in result.operations { start.operations.put(operation) }
+  }
+
   mutating func leads(to copy: SimulatedSite) { last = copy }
 
   /// Profiles and accounts, which come without an operation: what follows may use them.

@@ -31,7 +31,7 @@ package struct SimulatedAgent: Codable, Sendable, Hashable {
     definition = wanted.merged ?? ClusterResource.Spec(wanted.cluster)
     let old = addOns.filter { !($0.leaves && $0.healthyAt <= now) }
     var begin = now.adding(seconds: 2)
-    addOns = wanted.profile.addOns.map { layer in
+    addOns = wanted.addOns.map { layer in
       let content = Self.content(of: layer, values: wanted.cluster.variables)
       let known = old.first { $0.name == layer.name }
       if let known, known.content == content, !known.leaves { return known }
@@ -52,7 +52,7 @@ package struct SimulatedAgent: Codable, Sendable, Hashable {
   /// Has everything that a definition wants, at once.
   mutating func install(_ wanted: ClusterAgentSpec.Definition) {
     definition = ClusterResource.Spec(wanted.cluster)
-    addOns = wanted.profile.addOns.map { layer in
+    addOns = wanted.addOns.map { layer in
       AddOn(
         name: layer.name, version: layer.version, content: Self.content(of: layer, values: wanted.cluster.variables),
         before: nil, beginsAt: .zero, healthyAt: .zero, waitsForHealth: layer.waitsForHealth)

@@ -218,7 +218,7 @@ extension SimulatedWorld {
     case .installNetwork, .installAddOns:
       provider.hasNetwork = true
       if let wanted = (task.input as? AgentInput)?.agent, let definition = wanted.definition,
-        !definition.profile.addOns.isEmpty
+        !definition.addOns.isEmpty
       {
         var agent = SimulatedAgent(image: wanted.image, definition: ClusterResource.Spec(definition.cluster))
         agent.install(definition)

@@ -135,7 +135,9 @@ extension SimulatedWorld {
       if let agent = cluster.status.agent {
         var copy = SimulatedAgent(
           image: agent.image, definition: cluster.status.observed?.definition ?? ClusterResource.Spec(cluster.spec))
-        copy.stand(cluster.status.observed?.addOns ?? [], site.profiles.first(agent.profile)?.spec)
+        copy.stand(
+          cluster.status.observed?.addOns ?? [],
+          site.profiles.composed(agent.profile, agent.definition?.addOnProfiles ?? [])?.spec)
         world.agent = copy
       }
       update(world)

@@ -6,7 +6,10 @@ final class EventReader {
   private let parser = UnsafeMutablePointer<yaml_parser_t>.allocate(capacity: 1)
   private let bytes: UnsafeBufferPointer<UInt8>
   private let file: String
-  private let isGenerated: Bool
+  private let dialect: YAMLReader.Dialect
+  private let firstLine: Int
+  private let maxNodes: Int
+  private var warnings: [EaselError] = []
   private var anchors: [String: YAMLNode] = [:]
   private var nodes = 0
 
@@ -26,8 +29,10 @@ final class EventReader {
   }
 
   /// - Parameter bytes: must stay valid as long as the reader.
-  init(_ bytes: UnsafeBufferPointer<UInt8>, file: String, isGenerated: Bool) throws {
-    (self.bytes, self.file, self.isGenerated) = (bytes, file, isGenerated)
+  init(_ bytes: UnsafeBufferPointer<UInt8>, file: String, dialect: YAMLReader.Dialect, firstLine: Int, maxNodes: Int)
+    throws
+  {
+    (self.bytes, self.file, self.dialect, self.firstLine, self.maxNodes) = (bytes, file, dialect, firstLine, maxNodes)
     guard yaml_parser_initialize(parser) == 1 else {
       parser.deallocate()
       throw EaselError(.failed, "InvalidYAML", "reading \(file): out of memory", file: file)
@@ -50,9 +55,9 @@ final class EventReader {
       switch item.event {
       case .streamEnd: return documents
       case .documentStart:
-        anchors = [:]
+        (anchors, warnings) = ([:], [])
         let root = try node(try next(), depth: 0)
-        if !root.isNull { documents.append(YAMLDocument(root: root, file: file)) }
+        if !root.isNull { documents.append(YAMLDocument(root: root, file: file, warnings: warnings)) }
       default: continue
       }
     }
@@ -62,7 +67,7 @@ final class EventReader {
     if depth > YAMLReader.mostDepth {
       throw error("TooLarge", "it is nested deeper than \(YAMLReader.mostDepth) levels", item.mark)
     }
-    if !isGenerated, let tag = item.tag, tag != "tag:yaml.org,2002:str" && tag != "!" {
+    if dialect == .strict, let tag = item.tag, YAMLTag(tag) == nil, tag != "!" {
       throw error("InvalidYAML", "the tag \(tag) is not supported", item.mark)
     }
     var result = YAMLNode(content: .sequence([]), mark: item.mark, size: 1)
@@ -75,7 +80,9 @@ final class EventReader {
       return target
     case .scalar(let text, let plain):
       try count(1, item.mark)
-      result.content = .scalar(text, plain: plain && item.tag == nil)
+      guard let content = item.tag.map({ YAMLTag($0) ?? .str }).map({ $0.content(text) }) ?? .scalar(text, plain: plain)
+      else { throw error("InvalidYAML", "\"\(text.prefix(40))\" does not fit its tag", item.mark) }
+      result.content = content
     case .sequenceStart:
       try count(1, item.mark)
       let elements = try sequence(depth: depth)
@@ -104,32 +111,68 @@ final class EventReader {
 
   private func mapping(depth: Int) throws -> [(key: String, mark: Mark, value: YAMLNode)] {
     var fields: [(key: String, mark: Mark, value: YAMLNode)] = []
-    var lines: [String: Int] = [:]
+    var indices: [String: Int] = [:]
+    var merged: Set<String> = []
+    func set(_ field: (key: String, mark: Mark, value: YAMLNode)) {
+      if let index = indices[field.key] { return fields[index] = field }
+      indices[field.key] = fields.count
+      fields.append(field)
+    }
     while true {
       let item = try next()
       if case .mappingEnd = item.event { return fields }
-      guard case .scalar(let key, let plain) = item.event else {
-        throw error("InvalidYAML", "a field's name must be a string", item.mark)
-      }
-      if plain && key == "<<" { throw error("InvalidYAML", "merge keys (<<) are not supported", item.mark) }
-      if let line = lines.updateValue(item.mark.line, forKey: key) {
-        guard isGenerated else {
-          throw error(
-            "DuplicateField", "the field \"\(key)\" appears twice, first in line \(line)", item.mark,
-            advice: "remove one of them")
+      if case .scalar("<<", plain: true) = item.event {
+        // In go-yaml 2 a merged field also replaces one that is written before the merge key.
+        for field in try mergedFields(try node(try next(), depth: depth + 1))
+        where dialect == .kubernetes || indices[field.key] == nil || merged.contains(field.key) {
+          set(field)
+          merged.insert(field.key)
         }
-        fields.removeAll { $0.key == key }
+        continue
       }
-      try count(1, item.mark)
-      fields.append((key, item.mark, try node(try next(), depth: depth + 1)))
+      let key = try key(item, depth: depth)
+      if let index = indices[key], merged.remove(key) == nil {
+        let twice = "the field \"\(key)\" appears twice, first in line \(fields[index].mark.line)"
+        guard dialect == .kubernetes else {
+          throw error("DuplicateField", twice, item.mark, advice: "remove one of them")
+        }
+        warnings.append(error("DuplicateField", "\(twice); the last one counts", item.mark))
+      }
+      set((key, item.mark, try node(try next(), depth: depth + 1)))
+    }
+  }
+
+  private func key(_ item: Item, depth: Int) throws -> String {
+    let node = try node(item, depth: depth + 1)
+    guard case .scalar(let text, let plain) = node.content else {
+      throw error("InvalidYAML", "a field's name must be a string", item.mark)
+    }
+    guard dialect == .kubernetes, plain else { return text }
+    switch node.json {
+    case .bool(let value): return String(value)
+    case .int(let value): return String(value)
+    case .double(let value): return String(value)
+    default: return text
+    }
+  }
+
+  /// The fields of the value of a merge key, those that take precedence last.
+  private func mergedFields(_ value: YAMLNode) throws -> [(key: String, mark: Mark, value: YAMLNode)] {
+    var sources = [value]
+    if case .sequence(let elements) = value.content { sources = elements.reversed() }
+    return try sources.flatMap { source in
+      guard case .mapping(let fields) = source.content else {
+        throw error("InvalidYAML", "a merge key (<<) needs a mapping, or a list of mappings", value.mark)
+      }
+      return fields
     }
   }
 
   private func count(_ size: Int, _ mark: Mark) throws {
     nodes += size
-    if nodes > YAMLReader.mostNodes {
+    if nodes > maxNodes {
       throw error(
-        "TooLarge", "it has more than \(YAMLReader.mostNodes) values (with aliases expanded)", mark,
+        "TooLarge", "it has more than \(maxNodes) values (with aliases expanded)", mark,
         advice: "split it into several files")
     }
   }
@@ -139,7 +182,7 @@ final class EventReader {
     var event = yaml_event_t()
     guard yaml_parser_parse(parser, &event) == 1 else { throw syntaxError() }
     defer { yaml_event_delete(&event) }
-    let mark = Mark(line: Int(event.start_mark.line) + 1, column: Int(event.start_mark.column) + 1)
+    let mark = Mark(line: Int(event.start_mark.line) + firstLine, column: Int(event.start_mark.column) + 1)
     switch event.type {
     case YAML_STREAM_END_EVENT, YAML_NO_EVENT: return Item(event: .streamEnd, mark: mark)
     case YAML_DOCUMENT_START_EVENT: return Item(event: .documentStart, mark: mark)
@@ -173,13 +216,24 @@ final class EventReader {
     let problem = parser.pointee.problem.map { String(cString: $0) } ?? "it is not YAML"
     if parser.pointee.error == YAML_READER_ERROR {
       let before = bytes.prefix(Int(parser.pointee.problem_offset))
-      let line = before.reduce(1) { $0 + ($1 == 0x0a ? 1 : 0) }
+      let line = before.reduce(firstLine) { $0 + ($1 == 0x0a ? 1 : 0) }
       let column = before.count - (before.lastIndex(of: 0x0a).map { $0 + 1 } ?? 0) + 1
       return error("InvalidYAML", "it is not UTF-8 text: \(problem)", Mark(line: line, column: column))
     }
     let mark = parser.pointee.problem_mark
-    let position = Mark(line: Int(mark.line) + 1, column: Int(mark.column) + 1)
-    let line = bytes.split(separator: 0x0a, omittingEmptySubsequences: false).dropFirst(Int(mark.line)).first
+    let position = Mark(line: Int(mark.line) + firstLine, column: Int(mark.column) + 1)
+    let lines = bytes.split(separator: 0x0a, omittingEmptySubsequences: false).prefix(Int(mark.line) + 1)
+    // Text that was copied from a web page. The parser notices it only in one of the next lines.
+    for index in lines.indices.suffix(3) {
+      let characters = Array(String(decoding: lines[index], as: UTF8.self).unicodeScalars)
+      guard let column = characters.firstIndex(of: "\u{a0}"),
+        characters[..<column].last(where: { $0 != " " }).map({ $0 == ":" || $0 == "-" }) ?? true
+      else { continue }
+      return error(
+        "InvalidYAML", "this is a no-break space (U+00A0), which YAML takes for text",
+        Mark(line: index + firstLine, column: column + 1), advice: "replace it with a space")
+    }
+    let line = lines.dropFirst(Int(mark.line)).first
     if line?.dropFirst(Int(mark.column)).first == 0x09 {
       return error("InvalidYAML", "YAML allows no tab here", position, advice: "use spaces")
     }

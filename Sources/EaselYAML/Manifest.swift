@@ -38,7 +38,7 @@ extension Manifest {
 
 extension YAMLNode {
   /// The position of a field by its path (`spec.pools[0].name`), or of the closest parent.
-  func mark(of path: Substring) -> Mark {
+  package func mark(of path: Substring) -> Mark {
     guard let first = path.first else { return mark }
     switch content {
     case .scalar: return mark
@@ -73,7 +73,13 @@ package enum ManifestReader {
     var found: [Manifest] = []
     var problems: [EaselError] = []
     let documents = try YAMLReader.documents(bytes: bytes, file: file)
-    for document in documents { try refuseClusterAPI(document.root, file: file) }
+    for document in documents {
+      try refuseClusterAPI(document.root, file: file)
+      guard isPaletteExport(document.root) else { continue }
+      throw EaselError(
+        .usage, "PaletteExport", "this is a profile that Palette has exported",
+        advice: "convert it to a folder: easel create profile NAME --from FILE", file: file)
+    }
     for document in documents where problems.count < Problems.most {
       do { try read(document.root, path: FieldPath(), file: file, into: &found) } catch let error as EaselError {
         problems += error.each
@@ -81,6 +87,10 @@ package enum ManifestReader {
     }
     if let all = EaselError.all(problems) { throw all }
     return found
+  }
+
+  package static func isPaletteExport(_ node: YAMLNode) -> Bool {
+    node["apiVersion"]?.text != Manifest.apiVersion && node["spec"]?["template"]?["packs"] != nil
   }
 
   /// Such as what `clusterctl generate cluster` prints.

@@ -20,6 +20,16 @@ package enum ManifestWriter {
   /// Any value as JSON, its fields in the order of their declaration.
   package static func json(value: some Encodable) throws -> String { try indentedJSON(JSONWriter.encode(value)) }
 
+  /// A `profile.yaml`.
+  package static func definition(ofProfile name: String, _ spec: ProfileForm) throws -> String {
+    struct Definition: Encodable {
+      var metadata: [String: String]
+      var spec: ProfileForm
+    }
+    return try blockYAML(
+      headed(Profile.kind.rawValue, JSONWriter.encode(Definition(metadata: ["name": name], spec: spec))))
+  }
+
   /// The editable part of a cluster as a YAML document: name, generation, labels and spec.
   package static func definition(_ cluster: Cluster) throws -> String {
     struct Definition: Encodable {

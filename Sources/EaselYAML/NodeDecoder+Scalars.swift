@@ -27,6 +27,7 @@ extension NodeDecoder {
 
   private func boolean() throws -> Bool {
     guard case .scalar(let text, plain: true) = node.content else { throw wrongType("true or false") }
+    if !problems.knowsAllFields, let value = node.json.bool { return value }
     switch text {
     case "true", "True", "TRUE": return true
     case "false", "False", "FALSE": return false

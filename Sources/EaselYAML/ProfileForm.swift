@@ -17,15 +17,23 @@ package struct ProfileForm: Codable, Sendable {
     package var kind: Profile.Layer.Kind
     package var version: PlainText
     package var namespace: String?
-    /// Files, or folders of files.
+    /// Files, folders of files, or URLs.
     package var manifests: [String]?
-    /// A folder, or an archive (`.tgz`).
+    /// A folder, an archive (`.tgz`), a URL, an OCI reference, or a name in `repository`.
     package var chart: String?
+    package var repository: String?
+    package var chartVersion: PlainText?
     package var values: String?
     package var images: [String]?
     package var waitsForHealth: Bool?
     package var drift: Profile.Layer.Drift?
     package var onFailure: Profile.Layer.Failure?
+    package var imagePullPolicy: Profile.Layer.PullPolicy?
+    package var needs: [String]?
+
+    package init(name: String, kind: Profile.Layer.Kind, version: String) {
+      (self.name, self.kind, self.version) = (name, kind, PlainText(version))
+    }
   }
 
   package var version: PlainText
@@ -38,6 +46,12 @@ package struct ProfileForm: Codable, Sendable {
 }
 
 extension ProfileForm {
+  /// For a new `profile.yaml`.
+  package init(version: String, variables: [Profile.Variable], layers: [Layer]) {
+    self.init(
+      version: PlainText(version), variables: variables.isEmpty ? nil : variables.map(Variable.init), layers: layers)
+  }
+
   package init(_ spec: Profile.Spec) {
     version = PlainText(spec.version)
     distribution = spec.distribution
@@ -68,13 +82,15 @@ extension ProfileForm.Variable {
 }
 
 extension ProfileForm.Layer {
-  init(_ layer: Profile.Layer) {
+  package init(_ layer: Profile.Layer) {
     (name, kind, version) = (layer.name, layer.kind, PlainText(layer.version))
     // Only what the agent installs has more than a version.
     guard kind.isAddOn else { return }
     namespace = layer.namespace
     manifests = layer.manifests.isEmpty ? nil : layer.manifests.map(\.path)
     (chart, values) = (layer.chart?.path, layer.chart?.values?.path)
+    (repository, chartVersion) = (layer.chart?.repository, layer.chart?.version.map(PlainText.init))
+    (imagePullPolicy, needs) = (layer.imagePullPolicy, layer.needs)
     images = layer.images.isEmpty ? nil : layer.images
     (waitsForHealth, drift, onFailure) = (layer.waitsForHealth, layer.drift, layer.onFailure)
   }

@@ -25,8 +25,10 @@ extension YAMLNode {
     guard let first = text.utf8.first, (48...57).contains(first) || "+-.".utf8.contains(first) else { return nil }
     let isNegative = first == UInt8(ascii: "-")
     let digits = (isNegative || first == UInt8(ascii: "+") ? text.dropFirst() : Substring(text)).filter { $0 != "_" }
+      .lowercased()
+    guard digits.first?.isNumber == true || digits.hasPrefix(".") else { return nil }
     for (prefix, radix) in [("0x", 16), ("0o", 8), ("0b", 2), ("0", 8)]
-    where digits.hasPrefix(prefix) && digits.utf8.count > prefix.utf8.count {
+    where digits.hasPrefix(prefix) && digits.dropFirst(prefix.count).first?.isHexDigit == true {
       if let value = Int((isNegative ? "-" : "") + digits.dropFirst(prefix.count), radix: radix) { return .int(value) }
     }
     if let value = Int((isNegative ? "-" : "") + digits) { return .int(value) }

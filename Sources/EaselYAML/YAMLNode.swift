@@ -28,6 +28,17 @@ package struct YAMLNode: Sendable {
     return fields.first { $0.key == key }?.value
   }
 
+  /// The elements of a list; empty for anything else.
+  package var elements: [YAMLNode] { if case .sequence(let elements) = content { elements } else { [] } }
+
+  /// The fields of a mapping; empty for anything else.
+  package var fields: [(key: String, mark: Mark, value: YAMLNode)] {
+    if case .mapping(let fields) = content { fields } else { [] }
+  }
+
+  /// A scalar as it is written, so that `012345` is no number; nil for null and for collections.
+  package var writtenText: String? { isNull ? nil : text }
+
   /// Whether it is null: nothing, `~` or `null`, without quotes.
   var isNull: Bool {
     guard case .scalar(let text, plain: true) = content else { return false }
@@ -81,4 +92,25 @@ enum PlainScalar {
 package struct YAMLDocument: Sendable {
   package var root: YAMLNode
   package var file: String
+  /// What was tolerated in it.
+  package var warnings: [EaselError] = []
+}
+
+extension YAMLDocument {
+  /// The documents of a values file as one, as Helm merges them: later fields replace earlier ones. Nil for none.
+  package init?(merging documents: [YAMLDocument]) {
+    func merge(_ base: YAMLNode, _ other: YAMLNode) -> YAMLNode {
+      guard case .mapping(var fields) = base.content, case .mapping = other.content else { return other }
+      for field in other.fields {
+        guard let index = fields.firstIndex(where: { $0.key == field.key }) else {
+          fields.append(field)
+          continue
+        }
+        fields[index].value = merge(fields[index].value, field.value)
+      }
+      return YAMLNode(content: .mapping(fields), mark: base.mark, size: base.size + other.size)
+    }
+    guard let first = documents.first else { return nil }
+    self.init(root: documents.dropFirst().map(\.root).reduce(first.root, merge), file: first.file)
+  }
 }

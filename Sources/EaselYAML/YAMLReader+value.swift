@@ -6,7 +6,9 @@ extension YAMLReader {
   package static func value<T: Decodable>(_ type: T.Type, bytes: [UInt8], file: String, isOurs: Bool = true) throws
     -> T?
   {
-    guard let document = try documents(bytes: bytes, file: file).first else { return nil }
+    guard let document = try documents(bytes: bytes, file: file, dialect: isOurs ? .strict : .kubernetes).first else {
+      return nil
+    }
     return try NodeDecoder.decode(type, from: document.root, path: FieldPath(), file: file, knowsAllFields: isOurs)
   }
 }

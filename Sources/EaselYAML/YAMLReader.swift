@@ -3,8 +3,15 @@ import EaselModel
 
 /// Reads YAML 1.1/1.2 and JSON (which YAML contains) with libyaml into nodes that know their places.
 ///
-/// Refused, each with its place: duplicate fields, mappings as keys, merge keys, tags, and documents past the limits.
+/// Refused, each with its place: mappings as keys, and documents past the limits.
 package enum YAMLReader {
+  package enum Dialect: Sendable {
+    /// Easel's own files: duplicate fields and unknown tags are refused.
+    case strict
+    /// As kubectl and Helm read it (go-yaml 2): the last of two equal fields counts, and keys such as `on` are converted.
+    case kubernetes
+  }
+
   /// The largest file, in bytes.
   package static let mostBytes = 8 << 20
   /// How deep lists and mappings may be nested.
@@ -12,21 +19,26 @@ package enum YAMLReader {
   /// How many nodes a file may have once its aliases are written out: what stops files that grow exponentially.
   package static let mostNodes = 500_000
 
-  /// The documents in bytes that should be UTF-8; empty ones are left out.
+  /// The documents in UTF-8, or in UTF-16 with a byte order mark; empty ones are left out.
   ///
   /// - Parameters:
   ///   - file: the name that errors bear, for example `-` for standard input.
-  ///   - isGenerated: a program has written it: the last of two equal fields counts, and tags are ignored.
-  package static func documents(bytes: [UInt8], file: String, isGenerated: Bool = false) throws -> [YAMLDocument] {
-    guard bytes.count <= mostBytes else {
+  ///   - firstLine: the line of the file at which the bytes start.
+  ///   - scale: multiplies the limits on bytes and nodes.
+  package static func documents(
+    bytes: [UInt8], file: String, dialect: Dialect = .strict, firstLine: Int = 1, scale: Int = 1
+  ) throws -> [YAMLDocument] {
+    guard bytes.count <= mostBytes * scale else {
       throw EaselError(
-        .usage, "TooLarge", "reading a file of \(bytes.count) bytes, at most \(mostBytes) are read",
+        .usage, "TooLarge", "reading a file of \(bytes.count) bytes, at most \(mostBytes * scale) are read",
         advice: "split it into several files", file: file)
     }
+    let bytes = TextEncoding.utf8(bytes)
     // A mark of the byte order, as some editors write it, says nothing in UTF-8.
     let text = bytes.starts(with: [0xef, 0xbb, 0xbf]) ? Array(bytes.dropFirst(3)) : bytes
     return try JSONEscapes.joined(text).withUnsafeBufferPointer { buffer in
-      try EventReader(buffer, file: file, isGenerated: isGenerated).documents()
+      try EventReader(buffer, file: file, dialect: dialect, firstLine: firstLine, maxNodes: mostNodes * scale)
+        .documents()
     }
   }
 }

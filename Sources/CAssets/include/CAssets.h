@@ -13,3 +13,6 @@ const cassets_file *_Nonnull cassets_themes(size_t *_Nonnull count);
 
 /// The files of assets/appliance, named by their paths there.
 const cassets_file *_Nonnull cassets_appliance(size_t *_Nonnull count);
+
+/// The files of assets/packs.
+const cassets_file *_Nonnull cassets_packs(size_t *_Nonnull count);

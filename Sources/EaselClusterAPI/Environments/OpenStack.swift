@@ -95,29 +95,7 @@ extension Inquiry {
     }
     while url.hasSuffix("/") { url.removeLast() }
     if !url.hasSuffix("/v3") { url += "/v3" }
-    func domain(_ owner: String) -> JSON {
-      let (id, name) = (auth["\(owner)_domain_id"], auth["\(owner)_domain_name"])
-      return id != .null ? ["id": id] : ["name": name == .null ? "Default" : name]
-    }
-    var body: JSON
-    if auth.application_credential_id != .null {
-      body = [
-        "identity": [
-          "methods": ["application_credential"],
-          "application_credential": [
-            "id": auth.application_credential_id, "secret": auth.application_credential_secret,
-          ],
-        ]
-      ]
-    } else {
-      let user: JSON = ["name": auth.username, "password": auth.password, "domain": domain("user")]
-      body = ["identity": ["methods": ["password"], "password": ["user": user]]]
-      if auth.project_id != .null {
-        body.scope.project = ["id": auth.project_id]
-      } else if auth.project_name != .null {
-        body.scope.project = ["name": auth.project_name, "domain": domain("project")]
-      }
-    }
+    let body = try KeystoneRequest.body(auth: auth)
     return try ask(
       Request(
         url: "\(url)/auth/tokens", headers: ["Content-Type: application/json"], body: (["auth": body] as JSON).text))

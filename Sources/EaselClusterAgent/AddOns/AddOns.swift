@@ -10,6 +10,8 @@ struct AddOns {
     var kept: [Place] = []
     /// Changed objects of layers that are not repaired.
     var drifted: [Place] = []
+    /// The objects that another controller keeps changing, each as a sentence.
+    var conflicts: [String] = []
     /// Seconds until another look is needed, if nothing changes; nil: none.
     var nextLook: Double?
 
@@ -23,12 +25,15 @@ struct AddOns {
   let patience: Double
   let log: @Sendable (String) -> Void
 
-  private var observations: Observations
-  private var inventories: [String: Inventory]
-  private var outline: Outline?
+  private(set) var observations: Observations
+  var inventories: [String: Inventory]
+  private(set) var outline: Outline?
+  var repairs = Repairs()
+  private var unfinished: [String: Installation.Progress] = [:]
+  private var isPruned = false
   /// Of the running pass: profiles are large, so it does not stay.
   private var definition: Definition?
-  private var attempts: [String: Attempts] = [:]
+  var attempts: [String: Attempts] = [:]
 
   init(
     _ cluster: KubeClient, name: String, helm: Helm, patience: Double, bell: Bell,
@@ -46,6 +51,7 @@ struct AddOns {
     if outline?.source != source {
       let definition = try await Definition(spec, secret: secret, in: cluster)
       (self.definition, outline, attempts) = (definition, Outline(definition, source), [:])
+      (unfinished, isPruned) = ([:], false)
     }
     follow()
     guard let layers = outline?.layers, observations.areCurrent else { return nil }
@@ -53,7 +59,8 @@ struct AddOns {
     var blocker: String?
     var areAllInstalled = true
     for layer in layers {
-      let addOn = try await bring(layer, spec, secret, blocker: blocker, &report)
+      // No layer of the network can be healthy before nodes are Ready, and that takes all of them.
+      let addOn = try await bring(layer, spec, secret, blocker: layer.isNetwork ? nil : blocker, &report)
       report.addOns.append(addOn)
       if (try? layer.digest.get()) != inventories[layer.name]?.digest { areAllInstalled = false }
       if layer.waitsForHealth, addOn.phase != .healthy { blocker = blocker ?? layer.name }
@@ -61,6 +68,11 @@ struct AddOns {
     // What has moved to another layer must belong to it before the old one goes.
     try await removeOthers(than: layers, Set(spec.deleteData ?? []), canBegin: areAllInstalled, &report)
     follow()
+    if !isPruned, report.addOns.allSatisfy({ $0.phase == .healthy }) {
+      isPruned = true
+      try await ProfilePruning.prune(
+        in: cluster, keeping: Set(spec.profiles + inventories.values.flatMap { $0.good?.profiles ?? [] }))
+    }
     return report
   }
 
@@ -81,20 +93,36 @@ struct AddOns {
       let digest = try layer.digest.get()
       let known = inventories[layer.name]
       let refusal = known?.refused.flatMap { $0.digest == digest ? $0 : nil }
+      if let refusal, known?.digest == nil, let good = known?.good, isDue(layer.name, &report) {
+        try await install(layer.name, spec, secret, from: good.profiles, insteadOf: refusal)
+      }
       if known?.digest != digest, refusal == nil {
         if let blocker { return state(.pending, "waits for \(blocker)") }
-        guard isDue(layer.name, &report) else { return state(.failed, attempts[layer.name]?.error ?? "") }
-        try await install(layer.name, spec, secret)
+        if isDue(layer.name, &report) {
+          try await install(layer.name, spec, secret)
+        } else if let error = attempts[layer.name]?.error {
+          return state(.failed, error)
+        }
+        if let waiting = unfinished[layer.name]?.reason, let since = inventories[layer.name]?.since {
+          _ = isDue(layer.name, &report)
+          // Usually the operator that should provide it does not run.
+          let cause = try await health(of: layer.name, &report, ofMissing: false).reason.map { "; \($0)" } ?? ""
+          let isLate = Timestamp.wallClock().seconds(since: since) > patience
+          return state(isLate ? .failed : .installing, outline?.redacted(waiting + cause) ?? "")
+        }
       }
       try await settle(layer, spec, secret, &report)
+      let conflicts = repairs.conflicts(among: (inventories[layer.name]?.objects ?? [:]).keys)
+      report.conflicts += conflicts
+      if !conflicts.isEmpty { report.lookAgain(in: 600) }
       let health = try await health(of: layer.name, &report)
       if let refusal {
         return state(
           .failed, "\(layer.version) has failed, so \(known?.version ?? "") was installed again: \(refusal.reason)")
       }
       guard let reason = health.reason else {
-        try await noteHealth(of: layer.name, spec.profile)
-        return state(.healthy)
+        try await noteHealth(of: layer.name, spec)
+        return state(.healthy, conflicts.first ?? "")
       }
       guard let inventory = inventories[layer.name], !inventory.wasHealthy else { return state(.degraded, reason) }
       var hasFailed = Timestamp.wallClock().seconds(since: inventory.since) > patience
@@ -113,35 +141,46 @@ struct AddOns {
     }
   }
 
-  private mutating func install(
-    _ layer: String, _ spec: ClusterResource.Spec, _ secret: JSON, from profile: Cluster.ProfileReference? = nil,
+  mutating func install(
+    _ layer: String, _ spec: ClusterResource.Spec, _ secret: JSON, from profiles: [Cluster.ProfileReference]? = nil,
     insteadOf refusal: Inventory.Refusal? = nil
   ) async throws {
-    guard let rendered = try await render(layer, spec, secret, from: profile) else { return }
-    log("installing \(layer) \(rendered.layer.version)")
+    var progress: Installation.Progress
+    if let started = unfinished.removeValue(forKey: layer), profiles == nil {
+      progress = started
+    } else {
+      guard let rendered = try await render(layer, spec, secret, from: profiles) else { return }
+      log("installing \(layer) \(rendered.layer.version)")
+      progress = Installation.Progress(rendered)
+    }
     var inventory = inventories[layer] ?? Inventory(layer: layer, since: .wallClock())
     inventory.refused = refusal
     defer { inventories[layer] = inventory }
-    try await installation(spec).install(rendered, &inventory, sparing: objects(besides: layer))
-    attempts[layer] = nil
+    if try await installation(spec).install(&progress, &inventory, sparing: objects(besides: layer)) {
+      attempts[layer] = nil
+    } else {
+      unfinished[layer] = progress
+      if attempts[layer]?.error != nil { attempts[layer] = nil }
+      attempts[layer, default: Attempts()].poll()
+    }
     inventories[layer] = inventory
     follow()
-    try await observations.wait(for: inventory.objects)
+    try await observations.wait(for: progress.installed)
   }
 
-  private mutating func render(
-    _ layer: String, _ spec: ClusterResource.Spec, _ secret: JSON, from profile: Cluster.ProfileReference?
+  mutating func render(
+    _ name: String, _ spec: ClusterResource.Spec, _ secret: JSON, from profiles: [Cluster.ProfileReference]?
   ) async throws -> Rendered? {
-    if let profile {
-      let old = try await Definition(spec, profile: profile, secret: secret, in: cluster)
-      return try old.profile.addOns.first { $0.name == layer }.map { try Rendered($0, old.values) }
-    }
-    let current = if let definition { definition } else { try await Definition(spec, secret: secret, in: cluster) }
-    definition = current
-    return try current.profile.addOns.first { $0.name == layer }.map { try Rendered($0, current.values) }
+    let source =
+      if let definition, profiles == nil { definition } else {
+        try await Definition(spec, profiles: profiles, secret: secret, in: cluster)
+      }
+    if profiles == nil { definition = source }
+    guard let layer = source.profile.addOns.first(where: { $0.name == name }) else { return nil }
+    return try await Rendered(layer, source.values, in: cluster)
   }
 
-  private func installation(_ spec: ClusterResource.Spec) -> Installation {
+  func installation(_ spec: ClusterResource.Spec) -> Installation {
     Installation(
       cluster: cluster, name: name, helm: helm,
       removal: Removal(cluster: cluster, released: Set(spec.deleteData ?? [])))
@@ -151,50 +190,15 @@ struct AddOns {
     Set(inventories.values.filter { $0.layer != layer }.flatMap(\.objects.keys))
   }
 
-  private func isDue(_ layer: String, _ report: inout Report) -> Bool {
+  func isDue(_ layer: String, _ report: inout Report) -> Bool {
     guard let rest = attempts[layer]?.rest, rest > 0 else { return true }
     report.lookAgain(in: rest)
     return false
   }
 
-  // MARK: Drift
-
-  /// Repairs what others have changed, or reports it.
-  private mutating func settle(
-    _ layer: Outline.Layer, _ spec: ClusterResource.Spec, _ secret: JSON, _ report: inout Report
-  ) async throws {
-    guard var inventory = inventories[layer.name], inventory.digest != nil else { return }
-    // What Helm has made is known now.
-    for (place, digest) in inventory.objects where digest.isEmpty {
-      inventory.objects[place] = observations[place]?.fields ?? ""
-    }
-    inventories[layer.name] = inventory
-    let drifted = inventory.objects.filter { place, digest in
-      if digest.isEmpty { return false }
-      // A finished job may have been deleted.
-      guard let seen = observations[place] else { return place.kind != .job && observations.isMissing(place) }
-      return seen.fields != digest
-    }.keys.sorted()
-    guard !drifted.isEmpty else { return }
-    guard layer.drift == .repair else {
-      report.drifted += drifted
-      return
-    }
-    // Somebody who changes it back again and again is not answered in a loop.
-    guard isDue(layer.name, &report) else { return }
-    log("repairing \(layer.name): \(drifted[0])\(drifted.count > 1 ? " and \(drifted.count - 1) more" : "")")
-    let profile = inventory.refused == nil ? nil : inventory.good?.profile
-    if let rendered = try await render(layer.name, spec, secret, from: profile) {
-      try await installation(spec).repair(rendered)
-      try await observations.wait(for: inventory.objects)
-    }
-    attempts[layer.name, default: Attempts()].repair()
-    report.lookAgain(in: 2)
-  }
-
   // MARK: Health
 
-  private func health(of layer: String, _ report: inout Report) async throws -> Health {
+  private func health(of layer: String, _ report: inout Report, ofMissing: Bool = true) async throws -> Health {
     guard let inventory = inventories[layer] else { return .waiting("is not installed") }
     let examination = Examination(cluster: cluster)
     var worst = Health.healthy
@@ -202,7 +206,7 @@ struct AddOns {
     var rest = 5
     for place in inventory.objects.keys.sorted() where rest > 0 {
       let seen = observations[place]?.health
-      if seen == nil, place.kind == .job, inventory.wasHealthy { continue }
+      if seen == nil, !ofMissing || place.kind == .job && inventory.wasHealthy { continue }
       var health = seen ?? .waiting("does not exist")
       guard health != .healthy || (!inventory.wasHealthy && Examination.isNeeded(for: place.kind)) else { continue }
       if seen != nil { health = try await examination.health(of: place, health) }
@@ -219,10 +223,11 @@ struct AddOns {
     return worst
   }
 
-  private mutating func noteHealth(of layer: String, _ profile: Cluster.ProfileReference) async throws {
+  private mutating func noteHealth(of layer: String, _ spec: ClusterResource.Spec) async throws {
     guard var inventory = inventories[layer], !inventory.wasHealthy else { return }
     inventory.wasHealthy = true
-    inventory.good = Inventory.Release(profile: profile, version: inventory.version)
+    inventory.good = Inventory.Release(
+      profile: spec.profile, addOnProfiles: spec.addOnProfiles, version: inventory.version)
     try await inventory.write(to: cluster, of: name)
     inventories[layer] = inventory
     log("\(layer) \(inventory.version) is healthy")
@@ -232,10 +237,10 @@ struct AddOns {
   private mutating func rollBack(
     _ layer: Outline.Layer, _ digest: String, _ spec: ClusterResource.Spec, _ secret: JSON, _ reason: String
   ) async throws -> Bool {
-    guard let good = inventories[layer.name]?.good, good.profile != spec.profile else { return false }
+    guard let good = inventories[layer.name]?.good, good.profiles != spec.profiles else { return false }
     log("rolling back \(layer.name) to \(good.version): \(reason)")
     try await install(
-      layer.name, spec, secret, from: good.profile, insteadOf: Inventory.Refusal(digest: digest, reason: reason))
+      layer.name, spec, secret, from: good.profiles, insteadOf: Inventory.Refusal(digest: digest, reason: reason))
     return true
   }
 

@@ -5,8 +5,13 @@ import EaselModel
 package struct Applying: Sendable {
   /// Requests at a time. The API server is busy with 16; more only wait there.
   private static let width = 16
+  /// The bytes of the objects in those requests, which bounds the memory that they and their responses take.
+  private static let maxBytesInFlight = 1 << 20
 
   let cluster: KubeClient
+  var manager = OwnedFields.manager
+  /// Whether it returns only when the definitions among the objects are established.
+  var establishes = true
 
   package init(_ cluster: KubeClient) { self.cluster = cluster }
 
@@ -16,59 +21,73 @@ package struct Applying: Sendable {
   /// - Throws: everything that was refused, after all others were applied.
   @discardableResult
   package func apply(_ objects: [KubeObject]) async throws -> [KubeObject] {
-    let defined = Set(objects.filter { $0.kind == .customResourceDefinition }.map(\.definedKind))
-    func wave(_ object: KubeObject) -> Int {
-      switch object.kind {
-      case .namespace, .customResourceDefinition: 0
-      // What they guard could not be applied before they run.
-      case _ where object.kind.name.hasSuffix("WebhookConfiguration"): 2
-      case _ where defined.contains("\(object.kind.group)/\(object.kind.name)"): 3
-      default: 1
-      }
-    }
-    var applied: [KubeObject] = []
-    var errors: [EaselError] = []
-    for (number, wave) in Dictionary(grouping: objects, by: wave).sorted(by: { $0.key < $1.key }) {
-      let (done, failed) = try await applyAtOnce(wave, attempts: number == 3 ? 20 : 1)
-      applied += done
-      errors += failed
-      if number == 0 {
-        for object in done where object.kind == .customResourceDefinition { try await establish(object) }
-      }
-    }
+    let (applied, errors) = try await apply(objects.map(PendingObject.init)) { $0 }
     if let error = EaselError.all(errors) { throw error }
     return applied
   }
 
-  private func applyAtOnce(
-    _ objects: [KubeObject], attempts: Int
-  ) async throws -> ([KubeObject], [EaselError]) {
-    try await withThrowingTaskGroup(of: Result<KubeObject, EaselError>.self) { group in
-      var results: [Result<KubeObject, EaselError>] = []
+  /// - Parameter result: what is kept of each object as it is now.
+  func apply<Value: Sendable>(
+    _ objects: [PendingObject], keeping result: @escaping @Sendable (KubeObject) -> Value
+  ) async throws -> (applied: [Value], errors: [EaselError]) {
+    let defined = Set(objects.compactMap(\.defines?.kind))
+    func wave(_ object: PendingObject) -> Int {
+      switch object.place.kind {
+      case .namespace, .customResourceDefinition: 0
+      // The API server refuses a pod before its service account exists.
+      case .pod: 2
+      // What they guard could not be applied before they run.
+      case let kind where kind.name.hasSuffix("WebhookConfiguration"): 2
+      case let kind where defined.contains("\(kind.group)/\(kind.name)"): 3
+      default: 1
+      }
+    }
+    var (applied, errors) = ([Value](), [EaselError]())
+    for (number, wave) in Dictionary(grouping: objects, by: wave).sorted(by: { $0.key < $1.key }) {
+      for outcome in try await applyAtOnce(wave, attempts: number == 3 ? 20 : 1, result) {
+        switch outcome {
+        case .success(let value): applied.append(value)
+        case .failure(let error): errors.append(error)
+        }
+      }
+    }
+    return (applied, errors)
+  }
+
+  private func applyAtOnce<Value: Sendable>(
+    _ objects: [PendingObject], attempts: Int, _ result: @escaping @Sendable (KubeObject) -> Value
+  ) async throws -> [Result<Value, EaselError>] {
+    try await withThrowingTaskGroup(of: (size: Int, outcome: Result<Value, EaselError>).self) { group in
+      var (outcomes, bytes) = ([Result<Value, EaselError>](), 0)
       for (index, object) in objects.enumerated() {
-        if index >= Self.width, let result = try await group.next() { results.append(result) }
+        while index - outcomes.count >= Self.width || bytes > Self.maxBytesInFlight, let done = try await group.next() {
+          outcomes.append(done.outcome)
+          bytes -= done.size
+        }
+        bytes += object.size
         group.addTask {
           var attempt = 1
           while true {
-            do { return .success(try await apply(object)) } catch let error as EaselError {
+            do {
+              let applied = try await apply(try object.load())
+              if establishes, object.defines != nil { try await establish(applied) }
+              return (object.size, .success(result(applied)))
+            } catch let error as EaselError {
               // The server needs a moment until it serves a kind that it calls established.
-              guard attempt < attempts, error.category == .notFound else { return .failure(error) }
+              guard attempt < attempts, error.category == .notFound else { return (object.size, .failure(error)) }
               attempt += 1
               try await Task.sleep(for: .milliseconds(200))
             }
           }
         }
       }
-      for try await result in group { results.append(result) }
-      return (
-        results.compactMap { try? $0.get() },
-        results.compactMap { result in if case .failure(let error) = result { error } else { nil } }
-      )
+      for try await done in group { outcomes.append(done.outcome) }
+      return outcomes
     }
   }
 
   private func apply(_ object: KubeObject) async throws -> KubeObject {
-    do { return try await cluster.apply(object, as: OwnedFields.manager, force: true) } catch let error as EaselError {
+    do { return try await cluster.apply(object, as: manager, force: true) } catch let error as EaselError {
       // A job cannot be changed: the new version runs as a new job.
       guard object.kind.name == "Job", error.code == "Invalid", error.description.contains("immutable") else {
         throw error
@@ -77,7 +96,7 @@ package struct Applying: Sendable {
       while (try? await cluster.get(object.kind, object.name, in: object.namespace)) != nil {
         try await Task.sleep(for: .milliseconds(500))
       }
-      return try await cluster.apply(object, as: OwnedFields.manager, force: true)
+      return try await cluster.apply(object, as: manager, force: true)
     }
   }
 

@@ -12,12 +12,13 @@ struct Attempts {
     wait(first: 5)
   }
 
-  mutating func repair() { wait(first: 1) }
+  /// For what may work in a moment without a change.
+  mutating func poll() { wait(first: 1, longest: count < 60 ? 10 : 60) }
 
-  private mutating func wait(first: Double) {
+  private mutating func wait(first: Double, longest: Double = 300) {
     // Long after the last time it is the first time again.
     if rest < -600 { count = 0 }
-    next = .now + .seconds(min(300, first * Double(1 << min(count, 16))) * Double.random(in: 0.75...1))
+    next = .now + .seconds(min(longest, first * Double(1 << min(count, 16))) * Double.random(in: 0.75...1))
     count += 1
   }
 }

@@ -6,44 +6,113 @@ import EaselModel
 /// The inventory is written before anything is changed and after everything is: whoever finds it unfinished begins again, and everything
 /// here can be done twice.
 struct Installation {
+  /// An installation that waits for something; it continues with the objects that are left.
+  struct Progress {
+    let rendered: Rendered
+    /// With the digests of their fields.
+    var installed: [Place: String] = [:]
+    var hasChart = false
+    /// Why objects cannot be applied yet.
+    var reason: String?
+
+    init(_ rendered: Rendered) { self.rendered = rendered }
+  }
+
   let cluster: KubeClient
   /// The cluster's name.
   let name: String
   let helm: Helm
   let removal: Removal
 
-  func install(_ rendered: Rendered, _ inventory: inout Inventory, sparing others: Set<Place>) async throws {
-    let layer = rendered.layer
-    let objects = try await located(rendered)
+  /// Manifests come before the chart, except those that need it.
+  ///
+  /// - Returns: false if objects wait for their kind, namespace or webhook, which an operator may still provide.
+  func install(_ progress: inout Progress, _ inventory: inout Inventory, sparing others: Set<Place>) async throws
+    -> Bool
+  {
+    let (rendered, layer) = (progress.rendered, progress.rendered.layer)
     if inventory.digest != nil || inventory.version != layer.version { inventory.since = .wallClock() }
+    let isStarted = !progress.installed.isEmpty || progress.reason != nil
     (inventory.version, inventory.digest, inventory.wasHealthy) = (layer.version, nil, false)
-    for object in objects where inventory.objects[Place(object)] == nil { inventory.objects[Place(object)] = "" }
     if layer.chart != nil { inventory.release = layer.namespace ?? "default" }
-    try await inventory.write(to: cluster, of: name)
-
-    var installed: [Place: String] = [:]
-    for object in try await Applying(cluster).apply(objects) { installed[Place(object)] = OwnedFields.digest(object) }
-    if layer.chart != nil {
-      try await helm.install(rendered, in: cluster)
+    if !isStarted, !rendered.objects.isEmpty { try await createNamespace(of: rendered) }
+    try await apply(rendered.objects, &progress, &inventory, recordsStart: !isStarted)
+    if layer.chart != nil, !progress.hasChart {
+      let definitions = try await helm.definitions(of: rendered)
+      try await apply(
+        definitions.objects.filter { !others.contains($0.place) }, &progress, &inventory, establishes: true)
+      try await helm.install(rendered, skippingDefinitions: definitions.areComplete, in: cluster)
       // Their fields are known when the watches have told them.
-      for object in try await charted(layer) { installed[Place(object)] = "" }
-    } else if let release = inventory.release {
+      let released = try await helm.objects(of: layer, digest: rendered.digest, in: rendered.folder) ?? []
+      for object in try await located(released, of: layer).objects { progress.installed[object.place] = "" }
+      progress.hasChart = true
+      try await apply(rendered.objects, &progress, &inventory)
+    }
+    guard progress.reason == nil else {
+      inventory.objects.merge(progress.installed) { $1 }
+      return false
+    }
+    if layer.chart == nil, let release = inventory.release {
       // Its objects can be the layer's own now; the others go below.
       try await helm.forget(layer.name, in: release, cluster)
       inventory.release = nil
     }
-    let gone = inventory.objects.keys.filter { installed[$0] == nil && !others.contains($0) }
-    inventory.kept.formUnion(try await removal.remove(gone))
-    inventory.kept.subtract(installed.keys)
-    (inventory.objects, inventory.digest) = (installed, rendered.digest)
+    let installed = Set(progress.installed.keys.map(\.withoutVersion)).union(others.map(\.withoutVersion))
+    inventory.kept.formUnion(
+      try await removal.remove(inventory.objects.keys.filter { !installed.contains($0.withoutVersion) }))
+    inventory.kept.subtract(progress.installed.keys)
+    (inventory.objects, inventory.digest) = (progress.installed, rendered.digest)
     try await inventory.write(to: cluster, of: name)
+    return true
   }
 
-  /// Makes an installed layer what it was.
-  func repair(_ rendered: Rendered) async throws {
-    // A finished job may have been deleted, and must not run twice.
-    try await Applying(cluster).apply(try await located(rendered).filter { $0.kind.name != "Job" })
-    if rendered.layer.chart != nil { try await helm.install(rendered, in: cluster, again: true) }
+  private func apply(
+    _ objects: [PendingObject], _ progress: inout Progress, _ inventory: inout Inventory, recordsStart: Bool = false,
+    establishes: Bool = false
+  ) async throws {
+    let (found, unknown) = try await located(objects, of: progress.rendered.layer)
+    let left = found.filter { progress.installed[$0.place] == nil }
+    let new = left.filter { inventory.objects[$0.place] == nil }
+    for object in new { inventory.objects[object.place] = "" }
+    if recordsStart || !new.isEmpty { try await inventory.write(to: cluster, of: name) }
+    var applying = Applying(cluster)
+    applying.establishes = establishes
+    let (applied, errors) = try await applying.apply(left) { (Place($0), OwnedFields.digest($0)) }
+    progress.installed.merge(applied) { $1 }
+    func isTemporary(_ error: EaselError) -> Bool {
+      error.category == .notFound || error.message.contains("failed calling webhook")
+    }
+    if let error = EaselError.all(errors.filter { !isTemporary($0) }) { throw error }
+    progress.reason =
+      unknown.first.map { "waits for the kind \($0.name) of \($0.apiVersion)" } ?? errors.map(\.message).min()
+  }
+
+  /// Applies objects again as they were installed: a chart's from its stored release, which is not rendered again.
+  ///
+  /// - Returns: the digests of their fields now; nil if the release is gone.
+  func restore(_ places: Set<Place>, of rendered: Rendered) async throws -> [Place: String]? {
+    var restored: [Place: String] = [:]
+    func apply(_ objects: [PendingObject], as manager: String = OwnedFields.manager) async throws {
+      var applying = Applying(cluster)
+      applying.manager = manager
+      let drifted = try await located(objects, of: rendered.layer).objects.filter {
+        places.contains($0.place) && restored[$0.place] == nil
+      }
+      if !drifted.isEmpty { try await createNamespace(of: rendered) }
+      let (applied, errors) = try await applying.apply(drifted) { (Place($0), OwnedFields.digest($0)) }
+      if let error = EaselError.all(errors) { throw error }
+      restored.merge(applied) { $1 }
+    }
+    if rendered.chart != nil {
+      guard let released = try await helm.objects(of: rendered.layer, digest: rendered.digest, in: rendered.folder)
+      else { return nil }
+      try await apply(released, as: Helm.manager)
+    }
+    try await apply(rendered.objects)
+    if rendered.chart != nil, places.contains(where: { restored[$0] == nil }) {
+      try await apply(try await helm.definitions(of: rendered).objects)
+    }
+    return restored
   }
 
   func uninstall(_ inventory: inout Inventory, sparing others: Set<Place>) async throws {
@@ -62,42 +131,33 @@ struct Installation {
     inventory.objects = [:]
   }
 
-  /// The objects of a layer with their namespaces, which are created if they do not exist.
-  private func located(_ rendered: Rendered) async throws -> [KubeObject] {
-    let namespace = rendered.layer.namespace ?? "default"
-    let scopes = Dictionary(
-      rendered.objects.filter { $0.kind == .customResourceDefinition }
-        .map { ($0.definedKind, $0.spec.scope == "Namespaced") }, uniquingKeysWith: { $1 })
-    if !rendered.objects.isEmpty, !rendered.objects.contains(where: { $0.kind == .namespace && $0.name == namespace }) {
-      try await create(namespace)
+  /// The objects with their namespaces, of equal ones the last; and the kinds that nothing defines yet.
+  private func located(
+    _ objects: [PendingObject], of layer: Profile.Layer
+  ) async throws -> (objects: [PendingObject], unknown: [KubeKind]) {
+    let scopes = Dictionary(objects.compactMap(\.defines).map { ($0.kind, $0.isNamespaced) }, uniquingKeysWith: { $1 })
+    var (found, unknown, places) = ([PendingObject](), [KubeKind](), Set<Place>())
+    for var object in objects.reversed() where !unknown.contains(object.place.kind) {
+      let kind = object.place.kind
+      do {
+        let isNamespaced =
+          if let defined = scopes["\(kind.group)/\(kind.name)"] { defined } else {
+            try await cluster.isNamespaced(kind)
+          }
+        object.place.namespace = isNamespaced ? object.place.namespace ?? layer.namespace ?? "default" : nil
+        if places.insert(object.place).inserted { found.append(object) }
+      } catch let error as EaselError where error.code == "UnknownKind" { unknown.append(kind) }
     }
-    var objects: [KubeObject] = []
-    for var object in rendered.objects {
-      let defined = scopes["\(object.kind.group)/\(object.kind.name)"]
-      let isNamespaced = if let defined { defined } else { try await cluster.isNamespaced(object.kind) }
-      object.metadata.namespace = isNamespaced ? .string(object.namespace ?? namespace) : .null
-      objects.append(object)
-    }
-    return objects
+    return (found.reversed(), unknown.reversed())
   }
 
-  private func create(_ namespace: String) async throws {
+  private func createNamespace(of rendered: Rendered) async throws {
+    let namespace = rendered.layer.namespace ?? "default"
     do { _ = try await cluster.get(.namespace, namespace) } catch let error as EaselError where error.code == "NotFound"
     {
       do { try await cluster.create(KubeObject(.namespace, namespace)) } catch let error as EaselError
         where error.code == "AlreadyExists"
       {}
     }
-  }
-
-  private func charted(_ layer: Profile.Layer) async throws -> [KubeObject] {
-    let namespace = layer.namespace ?? "default"
-    var objects: [KubeObject] = []
-    for var object in try await helm.objects(of: layer.name, in: namespace) {
-      object.metadata.namespace =
-        try await cluster.isNamespaced(object.kind) ? .string(object.namespace ?? namespace) : .null
-      objects.append(object)
-    }
-    return objects
   }
 }

@@ -8,7 +8,10 @@ import FoundationEssentials
 struct Inventory: Codable, Hashable, Sendable {
   struct Release: Codable, Hashable, Sendable {
     var profile: Cluster.ProfileReference
+    var addOnProfiles: [Cluster.ProfileReference]?
     var version: String
+
+    var profiles: [Cluster.ProfileReference] { [profile] + (addOnProfiles ?? []) }
   }
 
   /// A version that was rolled back. It is not tried again until the definition changes.

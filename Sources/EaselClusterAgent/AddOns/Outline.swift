@@ -6,6 +6,7 @@ struct Outline: Sendable {
   struct Layer: Sendable {
     var name: String
     var version: String
+    var isNetwork: Bool
     var waitsForHealth: Bool
     var drift: Profile.Layer.Drift
     var onFailure: Profile.Layer.Failure
@@ -20,13 +21,13 @@ struct Outline: Sendable {
   private var secrets: [String]
 
   struct Source: Hashable, Sendable {
-    var profile: Cluster.ProfileReference
+    var profiles: [Cluster.ProfileReference]
     var variables: [String: String]?
     /// The data of the Secret, as a digest.
     var secret: UID
 
     init(_ spec: ClusterResource.Spec, secret: JSON) {
-      (profile, variables, self.secret) = (spec.profile, spec.variables, UID("").derived(secret.text))
+      (profiles, variables, self.secret) = (spec.profiles, spec.variables, UID("").derived(secret.text))
     }
   }
 
@@ -35,10 +36,11 @@ struct Outline: Sendable {
     secrets = definition.secrets.filter { $0.count > 3 }
     layers = definition.profile.addOns.map { layer in
       Layer(
-        name: layer.name, version: layer.version, waitsForHealth: layer.waitsForHealth, drift: layer.drift,
+        name: layer.name, version: layer.version, isNetwork: layer.kind == .network,
+        waitsForHealth: layer.waitsForHealth, drift: layer.drift,
         onFailure: layer.onFailure,
         digest: Result { () throws(EaselError) in
-          do { return try Rendered(layer, definition.values).digest } catch let error as EaselError {
+          do { return try Rendered.digest(of: layer, definition.values) } catch let error as EaselError {
             throw error
           } catch {
             throw EaselError(.usage, "InvalidProfile", "\(error)")

@@ -20,6 +20,11 @@ package struct ClusterAgent: Sendable {
     get { helm.environment }
     set { helm.environment = newValue }
   }
+  /// The program helm, if it is not on the PATH.
+  package var helmProgram: String? {
+    get { helm.program }
+    set { helm.program = newValue }
+  }
   let log: @Sendable (String) -> Void
 
   package init(_ cluster: KubeClient, name: String, identity: String, log: @escaping @Sendable (String) -> Void) {

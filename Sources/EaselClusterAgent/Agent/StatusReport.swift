@@ -44,7 +44,12 @@ struct StatusReport {
     }
     if let report {
       setList(Types.dataKept, report.kept, "LeftProfile", "name what may be deleted in spec.deleteData")
-      setList(Types.drifted, report.drifted, "ChangedByOthers", "the layer's policy is to show it")
+      if report.conflicts.isEmpty {
+        setList(Types.drifted, report.drifted, "ChangedByOthers", "the layer's policy is to show it")
+      } else {
+        let advice = "repairs back off; remove the field from the layer, or set drift: show"
+        set(Types.drifted, .yes, "Conflict", "\(report.conflicts.prefix(20).joined(separator: ", ")): \(advice)")
+      }
     }
     setWaitingForSite(spec, version, nodes.count)
   }

@@ -1,4 +1,5 @@
 import CSys
+import EaselFiles
 import EaselKube
 import EaselModel
 import EaselProcess
@@ -14,8 +15,11 @@ struct Helm: Sendable {
     var description: String
   }
 
+  /// The field manager of what it applies.
+  static let manager = "helm"
+
   /// The program; nil if there is none.
-  let program: String?
+  var program: String?
   /// The program that labels what a chart renders, with the arguments of `easel`; nil for this one.
   var labeller: String?
 
@@ -24,40 +28,62 @@ struct Helm: Sendable {
 
   init(program: String? = findProgram("helm")) { self.program = program }
 
-  /// Installs or upgrades the release of a layer.
-  ///
-  /// - Parameter again: also if exactly this is installed, because its objects have been changed.
-  func install(_ rendered: Rendered, in cluster: KubeClient, again: Bool = false) async throws {
+  /// Installs or upgrades the release of a layer, unless exactly this is installed.
+  func install(_ rendered: Rendered, skippingDefinitions: Bool, in cluster: KubeClient) async throws {
     let (layer, namespace) = (rendered.layer, rendered.layer.namespace ?? "default")
-    guard let chart = layer.chart else { return }
     let last = try await history(layer.name, in: namespace).last
-    if !again, let last, last.status == "deployed", last.description.contains(rendered.digest) { return }
+    if let last, last.status == "deployed", last.description.contains(rendered.digest) { return }
     if let last, last.status.hasPrefix("pending") {
       // Helm was killed and refuses everything until this is gone; what it has made stays and belongs to the next revision.
       try await cluster.delete(.secret, "sh.helm.release.v1.\(layer.name).v\(last.number)", in: namespace)
     }
-    let folder = try TemporaryFolder()
-    let path = try write(chart, to: folder)
-    let values = try folder.write("values.json", Array(rendered.values.text.utf8))
-    let renderer = try await PostRenderer(layer, helm: self, folder: folder)
+    let renderer = try await PostRenderer(layer, helm: self, folder: rendered.folder)
     try await run(
-      [
-        "upgrade", layer.name, path, "--install", "--create-namespace", "--namespace", namespace, "--values", values,
-        "--description", "easel \(layer.version) \(rendered.digest)", "--history-max", "5",
-      ] + renderer.arguments, folder, environment: renderer.environment)
+      ["upgrade"] + arguments(rendered) + [
+        "--install", "--create-namespace", "--description", "easel \(layer.version) \(rendered.digest)",
+        "--history-max", "5",
+      ] + (skippingDefinitions ? ["--skip-crds"] : []) + renderer.arguments, rendered.folder,
+      environment: renderer.environment)
   }
 
-  /// Returns to the release before the last one.
+  private func arguments(_ rendered: Rendered) throws -> [String] {
+    [
+      rendered.layer.name, rendered.chart ?? "", "--namespace", rendered.layer.namespace ?? "default", "--values",
+      try rendered.folder.write("values.json", Array(rendered.values.text.utf8)),
+    ]
+  }
+
+  /// The objects in the chart's `crds` folders. Helm would only create them, and never upgrade them.
   ///
-  /// - Returns: false if there is none.
-  func rollBack(_ release: String, in namespace: String) async throws -> Bool {
-    let revisions = try await history(release, in: namespace)
-    guard let last = revisions.last,
-      let good = revisions.dropLast().last(where: { $0.status == "superseded" || $0.status == "deployed" })
-    else { return false }
-    guard last.number != good.number else { return false }
-    try await run(["rollback", release, String(good.number), "--namespace", namespace], try TemporaryFolder())
-    return true
+  /// - Returns: `areComplete` is false if those of subcharts are left to Helm.
+  func definitions(of rendered: Rendered) async throws -> (objects: [PendingObject], areComplete: Bool) {
+    var chart = ChartFiles(rendered.layer.chart?.files.map { ($0.path, Array($0.text.utf8)) } ?? [])
+    if let path = rendered.chart, path.hasSuffix(".tgz") {
+      chart = try ChartFiles(
+        archive: try InputFile.read(path, limit: TarReader.maxBytes) ?? [], named: rendered.layer.name
+      ) {
+        ChartFiles.isDefinition($0) || ChartFiles.isPackedSubchart($0)
+      }
+    }
+    var files = chart.files.filter { ChartFiles.isDefinition($0.path) }.map { (path: $0.path, text: $0.bytes[...]) }
+    var areComplete = !chart.hasDefinitionsInSubcharts()
+    // Only Helm knows which subcharts the values enable.
+    if !areComplete,
+      let output = try? await bytes(["template"] + arguments(rendered) + ["--include-crds"], rendered.folder)
+    {
+      files = HelmOutput.sources(in: output).filter {
+        "/\($0.path)".contains("/crds/") && !"/\($0.path)".contains("/templates/")
+      }
+      areComplete = true
+    }
+    let spool = try ObjectSpool(in: rendered.folder)
+    var objects: [PendingObject] = []
+    for file in files {
+      try DocumentStream.read(file.text, file: "\(rendered.layer.name)/\(file.path)") {
+        objects += try Rendered.objects(in: $0, of: rendered.layer, nil).map(spool.add)
+      }
+    }
+    return (objects, areComplete)
   }
 
   /// Forgets a release whose objects stay.
@@ -72,11 +98,26 @@ struct Helm: Sendable {
     try await run(["uninstall", release, "--namespace", namespace], try TemporaryFolder())
   }
 
-  /// The objects of the release as its chart defines them.
-  func objects(of release: String, in namespace: String) async throws -> [KubeObject] {
-    let text = try await run(["get", "manifest", release, "--namespace", namespace], try TemporaryFolder())
-    return try YAMLReader.documents(bytes: Array(text.utf8), file: release, isGenerated: true)
-      .flatMap { $0.root.json.listed }.map { KubeObject($0) }
+  /// The objects of the stored release with this digest, as Helm has applied them; nil if there is none.
+  func objects(of layer: Profile.Layer, digest: String, in folder: TemporaryFolder) async throws -> [PendingObject]? {
+    let namespace = layer.namespace ?? "default"
+    guard let revision = try await history(layer.name, in: namespace).last(where: { $0.description.contains(digest) })
+    else {
+      return nil
+    }
+    let text = try await bytes(
+      ["get", "manifest", layer.name, "--namespace", namespace, "--revision", "\(revision.number)"], folder)
+    let spool = try ObjectSpool(in: folder)
+    var objects: [PendingObject] = []
+    try DocumentStream.read(text, file: layer.name) { document in
+      for var object in ManifestObject.all(in: document.root).map({ KubeObject($0.json) }) where !object.name.isEmpty {
+        object.metadata.labels["app.kubernetes.io/managed-by"] = "Helm"
+        object.metadata.annotations["meta.helm.sh/release-name"] = .string(layer.name)
+        object.metadata.annotations["meta.helm.sh/release-namespace"] = .string(namespace)
+        objects.append(try spool.add(object))
+      }
+    }
+    return objects
   }
 
   /// Oldest first; empty if there is no such release.
@@ -94,22 +135,17 @@ struct Helm: Sendable {
     }
   }
 
-  private func write(_ chart: Profile.Chart, to folder: TemporaryFolder) throws -> String {
-    if let archive = chart.archive {
-      guard let data = Data(base64Encoded: archive) else {
-        throw EaselError(.usage, "InvalidProfile", "the chart \(chart.path) is not valid Base64")
-      }
-      return try folder.write("chart.tgz", Array(data))
-    }
-    for file in chart.files { _ = try folder.write("chart/\(file.path)", Array(file.text.utf8)) }
-    return "\(folder.path)/chart"
-  }
-
   /// - Returns: what it prints.
   @discardableResult
   func run(
     _ arguments: [String], _ folder: TemporaryFolder, environment: [String: String] = [:]
   ) async throws -> String {
+    String(decoding: try await bytes(arguments, folder, environment: environment), as: UTF8.self)
+  }
+
+  private func bytes(
+    _ arguments: [String], _ folder: TemporaryFolder, environment: [String: String] = [:]
+  ) async throws -> [UInt8] {
     guard let program else {
       throw EaselError(
         .failed, "HelmMissing", "the agent's image does not contain helm, which charts need",
@@ -126,47 +162,18 @@ struct Helm: Sendable {
     }
     return try await withTaskCancellationHandler {
       async let errors = child.errors?.text() ?? ""
-      let output = try await child.output?.text() ?? ""
+      let output = try await child.output?.all() ?? []
       let complaint = try await errors
       let status = await child.wait()
       try Task.checkCancellation()
       guard status == .exited(0) else {
-        let reason = complaint.split(separator: "\n").last { !$0.isEmpty }.map(String.init) ?? "\(status)"
-        throw EaselError(
-          .failed, "HelmFailed",
-          "helm \(arguments[0]): \(reason.hasPrefix("Error: ") ? String(reason.dropFirst(7)) : reason)")
+        let reason = HelmOutput.error(in: complaint)
+        throw EaselError(.failed, "HelmFailed", "helm \(arguments[0]): \(reason.isEmpty ? "\(status)" : reason)")
       }
       return output
     } onCancel: {
       // Whoever leads now may run it as well.
       child.signal(SIGKILL)
     }
-  }
-}
-
-/// A folder that is removed with its last reference. Only its owner can read it.
-final class TemporaryFolder: Sendable {
-  let path: String
-
-  init() throws {
-    var template = Array("\(FileManager.default.temporaryDirectory.path)/easel-XXXXXX".utf8CString)
-    guard mkdtemp(&template) != nil else {
-      throw EaselError(.failed, "UnwritableFolder", "creating a temporary folder: \(SystemError("mkdtemp").reason)")
-    }
-    path = String(decoding: template.dropLast().map { UInt8(bitPattern: $0) }, as: UTF8.self)
-  }
-
-  deinit { try? FileManager.default.removeItem(atPath: path) }
-
-  /// - Returns: the file's path.
-  func write(_ name: String, _ bytes: [UInt8]) throws -> String {
-    let file = "\(path)/\(name)"
-    guard !name.split(separator: "/").contains("..") else {
-      throw EaselError(.usage, "InvalidProfile", "the path \(name) leaves its folder")
-    }
-    try FileManager.default.createDirectory(
-      atPath: String(file[..<(file.lastIndex(of: "/") ?? file.endIndex)]), withIntermediateDirectories: true)
-    try Data(bytes).write(to: URL(filePath: file))
-    return file
   }
 }

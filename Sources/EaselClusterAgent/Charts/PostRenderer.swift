@@ -1,4 +1,5 @@
 import CSys
+import EaselFiles
 import EaselKube
 import EaselModel
 import EaselYAML
@@ -11,7 +12,8 @@ struct PostRenderer {
 
   init(_ layer: Profile.Layer, helm: Helm, folder: TemporaryFolder) async throws {
     let program = try helm.labeller ?? FileManager.default.destinationOfSymbolicLink(atPath: "/proc/self/exe")
-    let words = ["cluster-agent", "label", layer.name, layer.version]
+    let words =
+      ["cluster-agent", "label", layer.name, layer.version] + (layer.imagePullPolicy.map { [$0.rawValue] } ?? [])
     if try await helm.run(["version", "--short"], folder).hasPrefix("v3.") {
       arguments = ["--post-renderer", program] + words.flatMap { ["--post-renderer-args", $0] }
       return
@@ -30,17 +32,21 @@ struct PostRenderer {
 
 /// What the post-renderer does: every object gets the labels of its layer, and Helm is told to keep what holds data.
 package enum ChartLabels {
-  package static func add(to manifests: String, layer: String, version: String) -> String {
+  package static func add(to manifests: String, layer: String, version: String, imagePullPolicy: String? = nil)
+    -> String
+  {
     documents(manifests).map { text in
       // What cannot be read here is Helm's to judge.
-      guard let document = try? YAMLReader.documents(bytes: Array(text.utf8), file: "", isGenerated: true).first else {
+      guard let document = try? YAMLReader.documents(bytes: Array(text.utf8), file: "", dialect: .kubernetes).first
+      else {
         return text
       }
-      let objects = document.root.json.listed
+      let objects = ManifestObject.all(in: document.root).map(\.json)
       guard objects.allSatisfy({ $0.kind.string != nil && $0.metadata.object != nil }) else { return text }
       let labelled = objects.map { object in
         var object = object
         Labels.set(on: &object.metadata, layer: layer, version: version)
+        if let imagePullPolicy { object.changeContainers { $0.imagePullPolicy = .string(imagePullPolicy) } }
         if Retention.holdsData(KubeObject(object).kind) { object.metadata.annotations[Retention.policy] = "keep" }
         return object
       }

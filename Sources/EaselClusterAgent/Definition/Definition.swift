@@ -6,6 +6,7 @@ import FoundationEssentials
 /// A cluster's definition with its profile and all values.
 struct Definition: Sendable {
   var spec: ClusterResource.Spec
+  /// With the layers of the add-on profiles.
   var profile: Profile.Spec
   var values: ProfileValues
   /// The values of masked variables.
@@ -16,13 +17,15 @@ struct Definition: Sendable {
   /// - Parameter secret: the data of the Secret with the masked variables.
   /// - Throws: `ProfileMissing` while the profile is not in the cluster.
   init(
-    _ spec: ClusterResource.Spec, profile reference: Cluster.ProfileReference? = nil, secret: JSON,
+    _ spec: ClusterResource.Spec, profiles references: [Cluster.ProfileReference]? = nil, secret: JSON,
     in cluster: KubeClient
   )
     async throws
   {
     self.spec = spec
-    profile = try await Self.profile(reference ?? spec.profile, in: cluster)
+    var profiles: [Profile.Spec] = []
+    for reference in references ?? spec.profiles { profiles.append(try await Self.profile(reference, in: cluster)) }
+    profile = profiles[0].adding(Array(profiles.dropFirst()))
     var values = spec.variables ?? [:]
     secrets = []
     for variable in profile.variables where variable.masked {
@@ -34,7 +37,7 @@ struct Definition: Sendable {
   }
 
   /// Joins the ConfigMaps that a profile is stored in.
-  private static func profile(
+  static func profile(
     _ reference: Cluster.ProfileReference, in cluster: KubeClient
   ) async throws -> Profile.Spec {
     let label = ClusterResource.label(of: reference)
@@ -58,4 +61,8 @@ struct Definition: Sendable {
       throw EaselError(.usage, "InvalidProfile", "reading the profile \(reference.name)@\(reference.version): \(error)")
     }
   }
+}
+
+extension ClusterResource.Spec {
+  var profiles: [Cluster.ProfileReference] { [profile] + (addOnProfiles ?? []) }
 }

@@ -7,22 +7,39 @@ import EaselModel
 /// users add. See "Server-Side Apply" in the documentation of Kubernetes.
 enum OwnedFields {
   static let manager = "easel-agent"
-  private static let managers: Set<String> = [manager, "helm"]
+  private static let managers: Set<String> = [manager, Helm.manager]
 
   static func digest(_ object: KubeObject) -> String {
     var text = ""
     for entry in object.metadata.managedFields.array ?? []
     where managers.contains(entry.manager.string ?? "") && entry.subresource == .null {
-      add(entry.fieldsV1, of: object.json, to: &text)
+      add(entry.fieldsV1, of: object.json, to: &text, isSecret: object.kind == .secret)
     }
     return String(UID("").derived(text).text.prefix(16))
   }
 
-  private static func add(_ fields: JSON, of value: JSON, to text: inout String) {
+  /// Who has changed it last, besides the agent and Helm.
+  static func lastOtherManager(of object: KubeObject) -> String? {
+    (object.metadata.managedFields.array ?? [])
+      .filter { !managers.contains($0.manager.string ?? "") && $0.subresource != "status" }
+      .max { $0.time.string ?? "" < $1.time.string ?? "" }?.manager.string
+  }
+
+  private static func add(_ fields: JSON, of value: JSON, to text: inout String, isSecret: Bool) {
     for (key, below) in (fields.object ?? [:]).sorted(by: { $0.key < $1.key }) where key != "." {
       let part = self.part(String(key.dropFirst(2)), of: value, key.prefix(2))
-      text += key
-      if below.object?.isEmpty ?? true { text += "=\(part.text);" } else { add(below, of: part, to: &text) }
+      // Placeholders that manifests leave for a controller to fill.
+      if key == "f:caBundle" || isSecret && (part == "" || part == .null) { continue }
+      guard below.object?.isEmpty == false else {
+        // An empty `data` or `annotations` is owned, but not what others put into it.
+        if !["f:data", "f:annotations", "f:labels"].contains(key) || part.string != nil {
+          text += "\(key)=\(part.text);"
+        }
+        continue
+      }
+      var inner = ""
+      add(below, of: part, to: &inner, isSecret: isSecret)
+      if !inner.isEmpty { text += key + inner }
     }
   }
 

@@ -17,6 +17,9 @@ struct Place: Hashable, Sendable, CustomStringConvertible {
   /// As `deleteData` of the cluster's definition names it: `PersistentVolumeClaim/default/data`.
   var description: String { ([kind.name] + [namespace, name].compactMap { $0 }).joined(separator: "/") }
 
+  /// The same for all API versions that serve the object.
+  var withoutVersion: Place { Place(KubeKind(kind.group, kind.name), name, in: namespace) }
+
   var object: KubeObject { KubeObject(kind, name, in: namespace) }
 }
 
@@ -26,7 +29,8 @@ extension Place: RawRepresentable, Codable, CodingKeyRepresentable, Comparable {
   var rawValue: String { "\(kind.apiVersion) \(kind.name) \(namespace ?? "-") \(name)" }
 
   init?(rawValue: String) {
-    let parts = rawValue.split(separator: " ").map(String.init)
+    // The name of a role can contain spaces.
+    let parts = rawValue.split(separator: " ", maxSplits: 3).map(String.init)
     guard parts.count == 4 else { return nil }
     self.init(KubeKind(parts[0], parts[1]), parts[3], in: parts[2] == "-" ? nil : parts[2])
   }

@@ -50,6 +50,7 @@ package enum Reply: Sendable {
   case ran(Int32)
   /// A file with definitions and its text.
   case definitions(Result<(text: String, reading: DefinitionReading), EaselError>)
+  case profileFolder(Result<CreatedProfileFolder, EaselError>)
   /// The completions of a path.
   case files([String], for: String)
   /// The Cluster API objects of a cluster.

@@ -158,6 +158,10 @@ struct Attention: Sendable, Hashable {
     guard let observed = cluster.status.observed else { return found }
     // An operation waits for its own add-ons and reports them itself.
     for addOn in cluster.status.operation == nil ? observed.addOns ?? [] : [] {
+      // A healthy one has a message only if another controller keeps changing its objects.
+      if addOn.phase == .healthy, !addOn.message.isEmpty {
+        add(.warning, tr("add-on \(addOn.name): \(addOn.message)"), nil, "profile")
+      }
       guard addOn.phase == .degraded || addOn.phase == .failed else { continue }
       let state = Words.word(addOn.phase)
       add(.warning, tr("add-on \(addOn.name) is \(state)") + addOn.message.prefixed(": "), nil, "profile")

@@ -5,6 +5,8 @@ internal import EaselModel
 enum CommandText {
   static func text(_ changes: ChangeSet, site: SiteSnapshot?, definition: (Cluster) -> String) -> String {
     if let file = changes.file { return "easel apply -f \(file.shellWord)" }
+    // One command starts all operations of a rollout.
+    if case .rollOut? = changes.intents.first { return text(changes.intents[0], site: site, definition: definition) }
     return changes.intents.map { intent in
       let secrets = changes.secrets.values.flatMap(\.keys).sorted().map { " --set-file \($0)=-" }.joined()
       return text(intent, site: site, definition: definition) + secrets
@@ -64,6 +66,7 @@ enum CommandText {
       case .cordon, .uncordon, .drain: "easel \(action.rawValue) \(machines(names, site))"
       }
     case .importProfile: "easel apply -f DIR"
+    case .rollOut(let profile, let cluster, _): "easel rollout profile \(profile.text) --first \(cluster)"
     case .deleteProfile(let name): "easel delete profile \(name)"
     case .addAccount(let name, let spec): "easel account add \(name) --environment \(spec.environment)"
     case .removeAccount(let name): "easel account remove \(name)"
@@ -114,6 +117,7 @@ enum CommandText {
     if let address = spec.controlPlane.virtualIP { text += " --virtual-ip \(address.shellWord)" }
     if let isSchedulable = spec.controlPlane.schedulable { text += " --schedulable \(isSchedulable)" }
     if spec.profile.name != Profile.builtInName { text += " --profile \(spec.profile.text)" }
+    text += spec.addOnProfiles.map { " --addon-profile \($0.text)" }.joined()
     if let place = spec.infrastructure {
       text +=
         " --environment \(place.environment) --account \(place.account)"

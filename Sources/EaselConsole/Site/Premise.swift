@@ -34,7 +34,8 @@ struct Premise: Sendable {
     switch intent {
     case .createCluster(let name, _, _): newCluster = name
     case .addHost(let name, _, _): newHost = name
-    case .changeCluster(let name, _, _, _), .deleteCluster(let name), .forgetCluster(let name):
+    case .changeCluster(let name, _, _, _), .deleteCluster(let name), .forgetCluster(let name),
+      .rollOut(_, let name, _):
       names.clusters = [name]
     case .run(_, let cluster, let machine, _):
       (names.clusters, names.machines) = ([cluster], machine.map { [$0] } ?? [])
@@ -153,6 +154,7 @@ extension Cluster.Spec {
     }
     var spec = new
     take(\.profile, &spec)
+    take(\.addOnProfiles, &spec)
     take(\.kubernetesVersion, &spec)
     take(\.controlPlane.replicas, &spec)
     take(\.controlPlane.hosts, &spec)

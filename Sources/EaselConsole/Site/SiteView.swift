@@ -168,4 +168,7 @@ struct SiteView: Sendable {
   func profile(_ reference: Cluster.ProfileReference) -> Profile? {
     snapshot.profiles.first(reference)
   }
+
+  /// A cluster's profile with its add-on profiles.
+  func profile(of spec: Cluster.Spec) -> Profile? { snapshot.profiles.composed(for: spec) }
 }

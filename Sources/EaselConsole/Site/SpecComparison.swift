@@ -42,6 +42,7 @@ enum SpecComparison {
       ("kubernetesVersion", spec.kubernetesVersion.description), ("network.podCIDR", spec.network.podCIDR),
       ("network.serviceCIDR", spec.network.serviceCIDR), ("controlPlane.replicas", "\(spec.controlPlane.replicas)"),
     ]
+    fields += spec.addOnProfiles.map { ("addOnProfiles[\($0.name)].version", $0.version) }
     if !spec.controlPlane.hosts.isEmpty {
       fields.append(("controlPlane.hosts", spec.controlPlane.hosts.joined(separator: ", ")))
     }

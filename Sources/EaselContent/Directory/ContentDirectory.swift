@@ -1,4 +1,5 @@
 internal import CSys
+internal import EaselFiles
 package import EaselModel
 package import EaselPlans
 internal import FoundationEssentials
@@ -18,7 +19,7 @@ package struct ContentDirectory: Sendable {
   package init(path: String) throws {
     self.path = path
     let file = "\(path)/\(Self.indexName)"
-    guard let data = FileManager.default.contents(atPath: file) else {
+    guard let data = try InputFile.read(file).map({ Data($0) }) else {
       throw EaselError(
         .notFound, "ContentUnreadable", "there is no \(Self.indexName) in \(path)",
         advice: "use a folder created with: easel content pull --to DIR")
@@ -83,6 +84,7 @@ extension ContentIndex.Item {
   /// For people: `kubelet v1.35.6 amd64`.
   package var title: String {
     if let osImage { return "\(osImage) \(name)" }
+    if role == "source", let source { return source }
     let what = role == "image" ? images.first ?? name : version.isEmpty ? name : "\(name) \(version)"
     return arch.isEmpty ? what : "\(what) \(arch)"
   }

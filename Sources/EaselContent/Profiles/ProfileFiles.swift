@@ -1,12 +1,13 @@
 internal import CSys
+internal import EaselFiles
 internal import EaselModel
 internal import FoundationEssentials
 
 /// Reads the files of a profile's folder, and nothing outside of it.
 final class ProfileFiles {
-  /// What is read at most; `ProfileValidation` knows how much of it a cluster can store.
-  static let mostBytes = 4 << 20
-  static let mostFiles = 2000
+  /// Of a version, with what it names by address.
+  static let mostBytes = 128 << 20
+  static let mostFiles = 20_000
 
   /// As the user named it, for errors.
   let folder: String
@@ -24,33 +25,43 @@ final class ProfileFiles {
   func bytes(_ path: String) throws -> [UInt8] {
     let real = try inside(path)
     guard status(real).is_file else { throw Self.error("FileUnreadable", "\(path) is not a regular file") }
-    size += status(real).size
-    count += 1
-    guard size <= Self.mostBytes, count <= Self.mostFiles else {
-      throw Self.error(
-        "TooLarge", "the profile has more than \(Self.mostBytes >> 20) MiB or \(Self.mostFiles) files",
-        advice: "split it, or pack its charts with: helm package DIR")
-    }
-    guard let data = FileManager.default.contents(atPath: real) else {
+    try count(bytes: status(real).size)
+    guard let bytes = try InputFile.read(real, limit: Self.mostBytes) else {
       throw Self.error("FileUnreadable", "\(path) cannot be read", advice: "check its permissions")
     }
-    return Array(data)
+    return bytes
   }
 
-  func text(_ path: String) throws -> String {
-    let bytes = try bytes(path)
-    guard !bytes.contains(0), let text = String(validating: bytes, as: UTF8.self) else {
+  /// Counts a file against the limits.
+  func count(bytes: Int64) throws {
+    guard bytes <= Int64(Self.mostBytes) - size, count < Self.mostFiles else {
       throw Self.error(
-        "BinaryFile", "\(path) is a binary file, not UTF-8 text",
-        advice: "remove it from the folder; a chart with binary files can be packed with: helm package DIR")
+        "TooLarge", "the profile has more than \(Self.mostBytes >> 20) MiB or \(Self.mostFiles) files",
+        advice: "move layers to an add-on profile, or list what a chart does not need in its .helmignore")
+    }
+    (size, count) = (size + bytes, count + 1)
+  }
+
+  /// In UTF-8.
+  static func text(_ bytes: [UInt8], named path: String) throws -> String {
+    let bytes = TextEncoding.utf8(bytes)
+    guard !bytes.contains(0), let text = String(validating: bytes, as: UTF8.self) else {
+      throw error(
+        "BinaryFile", "\(path) is not text in UTF-8", advice: "save it as UTF-8, or remove it from the folder")
     }
     return text
   }
 
+  func text(_ path: String) throws -> String { try Self.text(try bytes(path), named: path) }
+
+  func exists(_ path: String) -> Bool { FileManager.default.fileExists(atPath: "\(root)/\(path)") }
+
   func isFolder(_ path: String) throws -> Bool { status(try inside(path)).is_directory }
 
-  /// All files below a folder by name, without hidden ones.
-  func files(below path: String, depth: Int = 0) throws -> [String] {
+  /// All files below a folder by name.
+  ///
+  /// - Parameter isIgnored: gets a path and whether it is a folder; what it ignores is not opened.
+  func files(below path: String, depth: Int = 0, isIgnored: (String, Bool) -> Bool) throws -> [String] {
     // Links can lead back to a folder above.
     listed += 1
     guard depth < 32, listed < Self.mostFiles else {
@@ -59,9 +70,10 @@ final class ProfileFiles {
     guard let names = try? FileManager.default.contentsOfDirectory(atPath: try inside(path)) else {
       throw Self.error("FileUnreadable", "the folder \(path) cannot be read", advice: "check its permissions")
     }
-    return try names.filter { !$0.hasPrefix(".") || $0 == ".helmignore" }.sorted().flatMap { name in
+    return try names.sorted().flatMap { name -> [String] in
       let next = "\(path)/\(name)"
-      return try isFolder(next) ? try files(below: next, depth: depth + 1) : [next]
+      if isIgnored(next, status("\(root)/\(next)").is_directory) { return [] }
+      return try isFolder(next) ? try files(below: next, depth: depth + 1, isIgnored: isIgnored) : [next]
     }
   }
 

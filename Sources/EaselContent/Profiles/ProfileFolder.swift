@@ -1,3 +1,4 @@
+internal import EaselFiles
 internal import EaselModel
 package import EaselYAML
 internal import FoundationEssentials
@@ -11,8 +12,9 @@ package enum ProfileFolder {
 
   /// The profiles in a folder, oldest version first.
   ///
+  /// - Parameter sources: also collects the warnings.
   /// - Throws: all that is wrong in any of their files, with its places.
-  package static func read(_ path: String) throws -> [Manifest] {
+  package static func read(_ path: String, sources: ProfileSources = ProfileSources()) throws -> [Manifest] {
     var found: [(name: String, manifest: Manifest)] = []
     var problems: [EaselError] = []
     for folder in versions(in: path) {
@@ -20,7 +22,7 @@ package enum ProfileFolder {
         let files = try ProfileFiles(folder)
         let file = "\(folder)/\(definition)"
         let read = try ProfileDefinition(bytes: Array(files.text(definition).utf8), file: file)
-        let manifest = try ProfileReading(read, files).manifest()
+        let manifest = try ProfileReading(read, files, sources).manifest()
         if let other = found.first(where: { $0.name == manifest.record.name }) {
           throw read.error(
             "spec.version", "DuplicateProfile",
@@ -38,6 +40,24 @@ package enum ProfileFolder {
     }
     if let error = EaselError.all(problems) { throw error }
     return found.map(\.manifest)
+  }
+
+  /// The profile that Palette has exported. What could not be carried over becomes warnings.
+  package static func read(paletteExport bytes: [UInt8], file: String, library: PackLibrary, sources: ProfileSources)
+    throws -> [Manifest]
+  {
+    let draft = try ProfileDraft(paletteExport: bytes, file: file, library: library)
+    let folder = try TemporaryFolder()
+    try draft.write(to: folder.path)
+    sources.warnings += draft.warnings.map { EaselError(.usage, "NotCarriedOver", $0) }
+    do {
+      return try withExtendedLifetime(folder) { try read(folder.path, sources: sources) }
+    } catch let error as EaselError {
+      throw EaselError(
+        error.category, error.code,
+        "importing Palette's export: \(error.description.replacing(folder.path + "/", with: ""))",
+        advice: "convert it to a folder that you can edit: easel create profile NAME --from FILE", file: file)
+    }
   }
 
   /// The folder itself, or those in it that contain a `profile.yaml`.

@@ -1,29 +1,34 @@
+internal import EaselFiles
+internal import EaselHostPlan
 internal import EaselModel
 internal import EaselYAML
-internal import FoundationEssentials
 
-/// Reads the files that a `profile.yaml` names, and collects everything that is wrong in them.
-struct ProfileReading {
+/// Reads the files that a `profile.yaml` names into an archive for each layer, and collects everything that is wrong in them.
+final class ProfileReading {
   private let definition: ProfileDefinition
   private let files: ProfileFiles
+  private let sources: ProfileSources
   private let variables: [Profile.Variable]
+  private var lock = ProfileLock()
+  private var inspection: LayerInspection
   private var problems: [EaselError] = []
   /// Fields whose files could not be read: that nothing came from them is no second error.
   private var unread: [String] = []
 
-  init(_ definition: ProfileDefinition, _ files: ProfileFiles) {
-    (self.definition, self.files) = (definition, files)
+  init(_ definition: ProfileDefinition, _ files: ProfileFiles, _ sources: ProfileSources) {
+    (self.definition, self.files, self.sources) = (definition, files, sources)
     variables = (definition.form.variables ?? []).map(\.variable)
+    let minors = definition.form.layers?.first { $0.kind == .kubernetes }.flatMap { KubernetesMinors($0.version.text) }
+    inspection = LayerInspection(variables: variables, minors: minors)
   }
 
   func manifest() throws -> Manifest {
-    var reading = self
-    return try reading.read()
-  }
-
-  private mutating func read() throws -> Manifest {
     let form = definition.form
-    let layers = (form.layers ?? []).enumerated().map { layer($1, "spec.layers[\($0)]") }
+    let lockFile = "\(files.folder)/\(ProfileLock.fileName)"
+    if files.exists(ProfileLock.fileName) {
+      lock = try ProfileLock(bytes: files.bytes(ProfileLock.fileName), file: lockFile)
+    }
+    let layers = try (form.layers ?? []).enumerated().map { try layer($1, "spec.layers[\($0)]") }
     if layers.isEmpty {
       problems.append(
         definition.error("spec.layers", "NoLayers", "the profile has no layers", advice: "list them in spec.layers"))
@@ -31,159 +36,157 @@ struct ProfileReading {
     let spec = Profile.Spec(
       version: form.version.text, distribution: form.distribution ?? "kubeadm", layers: layers, variables: variables)
     let manifest = definition.manifest(spec)
-    // What is wrong inside a file was found above, with its column.
-    problems += ProfileValidation.check(name: definition.name, spec: spec).filter { $0.file == nil }
+    problems += ProfileValidation.check(name: definition.name, spec: spec)
       .filter { problem in !unread.contains { $0.hasPrefix(problem.field ?? "-") } }
       .flatMap { manifest.placed($0).each }
-    if let error = EaselError.all(problems) { throw error }
+    if let error = EaselError.all(Array(problems.prefix(100))) { throw error }
+    if sources.locks, lock.isChanged {
+      do { try writeDurably(try lock.bytes(), to: lockFile) } catch {
+        sources.warnings.append(
+          EaselError(.failed, "NotLocked", "the digests of its sources were not saved", file: lockFile))
+      }
+    }
     return manifest
   }
 
   // MARK: Layers
 
-  private mutating func layer(_ form: ProfileForm.Layer, _ field: String) -> Profile.Layer {
+  private func layer(_ form: ProfileForm.Layer, _ field: String) throws -> Profile.Layer {
     var layer = Profile.Layer(name: form.name, kind: form.kind, version: form.version.text, namespace: form.namespace)
-    for (index, path) in (form.manifests ?? []).enumerated() {
-      layer.manifests += attempt("\(field).manifests[\(index)]") { try $0.manifests(path) } ?? []
-    }
-    if let path = form.chart { layer.chart = attempt("\(field).chart") { try $0.chart(path) } }
-    if let path = form.values {
-      if form.chart == nil {
-        problems.append(
-          definition.error(
-            "\(field).values", "InvalidProfile", "values are only used by a chart", advice: "add chart: DIR"))
-      }
-      layer.chart?.values = attempt("\(field).values") { try $0.values(path) }
-    }
-    for (index, image) in (form.images ?? []).enumerated() {
-      attempt("\(field).images[\(index)]") { _ in _ = try ImageReference(image) }
-    }
     layer.images = form.images ?? []
     layer.waitsForHealth = form.waitsForHealth ?? layer.waitsForHealth
     layer.drift = form.drift ?? layer.drift
     layer.onFailure = form.onFailure ?? layer.onFailure
+    (layer.imagePullPolicy, layer.needs) = (form.imagePullPolicy, form.needs)
+    for (index, image) in layer.images.enumerated() {
+      attempt("\(field).images[\(index)]") { _ = try ImageReference(image) }
+    }
+    let chartFields = [
+      ("values", form.values), ("repository", form.repository), ("chartVersion", form.chartVersion?.text),
+    ]
+    for (name, value) in chartFields where value != nil && form.chart == nil {
+      problems.append(
+        definition.error(
+          "\(field).\(name)", "InvalidProfile", "\(name) is only used with a chart", advice: "add chart: DIR"))
+    }
+
+    let archive = try TarBuilder()
+    inspection.startLayer(namespace: form.namespace ?? "default")
+    for (index, path) in (form.manifests ?? []).enumerated() {
+      attempt("\(field).manifests[\(index)]") { try addManifests(path, to: &layer, archive) }
+    }
+    if form.chart == nil, !layer.manifests.isEmpty, inspection.objects.isEmpty,
+      !unread.contains(where: { $0.hasPrefix(field) })
+    {
+      problems.append(definition.error("\(field).manifests", "NoObjects", "its files contain no object"))
+    }
+    if form.chart != nil {
+      var values: YAMLDocument?
+      var valuesFile: Profile.File?
+      if let path = form.values { attempt("\(field).values") { (valuesFile, values) = try addValues(path, archive) } }
+      let canRender = form.values == nil || valuesFile != nil
+      attempt("\(field).chart") { layer.chart = try addChart(form, values: values, renders: canRender, archive) }
+      layer.chart?.values = valuesFile
+    }
+    sources.warnings += inspection.warnings.map { placed($0, field) }
+    guard !layer.manifests.isEmpty || layer.chart != nil else { return layer }
+    let bytes = try archive.finish()
+    var content = Profile.Layer.Content(sha256: SHA256.hex(bytes), size: bytes.count)
+    (content.variables, content.images) = (inspection.usedVariables.sorted(), inspection.images)
+    (content.renderProblem, content.bytes) = (inspection.renderProblem, bytes)
+    layer.content = content
     return layer
   }
 
-  /// Notes errors; those without a place get that of the field.
-  @discardableResult
-  private mutating func attempt<T>(_ field: String, _ read: (inout ProfileReading) throws -> T) -> T? {
-    do { return try read(&self) } catch let error as EaselError {
+  private func attempt(_ field: String, _ read: () throws -> Void) {
+    do { try read() } catch {
       unread.append(field)
-      problems += error.each.map { problem in
-        problem.file == nil ? definition.error(field, problem.code, problem.message, advice: problem.advice) : problem
-      }
-    } catch {}
-    return nil
+      problems += EaselError(wrapping: error).each.map { placed($0, field) }
+    }
+  }
+
+  /// An error without a place gets that of the field.
+  private func placed(_ problem: EaselError, _ field: String) -> EaselError {
+    guard problem.file == nil else { return problem }
+    var error = definition.error(field, problem.code, problem.message, advice: problem.advice)
+    if problem.category != .notFound { error.category = problem.category }
+    return error
   }
 
   // MARK: Files
 
-  /// A file, or all files of a folder that can be manifests.
-  private mutating func manifests(_ path: String) throws -> [Profile.File] {
-    var paths = [path]
-    if try files.isFolder(path) {
-      paths = try files.files(below: path).filter { name in [".yaml", ".yml", ".json"].contains { name.hasSuffix($0) } }
-      if paths.isEmpty {
-        throw EaselError(.usage, "NoObjects", "the folder \(path) contains no .yaml, .yml or .json file")
-      }
-    }
-    return try paths.map { path in
-      let file = Profile.File(path: path, text: try files.text(path))
-      try check(file)
-      return file
-    }
+  private func fetch(_ source: RemoteSource) throws -> [UInt8] {
+    let bytes = try sources.fetch(source, lock: &lock)
+    try files.count(bytes: Int64(bytes.count))
+    return bytes
   }
 
-  private func chart(_ path: String) throws -> Profile.Chart {
-    guard try files.isFolder(path) else {
-      let bytes = try files.bytes(path)
-      guard bytes.starts(with: [0x1f, 0x8b]) else {
-        throw EaselError(
-          .usage, "InvalidChart", "\(path) is neither a chart's folder nor its archive (.tgz)",
-          advice: "pack the chart with: helm package DIR")
-      }
-      return Profile.Chart(path: path, archive: Data(bytes).base64EncodedString())
-    }
-    let all = try files.files(below: path).map { name in
-      Profile.File(path: String(name.dropFirst(path.count + 1)), text: try files.text(name))
-    }
-    guard let head = all.first(where: { $0.path == "Chart.yaml" }) else {
-      throw EaselError(
-        .usage, "InvalidChart", "\(path) is not a chart: it contains no Chart.yaml",
-        advice: "use the path of the folder with Chart.yaml")
-    }
-    let fields = try documents(head, below: path).first?.root
-    for field in ["apiVersion", "name", "version"] where fields?[field] == nil {
-      throw EaselError(
-        .usage, "InvalidChart", "the field \"\(field)\" is missing", advice: "add it",
-        file: "\(files.folder)/\(path)/Chart.yaml", line: fields?.mark.line ?? 1)
-    }
-    return Profile.Chart(path: path, files: all)
-  }
-
-  private func values(_ path: String) throws -> Profile.File {
-    let file = Profile.File(path: path, text: try files.text(path))
-    let documents = try documents(file)
-    for document in documents { _ = try placeholders.fill(document) }
-    guard documents.count <= 1, documents.allSatisfy({ $0.root.json.object != nil }) else {
-      throw EaselError(
-        .usage, "InvalidValues", "values are one mapping of fields", file: documents[0].file,
-        line: documents.last?.root.mark.line)
-    }
-    return file
-  }
-
-  // MARK: Manifests
-
-  private func documents(_ file: Profile.File, below folder: String? = nil) throws -> [YAMLDocument] {
-    let path = [files.folder, folder, file.path].compactMap(\.self).joined(separator: "/")
-    return try YAMLReader.documents(bytes: Array(file.text.utf8), file: path)
-  }
-
-  /// - Throws: everything that the cluster's agent could not use.
-  private func check(_ file: Profile.File) throws {
-    let documents = try documents(file)
-    if documents.isEmpty {
-      throw EaselError(.usage, "NoObjects", "it contains no object", file: "\(files.folder)/\(file.path)", line: 1)
-    }
-    var problems: [EaselError] = []
-    for document in documents {
+  /// A file, a URL, or all files of a folder that can be manifests.
+  private func addManifests(_ path: String, to layer: inout Profile.Layer, _ archive: TarBuilder) throws {
+    let isRemote = path.contains("://")
+    var found: [EaselError] = []
+    for name in isRemote || (try? files.isFolder(path)) != true ? [path] : try manifests(in: path) {
+      let text = try isRemote ? ProfileFiles.text(try fetch(.manifest(name)), named: name) : files.text(name)
+      let bytes = Array(text.utf8)
       do {
-        let root = try placeholders.fill(document)
-        if root.json.kind == "List", case .sequence(let items)? = root["items"]?.content {
-          for item in items { problems += faults(of: item, in: document.file) }
-        } else {
-          problems += faults(of: root, in: document.file)
-        }
-      } catch let error as EaselError { problems += error.each }
+        try inspection.add(manifest: bytes, file: isRemote ? name : "\(files.folder)/\(name)", hasVariables: !isRemote)
+      } catch let error as EaselError { found += error.each }
+      try archive.add(LayerArchive.manifest(layer.manifests.count), bytes)
+      layer.manifests.append(Profile.File(path: name, fingerprintOf: text))
     }
-    if let error = EaselError.all(problems) { throw error }
+    if let error = EaselError.all(found) { throw error }
   }
 
-  private func faults(of object: YAMLNode, in file: String) -> [EaselError] {
-    let json = object.json
-    let fields = [("apiVersion", json.apiVersion), ("kind", json.kind), ("metadata.name", json.metadata.name)]
-    return fields.filter { ($0.1.string ?? "").isEmpty }.map { field, _ in
-      let place = (field == "metadata.name" ? object["metadata"] : object[field])?.mark ?? object.mark
-      return EaselError(
-        .usage, "InvalidManifest", "an object has no \(field)",
-        advice: "every object needs apiVersion, kind and a name",
-        file: file, line: place.line, column: place.column)
+  private func manifests(in folder: String) throws -> [String] {
+    func name(_ path: String) -> Substring { path.split(separator: "/").last ?? "" }
+    let paths = try files.files(below: folder) { path, isFolder in
+      isFolder
+        ? name(path).hasPrefix(".")
+        : name(path) != "Kustomization" && ![".yaml", ".yml", ".json"].contains(where: path.hasSuffix)
     }
+    if let path = paths.first(where: {
+      ["kustomization.yaml", "kustomization.yml", "Kustomization"].contains(name($0))
+    }) {
+      throw ManifestRules.kustomization(file: "\(files.folder)/\(path)")
+    }
+    // kubectl reads hidden files too, but most belong to editors and other tools.
+    let manifests = paths.filter { path in
+      guard name(path).hasPrefix(".") else { return true }
+      let first = try? YAMLReader.documents(bytes: files.bytes(path), file: path, dialect: .kubernetes).first?.root
+      return first?["apiVersion"] != nil && first?["kind"] != nil
+    }
+    guard !manifests.isEmpty else {
+      throw EaselError(.usage, "NoObjects", "the folder \(folder) contains no .yaml, .yml or .json file")
+    }
+    return manifests
   }
 
-  /// A value for each variable, to find those that the profile does not define.
-  private var placeholders: ProfileValues {
-    ProfileValues(
-      variables,
-      values: Dictionary(
-        variables.map { variable in
-          switch variable.type {
-          case .number: (variable.name, "1")
-          case .boolean: (variable.name, "true")
-          case .string, .choice: (variable.name, variable.choices.first ?? "x")
-          }
-        }, uniquingKeysWith: { first, _ in first }))
+  private func addValues(_ path: String, _ archive: TarBuilder) throws -> (Profile.File, YAMLDocument?) {
+    let text = try files.text(path)
+    let documents = try YAMLReader.documents(
+      bytes: Array(text.utf8), file: "\(files.folder)/\(path)", dialect: .kubernetes)
+    for document in documents { try inspection.add(values: document) }
+    if let wrong = documents.first(where: { $0.root.json.object == nil }) {
+      throw EaselError(
+        .usage, "InvalidValues", "values are a mapping of fields", file: wrong.file, line: wrong.root.mark.line)
+    }
+    try archive.add(LayerArchive.values, Array(text.utf8))
+    return (Profile.File(path: path, fingerprintOf: text), YAMLDocument(merging: documents))
+  }
+
+  private func addChart(
+    _ form: ProfileForm.Layer, values: YAMLDocument?, renders: Bool, _ archive: TarBuilder
+  ) throws -> Profile.Chart {
+    let path = form.chart ?? ""
+    let reader = ChartReader(files: files, fetch: fetch)
+    let source = try RemoteSource.chart(
+      path, repository: form.repository, version: (form.chartVersion ?? form.version).text)
+    let packed =
+      try source.map { try reader.chart(archive: try fetch($0), path: path, shown: path) } ?? reader.chart(at: path)
+    if renders { try inspection.add(packed, release: form.name, values: values, helm: sources.helm) }
+    try archive.add(LayerArchive.chart, packed.archive)
+    var chart = Profile.Chart(path: path, files: packed.files)
+    (chart.repository, chart.version) = (form.repository, form.chartVersion?.text)
+    return chart
   }
 }

@@ -1,4 +1,5 @@
 package import EaselClusterAPI
+internal import EaselFiles
 internal import EaselHostPlan
 internal import EaselModel
 internal import EaselPlans
@@ -39,7 +40,7 @@ extension ContentDirectory {
     of release: ProviderRelease, value: @escaping (String) -> String?
   ) throws -> ProviderComponents {
     let files = try items(of: release).map { item in
-      let bytes = Array(FileManager.default.contents(atPath: "\(path)/\(item.path)") ?? Data())
+      let bytes = try InputFile.read("\(path)/\(item.path)") ?? []
       guard SHA256.hex(bytes) == item.sha256 else {
         throw EaselError(
           .failed, "ContentDigest", "\(path)/\(item.path) does not match its digest",

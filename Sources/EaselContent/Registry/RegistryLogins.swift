@@ -1,6 +1,7 @@
+internal import EaselFiles
 internal import FoundationEssentials
 
-/// Logins for registries, from the files that `podman login` and `docker login` write.
+/// Logins for registries, from the files that `podman login`, `docker login` and `helm registry login` write.
 struct RegistryLogins: Sendable {
   private struct File: Decodable {
     struct Entry: Decodable { var auth: String? }
@@ -14,14 +15,14 @@ struct RegistryLogins: Sendable {
 
   init(environment: [String: String]) {
     let home = environment["HOME"] ?? "/root"
-    var files = [(environment["DOCKER_CONFIG"] ?? home + "/.docker") + "/config.json"]
+    var files = [environment["HELM_REGISTRY_CONFIG"] ?? HelmRepositories.folder(environment) + "/registry/config.json"]
+    files.append((environment["DOCKER_CONFIG"] ?? home + "/.docker") + "/config.json")
     files.append((environment["XDG_CONFIG_HOME"] ?? home + "/.config") + "/containers/auth.json")
     if let runtime = environment["XDG_RUNTIME_DIR"] { files.append(runtime + "/containers/auth.json") }
     if let file = environment["REGISTRY_AUTH_FILE"] { files.append(file) }
     // Podman's order: later files take precedence.
     for file in files {
-      guard let data = FileManager.default.contents(atPath: file),
-        let read = try? JSONDecoder().decode(File.self, from: data)
+      guard let bytes = try? InputFile.read(file), let read = try? JSONDecoder().decode(File.self, from: Data(bytes))
       else { continue }
       for (name, entry) in read.auths ?? [:] {
         if let auth = entry.auth, !auth.isEmpty { logins[Self.plain(name)] = auth }

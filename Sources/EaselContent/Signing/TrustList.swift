@@ -1,3 +1,4 @@
+internal import EaselFiles
 internal import EaselModel
 internal import EaselYAML
 internal import FoundationEssentials
@@ -23,10 +24,10 @@ package struct TrustList: Codable, Sendable, Hashable {
   package init(state: String) throws {
     let file = Self.file(state)
     guard FileManager.default.fileExists(atPath: file) else { return }
-    guard let data = FileManager.default.contents(atPath: file) else {
+    guard let data = try InputFile.read(file) else {
       throw EaselError(.failed, "TrustUnreadable", "the list of trusted keys cannot be read", file: file)
     }
-    self = try YAMLReader.value(TrustList.self, bytes: Array(data), file: file) ?? self
+    self = try YAMLReader.value(TrustList.self, bytes: data, file: file) ?? self
   }
 
   package func write(state: String) throws {
@@ -77,6 +78,6 @@ extension ContentDirectory {
 
   /// The text of its signature file, if there is one.
   package var signature: String? {
-    FileManager.default.contents(atPath: "\(path)/\(Self.signatureName)").map { String(decoding: $0, as: UTF8.self) }
+    (try? InputFile.read("\(path)/\(Self.signatureName)")).map { String(decoding: $0, as: UTF8.self) }
   }
 }

@@ -1,3 +1,4 @@
+internal import EaselFiles
 internal import EaselModel
 internal import EaselYAML
 internal import FoundationEssentials
@@ -26,10 +27,10 @@ package struct Sources: Sendable {
     let config = environment["XDG_CONFIG_HOME"].flatMap { $0.hasPrefix("/") ? $0 : nil } ?? home + "/.config"
     let usual = ["\(config)/easel/sources.yaml", "/etc/easel/sources.yaml"]
     guard let file = given ?? usual.first(where: FileManager.default.fileExists) else { return }
-    guard let data = FileManager.default.contents(atPath: file) else {
+    guard let data = try InputFile.read(file) else {
       throw EaselError(.notFound, "SourcesUnreadable", "it does not exist or cannot be read", file: file)
     }
-    guard let read = try YAMLReader.value(File.self, bytes: Array(data), file: file) else { return }
+    guard let read = try YAMLReader.value(File.self, bytes: data, file: file) else { return }
     (mirrors, tools, certificates) = (read.mirrors ?? [:], read.tools ?? [:], read.certificates)
     for (name, version) in tools where !Toolset.names.contains(name) || KubernetesVersion(version) == nil {
       throw EaselError(

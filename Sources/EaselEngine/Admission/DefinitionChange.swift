@@ -79,6 +79,7 @@ extension DefinitionChange {
     var spec = cluster.spec.scaled(controlPlane: planes, pools: pools, cluster, in: site)
     if found.kubernetesVersion != known.kubernetesVersion { spec.kubernetesVersion = found.kubernetesVersion }
     if found.profile != known.profile { spec.profile = found.profile }
+    if found.addOnProfiles != known.addOnProfiles { spec.addOnProfiles = found.addOnProfiles ?? [] }
     if found.variables != known.variables { spec.variables = found.variables ?? [:] }
     if found.paused != known.paused { spec.infrastructure?.paused = found.paused == true ? true : nil }
     return spec

@@ -9,10 +9,10 @@ extension IntentRules {
     var spec = given
     let platform = Platforms.of(spec.mode).admission
     try platform.applyDefaults(to: &spec, name: name, replacing: nil, self)
-    let profile = site.profiles.settle(&spec.profile)
+    let profile = site.profiles.settle(profilesOf: &spec)
     try throwAll(
       ClusterValidation.check(name: name, spec: spec, profile: profile, masked: sealed)
-        + LabelValidation.check(labels))
+        + site.profiles.compositionProblems(of: spec) + LabelValidation.check(labels))
     if site.clusters.first(named: name) != nil {
       throw EaselError(
         .conflict, "ClusterExists", "cluster \"\(name)\" already exists",
@@ -63,13 +63,15 @@ extension IntentRules {
     try requireOwned(cluster)
     let platform = Platforms.of(cluster).admission
     try platform.applyDefaults(to: &spec, name: name, replacing: cluster, self)
-    let profile = site.profiles.settle(&spec.profile)
+    let profile = site.profiles.settle(profilesOf: &spec)
     // A cluster that was adopted keeps its secrets to itself: they are asked for with its next profile.
-    let masked = spec.profile == old.profile ? nil : sealed?.union(cluster.maskedValues)
-    try throwAll(ClusterValidation.check(name: name, spec: spec, insteadOf: old, profile: profile, masked: masked))
+    let masked = spec.profiles == old.profiles ? nil : sealed?.union(cluster.maskedValues)
+    try throwAll(
+      ClusterValidation.check(name: name, spec: spec, insteadOf: old, profile: profile, masked: masked)
+        + site.profiles.compositionProblems(of: spec))
     try platform.checkChange(to: spec, of: cluster, self)
     try requireSameNetwork(old.profile, profile)
-    try checkReleased(released, from: old.profile, to: profile)
+    try checkReleased(released, from: old, to: profile)
     let reference = ObjectReference(cluster)
     let sealsValues = sealed?.isEmpty == false
     if sealsValues {
@@ -147,8 +149,13 @@ extension IntentRules {
     let planes = old.controlPlane.replicas != new.controlPlane.replicas
     let pools = old.pools != new.pools
     let changed = new.variables.changes(since: old.variables).union(sealed ?? [])
-    let profile = old.profile != new.profile || !changed.isEmpty
+    let profile = old.profiles != new.profiles || !changed.isEmpty
     if old.profile != new.profile { parts.append("profile from \(old.profile.text) to \(new.profile.text)") }
+    if old.addOnProfiles != new.addOnProfiles {
+      parts.append(
+        new.addOnProfiles.isEmpty
+          ? "no add-on profiles" : "add-on profiles \(new.addOnProfiles.map(\.text).joined(separator: ", "))")
+    }
     let fields = (new.infrastructure?.values ?? [:]).changes(since: old.infrastructure?.values ?? [:])
     let values = changed.union(fields).sorted()
     if !values.isEmpty { parts.append("values of \(values.joined(separator: ", "))") }

@@ -16,9 +16,10 @@ extension IntentRules {
     var profile =
       known ?? Profile(metadata: Metadata(name: reference.text, uid: uid, createdAt: now), spec: spec)
     let object = ObjectReference(profile)
-    if known?.spec == spec { return nothing(object, "import", "\(title) is unchanged") }
+    if known?.spec.isUnchanged(by: spec) == true { return nothing(object, "import", "\(title) is unchanged") }
     let users = clusters(with: reference)
-    guard users.isEmpty else {
+    // The same files, of which more images are known now, change nothing in a cluster.
+    guard users.isEmpty || known?.spec.hasSameDefinition(as: spec) == true else {
       throw EaselError(
         .refused, "ProfileInUse", "\(title) is in use by \(list(users)) and cannot get another content",
         advice: "raise its version, then change the clusters to that one", field: "spec.version")
@@ -53,8 +54,33 @@ extension IntentRules {
 
   private func clusters(with profile: Cluster.ProfileReference) -> [String] {
     // An operation that is aborted returns to the profile before.
-    let open = site.operations.filter { !$0.status.phase.isFinal && $0.spec.before?.profile == profile }
-    return Set(site.clusters.filter { $0.spec.profile == profile }.map(\.name) + open.map(\.spec.target.name)).sorted()
+    let open = site.operations.filter { !$0.status.phase.isFinal && $0.spec.before?.profiles.contains(profile) == true }
+    return Set(site.clusters.filter { $0.spec.profiles.contains(profile) }.map(\.name) + open.map(\.spec.target.name))
+      .sorted()
+  }
+
+  func rollOut(_ profile: Cluster.ProfileReference, to name: String, after: String?, operationUID: UID) throws
+    -> Admitted
+  {
+    let cluster = try cluster(name)
+    try requireIdle(ObjectReference(cluster))
+    var spec = cluster.spec
+    spec.use(profile)
+    if let composed = site.profiles.composed(for: spec) { spec.dropUnknownVariables(of: composed) }
+    var admitted: Admitted
+    do { admitted = try change(name, to: spec, expecting: nil, operationUID: operationUID) } catch let error
+      as EaselError
+    {
+      throw error.wrapped("cluster \(name)")
+    }
+    guard let after = try after.map(self.cluster) else { return admitted }
+    admitted.writes = admitted.writes.map { record in
+      guard var operation = record.as(Operation.self) else { return record }
+      operation.spec.follows = after.name
+      return Record(operation)
+    }
+    admitted.submission.message += ", after \(after.name)"
+    return admitted
   }
 
   // MARK: A cluster's choice
@@ -75,17 +101,24 @@ extension IntentRules {
 
   /// Pods cannot move from one network to another while they run.
   func requireSameNetwork(_ old: Cluster.ProfileReference, _ new: Profile?) throws {
-    let (before, after) = (site.profiles.first(old)?.spec.networkLayer?.name, new?.spec.networkLayer?.name)
-    guard let new, before != after else { return }
+    func names(_ profile: Profile?) -> [String] {
+      profile?.spec.layers.filter { $0.kind == .network }.map(\.name) ?? []
+    }
+    func words(_ names: [String]) -> String {
+      names.isEmpty ? "the built-in network" : names.joined(separator: " and ")
+    }
+    let (before, after) = (names(site.profiles.first(old)), names(new))
+    // A further layer can be added, such as a cloud's controller.
+    guard let new, before.isEmpty != after.isEmpty || !Set(before).isSubset(of: after) else { return }
     throw EaselError(
       .refused, "NetworkFixed",
-      "the pods are connected by \(before ?? "the built-in network"), with \(new.reference.text) by \(after ?? "the built-in network")",
+      "the pods are connected by \(words(before)), with \(new.reference.text) by \(words(after))",
       advice: "create a new cluster: the pod network of an existing one cannot be replaced", field: "spec.profile")
   }
 
   /// The names of layers whose data may be deleted: only what leaves the profile with this change.
-  func checkReleased(_ names: [String], from old: Cluster.ProfileReference, to new: Profile?) throws {
-    let leaving = LayerChange.leaving(site.profiles.first(old), new)
+  func checkReleased(_ names: [String], from old: Cluster.Spec, to new: Profile?) throws {
+    let leaving = LayerChange.leaving(site.profiles.composed(for: old), new)
     for name in names where !leaving.contains(name) {
       throw EaselError(
         .refused, "NotLeaving", "the layer \"\(name)\" does not leave the profile with this change, so its data stays",

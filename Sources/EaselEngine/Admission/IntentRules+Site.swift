@@ -68,7 +68,7 @@ extension IntentRules {
   func fetches(
     for spec: Cluster.Spec, insteadOf old: Cluster.Spec? = nil, _ cluster: Cluster?, _ profile: Profile? = nil
   ) throws -> [String]? {
-    guard let content, old?.kubernetesVersion != spec.kubernetesVersion || old?.profile != spec.profile else {
+    guard let content, old?.kubernetesVersion != spec.kubernetesVersion || old?.profiles != spec.profiles else {
       return nil
     }
     let arch = architecture(for: spec, cluster)
@@ -79,16 +79,18 @@ extension IntentRules {
       try requireDownloads(missing, of: version, in: content)
       items.append(FetchItem("\(version)", arch: arch))
     }
-    if let profile, profile.spec.addOns.contains(where: { $0.chart != nil }), content.helm(arch: arch) == nil {
-      guard site.site.spec.downloads != .forbid else {
-        throw EaselError(
-          .refused, "ContentMissing",
-          "the site has no helm, which the charts of profile \(profile.name) need, and downloads are forbidden",
-          advice: ContentAdvice.carry("--profile PROFILE"), field: "spec.profile.name")
-      }
-      items.append(FetchItem("helm", arch: arch))
-    }
+    if try lacksHelm(for: profile, arch: arch) { items.append(FetchItem("helm", arch: arch)) }
     return items.isEmpty ? nil : items.map(\.description)
+  }
+
+  /// - Throws: `ContentMissing` (refused) where it may not be downloaded.
+  func lacksHelm(for profile: Profile?, arch: String) throws -> Bool {
+    guard let content, let profile, profile.spec.hasCharts, content.helm(arch: arch) == nil else { return false }
+    guard site.site.spec.downloads == .forbid else { return true }
+    throw EaselError(
+      .refused, "ContentMissing",
+      "the site has no helm, which the charts of profile \(profile.name) need, and downloads are forbidden",
+      advice: ContentAdvice.carry("--profile PROFILE"), field: "spec.profile.name")
   }
 
   private func requireDownloads(_ missing: [String], of version: KubernetesVersion, in content: ContentIndex) throws {

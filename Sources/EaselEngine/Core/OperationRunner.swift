@@ -17,7 +17,8 @@ struct OperationRunner {
     let done: Bool
     if state.isAborting {
       done = runAbort()
-    } else if let workflow = workflow(of: operation) {
+    } else if var workflow = workflow(of: operation) {
+      if operation.spec.follows != nil { workflow.steps.insert(.waitForPredecessor, at: 0) }
       done = WorkflowRunner(state: state, workflow: workflow).run()
     } else {
       // A newer build has started it, and continues it from here.

@@ -5,7 +5,10 @@ package struct Snapshot: Sendable {
   package var site: Site
   /// The cluster that the decision is about; nil when it is about a free host.
   package var cluster: Cluster?
+  /// With the layers of the cluster's add-on profiles.
   package var profile: Profile?
+  /// In a rollout: the cluster before this one, with its operations that have not ended.
+  package var predecessor: (cluster: Cluster, operations: [Operation])?
   /// The one in which the cluster's machines are; nil in agent mode.
   package var account: Account?
   /// All that the site has.

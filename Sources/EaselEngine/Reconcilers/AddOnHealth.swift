@@ -29,16 +29,20 @@ extension ClusterHealth {
   /// Takes over another version of the profile, or other values, that somebody has set in the cluster: the agent already installs them.
   private func follow(_ found: ClusterResource.Spec) {
     guard let cluster = state.cluster, let known = cluster.status.agent?.definition,
-      found.profile != known.profile || found.variables != known.variables,
-      let profile = state.before.profiles.first(found.profile)
+      found.profile != known.profile || found.addOnProfiles != known.addOnProfiles
+        || found.variables != known.variables,
+      let profile = state.before.profiles.composed(found.profile, found.addOnProfiles ?? [])
     else { return }
     var spec = cluster.spec
     (spec.profile, spec.variables) = (found.profile, found.variables ?? [:])
-    guard ClusterValidation.check(name: cluster.name, spec: spec, insteadOf: cluster.spec, profile: profile).isEmpty
+    spec.addOnProfiles = found.addOnProfiles ?? []
+    guard ClusterValidation.check(name: cluster.name, spec: spec, insteadOf: cluster.spec, profile: profile).isEmpty,
+      state.before.profiles.compositionProblems(of: spec).isEmpty
     else { return }
     let isNew = spec != cluster.spec
     state.updateCluster {
       $0.status.agent?.definition?.profile = found.profile
+      $0.status.agent?.definition?.addOnProfiles = found.addOnProfiles
       $0.status.agent?.definition?.variables = found.variables
       $0.status.agent?.profile = spec.profile
       guard isNew else { return }
@@ -56,6 +60,7 @@ extension ClusterHealth {
   private static func differences(_ found: ClusterResource.Spec, from own: ClusterResource.Spec) -> [String] {
     var words: [String] = []
     if found.profile != own.profile { words.append("profile \(found.profile.text) instead of \(own.profile.text)") }
+    if found.addOnProfiles != own.addOnProfiles { words.append("add-on profiles") }
     let values = (found.variables ?? [:]).changes(since: own.variables ?? [:])
     if !values.isEmpty { words.append("values of \(values.sorted().joined(separator: ", "))") }
     return words
@@ -74,6 +79,7 @@ extension DecisionState {
     else { return nil }
     // What may be deleted is for the cluster's agent alone, and an empty list says the same as none.
     found.deleteData = nil
+    if found.addOnProfiles?.isEmpty == true { found.addOnProfiles = nil }
     if found.pools?.isEmpty == true { found.pools = nil }
     if found.variables?.isEmpty == true { found.variables = nil }
     return found
@@ -93,6 +99,7 @@ extension DecisionState {
     take(\.controlPlane)
     take(\.pools)
     take(\.profile)
+    take(\.addOnProfiles)
     take(\.variables)
     take(\.paused)
     return merged == own ? nil : merged

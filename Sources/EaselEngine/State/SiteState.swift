@@ -25,6 +25,8 @@ package struct SiteState: Sendable {
   private var tasksByOwner: [UID: Set<UID>] = [:]
   /// Clusters whose operation is blocked: a host that becomes free may be what they wait for.
   private var blocked: Set<UID> = []
+  /// The clusters that wait for a cluster in a rollout.
+  private var followersByName: [String: Set<UID>] = [:]
 
   package init() {}
 
@@ -103,7 +105,7 @@ package struct SiteState: Sendable {
       } else if let account = record.as(Account.self) {
         return Set(clusters.lazy.filter { $0.spec.infrastructure?.account == account.name }.map { .cluster($0.uid) })
       }
-      return record.scope.map { [.cluster($0)] } ?? []
+      return followers(of: record.kind == .cluster ? record.name : nil).union(record.scope.map { [.cluster($0)] } ?? [])
     }
   }
 
@@ -126,6 +128,7 @@ package struct SiteState: Sendable {
     let target = operation.spec.target
     if operation.status.phase.isFinal {
       objects.remove(.operation, operation.uid)
+      if let leader = operation.spec.follows { followersByName[leader]?.remove(target.uid) }
       operationsByTarget[target.uid]?.remove(operation.uid)
       for task in tasksByOwner.removeValue(forKey: operation.uid) ?? [] {
         objects.remove(.task, task)
@@ -134,10 +137,11 @@ package struct SiteState: Sendable {
     } else {
       guard objects.putNewer(Record(operation)) else { return [] }
       operationsByTarget[target.uid, default: []].insert(operation.uid)
+      if let leader = operation.spec.follows { followersByName[leader, default: []].insert(target.uid) }
     }
     noteWhetherBlocked(target)
     switch target.kind {
-    case .cluster: return [.cluster(target.uid)]
+    case .cluster: return followers(of: target.name).union([.cluster(target.uid)])
     case .host:
       // Whether a cluster may take the host depends on whether the operation is under way.
       if let host = hosts[target.uid], placeInFree(host) {
@@ -197,6 +201,10 @@ package struct SiteState: Sendable {
 
   // MARK: Scopes
 
+  private func followers(of cluster: String?) -> Set<Scope> {
+    cluster.flatMap { followersByName[$0] }.map { Set($0.map(Scope.cluster)) } ?? []
+  }
+
   private func scopes(ofHost uid: UID) -> Set<Scope> {
     var result: Set<Scope> = []
     if let claim = claims[uid] { result.insert(.cluster(claim.cluster)) } else { result.insert(.host(uid)) }
@@ -244,7 +252,7 @@ package struct SiteState: Sendable {
   private func snapshot(of cluster: Cluster, site: Site, epoch: Int64) -> Snapshot {
     var snapshot = Snapshot(site: site, cluster: cluster, epoch: epoch)
     snapshot.profiles = profiles
-    snapshot.profile = profiles.first(cluster.spec.profile)
+    snapshot.profile = profiles.composed(for: cluster.spec)
     snapshot.account = cluster.spec.infrastructure.flatMap { objects[Account.self].first(named: $0.account) }
     if let seen = observations[cluster.uid] { snapshot.observations[cluster.uid] = seen }
     let (machines, hosts) = (self.machines, self.hosts)
@@ -257,6 +265,9 @@ package struct SiteState: Sendable {
       add(hosts[uid], to: &snapshot)
     }
     addOperations(of: cluster.uid, to: &snapshot)
+    if let leader = snapshot.operations.lazy.compactMap(\.spec.follows).first.flatMap(clusters.first(named:)) {
+      snapshot.predecessor = (leader, (operationsByTarget[leader.uid] ?? []).compactMap { operations[$0] })
+    }
     let missing = cluster.spec.machineCount - snapshot.machines.count
     let replacements = snapshot.operations.flatMap { $0.spec.repair?.hosts ?? [] }
     if missing > 0 || !replacements.isEmpty {

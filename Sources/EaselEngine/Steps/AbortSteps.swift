@@ -97,7 +97,7 @@ extension DecisionState {
     spec.image = settledImage(of: standing, at: spec.kubernetesVersion)
     // The cluster's agent keeps what it was given last.
     if let before = operation?.spec.before, !succeeded(item: cluster.name, stage: "install-agent") {
-      (spec.profile, spec.variables) = (before.profile, before.variables)
+      (spec.profile, spec.addOnProfiles, spec.variables) = (before.profile, before.addOnProfiles, before.variables)
     }
     // Settings stand only when every member has them.
     if let before = operation?.spec.before, standing.contains(where: { !missingParts(of: $0).isEmpty }) {

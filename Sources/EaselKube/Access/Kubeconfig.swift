@@ -40,7 +40,7 @@ package struct Kubeconfig: Sendable {
     let folder = URL(filePath: file).deletingLastPathComponent().path
     for named in read.contexts ?? [] where contexts[named.name] == nil { contexts[named.name] = named.context }
     for named in read.clusters ?? [] where clusters[named.name] == nil {
-      clusters[named.name] = named.cluster.located(in: folder)
+      clusters[named.name] = named.cluster?.located(in: folder)
     }
     for named in read.users ?? [] where users[named.name] == nil {
       users[named.name] = named.user?.located(in: folder) ?? User()
@@ -48,8 +48,8 @@ package struct Kubeconfig: Sendable {
   }
 
   private struct File: Decodable {
-    struct NamedContext: Decodable { var name: String, context: Context }
-    struct NamedCluster: Decodable { var name: String, cluster: Cluster }
+    struct NamedContext: Decodable { var name: String, context: Context? }
+    struct NamedCluster: Decodable { var name: String, cluster: Cluster? }
     struct NamedUser: Decodable { var name: String, user: User? }
 
     enum CodingKeys: String, CodingKey {
@@ -64,14 +64,21 @@ package struct Kubeconfig: Sendable {
   }
 
   struct Context: Decodable {
-    var cluster: String
+    enum CodingKeys: String, CodingKey {
+      case user, namespace
+      case givenCluster = "cluster"
+    }
+
+    // Only the context that is used has to be complete.
+    var cluster: String { givenCluster ?? "" }
+    private var givenCluster: String?
     var user: String?
     var namespace: String?
   }
 
   struct Cluster: Decodable {
     enum CodingKeys: String, CodingKey {
-      case server
+      case givenServer = "server"
       case authority = "certificate-authority"
       case authorityData = "certificate-authority-data"
       case serverName = "tls-server-name"
@@ -79,7 +86,8 @@ package struct Kubeconfig: Sendable {
       case proxy = "proxy-url"
     }
 
-    var server: String
+    var server: String { givenServer ?? "" }
+    private var givenServer: String?
     var authority: String?
     var authorityData: String?
     var serverName: String?
@@ -126,7 +134,7 @@ package struct Kubeconfig: Sendable {
       var user = self
       user.certificate = certificate?.located(in: folder)
       user.key = key?.located(in: folder)
-      user.tokenFile = tokenFile?.located(in: folder)
+      user.tokenFile = tokenFile?.isEmpty == false ? tokenFile?.located(in: folder) : nil
       // A bare name is looked for in PATH, as a shell does.
       if exec?.command.contains("/") == true { user.exec?.command = exec?.command.located(in: folder) ?? "" }
       return user

@@ -28,9 +28,11 @@ extension KubeClient {
 
   /// Tells of every change of the objects of a kind, beginning with those that are there. Parameters as for `list`.
   package func watch(
-    _ kind: KubeKind, in namespace: String? = nil, labels: String? = nil, fields: String? = nil
+    _ kind: KubeKind, in namespace: String? = nil, labels: String? = nil, fields: String? = nil, pageSize: Int = 250
   ) -> Watch {
-    Watch(client: self, selection: Selection(kind: kind, namespace: namespace, labels: labels, fields: fields))
+    Watch(
+      client: self,
+      selection: Selection(kind: kind, namespace: namespace, labels: labels, fields: fields, pageSize: pageSize))
   }
 
   /// The lines that a container has written.
@@ -63,6 +65,7 @@ struct Selection: Sendable {
   var namespace: String?
   var labels: String?
   var fields: String?
+  var pageSize = 250
 }
 
 /// Objects that are read from the server while somebody goes through them; a page of them is in memory at a time.
@@ -78,8 +81,6 @@ package struct ObjectList: AsyncSequence, Sendable {
   }
 
   package struct Iterator: AsyncIteratorProtocol {
-    private static let pageSize = 250
-
     let client: KubeClient
     let selection: Selection
     /// The state of the cluster that the list shows; known after the first page.
@@ -97,7 +98,8 @@ package struct ObjectList: AsyncSequence, Sendable {
         let path = try await client.path(
           selection.kind, in: selection.namespace,
           [
-            "limit": String(Self.pageSize), "continue": rest.isEmpty ? nil : rest, "labelSelector": selection.labels,
+            "limit": String(selection.pageSize), "continue": rest.isEmpty ? nil : rest,
+            "labelSelector": selection.labels,
             "fieldSelector": selection.fields,
           ])
         let list = try await client.json(Request(path: path), "listing \(selection.kind)s")

@@ -1,3 +1,4 @@
+import EaselFiles
 import EaselHosts
 import EaselModel
 import EaselServices
@@ -28,10 +29,10 @@ package struct BoxAnswers: Decodable, Sendable, Equatable {
 
   /// - Throws: all that is wrong with the file, as one error.
   package static func read(_ path: String, named file: String = "box.yaml") throws -> BoxAnswers {
-    guard let data = FileManager.default.contents(atPath: path) else {
+    guard let data = try InputFile.read(path) else {
       throw EaselError(.notFound, "AnswersNotFound", "it does not exist or cannot be read", file: file)
     }
-    let answers = try YAMLReader.value(Self.self, bytes: Array(data), file: file) ?? BoxAnswers()
+    let answers = try YAMLReader.value(Self.self, bytes: data, file: file) ?? BoxAnswers()
     var problems = answers.settings.problems
     func add(_ field: String, _ message: String?) {
       if let message { problems.append(EaselError(.usage, "InvalidSetting", message, field: field)) }

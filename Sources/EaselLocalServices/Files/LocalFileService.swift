@@ -1,4 +1,5 @@
 import EaselContent
+import EaselFiles
 import EaselModel
 import EaselServices
 import FoundationEssentials
@@ -8,12 +9,12 @@ import Glibc
 struct LocalFileService: FileService {
   func read(path: String) throws -> String {
     if ProfileFolder.isOne(OperatorFile.absolute(path)) { return "" }
-    guard let data = FileManager.default.contents(atPath: OperatorFile.absolute(path)) else {
+    guard let data = try InputFile.read(OperatorFile.absolute(path)) else {
       throw EaselError(
         .notFound, "FileUnreadable", "reading \(path): it does not exist or cannot be read",
         advice: "check its name and permissions")
     }
-    return String(decoding: data, as: UTF8.self)
+    return String(decoding: TextEncoding.utf8(data), as: UTF8.self)
   }
 
   func write(_ text: String, to path: String) throws { try OperatorFile.write(text, to: path) }

@@ -1,5 +1,6 @@
 import CSys
 import EaselContent
+import EaselFiles
 import EaselModel
 import EaselProcess
 import EaselRuntime
@@ -43,12 +44,7 @@ enum Program {
 enum TextFile {
   /// Nil if it cannot be read. Files of /proc and /sys have no size, so it reads to the end.
   static func read(_ path: String) -> String? {
-    let file = csys_open_read(path, true)
-    guard file >= 0 else { return nil }
-    defer { _ = close(file) }
-    var (bytes, buffer) = ([UInt8](), [UInt8](repeating: 0, count: 65_536))
-    while case let count = Glibc.read(file, &buffer, buffer.count), count > 0 { bytes += buffer[..<count] }
-    return String(decoding: bytes, as: UTF8.self)
+    (try? InputFile.read(path)).map { String(decoding: $0, as: UTF8.self) }
   }
 
   /// Creates its folder too.

@@ -1,4 +1,5 @@
 import EaselContent
+import EaselFiles
 import EaselModel
 import EaselYAML
 import FoundationEssentials
@@ -32,12 +33,12 @@ package struct ApplianceDefinition: Decodable, Sendable, Equatable {
   /// - Throws: all that is wrong with it, as one error.
   package static func read(folder: String) throws -> ApplianceDefinition {
     let file = "\(folder)/\(fileName)"
-    guard let data = FileManager.default.contents(atPath: file) else {
+    guard let data = try InputFile.read(file) else {
       throw EaselError(
         .notFound, "DefinitionNotFound", "there is no \(fileName) in \(folder)",
         advice: "create one with: easel appliance init NAME")
     }
-    guard var definition = try YAMLReader.value(Self.self, bytes: Array(data), file: file) else {
+    guard var definition = try YAMLReader.value(Self.self, bytes: data, file: file) else {
       throw EaselError(.usage, "InvalidDefinition", "the file is empty", file: file)
     }
     if let problem = EaselError.all(definition.problems(file: file)) { throw problem }

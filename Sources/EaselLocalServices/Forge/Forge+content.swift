@@ -21,14 +21,18 @@ extension Forge {
     var pull = Pull(versions: [wish], architectures: ["amd64"], sources: sources, environment: environment)
     let offered = given.flatMap { $0.index.releases ?? [] }.map(\.order).filter { $0.minor == wish.minor }
     let version = try wish.exact ?? offered.max() ?? pull.exactVersions()[0]
-    let images = Set(try ((definition.images ?? []) + profileImages).map { try ImageReference($0).description })
+    let images = Set(try ((definition.images ?? []) + profile.images).map { try ImageReference($0).description })
 
     let index = (try? ContentDirectory(path: store))?.index ?? ContentIndex()
     let isListed = index.releases?.contains { $0.order == version && $0.arch == "amd64" } == true
     pull.versions = isListed && index.missing(for: version).isEmpty ? [] : [try VersionWish("\(version)")]
     pull.images = images.subtracting(index.items.flatMap(\.images)).sorted()
-    pull.includesHelm = includesHelm && index.helm(arch: "amd64") == nil
-    if !pull.versions.isEmpty || !pull.images.isEmpty || pull.includesHelm {
+    pull.likelyImages = profile.likelyImages.subtracting(index.items.flatMap(\.images)).sorted()
+    pull.includesHelm = profile.hasCharts && index.helm(arch: "amd64") == nil
+    pull.profileFiles = profile.files
+    if !pull.versions.isEmpty || !(pull.images + pull.likelyImages).isEmpty || pull.includesHelm
+      || !profile.files.isEmpty
+    {
       progress("Fetching from \(pull.hosts.joined(separator: ", "))")
       try transfer(pull, store)
     }
@@ -40,10 +44,13 @@ extension Forge {
         return directory.index.items.map(\.sha256).filter { !released.contains($0) }
       })
     let all = try ContentDirectory(path: store)
-    let helm = includesHelm ? all.index.helm(arch: "amd64") : nil
-    return (
-      version, all.subset(version) { extras.contains($0.sha256) || $0 == helm || !images.isDisjoint(with: $0.images) }
-    )
+    let helm = profile.hasCharts ? all.index.helm(arch: "amd64") : nil
+    let (wanted, addresses) = (images.union(profile.likelyImages), Set(profile.files.map(\.key)))
+    let subset = all.subset(version) { item in
+      extras.contains(item.sha256) || item == helm || !wanted.isDisjoint(with: item.images)
+        || addresses.contains(item.source ?? "")
+    }
+    return (version, subset)
   }
 
   /// The tree with the content for a site on the box. Kubernetes' programs in /usr/bin are the same files.

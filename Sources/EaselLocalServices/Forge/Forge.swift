@@ -14,8 +14,7 @@ package struct Forge: Sendable {
   package var cache = defaultCache
   package var sources: Sources
   /// What the profile needs.
-  package var profileImages: [String] = []
-  package var includesHelm = false
+  package var profile = ProfileContent()
   package var buildsInstaller = true
   /// Installs the packages again, in their newest versions.
   package var refreshes = false

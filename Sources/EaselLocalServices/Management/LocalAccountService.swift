@@ -1,4 +1,5 @@
 import EaselClusterAPI
+import EaselFiles
 import EaselModel
 import EaselRuntime
 import EaselServices
@@ -41,6 +42,6 @@ package struct LocalAccountService: AccountService {
     // Forms call this while the path is typed: a pipe or a device would block them.
     var status = stat()
     guard stat(path, &status) == 0, status.st_mode & S_IFMT == S_IFREG, status.st_size <= 1 << 20 else { return nil }
-    return try? String(contentsOfFile: path, encoding: .utf8)
+    return (try? InputFile.read(path)).flatMap(TextEncoding.text)
   }
 }

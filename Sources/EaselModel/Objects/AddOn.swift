@@ -29,7 +29,7 @@ package struct AddOn: Resource {
 
   package struct Status: ObjectStatus {
     package var phase: Phase
-    /// The reason in one line; empty if healthy.
+    /// The reason in one line; if healthy, empty or a conflict with another controller.
     package var message: String
     /// The installed version; empty before the first installation.
     package var version: String
@@ -69,7 +69,7 @@ extension AddOn {
 extension SiteSnapshot {
   /// The add-ons of all clusters.
   package var addOns: [AddOn] {
-    clusters.flatMap { AddOn.of($0, profile: profiles.first($0.spec.profile)) }
+    clusters.flatMap { AddOn.of($0, profile: profiles.composed(for: $0.spec)) }
   }
 }
 

@@ -101,6 +101,12 @@ package struct Cluster: Resource {
     /// Only in appliance mode: the operating system of its boxes, which contains `kubernetesVersion`.
     package var image: OSImage.Reference?
     package var profile: ProfileReference
+    /// Profiles whose layers are installed after those of `profile`, in order.
+    package var addOnProfiles: [ProfileReference] {
+      get { givenAddOnProfiles ?? [] }
+      set { givenAddOnProfiles = newValue.isEmpty ? nil : newValue }
+    }
+    private var givenAddOnProfiles: [ProfileReference]?
     package var kubernetesVersion: KubernetesVersion
     package var network: Network
     package var controlPlane: ControlPlane
@@ -119,7 +125,9 @@ package struct Cluster: Resource {
     private var givenSettings: Boxed<Settings>?
 
     private enum CodingKeys: String, CodingKey {
-      case mode, infrastructure, image, profile, kubernetesVersion, network, controlPlane, pools
+      case mode, infrastructure, image, profile
+      case givenAddOnProfiles = "addOnProfiles"
+      case kubernetesVersion, network, controlPlane, pools
       case filledVariables = "variables"
       case givenSettings = "settings"
     }
@@ -146,6 +154,7 @@ package struct Cluster: Resource {
       self.init(mode: mode ?? .agent, profile: profile, kubernetesVersion: version)
       infrastructure = try fields.decodeIfPresent(Infrastructure.self, forKey: .infrastructure)
       image = try fields.decodeIfPresent(OSImage.Reference.self, forKey: .image)
+      addOnProfiles = try fields.decodeIfPresent([ProfileReference].self, forKey: .givenAddOnProfiles) ?? []
       network = try fields.decodeIfPresent(Network.self, forKey: .network) ?? network
       controlPlane = try fields.decodeIfPresent(ControlPlane.self, forKey: .controlPlane) ?? controlPlane
       pools = try fields.decodeIfPresent([Pool].self, forKey: .pools) ?? pools
@@ -182,6 +191,9 @@ package struct Cluster: Resource {
 
     /// The definition in the cluster as the site wrote it last, or has taken note of it since: what differs was changed there.
     package var definition: ClusterResource.Spec?
+
+    /// Whether its image reads layers with content, and add-on profiles. Nil for false.
+    package var readsContent: Bool?
 
     package init(
       image: String, profile: ProfileReference, installedAt: Timestamp = .zero, definition: ClusterResource.Spec? = nil
@@ -349,8 +361,9 @@ extension Cluster {
     let known = site.clusters.first(named: name)?.spec
     var wanted = known.map(spec.keepingDefaults) ?? spec
     if wanted == known { return [] }
-    let profile = site.profiles.settle(&wanted.profile)
+    let profile = site.profiles.settle(profilesOf: &wanted)
     return ClusterValidation.check(name: name, spec: wanted, insteadOf: known, profile: profile)
+      + site.profiles.compositionProblems(of: wanted)
   }
 }
 

@@ -16,6 +16,7 @@ package struct ClusterResource: Codable, Sendable, Hashable {
     }
 
     package var profile: Cluster.ProfileReference
+    package var addOnProfiles: [Cluster.ProfileReference]?
     package var kubernetesVersion: KubernetesVersion
     package var controlPlane: ControlPlane
     package var pools: [Pool]?
@@ -99,7 +100,7 @@ package struct ClusterResource: Codable, Sendable, Hashable {
     package static let waitingForSite = "WaitingForSite"
     /// Objects that have left the profile but hold data; the message lists them.
     package static let dataKept = "DataKept"
-    /// Objects differ from the profile where a layer's policy is to show it.
+    /// Objects differ from the profile where a layer's policy is to show it, or another controller keeps changing them.
     package static let drifted = "Drifted"
   }
 
@@ -137,6 +138,7 @@ extension ClusterResource {
 extension ClusterResource.Spec {
   package init(_ spec: Cluster.Spec) {
     profile = spec.profile
+    addOnProfiles = spec.addOnProfiles.isEmpty ? nil : spec.addOnProfiles
     kubernetesVersion = spec.kubernetesVersion
     controlPlane = ControlPlane(replicas: spec.controlPlane.replicas)
     pools =

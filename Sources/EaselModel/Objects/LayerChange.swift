@@ -76,7 +76,9 @@ extension LayerChange {
       if layer.kind == .kubernetes { return result(.install, "allows Kubernetes \(layer.version)") }
       return result(.install, "installs \(layer.contents)\(layer.newImages(since: nil))")
     }
-    if old == layer, layer.variableNames.isDisjoint(with: variables) { return result(.unchanged, "unchanged") }
+    if layer.hasSameDefinition(as: old), layer.variableNames.isDisjoint(with: variables) {
+      return result(.unchanged, "unchanged")
+    }
     if layer.kind == .kubernetes { return result(.change, "allows Kubernetes \(layer.version)") }
     let files = layer.changedFiles(since: old)
     let what =
@@ -92,16 +94,8 @@ extension Profile.Layer {
   package var files: [Profile.File] { manifests + (chart?.files ?? []) + (chart?.values.map { [$0] } ?? []) }
 
   fileprivate var contents: String {
-    if let chart { return "the chart \(chart.path)" }
-    return manifests.count == 1 ? manifests[0].path : "\(manifests.count) manifests"
-  }
-
-  fileprivate func changedFiles(since old: Profile.Layer) -> [String] {
-    let before = Dictionary(old.files.map { ($0.path, $0.text) }, uniquingKeysWith: { first, _ in first })
-    let now = Dictionary(files.map { ($0.path, $0.text) }, uniquingKeysWith: { first, _ in first })
-    var changed = Set(before.keys).union(now.keys).filter { before[$0] != now[$0] }
-    if chart?.archive != old.chart?.archive, let path = chart?.path { changed.insert(path) }
-    return changed.sorted()
+    let files = manifests.count == 1 ? manifests[0].path : "\(manifests.count) manifests"
+    return chart.map { "the chart \($0.path)" + (manifests.isEmpty ? "" : " and \(files)") } ?? files
   }
 
   fileprivate func newImages(since old: Profile.Layer?) -> String {

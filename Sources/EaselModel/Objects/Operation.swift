@@ -62,11 +62,13 @@ package struct Operation: Resource {
     package var arguments: [String: ObjectReference]?
     /// Nil unless it is a repair.
     package var repair: Repair?
+    /// In a rollout: the cluster that must be healthy with the new version first.
+    package var follows: String?
 
     private enum CodingKeys: String, CodingKey {
       case verb, target, subject, subjects, targetGeneration, actor, requestedAt
       case boxedBefore = "before"
-      case controls, fetches, deletesData, arguments, repair
+      case controls, fetches, deletesData, arguments, repair, follows
     }
 
     package init(

@@ -51,7 +51,7 @@ extension Profile.Spec {
   package var osImage: OSImage.Reference? {
     layers.first { $0.kind == .os }.flatMap { OSImage.Reference("\($0.name)@\($0.version)") }
   }
-  /// The one that connects the pods, instead of the built-in bridge network.
+  /// The first of those that nodes need to become Ready. They connect the pods, instead of the built-in bridge network.
   package var networkLayer: Profile.Layer? { layers.first { $0.kind == .network } }
 
   /// The minors of Kubernetes that the profile allows; nil if it names none.
@@ -92,7 +92,7 @@ extension Profile {
   private var ownName: String { name == "\(stack)@\(spec.version)" ? stack : name }
 
   package func change(in site: SiteSnapshot, generation: Int64?) throws -> Intent? {
-    if site.profiles.first(reference)?.spec == spec { return nil }
+    if site.profiles.first(reference)?.spec.isUnchanged(by: spec) == true { return nil }
     return .importProfile(name: ownName, spec: spec)
   }
 

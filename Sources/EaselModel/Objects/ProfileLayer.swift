@@ -1,5 +1,5 @@
 extension Profile {
-  /// One element of the stack: manifests, or a Helm chart.
+  /// One element of the stack: manifests, a Helm chart, or both.
   package struct Layer: Codable, Sendable, Hashable {
     package enum Kind: String, Codable, Sendable, Hashable, CaseIterable, Spoken {
       case os, kubernetes, network, storage, addon
@@ -12,6 +12,8 @@ extension Profile {
     package enum Drift: String, Codable, Sendable, Hashable, CaseIterable, Spoken { case repair, show }
 
     package enum Failure: String, Codable, Sendable, Hashable, CaseIterable, Spoken { case keep, rollBack }
+
+    package enum PullPolicy: String, Codable, Sendable, Hashable, CaseIterable { case ifNotPresent = "IfNotPresent" }
 
     package var name: String
     package var kind: Kind
@@ -27,6 +29,12 @@ extension Profile {
     package var waitsForHealth: Bool
     package var drift: Drift
     package var onFailure: Failure
+    /// Replaces the policy of all its containers; nil leaves them as they are.
+    package var imagePullPolicy: PullPolicy?
+    /// What hosts and networks must provide for it, for people; nil for nothing.
+    package var needs: [String]?
+    /// Nil if the files are in the layer itself, as profiles of the first releases have them.
+    package var content: Content?
 
     package init(
       name: String, kind: Kind, version: String = "", namespace: String? = nil, manifests: [File] = [],
@@ -49,24 +57,54 @@ extension Profile {
       waitsForHealth = try fields.decodeIfPresent(Bool.self, forKey: .waitsForHealth) ?? waitsForHealth
       drift = try fields.decodeIfPresent(Drift.self, forKey: .drift) ?? drift
       onFailure = try fields.decodeIfPresent(Failure.self, forKey: .onFailure) ?? onFailure
+      imagePullPolicy = try fields.decodeIfPresent(PullPolicy.self, forKey: .imagePullPolicy)
+      needs = try fields.decodeIfPresent([String].self, forKey: .needs)
+      content = try fields.decodeIfPresent(Content.self, forKey: .content)
     }
   }
 
   /// A text file of a profile. `${vars.NAME}` in a value stands for a variable.
   package struct File: Codable, Sendable, Hashable {
-    /// Relative to the profile's folder, or to the chart's.
+    /// Relative to the profile's folder or to the chart's, or a URL.
     package var path: String
-    package var text: String
+    /// Empty if it is in the layer's content.
+    package var text: String {
+      get { inlineText ?? "" }
+      set { inlineText = newValue }
+    }
+    /// Equal for equal files; no protection against forgery.
+    package var fingerprint: String { storedFingerprint ?? UID("").derived(text).text }
+    package var isRemote: Bool { path.contains("://") }
 
-    package init(path: String, text: String) { (self.path, self.text) = (path, text) }
+    // Agents that cannot read a layer's content refuse a file without a text, instead of taking it for empty.
+    private var inlineText: String?
+    private var storedFingerprint: String?
+
+    private enum CodingKeys: String, CodingKey {
+      case path
+      case inlineText = "text"
+      case storedFingerprint = "fingerprint"
+    }
+
+    package init(path: String, text: String) { (self.path, inlineText) = (path, text) }
+
+    /// A file in the layer's content.
+    ///
+    /// - Parameter text: in base64 for a binary file.
+    package init(path: String, fingerprintOf text: String) {
+      (self.path, storedFingerprint) = (path, UID("").derived(text).text)
+    }
   }
 
   package struct Chart: Codable, Sendable, Hashable {
-    /// The chart's folder or archive, relative to the profile's folder.
+    /// The chart's folder or archive relative to the profile's folder, its URL, or its name in `repository`.
     package var path: String
-    /// The archive (`.tgz`) in base64; nil for a folder.
+    package var repository: String?
+    /// In a repository or registry, if it is not the layer's.
+    package var version: String?
+    /// The archive (`.tgz`) in base64; nil for a folder, and in a layer with content.
     package var archive: String?
-    /// The files of the folder; empty for an archive.
+    /// The files of the folder. For an archive: empty, or in a layer with content the archive under `path`.
     package var files: [File]
     /// The values for the release; nil for the chart's own.
     package var values: File?

@@ -74,6 +74,9 @@ extension Cluster.Spec {
     if spec.infrastructure?.management == nil { spec.infrastructure?.management = standing.infrastructure?.management }
     if spec.image == nil { spec.image = standing.image }
     if spec.profile.version.isEmpty { spec.profile.version = standing.profile.version }
+    for (index, reference) in addOnProfiles.enumerated() where reference.version.isEmpty {
+      spec.addOnProfiles[index] = standing.addOnProfiles.first { $0.name == reference.name } ?? reference
+    }
     if spec.controlPlane.schedulable == nil || NodeSettings(spec).schedulable == NodeSettings(standing).schedulable {
       spec.controlPlane.schedulable = standing.controlPlane.schedulable
     }

@@ -1,8 +1,6 @@
 /// The rules for a version of a profile. Each error contains the path of its field; one inside a file of the profile also that file and the
 /// line.
 package enum ProfileValidation {
-  /// The most bytes of a profile with its charts: it travels to a host in one message of 1 MiB.
-  package static let mostBytes = 700_000
   /// What a site can install.
   package static let distributions = ["kubeadm"]
 
@@ -58,21 +56,13 @@ package enum ProfileValidation {
           &findings)
         hasKubernetes = true
       } else {
-        if layer.kind == .network && layer != spec.addOns.first {
+        if layer.kind == .network, spec.layers[..<index].contains(where: { $0.kind.isAddOn && $0.kind != .network }) {
           findings.add(
             field, "LayerOrder", "the other layers need the pod network",
-            advice: "move the only layer of the kind network to the top, below Kubernetes")
+            advice: "move the layers of the kind network to the top, below Kubernetes")
         }
         checkAddOn(layer, field, variables, &findings)
       }
-    }
-    let size = spec.layers.reduce(0) { sum, layer in
-      layer.files.reduce(sum + (layer.chart?.archive?.utf8.count ?? 0)) { $0 + $1.text.utf8.count }
-    }
-    if size > mostBytes {
-      findings.add(
-        "spec.layers", "ProfileTooLarge", "the profile has \(size) bytes, at most \(mostBytes) are possible",
-        advice: "leave out files of charts that are not needed, such as their documentation")
     }
   }
 
@@ -114,21 +104,20 @@ package enum ProfileValidation {
   private static func checkAddOn(
     _ layer: Profile.Layer, _ field: String, _ variables: Set<String>, _ findings: inout Findings
   ) {
+    // Charts have build metadata in their versions; the agent replaces the plus sign in labels.
     findings.form(
-      "\(field).version", layer.version, versionProblem(layer.version, limit: 40), code: "InvalidVersion",
+      "\(field).version", layer.version, versionProblem(layer.version.replacing("+", with: "_"), limit: 40),
+      code: "InvalidVersion",
       what: "a version of a layer", advice: "use a version such as 1.2.3")
     if let namespace = layer.namespace {
       findings.form(
         "\(field).namespace", namespace, Syntax.labelProblem(namespace), code: "InvalidName", what: "a namespace",
         advice: "use lower-case letters, digits and \"-\"")
     }
-    if layer.manifests.isEmpty == (layer.chart == nil) {
+    if layer.manifests.isEmpty, layer.chart == nil {
       findings.add(
-        field, "InvalidLayer",
-        layer.chart == nil
-          ? "the layer \"\(layer.name)\" has neither manifests nor a chart"
-          : "the layer \"\(layer.name)\" has manifests and a chart",
-        advice: "give it either manifests or a chart")
+        field, "InvalidLayer", "the layer \"\(layer.name)\" has neither manifests nor a chart",
+        advice: "give it manifests, a chart, or both")
     }
     for (index, file) in layer.manifests.enumerated() {
       checkUses(in: file, "\(field).manifests[\(index)]", variables, &findings)
@@ -213,6 +202,6 @@ extension Profile.File {
 extension Profile.Layer {
   /// The variables that its files name.
   package var variableNames: Set<String> {
-    Set((manifests + (chart?.values.map { [$0] } ?? [])).flatMap { $0.variableUses.map(\.name) })
+    Set(content?.variables ?? (manifests + (chart?.values.map { [$0] } ?? [])).flatMap { $0.variableUses.map(\.name) })
   }
 }

@@ -1,5 +1,8 @@
 /// The rules for the values that a cluster gives to its profile's variables.
 package enum VariableValidation {
+  /// Of all values of a cluster together, and so of each: they are in one object of its API server.
+  package static let maxBytes = 1_000_000
+
   /// All errors in the values; empty if they are valid.
   ///
   /// - Parameter masked: the masked variables that have a value; nil if that is not known, then it is not checked.
@@ -24,6 +27,11 @@ package enum VariableValidation {
       } else if let problem = problem(value, in: variable) {
         findings.add(field, "InvalidValue", problem, advice: "set it with --set \(name)=VALUE")
       }
+    }
+    if values.values.reduce(0, { $0 + $1.utf8.count }) > maxBytes {
+      findings.add(
+        "spec.variables", "TooLarge", "the values have more than \(maxBytes) bytes together",
+        advice: "put large texts into the profile's files")
     }
     for variable in variables where variable.required && variable.default == nil && values[variable.name] == nil {
       if variable.masked, masked?.contains(variable.name) ?? true { continue }

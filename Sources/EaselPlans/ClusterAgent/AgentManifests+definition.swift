@@ -47,6 +47,16 @@ extension AgentManifests {
                       properties:
                         name: {type: string, minLength: 1}
                         version: {type: string, minLength: 1}
+                    addOnProfiles:
+                      type: array
+                      description: Profiles whose layers are installed after those of the profile.
+                      x-kubernetes-list-type: atomic
+                      items:
+                        type: object
+                        required: [name, version]
+                        properties:
+                          name: {type: string, minLength: 1}
+                          version: {type: string, minLength: 1}
                     kubernetesVersion:
                       type: string
                       description: Changed by the site that owns the cluster.

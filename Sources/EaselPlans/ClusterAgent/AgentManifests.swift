@@ -7,11 +7,11 @@ package enum AgentManifests {
   ///   - variables: the values of the masked variables. They are only in the Secret, which is the last manifest.
   ///   - image: of the agent, as `easel image` packs it.
   /// - Returns: manifests to apply in this order, with the field manager `easel`. The first one defines the kind of a later one: wait
-  ///   until `easelclusters.easel.dev` is established.
+  ///   until `easelclusters.easel.dev` is established. The layers' archives (`parts(of:_:)`) belong after the first one.
   package static func render(
-    cluster: Cluster, profile: Profile, variables: [String: String], image: String
+    cluster: Cluster, profile: Profile, addOnProfiles: [Profile.Spec] = [], variables: [String: String], image: String
   ) throws -> [String] {
-    try render(cluster: cluster, profile: profile, image: image) + [
+    try render(cluster: cluster, profiles: [profile.spec] + addOnProfiles, image: image) + [
       secret(cluster: cluster.name, variables.mapValues { Data($0.utf8).base64EncodedString() })
     ]
   }
@@ -19,16 +19,34 @@ package enum AgentManifests {
   /// All but the Secret.
   ///
   /// - Parameters:
+  ///   - profiles: those that the cluster names, in its order.
   ///   - merged: the definition to write, if it is not the cluster's own.
   ///   - deleteData: layers that have left the profile, whose data may be deleted.
   static func render(
-    cluster: Cluster, profile: Profile, image: String, merged: ClusterResource.Spec? = nil, deleteData: [String] = []
+    cluster: Cluster, profiles: [Profile.Spec], image: String, merged: ClusterResource.Spec? = nil,
+    deleteData: [String] = []
   ) throws -> [String] {
-    let definitions = try profileParts(profile) + [definition(cluster, merged: merged, deleteData: deleteData)]
+    let builtIn = Profile.Variable.builtIn(cluster: cluster.name, network: cluster.spec.network)
+    let maps = try zip(cluster.spec.profiles, profiles).flatMap { reference, spec in
+      var spec = spec
+      spec.variables += builtIn.filter { variable in
+        spec.layers.contains { $0.content?.variables.contains(variable.name) == true }
+      }
+      return try profileParts(spec, of: reference)
+    }
     return [
-      customResourceDefinition, permissions, list(definitions),
+      customResourceDefinition, permissions,
+      list(maps + [try definition(cluster, merged: merged, deleteData: deleteData)]),
       program(cluster: cluster.name, replicas: min(2, cluster.spec.controlPlane.replicas), image: image),
     ]
+  }
+
+  /// The ConfigMaps with the archive of a layer.
+  package static func parts(of content: Profile.Layer.Content, _ bytes: [UInt8]) -> some Sequence<JSON> {
+    content.partNames.enumerated().lazy.map { index, name in
+      let part = bytes.dropFirst(index * Profile.Layer.Content.partSize).prefix(Profile.Layer.Content.partSize)
+      return object("v1", "ConfigMap", name, ["binaryData": ["part": .string(Data(part).base64EncodedString())]])
+    }
   }
 
   /// The cluster's custom resource alone, for changes that need nothing else.
@@ -45,9 +63,9 @@ package enum AgentManifests {
   /// The most bytes of a profile in one ConfigMap; etcd accepts 1.5 MB with everything around them.
   static let partSize = 900_000
 
-  /// The ConfigMaps of a profile. One is enough unless it contains large charts.
-  static func profileParts(_ profile: Profile) throws -> [JSON] {
-    let bytes = try JSONWriter.encode(profile.spec)
+  /// The ConfigMaps of a profile. One is enough unless its layers have no content.
+  static func profileParts(_ profile: Profile.Spec, of reference: Cluster.ProfileReference) throws -> [JSON] {
+    let bytes = try JSONWriter.encode(profile)
     var parts: [String] = []
     var start = 0
     while start < bytes.count {
@@ -57,7 +75,7 @@ package enum AgentManifests {
       parts.append(String(decoding: bytes[start..<end], as: UTF8.self))
       start = end
     }
-    let label = ClusterResource.label(of: profile.reference)
+    let label = ClusterResource.label(of: reference)
     return parts.enumerated().map { index, part in
       var map = object("v1", "ConfigMap", "profile-\(label)" + (index == 0 ? "" : "-\(index + 1)"), ["data": [:]])
       map.data.profile = .string(part)

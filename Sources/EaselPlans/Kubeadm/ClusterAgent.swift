@@ -1,5 +1,5 @@
-internal import EaselHostPlan
-internal import EaselModel
+package import EaselHostPlan
+package import EaselModel
 
 /// The agent in the cluster: its image on the control-plane hosts, and its manifests in the cluster.
 extension KubeadmPlan {
@@ -59,7 +59,7 @@ extension KubeadmPlan {
   private static let importAddOn = Script(
     #"""
     ctr -n k8s.io images import "$1" &&
-      ctr -n k8s.io images label "$2" io.cri-containerd.pinned=pinned easel.internal/addons=yes
+      ctr -n k8s.io images label "$2" io.cri-containerd.pinned=pinned easel.internal/addons=yes && rm -f "$1"
     """#)
 
   private static let unpinOtherAddOns = Script(
@@ -83,11 +83,9 @@ extension KubeadmPlan {
     let cluster = Cluster(
       metadata: Metadata(name: context.clusterName, uid: context.clusterUID, createdAt: .zero), spec: definition.cluster
     )
-    let profile = Profile(
-      metadata: Metadata(name: definition.cluster.profile.name, uid: "profile", createdAt: .zero),
-      spec: definition.profile)
     let manifests = try AgentManifests.render(
-      cluster: cluster, profile: profile, image: agent.image, merged: definition.merged,
+      cluster: cluster, profiles: [definition.profile] + (definition.addOnProfiles ?? []), image: agent.image,
+      merged: definition.merged,
       deleteData: definition.deleteData)
     let names = ["kind", "permissions", "definition", "program"]
     var steps: [PlanStep] = []
@@ -96,7 +94,7 @@ extension KubeadmPlan {
       // The agent finds the values where it needs them.
       if name == "definition", !definition.masked.isEmpty { steps += applyVariables(definition.masked) }
       steps += apply(name, text)
-      if name == "kind" { steps.append(waitForKind) }
+      if name == "kind" { steps += [waitForKind] + definition.addOns.flatMap(applyArchive) }
     }
     return steps + [
       PlanStep("remove-manifests", "Remove the manifests from this host", .remove([Paths.agent])),
@@ -126,6 +124,38 @@ extension KubeadmPlan {
     ]
   }
 
+  private func applyArchive(of layer: Profile.Layer) -> [PlanStep] {
+    guard let content = layer.content else { return [] }
+    let path = "\(Paths.agent)/\(content.sha256).tgz"
+    // The agent verifies the digest.
+    let exists = StepCheck.command(kubectl(["-n", ClusterResource.namespace, "get", "configmap"] + content.partNames))
+    let apply = kubectl(
+      ["apply", "--server-side", "--force-conflicts", "--field-manager=easel", "--validate=false", "-f", "-"],
+      timeoutSeconds: 120)
+    let prefix = String(content.partNames[0].dropLast())
+    return [
+      PlanStep(
+        "place-layer-\(layer.name)", "Copy the files of \(layer.name)",
+        .place(ContentReference(of: content, layer: layer.name), path: path, mode: 0o400),
+        check: exists, undo: .remove([path]), timeLimitSeconds: 600),
+      PlanStep(
+        "apply-layer-\(layer.name)", "Store the files of \(layer.name) in the cluster",
+        .run(Self.applyParts.command([path, prefix, "\(content.partNames.count)"] + apply)), check: exists,
+        timeLimitSeconds: 900),
+    ]
+  }
+
+  /// Creates the same objects as `AgentManifests.parts`.
+  static let applyParts = Script(
+    #"""
+    file=$1 prefix=$2 count=$3; shift 3; test -r "$file" || exit 1
+    for part in $(seq "$count"); do
+      printf '{"apiVersion":"v1","kind":"ConfigMap","metadata":{"namespace":"\#(ClusterResource.namespace)","name":"%s"},"binaryData":{"part":"' "$prefix$part"
+      dd if="$file" bs=\#(Profile.Layer.Content.partSize) skip=$((part - 1)) count=1 2>/dev/null | base64 | tr -d '\n'
+      printf '"}}\n'
+    done | "$@"
+    """#)
+
   private var waitForKind: PlanStep {
     PlanStep(
       "wait-for-kind", "Wait until the API server knows EaselCluster",
@@ -143,5 +173,11 @@ extension KubeadmPlan {
     let secrets = names.sorted().map { Cluster.variableSecret + $0 }
     let data = Dictionary(uniqueKeysWithValues: names.map { ($0, "{{secret:\(Cluster.variableSecret)\($0)}}") })
     return apply("variables", AgentManifests.secret(cluster: context.clusterName, data), secrets: secrets)
+  }
+}
+
+extension ContentReference {
+  package init(of content: Profile.Layer.Content, layer: String) {
+    self.init(sha256: content.sha256, size: Int64(content.size), name: "layers/\(layer)")
   }
 }

@@ -6,12 +6,19 @@ package struct ClusterAgentSpec: Codable, Sendable, Hashable {
   package struct Definition: Codable, Sendable, Hashable {
     package var cluster: Cluster.Spec
     package var profile: Profile.Spec
+    /// Those of `cluster.addOnProfiles`; nil for none.
+    package var addOnProfiles: [Profile.Spec]?
     /// Layers that have left the profile, whose data may be deleted.
     package var deleteData: [String]
     /// The masked variables that have a value.
     package var masked: [String]
     /// What is written into the cluster instead of `cluster`: the same with what was changed there during the operation.
     package var merged: ClusterResource.Spec?
+    /// Whether the agent's image reads layers with content; nil for false.
+    package var readsContent: Bool?
+
+    /// The layers of all its profiles that the agent installs.
+    package var addOns: [Profile.Layer] { profile.adding(addOnProfiles ?? []).addOns }
 
     package init(cluster: Cluster.Spec, profile: Profile.Spec, deleteData: [String], masked: [String]) {
       (self.cluster, self.profile, self.deleteData, self.masked) = (cluster, profile, deleteData, masked)

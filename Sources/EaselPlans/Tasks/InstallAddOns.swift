@@ -17,6 +17,7 @@ extension TaskDefinition<AgentInput, NoResult> {
       $0.status.agent = Cluster.Agent(
         image: agent.image, profile: definition.cluster.profile, installedAt: task.endedAt,
         definition: ClusterResource.Spec(definition.cluster))
+      $0.status.agent?.readsContent = definition.readsContent
     }
   }
 }

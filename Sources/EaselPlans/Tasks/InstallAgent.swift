@@ -7,7 +7,7 @@ extension TaskVerb {
 
 extension TaskDefinition<AgentInput, NoResult> {
   package static let installAgent = TaskDefinition(
-    .installAgent, words: "install the agent in", impact: .none, timeLimitSeconds: 900,
+    .installAgent, words: "install the agent in", impact: .none, timeLimitSeconds: 1800,
     simulation: Simulation((6, 3), parts: ["apply the manifests", "wait for the agent"]),
     plan: Plan(
       title: { context, _ in "install the agent of \(context.clusterName)" }, steps: { try $0.installAgent($1) }),

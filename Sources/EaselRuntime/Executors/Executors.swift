@@ -25,7 +25,8 @@ enum Executors {
     let (inbox, content) = (Inbox(), ContentSource(path: site.spec.contentDirectory, own: directory.ownContent))
     let hosts = HostExecutor(
       store: store, inbox: inbox, ways: try HostAccess(directory), content: content,
-      backups: BackupFolder(directory: directory), fence: Fence(site: site.uid.text, epoch: epoch), siteName: site.name,
+      backups: BackupFolder(directory: directory), layers: directory.layers,
+      fence: Fence(site: site.uid.text, epoch: epoch), siteName: site.name,
       onlyLooks: site.restoredFrom != nil, logs: TaskLogs(directory), log: log)
     return RealExecutor(
       inbox: inbox, hosts: hosts, clusters: ClusterLooks(store: store, inbox: inbox),

@@ -1,4 +1,5 @@
 import EaselAgentProtocol
+import EaselContent
 import EaselEngine
 import EaselHosts
 import EaselModel
@@ -18,6 +19,7 @@ final class HostExecutor {
   private let pauses: HostHealthPoll.Pauses
   private let inbox: Inbox
   private let backups: BackupFolder
+  private let layers: LayerStore
   private let gateway: GatewaySupervisor
   /// As the engine knows them: plans are made from their inventories.
   private var hosts: [UID: Host] = [:]
@@ -26,12 +28,13 @@ final class HostExecutor {
   private var looks: [UID: Task<Void, Never>] = [:]
 
   init(
-    store: any SiteStore, inbox: Inbox, ways: HostAccess, content: ContentSource, backups: BackupFolder, fence: Fence,
+    store: any SiteStore, inbox: Inbox, ways: HostAccess, content: ContentSource, backups: BackupFolder,
+    layers: LayerStore, fence: Fence,
     siteName: String, onlyLooks: Bool = false, logs: TaskLogs, log: EngineLog,
     pauses: HostHealthPoll.Pauses = HostHealthPoll.Pauses()
   ) {
     (self.inbox, self.siteName, self.onlyLooks, self.backups) = (inbox, siteName, onlyLooks, backups)
-    self.pauses = pauses
+    (self.pauses, self.layers) = (pauses, layers)
     gateway = GatewaySupervisor(ways.gateway, log: log)
     (self.store, self.ways, self.content, self.fence, self.logs, self.log) = (store, ways, content, fence, logs, log)
   }
@@ -87,7 +90,7 @@ final class HostExecutor {
     }
     let run = TaskRun(
       task: task, host: host, session: session(of: host), inbox: inbox, logs: logs, content: content.current(),
-      backups: backups, fence: fence, siteName: siteName, actor: actor(of: task), secrets: secrets)
+      backups: backups, layers: layers, fence: fence, siteName: siteName, actor: actor(of: task), secrets: secrets)
     return Task { await run.perform() }
   }
 

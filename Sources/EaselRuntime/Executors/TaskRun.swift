@@ -1,4 +1,5 @@
 import EaselAgentProtocol
+import EaselContent
 import EaselEngine
 import EaselHostPlan
 import EaselHosts
@@ -16,6 +17,7 @@ struct TaskRun: Sendable {
   let logs: TaskLogs
   let content: ContentFolder
   let backups: BackupFolder
+  let layers: LayerStore
   let fence: Fence
   /// What former owners of hosts are told: the site's name, and who asked for the operation.
   let siteName: String
@@ -76,7 +78,7 @@ struct TaskRun: Sendable {
       report = try requireSuccess(try await client.query(plan, secrets: plainSecrets, fence: fence))
     } else {
       try await requireMembership(client)
-      try await supply(plan, over: client)
+      try await supply(plan, over: client, with: layerArchives)
       report = try await send(plan, over: client)
     }
     let (outcome, values) = try Distributions.named(context.distribution).outcome(
@@ -87,6 +89,13 @@ struct TaskRun: Sendable {
         name: "cluster/\(context.clusterUID)/\(name)", value: value, expiresAt: outcome.secrets[name])
     }
     return HostTask.Completion(outcome: outcome, secrets: secrets)
+  }
+
+  /// Those of the definition that the task gives to a cluster's agent.
+  private var layerArchives: [ContentPush.File] {
+    ((task.input as? AgentInput)?.agent?.definition?.addOns ?? []).compactMap { layer in
+      layer.content.map { ContentPush.File(ContentReference(of: $0, layer: layer.name), path: layers.path(of: $0)) }
+    }
   }
 
   /// Runs a plan under the task's key, or attaches to it, and copies its log.

@@ -11,7 +11,7 @@ extension LocalSiteAccess {
     guard let cluster = site.clusters.first(named: clusterName) else {
       throw EaselError(.notFound, "UnknownCluster", "there is no cluster \"\(clusterName)\"")
     }
-    let addOns = AddOn.of(cluster, profile: site.profiles.first(cluster.spec.profile))
+    let addOns = AddOn.of(cluster, profile: site.profiles.composed(for: cluster.spec))
     guard let addOn = addOns.first(where: { $0.name == name }) else {
       throw EaselError(
         .notFound, "UnknownAddOn", "cluster \(clusterName) has no add-on \"\(name)\"",

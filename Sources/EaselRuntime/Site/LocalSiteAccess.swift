@@ -1,3 +1,4 @@
+import EaselContent
 import EaselEngine
 import EaselHosts
 import EaselModel
@@ -132,11 +133,15 @@ package final class LocalSiteAccess: SiteAccess {
       let epoch = try store.read { try $0.lease() }.epoch
       started.withLock { $0 = (.wallClock(), epoch) }
     }
+    for case .importProfile(_, let profile) in intents { try directory.layers.add(profile) }
     let admitted = try ensuringEngineIfRefused {
       if intents.count == 1, case .run = intents[0] {
         try directory.verifyBackup(of: intents[0], in: snapshot(), store: store)
       }
       return try admit(intents, sealing: values, as: actor, placing: placing)
+    }
+    if intents.contains(where: \.changesProfiles), let profiles = try? store.read({ try $0.objects(Profile.self) }) {
+      directory.layers.prune(keeping: profiles, at: .wallClock())
     }
     if admitted.isAwaited { _ = try ensureEngine(admitted.lease) }
     return admitted.submissions

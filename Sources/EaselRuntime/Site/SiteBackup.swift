@@ -1,3 +1,4 @@
+import EaselContent
 import EaselModel
 import EaselStore
 import FoundationEssentials
@@ -23,10 +24,13 @@ package enum SiteBackup {
           at: now, actor: actor.name, verb: "backup-site", object: ObjectReference(site),
           detail: "the whole site with its keys and secrets, encrypted with a passphrase, to \(file)"))
     }
-    let folder = BackupFolder.name
-    let below = (try? FileManager.default.subpathsOfDirectory(atPath: "\(directory.path)/\(folder)")) ?? []
+    let below = [BackupFolder.name, LayerStore.folderName].flatMap { folder in
+      ((try? FileManager.default.subpathsOfDirectory(atPath: "\(directory.path)/\(folder)")) ?? []).map {
+        "\(folder)/\($0)"
+      }
+    }
     try SiteArchive.pack(
-      store, files + below.map { "\(folder)/\($0)" }, into: file, passphrase: passphrase, cost: cost, at: now,
+      store, files + below, into: file, passphrase: passphrase, cost: cost, at: now,
       pulse: pulse)
   }
 }

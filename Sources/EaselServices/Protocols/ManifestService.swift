@@ -28,8 +28,9 @@ package struct DefinitionReading: Sendable {
 
   package var objects: [Object]
   package var problems: [EaselError]
+  package var warnings: [EaselError]
 
-  package init(objects: [Object] = [], problems: [EaselError] = []) {
-    (self.objects, self.problems) = (objects, problems)
+  package init(objects: [Object] = [], problems: [EaselError] = [], warnings: [EaselError] = []) {
+    (self.objects, self.problems, self.warnings) = (objects, problems, warnings)
   }
 }

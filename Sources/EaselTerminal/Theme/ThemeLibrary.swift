@@ -41,6 +41,10 @@ package struct ThemeLibrary: Sendable {
   /// Reads a theme. Throws `ThemeError` if it does not exist or is invalid.
   package func load(_ name: String) throws -> Theme {
     if let path = path(of: name) {
+      let size = try? FileManager.default.attributesOfItem(atPath: path)[.size] as? UInt64
+      guard size ?? 0 <= 8 << 20 else {
+        throw ThemeError(problems: [ThemeProblem(file: path, line: 1, message: "the file has more than 8 MiB")])
+      }
       guard let data = FileManager.default.contents(atPath: path) else {
         throw ThemeError(problems: [
           ThemeProblem(file: path, line: 1, message: "the file cannot be read; check its permissions")

@@ -89,7 +89,7 @@ private func contents(
   let file = credentials.file
   if let path = invocation.value("from-file") ?? file.usualPath() {
     if !invocation.has("from-file") { Terminal.err("reading the credentials from \(path)") }
-    return try file.read(String(decoding: try readFile(path), as: UTF8.self), values)
+    return try file.read(String(decoding: TextEncoding.utf8(try readFile(path)), as: UTF8.self), values)
   }
   guard Terminal.canAsk, file.canBeTyped else {
     throw EaselError(

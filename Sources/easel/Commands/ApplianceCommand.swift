@@ -71,10 +71,12 @@ private func build(_ invocation: Invocation) throws {
   let sources = try Sources(
     file: invocation.value("sources").map(OperatorFile.absolute), environment: ProcessEnvironment.current())
   var forge = Forge(definition, folder: path, sources: sources)
-  if let profile = try definition.profile.map(ProfileContent.init(folder:)) {
-    (forge.profileImages, forge.includesHelm) = (profile.images.sorted(), profile.hasCharts)
-  }
   forge.cache = folder(invocation.value("cache") ?? forge.cache)
+  if let profile = definition.profile {
+    let files = ProfileSources(upstream: sources, content: (definition.content ?? []) + [forge.cache + "/content"])
+    try forge.profile.add(folder: profile, values: [:], sources: files)
+    warn(files.warnings + forge.profile.gaps)
+  }
   (forge.buildsInstaller, forge.refreshes) = (!invocation.has("no-installer"), invocation.has("refresh"))
   let start = Timestamp.wallClock()
   forge.progress = { Terminal.err("[\(Int(Timestamp.wallClock().seconds(since: start))) s] \($0)") }

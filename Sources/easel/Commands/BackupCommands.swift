@@ -1,3 +1,4 @@
+import EaselFiles
 import EaselLocalServices
 import EaselModel
 import EaselRuntime
@@ -55,7 +56,7 @@ private func endIfInterrupted() throws {
 private func passphrase(_ invocation: Invocation, isNew: Bool) throws -> Secret {
   var text: String?
   if let file = invocation.value("passphrase-file") {
-    guard let data = FileManager.default.contents(atPath: file) else {
+    guard let data = try InputFile.read(file) else {
       throw EaselError(.usage, "NoPassphrase", "the passphrase file \(file) cannot be read")
     }
     text = String(decoding: data, as: UTF8.self).split(omittingEmptySubsequences: false, whereSeparator: \.isNewline)

@@ -1,10 +1,13 @@
 import CSys
 import EaselClusterAgent
+import EaselFiles
 import EaselKube
 import EaselLocalServices
 import EaselModel
+import EaselPlans
 import EaselProcess
 import EaselRuntime
+import EaselYAML
 import Glibc
 
 /// What the Deployment `easel-agent` in a cluster runs.
@@ -37,12 +40,34 @@ let clusterAgentCommand = CommandDefinition(
       arguments: [
         ArgumentDefinition(name: "LAYER", help: "The layer's name"),
         ArgumentDefinition(name: "VERSION", help: "The layer's version", required: false),
+        ArgumentDefinition(name: "POLICY", help: "The layer's imagePullPolicy", required: false),
       ]
     ) { invocation in
-      let input = try readAll(STDIN_FILENO, "standard input")
+      let input = try readAll(STDIN_FILENO, "standard input", limit: TarReader.maxBytes)
       Terminal.out(
         ChartLabels.add(
           to: String(decoding: input, as: UTF8.self), layer: invocation.arguments[0],
-          version: invocation.argument(1) ?? ""))
+          version: invocation.argument(1) ?? "", imagePullPolicy: invocation.argument(2)))
     },
+    CommandDefinition(
+      name: "definition",
+      summary: "Print the objects from which an agent installs a profile, to test one on any API server",
+      arguments: [ArgumentDefinition(name: "CLUSTER", help: "The name of the cluster's custom resource")],
+      options: [.value("filename", "DIR", "The profile's folder", short: "f", repeats: true), variableOptions[0]],
+      run: printDefinition),
   ], hidden: true)
+
+private func printDefinition(_ invocation: Invocation) throws {
+  let profiles = try readManifests(invocation, stores: false).compactMap { $0.record.as(Profile.self) }
+  guard let base = profiles.first else { throw invocation.usage("\(invocation.path) needs the folder of a profile") }
+  var spec = Cluster.Spec(profile: base.reference, kubernetesVersion: KubernetesVersion(major: 1, minor: 34, patch: 0))
+  (spec.addOnProfiles, spec.variables) = (profiles.dropFirst().map(\.reference), try pairs(invocation, "set"))
+  let cluster = Cluster(metadata: Metadata(name: invocation.arguments[0], uid: "", createdAt: .zero), spec: spec)
+  var texts = try AgentManifests.render(
+    cluster: cluster, profile: base, addOnProfiles: profiles.dropFirst().map(\.spec), variables: [:], image: "")
+  // The agent's Deployment gives way to the layers, which must exist before the definition that names them.
+  texts.remove(at: 3)
+  let layers = profiles.flatMap { $0.spec.layers.compactMap(\.content) }
+  texts.insert(contentsOf: layers.flatMap { AgentManifests.parts(of: $0, $0.bytes ?? []).map(\.text) }, at: 2)
+  for text in texts { Terminal.out("---\n" + text) }
+}

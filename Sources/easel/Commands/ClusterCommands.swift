@@ -19,7 +19,7 @@ let definitionOptions: [OptionDefinition] = [
 ]
 
 let createCommand = CommandDefinition(
-  name: "create", summary: "Create a cluster",
+  name: "create", summary: "Create a cluster, or the folder of a profile",
   subcommands: [
     CommandDefinition(
       name: "cluster", aliases: ["clusters", "cl"],
@@ -45,6 +45,7 @@ let createCommand = CommandDefinition(
         .value("worker-hosts", "HOSTS", "Hosts to use for the pool workers, separated by commas", completes: .hosts),
         .value("pool-hosts", "NAME=HOSTS", "Hosts to use for a pool, separated by commas", repeats: true),
         .value("profile", "NAME[@VERSION]", "The profile (default kubeadm)", completes: .profiles),
+        addOnProfileOptions[0],
         .value("endpoint", "HOST:PORT", "The load balancer in front of the API servers; permanent"),
         .value("label", "KEY=VALUE", "A label of the cluster", short: "l", repeats: true),
         .value(
@@ -55,7 +56,9 @@ let createCommand = CommandDefinition(
     ) { invocation in
       var change = try Change(invocation)
       let snapshot = try change.gate.snapshot()
-      let profile = try profile(meaning: invocation.value("profile") ?? Profile.builtInName, in: snapshot)
+      let base = try easel.profile(meaning: invocation.value("profile") ?? Profile.builtInName, in: snapshot)
+      let addOns = try invocation.all("addon-profile").map { try easel.profile(meaning: $0, in: snapshot).reference }
+      let profile = snapshot.profiles.composed(base.reference, addOns) ?? base
       let infrastructure = try infrastructure(invocation, with: profile, in: snapshot)
       let image = try applianceImage(invocation, for: profile, in: change.gate)
       var request = try clusterRequest(invocation, of: profile, image: image, in: change.gate)
@@ -67,13 +70,15 @@ let createCommand = CommandDefinition(
       let values = try GivenValues(invocation, for: profile)
       request.variables = values.plain.filter { infrastructure?.values[$0.key] == nil }
       var spec = request.spec
+      spec.addOnProfiles = addOns
       let logins = try RegistryLoginFiles(invocation)
       try spec.takeSettings(of: invocation, logins: logins)
       let secrets = values.masked.merging(logins.secrets(for: spec.settings)) { $1 }
       if !secrets.isEmpty { change.secrets = [invocation.arguments[0]: secrets] }
       try change.perform(
         .createCluster(name: invocation.arguments[0], spec: spec, labels: try pairs(invocation, "label")))
-    }
+    },
+    createProfileCommand,
   ])
 
 func clusterRequest(_ invocation: Invocation, of profile: Profile, image: OSImage? = nil, in gate: LocalSiteAccess)
@@ -178,11 +183,14 @@ let upgradeCommand = CommandDefinition(
           "For a cluster of boxes: their next system, with its Kubernetes; NAME alone for the newest"),
         .value("delete-data", "ADDON", "Also delete the data of an add-on that leaves the profile", repeats: true),
       ]
-        + variableOptions + clusterChangeOptions, formats: OutputFormat.all, run: upgrade)
+        + addOnProfileOptions + variableOptions + clusterChangeOptions, formats: OutputFormat.all, run: upgrade)
   ])
 
 private func upgrade(_ invocation: Invocation) throws {
-  guard ["version", "image", "profile", "set", "set-file"].contains(where: invocation.has) else {
+  guard
+    ["version", "image", "profile", "addon-profile", "remove-addon-profile", "set", "set-file"].contains(
+      where: invocation.has)
+  else {
     throw invocation.usage(
       "\(invocation.path) needs --version or --profile, or --image for boxes; for example --version v1.35")
   }
@@ -190,8 +198,7 @@ private func upgrade(_ invocation: Invocation) throws {
   let snapshot = try change.gate.snapshot()
   let cluster = try cluster(named: invocation.arguments[0], in: snapshot)
   var spec = cluster.spec
-  let wanted = try profile(meaning: invocation.value("profile") ?? spec.profile.text, in: snapshot)
-  spec.use(wanted)
+  let wanted = try spec.takeProfiles(of: invocation, in: snapshot)
   let values = try GivenValues(invocation, for: wanted, known: cluster.maskedValues)
   spec.variables.merge(values.plain) { $1 }
   if !values.masked.isEmpty { change.secrets = [cluster.name: values.masked] }
@@ -208,7 +215,7 @@ private func upgrade(_ invocation: Invocation) throws {
   let intent = Intent.changeCluster(
     name: cluster.name, spec: spec, expecting: cluster.metadata.generation, deleteData: invocation.all("delete-data"))
   // What leaves the profile is removed, so that is said also to who confirms it beforehand.
-  if wanted.reference != cluster.spec.profile, invocation.has("yes"), !invocation.has("dry-run"),
+  if spec.profiles != cluster.spec.profiles, invocation.has("yes"), !invocation.has("dry-run"),
     !OutputFormat(invocation).isForPrograms
   {
     try printPlans(of: [intent], in: change.gate, actor: change.actor, format: .table) { $1 }

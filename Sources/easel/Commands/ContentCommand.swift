@@ -1,5 +1,6 @@
 import EaselClusterAPI
 import EaselContent
+import EaselFiles
 import EaselLocalServices
 import EaselModel
 import EaselPlans
@@ -17,10 +18,6 @@ private let imageOptions: [OptionDefinition] = [
   .value("image", "IMAGE", "An additional image, for clusters that list it; can be repeated", repeats: true),
   .flag("virtual-ip", "Also kube-vip, for clusters with a virtual IP"),
 ]
-
-private func images(_ invocation: Invocation) -> [String] {
-  invocation.all("image") + (invocation.has("virtual-ip") ? [NodeSettings.kubeVIPImage] : [])
-}
 
 let contentCommand = CommandDefinition(
   name: "content", summary: "Fetch, copy, verify and sign what Kubernetes needs",
@@ -42,7 +39,10 @@ let contentCommand = CommandDefinition(
         .value("for", "FILE", "Only what a site is missing, from its \"easel content wanted\"", completes: .files),
         architecture,
         imageOptions[0], imageOptions[1],
-        .value("profile", "DIR", "Also a profile's images, and helm for its charts", repeats: true, completes: .files),
+        .value(
+          "profile", "DIR", "Also a profile's charts and images, and helm; or one of the site's, by name",
+          repeats: true, completes: .files),
+        variableOptions[0],
         .value(
           "provider", "ENVIRONMENT", "Also what a management cluster for an environment needs, such as aws",
           repeats: true,
@@ -50,12 +50,16 @@ let contentCommand = CommandDefinition(
         .value(
           "sources", "FILE", "Mirrors and tool versions (default: sources.yaml in ~/.config/easel or /etc/easel)",
           completes: .files),
-      ], formats: OutputFormat.structures, run: pull),
+      ], formats: OutputFormat.structures, run: pullContent),
     CommandDefinition(
       name: "wanted", summary: "List what this site needs and has, for: easel content pull --for",
       options: [
         .value("version", "VERSION", "v1.36, or v1.36.1; can be repeated", repeats: true),
         .value("from", "VERSION", "Every version on the upgrade path from here to --version"), architecture,
+        .value(
+          "profile", "NAME[@VERSION]", "Also the images of a profile that no cluster uses yet", repeats: true,
+          completes: .profiles),
+        variableOptions[0],
       ] + imageOptions, formats: [.json], run: printWanted),
     CommandDefinition(
       name: "add", summary: "Copy a folder's content into the site's",
@@ -145,12 +149,12 @@ private func changeTrust(_ invocation: Invocation, _ change: (inout TrustList) t
 }
 
 private func publicKey(_ word: String) throws -> Minisign.PublicKey {
-  let file = FileManager.default.contents(atPath: OperatorFile.absolute(word))
+  let file = try InputFile.read(OperatorFile.absolute(word))
   return try Minisign.PublicKey(file.map { String(decoding: $0, as: UTF8.self) } ?? word)
 }
 
 /// The site of an invocation, where there is one: content needs none.
-private func site(_ invocation: Invocation) throws -> SiteSnapshot? {
+func existingSite(_ invocation: Invocation) throws -> SiteSnapshot? {
   do {
     return try SiteOpening.open(invocation, startsEngine: false).snapshot()
   } catch let error as EaselError where error.category == .notFound {
@@ -159,16 +163,10 @@ private func site(_ invocation: Invocation) throws -> SiteSnapshot? {
 }
 
 /// The folder that an invocation names, or the site's.
-private func folder(_ invocation: Invocation, _ given: String?) throws -> String {
+func contentFolder(_ invocation: Invocation, _ given: String?) throws -> String {
   if let given { return OperatorFile.absolute(given) }
   let directory = SiteOpening.directory(invocation)
-  return try site(invocation).map { directory.contentFolder(of: $0.site) } ?? directory.ownContent
-}
-
-private func architectures(_ invocation: Invocation, _ site: SiteSnapshot?) -> [String] {
-  let given = invocation.all("arch")
-  if !given.isEmpty { return Set(given).sorted() }
-  return site?.architectures ?? [Pull.ownArchitecture]
+  return try existingSite(invocation).map { directory.contentFolder(of: $0.site) } ?? directory.ownContent
 }
 
 /// Runs a transfer with its progress on standard error.
@@ -178,75 +176,9 @@ func showing<T>(_ progress: Progress, _ run: (@escaping @Sendable () -> Void) th
   return try run { line.show() }
 }
 
-private func pull(_ invocation: Invocation) throws {
-  var versions = try invocation.arguments.map(VersionWish.init)
-  if invocation.has("to-version"), !invocation.has("from") {
-    throw invocation.usage("--to-version needs --from VERSION")
-  }
-  if let from = invocation.value("from") {
-    guard let to = invocation.value("to-version") else { throw invocation.usage("--from needs --to-version VERSION") }
-    versions += try VersionWish.path(from: VersionWish(from), to: VersionWish(to))
-  }
-  let wanted = try invocation.value("for").map { try Wanted(file: OperatorFile.absolute($0)) }
-  versions += try wanted?.versions.map(VersionWish.init) ?? []
-  let environments = try invocation.all("provider").map(Environment.named)
-  let images = images(invocation) + (wanted?.images ?? [])
-  guard !versions.isEmpty || !images.isEmpty || !invocation.all("profile").isEmpty || !environments.isEmpty else {
-    throw invocation.usage(
-      "easel content pull needs a version such as v1.35, --for FILE, --image IMAGE, --profile DIR or --provider ENVIRONMENT"
-    )
-  }
-  let target = try folder(invocation, invocation.value("to"))
-  let environment = ProcessEnvironment.current()
-  let sources = try Sources(file: invocation.value("sources").map(OperatorFile.absolute), environment: environment)
-  let asked = invocation.all("arch").isEmpty ? wanted?.architectures : nil
-  let here = invocation.value("to") == nil ? try site(invocation) : nil
-  var pull = Pull(
-    versions: versions, architectures: asked ?? architectures(invocation, here), sources: sources,
-    environment: environment)
-  let profiles = try invocation.all("profile").map { try ProfileContent(folder: OperatorFile.absolute($0)) }
-  pull.images = images + profiles.flatMap { $0.images.sorted() }
-  pull.includesHelm = profiles.contains(where: \.hasCharts)
-  pull.here = wanted?.here ?? []
-  for release in environments.flatMap(\.releases) where !pull.providers.contains(release) {
-    pull.providers.append(release)
-  }
-  let trust = invocation.value("to") == nil ? try TrustList(state: SiteOpening.directory(invocation).path) : nil
-  try trust?.check(hosts: pull.hosts)
-  pull.admitsImages = { try trust?.check(hosts: $0) }
-  let result = try showing(pull.progress) { tick in
-    pull.tick = tick
-    return try pull.run(to: target)
-  }
-  let format = OutputFormat(invocation)
-  if format.isStructured { return try printValue(result, format: format) }
-  let what =
-    result.versions + environments.map { "provider for \($0.title)" } + (profiles.isEmpty ? [] : ["profile"]) + images
-  Terminal.out(
-    "\(what.joined(separator: ", ")) in \(target): \(result.fetched.count) files fetched, \(megabytes(result.size))"
-  )
-  if invocation.has("image") {
-    Terminal.err(
-      "nodes get an image when their cluster lists it: create cluster --image IMAGE, or spec.settings.images")
-  }
-}
-
-private func printWanted(_ invocation: Invocation) throws {
-  var versions = try invocation.all("version").map(VersionWish.init)
-  guard let last = versions.last else { throw invocation.usage("easel content wanted needs --version VERSION") }
-  if let from = invocation.value("from") { versions = try VersionWish.path(from: VersionWish(from), to: last) }
-  let here = try? ContentDirectory(path: try folder(invocation, nil))
-  let site = try site(invocation)
-  var wanted = Wanted(versions: versions, architectures: architectures(invocation, site), here: here?.present ?? [])
-  let listed = site?.clusters.flatMap { NodeSettings($0.spec).images() } ?? []
-  let images = Set(try images(invocation).map { try ImageReference($0).description } + listed)
-  wanted.images = images.isEmpty ? nil : images.sorted()
-  try printValue(wanted, format: .json)
-}
-
 private func add(_ invocation: Invocation) throws {
   let source = try ContentDirectory(path: OperatorFile.absolute(invocation.arguments[0]))
-  let target = try folder(invocation, invocation.value("to"))
+  let target = try contentFolder(invocation, invocation.value("to"))
   var signer: String?
   if invocation.value("to") == nil {
     signer = try TrustList(state: SiteOpening.directory(invocation).path).signer(of: source)
@@ -264,7 +196,7 @@ private func add(_ invocation: Invocation) throws {
 }
 
 private func list(_ invocation: Invocation) throws {
-  let directory = try ContentDirectory(path: folder(invocation, invocation.argument(0)))
+  let directory = try ContentDirectory(path: contentFolder(invocation, invocation.argument(0)))
   let format = OutputFormat(invocation)
   if format.isStructured { return try printValue(directory.index, format: format) }
   var table = Table(["VERSION", "ARCH", "FILES", "SIZE", "COMPLETE"])
@@ -289,7 +221,7 @@ private func list(_ invocation: Invocation) throws {
 }
 
 private func verify(_ invocation: Invocation) throws {
-  let directory = try ContentDirectory(path: folder(invocation, invocation.argument(0)))
+  let directory = try ContentDirectory(path: contentFolder(invocation, invocation.argument(0)))
   var signer: String?
   if let key = try invocation.value("key").map(publicKey) {
     guard let signature = directory.signature else {
@@ -321,9 +253,9 @@ private func verify(_ invocation: Invocation) throws {
 
 private func remove(_ invocation: Invocation) throws {
   let version = invocation.arguments[0]
-  let target = try folder(invocation, invocation.argument(1))
+  let target = try contentFolder(invocation, invocation.argument(1))
   if invocation.argument(1) == nil,
-    let cluster = try site(invocation)?.clusters.first(where: {
+    let cluster = try existingSite(invocation)?.clusters.first(where: {
       $0.status.kubernetesVersion?.description == version || $0.spec.image?.description == version
     })
   {
@@ -354,8 +286,8 @@ private func makeKey(_ invocation: Invocation) throws {
 
 private func sign(_ invocation: Invocation) throws {
   guard let file = invocation.value("key") else { throw invocation.usage("easel content sign needs --key FILE") }
-  let directory = try ContentDirectory(path: folder(invocation, invocation.argument(0)))
-  guard let data = FileManager.default.contents(atPath: OperatorFile.absolute(file)) else {
+  let directory = try ContentDirectory(path: contentFolder(invocation, invocation.argument(0)))
+  guard let data = try InputFile.read(OperatorFile.absolute(file)) else {
     throw EaselError(
       .notFound, "KeyNotFound", "\(file) contains no key", advice: "create one with: easel content keygen FILE")
   }

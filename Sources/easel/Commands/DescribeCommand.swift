@@ -58,7 +58,7 @@ private func description(of object: any Resource, type: Kind, in snapshot: SiteS
       let version = machine.status.kubeletVersion?.description ?? "-"
       lines.append("  \(machine.name)  \(machine.spec.role.words)  \(machine.status.phase.words)  \(version)")
     }
-    let addOns = AddOn.of(cluster, profile: snapshot.profiles.first(cluster.spec.profile))
+    let addOns = AddOn.of(cluster, profile: snapshot.profiles.composed(for: cluster.spec))
     if !addOns.isEmpty {
       lines += section("Add-ons", table(of: .addOn, addOns, in: snapshot, wide: false, without: ["CLUSTER"]))
     }

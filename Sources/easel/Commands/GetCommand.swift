@@ -4,7 +4,7 @@ import EaselRuntime
 let getCommand = CommandDefinition(
   name: "get", summary: "List objects, or show one",
   arguments: [
-    ArgumentDefinition(name: "TYPE", help: Kind.plurals.joined(separator: ", "), completes: .types),
+    ArgumentDefinition(name: "TYPE", help: (Kind.plurals + ["packs"]).joined(separator: ", "), completes: .types),
     ArgumentDefinition(
       name: "NAME", help: "Only the objects with these names", required: false, repeats: true, completes: .named),
   ],
@@ -13,13 +13,16 @@ let getCommand = CommandDefinition(
     .value(
       "selector", "SELECTOR",
       "Only objects with these labels: zone=a, zone!=a, zone in (a,b), zone, !zone; separated by commas",
-      short: "l"),
+      short: "l"), packsOption,
   ],
   formats: OutputFormat.all
 ) { invocation in
   // `TYPE/NAME` is understood as everywhere in kubectl.
   var words = invocation.arguments[0].split(separator: "/", maxSplits: 1).map(String.init)
   words += invocation.arguments.dropFirst()
+  if ["pack", "packs"].contains(words.first?.lowercased()) {
+    return try printPacks(invocation, named: Array(words.dropFirst()))
+  }
   let type = try Kind(word: words.first ?? "")
   let gate = try SiteOpening.open(invocation, startsEngine: false, readsHistory: type.hasHistory)
   let snapshot = try gate.snapshot(toShow: type)

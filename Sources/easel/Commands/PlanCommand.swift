@@ -27,7 +27,7 @@ let planCommand = CommandDefinition(
     return Terminal.out(operationLines(operation).joined(separator: "\n"))
   }
   guard invocation.has("filename") else { throw invocation.usage("easel plan needs OPERATION, or -f FILE") }
-  let manifests = try readManifests(invocation)
+  let manifests = try readManifests(invocation, stores: false)
   try refuseDefects(of: manifests, in: snapshot)
   let changes = try changes(by: manifests, in: snapshot)
   try printPlans(

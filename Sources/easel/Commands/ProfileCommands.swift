@@ -7,6 +7,14 @@ import EaselSimulation
 let profileOption = OptionDefinition.value(
   "profile", "NAME[@VERSION]", "The profile; without a version its newest one", completes: .profiles)
 
+let addOnProfileOptions: [OptionDefinition] = [
+  .value(
+    "addon-profile", "NAME[@VERSION]", "A profile whose add-ons come on top; can be repeated", repeats: true,
+    completes: .profiles),
+  .value(
+    "remove-addon-profile", "NAME", "Remove an add-on profile with its add-ons", repeats: true, completes: .profiles),
+]
+
 /// The values of a profile's variables.
 let variableOptions: [OptionDefinition] = [
   .value("set", "NAME=VALUE", "The value of one of the profile's variables", repeats: true),
@@ -60,17 +68,42 @@ struct GivenValues {
 
   private static func value(_ name: String, _ file: String) throws -> String {
     if file == "-", Terminal.canAsk { return Terminal.askSecret("\(name): ") ?? "" }
-    let text = String(decoding: try readFile(file), as: UTF8.self)
+    let text = try readText(file)
+    guard text.utf8.count <= VariableValidation.maxBytes else {
+      throw EaselError(
+        .usage, "TooLarge", "\(file) is too large for \(name): a value has at most \(VariableValidation.maxBytes) bytes"
+      )
+    }
     // Editors end a file with a line break, which is no part of a password.
     return text.last?.isNewline == true ? String(text.dropLast()) : text
   }
 }
 
 extension Cluster.Spec {
-  /// Another version of the profile. Variables that it no longer has lose their values.
-  mutating func use(_ profile: Profile) {
-    self.profile = profile.reference
-    variables = variables.filter { name, _ in profile.spec.variables.contains { $0.name == name } }
+  /// Takes the profiles that the options name. Variables that they no longer have lose their values.
+  ///
+  /// - Returns: all its profiles as one.
+  mutating func takeProfiles(of invocation: Invocation, in snapshot: SiteSnapshot) throws -> Profile {
+    if let text = invocation.value("profile") { use(try easel.profile(meaning: text, in: snapshot).reference) }
+    for text in invocation.all("addon-profile") {
+      let reference = try easel.profile(meaning: text, in: snapshot).reference
+      if addOnProfiles.contains(where: { $0.name == reference.name }) {
+        use(reference)
+      } else {
+        addOnProfiles.append(reference)
+      }
+    }
+    for name in invocation.all("remove-addon-profile") {
+      guard let index = addOnProfiles.firstIndex(where: { $0.name == name || $0.text == name }) else {
+        throw EaselError(
+          .notFound, "NoSuchProfile", "the cluster has no add-on profile \(name)",
+          advice: "see: easel describe cluster NAME")
+      }
+      addOnProfiles.remove(at: index)
+    }
+    let composed = try snapshot.profiles.composed(for: self) ?? easel.profile(meaning: profile.text, in: snapshot)
+    dropUnknownVariables(of: composed)
+    return composed
   }
 }
 
@@ -83,7 +116,8 @@ let diffCommand = CommandDefinition(
       name: "cluster", aliases: ["clusters", "cl"],
       summary: "Show what another version of its profile would change, by layer and by node",
       arguments: [ArgumentDefinition(name: "NAME", help: "The cluster's name", completes: .clusters)],
-      options: [profileOption, variableOptions[0]], formats: OutputFormat.structures, run: compare)
+      options: [profileOption, variableOptions[0]] + addOnProfileOptions, formats: OutputFormat.structures, run: compare
+    )
   ])
 
 private struct ClusterDifference: Encodable {
@@ -100,12 +134,15 @@ private func compare(_ invocation: Invocation) throws {
   let gate = try SiteOpening.open(invocation, startsEngine: false)
   let snapshot = try gate.snapshot()
   let cluster = try cluster(named: invocation.arguments[0], in: snapshot)
-  let wanted = try profile(meaning: invocation.value("profile") ?? cluster.spec.profile.name, in: snapshot)
   var spec = cluster.spec
-  spec.use(wanted)
+  if !["profile", "addon-profile", "remove-addon-profile"].contains(where: invocation.has) {
+    for used in spec.profiles { spec.use(try profile(meaning: used.name, in: snapshot).reference) }
+  }
+  _ = try spec.takeProfiles(of: invocation, in: snapshot)
+  func text(_ spec: Cluster.Spec) -> String { spec.profiles.map(\.text).joined(separator: ", ") }
   spec.variables.merge(try pairs(invocation, "set")) { $1 }
   var difference = ClusterDifference(
-    cluster: cluster.name, from: cluster.spec.profile.text, to: wanted.reference.text, layers: [], nodes: [],
+    cluster: cluster.name, from: text(cluster.spec), to: text(spec), layers: [], nodes: [],
     obstacles: [])
   if spec != cluster.spec {
     let plan = try LocalPlanService(gate.directory).plans(
@@ -116,7 +153,7 @@ private func compare(_ invocation: Invocation) throws {
   }
   let format = OutputFormat(invocation)
   if format.isStructured { return try printValue(difference, format: format) }
-  if spec == cluster.spec { return Terminal.out("\(cluster.name) has \(wanted.reference.text): nothing would change") }
+  if spec == cluster.spec { return Terminal.out("\(cluster.name) has \(difference.to): nothing would change") }
   Terminal.out("\(cluster.name): from \(difference.from) to \(difference.to)")
   var layers = Table(["LAYER", "FROM", "TO", "CHANGE", "EFFECT"])
   layers.rows = difference.layers.map {
@@ -131,18 +168,26 @@ private func compare(_ invocation: Invocation) throws {
 // MARK: describe and delete
 
 func profileLines(_ profile: Profile, in snapshot: SiteSnapshot) -> [String] {
-  let users = snapshot.clusters.filter { $0.spec.profile == profile.reference }.map(\.name)
+  let users = snapshot.clusters.filter { $0.spec.profiles.contains(profile.reference) }.map(\.name)
   var lines = ["Used by:         \(users.isEmpty ? "no cluster" : users.joined(separator: ", "))"]
   if !profile.spec.layers.isEmpty {
     var table = Table(["NAME", "KIND", "VERSION", "NAMESPACE", "CONTENTS"])
     table.rows = profile.spec.layers.map { layer in
-      let files = layer.chart.map { ["chart \($0.path)"] } ?? layer.manifests.map(\.path)
+      let files = (layer.chart.map { ["chart \($0.path)"] } ?? []) + layer.manifests.map(\.path)
       return [
         layer.name, layer.kind.words, layer.version, layer.namespace ?? "-",
         files.isEmpty ? "-" : files.joined(separator: ", "),
       ]
     }
     lines += section("Layers", table)
+  }
+  if case let needs = profile.spec.layers.flatMap({ layer in (layer.needs ?? []).map { "  \(layer.name): \($0)" } }),
+    !needs.isEmpty
+  {
+    lines += ["", "Needs:"] + needs
+  }
+  if case let images = profile.spec.images(values: [:], forAnyChoice: true), !images.all.isEmpty {
+    lines += ["", "Images:"] + images.required.map { "  \($0)" } + images.likely.map { "  \($0) (likely)" }
   }
   if !profile.spec.variables.isEmpty {
     var table = Table(["NAME", "TYPE", "DEFAULT", "DESCRIPTION"])
@@ -174,3 +219,38 @@ let deleteProfileCommand = CommandDefinition(
   }
   try change.perform(.deleteProfile(name: wanted.name))
 }
+
+// MARK: rollout
+
+let rolloutCommand = CommandDefinition(
+  name: "rollout", summary: "Bring a version of a profile to the clusters that use it, one after another",
+  subcommands: [
+    CommandDefinition(
+      name: "profile", aliases: ["profiles"],
+      summary: "Bring a version of a profile to the clusters that use it, one after another",
+      discussion:
+        "Each cluster gets an operation, which starts when the add-ons of the cluster before it are healthy. If one stops, the rest\n"
+        + "wait: retry it to continue, or abort it to end the rollout.",
+      arguments: [
+        ArgumentDefinition(
+          name: "NAME[@VERSION]", help: "The profile; without a version its newest one", completes: .profiles)
+      ],
+      options: [
+        .value("first", "CLUSTER", "The cluster to start with (default: the first by name)", completes: .clusters)
+      ] + changeOptions,
+      formats: OutputFormat.all
+    ) { invocation in
+      let change = try Change(invocation)
+      let snapshot = try change.gate.snapshot()
+      let wanted = try profile(meaning: invocation.arguments[0], in: snapshot).reference
+      let first = try invocation.value("first").map { try cluster(named: $0, in: snapshot) }
+      if let first, !first.spec.profiles.contains(where: { $0.name == wanted.name }) {
+        throw invocation.usage("cluster \(first.name) does not use \(wanted.name)")
+      }
+      let intents = snapshot.rollout(of: wanted, first: first?.name)
+      guard !intents.isEmpty else {
+        return Terminal.err("no cluster has another version of \(wanted.name) than \(wanted.version)")
+      }
+      try change.perform(intents) { $1 }
+    }
+  ])

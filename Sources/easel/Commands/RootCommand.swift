@@ -16,7 +16,7 @@ let rootCommand: CommandDefinition = CommandDefinition(
   ],
   subcommands: [
     getCommand, describeCommand, diagnoseCommand, createCommand, applyCommand, scaleCommand, pauseCommand,
-    resumeCommand, upgradeCommand,
+    resumeCommand, upgradeCommand, rolloutCommand,
     checkCommand, diffCommand, generateCommand, clusterBackupCommand,
     removeCommand, deleteCommand, adoptCommand, forgetCommand, moveCommand,
     retryCommand, skipCommand, abortCommand, logsCommand, eventsCommand,

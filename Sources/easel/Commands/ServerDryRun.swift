@@ -56,7 +56,7 @@ struct ServerDryRun {
 extension Intent {
   fileprivate var definedCluster: String? {
     switch self {
-    case .createCluster(let name, _, _), .changeCluster(let name, _, _, _): name
+    case .createCluster(let name, _, _), .changeCluster(let name, _, _, _), .rollOut(_, let name, _): name
     default: nil
     }
   }

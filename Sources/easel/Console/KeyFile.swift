@@ -1,3 +1,4 @@
+import EaselFiles
 import FoundationEssentials
 
 /// The operator's own keys for the console: `$XDG_CONFIG_HOME/easel/keys`, lines of `ACTION = KEY KEY`.
@@ -10,8 +11,8 @@ struct KeyFile {
   init(environment: [String: String]) {
     let path = Self.folder(environment) + "/keys"
     guard FileManager.default.fileExists(atPath: path) else { return }
-    guard let data = FileManager.default.contents(atPath: path) else {
-      problems.append("\(path) cannot be read; check its permissions")
+    guard let data = try? InputFile.read(path) else {
+      problems.append("\(path) cannot be read; check its permissions and its size")
       return
     }
     read(String(decoding: data, as: UTF8.self))

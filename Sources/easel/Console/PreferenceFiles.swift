@@ -1,4 +1,5 @@
 import EaselConsole
+import EaselFiles
 import EaselModel
 import EaselRuntime
 import EaselTerminal
@@ -18,7 +19,7 @@ struct PreferenceFiles: Preferences {
   }
 
   private var path: String { folder + "/console" }
-  private var text: String { String(decoding: FileManager.default.contents(atPath: path) ?? Data(), as: UTF8.self) }
+  private var text: String { String(decoding: (try? InputFile.read(path)) ?? [], as: UTF8.self) }
 
   func theme(named name: String) throws -> Theme { try themes.load(name) }
 

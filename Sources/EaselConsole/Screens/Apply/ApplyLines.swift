@@ -21,6 +21,10 @@ enum ApplyLines {
     return lines.isEmpty ? [] : lines + [[]]
   }
 
+  static func warnings(_ warnings: [EaselError]) -> [[Span]] {
+    warnings.isEmpty ? [] : warnings.map { [Span($0.description, .warning)] } + [[]]
+  }
+
   private static func effect(_ intent: Intent?) -> (words: String, style: Style) {
     switch intent {
     case .createCluster: (tr("is created"), .ok)

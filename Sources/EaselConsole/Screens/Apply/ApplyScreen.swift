@@ -14,6 +14,7 @@ struct ApplyScreen: ConsoleScreen {
   private var pager = PagerState(wraps: true)
   /// Whether the page was opened with a file, so that the plan replaces it.
   private let isNamed: Bool
+  private let importsProfile: Bool
 
   private enum Findings {
     case problems([EaselError])
@@ -21,25 +22,26 @@ struct ApplyScreen: ConsoleScreen {
     case nothing([String])
   }
 
-  init(_ path: String = "") {
-    self.path = path
+  init(_ path: String = "", importsProfile: Bool = false) {
+    (self.path, self.importsProfile) = (path, importsProfile)
     isNamed = !path.isEmpty
     form = Form([
       Field(
-        "path", tr("File"), .text(TextField(path)),
-        help:
-          tr(
+        "path", importsProfile ? tr("Path") : tr("File"), .text(TextField(path)),
+        help: importsProfile
+          ? tr("A folder with a profile.yaml, or a profile that Palette has exported. No cluster changes.")
+          : tr(
             """
             YAML or JSON with clusters and hosts, as easel get -o yaml prints them. \
             All of it is planned together; nothing changes until you confirm the plan.
             """
           ),
-        placeholder: "/home/you/edge.yaml", completes: true)
+        placeholder: importsProfile ? "/home/you/shop" : "/home/you/edge.yaml", completes: true)
     ])
   }
 
-  var title: String { tr("Apply a file") }
-  var tab: RootTab { .clusters }
+  var title: String { importsProfile ? tr("Import a profile") : tr("Apply a file") }
+  var tab: RootTab { importsProfile ? .profiles : .clusters }
   var isTyping: Bool { findings == nil }
   var keyMap: KeyMap { isTyping ? FormKeys.keys : Self.keys }
   var plainForm: Form? { isTyping ? form : nil }
@@ -123,8 +125,9 @@ struct ApplyScreen: ConsoleScreen {
     changes.file = file
     changes.placing = { objects.indices.contains($0) ? objects[$0].placed($1) : $1 }
     let plan = PlanScreen(
-      changes, title: tr("Apply \(file)"), confirm: tr("Apply"), tab: .clusters,
-      preface: ApplyLines.preface(asked.map(\.change)), remake: { _ in ApplyScreen(file) })
+      changes, title: tr("Apply \(file)"), confirm: tr("Apply"), tab: tab,
+      preface: ApplyLines.warnings(reading.warnings) + ApplyLines.preface(asked.map(\.change)),
+      remake: { [importsProfile] _ in ApplyScreen(file, importsProfile: importsProfile) })
     return [isNamed ? .replace(plan) : .open(plan)]
   }
 

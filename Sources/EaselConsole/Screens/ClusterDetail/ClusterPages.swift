@@ -119,7 +119,8 @@ enum ClusterPages {
     var page = PageText()
     let reference = cluster.spec.profile
     page.fact(tr("Profile"), "\(reference.name) \(reference.version)")
-    guard let profile = site.profile(reference) else {
+    for addOn in cluster.spec.addOnProfiles { page.fact(tr("Add-on profile"), "\(addOn.name) \(addOn.version)") }
+    guard let profile = site.profile(of: cluster.spec) else {
       page.text(tr("This profile is no longer in the site."), .warning)
       return page.lines
     }

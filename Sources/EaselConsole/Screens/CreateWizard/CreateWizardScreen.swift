@@ -127,7 +127,7 @@ struct CreateWizardScreen: VersionForm {
   private mutating func takeInput() {
     let (profile, isProposed) = (choices.profile, choices.version == proposedVersion)
     WizardForms.take(form, into: &choices, site)
-    if choices.profile != profile {
+    if choices.profile != profile || choices.step == 0 {
       if isProposed { choices.version = proposedVersion }
       form["version"]?.value = WizardForms.versions(choices, offer, site)
     }
@@ -147,7 +147,7 @@ struct CreateWizardScreen: VersionForm {
   }
 
   private mutating func next(_ surroundings: Surroundings) -> [Request] {
-    if choices.step == 0, choices.version.isEmpty, offer.canLook { return offer.look(surroundings) }
+    if choices.step == WizardForms.basics, choices.version.isEmpty, offer.canLook { return offer.look(surroundings) }
     for field in form.fields { touched.insert(field.id) }
     choices.readCredentials(site, with: accounts, again: true)
     validate()

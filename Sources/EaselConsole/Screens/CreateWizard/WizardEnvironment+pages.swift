@@ -4,13 +4,26 @@ internal import EaselTerminal
 
 /// The pages on which the environment and its fields are filled in.
 extension WizardEnvironment {
-  static var titles: [String] { [tr("Environment"), tr("Machines")] }
+  private static let ownHosts = "hosts"
 
   func choice() -> EaselTerminal.Field {
     EaselTerminal.Field(
       "environment", tr("Environment"),
       .choice(Choice(Environment.all.map { Option($0.name, $0.title) }, chosen: [name])),
       help: tr("Cluster API creates the machines there and replaces those that fail."), isPermanent: true)
+  }
+
+  /// The wizard's first question.
+  func place(_ site: SiteSnapshot?) -> EaselTerminal.Field {
+    let free = site?.freeHosts.count ?? 0
+    let hosts = Option(
+      Self.ownHosts, tr("This site's hosts"), detail: tr(free, one: "\(free) is free", other: "\(free) are free"))
+    return EaselTerminal.Field(
+      "place", tr("It runs on"),
+      .choice(
+        Choice([hosts] + Environment.all.map { Option($0.name, $0.title) }, chosen: [isUsed ? name : Self.ownHosts])),
+      help: tr("Your own machines and boxes, or an environment in which Cluster API creates the machines."),
+      isPermanent: true)
   }
 
   func fields(_ site: SiteSnapshot?) -> [EaselTerminal.Field] {
@@ -68,6 +81,9 @@ extension WizardEnvironment {
     switch parts[0] {
     case "environment" where parts.count == 2: values[parts[1]] = field.typed.isEmpty ? nil : field.typed
     case "credential" where parts.count == 2: credentials.values[parts[1]] = field.typed.isEmpty ? nil : field.typed
+    case "place":
+      isUsed = field.text != Self.ownHosts
+      if isUsed { name = field.text }
     case "environment": name = field.text
     case "account": account = field.text
     case "management": management = field.text

@@ -4,17 +4,18 @@ internal import EaselTerminal
 
 /// Converts between the wizard's draft and its forms.
 enum WizardForms {
+  static let basics = 1
   /// The page of the first pool; each additional pool has its own.
-  static let firstPool = 3
+  static let firstPool = 4
 
   static func titles(_ draft: WizardDraft, _ site: SiteSnapshot?) -> [String] {
-    [tr("Basics"), tr("Network"), tr("Control plane"), tr("Workers")]
+    [tr("Where should it run?"), tr("Basics"), tr("Network"), tr("Control plane"), tr("Workers")]
       + draft.pools.indices.dropFirst().map { tr("Pool \($0 + 1)") }
       + (variables(draft, site).isEmpty ? [] : [tr("Variables")])
-      + (draft.environment.isUsed ? WizardEnvironment.titles : [])
+      + (draft.environment.isUsed ? [tr("Machines")] : [])
   }
 
-  /// The page on which the environment is chosen; the next one has its fields.
+  /// The page with the environment's fields.
   private static func environment(_ draft: WizardDraft, _ site: SiteSnapshot?) -> Int {
     firstPool + draft.pools.count + (variables(draft, site).isEmpty ? 0 : 1)
   }
@@ -51,30 +52,30 @@ enum WizardForms {
 
   /// The page that contains a path.
   static func step(of path: String, _ draft: WizardDraft, _ site: SiteSnapshot?) -> Int {
-    if path.hasPrefix("spec.infrastructure") { return environment(draft, site) + 1 }
+    if path.hasPrefix("spec.infrastructure") { return environment(draft, site) }
     if path.hasPrefix("spec.variables") { return firstPool + draft.pools.count }
-    if path.hasPrefix("spec.network") || path.hasPrefix("spec.controlPlane.endpoint") { return 1 }
-    if path.hasPrefix("spec.controlPlane.virtualIP") { return 1 }
-    if path.hasPrefix("spec.controlPlane") { return 2 }
-    guard path.hasPrefix("spec.pools") else { return 0 }
+    if path.hasPrefix("spec.network") || path.hasPrefix("spec.controlPlane.endpoint") { return 2 }
+    if path.hasPrefix("spec.controlPlane.virtualIP") { return 2 }
+    if path.hasPrefix("spec.controlPlane") { return 3 }
+    guard path.hasPrefix("spec.pools") else { return basics }
     let index = path.dropFirst("spec.pools[".count).prefix { $0.isNumber }
     return firstPool + (Int(index) ?? 0)
   }
 
   static func form(_ draft: WizardDraft, _ offer: VersionOffer, site: SiteSnapshot?) -> Form {
     switch draft.step {
-    case 0: basics(draft, offer, site)
-    case 1: network(draft)
-    case 2: controlPlane(draft, site)
-    case environment(draft, site): Form([draft.environment.choice()])
-    case environment(draft, site) + 1: Form(draft.environment.fields(site))
+    case 0: Form([draft.environment.place(site)])
+    case basics: basicsForm(draft, offer, site)
+    case 2: network(draft)
+    case 3: controlPlane(draft, site)
+    case environment(draft, site): Form(draft.environment.fields(site))
     case firstPool + draft.pools.count:
       Form(VariableFields.fields(variables(draft, site), values: draft.variables, secrets: draft.secrets.values))
     default: workers(draft, min(draft.step - firstPool, draft.pools.count - 1), site)
     }
   }
 
-  private static func basics(_ draft: WizardDraft, _ offer: VersionOffer, _ site: SiteSnapshot?) -> Form {
+  private static func basicsForm(_ draft: WizardDraft, _ offer: VersionOffer, _ site: SiteSnapshot?) -> Form {
     let profiles = (site?.profiles ?? []).sorted(by: ProfileRow.precedes).map { profile in
       profile.name == profile.stack
         ? Option(
@@ -94,11 +95,6 @@ enum WizardForms {
       Field(
         "version", tr("Kubernetes "), versions(draft, offer, site),
         help: tr("Later upgrades go one minor version at a time; a downgrade is not possible."), placeholder: "v1.31.4"),
-      Field(
-        "cloud", tr("Environment"), .flag(draft.environment.isUsed),
-        help: tr(
-          "Yes creates the machines in an environment such as AWS, which the last pages ask for. No uses your hosts."),
-        keys: tr("Space toggles it."), isPermanent: true),
     ])
   }
 
@@ -249,7 +245,9 @@ enum WizardForms {
 
   /// Copies the fields of a page into the draft.
   static func take(_ form: Form, into draft: inout WizardDraft, _ site: SiteSnapshot?) {
-    if draft.step >= environment(draft, site) { return form.fields.forEach { draft.environment.take($0) } }
+    if draft.step == 0 || draft.step >= environment(draft, site) {
+      return form.fields.forEach { draft.environment.take($0) }
+    }
     if draft.step == firstPool + draft.pools.count {
       return VariableFields.take(
         form, variables(draft, site), into: &draft.variables, secrets: &draft.secrets.values)
@@ -268,7 +266,6 @@ enum WizardForms {
         draft.variables = draft.variables.filter { names.contains($0.key) }
         draft.secrets.values = draft.secrets.values.filter { names.contains($0.key) }
       case "version": draft.version = text
-      case "cloud": draft.environment.isUsed = text == "yes"
       case "podCIDR": draft.podCIDR = text
       case "serviceCIDR": draft.serviceCIDR = text
       case "endpoint": draft.endpoint = field.typed

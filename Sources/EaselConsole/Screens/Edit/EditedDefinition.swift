@@ -32,7 +32,7 @@ enum EditedDefinition {
     }
     let spec = edited.spec.keepingDefaults(of: cluster.spec)
     problems += ClusterValidation.check(
-      name: cluster.name, spec: spec, insteadOf: cluster.spec, profile: site?.profile(spec.profile))
+      name: cluster.name, spec: spec, insteadOf: cluster.spec, profile: site?.profile(of: spec))
     if problems.isEmpty { return .success(spec) }
     return .failure(DefinitionProblems(errors: problems.map(object.placed)))
   }

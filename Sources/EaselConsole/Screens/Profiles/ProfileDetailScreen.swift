@@ -22,7 +22,7 @@ struct ProfileDetailScreen: ConsoleScreen {
 
   static let keys = KeyMap(
     "profile",
-    [
+    ProfileActions.bindings + [
       Binding(
         "profile.previous", [.character("=")], tr("Compare with the version before it"), hint: tr("compare"),
         group: tr("Profile")),
@@ -72,7 +72,7 @@ struct ProfileDetailScreen: ConsoleScreen {
       ]
     case "page.pager":
       return External.show(lines.map(\.plainText).joined(separator: "\n"), named: "\(name).txt", surroundings)
-    default: return []
+    default: return ProfileActions.requests(action, profile, surroundings)
     }
   }
 

@@ -11,7 +11,7 @@ struct ProfileRow {
     site.snapshot.profiles.sorted(by: precedes).map { profile in
       ProfileRow(
         profile: profile,
-        clusters: site.snapshot.clusters.filter { $0.spec.profile == profile.reference }.map(\.name))
+        clusters: site.snapshot.clusters.filter { $0.spec.profiles.contains(profile.reference) }.map(\.name))
     }
   }
 
@@ -40,6 +40,14 @@ struct ProfilesScreen: ListScreen {
     "profiles",
     [
       Binding("open", [.enter], tr("Show the profile"), hint: tr("open"), group: tr("Profile")),
+      Binding(
+        "profile.create", [.character("n")], tr("Build a profile from packs"), hint: tr("new"), group: tr("Profile"),
+        changes: true),
+      Binding(
+        "profile.import", [.character("i")], tr("Import a folder, or an export of Palette"), hint: tr("import"),
+        group: tr("Profile"),
+        changes: true),
+    ] + ProfileActions.bindings + [
       Binding(
         "profile.compare", [.character("=")], tr("Compare the two marked profiles"), hint: tr("compare"),
         group: tr("Profile")),
@@ -85,7 +93,9 @@ struct ProfilesScreen: ListScreen {
         return [.say(text, isProblem: false)]
       }
       return [.open(CompareScreen(chosen[0].profile, chosen[1].profile))]
-    default: return []
+    case "profile.create": return [.open(NewProfileScreen(surroundings))]
+    case "profile.import": return [.open(ApplyScreen(importsProfile: true))]
+    default: return list.selected.map { ProfileActions.requests(action, $0.profile, surroundings) } ?? []
     }
   }
 }

@@ -55,7 +55,7 @@ struct ScaleScreen: FormScreen {
     guard let site = surroundings.site else { return }
     free = site.capacity.free
     self.site = site.snapshot
-    profile = site.profile(cluster.spec.profile)
+    profile = site.profile(of: cluster.spec)
   }
 
   mutating func validate() {

@@ -19,8 +19,9 @@ struct UpgradeProfileScreen: FormScreen {
   init?(_ cluster: Cluster, _ site: SiteView) {
     let reference = cluster.spec.profile
     self.cluster = cluster
-    current = site.profile(reference)
+    current = site.profile(of: cluster.spec)
     others = site.snapshot.profiles.versions(of: reference.name).filter { $0.reference != reference }.reversed()
+      .compactMap { site.snapshot.profiles.composed($0.reference, cluster.spec.addOnProfiles) }
     guard let newest = others.first else { return nil }
     form = Form([])
     show(newest)

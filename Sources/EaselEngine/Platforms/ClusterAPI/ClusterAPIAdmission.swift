@@ -1,5 +1,6 @@
 internal import EaselClusterAPI
 internal import EaselModel
+internal import EaselPlans
 
 struct ClusterAPIAdmission: PlatformAdmission {
   func applyDefaults(to spec: inout Cluster.Spec, name: String, replacing cluster: Cluster?, _ rules: IntentRules)
@@ -20,7 +21,14 @@ struct ClusterAPIAdmission: PlatformAdmission {
 
   func fetches(
     for spec: Cluster.Spec, insteadOf old: Cluster.Spec?, _ cluster: Cluster?, _ profile: Profile?, _ rules: IntentRules
-  ) throws -> [String]? { nil }
+  ) throws -> [String]? {
+    guard old?.profiles != spec.profiles || old?.variables != spec.variables, let content = rules.content else {
+      return nil
+    }
+    // The engine runs it, and fetches it when it installs the first layer.
+    _ = try rules.lacksHelm(for: profile, arch: content.items.first { $0.name == "helm" }?.arch ?? "")
+    return nil
+  }
 
   func prepare(_ verb: Operation.Verb, on cluster: Cluster, about machine: Machine?, _ rules: IntentRules) throws
     -> Cluster

@@ -1,4 +1,5 @@
 import EaselClusterAgent
+import EaselContent
 import EaselKube
 import EaselModel
 import EaselPlans
@@ -23,19 +24,44 @@ extension SiteTask {
   ) async throws {
     guard let agent = input.agent, let definition = agent.definition else { return }
     let client = try KubeClient(controller.own())
-    try await Applying(client).apply(try manifests(controller, agent, definition))
-    let wanted = definition.profile.addOns.filter(isAwaited)
+    let helm = definition.addOns.contains { $0.chart != nil } ? try await helm(run) : nil
+    defer { withExtendedLifetime(helm) {} }
+    let objects = try manifests(controller, agent, definition)
+    try await Applying(client).apply(objects.filter { $0.kind == .namespace })
+    for content in definition.addOns.compactMap(\.content) {
+      for part in AgentManifests.parts(of: content, try run.directory.layers.bytes(of: content)) {
+        try await Applying(client).apply([KubeObject(part)])
+      }
+    }
+    try await Applying(client).apply(objects)
+    let wanted = definition.addOns.filter(isAwaited)
     // Helm reads it as a file.
     guard let kubeconfig = MemoryFile(Array((controller.ownKubeconfig?.text ?? "").utf8)) else { return }
     var worker = ClusterAgent(client, name: controller.cluster.name, identity: "easel-site-\(run.task.uid)") {
       run.log($0)
     }
     worker.helmEnvironment = ["KUBECONFIG": kubeconfig.path]
+    worker.helmProgram = helm?.path
     try await withThrowingTaskGroup(of: Void.self) { [worker] group in
       group.addTask { try await worker.run() }
       group.addTask { try await follow(wanted, of: controller.cluster.name, client, run) }
       defer { group.cancelAll() }
       try await group.next()
+    }
+  }
+
+  private static func helm(_ run: SiteTaskRun) async throws -> TemporaryProgram {
+    guard let site = try run.store.read({ try $0.objects(Site.self).first }) else {
+      throw EaselError(.failed, "SiteMissing", "the store contains no site")
+    }
+    do {
+      return try await onOwnThread {
+        let sources = try run.directory.profileSources(of: site, stores: true)
+        sources.log = { run.log($0) }
+        return try sources.helm()
+      }
+    } catch let error as EaselError where ["DownloadFailed", "ContentBusy"].contains(error.code) {
+      throw DurableTask.Failure(code: error.code, message: error.description, retryable: true)
     }
   }
 
@@ -48,7 +74,8 @@ extension SiteTask {
       metadata: Metadata(name: definition.cluster.profile.name, uid: "profile", createdAt: .zero),
       spec: definition.profile)
     let manifests = try AgentManifests.render(
-      cluster: cluster, profile: profile, variables: controller.maskedValues, image: agent.image)
+      cluster: cluster, profile: profile, addOnProfiles: definition.addOnProfiles ?? [],
+      variables: controller.maskedValues, image: agent.image)
     let objects = try manifests.flatMap { text in
       try YAMLReader.documents(bytes: Array(text.utf8), file: "the agent's manifests").flatMap { document in
         document.root.json.listed.map { KubeObject($0) }

@@ -1,4 +1,5 @@
 internal import EaselModel
+internal import EaselPlans
 
 struct HostAdmission: PlatformAdmission {
   func applyDefaults(to spec: inout Cluster.Spec, name: String, replacing cluster: Cluster?, _ rules: IntentRules)
@@ -23,6 +24,9 @@ struct HostAdmission: PlatformAdmission {
     for spec: Cluster.Spec, insteadOf old: Cluster.Spec?, _ cluster: Cluster?, _ profile: Profile?, _ rules: IntentRules
   ) throws -> [String]? {
     let items = try rules.fetches(for: spec, insteadOf: old, cluster, profile)
+    if let profile, old?.profiles != spec.profiles || old?.variables != spec.variables {
+      try rules.requireAddOnImages(of: profile, for: spec, cluster)
+    }
     return try rules.imageFetch(for: spec, insteadOf: old, cluster).map { (items ?? []) + [$0] } ?? items
   }
 
@@ -33,4 +37,26 @@ struct HostAdmission: PlatformAdmission {
   }
 
   var fallbackAdvice: String { "use kubectl" }
+}
+
+extension IntentRules {
+  /// Where nothing may be downloaded, hosts are taken to have no network either.
+  fileprivate func requireAddOnImages(of profile: Profile, for spec: Cluster.Spec, _ cluster: Cluster?) throws {
+    guard let content, site.site.spec.downloads == .forbid, site.site.spec.simulation == nil else { return }
+    let check = AddOnImageCheck(profile, for: spec, content: content, arch: architecture(for: spec, cluster))
+    if let layer = check.unrendered.first {
+      throw EaselError(
+        .refused, "ImagesUnknown",
+        "the images of the layer \(layer.name) are not known (\(layer.content?.renderProblem ?? "")), and downloads are forbidden",
+        advice: "apply the profile's folder again now that the site has helm, or list them in the layer's images",
+        field: "spec.profile")
+    }
+    guard !check.missing.isEmpty else { return }
+    throw EaselError(
+      .refused, "ContentMissing",
+      "the site's content lacks \(check.missing.joined(separator: ", ")), and downloads are forbidden",
+      advice: ContentAdvice.carry("--profile PROFILE")
+        + "; or name a registry that hosts reach in spec.settings.registries",
+      field: "spec.profile")
+  }
 }

@@ -198,7 +198,7 @@ extension IntentRules {
         "the definition in cluster \(wanted.name) has the invalid generation \(wanted.generation)",
         advice: "it was changed in the cluster: check who can write to its namespace")
     }
-    let profile = site.profiles.first(wanted.spec.profile)
+    let profile = site.profiles.composed(for: wanted.spec)
     // What stands is taken as it stands: an even control plane is no reason to leave it to nobody.
     let problems = ClusterValidation.check(name: wanted.name, spec: wanted.spec, profile: profile).filter {
       $0.code != "ControlPlaneSize"

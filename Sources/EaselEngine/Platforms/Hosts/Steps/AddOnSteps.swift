@@ -104,7 +104,7 @@ extension DecisionState {
     guard keepsAddOns, let operation, let cluster else { return false }
     guard ![.createCluster, .changeProfile, .upgradeAgent].contains(operation.spec.verb) else { return true }
     guard let old = operation.spec.before else { return false }
-    return old.profile != cluster.spec.profile || old.variables != cluster.spec.variables
+    return old.profiles != cluster.spec.profiles || old.variables != cluster.spec.variables
   }
 
   /// What the running operation has packed, else what the cluster has.
@@ -115,7 +115,13 @@ extension DecisionState {
 
   fileprivate var needsAgentImage: Bool {
     guard let image = cluster?.status.agent?.image, operation?.spec.verb != .upgradeAgent else { return true }
+    if needsContentReader, cluster?.status.agent?.readsContent != true { return true }
     return standingControlPlanes.contains { $0.status.images?.contains(image) != true }
+  }
+
+  /// The agents of the first releases read neither layers with content nor add-on profiles.
+  private var needsContentReader: Bool {
+    addOns.contains { $0.content != nil } || cluster?.spec.addOnProfiles.isEmpty == false
   }
 
   fileprivate var expectsAgentImage: Bool { keepsAddOns && (needsAgentImage || lacking(.controlPlane) > 0) }
@@ -129,7 +135,7 @@ extension DecisionState {
   /// What the machine's host needs of the agent and the add-ons.
   private func images(for machine: Machine) -> [String] {
     let agent = machine.isControlPlane ? [agentImage].compactMap(\.self) : []
-    return agent + (before.profile?.spec.images(values: cluster?.spec.variables ?? [:]) ?? [])
+    return agent + (before.profile?.spec.images(values: cluster?.spec.variables ?? [:]).all ?? [])
   }
 
   /// Somebody who has brought a missing image to the site's content gives it to the hosts with the agent.
@@ -158,11 +164,15 @@ extension DecisionState {
 
   /// The agent with all that it is to keep; nil where the profile is not known.
   func agent(_ image: String) -> ClusterAgentSpec? {
-    guard let cluster, let profile = before.profile else { return nil }
-    let masked = profile.spec.variables.filter(\.masked).map(\.name).filter(cluster.maskedValues.contains)
+    guard let cluster, let composed = before.profile else { return nil }
+    let profile = before.profiles.first(cluster.spec.profile) ?? composed
+    let masked = composed.spec.variables.filter(\.masked).map(\.name).filter(cluster.maskedValues.contains)
     var definition = ClusterAgentSpec.Definition(
       cluster: cluster.spec, profile: profile.spec, deleteData: operation?.spec.deletesData ?? [], masked: masked)
     definition.merged = mergedDefinition
+    let others = cluster.spec.addOnProfiles.compactMap { before.profiles.first($0)?.spec }
+    definition.addOnProfiles = others.isEmpty ? nil : others
+    definition.readsContent = needsContentReader ? true : cluster.status.agent?.readsContent
     return ClusterAgentSpec(image: image, definition: definition)
   }
 }

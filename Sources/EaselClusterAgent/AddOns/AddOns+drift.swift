@@ -1,0 +1,58 @@
+import EaselKube
+import EaselModel
+
+extension AddOns {
+  /// Restores the objects that others have changed, or reports them.
+  mutating func settle(
+    _ layer: Outline.Layer, _ spec: ClusterResource.Spec, _ secret: JSON, _ report: inout Report
+  ) async throws {
+    guard var inventory = inventories[layer.name], inventory.digest != nil else { return }
+    // What Helm has made is known now.
+    for (place, digest) in inventory.objects where digest.isEmpty {
+      inventory.objects[place] = observations[place]?.fields ?? ""
+    }
+    inventories[layer.name] = inventory
+    repairs.expire()
+    let drifted = drifted(inventory)
+    guard layer.drift == .repair else { return report.drifted += drifted }
+    for pause in drifted.map({ repairs.pause(for: $0) }) where pause > 0 { report.lookAgain(in: pause) }
+    let due = drifted.filter { repairs.pause(for: $0) <= 0 }
+    guard let first = due.first, isDue(layer.name, &report) else { return }
+    log("repairing \(layer.name): \(first)\(due.count > 1 ? " and \(due.count - 1) more" : "")")
+    let profiles = inventory.refused == nil ? nil : inventory.good?.profiles
+    guard let rendered = try await render(layer.name, spec, secret, from: profiles) else { return }
+    let before = Dictionary(uniqueKeysWithValues: due.map { ($0, observations[$0]?.fields) })
+    var managers: [Place: String] = [:]
+    for place in due.prefix(20) where before[place] != .some(nil) {
+      managers[place] = (try? await cluster.get(place.kind, place.name, in: place.namespace)).flatMap(
+        OwnedFields.lastOtherManager)
+    }
+    guard let restored = try await installation(spec).restore(Set(due), of: rendered) else {
+      log("the release of \(layer.name) is gone")
+      return try await install(layer.name, spec, secret, from: profiles, insteadOf: inventory.refused)
+    }
+    // If applying it changed nothing, only the recorded digest was out of date.
+    for place in due where restored[place] == nil || restored[place] != before[place] {
+      repairs.note(place, changedBy: managers[place])
+    }
+    inventory.objects.merge(restored) { $1 }
+    if inventory != inventories[layer.name] { try await inventory.write(to: cluster, of: name) }
+    (inventories[layer.name], attempts[layer.name]) = (inventory, nil)
+    try await observations.wait(for: restored)
+    report.lookAgain(in: 2)
+  }
+
+  private func drifted(_ inventory: Inventory) -> [Place] {
+    // Of two layers with the same object, the later one counts.
+    let later = (outline?.layers ?? []).drop { $0.name != inventory.layer }.dropFirst().compactMap {
+      inventories[$0.name]
+    }
+    return inventory.objects.filter { place, digest in
+      // A finished job may have been deleted, and must not run twice.
+      guard place.kind != .job, observations[place].map({ $0.fields != digest }) ?? observations.isMissing(place) else {
+        return false
+      }
+      return !later.contains { $0.objects[place] != nil }
+    }.keys.sorted()
+  }
+}

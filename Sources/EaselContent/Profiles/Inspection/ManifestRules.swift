@@ -1,0 +1,177 @@
+internal import EaselModel
+internal import EaselYAML
+internal import FoundationEssentials
+
+/// What an API server would refuse, as far as that is known without its schemas.
+struct ManifestRules {
+  /// Of the profile; nil if it allows any.
+  let oldestMinor: Int?
+
+  /// The minor that no longer serves a version, from Kubernetes' "Deprecated API Migration Guide".
+  private static let removals = [
+    "extensions/v1beta1": 22, "apps/v1beta1": 16, "apps/v1beta2": 16, "networking.k8s.io/v1beta1 Ingress": 22,
+    "rbac.authorization.k8s.io/v1beta1": 22, "apiextensions.k8s.io/v1beta1": 22, "apiregistration.k8s.io/v1beta1": 22,
+    "admissionregistration.k8s.io/v1beta1 MutatingWebhookConfiguration": 22,
+    "admissionregistration.k8s.io/v1beta1 ValidatingWebhookConfiguration": 22,
+    "scheduling.k8s.io/v1beta1 PriorityClass": 22,
+    "storage.k8s.io/v1beta1 StorageClass": 22, "storage.k8s.io/v1beta1 CSIDriver": 22, "batch/v1beta1": 25,
+    "policy/v1beta1": 25, "autoscaling/v2beta1": 25, "autoscaling/v2beta2": 26,
+  ]
+
+  /// Of the groups that no add-on can extend.
+  private static let kinds: [String: Set<String>] = [
+    "v1": [
+      "Binding", "ConfigMap", "Endpoints", "Event", "LimitRange", "Namespace", "Node", "PersistentVolume",
+      "PersistentVolumeClaim", "Pod", "PodTemplate", "ReplicationController", "ResourceQuota", "Secret", "Service",
+      "ServiceAccount",
+    ],
+    "apps/v1": ["ControllerRevision", "DaemonSet", "Deployment", "ReplicaSet", "StatefulSet"],
+    "batch/v1": ["CronJob", "Job"],
+    "rbac.authorization.k8s.io/v1": ["ClusterRole", "ClusterRoleBinding", "Role", "RoleBinding"],
+  ]
+
+  static func kustomization(file: String) -> EaselError {
+    EaselError(
+      .usage, "Kustomization", "this is a file of Kustomize, which Easel does not run",
+      advice: "render it, and name the result in manifests: kubectl kustomize DIR > objects.yaml", file: file)
+  }
+
+  /// - Parameter isRendered: it comes from a chart, which chooses its API versions for the cluster and may generate names.
+  func check(
+    _ object: ManifestObject, file: String, isRendered: Bool = false
+  ) -> (problems: [EaselError], warnings: [EaselError]) {
+    var check = Check(object: object, file: file)
+    let json = object.json
+    let (apiVersion, kind) = (json.apiVersion.string ?? "", json.kind.string ?? "")
+    if apiVersion.hasPrefix("kustomize.config.k8s.io/") || file.hasSuffix("/kustomization.yaml") && kind.isEmpty {
+      return ([Self.kustomization(file: file)], [])
+    }
+    for (field, value) in [("apiVersion", json.apiVersion), ("kind", json.kind), ("metadata.name", json.metadata.name)]
+    where (value.string ?? "").isEmpty && !isRendered {
+      let place = (field == "metadata.name" ? object.node["metadata"] : object.node[field])?.mark ?? object.node.mark
+      check.add(at: place, "an object has no \(field)", "every object needs apiVersion, kind and a name, as texts")
+    }
+    guard check.problems.isEmpty else { return (check.problems, []) }
+    if let minor = Self.removals[apiVersion] ?? Self.removals["\(apiVersion) \(kind)"], !isRendered {
+      check.add(
+        "apiVersion", "Kubernetes v1.\(minor) and later do not serve \(kind) in \(apiVersion)",
+        "use its current version")
+      if oldestMinor ?? KubernetesMinor.oldest.number < minor { return ([], check.problems) }
+    }
+    if let known = Self.kinds[apiVersion], !known.contains(kind) {
+      check.add("kind", "\(apiVersion) has no kind \(kind)", "check apiVersion and kind")
+    }
+    check.metadata(hasDomainName: Self.kinds[apiVersion] != nil && !apiVersion.hasPrefix("rbac."))
+    if apiVersion == "v1", kind == "ConfigMap" || kind == "Secret" { check.data() }
+    if let path = json.podSpecPath { check.pod(at: path) }
+    return (check.problems, isRendered ? [] : check.warnings)
+  }
+
+  private struct Check {
+    let object: ManifestObject
+    let file: String
+    var problems: [EaselError] = []
+    var warnings: [EaselError] = []
+
+    mutating func add(at mark: Mark, _ message: String, _ advice: String) {
+      problems.append(
+        EaselError(.usage, "InvalidManifest", message, advice: advice, file: file, line: mark.line, column: mark.column)
+      )
+    }
+
+    mutating func add(_ path: String, _ message: String, _ advice: String) {
+      add(at: object.node.mark(of: path[...]), message, advice)
+    }
+
+    private mutating func requireTexts(_ node: YAMLNode?, _ what: String) {
+      for field in node?.fields ?? [] { requireText(field.value, "\(what) \(field.key)") }
+    }
+
+    private mutating func requireText(_ node: YAMLNode?, _ what: String) {
+      guard let node, case let value = node.json, value.string == nil, value != .null else { return }
+      add(at: node.mark, "the value of \(what) must be a text", "put it in quotes")
+    }
+
+    mutating func metadata(hasDomainName: Bool) {
+      let metadata = object.json.metadata
+      if hasDomainName, let name = metadata.name.string, !name.isEmpty, let problem = Syntax.subdomainProblem(name) {
+        add("metadata.name", "\"\(name)\" is not a name of a \(object.json.kind.string ?? ""): \(problem)", "rename it")
+      }
+      requireText(object.node["metadata"]?["namespace"], "namespace")
+      requireTexts(object.node["metadata"]?["labels"], "the label")
+      requireTexts(object.node["metadata"]?["annotations"], "the annotation")
+    }
+
+    mutating func data() {
+      var size = 0
+      let isSecret = object.json.kind == "Secret"
+      for name in ["data", "stringData", "binaryData"] {
+        requireTexts(object.node[name], "the key")
+        for field in object.node[name]?.fields ?? [] {
+          guard let text = field.value.json.string else { continue }
+          guard name == "binaryData" || name == "data" && isSecret else {
+            size += text.utf8.count
+            continue
+          }
+          size += text.utf8.count / 4 * 3
+          // Go's decoder skips line breaks, and is lenient about the last bits.
+          let digits = text.utf8.filter { $0 != 10 && $0 != 13 }
+          let isValid = digits.count % 4 == 0 && Data(base64Encoded: Data(digits)) != nil
+          if !isValid {
+            add(
+              at: field.value.mark, "the value of \(field.key) is not base64",
+              "encode it, or move it to \(isSecret ? "stringData" : "data")")
+          }
+        }
+      }
+      if size > (1 << 20) + 2 {
+        add("metadata.name", "its data has \(size) bytes, and Kubernetes stores 1 MiB", "split it")
+      }
+    }
+
+    mutating func pod(at path: [String]) {
+      let pod = path.reduce(Optional(object.node)) { $0?[$1] }
+      let template = path.dropLast().reduce(Optional(object.node)) { $0?[$1] }
+      if path.count > 1 {
+        requireTexts(template?["metadata"]?["labels"], "the label")
+        requireTexts(template?["metadata"]?["annotations"], "the annotation")
+      }
+      for field in object.node["spec"]?["selector"]?["matchLabels"]?.fields ?? []
+      where field.value.json != .null && template?["metadata"]?["labels"]?[field.key]?.json != field.value.json {
+        add(
+          at: field.mark, "the pod's template lacks the label \(field.key) of the selector", "give both the same value")
+      }
+      for container in JSON.containerLists.flatMap({ pod?[$0]?.elements ?? [] }) {
+        for argument in ["command", "args"].flatMap({ container[$0]?.elements ?? [] }) {
+          requireText(argument, "an argument")
+        }
+        var names: Set<String> = []
+        for variable in container["env"]?.elements ?? [] {
+          let name = variable["name"]?.writtenText ?? ""
+          requireText(variable["value"], "the variable \(name)")
+          guard !names.insert(name).inserted else { continue }
+          warnings.append(
+            EaselError(
+              .usage, "DuplicateField", "the variable \(name) is set twice; the last one counts", file: file,
+              line: variable.mark.line))
+        }
+        requireUnique(container["ports"], by: "containerPort")
+      }
+      requireUnique(pod?["hostAliases"], by: "ip")
+      requireUnique(pod?["imagePullSecrets"], by: "name")
+    }
+
+    /// Server-side apply refuses such a list, and no entry can be left out without changing its meaning.
+    private mutating func requireUnique(_ list: YAMLNode?, by key: String) {
+      var keys: Set<String> = []
+      for entry in list?.elements ?? [] {
+        guard let value = entry[key]?.writtenText,
+          !keys.insert("\(value) \(entry["protocol"]?.writtenText ?? "TCP")").inserted
+        else {
+          continue
+        }
+        add(at: entry.mark, "the \(key) \(value) is listed twice, which server-side apply refuses", "merge the entries")
+      }
+    }
+  }
+}

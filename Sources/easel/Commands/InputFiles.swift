@@ -1,0 +1,108 @@
+import EaselContent
+import EaselFiles
+import EaselLocalServices
+import EaselModel
+import EaselRuntime
+import EaselYAML
+import Glibc
+
+/// The objects in the files of `-f`. Prints the warnings.
+///
+/// - Parameter stores: whether profiles get a lock file, and the site helm.
+func readManifests(_ invocation: Invocation, stores: Bool) throws -> [Manifest] {
+  let files = invocation.all("filename")
+  if files.isEmpty { throw invocation.usage("\(invocation.path) needs -f FILE") }
+  var manifests: [Manifest] = []
+  var problems: [EaselError] = []
+  var found: ProfileSources?
+  // Only profiles need the site for this.
+  func sources() throws -> ProfileSources {
+    let sources =
+      try found ?? existingSite(invocation).map {
+        try SiteOpening.directory(invocation).profileSources(of: $0.site, stores: stores)
+      }
+      ?? ProfileSources()
+    (found, sources.log) = (sources, Terminal.err)
+    return sources
+  }
+  defer { warn(found?.warnings ?? []) }
+  for file in files {
+    do { manifests += try readManifests(file, sources: sources) } catch let error as EaselError {
+      problems += error.each
+    }
+  }
+  if let all = EaselError.all(problems) { throw all }
+  guard !manifests.isEmpty else {
+    let names = files.map { $0 == "-" ? "standard input" : $0 }.joined(separator: ", ")
+    throw EaselError(
+      .usage, "NoObjects", "no objects passed to \(invocation.command.name): \(names) contains none",
+      advice: "for an example, see: easel get clusters -o yaml")
+  }
+  return manifests
+}
+
+private func readManifests(_ file: String, sources: () throws -> ProfileSources) throws -> [Manifest] {
+  func parse(_ bytes: [UInt8], _ name: String) throws -> [Manifest] {
+    do { return try ManifestReader.read(bytes: bytes, file: name) } catch let error as EaselError
+      where error.code == "PaletteExport"
+    {
+      return try ProfileFolder.read(paletteExport: bytes, file: name, library: .installed(), sources: sources())
+    }
+  }
+  if file == "-" { return try parse(readFile(file), "standard input") }
+  if ProfileFolder.isOne(file) { return try ProfileFolder.read(file, sources: sources()) }
+  func failure(_ why: String, _ category: EaselError.Category = .notFound) -> EaselError {
+    EaselError(category, "FileUnreadable", "reading \(file): \(why)", advice: "check -f")
+  }
+  let descriptor = open(file, O_RDONLY | O_CLOEXEC)
+  guard descriptor >= 0 else {
+    throw failure(errno == ENOENT ? "it does not exist" : String(cString: strerror(errno)))
+  }
+  defer { close(descriptor) }
+  var status = stat()
+  guard fstat(descriptor, &status) == 0 else { throw failure(String(cString: strerror(errno))) }
+  switch status.st_mode & S_IFMT {
+  case S_IFDIR: throw failure("it is a directory without a profile.yaml; name the files in it", .usage)
+  // A device may never end; one that ends at once, such as /dev/null, holds nothing either.
+  case S_IFCHR where isatty(descriptor) == 0, S_IFBLK: throw failure("it is a device", .usage)
+  default:
+    do { return try parse(readAll(descriptor, file), file) } catch let error as EaselError
+      where error.code == "ProfileFolder" && file.hasSuffix("profile.yaml")
+    {
+      // The files that it names are beside it.
+      return try ProfileFolder.read(
+        file.contains("/") ? String(file.dropLast("/profile.yaml".count)) : ".", sources: sources())
+    }
+  }
+}
+
+/// A file that an option names; `-` is standard input.
+func readFile(_ file: String) throws -> [UInt8] {
+  if file == "-" { return try readAll(0, "standard input") }
+  let descriptor = open(file, O_RDONLY | O_CLOEXEC)
+  guard descriptor >= 0 else {
+    throw EaselError(.notFound, "FileUnreadable", "reading \(file): \(String(cString: strerror(errno)))")
+  }
+  defer { close(descriptor) }
+  return try readAll(descriptor, file)
+}
+
+/// The same as text, without a byte order mark.
+func readText(_ file: String) throws -> String {
+  guard let text = TextEncoding.text(try readFile(file)) else {
+    throw EaselError(
+      .usage, "NotText", "\(file) is not UTF-8 text", advice: "save it as UTF-8; encode binary data with base64")
+  }
+  return text
+}
+
+func readAll(_ descriptor: Int32, _ name: String, limit: Int = InputFile.maxBytes) throws -> [UInt8] {
+  guard let bytes = try InputFile.read(descriptor: descriptor, named: name, limit: limit) else {
+    throw EaselError(.failed, "FileUnreadable", "reading \(name): \(String(cString: strerror(errno)))")
+  }
+  return bytes
+}
+
+func warn(_ warnings: [EaselError]) {
+  for warning in warnings { Terminal.err("warning: \(warning)") }
+}

@@ -1,0 +1,80 @@
+import EaselContent
+import EaselLocalServices
+import EaselModel
+import Glibc
+
+let packsOption = OptionDefinition.value(
+  "packs", "DIR", "A folder with more packs (besides ~/.config/easel/packs and /etc/easel/packs)", repeats: true,
+  completes: .files)
+
+private func library(_ invocation: Invocation) throws -> PackLibrary {
+  let folders = invocation.all("packs").map(OperatorFile.absolute)
+  for folder in folders where access(folder + "/.", R_OK) != 0 {
+    throw EaselError(.notFound, "FileUnreadable", "\(folder) is not a folder with packs", advice: "check --packs")
+  }
+  return try .installed(adding: folders)
+}
+
+/// `easel get packs`, which needs no site.
+func printPacks(_ invocation: Invocation, named names: [String]) throws {
+  let library = try library(invocation)
+  let packs =
+    names.isEmpty
+    ? library.packs
+    : try names.map { name in
+      guard let pack = library.packs.first(where: { $0.name == name }) else {
+        throw EaselError(
+          .notFound, "NoSuchPack", "there is no pack \"\(name)\"",
+          advice: suggestion(name, among: library.packs.map(\.name)) ?? "list them with: easel get packs")
+      }
+      return pack
+    }
+  let format = OutputFormat(invocation)
+  if format.isStructured {
+    return names.count == 1
+      ? try printValue(packs[0], format: format) : try printValue(["items": packs], format: format)
+  }
+  if format == .name { return Terminal.out(packs.map { "pack/\($0.name)" }.joined(separator: "\n")) }
+  let isWide = format == .wide
+  var table = Table(
+    ["NAME", "KIND", "VERSION", "KUBERNETES", "DESCRIPTION"] + (isWide ? ["PORTS", "HOSTS NEED", "FILE"] : []))
+  table.rows = packs.map { pack in
+    let more =
+      [pack.ports, pack.hostNeeds].map { $0?.joined(separator: "; ") ?? "-" } + [library.files[pack.name] ?? "built in"]
+    return [pack.name, pack.kind.words, pack.versions[0], pack.kubernetes ?? "any", pack.description]
+      + (isWide ? more : [])
+  }
+  Terminal.out(table.text())
+}
+
+let createProfileCommand = CommandDefinition(
+  name: "profile", aliases: ["profiles"], summary: "Write the folder of a profile, from packs or from Palette's export",
+  discussion:
+    "Nothing is downloaded, and no site is needed. Edit the folder, keep it in Git, and add it to a site with easel apply -f DIR.",
+  arguments: [ArgumentDefinition(name: "NAME", help: "The profile's name")],
+  options: [
+    .value(
+      "pack", "NAME[@VERSION]", "A pack, see easel get packs; repeat it in the order of installation", repeats: true),
+    .value("from", "FILE", "A profile that Palette has exported", completes: .files),
+    .value("version", "VERSION", "The profile's version (default: 1.0.0, or that of the export)"),
+    .value("to", "DIR", "The folder to create (default: NAME)", completes: .files), packsOption,
+  ]
+) { invocation in
+  guard invocation.has("pack") != invocation.has("from") else {
+    throw invocation.usage("\(invocation.path) needs either --pack NAME or --from FILE")
+  }
+  let name = invocation.arguments[0]
+  let packs = invocation.all("pack").flatMap(commaList)
+  var draft =
+    try invocation.value("from").map {
+      try ProfileDraft(paletteExport: readFile($0), file: $0, library: library(invocation))
+    }
+    ?? ProfileDraft(name: name, version: "1.0.0", packs: packs, from: library(invocation))
+  (draft.name, draft.version) = (name, invocation.value("version") ?? draft.version)
+  let folder = invocation.value("to") ?? name
+  try draft.write(to: OperatorFile.absolute(folder))
+  Terminal.out("profile \(name) \(draft.version) is in \(folder): \(draft.editableFiles.joined(separator: ", "))")
+  for warning in draft.warnings { Terminal.err("warning: \(warning)") }
+  for need in draft.needs { Terminal.out("  \(need)") }
+  Terminal.out("add it to the site with: easel apply -f \(folder.shellWord)")
+}

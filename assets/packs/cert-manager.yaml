@@ -1,0 +1,13 @@
+name: cert-manager
+description: Issues and renews certificates
+kind: addon
+versions: [v1.21.1]
+kubernetes: v1.33-v1.36
+namespace: cert-manager
+chart: oci://quay.io/jetstack/charts/cert-manager
+values: |
+  crds:
+    enabled: true
+# The controller starts it for HTTP-01 challenges.
+images: ["quay.io/jetstack/cert-manager-acmesolver:{version}"]
+palette: [certmanager]

@@ -1,0 +1,16 @@
+name: cluster-autoscaler
+description: Scales pools with a range, in controller mode
+kind: addon
+versions: ["9.59.0"]
+# Each minor of Kubernetes has its own image: for another one, change this range and image.tag.
+kubernetes: v1.35
+namespace: kube-system
+repository: https://kubernetes.github.io/autoscaler
+chart: cluster-autoscaler
+values: |
+  cloudProvider: clusterapi
+  autoDiscovery:
+    clusterName: ${vars.cluster.name}
+  # It must have the cluster's minor version.
+  image:
+    tag: v1.35.0

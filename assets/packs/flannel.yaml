@@ -1,0 +1,14 @@
+name: flannel
+description: A simple pod network over VXLAN, without network policies
+kind: network
+provides: pod network
+versions: [v0.28.9]
+kubernetes: v1.30-v1.36
+namespace: kube-flannel
+repository: https://flannel-io.github.io/flannel
+chart: flannel
+values: |
+  podCidr: ${vars.cluster.podCIDR}
+ports: [8472/udp (VXLAN)]
+hostNeeds: [the kernel modules br_netfilter and vxlan]
+palette: [cni-flannel]

@@ -1,0 +1,21 @@
+name: metallb
+description: Addresses for services of the type LoadBalancer
+kind: addon
+versions: [v0.16.1]
+kubernetes: v1.30-v1.36
+manifests:
+  - https://raw.githubusercontent.com/metallb/metallb/{version}/config/manifests/metallb-native.yaml
+objects: |
+  # MetalLB assigns nothing until it has a pool. Enter free addresses of the hosts' network, and remove the # signs.
+  # apiVersion: metallb.io/v1beta1
+  # kind: IPAddressPool
+  # metadata: {name: services, namespace: metallb-system}
+  # spec:
+  #   addresses: [192.0.2.240-192.0.2.250]
+  # ---
+  # apiVersion: metallb.io/v1beta1
+  # kind: L2Advertisement
+  # metadata: {name: services, namespace: metallb-system}
+ports: [7946/tcp and udp (members), 9120/tcp (metrics)]
+hostNeeds: ["free addresses in the hosts' network, entered in metallb.yaml"]
+palette: [lb-metallb, lb-metallb-helm]

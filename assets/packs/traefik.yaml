@@ -1,0 +1,13 @@
+name: traefik
+description: An ingress controller; its service needs a load balancer
+kind: addon
+versions: ["41.3.0"]
+kubernetes: v1.30-v1.36
+namespace: traefik
+repository: https://traefik.github.io/charts
+chart: traefik
+values: |
+  # Without a load balancer such as MetalLB, use node ports:
+  # service:
+  #   spec:
+  #     type: NodePort
