@@ -44,7 +44,7 @@ import Testing
 
   @Test func `a large profile is split between characters, and nothing is lost`() throws {
     let text = String(repeating: "é", count: AgentManifests.partSize)
-    let parts = try AgentManifests.profileParts(profile(text: text))
+    let parts = try AgentManifests.profileParts(profile(text: text).spec, of: profile(text: "").reference)
     #expect(parts.count == 3)
     let joined = parts.compactMap(\.data.profile.string)
     #expect(joined.allSatisfy { $0.utf8.count <= AgentManifests.partSize && !$0.contains("\u{FFFD}") })

@@ -103,9 +103,9 @@ struct ChartTests {
 
     // The agent knows what it has installed only when it has seen it.
     try await cluster.expect(["shop Installing PersistentVolumeClaim/charts/charted: is not bound to a volume"])
-    // Helm leaves what others have changed to them, unless it is told otherwise.
+    // A repair restores the stored release, and makes no new one.
     try await cluster.client.patch(.configMap, "charted", in: "charts", ["data": ["colour": "grey"]])
-    #expect(try await expect("blue", ["1 superseded", "2 deployed"]) == first)
+    #expect(try await expect("blue", ["1 deployed"]) == first)
 
     try await cluster.define([manifests], version: "5")
     #expect(try await expect("green", []) == first)

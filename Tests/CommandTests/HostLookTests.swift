@@ -16,7 +16,7 @@ import Testing
     let inbox = Inbox()
     let executor = HostExecutor(
       store: MemoryStore(), inbox: inbox, ways: try HostAccess(directory), content: ContentSource(path: nil),
-      backups: BackupFolder(directory: directory),
+      backups: BackupFolder(directory: directory), layers: directory.layers,
       fence: Fence(site: "site", epoch: 1), siteName: "site", logs: TaskLogs(directory),
       log: EngineLog(path: "/dev/null"), pauses: HostHealthPoll.Pauses(shortest: 86_400, longest: 86_400))
     defer { executor.end() }

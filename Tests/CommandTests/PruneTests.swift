@@ -83,7 +83,7 @@ import Testing
     let inbox = Inbox()
     await TaskRun(
       task: task, host: host, session: session, inbox: inbox, logs: TaskLogs(directory), content: content,
-      backups: BackupFolder(directory: directory),
+      backups: BackupFolder(directory: directory), layers: directory.layers,
       fence: Fence(site: "s", epoch: 1), siteName: "s", actor: "a", secrets: [:]
     ).perform()
     await session.close()

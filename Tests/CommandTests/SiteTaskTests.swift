@@ -15,7 +15,8 @@ import Testing
     let store = MemoryStore()
     let hosts = HostExecutor(
       store: store, inbox: inbox, ways: try HostAccess(directory), content: content,
-      backups: BackupFolder(directory: directory), fence: .init(site: "site", epoch: 1), siteName: "site",
+      backups: BackupFolder(directory: directory), layers: directory.layers, fence: .init(site: "site", epoch: 1),
+      siteName: "site",
       logs: TaskLogs(directory), log: EngineLog(path: "/dev/null"))
     let executor = RealExecutor(
       inbox: inbox, hosts: hosts, clusters: ClusterLooks(store: store, inbox: inbox),

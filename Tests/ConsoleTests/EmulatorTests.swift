@@ -268,8 +268,9 @@ import Testing
     let first = try console()
     defer { first.signal(SIGKILL) }
     for (keys, shown) in [
-      ("", "Welcome to Easel"), (Self.make, "6 ready"), (":create cluster\r", "Step 1 of 4"), ("edge", "edge"),
-      ("\u{0E}", "Step 2 of 4"), ("\u{0E}", "Step 3 of 4"), ("\u{0E}", "Step 4 of 4"),
+      ("", "Welcome to Easel"), (Self.make, "6 ready"), (":create cluster\r", "Step 1 of 5"), ("\r", "Step 2 of 5"),
+      ("edge", "edge"),
+      ("\u{0E}", "Step 3 of 5"), ("\u{0E}", "Step 4 of 5"), ("\u{0E}", "Step 5 of 5"),
       ("\u{0E}", "Effect on each host"), ("\t", "> Create <"), ("\r", "Prepare hosts"),
     ] {
       first.type(keys)

@@ -37,6 +37,10 @@ struct FakeServices: Sendable {
   var choices: @Sendable (ChoicesQuestion) throws -> [Choices.Item] = { _ in throw unavailable }
   var definition: @Sendable (Cluster) -> String = { json(Record($0)) }
   var readDefinitions: @Sendable (String, String) -> DefinitionReading = { _, _ in .init(problems: [unavailable]) }
+  var storedPacks: [Pack] = []
+  var createProfile: @Sendable (String, ProfileOrigin, String) throws -> CreatedProfileFolder = { _, _, _ in
+    throw unavailable
+  }
   var readFile: @Sendable (String) throws -> String = { _ in throw unavailable }
   var writeFile: @Sendable (String, String) throws -> Void = { _, _ in throw unavailable }
   var saveFile: @Sendable (String, String) throws -> String = { _, _ in throw unavailable }
@@ -54,7 +58,7 @@ struct FakeServices: Sendable {
     Services(
       site: self, planner: self, versions: self, content: self, transfers: self, hosts: self, invitations: self,
       accounts: self,
-      manifests: self, files: self, drafts: self)
+      manifests: self, profiles: self, files: self, drafts: self)
   }
 
   private static func json(_ record: Record) -> String {
@@ -137,7 +141,11 @@ extension FakeServices: HostService, AccountService {
   func readCredentials(at path: String) -> String? { try? readFile(path) }
 }
 
-extension FakeServices: ManifestService, FileService, DraftStore {
+extension FakeServices: ManifestService, ProfileService, FileService, DraftStore {
+  func packs() -> [Pack] { storedPacks }
+  func createFolder(_ folder: String, from origin: ProfileOrigin, version: String) throws -> CreatedProfileFolder {
+    try createProfile(folder, origin, version)
+  }
   func manifest(of record: Record) -> String { Self.json(record) }
   func definition(of cluster: Cluster) -> String { definition(cluster) }
   func parse(_ text: String, file: String) -> DefinitionReading { readDefinitions(text, file) }

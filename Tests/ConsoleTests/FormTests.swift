@@ -12,6 +12,7 @@ struct FormTests {
     let player = Player(PlaySite(hosts: hosts), drafts: drafts)
     await player.user.settle()
     await player.press(.c("c"))
+    await player.chooseOwnHosts()
     return player
   }
 
@@ -20,7 +21,7 @@ struct FormTests {
     await player.type("Edge_1")
     #expect(player.shows("cluster name"))
     await player.press(.enter, .control("n"))
-    #expect(player.shows("Step 1 of 4"), "it does not go on")
+    #expect(player.shows("Step 2 of 5"), "it does not go on")
     for _ in 0..<6 { await player.press(.backspace) }
   }
 
@@ -28,7 +29,7 @@ struct FormTests {
     let player = await wizard()
     #expect(!player.shows("cluster name"))
     await player.press(.control("n"))
-    #expect(player.shows("Step 1 of 4"))
+    #expect(player.shows("Step 2 of 5"))
     #expect(player.screen.split(separator: "\n").count { $0.contains("enter a name") } == 1, "\(player.screen)")
     #expect(player.shows("fix the marked field"))
   }
@@ -40,7 +41,7 @@ struct FormTests {
     for _ in 0..<30 { await player.press(.backspace) }
     await player.type("10.96.0.0/13")
     await player.press(.control("n"))
-    #expect(player.shows("Step 2 of 4"))
+    #expect(player.shows("Step 3 of 5"))
     #expect(player.shows("overlap"))
   }
 
@@ -52,7 +53,7 @@ struct FormTests {
     await player.press(.control("n"), .control("n"), .control("n"), .control("n"))
     #expect(player.shows("Create cluster north"))
     await player.press(.escape)
-    #expect(player.shows("Step 4 of 4"))
+    #expect(player.shows("Step 5 of 5"))
   }
 
   @Test func `a draft is kept on leaving and at a hang-up, and gone once used`() async {
@@ -76,6 +77,7 @@ struct FormTests {
     #expect(!player.shows("is kept") && drafts.kept.withLock { $0[WizardDraft.key] } == nil)
     await player.press(.c("c"))
     #expect(!player.shows("draft was kept"), "nothing was typed")
+    await player.chooseOwnHosts()
     await player.type("south")
     await player.press(.escape)
     #expect(player.shows("your draft is kept: c "))
@@ -124,11 +126,11 @@ struct FormTests {
     await player.type("edge")
     #expect(player.shows("Ctrl-R start over"), "\(player.screen)")
     await player.press(.control("n"), .control("n"))
-    #expect(player.shows("Step 3 of 4"))
+    #expect(player.shows("Step 4 of 5"))
     await player.press(.control("r"))
-    #expect(player.shows("Step 1 of 4") && player.open.plainForm?.text(of: "name") == "", "\(player.screen)")
+    #expect(player.shows("Step 1 of 5") && player.open.plainForm?.text(of: "place") == "hosts", "\(player.screen)")
     await player.press(.control("r"))
-    #expect(player.shows("Step 3 of 4"))
+    #expect(player.shows("Step 4 of 5"))
     await player.press(.control("p"), .control("p"))
     #expect(player.open.plainForm?.text(of: "name") == "edge")
     // Begun anew and left, nothing is lost.
@@ -177,12 +179,12 @@ struct FormTests {
     await player.fill("workers", "2")
     await player.press(.backTab, .backTab, .space)
     await player.act("form.next")
-    #expect(player.shows("Step 5 of 5"), "\(player.screen)")
+    #expect(player.shows("Step 6 of 6"), "\(player.screen)")
     await player.fill("workers", "0")
     await player.act("form.next")
     #expect(player.plan != nil)
     await player.press(.escape)
-    #expect(player.shows("Step 4 of 4: Workers") && player.open.plainForm?.text(of: "pool") == "workers")
+    #expect(player.shows("Step 5 of 5: Workers") && player.open.plainForm?.text(of: "pool") == "workers")
     await player.fill("labels", "tier=web")
     await player.press(.escape, .c("c"))
     #expect(player.open.plainForm?.text(of: "pool") == "workers", "\(player.screen)")
@@ -199,7 +201,7 @@ struct FormTests {
     let drafts = Player.Drafts()
     let player = Player(FrozenSite(SiteView(snapshot)), drafts: drafts)
     await player.user.settle()
-    await player.press(.c("c"))
+    await player.press(.c("c"), .enter)
     await player.type("edge")
     await player.press(.control("n"), .control("n"))
     await player.choose("controlHosts", "sim-1")
@@ -243,7 +245,7 @@ struct FormTests {
     let site = PlaySite(hosts: 6)
     let player = Player(site)
     await player.user.settle()
-    await player.press(.c("c"))
+    await player.press(.c("c"), .enter)
     await player.type("edge")
     await player.press(.control("n"), .control("n"), .control("n"), .control("n"), .tab, .enter)
     site.finish()
@@ -310,7 +312,7 @@ struct FormTests {
     await player.type("q?")
     #expect(player.shows("q?"), "they are text in a text field")
     await player.press(.tab, .tab)
-    #expect(!player.open.takesText && player.shows(": go to"), "\(player.screen)")
+    #expect(!player.open.takesText && player.shows("? help"), "\(player.screen)")
     await player.press(.c("?"))
     #expect(player.shows("Help: Create a cluster"))
     await player.press(.escape, .c(":"))
@@ -322,9 +324,9 @@ struct FormTests {
     await player.press(.c("x"))
     #expect(player.shows("x does nothing here"))
     await player.press(.left)
-    #expect(player.shows("Step 1 of 4"), "nobody leaves by a slip to the side")
+    #expect(player.shows("Step 2 of 5"), "nobody leaves by a slip to the side")
     await player.press(.c("q"))
-    #expect(!player.shows("Step 1 of 4"))
+    #expect(!player.shows("Step 2 of 5"))
   }
 
   @Test func `help of a form lists what works on the field`() async {
@@ -345,7 +347,7 @@ struct FormTests {
     let site = PlaySite(hosts: 3)
     let player = Player(site)
     await player.user.settle()
-    await player.press(.c("c"), .tab, .tab)
+    await player.press(.c("c"), .enter, .tab, .tab)
     for version in VersionCatalog.simulatedVersions {
       #expect(player.shows(version.description), "\(version): \(player.screen)")
     }

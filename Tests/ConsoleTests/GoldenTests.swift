@@ -77,6 +77,7 @@ struct GoldenTests {
       "create-wrong",
       { player in
         await player.go("create cluster")
+        await player.chooseOwnHosts()
         await player.type("North_1")
       }
     ),
@@ -122,11 +123,19 @@ struct GoldenTests {
       }
     ),
     ("apply", { await $0.press(.c("2"), .c("f")) }),
-    ("create-basics", { await $0.go("create cluster") }),
+    ("create-place", { await $0.go("create cluster") }),
+    (
+      "create-basics",
+      { player in
+        await player.go("create cluster")
+        await player.chooseOwnHosts()
+      }
+    ),
     (
       "create-network",
       { player in
         await player.go("create cluster")
+        await player.chooseOwnHosts()
         await player.type("north")
         await player.press(.control("n"))
       }
@@ -135,6 +144,7 @@ struct GoldenTests {
       "create-control-plane",
       { player in
         await player.go("create cluster")
+        await player.chooseOwnHosts()
         await player.type("north")
         await player.press(.control("n"), .control("n"))
       }
@@ -143,6 +153,7 @@ struct GoldenTests {
       "create-workers",
       { player in
         await player.go("create cluster")
+        await player.chooseOwnHosts()
         await player.type("north")
         await player.press(.control("n"), .control("n"), .control("n"))
       }

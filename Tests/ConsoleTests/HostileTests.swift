@@ -187,6 +187,7 @@ struct HostileTests {
     #expect(player.user.status == nil)
     #expect(player.shows("never read as keys"))
     await player.go("create cluster")
+    await player.chooseOwnHosts()
     player.user.paste("edge\u{1B}[A\n")
     #expect(player.shows("edge"))
     player.user.paste(String(repeating: "x", count: 100_000))

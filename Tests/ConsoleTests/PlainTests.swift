@@ -39,7 +39,7 @@ struct PlainTests {
     let said = await play(
       site,
       [
-        "create cluster", "1", "edge", "next", "next", "next", "next", "yes", "watch", "back",
+        "create cluster", "next", "1", "edge", "next", "next", "next", "next", "yes", "watch", "back",
         "scale edge", "1", "3", "next", "yes", "watch", "back",
         "upgrade edge", "next", "yes", "watch", "back",
         "delete edge", "wrong", "edge", "watch", "quit",
@@ -55,10 +55,10 @@ struct PlainTests {
   }
 
   @Test func `help says how lines are typed, on a page and in a form`() async {
-    let said = await play(PlaySite(hosts: 6), ["help", "create cluster", "help", "3", "one", "quit"])
+    let said = await play(PlaySite(hosts: 6), ["help", "create cluster", "next", "help", "3", "one", "quit"])
     #expect(said.contains("  a number opens that row"))
     #expect(said.contains("  c: Create a cluster"))
-    #expect(said.contains { $0.hasSuffix("Create a cluster, Step 1 of 4: Basics") })
+    #expect(said.contains { $0.hasSuffix("Create a cluster, Step 2 of 5: Basics") })
     #expect(said.contains("  3. Kubernetes: v1.34.2"))
     #expect(said.contains("  a number edits that field"))
     #expect(said.contains { $0.hasPrefix("  nothing was changed: type a number from 1 to ") })
@@ -100,7 +100,7 @@ struct PlainTests {
     let said = await play(
       site,
       [
-        "create cluster", "1", "edge", "next", "next", "next", "next", "yes", "watch", "back",
+        "create cluster", "next", "1", "edge", "next", "next", "next", "next", "yes", "watch", "back",
         "edit edge", "enter", "yes", "watch", "back", "compare edge", "quit",
       ], at: desk)
     let text = said.joined(separator: "\n")
@@ -133,7 +133,7 @@ struct PlainTests {
 
   @Test func `an overlong line is refused at once, also as a value`() async {
     let long = String(repeating: "x", count: 300_000)
-    let said = await play(PlaySite(hosts: 6), [long, "create cluster", "1", long, "quit"])
+    let said = await play(PlaySite(hosts: 6), [long, "create cluster", "next", "1", long, "quit"])
     #expect(said.count { $0 == "  nothing was done: that line has 300000 bytes, the limit is 1000" } == 2)
     #expect(said.contains("  1. Name (permanent): empty, for example edge-1"))
   }
@@ -151,8 +151,8 @@ struct PlainTests {
   func `an incomplete word does nothing`(word: String) async {
     let said = await play(
       PlaySite(hosts: 6),
-      ["create cluster", "1", "edge", "next", "next", "next", "next", "yes", "watch", word, "quit"])
-    #expect(said.count { $0.hasPrefix("PAGE: ") } == 7)
+      ["create cluster", "next", "1", "edge", "next", "next", "next", "next", "yes", "watch", word, "quit"])
+    #expect(said.count { $0.hasPrefix("PAGE: ") } == 8)
     #expect(!said.contains { $0.hasPrefix("QUESTION: ") })
     #expect(
       said.contains { $0.hasPrefix("  \(word) is ambiguous") || $0.hasPrefix("  nothing has that name") })
@@ -192,7 +192,8 @@ struct PlainTests {
     let said = await play(
       PlaySite(hosts: 6),
       [
-        "hosts", "m 6", "yes", "create cluster", "1", "edge", "next", "next", "next", "next", "yes", "watch", "watch",
+        "hosts", "m 6", "yes", "create cluster", "next", "1", "edge", "next", "next", "next", "next", "yes", "watch",
+        "watch",
         "quit",
       ])
     #expect(said.contains("  host sim-6 is now in maintenance"))
@@ -206,7 +207,8 @@ struct PlainTests {
   }
 
   @Test func `steps of a plan have no numbers that look like choices`() async {
-    let said = await play(PlaySite(hosts: 6), ["create cluster", "1", "edge", "next", "next", "next", "next", "quit"])
+    let said = await play(
+      PlaySite(hosts: 6), ["create cluster", "next", "1", "edge", "next", "next", "next", "next", "quit"])
     #expect(said.contains { $0.hasPrefix("  step 1: ") })
   }
 
@@ -214,7 +216,8 @@ struct PlainTests {
     let said = await play(
       PlaySite(hosts: 6),
       [
-        "create cluster", "1", "edge", "next", "next", "next", "next", "yes", "watch", "cluster edge nodes", "a", "a 2",
+        "create cluster", "next", "1", "edge", "next", "next", "next", "next", "yes", "watch", "cluster edge nodes",
+        "a", "a 2",
         "back", "quit",
       ])
     #expect(said.contains("  a needs a row number, such as a 2"))
@@ -297,7 +300,8 @@ struct PlainTests {
     let said = await play(
       site,
       [
-        "create cluster", "1", "edge", "next", "next", "next", "next", "help", "foo", "yes", "watch", "L", "log 2",
+        "create cluster", "next", "1", "edge", "next", "next", "next", "next", "help", "foo", "yes", "watch", "L",
+        "log 2",
         "quit",
       ])
     #expect(said.contains { $0.hasPrefix("  1.   ") } && said.contains { $0.hasPrefix("  2.   ") })
@@ -311,7 +315,7 @@ struct PlainTests {
   // Values
 
   @Test func `nothing keeps a value, and a dash empties it`() async {
-    let said = await play(PlaySite(hosts: 6), ["create cluster", "1", "edge", "1", "", "", "1", "-", "quit"])
+    let said = await play(PlaySite(hosts: 6), ["create cluster", "next", "1", "edge", "1", "", "", "1", "-", "quit"])
     #expect(said.contains("  Name (now edge; Enter keeps it, - clears it): "))
     #expect(said.count { $0 == "  1. Name (permanent): edge" } == 2)
     #expect(said.last { $0.hasPrefix("  1. Name") } == "  1. Name (permanent): empty, for example edge-1")
@@ -320,7 +324,7 @@ struct PlainTests {
   @Test func `of a form only what has changed is said, and all of it when it is asked for`() async {
     let said = await play(
       PlaySite(hosts: 6),
-      ["create cluster", "1", "edge", "next", "next", "1", "3", "1", "2", "2", "1 sim-2", "again", "quit"])
+      ["create cluster", "next", "1", "edge", "next", "next", "1", "3", "1", "2", "2", "1 sim-2", "again", "quit"])
     // The number is the value that was typed, not its place.
     #expect(said.count { $0 == "  1. Machines: 3" } == 2)
     #expect(said.contains("  nothing was changed: type 1, 3, 5"))
@@ -338,7 +342,8 @@ struct PlainTests {
     let said = await play(
       PlaySite(hosts: 6),
       [
-        "create cluster", "1", "edge", "next", "next", "next", "next", "yes", "watch", "scale edge", "1", "7", "next",
+        "create cluster", "next", "1", "edge", "next", "next", "next", "next", "yes", "watch", "scale edge", "1", "7",
+        "next",
         "back", "upgrade edge", "back", "add host", "quit",
       ])
     let place = said.firstIndex { $0 == "  1. Control plane: 7" }
@@ -352,7 +357,7 @@ struct PlainTests {
 
   @Test func `at the end of the input it says what goes on`() async {
     let said = await play(
-      PlaySite(hosts: 6), ["create cluster", "1", "edge", "next", "next", "next", "next", "yes"])
+      PlaySite(hosts: 6), ["create cluster", "next", "1", "edge", "next", "next", "next", "next", "yes"])
     #expect(said.last?.hasPrefix("operation create-edge-1 continues") == true)
   }
 
@@ -361,7 +366,8 @@ struct PlainTests {
     let said = await play(
       site,
       [
-        "create cluster", "1", "edge", "next", "next", "next", "next", "yes", "watch", "back", "edit edge", "back",
+        "create cluster", "next", "1", "edge", "next", "next", "next", "next", "yes", "watch", "back", "edit edge",
+        "back",
         "cluster edge", "help", "quit",
       ])
     #expect(said.contains { $0.contains("needs a terminal") })

@@ -31,8 +31,8 @@ struct TerminalCycleTests {
   }
 
   private func create(_ terminal: TmuxTerminal) throws {
-    try terminal.press("c")
-    try expect(terminal, "Step 1 of 4")
+    try terminal.press("c", "Enter")
+    try expect(terminal, "Step 2 of 5")
     try terminal.type("edge")
     try terminal.press("C-n", "C-n", "C-n", "C-n")
     try expect(terminal, "Effect on each host")
@@ -82,7 +82,8 @@ struct TerminalCycleTests {
   @Test func `in lines a cluster is created with words and numbers`() throws {
     try open("plain", height: 60, command: { $0 + " --plain" }, first: "Try it: a simulated site") { terminal in
       for (line, answer) in [
-        ("1", "1. Hosts: 6"), ("next", "yes: Create it"), ("yes", "6 ready"), ("create cluster", "1. Name"),
+        ("1", "1. Hosts: 6"), ("next", "yes: Create it"), ("yes", "6 ready"), ("create cluster", "1. It runs on"),
+        ("next", "1. Name"),
         ("1", "are derived from it."), ("edge", "(permanent): edge"),
         ("next", "Pod network"), ("next", "1. Machines: 1"), ("next", "1. Pool: workers"), ("next", "yes to confirm"),
         ("yes", "PAGE: site, SIMULATED"), ("watch", "create-edge-1: Succeeded"),

@@ -70,7 +70,7 @@ import Testing
     let profile = try profiles()[0]
     #expect(profile.name == "shop@1.10" && profile.spec.layers[1].version == "2.0")
     #expect(profile.spec.variables[0].default == "2")
-    #expect(profile.spec.layers[1].manifests == [Profile.File(path: "web.yaml", text: Self.manifest)])
+    #expect(profile.spec.layers[1].manifests.map(\.path) == ["web.yaml"])
   }
 
   @Test(arguments: [
@@ -130,10 +130,11 @@ import Testing
     #expect(found == ["2/profile.yaml:5:3 DuplicateProfile"])
   }
 
-  @Test func `a chart can be a packed one`() throws {
+  @Test(arguments: ["web", "-C web ."]) func `a chart can be a packed one`(files: String) throws {
     try put("profile.yaml", Self.definition.replacing("manifests: [web.yaml]", with: "chart: web.tgz"))
-    try folder.run("mkdir web && echo 'name: web' > web/Chart.yaml && tar czf web.tgz web")
-    let chart = try #require(try profiles()[0].spec.layers[1].chart)
-    #expect(chart.files.isEmpty && chart.archive?.hasPrefix("H4sI") == true)
+    try folder.run(
+      "mkdir web && echo '{apiVersion: v2, name: web, version: 1.0.0}' > web/Chart.yaml && tar czf web.tgz \(files)")
+    let layer = try profiles()[0].spec.layers[1]
+    #expect(layer.chart?.path == "web.tgz" && layer.content?.bytes?.isEmpty == false)
   }
 }

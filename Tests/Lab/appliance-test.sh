@@ -72,8 +72,8 @@ set_up() {
 
 created() {
   local step
-  press box1 c && see box1 'Step 1 of 4' && type_in box1 "$CLUSTER" || return 1
-  for step in 2 3 4; do press box1 C-n && see box1 "Step $step of 4" || return 1; done
+  press box1 c && see box1 'Step 1 of 5' && press box1 C-n && see box1 'Step 2 of 5' && type_in box1 "$CLUSTER" || return 1
+  for step in 3 4 5; do press box1 C-n && see box1 "Step $step of 5" || return 1; done
   press box1 C-n && confirm_plan Create &&
     see box1 "create cluster $CLUSTER (Succeeded|Stopped)" "$STEP_LIMIT" && see box1 Succeeded 1 && log_out box1
 }

@@ -52,7 +52,7 @@ api_server() {
       --advertise-address 10.79.1.1 --service-cluster-ip-range 10.96.0.0/24 --authorization-mode RBAC --client-ca-file ca.crt \
       --audit-policy-file audit.yaml --audit-log-path "$name-audit.log" --tls-cert-file server.crt --tls-private-key-file server.key \
       --audit-log-maxsize 4096 --token-auth-file tokens.csv --service-account-issuer https://kubernetes.default.svc --service-account-key-file server.key \
-      --service-account-signing-key-file server.key --disable-admission-plugins ServiceAccount "$@" >>"$name.log" 2>&1 &
+      --service-account-signing-key-file server.key --disable-admission-plugins ServiceAccount --allow-privileged "$@" >>"$name.log" 2>&1 &
     echo $! >"$name.pid"
     wait $! || true
   done

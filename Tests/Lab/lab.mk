@@ -28,6 +28,21 @@ disaster-test: build ## Cause each disaster of docs/recovery.md on the lab's hos
 	@$(call install,faketime)
 	@$(LAB_DIR)/disaster-test.sh
 
+.PHONY: stick-test pack-test pack-bench
+stick-test: build ## Bring a chart to the lab by stick, with the network cut, and see its pods run
+	@$(LAB_DIR)/stick-test.sh
+
+# $(call add_ons,PROGRAM) runs Python beside real API servers.
+add_ons = EASEL=$(abspath $(1)) PYTHONDONTWRITEBYTECODE=1 $(LAB_DIR)/kube-test.sh python3
+
+pack-test: build ## Compare every pack with Helm and kubectl on real API servers (MIRROR=DIR, see docs/packs.md)
+	@$(call add_ons,bin/easel) Tests/AddOns/packs.py check $(abspath $(MIRROR))
+	@$(call add_ons,bin/easel) Tests/AddOns/packs.py check $(abspath $(MIRROR)) calico-operator
+
+pack-bench: build ## Measure five large packs beside Helm, large profiles and large plans (MIRROR=DIR)
+	@$(call add_ons,bin/easel) Tests/AddOns/packs.py bench $(abspath $(MIRROR))
+	@$(call add_ons,bin/easel) Tests/AddOns/packs.py growth $(abspath $(MIRROR))
+
 .PHONY: hosts-test
 hosts-test: build ## Run a cluster on hosts with printing shells, lost+found, no default route and flapping links
 	@$(LAB_DIR)/hosts-test.sh
@@ -35,6 +50,7 @@ hosts-test: build ## Run a cluster on hosts with printing shells, lost+found, no
 kube-test: test-build ## Test the Kubernetes client, the cluster agent and moves against real API servers
 	@$(call tested,clusters,--no-parallel --filter 'RealClusterTests|KillTests|ChartTests',$(LAB_DIR)/kube-test.sh)
 	@$(call tested,servers,--filter ServerTests,$(LAB_DIR)/kube-test.sh)
+	@$(call add_ons,$(SCRATCH)/debug/easel) -m unittest discover --start-directory Tests/AddOns
 	@$(MAKE) lives LIVES=4
 
 account-test: build ## Test accounts against Keystone, simulated clouds and stand-ins

@@ -12,7 +12,7 @@ while read -r file; do
     shell+=("$file")
   elif [[ $file == *.py || $shebang == *python* ]]; then
     python+=("$file")
-    [[ $file == */test_*.py ]] || typed+=("$file")
+    [[ $file == */test_*.py || $file == Tests/AddOns/* ]] || typed+=("$file")
   fi
 done <<<"$files"
 

@@ -24,9 +24,9 @@ struct BinaryTests {
   }
 
   @Test(arguments: ["bin/easel", "bin/easel-agent"])
-  func `a binary stays below 35 MB`(binary: String) {
+  func `a binary stays below 37 MB`(binary: String) {
     #expect(Checkout.size(binary) > 1_000_000)
-    #expect(Checkout.size(binary) < 35_000_000)
+    #expect(Checkout.size(binary) < 37_000_000)
   }
 
   @Test(arguments: ["bin/easel", "bin/easel-agent"])

@@ -10,7 +10,7 @@ private let table: [String: Set<String>] = [
   "EaselLocalServices": [
     "EaselServices", "EaselRuntime", "EaselModel", "EaselPlans", "EaselSimulation", "EaselStore", "EaselHosts",
     "EaselHostPlan", "EaselAgentProtocol", "EaselProcess", "EaselContent", "EaselYAML", "EaselKube",
-    "EaselClusterAPI", "EaselManagement", "CSys", "CAssets", "CSodium",
+    "EaselClusterAPI", "EaselManagement", "EaselFiles", "CSys", "CAssets", "CSodium",
   ],
   "EaselTerminal": ["CNcurses", "CSys", "CAssets"],
   "EaselRuntime": [
@@ -20,15 +20,16 @@ private let table: [String: Set<String>] = [
   ],
   "EaselSimulation": ["EaselModel", "EaselPlans", "EaselEngine", "EaselClusterAPI"],
   "EaselEngine": ["EaselModel", "EaselPlans", "EaselClusterAPI"],
-  "EaselClusterAPI": ["EaselYAML", "EaselModel", "CLibcrypto"],
+  "EaselClusterAPI": ["EaselYAML", "EaselModel", "EaselFiles", "CLibcrypto"],
   "EaselPlans": ["EaselModel", "EaselHostPlan"],
   "EaselHosts": ["EaselModel", "EaselPlans", "EaselHostPlan", "EaselAgentProtocol", "EaselProcess", "CSys", "CSodium"],
   "EaselContent": [
     "EaselModel", "EaselPlans", "EaselYAML", "EaselHostPlan", "EaselClusterAPI", "EaselProcess", "CCurl", "CArchive",
-    "CSodium", "CSys",
+    "EaselFiles", "CSodium", "CSys",
   ],
-  "EaselKube": ["EaselModel", "EaselYAML", "EaselProcess", "CCurl", "CSys"],
-  "EaselClusterAgent": ["EaselKube", "EaselModel", "EaselYAML", "EaselProcess", "CSys"],
+  "EaselFiles": ["EaselModel", "CArchive"],
+  "EaselKube": ["EaselModel", "EaselYAML", "EaselFiles", "EaselProcess", "CCurl", "CSys"],
+  "EaselClusterAgent": ["EaselKube", "EaselModel", "EaselYAML", "EaselFiles", "EaselHostPlan", "EaselProcess", "CSys"],
   "EaselManagement": ["EaselClusterAPI", "EaselClusterAgent", "EaselKube", "EaselModel"],
   "EaselStore": ["EaselModel", "CSQLite", "CSodium", "CSys"],
   "EaselYAML": ["EaselModel", "CYAML"],
@@ -48,7 +49,7 @@ private let table: [String: Set<String>] = [
     "EaselConsole", "EaselTerminal", "EaselRuntime", "EaselSimulation", "EaselEngine", "EaselPlans",
     "EaselStore", "EaselYAML", "EaselModel", "EaselHostPlan", "EaselProcess", "CSys",
     "EaselContent", "EaselKube", "EaselClusterAgent", "EaselClusterAPI", "EaselManagement", "EaselServices",
-    "EaselLocalServices",
+    "EaselLocalServices", "EaselFiles",
   ],
 ]
 

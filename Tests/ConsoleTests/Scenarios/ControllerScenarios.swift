@@ -1,3 +1,4 @@
+import EaselClusterAPI
 import EaselModel
 import EaselTerminal
 import Testing
@@ -103,15 +104,13 @@ struct ControllerScenarios {
     let player = Player(site, size: Size(width: 80, height: 24))
     await player.user.settle()
     await player.act("cluster.create")
+    await player.choose("place", environment)
+    await player.act("form.next")
     await player.fill("name", "cloud")
-    await player.focus("cloud")
-    await player.press(.space)
     await player.act("form.next", "form.next")
     await player.choose("controlPlane", "3")
     await player.act("form.next")
     await player.fill("workers", "4")
-    await player.act("form.next")
-    await player.choose("environment", environment)
     await player.act("form.next")
     #expect(player.open.plainForm?["environment.agentImage"] != nil, "\(player.screen)")
     await player.goOnToPlan()
@@ -152,9 +151,9 @@ extension Player {
   func openMachinesPage() async {
     await user.settle()
     await act("cluster.create")
+    await choose("place", Environment.all[0].name)
+    await act("form.next")
     await fill("name", "cloud")
-    await focus("cloud")
-    await press(.space)
-    for _ in 0..<5 { await act("form.next") }
+    for _ in 0..<4 { await act("form.next") }
   }
 }

@@ -11,6 +11,7 @@ struct CreateScenarios {
     let player = Player(site, drafts: drafts)
     await player.user.settle()
     await player.act("cluster.create")
+    await player.chooseOwnHosts()
     return (player, site)
   }
 
@@ -83,6 +84,7 @@ struct CreateScenarios {
     await player.press(.escape)
     #expect(player.open is OverviewScreen)
     await player.act("cluster.create")
+    await player.chooseOwnHosts()
     #expect(player.open.plainForm?.text(of: "podCIDR") == "10.90.0.0/16")
     await player.act("form.previous")
     #expect(player.open.plainForm?.text(of: "name") == "west")

@@ -13,6 +13,7 @@ struct EligibilityScenarios {
     let player = Player(site)
     await player.user.settle()
     await player.act("cluster.create")
+    await player.chooseOwnHosts()
     await player.fill("name", "edge")
     await player.act("form.next")
     await player.fill("podCIDR", network.description)

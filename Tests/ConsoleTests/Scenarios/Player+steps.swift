@@ -80,9 +80,15 @@ extension Player {
     for _ in 0..<12 where plan == nil { await act("form.next") }
   }
 
+  /// Answers the create wizard's first question, unless a draft is already past it.
+  func chooseOwnHosts() async {
+    if open.plainForm?["place"] != nil { await act("form.next") }
+  }
+
   /// Fills the create wizard in as far as its first page asks for, up to the plan.
   func planCluster(_ name: String = "edge") async {
     await act("cluster.create")
+    await chooseOwnHosts()
     await fill("name", name)
     await goOnToPlan()
   }
@@ -90,6 +96,7 @@ extension Player {
   /// Creates a cluster of one control plane and as many workers as the wizard proposes, and waits for it.
   func create(_ name: String, on site: PlaySite, controlPlane: Int = 1, workers: Int? = nil) async throws {
     await act("cluster.create")
+    await chooseOwnHosts()
     await fill("name", name)
     for _ in 0..<12 where plan == nil {
       if controlPlane != 1, open.plainForm?["controlPlane"] != nil { await choose("controlPlane", "\(controlPlane)") }
@@ -134,7 +141,7 @@ extension Player {
     let letters = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789!#%&=~;@_$*?^|<>(){}+,.:/'`".map {
       "alt-\($0)"
     }
-    let names = letters + (2...24).map { "f\($0)" } + (2...24).map { "alt-f\($0)" }
+    let names = letters + "äöüéèàçñáíóú".map { "alt-\($0)" } + (2...24).map { "f\($0)" } + (2...24).map { "alt-f\($0)" }
     var changes: [String: [String]] = [:]
     for map in [KeyBook.move, KeyBook.global] + KeyBook.screens {
       for binding in map.bindings where changes[binding.action.rawValue] == nil {

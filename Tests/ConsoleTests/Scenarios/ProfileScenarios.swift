@@ -37,6 +37,7 @@ struct ProfileScenarios {
     let player = Player(site, drafts: drafts)
     await player.user.settle()
     await player.act("cluster.create")
+    await player.chooseOwnHosts()
     #expect(player.open.plainForm?.text(of: "profile") == "kubeadm")
     await player.fill("name", "edge")
     await player.choose("profile", "stack@1.0.0")

@@ -140,7 +140,7 @@ struct ContentTests {
     } _: { environment in
       environment.fake.published = { _ in [Self.old, Self.new] }
     }
-    await player.press(.c("2"), .c("c"))
+    await player.press(.c("2"), .c("c"), .enter)
     await player.type("plant")
     #expect(player.shows("v1.31.4") && !player.shows("v1.35.6"))
     await player.press(.control("f"))
@@ -155,7 +155,7 @@ struct ContentTests {
     } _: { environment in
       environment.fake.published = { _ in [Self.new] }
     }
-    await player.press(.c("2"), .c("c"))
+    await player.press(.c("2"), .c("c"), .enter)
     #expect(player.shows("v1.35.6") == (downloads == .allow))
     await player.press(.control("f"))
     #expect(player.shows("v1.35.6") == (downloads == .allow))

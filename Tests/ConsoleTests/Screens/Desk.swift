@@ -69,6 +69,7 @@ extension Player {
   /// Makes a running cluster `edge` by the wizard.
   func makeEdge(_ site: PlaySite) async {
     await go("create cluster")
+    await chooseOwnHosts()
     await type("edge")
     await press(.control("n"), .control("n"), .control("n"), .control("n"), .tab, .enter)
     site.finish()

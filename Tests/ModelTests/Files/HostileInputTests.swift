@@ -50,7 +50,7 @@ struct HostileInputTests {
         "\(bytes): \(String(describing: error))"
       )
     }
-    #expect(code([0xff, 0xfe, 0x61, 0x00]) == "InvalidYAML")
+    #expect(code([0xff, 0xfe, 0x61]) == "InvalidYAML")
   }
 
   @Test("aliases that multiply are refused, honest ones are read")
@@ -77,10 +77,10 @@ struct HostileInputTests {
     #expect(read.spec.pools.map(\.labels) == [["tier": "front"], ["tier": "front"]])
   }
 
-  @Test("tags, merge keys, complex keys and oversized files are refused")
+  @Test("wrong tags and merge keys, complex keys and oversized files are refused")
   func unsupported() {
-    #expect(code(Array("a: !!binary aGk=".utf8)) == "InvalidYAML")
-    #expect(code(Array("a: {<<: {b: c}}".utf8)) == "InvalidYAML")
+    #expect(code(Array("a: !!int many".utf8)) == "InvalidYAML")
+    #expect(code(Array("a: {<<: b}".utf8)) == "InvalidYAML")
     #expect(code(Array("[a]: b".utf8)) == "InvalidYAML")
     #expect(code([UInt8](repeating: 0x20, count: YAMLReader.mostBytes + 1)) == "TooLarge")
     #expect(code(Array("%YAML 3.0\n---\na".utf8)) == "InvalidYAML")

@@ -53,6 +53,7 @@ import Testing
         profile: Cluster.ProfileReference(name: "kubeadm", version: "1.0.0"), kubernetesVersion: version),
       controls: [.abort(at: now)])
     spec.subjects = [reference, reference]
+    spec.follows = "lab"
     spec.fetches = ["v1.31.4-amd64"]
     spec.arguments = ["from": reference]
     spec.deletesData = ["storage"]

@@ -33,7 +33,7 @@ import Testing
         "spec.layers[1] LayerOrder", "spec.layers[1].version InvalidVersion", "spec.layers[2].name DuplicateLayer",
       ])
     #expect(problems([layer("web") { $0.manifests = [] }]) == ["spec.layers[0] InvalidLayer"])
-    #expect(problems([layer("web") { $0.chart = Profile.Chart(path: "c") }]) == ["spec.layers[0] InvalidLayer"])
+    #expect(problems([layer("web") { $0.chart = Profile.Chart(path: "c") }]) == [])
     #expect(problems([layer("cilium") { $0.kind = .network }, layer("web")]) == [])
     #expect(problems([layer("web"), layer("cilium") { $0.kind = .network }]) == ["spec.layers[1] LayerOrder"])
     let secret = Profile.Variable(name: "key", default: "x", masked: true)
@@ -89,6 +89,6 @@ import Testing
       version: "1.0.0", distribution: "kubeadm",
       layers: [Profile.Layer(name: "web", kind: .addon, manifests: [Profile.File(path: "web.yaml", text: text)])])
     #expect(
-      spec.images(values: ["tag": "3"]) == ["registry.example/a:1", "registry.example/b:3", "registry.example/c:2"])
+      spec.images(values: ["tag": "3"]).all == ["registry.example/a:1", "registry.example/b:3", "registry.example/c:2"])
   }
 }

@@ -1,0 +1,85 @@
+import EaselLocalServices
+import EaselModel
+import EaselYAML
+import FoundationEssentials
+import Testing
+
+@testable import EaselContent
+
+/// Packs, and the folders that are made from them.
+@Suite struct PackTests {
+  private let folder = TestFolder()
+  private var library: PackLibrary { get throws { try .installed(environment: ["HOME": folder.path]) } }
+
+  private func text(_ name: String) throws -> String {
+    String(decoding: try folder.run("cat '\(name)'"), as: UTF8.self)
+  }
+
+  @Test func `every file in assets is a built-in pack that makes a profile`() throws {
+    let assets = "/" + #filePath.split(separator: "/").dropLast(3).joined(separator: "/") + "/assets/packs"
+    let files = try FileManager.default.contentsOfDirectory(atPath: assets)
+    #expect(try Set(library.packs.map { "\($0.name).yaml" }) == Set(files))
+    for pack in try library.packs {
+      try ProfileDraft(name: "shop", version: "1", packs: [pack.name], from: library).write(
+        to: "\(folder.path)/\(pack.name)")
+      let definition = try text("\(pack.name)/profile.yaml")
+      #expect(definition.contains(pack.versions[0]) && !definition.contains("{version}"))
+    }
+  }
+
+  @Test func `the pod network comes first and gets the cluster's addresses`() throws {
+    let draft = try ProfileDraft(name: "shop", version: "1", packs: ["longhorn", "cilium", "argo-cd"], from: library)
+    #expect(draft.layers.map(\.name) == ["kubernetes", "cilium", "longhorn", "argo-cd"])
+    #expect(draft.layers[0].version.text == "v1.33-v1.35")
+    try draft.write(to: folder.path + "/shop")
+    #expect(try text("shop/cilium-values.yaml").contains("${vars.cluster.podCIDR}"))
+    #expect(#expect(throws: EaselError.self) { try draft.write(to: folder.path + "/shop") }?.code == "FolderExists")
+  }
+
+  @Test(arguments: [
+    (["cilium", "calico"], "PacksConflict"), (["traefik", "traefik@1"], "PacksConflict"), (["none"], "NoSuchPack"),
+  ])
+  func `packs that do not fit are refused`(packs: [String], code: String) {
+    #expect(
+      #expect(throws: EaselError.self) { try ProfileDraft(name: "shop", version: "1", packs: packs, from: library) }?
+        .code == code)
+  }
+
+  @Test func `a user's pack replaces the built-in one`() throws {
+    try folder.run("mkdir -p .config/easel/packs")
+    try folder.run(
+      "echo '{name: cilium, description: Ours, kind: network, versions: [1.10.0], chart: \"oci://a.example/c\"}' >.config/easel/packs/c.yaml"
+    )
+    #expect(try library.packs.filter { $0.name == "cilium" }.map(\.versions) == [["1.10.0"]])
+  }
+
+  @Test func `a profile of a site becomes a folder with the same layers`() throws {
+    let example =
+      "/" + #filePath.split(separator: "/").dropLast(3).joined(separator: "/") + "/examples/edge-stack/1.0.0"
+    let profile = try #require(try ProfileFolder.read(example)[0].record.as(Profile.self))
+    let draft = try ProfileDraft(
+      profile, version: "2", store: LayerStore(state: folder.path), sources: ProfileSources())
+    try draft.write(to: folder.path + "/next")
+    let next = try #require(try ProfileFolder.read(folder.path + "/next")[0].record.as(Profile.self))
+    #expect(
+      next.name == "edge-stack@2" && next.spec.layers == profile.spec.layers
+        && next.spec.variables == profile.spec.variables)
+  }
+
+  @Test func `an export of Palette lists what is not carried over`() throws {
+    let export = #"""
+      {"metadata": {"name": "My Shop"}, "spec": {"version": "2.0.0", "template": {"packs": [
+        {"name": "ubuntu-aws", "layer": "os", "version": "22.04"},
+        {"name": "cni-calico", "layer": "cni", "version": "3.26.1"},
+        {"name": "istio", "layer": "addon", "version": "1.14.3"},
+        {"name": "sign", "type": "manifest", "layer": "addon", "manifests": [{"name": "a", "content": "floor: {{ .spectro.var.floor }}"}]}
+      ]}}}
+      """#
+    let draft = try ProfileDraft(paletteExport: Array(export.utf8), file: "export.json", library: library)
+    #expect(draft.name == "my-shop" && draft.layers.map(\.name) == ["kubernetes", "calico", "sign"])
+    #expect(draft.files.map { String(decoding: $0.bytes, as: UTF8.self) } == ["floor: ${vars.floor}"])
+    for lost in ["ubuntu-aws", "cni-calico", "istio", "floor"] {
+      #expect(draft.warnings.count { $0.contains(lost) } == 1, "\(lost)")
+    }
+  }
+}
