@@ -199,9 +199,10 @@ def check(user, packs):
                 state["phase"],
                 flush=True,
             )
-        writes = AgentWrites()
+        writes, before = AgentWrites(), Server().add_ons()
         time.sleep(QUIET_SECONDS)
         problems += [f"while nothing changed: {write}" for write in writes()]
+        problems += differences(Server().add_ons(), before, "the state of")
     print("\n".join(problems) or f"equal objects, every image imported, no write in {QUIET_SECONDS} s; no pod ran")
     return not problems
 

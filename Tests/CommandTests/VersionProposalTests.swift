@@ -24,7 +24,7 @@ import Testing
     try #require(applied.status == 0, "\(applied.errors)")
     let plan = try await site.easel("create", "cluster", "edge", "--profile", "ranged", "--dry-run")
     #expect(firstVersion(in: plan) == expected, "\(plan)")
-    let wizard = try await site.easel(["--plain"], input: "create cluster\n2\n2\nagain\n")
+    let wizard = try await site.easel(["--plain"], input: "create cluster\nnext\n2\n2\nagain\n")
     #expect(wizard.output.contains("Profile: ranged"), "\(wizard.output)")
     #expect(proposal(of: wizard) == expected, "\(wizard.output)")
   }
@@ -49,9 +49,9 @@ import Testing
       return try await TestSite.end(of: child)
     }
     let expected = "v1.\(KubernetesMinor.newest.number).7"
-    _ = try await run(["--plain"], input: "create cluster\n")
+    _ = try await run(["--plain"], input: "create cluster\nnext\n")
     #expect(upstream.requests.isEmpty, "opening the wizard sends no request")
-    let wizard = try await run(["--plain"], input: "create cluster\nnext\nagain\n")
+    let wizard = try await run(["--plain"], input: "create cluster\nnext\nnext\nagain\n")
     #expect(proposal(of: wizard) == expected, "\(wizard.output)")
     let objects = try await run(["generate", "cluster", "edge", "--environment", "aws", "--set", "region=eu-north-1"])
     #expect(firstVersion(in: objects) == expected, "\(objects)")

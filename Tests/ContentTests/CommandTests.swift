@@ -103,9 +103,10 @@ import TestServers
     _ = try easel("site init")
     _ = try easel("content pull v1.35 --arch amd64")
     let example = "/" + #filePath.split(separator: "/").dropLast(3).joined(separator: "/") + "/examples/edge-stack"
+    // Otherwise the import would fetch helm.
+    _ = try easel("site set --downloads forbid")
     _ = try easel("apply -f '\(example)' --yes")
     let create = "create cluster edge --version v1.35.6 --profile edge-stack --set-file password=err"
-    _ = try easel("site set --downloads forbid")
     #expect(try easel("\(create) --dry-run", status: 3).contains("content pull --profile PROFILE --to DIR"))
     _ = try easel("site set --downloads ask")
     let plan = try easel("\(create) --dry-run")

@@ -1,3 +1,4 @@
+import EaselContent
 import EaselModel
 import EaselRuntime
 
@@ -58,7 +59,7 @@ extension LocalSiteAccess {
     var snapshot = try snapshot()
     if type == .task {
       snapshot.objects[DurableTask.self] = Objects(
-        try store.read { try $0.records(.task, scope: nil) }.of(DurableTask.self))
+        try store.read { try $0.records(.task, scope: nil) }.of(DurableTask.self).map(directory.layers.withTexts))
     }
     return snapshot
   }

@@ -30,6 +30,7 @@ spec:
       namespace: edge
       chart: web
       values: web-values.yaml
+      images: [registry.k8s.io/e2e-test-images/busybox:1.29-4]
       onFailure: rollBack
     - name: journal
       kind: addon
