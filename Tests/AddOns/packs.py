@@ -264,11 +264,13 @@ def growth(user):
 
 def main(mode, folder, *names):
     mirror = Mirror(folder)
-    with tempfile.TemporaryDirectory() as home, Server().simulated_pods(), Server(6444).simulated_pods():
+    with tempfile.TemporaryDirectory() as home, contextlib.ExitStack() as pods:
         user = User(home, mirror, [path.name for path in mirror.folder.iterdir()] + REGISTRIES)
         (user.home / ".config/easel/packs").symlink_to(mirror.folder / "packs")
         if mode == "growth":
             return growth(user)
+        for port in (6443, 6444):
+            pods.enter_context(Server(port).simulated_pods())
         shipped = [line.removeprefix("pack/") for line in user.run(PROGRAM, "get", "packs", "-o", "name").split()]
         # Both Calico packs have the same objects, so one is checked apart.
         names = names or (LARGE if mode == "bench" else [name for name in shipped if name != "calico-operator"])
