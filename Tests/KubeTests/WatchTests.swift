@@ -1,4 +1,5 @@
 import EaselModel
+import Glibc
 import Synchronization
 import TestServers
 import Testing
@@ -95,6 +96,15 @@ import Testing
     #expect(error?.code == "Forbidden")
   }
 
+  private func maxBuffer(_ setting: String) throws -> Int {
+    let file = open("/proc/sys/net/ipv4/\(setting)", O_RDONLY | O_CLOEXEC)
+    defer { close(file) }
+    var bytes = [UInt8](repeating: 0, count: 100)
+    let count = max(0, read(file, &bytes, bytes.count))
+    let sizes = String(decoding: bytes[..<count], as: UTF8.self).split(whereSeparator: \.isWhitespace)
+    return try #require(sizes.last.flatMap { Int($0) })
+  }
+
   @Test func `a flood never runs far ahead of its reader, and ends with it`() async throws {
     let sent = Mutex(0)
     let hasEnded = Mutex(false)
@@ -106,12 +116,13 @@ import Testing
         hasEnded.withLock { $0 = true }
         return false
       }))
+    // What the kernel may hold for a connection, and a little more.
+    let limit = try maxBuffer("tcp_rmem") + maxBuffer("tcp_wmem") + (6 << 20)
     var read = 0
     for try await line in try await cluster.client().logs(of: "web", follow: true) {
       read += line.utf8.count
-      // What the kernel holds for a connection, and a little more.
-      #expect(sent.withLock { $0 } - read < 16 << 20)
-      if read > 20 << 20 { break }
+      try #require(sent.withLock { $0 } - read < limit)
+      if read > limit + (4 << 20) { break }
     }
     while !hasEnded.withLock({ $0 }) { await Task.yield() }
   }
