@@ -100,8 +100,7 @@ let package = Package(
       "EaselContent",
       [
         "EaselModel", "EaselPlans", "EaselYAML", "EaselHostPlan", "EaselClusterAPI", "EaselProcess", "EaselFiles",
-        "CCurl", "CArchive",
-        "CSodium", "CSys",
+        "CCurl", "CArchive", "CAssets", "CSodium", "CSys",
       ],
       small),
     library("EaselKube", ["EaselModel", "EaselYAML", "EaselFiles", "EaselProcess", "CCurl", "CSys"], small),

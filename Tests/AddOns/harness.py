@@ -27,12 +27,12 @@ def digest(data):
     return "sha256:" + hashlib.sha256(data).hexdigest()
 
 
-def wait_until(what, probe, timeout=120):
+def wait_until(what, probe, timeout=120, interval=0.1):
     deadline = time.monotonic() + timeout
     while not (result := probe()):
         if time.monotonic() > deadline:
             raise AssertionError(f"timeout: {what() if callable(what) else what}")
-        time.sleep(0.1)
+        time.sleep(interval)
     return result
 
 
@@ -209,19 +209,20 @@ class Server:
         self.context.verify_flags &= ~ssl.VERIFY_X509_STRICT
         self.context.load_cert_chain(SERVERS / "admin.crt", SERVERS / "admin.key")
 
-    def send(self, method, path, body=None):
+    def send(self, method, path, body=None, patch_type="application/merge-patch+json"):
         """None if the object does not exist."""
-        kind = "application/merge-patch+json" if method == "PATCH" else "application/json"
+        kind = patch_type if method == "PATCH" else "application/json"
         data = None if body is None else json.dumps(body).encode()
         request = urllib.request.Request(self.address + path, data, {"Content-Type": kind}, method=method)
         try:
             with urllib.request.urlopen(request, context=self.context, timeout=60) as response:
                 return json.load(response)
         except urllib.error.HTTPError as error:
-            error.close()
+            with error:
+                error.msg = error.read().decode()
             if error.code == 429:  # The cache of a new kind is not ready.
                 time.sleep(0.2)
-                return self.send(method, path, body)
+                return self.send(method, path, body, patch_type)
             if error.code != 404:
                 raise
             return None
@@ -232,53 +233,45 @@ class Server:
     def add_ons(self):
         return {each["name"]: each for each in self.get(DEFINITION).get("status", {}).get("addOns", [])}
 
-    def report_workloads_ready(self):
-        """Stands in for controllers and kubelets: no pod runs."""
-        for group, kind in [
-            ("apps", "deployments"),
-            ("apps", "daemonsets"),
-            ("apps", "statefulsets"),
-            ("batch", "jobs"),
-        ]:
-            for each in self.get(f"/apis/{group}/v1/{kind}")["items"]:
-                metadata, count = each["metadata"], each["spec"].get("replicas", 1)
-                status = {"observedGeneration": metadata["generation"]}
-                if kind == "jobs":
-                    now = metadata["creationTimestamp"]
-                    conditions = [{"type": t, "status": "True"} for t in ("SuccessCriteriaMet", "Complete")]
-                    status = {"succeeded": 1, "startTime": now, "completionTime": now, "conditions": conditions}
-                elif kind == "daemonsets":
-                    names = [
-                        "desiredNumberScheduled",
-                        "currentNumberScheduled",
-                        "updatedNumberScheduled",
-                        "numberReady",
-                    ]
-                    status |= dict.fromkeys([*names, "numberAvailable"], 1)
-                else:
-                    status |= dict.fromkeys(
-                        ["replicas", "updatedReplicas", "readyReplicas", "availableReplicas"], count
-                    )
-                first = next(iter(status))
-                if each.get("status", {}).get(first) != status[first]:
-                    path = f"/apis/{group}/v1/namespaces/{metadata['namespace']}/{kind}/{metadata['name']}/status"
-                    self.send("PATCH", path, {"status": status})
+    def report_ready(self, group, kind, workload):
+        metadata = workload["metadata"]
+        status = {"observedGeneration": metadata["generation"]}
+        if kind == "jobs":
+            now = metadata["creationTimestamp"]
+            conditions = [{"type": t, "status": "True"} for t in ("SuccessCriteriaMet", "Complete")]
+            status = {"succeeded": 1, "startTime": now, "completionTime": now, "conditions": conditions}
+        elif kind == "daemonsets":
+            names = ["desiredNumberScheduled", "currentNumberScheduled", "updatedNumberScheduled", "numberReady"]
+            status |= dict.fromkeys([*names, "numberAvailable"], 1)
+        else:
+            names = ["replicas", "updatedReplicas", "readyReplicas", "availableReplicas"]
+            status |= dict.fromkeys(names, workload["spec"].get("replicas", 1))
+        first = next(iter(status))
+        if workload.get("status", {}).get(first) != status[first]:
+            path = f"/apis/{group}/v1/namespaces/{metadata['namespace']}/{kind}/{metadata['name']}/status"
+            self.send("PATCH", path, {"status": status})
 
     @contextlib.contextmanager
     def simulated_pods(self):
-        stop = threading.Event()
+        """Stands in for controllers and kubelets: no pod runs. Polling would take a benchmark's processors."""
 
-        def poll():
-            while not stop.wait(0.3):
-                self.report_workloads_ready()
+        def follow(group, kind, events):
+            for event in (json.loads(line) for line in events if line.endswith(b"\n")):
+                if event["type"] in ("ADDED", "MODIFIED"):
+                    self.report_ready(group, kind, event["object"])
 
-        thread = threading.Thread(target=poll)
-        thread.start()
-        try:
+        login = ["--cacert", SERVERS / "ca.crt", "--cert", SERVERS / "admin.crt", "--key", SERVERS / "admin.key"]
+        with contextlib.ExitStack() as stack:
+            for kind in ("deployments", "daemonsets", "statefulsets", "jobs"):
+                group = "batch" if kind == "jobs" else "apps"
+                url = f"{self.address}/apis/{group}/v1/{kind}?watch=true&resourceVersion=0&timeoutSeconds=3600"
+                command = ["curl", "-sSfN", "--retry", "9", "--user-agent", "pods", *login, url]
+                watch = stack.enter_context(subprocess.Popen(command, stdout=subprocess.PIPE))
+                thread = threading.Thread(target=follow, args=(group, kind, watch.stdout))
+                thread.start()
+                stack.callback(thread.join)
+                stack.callback(watch.terminate)
             yield
-        finally:
-            stop.set()
-            thread.join()
 
 
 class AgentWrites:

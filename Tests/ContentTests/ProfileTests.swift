@@ -27,7 +27,7 @@ import Testing
     apiVersion: apps/v1
     kind: Deployment
     metadata: {name: web}
-    spec: {replicas: "${vars.replicas}"}
+    spec: {template: {metadata: {annotations: {count: "${vars.replicas}"}}}}
     """
 
   private func put(_ name: String, _ text: String) throws {
@@ -80,7 +80,7 @@ import Testing
   ])
   func `what is wrong in a manifest has its place`(spec: String, fault: String) throws {
     try put("profile.yaml", Self.definition)
-    try put("web.yaml", Self.manifest.replacing("{replicas: \"${vars.replicas}\"}", with: spec))
+    try put("web.yaml", Self.manifest.replacing(/\{template: .*/, with: spec))
     let found = try faults().joined(separator: ", ")
     #expect(found == fault)
   }

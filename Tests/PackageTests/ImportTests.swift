@@ -25,7 +25,7 @@ private let table: [String: Set<String>] = [
   "EaselHosts": ["EaselModel", "EaselPlans", "EaselHostPlan", "EaselAgentProtocol", "EaselProcess", "CSys", "CSodium"],
   "EaselContent": [
     "EaselModel", "EaselPlans", "EaselYAML", "EaselHostPlan", "EaselClusterAPI", "EaselProcess", "CCurl", "CArchive",
-    "EaselFiles", "CSodium", "CSys",
+    "EaselFiles", "CAssets", "CSodium", "CSys",
   ],
   "EaselFiles": ["EaselModel", "CArchive"],
   "EaselKube": ["EaselModel", "EaselYAML", "EaselFiles", "EaselProcess", "CCurl", "CSys"],

@@ -27,6 +27,13 @@ package struct PackLibrary: Sendable {
     packs.sort { $0.name < $1.name }
   }
 
+  package func pack(named name: String) throws -> Pack {
+    if let pack = packs.first(where: { $0.name == name }) { return pack }
+    throw EaselError(
+      .notFound, "NoSuchPack", "there is no pack \"\(name)\"",
+      advice: suggestion(name, among: packs.map(\.name)) ?? "list them with: easel get packs")
+  }
+
   @discardableResult
   private mutating func add(_ bytes: [UInt8], file: String) throws -> String? {
     guard let pack = try YAMLReader.value(Pack.self, bytes: bytes, file: file) else { return nil }

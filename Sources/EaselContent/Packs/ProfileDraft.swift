@@ -65,10 +65,7 @@ extension ProfileDraft {
     var chosen: [Pack] = []
     for text in packs {
       let parts = text.split(separator: "@", maxSplits: 1).map(String.init)
-      guard let pack = library.packs.first(where: { $0.name == parts.first }) else {
-        throw EaselError(
-          .notFound, "NoSuchPack", "there is no pack \"\(text)\"", advice: "list them with: easel get packs")
-      }
+      let pack = try library.pack(named: parts.first ?? "")
       if let other = chosen.first(where: { $0.name == pack.name || $0.provides != nil && $0.provides == pack.provides })
       {
         throw EaselError(

@@ -88,6 +88,7 @@ final class ProfileReading {
       attempt("\(field).chart") { layer.chart = try addChart(form, values: values, renders: canRender, archive) }
       layer.chart?.values = valuesFile
     }
+    attempt(field) { try inspection.finishLayer() }
     sources.warnings += inspection.warnings.map { placed($0, field) }
     guard !layer.manifests.isEmpty || layer.chart != nil else { return layer }
     let bytes = try archive.finish()

@@ -18,17 +18,7 @@ private func library(_ invocation: Invocation) throws -> PackLibrary {
 /// `easel get packs`, which needs no site.
 func printPacks(_ invocation: Invocation, named names: [String]) throws {
   let library = try library(invocation)
-  let packs =
-    names.isEmpty
-    ? library.packs
-    : try names.map { name in
-      guard let pack = library.packs.first(where: { $0.name == name }) else {
-        throw EaselError(
-          .notFound, "NoSuchPack", "there is no pack \"\(name)\"",
-          advice: suggestion(name, among: library.packs.map(\.name)) ?? "list them with: easel get packs")
-      }
-      return pack
-    }
+  let packs = names.isEmpty ? library.packs : try names.map(library.pack)
   let format = OutputFormat(invocation)
   if format.isStructured {
     return names.count == 1

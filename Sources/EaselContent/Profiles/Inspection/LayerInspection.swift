@@ -8,6 +8,7 @@ internal import EaselYAML
 struct LayerInspection {
   private let variables: [Profile.Variable]
   private let rules: ManifestRules
+  private var schemas: SchemaValidator
   private let minors: [Int]
   /// By variable. Valid as a name, a number or base64, wherever the variable's own values can be.
   private let markers: [String: String]
@@ -33,10 +34,16 @@ struct LayerInspection {
       variables.enumerated().filter { $1.type != .boolean }.map { index, variable in
         (variable.name, variable.type == .number ? "\(987_650_000 + index)" : "easelv\(100_000 + index)")
       }, uniquingKeysWith: { first, _ in first })
+    schemas = SchemaValidator(markers: Array(markers.values))
   }
 
   mutating func startLayer(namespace: String) {
     (self.namespace, found, objects, usedVariables, warnings, renderProblem) = (namespace, [:], [], [], [], nil)
+  }
+
+  /// - Throws: what is wrong in custom resources that precede their definitions.
+  mutating func finishLayer() throws {
+    if let error = EaselError.all(schemas.validateDeferred()) { throw error }
   }
 
   /// With the defaults, and a marker where a value must be given.
@@ -63,7 +70,7 @@ struct LayerInspection {
         let root = hasVariables ? try values.fill(document, used: &usedVariables) : document.root
         for object in ManifestObject.all(in: root) {
           let result = rules.check(object, file: file)
-          problems += result.problems
+          problems += result.problems.isEmpty ? schemas.validate(object, file: file) : result.problems
           warn(result.warnings)
           if result.problems.isEmpty { register(object, file: file) }
           record(ImageScan.images(in: object.json))
@@ -90,7 +97,9 @@ struct LayerInspection {
     guard object.kind == "CustomResourceDefinition" else { return }
     for version in object.spec.versions.array ?? [] {
       let apiVersion = "\(object.spec.group.string ?? "")/\(version.name.string ?? "")"
-      apiVersions.formUnion([apiVersion, "\(apiVersion)/\(object.spec.names.kind.string ?? "")"])
+      let kind = "\(apiVersion)/\(object.spec.names.kind.string ?? "")"
+      apiVersions.formUnion([apiVersion, kind])
+      schemas.define(kind, openAPI: version.schema.openAPIV3Schema)
     }
   }
 
@@ -137,7 +146,8 @@ struct LayerInspection {
       let renderer = ChartRenderer(
         helm: try helm(), chart: chart, release: release, namespace: namespace, minors: minors, apiVersions: apiVersions
       )
-      let defaults = try render(renderer, document, [:])
+      // In a template, a marker need not have the type that the variable's values get.
+      let defaults = try render(renderer, document, [:], validates: used.allSatisfy { $0.default != nil })
       let marked = used.filter { $0.type == .string || $0.type == .number }.compactMap { variable in
         variable.required && variable.default == nil ? nil : markers[variable.name].map { (variable, $0) }
       }
@@ -172,7 +182,7 @@ struct LayerInspection {
   }
 
   private mutating func render(
-    _ renderer: ChartRenderer, _ document: YAMLDocument?, _ given: [String: String]
+    _ renderer: ChartRenderer, _ document: YAMLDocument?, _ given: [String: String], validates: Bool = false
   ) throws -> [Profile.Layer.Image] {
     let output = try renderer.render(values: try document.map { try values(given).fill($0).json } ?? [:])
     var (images, problems) = ([Profile.Layer.Image](), [EaselError]())
@@ -185,6 +195,10 @@ struct LayerInspection {
             var problem = problem
             (problem.line, problem.column) = (nil, nil)
             return problem
+          }
+          // Hooks for a deletion or a rollback do not stop an installation.
+          if validates, object.json.metadata.annotations["helm.sh/hook"].string?.contains("install") ?? true {
+            problems += schemas.validate(object, file: file, isRendered: true)
           }
           noteDefinition(object.json)
           images += ImageScan.images(in: object.json)

@@ -2,7 +2,7 @@ internal import EaselModel
 internal import EaselYAML
 internal import FoundationEssentials
 
-/// What an API server would refuse, as far as that is known without its schemas.
+/// What an API server would refuse, besides what `SchemaValidator` finds.
 struct ManifestRules {
   /// Of the profile; nil if it allows any.
   let oldestMinor: Int?
@@ -18,17 +18,8 @@ struct ManifestRules {
     "policy/v1beta1": 25, "autoscaling/v2beta1": 25, "autoscaling/v2beta2": 26,
   ]
 
-  /// Of the groups that no add-on can extend.
-  private static let kinds: [String: Set<String>] = [
-    "v1": [
-      "Binding", "ConfigMap", "Endpoints", "Event", "LimitRange", "Namespace", "Node", "PersistentVolume",
-      "PersistentVolumeClaim", "Pod", "PodTemplate", "ReplicationController", "ResourceQuota", "Secret", "Service",
-      "ServiceAccount",
-    ],
-    "apps/v1": ["ControllerRevision", "DaemonSet", "Deployment", "ReplicaSet", "StatefulSet"],
-    "batch/v1": ["CronJob", "Job"],
-    "rbac.authorization.k8s.io/v1": ["ClusterRole", "ClusterRoleBinding", "Role", "RoleBinding"],
-  ]
+  /// No add-on can extend these.
+  private static let closedVersions = ["v1", "apps/v1", "batch/v1", "rbac.authorization.k8s.io/v1"]
 
   static func kustomization(file: String) -> EaselError {
     EaselError(
@@ -58,10 +49,11 @@ struct ManifestRules {
         "use its current version")
       if oldestMinor ?? KubernetesMinor.oldest.number < minor { return ([], check.problems) }
     }
-    if let known = Self.kinds[apiVersion], !known.contains(kind) {
+    let isClosed = Self.closedVersions.contains(apiVersion)
+    if isClosed, Schema.builtIn["\(apiVersion)/\(kind)"] == nil {
       check.add("kind", "\(apiVersion) has no kind \(kind)", "check apiVersion and kind")
     }
-    check.metadata(hasDomainName: Self.kinds[apiVersion] != nil && !apiVersion.hasPrefix("rbac."))
+    check.metadata(hasDomainName: isClosed && !apiVersion.hasPrefix("rbac."))
     if apiVersion == "v1", kind == "ConfigMap" || kind == "Secret" { check.data() }
     if let path = json.podSpecPath { check.pod(at: path) }
     return (check.problems, isRendered ? [] : check.warnings)
@@ -83,13 +75,13 @@ struct ManifestRules {
       add(at: object.node.mark(of: path[...]), message, advice)
     }
 
-    private mutating func requireTexts(_ node: YAMLNode?, _ what: String) {
-      for field in node?.fields ?? [] { requireText(field.value, "\(what) \(field.key)") }
-    }
-
-    private mutating func requireText(_ node: YAMLNode?, _ what: String) {
-      guard let node, case let value = node.json, value.string == nil, value != .null else { return }
-      add(at: node.mark, "the value of \(what) must be a text", "put it in quotes")
+    private mutating func labels(of metadata: YAMLNode?) {
+      for field in metadata?["labels"]?.fields ?? [] {
+        guard let problem = Syntax.keyProblem(field.key) ?? field.value.json.string.flatMap(Syntax.valueProblem) else {
+          continue
+        }
+        add(at: field.mark, "the label \(field.key) is not valid: \(problem)", "change it, or make it an annotation")
+      }
     }
 
     mutating func metadata(hasDomainName: Bool) {
@@ -97,16 +89,13 @@ struct ManifestRules {
       if hasDomainName, let name = metadata.name.string, !name.isEmpty, let problem = Syntax.subdomainProblem(name) {
         add("metadata.name", "\"\(name)\" is not a name of a \(object.json.kind.string ?? ""): \(problem)", "rename it")
       }
-      requireText(object.node["metadata"]?["namespace"], "namespace")
-      requireTexts(object.node["metadata"]?["labels"], "the label")
-      requireTexts(object.node["metadata"]?["annotations"], "the annotation")
+      labels(of: object.node["metadata"])
     }
 
     mutating func data() {
       var size = 0
       let isSecret = object.json.kind == "Secret"
       for name in ["data", "stringData", "binaryData"] {
-        requireTexts(object.node[name], "the key")
         for field in object.node[name]?.fields ?? [] {
           guard let text = field.value.json.string else { continue }
           guard name == "binaryData" || name == "data" && isSecret else {
@@ -132,23 +121,16 @@ struct ManifestRules {
     mutating func pod(at path: [String]) {
       let pod = path.reduce(Optional(object.node)) { $0?[$1] }
       let template = path.dropLast().reduce(Optional(object.node)) { $0?[$1] }
-      if path.count > 1 {
-        requireTexts(template?["metadata"]?["labels"], "the label")
-        requireTexts(template?["metadata"]?["annotations"], "the annotation")
-      }
+      if path.count > 1 { labels(of: template?["metadata"]) }
       for field in object.node["spec"]?["selector"]?["matchLabels"]?.fields ?? []
       where field.value.json != .null && template?["metadata"]?["labels"]?[field.key]?.json != field.value.json {
         add(
           at: field.mark, "the pod's template lacks the label \(field.key) of the selector", "give both the same value")
       }
       for container in JSON.containerLists.flatMap({ pod?[$0]?.elements ?? [] }) {
-        for argument in ["command", "args"].flatMap({ container[$0]?.elements ?? [] }) {
-          requireText(argument, "an argument")
-        }
         var names: Set<String> = []
         for variable in container["env"]?.elements ?? [] {
           let name = variable["name"]?.writtenText ?? ""
-          requireText(variable["value"], "the variable \(name)")
           guard !names.insert(name).inserted else { continue }
           warnings.append(
             EaselError(
@@ -157,8 +139,30 @@ struct ManifestRules {
         }
         requireUnique(container["ports"], by: "containerPort")
       }
+      if let pod { warnIfIncomplete(pod) }
       requireUnique(pod?["hostAliases"], by: "ip")
       requireUnique(pod?["imagePullSecrets"], by: "name")
+    }
+
+    /// Only warnings, as a manifest may add some fields to a workload that exists.
+    private mutating func warnIfIncomplete(_ pod: YAMLNode) {
+      var missing: [(mark: Mark, field: String)] = []
+      let (json, containers) = (object.json, JSON.containerLists.flatMap { pod[$0]?.elements ?? [] })
+      if json.apiVersion == "apps/v1", json.spec.selector == .null { missing.append((object.node.mark, "a selector")) }
+      if json.apiVersion == "batch/v1", pod["restartPolicy"] == nil { missing.append((pod.mark, "a restartPolicy")) }
+      missing += containers.filter { $0["image"] == nil }.map { ($0.mark, "an image") }
+      let volumes =
+        (pod["volumes"]?.elements ?? []).map { $0["name"]?.writtenText }
+        + (json.spec.volumeClaimTemplates.array ?? []).map(\.metadata.name.string)
+      for mount in containers.flatMap({ $0["volumeMounts"]?.elements ?? [] }) {
+        guard let name = mount["name"]?.writtenText, !volumes.contains(name) else { continue }
+        missing.append((mount.mark, "a volume \(name)"))
+      }
+      warnings += missing.map { mark, field in
+        EaselError(
+          .usage, "IncompleteManifest", "Kubernetes does not create this \(json.kind.string ?? "") without \(field)",
+          file: file, line: mark.line)
+      }
     }
 
     /// Server-side apply refuses such a list, and no entry can be left out without changing its meaning.
