@@ -28,15 +28,4 @@ package struct ChartFiles {
   }
 
   package static func isPackedSubchart(_ path: String) -> Bool { path.hasPrefix("charts/") && path.hasSuffix(".tgz") }
-
-  /// Whether a subchart has a folder `crds`. Needs the bytes of packed subcharts.
-  package func hasDefinitionsInSubcharts(depth: Int = 0) -> Bool {
-    files.contains { path, bytes in
-      guard Self.isPackedSubchart(path) else { return path.hasPrefix("charts/") && path.contains("/crds/") }
-      guard depth < 8, let inner = try? ChartFiles(archive: bytes, named: path, isNeeded: Self.isPackedSubchart) else {
-        return false
-      }
-      return inner.files.contains { Self.isDefinition($0.path) } || inner.hasDefinitionsInSubcharts(depth: depth + 1)
-    }
-  }
 }

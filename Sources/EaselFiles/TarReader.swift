@@ -41,6 +41,22 @@ package struct TarReader {
     try TarReader(name: name).read({ archive_read_open_filename($0, file, 1 << 16) }, body)
   }
 
+  /// The bytes of one gzipped file.
+  package static func decompress(_ bytes: [UInt8], named name: String) throws -> [UInt8] {
+    var result: [UInt8] = []
+    let reader = TarReader(name: name)
+    archive_read_support_format_raw(reader.archive)
+    try bytes.withUnsafeBytes { bytes in
+      try reader.read({ archive_read_open_memory($0, bytes.baseAddress, bytes.count) }) { entry in
+        try entry.read { block in
+          guard block.count <= maxBytes - result.count else { throw reader.tooLarge }
+          result += block
+        }
+      }
+    }
+    return result
+  }
+
   private func read(_ open: (OpaquePointer?) -> Int32, _ body: (Entry) throws -> Void) throws {
     defer { archive_read_free(archive) }
     archive_read_support_filter_gzip(archive)
@@ -51,13 +67,15 @@ package struct TarReader {
       guard result >= ARCHIVE_WARN else { throw failure }
       guard archive_entry_filetype(header) == TarBuilder.regularFile else { continue }
       let size = Int(clamping: archive_entry_size(header))
-      guard size <= Self.maxBytes - total else {
-        throw EaselError(.usage, "TooLarge", "\(name) unpacks to more than \(Self.maxBytes >> 20) MiB")
-      }
+      guard size <= Self.maxBytes - total else { throw tooLarge }
       total += size
       let path = (archive_entry_pathname(header) ?? archive_entry_pathname_utf8(header)).map { String(cString: $0) }
       try body(Entry(path: path ?? "", size: size, reader: self))
     }
+  }
+
+  private var tooLarge: EaselError {
+    EaselError(.usage, "TooLarge", "\(name) unpacks to more than \(Self.maxBytes >> 20) MiB")
   }
 
   private var failure: EaselError {

@@ -17,6 +17,9 @@ package enum ManifestWriter {
   /// Any value as YAML, its fields in the order of their declaration.
   package static func yaml(value: some Encodable) throws -> String { try blockYAML(JSONWriter.encode(value)) }
 
+  /// Any value as YAML on one line.
+  package static func flowYAML(value: some Encodable) throws -> String { try withoutControls(JSONWriter.encode(value)) }
+
   /// Any value as JSON, its fields in the order of their declaration.
   package static func json(value: some Encodable) throws -> String { try indentedJSON(JSONWriter.encode(value)) }
 

@@ -107,7 +107,8 @@ private func isText(_ text: String) -> Bool {
 }
 
 /// JSON without characters that drive a terminal or that YAML forbids: they are escaped.
-private func withoutControls(_ json: [UInt8]) -> String {
+func withoutControls(_ json: [UInt8]) -> String {
+  if json.allSatisfy({ $0 < 0x7f }) { return String(decoding: json, as: UTF8.self) }
   var text = ""
   for scalar in String(decoding: json, as: UTF8.self).unicodeScalars {
     switch scalar.value {

@@ -217,7 +217,7 @@ def install(user, names):
     """The seconds until the agent has installed profiles, and its most MiB."""
     user.define(*names)
     with user.agent() as agent:
-        seconds = timed(lambda: wait_until(Server().add_ons, lambda: installed(user, names), 900))
+        seconds = timed(lambda: wait_until(Server().add_ons, lambda: installed(user, names), 900, interval=0.3))
         return seconds, int(re.search(r"VmHWM:\s*(\d+)", Path(f"/proc/{agent.pid}/status").read_text())[1]) / 1024
 
 

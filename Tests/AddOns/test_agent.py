@@ -7,6 +7,7 @@ from harness import DEFINITION, AgentWrites, Server, role_aggregation, wait_unti
 from test_inputs import UserCase
 
 SHOP = "/api/v1/namespaces/shop"
+DEFINITIONS = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions"
 
 
 class AgentTests(UserCase):
@@ -114,14 +115,48 @@ class AgentTests(UserCase):
             self.wait_for("late-kind")
         self.assertIsNotNone(self.server.get("/apis/shop.example/v1/namespaces/shop/cellars/main"))
 
-    def test_the_definitions_of_a_chart_are_upgraded(self):
+    def test_a_pod_that_does_not_run_is_named_before_what_waits_for_it(self):
+        self.user.define("waiting-webhook")
+        with self.user.agent():
+            message = self.wait_for("waiting-webhook", "Installing")["message"]
+        self.assertRegex(message, r"^Pod/shop/guard: .*; waits for the kind Vault")
+
+    def test_the_definitions_of_a_chart_are_upgraded_and_repaired(self):
         self.user.define("chart-crds/1.0.0")
         with self.user.agent():
             self.wait_for("chart-crds")
             self.user.define("chart-crds/1.1.0")
             self.wait_for("chart-crds", version="1.1.0")
-        definition = self.server.get("/apis/apiextensions.k8s.io/v1/customresourcedefinitions/baskets.shop.example")
-        self.assertIn("size", definition["spec"]["versions"][0]["schema"]["openAPIV3Schema"]["properties"])
+            path = f"{DEFINITIONS}/baskets.shop.example"
+            versions = self.server.get(path)["spec"]["versions"]
+            self.assertIn("size", versions[0]["schema"]["openAPIV3Schema"]["properties"])
+            changed = versions[0] | {"schema": {"openAPIV3Schema": {"type": "object"}}}
+            self.server.send("PATCH", path, {"spec": {"versions": [changed]}})
+            wait_until("the repair", lambda: self.server.get(path)["spec"]["versions"] == versions)
+
+    def test_the_definitions_of_enabled_subcharts_belong_to_the_layer(self):
+        definition = (self.user.home / "chart-crds/1.0.0/chart/crds/basket.yaml").read_text()
+        for name in ("barrel", "bucket"):
+            self.user.write(f"{name}/Chart.yaml", f"{{apiVersion: v2, name: {name}, version: 1.0.0}}")
+            self.user.write(f"{name}/crds/a.yaml", definition.replace("basket", name).replace("Basket", name.title()))
+            self.user.run("helm", "package", name, "-d", "nested/chart/charts")
+        dependencies = [
+            {"name": "barrel", "version": "1.0.0", "alias": "cask", "condition": "cask.enabled"},
+            {"name": "bucket", "version": "1.0.0", "condition": "bucket.enabled"},
+        ]
+        chart = {"apiVersion": "v2", "name": "nested", "version": "1.0.0", "dependencies": dependencies}
+        self.user.write("nested/chart/Chart.yaml", json.dumps(chart))
+        self.user.write("nested/chart/values.yaml", "{cask: {enabled: false}, bucket: {enabled: false}}")
+        needs_cluster = '{{ if not (lookup "v1" "Namespace" "" "default") }}{{ fail "no cluster" }}{{ end }}'
+        objects = "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: nested}\n"
+        self.user.write("nested/chart/templates/a.yaml", needs_cluster + objects)
+        self.user.write("nested/values.yaml", "cask: {enabled: true}")
+        self.profile("nested", chart="chart", values="values.yaml")
+        self.user.define("nested")
+        with self.user.agent():
+            self.wait_for("nested")
+        self.assertIn("easel.dev/layer", self.server.get(f"{DEFINITIONS}/barrels.shop.example")["metadata"]["labels"])
+        self.assertIsNone(self.server.get(f"{DEFINITIONS}/buckets.shop.example"))
 
     def test_a_text_keeps_its_last_line_break_unless_helm_drops_it(self):
         self.user.define("chart-last-newline")

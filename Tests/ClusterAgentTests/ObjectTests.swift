@@ -1,5 +1,6 @@
 import EaselKube
 import EaselModel
+import EaselYAML
 import Testing
 
 @testable import EaselClusterAgent
@@ -74,11 +75,28 @@ import Testing
     """
 
   @Test func `every object gets its layer's labels, and Helm keeps data`() {
-    let text = ChartLabels.add(to: manifests, layer: "shop", version: "1.0.0+build")
+    let text = ChartLabels.add(to: Array(manifests.utf8), layer: "shop", version: "1.0.0+build")
     #expect(text.components("easel.dev/layer: shop") == 2)
     #expect(text.components("1.0.0_build") == 2)
     #expect(text.components("helm.sh/resource-policy: keep") == 1)
     #expect(text.contains("this: is no object"))
+  }
+
+  @Test func `a definition keeps its schema, on one line`() throws {
+    let definition = """
+      apiVersion: apiextensions.k8s.io/v1
+      kind: CustomResourceDefinition
+      metadata: {name: a}
+      spec:
+        versions:
+          - {name: "yes", description: "two\\nlines\\n--- #\\u0085 é", default: 1.5, pattern: '^\\d/$'}
+      """
+    func spec(_ text: String) throws -> JSON {
+      try YAMLReader.documents(bytes: Array(text.utf8), file: "", dialect: .kubernetes)[0].root.json.spec
+    }
+    let text = ChartLabels.add(to: Array(definition.utf8), layer: "shop", version: "1")
+    #expect(try spec(text) == spec(definition))
+    #expect(text.split(separator: "\n").last?.hasPrefix("spec: {") == true)
   }
 }
 

@@ -96,7 +96,7 @@ import Testing
     #expect(
       error?.also?.map(\.description) == ["metadata.labels.tier: kubectl-edit owns it", "spec.x: flux owns it"])
     let request = try #require(cluster.requests("/api/v1/nodes/n1").first)
-    #expect(request.method == "PATCH" && request.query == "fieldManager=easel")
+    #expect(request.method == "PATCH" && request.query == "fieldManager=easel&fieldValidation=Ignore")
     #expect(request.headers["content-type"] == "application/apply-patch+yaml")
   }
 

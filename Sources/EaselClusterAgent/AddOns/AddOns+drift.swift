@@ -8,7 +8,7 @@ extension AddOns {
   ) async throws {
     guard var inventory = inventories[layer.name], inventory.digest != nil else { return }
     // What Helm has made is known now.
-    for (place, digest) in inventory.objects where digest.isEmpty {
+    for (place, digest) in inventory.objects where !OwnedFields.isComparable(digest, of: place.kind) {
       inventory.objects[place] = observations[place]?.fields ?? ""
     }
     inventories[layer.name] = inventory

@@ -106,9 +106,9 @@ struct AddOns {
         if let waiting = unfinished[layer.name]?.reason, let since = inventories[layer.name]?.since {
           _ = isDue(layer.name, &report)
           // Usually the operator that should provide it does not run.
-          let cause = try await health(of: layer.name, &report, ofMissing: false).reason.map { "; \($0)" } ?? ""
+          let cause = try await health(of: layer.name, &report, ofMissing: false).reason.map { "\($0); " } ?? ""
           let isLate = Timestamp.wallClock().seconds(since: since) > patience
-          return state(isLate ? .failed : .installing, outline?.redacted(waiting + cause) ?? "")
+          return state(isLate ? .failed : .installing, outline?.redacted(cause + waiting) ?? "")
         }
       }
       try await settle(layer, spec, secret, &report)
@@ -204,7 +204,7 @@ struct AddOns {
     var worst = Health.healthy
     // A few are enough for a reason.
     var rest = 5
-    for place in inventory.objects.keys.sorted() where rest > 0 {
+    for place in Examination.causesFirst(inventory.objects.keys) where rest > 0 {
       let seen = observations[place]?.health
       if seen == nil, !ofMissing || place.kind == .job && inventory.wasHealthy { continue }
       var health = seen ?? .waiting("does not exist")

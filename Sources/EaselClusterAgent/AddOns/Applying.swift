@@ -44,9 +44,14 @@ package struct Applying: Sendable {
     }
     var (applied, errors) = ([Value](), [EaselError]())
     for (number, wave) in Dictionary(grouping: objects, by: wave).sorted(by: { $0.key < $1.key }) {
-      for outcome in try await applyAtOnce(wave, attempts: number == 3 ? 20 : 1, result) {
+      let outcomes = try await applyAtOnce(wave, attempts: number == 3 ? 20 : 1) { (result($0), $0.servedKinds) }
+      for outcome in outcomes {
         switch outcome {
-        case .success(let value): applied.append(value)
+        case .success((let value, let kinds)):
+          applied.append(value)
+          for kind in kinds where establishes && errors.isEmpty {
+            do { try await establish(kind) } catch let error as EaselError { errors.append(error) }
+          }
         case .failure(let error): errors.append(error)
         }
       }
@@ -70,7 +75,6 @@ package struct Applying: Sendable {
           while true {
             do {
               let applied = try await apply(try object.load())
-              if establishes, object.defines != nil { try await establish(applied) }
               return (object.size, .success(result(applied)))
             } catch let error as EaselError {
               // The server needs a moment until it serves a kind that it calls established.
@@ -100,15 +104,18 @@ package struct Applying: Sendable {
     }
   }
 
-  /// Waits until the API server serves a kind.
-  private func establish(_ definition: KubeObject) async throws {
-    var definition = definition
-    for _ in 0..<100 {
-      if Health(definition) == .healthy { return }
-      try await Task.sleep(for: .milliseconds(100))
-      definition = try await cluster.get(definition.kind, definition.name)
+  /// Waits until the API server serves a kind. It polls discovery, as the definition itself can have a megabyte.
+  private func establish(_ kind: KubeKind) async throws {
+    for _ in 0..<600 {
+      do { return _ = try await cluster.isNamespaced(kind) } catch let error as EaselError
+        where error.code == "UnknownKind"
+      {
+        try await Task.sleep(for: .milliseconds(100))
+      }
     }
-    throw EaselError(.failed, "NotEstablished", "\(definition) is not established after 10 seconds")
+    throw EaselError(
+      .failed, "NotEstablished",
+      "the definition of \(kind.name) in \(kind.apiVersion) is not established after a minute")
   }
 }
 
@@ -119,4 +126,12 @@ extension KubeKind {
 extension KubeObject {
   /// Of a custom resource definition: `GROUP/KIND`.
   var definedKind: String { "\(self.spec.group.string ?? "")/\(self.spec.names.kind.string ?? "")" }
+
+  /// Empty unless it is a custom resource definition.
+  fileprivate var servedKinds: [KubeKind] {
+    guard kind == .customResourceDefinition else { return [] }
+    return (self.spec.versions.array ?? []).filter { $0.served == true }.map {
+      KubeKind("\(self.spec.group.string ?? "")/\($0.name.string ?? "")", self.spec.names.kind.string ?? "")
+    }
+  }
 }

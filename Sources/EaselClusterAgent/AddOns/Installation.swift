@@ -42,9 +42,13 @@ struct Installation {
       try await apply(
         definitions.objects.filter { !others.contains($0.place) }, &progress, &inventory, establishes: true)
       try await helm.install(rendered, skippingDefinitions: definitions.areComplete, in: cluster)
-      // Their fields are known when the watches have told them.
-      let released = try await helm.objects(of: layer, digest: rendered.digest, in: rendered.folder) ?? []
-      for object in try await located(released, of: layer).objects { progress.installed[object.place] = "" }
+      let released = try await StoredRelease.objects(of: rendered, in: cluster) ?? []
+      for place in try await located(released, of: layer).objects.map(\.place) {
+        // The watches tell the fields of a new object. Of any other, they may still have those from before.
+        let isNew = inventory.objects[place] == nil
+        let current = isNew ? nil : try? await cluster.get(place.kind, place.name, in: place.namespace)
+        progress.installed[place] = current.map(OwnedFields.digest) ?? ""
+      }
       progress.hasChart = true
       try await apply(rendered.objects, &progress, &inventory)
     }
@@ -104,8 +108,7 @@ struct Installation {
       restored.merge(applied) { $1 }
     }
     if rendered.chart != nil {
-      guard let released = try await helm.objects(of: rendered.layer, digest: rendered.digest, in: rendered.folder)
-      else { return nil }
+      guard let released = try await StoredRelease.objects(of: rendered, in: cluster) else { return nil }
       try await apply(released, as: Helm.manager)
     }
     try await apply(rendered.objects)
@@ -124,7 +127,7 @@ struct Installation {
       // Helm deletes the sets that tell which claims are theirs.
       for place in inventory.objects.keys { inventory.kept.formUnion(try await removal.claims(of: place)) }
       try await inventory.write(to: cluster, of: name)
-      try await helm.uninstall(inventory.layer, from: release)
+      try await helm.uninstall(inventory.layer, from: release, cluster)
       inventory.release = nil
     }
     inventory.kept.formUnion(try await removal.remove(inventory.objects.keys.filter { !others.contains($0) }))

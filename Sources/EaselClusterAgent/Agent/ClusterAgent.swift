@@ -61,9 +61,10 @@ package struct ClusterAgent: Sendable {
     while true {
       try Task.checkCancellation()
       var pause = 3600.0
+      let isSynced = resources.isCurrent && secrets.isCurrent && nodes.isCurrent
       let isDefined = !resources.isCurrent || !resources.values.isEmpty
       // Without a definition there is nothing to keep, and nothing is removed.
-      if resources.isCurrent, secrets.isCurrent, nodes.isCurrent, let resource = resources.values.first?.value {
+      if isSynced, let resource = resources.values.first?.value {
         let secret = secrets.values.first?.value ?? .null
         do {
           let spec = try spec(of: resource)
@@ -95,7 +96,7 @@ package struct ClusterAgent: Sendable {
       csys_trim_memory()
       await bell.wait(seconds: pause)
       // Changes that belong together come together.
-      try await Task.sleep(for: .milliseconds(500))
+      if isSynced { try await Task.sleep(for: .milliseconds(500)) }
     }
   }
 

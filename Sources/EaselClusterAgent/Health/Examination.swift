@@ -13,12 +13,24 @@ struct Examination {
       return .waiting(reason)
     case "PersistentVolumeClaim": return try await isBoundLater(place) ? .healthy : health
     case "ValidatingWebhookConfiguration", "MutatingWebhookConfiguration": return try await webhooks(of: place)
+    case "CustomResourceDefinition" where health == .healthy:
+      if try await cluster.serves(resource: place.name) { return .healthy }
+      return Health(try await cluster.get(place.kind, place.name))
     default: return health
     }
   }
 
-  /// Kinds whose own fields do not tell whether they work.
-  static func isNeeded(for kind: KubeKind) -> Bool { kind.name.hasSuffix("WebhookConfiguration") }
+  /// Webhooks, API services and custom resources wait for pods, so the workloads come first.
+  static func causesFirst(_ places: some Sequence<Place>) -> [Place] {
+    let workloads = ["Deployment", "DaemonSet", "StatefulSet", "Job", "Pod"]
+    let sorted = places.sorted()
+    return sorted.filter { workloads.contains($0.kind.name) } + sorted.filter { !workloads.contains($0.kind.name) }
+  }
+
+  /// Kinds whose watched fields do not tell whether they work.
+  static func isNeeded(for kind: KubeKind) -> Bool {
+    kind == .customResourceDefinition || kind.name.hasSuffix("WebhookConfiguration")
+  }
 
   private func podProblem(of place: Place) async throws -> String? {
     let selector = try await cluster.get(place.kind, place.name, in: place.namespace).spec.selector

@@ -22,11 +22,14 @@ struct Observations {
   mutating func follow(_ wanted: Set<KubeKind>) {
     kinds = kinds.filter { wanted.contains($0.key) }
     for kind in wanted where kinds[kind] == nil {
-      // Objects of these kinds can have a megabyte each.
-      let pageSize = kind == .customResourceDefinition ? 3 : kind == .configMap || kind == .secret ? 10 : 250
-      kinds[kind] = Followed(cluster.watch(kind, labels: Labels.layer, pageSize: pageSize), bell: bell, log: log) {
-        object in
-        Seen(health: Health(object), fields: OwnedFields.digest(object))
+      // Objects of these kinds can have a megabyte each. `Examination` finds out whether a definition is established.
+      let isDefinition = kind == .customResourceDefinition
+      let pageSize = isDefinition || kind == .configMap || kind == .secret ? 10 : 250
+      let watch = cluster.watch(kind, labels: Labels.layer, pageSize: pageSize, metadataOnly: isDefinition)
+      kinds[kind] = Followed(watch, bell: bell, log: log) { object in
+        Seen(
+          health: isDefinition && object.metadata.deletionTimestamp == .null ? .healthy : Health(object),
+          fields: OwnedFields.digest(object))
       }
     }
   }
@@ -40,9 +43,9 @@ struct Observations {
 
   /// Waits until the watches have told what was just applied, at most a few seconds.
   func wait(for objects: [Place: String]) async throws {
-    for _ in 0..<50 {
+    for _ in 0..<250 {
       if objects.allSatisfy({ $0.value.isEmpty ? self[$0.key] != nil : self[$0.key]?.fields == $0.value }) { return }
-      try await Task.sleep(for: .milliseconds(100))
+      try await Task.sleep(for: .milliseconds(20))
     }
   }
 }

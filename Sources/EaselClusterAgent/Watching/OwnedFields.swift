@@ -9,13 +9,23 @@ enum OwnedFields {
   static let manager = "easel-agent"
   private static let managers: Set<String> = [manager, Helm.manager]
 
+  private static let metadataPrefix = "m"
+
+  /// That of a custom resource definition needs only its metadata: whoever changes a field takes it from its owner.
   static func digest(_ object: KubeObject) -> String {
+    let isDefinition = object.kind == .customResourceDefinition
+    let fields: JSON = isDefinition ? ["metadata": object.metadata] : object.json
     var text = ""
     for entry in object.metadata.managedFields.array ?? []
     where managers.contains(entry.manager.string ?? "") && entry.subresource == .null {
-      add(entry.fieldsV1, of: object.json, to: &text, isSecret: object.kind == .secret)
+      add(entry.fieldsV1, of: fields, to: &text, isSecret: object.kind == .secret)
     }
-    return String(UID("").derived(text).text.prefix(16))
+    return (isDefinition ? metadataPrefix : "") + UID("").derived(text).text.prefix(16)
+  }
+
+  /// False for an empty one, and for a definition's digest that an older agent has made from all its fields.
+  static func isComparable(_ digest: String, of kind: KubeKind) -> Bool {
+    kind == .customResourceDefinition ? digest.hasPrefix(metadataPrefix) : !digest.isEmpty
   }
 
   /// Who has changed it last, besides the agent and Helm.

@@ -18,7 +18,11 @@ extension KubeClient {
     fields.metadata.managedFields = .null
     return try await change(
       "PATCH", object, "applying \(object)", type: "application/apply-patch+yaml", fields,
-      query: ["fieldManager": manager, "force": force ? "true" : nil, "dryRun": isDryRun ? "All" : nil])
+      query: [
+        "fieldManager": manager, "force": force ? "true" : nil, "dryRun": isDryRun ? "All" : nil,
+        // Unknown fields are refused nevertheless. The server would parse the body again, to warn of keys that occur twice.
+        "fieldValidation": "Ignore",
+      ])
   }
 
   /// Makes an object that is not there yet.

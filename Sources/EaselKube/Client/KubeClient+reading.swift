@@ -14,6 +14,16 @@ extension KubeClient {
   /// - Throws: `UnknownKind` when the cluster does not define it.
   package func isNamespaced(_ kind: KubeKind) async throws -> Bool { try await resource(kind).isNamespaced }
 
+  /// Whether the preferred version of its group has a resource, which is named `PLURAL.GROUP`.
+  package func serves(resource name: String) async throws -> Bool {
+    let plural = String(name.prefix { $0 != "." })
+    do {
+      let group = try await json(Request(path: "/apis/\(name.dropFirst(plural.count + 1))"), "looking up \(name)")
+      _ = try await resource(KubeKind(group.preferredVersion.groupVersion.string ?? "", ""), below: plural)
+      return true
+    } catch let error as EaselError where error.category == .notFound { return false }
+  }
+
   /// All objects of a kind, read page by page while somebody goes through them.
   ///
   /// - Parameters:
@@ -27,12 +37,17 @@ extension KubeClient {
   }
 
   /// Tells of every change of the objects of a kind, beginning with those that are there. Parameters as for `list`.
+  ///
+  /// - Parameter metadataOnly: the server leaves out all other fields.
   package func watch(
-    _ kind: KubeKind, in namespace: String? = nil, labels: String? = nil, fields: String? = nil, pageSize: Int = 250
+    _ kind: KubeKind, in namespace: String? = nil, labels: String? = nil, fields: String? = nil, pageSize: Int = 250,
+    metadataOnly: Bool = false
   ) -> Watch {
     Watch(
       client: self,
-      selection: Selection(kind: kind, namespace: namespace, labels: labels, fields: fields, pageSize: pageSize))
+      selection: Selection(
+        kind: kind, namespace: namespace, labels: labels, fields: fields, pageSize: pageSize, metadataOnly: metadataOnly
+      ))
   }
 
   /// The lines that a container has written.
@@ -66,6 +81,18 @@ struct Selection: Sendable {
   var labels: String?
   var fields: String?
   var pageSize = 250
+  var metadataOnly = false
+
+  func headers(forList isList: Bool) -> [String] {
+    metadataOnly ? ["Accept: application/json;as=PartialObjectMetadata\(isList ? "List" : "");g=meta.k8s.io;v=v1"] : []
+  }
+
+  /// Items of a list and partial objects do not say what they are.
+  func object(_ item: JSON) -> KubeObject {
+    var item = item
+    (item.apiVersion, item.kind) = (.string(kind.apiVersion), .string(kind.name))
+    return KubeObject(item)
+  }
 }
 
 /// Objects that are read from the server while somebody goes through them; a page of them is in memory at a time.
@@ -102,18 +129,13 @@ package struct ObjectList: AsyncSequence, Sendable {
             "labelSelector": selection.labels,
             "fieldSelector": selection.fields,
           ])
-        let list = try await client.json(Request(path: path), "listing \(selection.kind)s")
+        let list = try await client.json(
+          Request(path: path, headers: selection.headers(forList: true)), "listing \(selection.kind)s")
         resourceVersion = list.metadata.resourceVersion.string ?? ""
         self.rest = list.metadata["continue"].string.flatMap { $0.isEmpty ? nil : $0 }
         page = (list.items.array ?? []).reversed()
       }
-      return page.popLast().map { item in
-        // Items of a list do not say what they are.
-        var item = item
-        item.apiVersion = .string(selection.kind.apiVersion)
-        item.kind = .string(selection.kind.name)
-        return KubeObject(item)
-      }
+      return page.popLast().map(selection.object)
     }
   }
 }

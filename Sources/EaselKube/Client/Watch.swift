@@ -91,7 +91,8 @@ package struct Watch: AsyncSequence, Sendable {
           "watch": "true", "allowWatchBookmarks": "true", "resourceVersion": version, "timeoutSeconds": String(seconds),
           "labelSelector": selection.labels, "fieldSelector": selection.fields,
         ])
-      let response = try await client.send(Request(path: path, patience: 0), "watching \(selection.kind)s")
+      let response = try await client.send(
+        Request(path: path, headers: selection.headers(forList: false), patience: 0), "watching \(selection.kind)s")
       lines = Lines(response).makeAsyncIterator()
       start = .now
       if isStale { events = [.current] }
@@ -103,7 +104,8 @@ package struct Watch: AsyncSequence, Sendable {
       guard let event = try? JSON(parsing: line), let type = event.type.string else {
         throw EaselError(.failed, "InvalidAnswer", "watching \(selection.kind)s: the server sends no event")
       }
-      let object = KubeObject(event["object"])
+      let object =
+        selection.metadataOnly && type != "ERROR" ? selection.object(event["object"]) : KubeObject(event["object"])
       if type == "ERROR" {
         throw Refusal(object.code.int ?? 500, object.json).error("watching \(selection.kind)s")
       }

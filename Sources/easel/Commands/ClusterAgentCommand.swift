@@ -46,7 +46,7 @@ let clusterAgentCommand = CommandDefinition(
       let input = try readAll(STDIN_FILENO, "standard input", limit: TarReader.maxBytes)
       Terminal.out(
         ChartLabels.add(
-          to: String(decoding: input, as: UTF8.self), layer: invocation.arguments[0],
+          to: input, layer: invocation.arguments[0],
           version: invocation.argument(1) ?? "", imagePullPolicy: invocation.argument(2)))
     },
     CommandDefinition(
