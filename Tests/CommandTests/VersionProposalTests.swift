@@ -24,6 +24,8 @@ import Testing
     try #require(applied.status == 0, "\(applied.errors)")
     let plan = try await site.easel("create", "cluster", "edge", "--profile", "ranged", "--dry-run")
     #expect(firstVersion(in: plan) == expected, "\(plan)")
+    let asAddOn = try await site.easel("create", "cluster", "edge", "--addon-profile", "ranged", "--dry-run")
+    #expect(firstVersion(in: asAddOn) == expected, "\(asAddOn)")
     let wizard = try await site.easel(["--plain"], input: "create cluster\nnext\n2\n2\nagain\n")
     #expect(wizard.output.contains("Profile: ranged"), "\(wizard.output)")
     #expect(proposal(of: wizard) == expected, "\(wizard.output)")

@@ -152,9 +152,17 @@ enum CommandText {
       probe.infrastructure?.paused = new.infrastructure?.paused
       return probe == new ? (new.infrastructure?.paused == true ? "pause" : "resume", "") : nil
     }
-    if new.profile != old.profile || new.variables != old.variables {
+    if new.profiles != old.profiles || new.variables != old.variables {
       (probe.profile, probe.variables) = (new.profile, new.variables)
-      let profile = new.profile == old.profile ? "" : " --profile \(new.profile.text)"
+      var profile = new.profile == old.profile ? "" : " --profile \(new.profile.text)"
+      for reference in new.addOnProfiles where !old.addOnProfiles.contains(reference) {
+        probe.addOnProfiles.include(reference)
+        profile += " --addon-profile \(reference.text)"
+      }
+      for name in old.addOnProfiles.map(\.name) where !new.addOnProfiles.contains(where: { $0.name == name }) {
+        probe.addOnProfiles.removeAll { $0.name == name }
+        profile += " --remove-addon-profile \(name)"
+      }
       return probe == new ? ("upgrade", profile + values(new.variables, since: old.variables)) : nil
     }
     if let image = new.image, image != old.image {

@@ -17,6 +17,17 @@ extension Cluster.Spec {
   }
 }
 
+extension [Cluster.ProfileReference] {
+  /// Replaces another version of the profile, or appends it.
+  package mutating func include(_ reference: Element) {
+    if let index = firstIndex(where: { $0.name == reference.name }) {
+      self[index] = reference
+    } else {
+      append(reference)
+    }
+  }
+}
+
 extension Profile.Spec {
   /// The same with the layers of add-on profiles on top. Variables of the same name are one.
   package func adding(_ others: [Profile.Spec]) -> Profile.Spec {
@@ -37,6 +48,13 @@ extension Objects<Profile> {
     guard var profile = first(base) else { return nil }
     if !addOns.isEmpty { profile.spec = profile.spec.adding(addOns.compactMap { first($0)?.spec }) }
     return profile
+  }
+
+  /// The minors of Kubernetes that all of these profiles allow; nil for any. One that has none in common with those before it is ignored.
+  package func minors(allowedBy references: [Cluster.ProfileReference]) -> KubernetesMinors? {
+    references.compactMap { first($0)?.spec.minors }.reduce(nil) { common, next in
+      common.map { $0.intersection(next) ?? $0 } ?? next
+    }
   }
 
   /// Fills in the newest versions where none are given, and composes the profiles. See `settle(_:)` for a missing version.

@@ -133,5 +133,10 @@ package struct KubernetesMinors: Sendable, Hashable {
     version.major == 1 && (first...last).contains(version.minor)
   }
 
+  /// Nil if it is empty.
+  package func intersection(_ other: Self) -> Self? {
+    Self("v1.\(max(first, other.first))-v1.\(min(last, other.last))")
+  }
+
   package var words: String { first == last ? "v1.\(first)" : "v1.\(first) to v1.\(last)" }
 }

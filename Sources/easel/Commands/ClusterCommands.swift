@@ -61,7 +61,7 @@ let createCommand = CommandDefinition(
       let profile = snapshot.profiles.composed(base.reference, addOns) ?? base
       let infrastructure = try infrastructure(invocation, with: profile, in: snapshot)
       let image = try applianceImage(invocation, for: profile, in: change.gate)
-      var request = try clusterRequest(invocation, of: profile, image: image, in: change.gate)
+      var request = try clusterRequest(invocation, of: profile, addOns: addOns, image: image, in: change.gate)
       if let infrastructure {
         request.infrastructure = infrastructure
       } else if !invocation.has("dry-run") {
@@ -81,12 +81,15 @@ let createCommand = CommandDefinition(
     createProfileCommand,
   ])
 
-func clusterRequest(_ invocation: Invocation, of profile: Profile, image: OSImage? = nil, in gate: LocalSiteAccess)
+func clusterRequest(
+  _ invocation: Invocation, of profile: Profile, addOns: [Cluster.ProfileReference] = [], image: OSImage? = nil,
+  in gate: LocalSiteAccess
+)
   throws -> ClusterRequest
 {
   var request = ClusterRequest(
     profile: profile.reference,
-    version: try image?.kubernetesVersion ?? kubernetesVersion(invocation, for: profile, in: gate))
+    version: try image?.kubernetesVersion ?? kubernetesVersion(invocation, for: [profile.reference] + addOns, in: gate))
   request.image = image
   request.controlPlaneReplicas = try invocation.integer("control-plane")
   request.controlPlaneHosts = commaList(invocation.value("control-plane-hosts"))
@@ -210,7 +213,7 @@ private func upgrade(_ invocation: Invocation) throws {
     }
     spec.use(try osImage(named: name, invocation, in: change.gate))
   } else if invocation.has("version") {
-    spec.kubernetesVersion = try kubernetesVersion(invocation, for: wanted, in: change.gate)
+    spec.kubernetesVersion = try kubernetesVersion(invocation, for: spec.profiles, in: change.gate)
   }
   let intent = Intent.changeCluster(
     name: cluster.name, spec: spec, expecting: cluster.metadata.generation, deleteData: invocation.all("delete-data"))

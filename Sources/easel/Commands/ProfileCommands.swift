@@ -86,12 +86,7 @@ extension Cluster.Spec {
   mutating func takeProfiles(of invocation: Invocation, in snapshot: SiteSnapshot) throws -> Profile {
     if let text = invocation.value("profile") { use(try easel.profile(meaning: text, in: snapshot).reference) }
     for text in invocation.all("addon-profile") {
-      let reference = try easel.profile(meaning: text, in: snapshot).reference
-      if addOnProfiles.contains(where: { $0.name == reference.name }) {
-        use(reference)
-      } else {
-        addOnProfiles.append(reference)
-      }
+      addOnProfiles.include(try easel.profile(meaning: text, in: snapshot).reference)
     }
     for name in invocation.all("remove-addon-profile") {
       guard let index = addOnProfiles.firstIndex(where: { $0.name == name || $0.text == name }) else {
@@ -186,8 +181,12 @@ func profileLines(_ profile: Profile, in snapshot: SiteSnapshot) -> [String] {
   {
     lines += ["", "Needs:"] + needs
   }
-  if case let images = profile.spec.images(values: [:], forAnyChoice: true), !images.all.isEmpty {
-    lines += ["", "Images:"] + images.required.map { "  \($0)" } + images.likely.map { "  \($0) (likely)" }
+  let images = profile.spec.images(values: [:], forAnyChoice: true)
+  let unknown = profile.spec.layers.compactMap { layer in
+    layer.content?.renderProblem.map { "  not known for the chart of \(layer.name): \($0)" }
+  }
+  if !images.all.isEmpty || !unknown.isEmpty {
+    lines += ["", "Images:"] + images.required.map { "  \($0)" } + images.likely.map { "  \($0) (likely)" } + unknown
   }
   if !profile.spec.variables.isEmpty {
     var table = Table(["NAME", "TYPE", "DEFAULT", "DESCRIPTION"])

@@ -3,8 +3,9 @@ import EaselLocalServices
 import EaselModel
 import EaselRuntime
 
-/// The version that `--version` names; without the option, the proposal for the profile.
-func kubernetesVersion(_ invocation: Invocation, for profile: Profile, in site: LocalSiteAccess) throws
+/// The version that `--version` names; without the option, the proposal for the profiles.
+func kubernetesVersion(_ invocation: Invocation, for profiles: [Cluster.ProfileReference], in site: LocalSiteAccess)
+  throws
   -> KubernetesVersion
 {
   let requested = try invocation.value("version").map { text in
@@ -13,7 +14,7 @@ func kubernetesVersion(_ invocation: Invocation, for profile: Profile, in site: 
     }
   }
   let versions = LocalVersionService(site.directory) { Terminal.err($0) }
-  return try versions.resolve(requested, for: profile, in: site.snapshot())
+  return try versions.resolve(requested, for: profiles, in: site.snapshot())
 }
 
 /// For completion.

@@ -92,6 +92,40 @@ struct ProfileTabScenarios {
       #expect(throws: EaselError.self) { try site.elsewhere(.deleteProfile(name: "web@1")) }?.code == "ProfileInUse")
   }
 
+  @Test func `add-on profiles are chosen in the wizard, and changed later`() async throws {
+    for (name, version) in [("logs", "1"), ("web", "1"), ("web", "2")] {
+      var spec = profile(name, version)
+      if name == "logs" { spec.variables = [Profile.Variable(name: "target", required: true)] }
+      try site.elsewhere(.importProfile(name: name, spec: spec))
+    }
+    let player = Player(site)
+    await player.user.settle()
+    await player.act("cluster.create")
+    await player.chooseOwnHosts()
+    await player.fill("name", "edge")
+    for name in ["web@2", "logs@1", "web@1"] { await player.choose("addOnProfiles", name) }
+    try Golden.compare(player.user.grid, with: "create-add-on-profiles.80x24")
+    await player.act("form.next", "form.next", "form.next", "form.next")
+    await player.fill("variable.target", "archive")
+    await player.act("form.next")
+    await player.confirmPlan()
+    site.finish()
+    #expect(try installed() == ["web 1 Healthy, logs 1 Healthy"])
+
+    await player.look()
+    await player.go("change-profile edge")
+    await player.act("form.next")
+    #expect(player.shows("choose another version"), "\(player.screen)")
+    for name in ["web@2", "logs@1"] { await player.choose("addOnProfiles", name) }
+    try Golden.compare(player.user.grid, with: "upgrade-add-on-profiles.80x24")
+    await player.act("form.next")
+    let command = CommandText.text(try #require(player.plan).changes, site: try site.snapshot()) { _ in "" }
+    #expect(command == "easel upgrade cluster edge --addon-profile web@2 --remove-addon-profile logs")
+    await player.confirmPlan()
+    site.finish()
+    #expect(try installed() == ["web 2 Healthy"])
+  }
+
   @Test func `packs are picked and ordered, their values edited, and the folder is added`() async throws {
     let calls = Calls()
     let spec = profile("shop", "1.0.0")

@@ -16,7 +16,7 @@ enum ClusterActions {
       "cluster.upgrade", [.character("u")], tr("Upgrade Kubernetes"), hint: tr("upgrade"), group: tr("Cluster"),
       changes: true),
     Binding(
-      "cluster.change-profile", [.character("P")], tr("Upgrade to another version of its profile"),
+      "cluster.change-profile", [.character("P")], tr("Upgrade its profile, or change its add-on profiles"),
       group: tr("Cluster"), changes: true),
     Binding(
       "cluster.delete", [.character("D")], tr("Delete the cluster"), hint: tr("delete"), group: tr("Cluster"),
@@ -28,9 +28,8 @@ enum ClusterActions {
     if action == "cluster.create" || action == "cluster.apply" { return true }
     guard let cluster else { return false }
     switch action {
-    case "cluster.change-profile":
-      return cluster.status.operation == nil && cluster.spec.profile.name != Profile.builtInName
-    case "cluster.scale", "cluster.upgrade", "cluster.edit", "cluster.pause", "cluster.delete":
+    case "cluster.scale", "cluster.upgrade", "cluster.change-profile", "cluster.edit", "cluster.pause",
+      "cluster.delete":
       return cluster.status.operation == nil
     default:
       return cluster.status.operation == nil || WorkflowActions.verb(of: action).map(WorkflowActions.supersedes) ?? true

@@ -125,9 +125,9 @@ struct CreateWizardScreen: VersionForm {
 
   /// Copies the form into the draft. The version follows the profile, unless the user has chosen another one.
   private mutating func takeInput() {
-    let (profile, isProposed) = (choices.profile, choices.version == proposedVersion)
-    WizardForms.take(form, into: &choices, site)
-    if choices.profile != profile || choices.step == 0 {
+    let (profiles, isProposed) = ((choices.profile, choices.addOnProfiles), choices.version == proposedVersion)
+    WizardForms.take(&form, into: &choices, site)
+    if (choices.profile, choices.addOnProfiles) != profiles || choices.step == 0 {
       if isProposed { choices.version = proposedVersion }
       form["version"]?.value = WizardForms.versions(choices, offer, site)
     }

@@ -10,6 +10,8 @@ struct WizardDraft: Codable, Sendable, Hashable {
   var step = 0
   var name = ""
   var profile = Profile.builtInName
+  /// Nil for none.
+  var addOnProfiles: [Cluster.ProfileReference]?
   var version = ""
   var podCIDR = Cluster.Network().podCIDR
   var serviceCIDR = Cluster.Network().serviceCIDR
@@ -101,7 +103,9 @@ struct WizardDraft: Codable, Sendable, Hashable {
       request.virtualIP = virtualIP
       request.image = image(site)
     }
-    return request.spec
+    var spec = request.spec
+    spec.addOnProfiles = addOns(site)
+    return spec
   }
 
   /// Set if the cluster can only be one of boxes.
@@ -112,12 +116,20 @@ struct WizardDraft: Codable, Sendable, Hashable {
     return site.osImages(with: []).first { $0.reference == layer } ?? site.installedImage(on: named)
   }
 
-  /// The chosen profile.
-  func stored(_ site: SiteSnapshot?) -> Profile? { site?.profiles.first(meaning: profile) }
+  /// The chosen add-on profiles that the site still has.
+  func addOns(_ site: SiteSnapshot?) -> [Cluster.ProfileReference] {
+    (addOnProfiles ?? []).filter { site?.profiles.first($0) != nil }
+  }
+
+  /// The chosen profile, with the layers and variables of the add-on profiles.
+  func stored(_ site: SiteSnapshot?) -> Profile? {
+    site?.profiles.first(meaning: profile).flatMap { site?.profiles.composed($0.reference, addOns(site)) }
+  }
 
   /// Nil if no known version fits the chosen profile.
   func proposedVersion(_ catalog: VersionCatalog, _ site: SiteSnapshot?) -> KubernetesVersion? {
-    image(site)?.kubernetesVersion ?? catalog.proposal(allowed: stored(site)?.spec.minors).version
+    image(site)?.kubernetesVersion
+      ?? catalog.proposal(allowed: site?.profiles.minors(allowedBy: spec(site).profiles)).version
   }
 
   func changes(_ site: SiteSnapshot?) -> ChangeSet {
@@ -143,7 +155,7 @@ struct WizardDraft: Codable, Sendable, Hashable {
     }
     for (index, pool) in pools.enumerated() { found += pool.errors("spec.pools[\(index)]") }
     let spec = spec(site)
-    if let site { found += hostErrors(spec, site) }
+    if let site { found += hostErrors(spec, site) + AddOnProfileField.errors(spec, site.profiles) }
     found += environment.errors(site)
     let free = site?.freeHosts.count ?? 0
     if !environment.isUsed, spec.machineCount > free, pools.allSatisfy({ Int($0.machines) != nil }) {

@@ -38,6 +38,7 @@ enum WizardForms {
     ("spec.network.podCIDR", "podCIDR"), ("spec.network.serviceCIDR", "serviceCIDR"),
     ("spec.controlPlane.endpoint", "endpoint"), ("spec.controlPlane.hosts", "controlHosts"),
     ("spec.controlPlane.replicas", "controlPlane"), ("spec.controlPlane.virtualIP", "virtualIP"),
+    (AddOnProfileField.path, AddOnProfileField.id),
   ])
 
   /// The fields of a pool's page for its errors.
@@ -84,7 +85,7 @@ enum WizardForms {
           profile.name, "\(profile.stack) \(profile.spec.version)", detail: tr("Kubernetes \(profile.kubernetesWords)"))
     }
     let chosen = draft.stored(site)?.name ?? draft.profile
-    return Form([
+    let fields = [
       Field(
         "name", tr("Name"), .text(TextField(draft.name, limit: 60)),
         help: tr("The cluster's name. Machine names and the endpoint are derived from it."),
@@ -95,7 +96,9 @@ enum WizardForms {
       Field(
         "version", tr("Kubernetes "), versions(draft, offer, site),
         help: tr("Later upgrades go one minor version at a time; a downgrade is not possible."), placeholder: "v1.31.4"),
-    ])
+    ]
+    let addOns = site.flatMap { AddOnProfileField.field($0.profiles, chosen: draft.addOns($0)) }
+    return Form(fields + [addOns].compactMap(\.self))
   }
 
   /// A list of the known versions; a text field if there are none.
@@ -244,13 +247,20 @@ enum WizardForms {
   }
 
   /// Copies the fields of a page into the draft.
-  static func take(_ form: Form, into draft: inout WizardDraft, _ site: SiteSnapshot?) {
+  static func take(_ form: inout Form, into draft: inout WizardDraft, _ site: SiteSnapshot?) {
     if draft.step == 0 || draft.step >= environment(draft, site) {
       return form.fields.forEach { draft.environment.take($0) }
     }
     if draft.step == firstPool + draft.pools.count {
       return VariableFields.take(
         form, variables(draft, site), into: &draft.variables, secrets: &draft.secrets.values)
+    }
+    if draft.step == basics, let site {
+      let addOns = AddOnProfileField.take(&form, site.profiles, after: draft.addOns(site))
+      (draft.profile, draft.addOnProfiles) = (form.text(of: "profile"), addOns.isEmpty ? nil : addOns)
+      let names = Set(variables(draft, site).map(\.name))
+      draft.variables = draft.variables.filter { names.contains($0.key) }
+      draft.secrets.values = draft.secrets.values.filter { names.contains($0.key) }
     }
     let index = min(max(0, draft.step - firstPool), draft.pools.count - 1)
     var pool = draft.pools[index]
@@ -260,11 +270,6 @@ enum WizardForms {
       let list = text.split(separator: ",").map(String.init)
       switch field.id {
       case "name": draft.name = text
-      case "profile" where text != draft.profile:
-        draft.profile = text
-        let names = Set(variables(draft, site).map(\.name))
-        draft.variables = draft.variables.filter { names.contains($0.key) }
-        draft.secrets.values = draft.secrets.values.filter { names.contains($0.key) }
       case "version": draft.version = text
       case "podCIDR": draft.podCIDR = text
       case "serviceCIDR": draft.serviceCIDR = text

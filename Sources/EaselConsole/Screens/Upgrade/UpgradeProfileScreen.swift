@@ -1,33 +1,35 @@
 internal import EaselModel
 internal import EaselTerminal
 
-/// Changes a cluster to another version of its profile, and fills in the variables that are new there.
+/// Changes the version of a cluster's profile and its add-on profiles, and fills in the variables that are new there.
 struct UpgradeProfileScreen: FormScreen {
   private let cluster: Cluster
-  /// The profile of the cluster, and its other versions, newest first.
+  private let profiles: Objects<Profile>
+  /// What the cluster has, with its add-on profiles.
   private let current: Profile?
-  private let others: [Profile]
-  var form: Form
-  /// The version whose fields are shown.
-  private var shown = ""
+  /// The versions to choose from, newest first.
+  private let versions: [Cluster.ProfileReference]
+  var form = Form([])
+  /// With the chosen profiles.
+  private var spec: Cluster.Spec
 
   var title: String { tr("Upgrade the profile of \(cluster.name)") }
   var tab: RootTab { .clusters }
   var steps: FormSteps { .only(tr("plan")) }
 
-  /// Nil if the site has no other version.
+  /// Nil if the site has no other version, and no add-on profile.
   init?(_ cluster: Cluster, _ site: SiteView) {
     let reference = cluster.spec.profile
-    self.cluster = cluster
+    (self.cluster, spec, profiles) = (cluster, cluster.spec, site.snapshot.profiles)
     current = site.profile(of: cluster.spec)
-    others = site.snapshot.profiles.versions(of: reference.name).filter { $0.reference != reference }.reversed()
-      .compactMap { site.snapshot.profiles.composed($0.reference, cluster.spec.addOnProfiles) }
-    guard let newest = others.first else { return nil }
-    form = Form([])
-    show(newest)
+    let hasAddOns = AddOnProfileField.field(profiles, chosen: spec.addOnProfiles, besides: reference.name) != nil
+    versions = profiles.versions(of: reference.name).map(\.reference).filter { hasAddOns || $0 != reference }.reversed()
+    guard let newest = versions.first else { return nil }
+    spec.profile = newest
+    show()
   }
 
-  private var chosen: Profile? { others.first { $0.spec.version == form.text(of: "version") } }
+  private var chosen: Profile? { profiles.composed(for: spec) }
 
   /// The variables that the cluster has not been asked for.
   private func newVariables(_ profile: Profile) -> [Profile.Variable] {
@@ -40,17 +42,24 @@ struct UpgradeProfileScreen: FormScreen {
     return current?.spec.addOns.map(\.name).filter { !layers.contains($0) } ?? []
   }
 
-  private mutating func show(_ profile: Profile) {
-    shown = profile.spec.version
-    let versions = others.map { other in
-      Option(other.spec.version, other.spec.version, detail: Self.changes(from: current, to: other))
+  private mutating func show() {
+    guard let profile = chosen else { return }
+    let options = versions.compactMap { profiles.composed($0, cluster.spec.addOnProfiles) }.map { other in
+      Option(
+        other.spec.version, other.spec.version,
+        detail: other.reference == cluster.spec.profile ? tr("unchanged") : Self.changes(from: current, to: other))
     }
     var fields = [
       Field(
-        "version", tr("Version"), .choice(Choice(versions, chosen: [shown])),
+        "version", tr("Version"), .choice(Choice(options, chosen: [spec.profile.version])),
         help: tr("The plan shows what changes in each layer and on each node."))
     ]
-    fields += VariableFields.fields(newVariables(profile), values: [:], secrets: [:])
+    let addOns =
+      form[AddOnProfileField.id]
+      ?? AddOnProfileField.field(profiles, chosen: spec.addOnProfiles, besides: spec.profile.name)
+    if let addOns { fields.append(addOns) }
+    let (values, secrets) = values(profile)
+    fields += VariableFields.fields(newVariables(profile), values: values, secrets: secrets)
     let leaving = leaving(profile)
     if !leaving.isEmpty {
       fields.append(
@@ -60,7 +69,9 @@ struct UpgradeProfileScreen: FormScreen {
           help: tr("These add-ons are removed. Their volume claims and custom resources stay unless you mark them."),
           keys: tr("Space marks.")))
     }
+    let focused = form.focused?.id
     form = Form(fields)
+    if let focused { form.focus(on: focused) }
   }
 
   private static func changes(from old: Profile?, to new: Profile) -> String {
@@ -75,10 +86,14 @@ struct UpgradeProfileScreen: FormScreen {
   }
 
   mutating func validate() {
+    let shown = spec.profiles
+    spec.profile = versions.first { $0.version == form.text(of: "version") } ?? spec.profile
+    spec.addOnProfiles = AddOnProfileField.take(&form, profiles, after: spec.addOnProfiles)
+    if spec.profiles != shown { show() }
     guard let chosen else { return }
-    if chosen.spec.version != shown { show(chosen) }
     let variables = newVariables(chosen)
     for field in form.fields { form.setError(nil, for: field.id) }
+    form.setError(AddOnProfileField.errors(spec, profiles).first?.text, for: AddOnProfileField.id)
     let (values, secrets) = values(chosen)
     _ = VariableFields.paths(variables).show(
       VariableFields.errors(values, secrets: secrets, known: cluster.maskedValues, of: chosen), on: &form)
@@ -93,15 +108,18 @@ struct UpgradeProfileScreen: FormScreen {
   }
 
   mutating func perform(_ action: ActionID, _ surroundings: Surroundings) -> [Request] {
-    guard action == "form.next", let chosen else { return [] }
+    guard action == "form.next" else { return [] }
     validate()
+    guard let chosen, spec.profiles != cluster.spec.profiles else {
+      return [.say(tr("choose another version, or other add-on profiles"), isProblem: true)]
+    }
     if let wrong = form.fields.first(where: { $0.error != nil }) {
       form.focus(on: wrong.id)
       return [.say(tr("fix the marked field first"), isProblem: true)]
     }
     let (values, secrets) = values(chosen)
-    var spec = cluster.spec
-    (spec.profile, spec.variables) = (chosen.reference, values)
+    spec.variables = values
+    let names = spec.profiles.map { "\($0.name) \($0.version)" }.joined(separator: ", ")
     let data = form.text(of: "deleteData").split(separator: ",").map(String.init)
     var changes = ChangeSet(
       .changeCluster(
@@ -110,7 +128,7 @@ struct UpgradeProfileScreen: FormScreen {
     return [
       .open(
         PlanScreen(
-          changes, title: tr("Upgrade \(cluster.name) to \(chosen.stack) \(chosen.spec.version)"),
+          changes, title: tr("Upgrade \(cluster.name) to \(names)"),
           confirm: tr("Upgrade"), tab: .clusters))
     ]
   }

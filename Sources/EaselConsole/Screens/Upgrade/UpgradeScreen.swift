@@ -19,7 +19,7 @@ struct UpgradeScreen: VersionForm {
     self.cluster = cluster
     offer = VersionOffer(surroundings)
     behind = surroundings.site?.snapshot.behind(cluster) ?? []
-    allowed = surroundings.site?.profile(cluster.spec.profile)?.spec.minors
+    allowed = surroundings.site?.snapshot.profiles.minors(allowedBy: cluster.spec.profiles)
     form = Form([])
     showVersions()
   }
