@@ -8,9 +8,12 @@ MAKEFLAGS += --no-print-directory
 ARCH      := $(shell uname -m)
 LIBDIR    := /usr/lib/$(ARCH)-linux-gnu
 SCRATCH   := .build
+# SwiftPM locks its folder: with one of its own, a release builds beside the tests.
+OPTIMIZED := $(SCRATCH)/optimized
 # On a terminal SwiftPM adds a compiler flag for colour, so a piped build after one on a terminal would compile everything again.
 # Debug information takes time, and no test reads it. For a debugger, use `swift build --scratch-path DIR`.
-SWIFTPM   := --scratch-path $(SCRATCH) --no-color-diagnostics -debug-info-format none
+FLAGS     := --no-color-diagnostics -debug-info-format none
+SWIFTPM   := --scratch-path $(SCRATCH) $(FLAGS)
 STATIC    := .build/static-libraries
 SEEDS     ?= 20000
 SEED      ?= 1
@@ -57,12 +60,12 @@ $(STATIC): Makefile
 
 # The same options for every product, so that they share their modules.
 # Functions that are the same to the byte are kept once; nobody links against a program, so it exports nothing.
-RELEASE := swift build -c release $(SWIFTPM) --static-swift-stdlib \
+RELEASE := swift build -c release --scratch-path $(OPTIMIZED) $(FLAGS) --static-swift-stdlib \
 	-Xlinker -L$(CURDIR)/$(STATIC) -Xlinker --icf=safe -Xlinker --no-export-dynamic
 
 bin/easel bin/easel-agent: FORCE $(STATIC)
 	@$(RELEASE) --product $(@F)
-	@$(call publish,$(SCRATCH)/release/$(@F),$@)
+	@$(call publish,$(OPTIMIZED)/release/$(@F),$@)
 
 package: build ## Make a package for Debian and Ubuntu, and an archive for any Linux, in bin/
 	@packaging/package.sh
@@ -114,7 +117,7 @@ format: swift ## Format every Swift file
 
 bench: test-packages bench-packages build ## Measure engine, store, console and lab; prints tables (PARTS="engine store" for some)
 	@$(RELEASE) --product easel-bench
-	@$(SCRATCH)/release/easel-bench $(PARTS)
+	@$(OPTIMIZED)/release/easel-bench $(PARTS)
 	@$(if $(PARTS),,$(MAKE) lab-bench)
 
 soak: TEST_TIMEOUT = $$((1200 + 2 * $(SEEDS)))

@@ -58,11 +58,11 @@ account-test: build ## Test accounts against Keystone, simulated clouds and stan
 
 kube-bench: build ## Measure the cluster agent, moves and many clusters in controller mode on real API servers
 	@$(RELEASE) --product easel-bench
-	@$(LAB_DIR)/kube-test.sh $(SCRATCH)/release/easel-bench cluster moves looks
+	@$(LAB_DIR)/kube-test.sh $(OPTIMIZED)/release/easel-bench cluster moves looks
 
 lab-bench: bench-packages build ## Create clusters and copy content, by Easel and by hand on fresh hosts, and print the times (LAB_RUNS=3)
 	@$(RELEASE) --product easel-bench
-	@$(LAB_DIR)/lab-bench.sh $(SCRATCH)/release/easel-bench
+	@$(LAB_DIR)/lab-bench.sh $(OPTIMIZED)/release/easel-bench
 	@$(MAKE) recovery-bench
 
 recovery-bench: test-packages build ## Time the diagnosis and replacement of a dead host, and a restore, beside a join and a restore by hand
