@@ -7,11 +7,11 @@ set -uo pipefail
 # shellcheck disable=SC2119
 hosts_added() { easel site init --name lab && add_hosts && easel site set --downloads forbid; }
 
-# write_profile NAME VERSION GREETING
+# write_profile NAME VERSION GREETING IMAGE
 write_profile() {
   local folder=$WORK/profiles/$2
   mkdir -p "$folder" && cp -r "$LAB_CHECKOUT/examples/edge-stack/1.0.0/web" "$folder/" || return 1
-  echo "greeting: $3" >"$folder/values.yaml"
+  printf 'greeting: %s\nimage: %s\n' "$3" "$4" >"$folder/values.yaml"
   cat >"$folder/profile.yaml" <<END
 apiVersion: easel.internal/v1
 kind: Profile
@@ -22,8 +22,12 @@ spec:
 END
 }
 
+# The first version names its image as Cilium's chart does: by its tag and the digest of its index.
 carried() {
-  write_profile page 1.0.0 first && write_profile page 1.1.0 second && internet_on || return 1
+  local name=e2e-test-images/busybox tag=1.29-4 digest
+  digest=$(<"$LAB_MIRROR/registry/docker/registry/v2/repositories/$name/_manifests/tags/$tag/current/link")
+  write_profile page 1.0.0 first "registry.k8s.io/$name:$tag@$digest" &&
+    write_profile page 1.1.0 second "registry.k8s.io/$name:$tag" && internet_on || return 1
   easel content pull "$SECOND" --profile "$WORK/profiles" --to "$WORK/stick" && internet_off || return 1
   ! in_lab curl -s --max-time 2 "http://$LAB_INTERNET" || { fail "there still is a network"; return 1; }
   easel content add "$WORK/stick" && easel apply -f "$WORK/profiles"
