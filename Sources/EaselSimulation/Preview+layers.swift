@@ -9,7 +9,7 @@ extension Preview {
   ) -> (layers: [LayerChange], nodes: [NodeChange]) {
     // An operation that could not end may have returned to the old definition.
     guard let cluster = after.clusters.first(operation.spec.target.uid), operation.spec.verb != .deleteCluster,
-      let profile = after.profiles.composed(for: cluster.spec), !profile.spec.layers.isEmpty
+      let profile = after.profiles.composed(for: cluster.spec)
     else { return ([], []) }
     let old = operation.spec.verb == .createCluster ? nil : operation.spec.before
     let variables = cluster.spec.variables.changes(since: old?.variables ?? [:])
@@ -18,7 +18,7 @@ extension Preview {
     let layers = LayerChange.between(
       old.flatMap(site.profiles.composed), and: profile, variables: isNew ? [] : variables,
       deletingDataOf: operation.spec.deletesData ?? [])
-    return (layers, nodes(of: cluster, layers, plan, after))
+    return (layers, layers.isEmpty ? [] : nodes(of: cluster, layers, plan, after))
   }
 
   /// What the layers that a plan installs need, and which of their images the hosts do not get.

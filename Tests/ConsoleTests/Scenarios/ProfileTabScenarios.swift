@@ -124,6 +124,12 @@ struct ProfileTabScenarios {
     await player.confirmPlan()
     site.finish()
     #expect(try installed() == ["web 2 Healthy"])
+
+    await player.look()
+    await player.go("change-profile edge")
+    await player.choose("addOnProfiles", "web@2")
+    await player.act("form.next")
+    #expect(player.shows("Layers") && player.shows("remove"), "the plan names the last one too: \(player.screen)")
   }
 
   @Test func `packs are picked and ordered, their values edited, and the folder is added`() async throws {

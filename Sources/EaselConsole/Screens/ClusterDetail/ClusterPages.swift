@@ -125,7 +125,8 @@ enum ClusterPages {
       return page.lines
     }
     page.fact(tr("Distribution"), profile.spec.distribution)
-    page.fact(tr("Allows Kubernetes"), profile.kubernetesWords)
+    let minors = site.snapshot.profiles.minors(allowedBy: cluster.spec.profiles)
+    page.fact(tr("Allows Kubernetes"), minors?.words ?? KubernetesMinor.range)
     let others = site.snapshot.clusters.filter { $0.spec.profile == reference && $0.uid != cluster.uid }
     page.fact(
       tr("Also used by"), others.isEmpty ? tr("no other cluster") : others.map(\.name).joined(separator: ", "), .muted)
