@@ -1,5 +1,6 @@
 """packs.py check|bench|growth MIRROR [PACK...]: packs with their projects' own files, on real API servers."""
 
+import base64
 import contextlib
 import json
 import os
@@ -213,12 +214,20 @@ def timed(work):
     return time.monotonic() - start
 
 
+def applied(name):
+    """Whether the agent has recorded a layer as installed."""
+    secret = Server().get(f"/api/v1/namespaces/easel-system/secrets/addon-{name}")
+    return secret and "digest" in json.loads(base64.b64decode(secret["data"]["inventory"]))
+
+
 def install(user, names):
-    """The seconds until the agent has installed profiles, and its most MiB."""
+    """The seconds until the agent has applied profiles, those until it reports their health, and its most MiB."""
     user.define(*names)
     with user.agent() as agent:
-        seconds = timed(lambda: wait_until(Server().add_ons, lambda: installed(user, names), 900, interval=0.3))
-        return seconds, int(re.search(r"VmHWM:\s*(\d+)", Path(f"/proc/{agent.pid}/status").read_text())[1]) / 1024
+        seconds = timed(lambda: wait_until(Server().add_ons, lambda: applied(names[-1]), 900, interval=0.3))
+        reported = seconds + timed(lambda: wait_until(Server().add_ons, lambda: installed(user, names), 900))
+        memory = int(re.search(r"VmHWM:\s*(\d+)", Path(f"/proc/{agent.pid}/status").read_text())[1]) / 1024
+        return seconds, reported, memory
 
 
 def bench(user, packs):
@@ -227,9 +236,9 @@ def bench(user, packs):
         without_waiting(user, pack.name)
     reading = timed(lambda: user.easel("apply", *(f"--filename={pack.name}" for pack in packs)))
     by_hand = timed(lambda: [pack.install_by_hand() for pack in packs])
-    seconds, memory = install(user, [pack.name for pack in packs])
+    seconds, reported, memory = install(user, [pack.name for pack in packs])
     print(
-        f"{len(packs)} packs: agent {seconds:.1f} s, {memory:.0f} MiB;",
+        f"{len(packs)} packs: agent {seconds:.1f} s, with health {reported:.1f} s, {memory:.0f} MiB;",
         f"helm {by_hand:.1f} s; {seconds / by_hand:.2f}; easel apply {reading:.1f} s",
     )
     return True
@@ -253,7 +262,7 @@ def growth(user):
         head = f"apiVersion: easel.internal/v1\nkind: Profile\nmetadata: {{name: {name}}}\n"
         user.write(f"{name}/profile.yaml", f"{head}spec: {{version: 1.0.0, layers: [{layer}]}}")
         reading = timed(lambda name=name: user.easel("apply", "-f", name))
-        seconds, memory = install(user, [name])
+        _, seconds, memory = install(user, [name])
         print(
             f"{sum(map(len, texts)) / 1e6:.1f} MB:",
             f"easel apply {reading:.1f} s, agent {seconds:.1f} s, {memory:.0f} MiB",

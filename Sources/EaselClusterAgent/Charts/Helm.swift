@@ -83,8 +83,8 @@ struct Helm: Sendable {
     var variables = ProcessEnvironment.current()
     for name in ["CACHE", "CONFIG", "DATA"] { variables["HELM_\(name)_HOME"] = "\(folder.path)/helm" }
     variables["HELM_DRIVER"] = "secret"
-    // A soft limit: near it, Go collects garbage sooner.
-    variables["GOMEMLIMIT"] = variables["GOMEMLIMIT"] ?? "80MiB"
+    // Go collects garbage rarely until it nears this limit, which is a soft one.
+    variables.merge(["GOGC": "400", "GOMEMLIMIT": "96MiB"]) { given, _ in given }
     variables.merge(self.environment.merging(environment) { $1 }) { $1 }
     (launch.environment, launch.output, launch.errors) = (variables, .pipe, .pipe)
     let child: ChildProcess
