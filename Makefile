@@ -38,7 +38,7 @@ TEST_PACKAGES := tmux openssh-server openssh-client sqlite3 procps iproute2 ncur
 # A test must not stop to be debugged, nor its output be coloured by where it runs.
 export SWIFT_BACKTRACE := enable=no
 
-.PHONY: help build package test test-commands test-terminals lint format bench run soak lives texts docs clean packages test-packages bench-packages swift FORCE
+.PHONY: help build package test test-units test-engine test-commands test-terminals lint format bench run soak lives texts docs clean packages test-packages bench-packages swift FORCE
 .PHONY: check check-skips test-build lint-packages
 
 help: ## Show this list
@@ -79,6 +79,8 @@ endef
 # starve.
 COMMANDS := CommandTests
 TERMINALS := AgentTests|TerminalTests|TerminalCycleTests
+# In one process, the unit tests leave a processor idle most of the time.
+ENGINE := ^EngineTests|^PlansTests
 
 test-build: test-packages
 	@swift build --build-tests $(SWIFTPM)
@@ -88,9 +90,15 @@ check: test-build ## Build in debug and run the unit tests (FILTER=REGEX for any
 
 test: test-packages lint build test-build ## Run all tests that need no lab
 	@$(PYTHON) -m unittest discover --start-directory Tests/Runner
-	@$(call tested,units,--skip 'SoakTests|$(COMMANDS)|$(TERMINALS)')
+	@$(MAKE) --jobs 2 --output-sync=none test-units test-engine
 	@$(MAKE) --jobs 2 --output-sync=none test-commands test-terminals
 	@$(call tested,soak,--filter SoakTests)
+
+test-units:
+	@$(call tested,units,--skip 'SoakTests|$(COMMANDS)|$(TERMINALS)|$(ENGINE)')
+
+test-engine:
+	@$(call tested,engine,--filter '$(ENGINE)' --skip 'SoakTests|$(COMMANDS)|$(TERMINALS)')
 
 test-commands:
 	@$(call tested,commands,--no-parallel --filter '$(COMMANDS)')
