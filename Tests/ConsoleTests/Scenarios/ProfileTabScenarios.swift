@@ -132,6 +132,21 @@ struct ProfileTabScenarios {
     #expect(player.shows("Layers") && player.shows("remove"), "the plan names the last one too: \(player.screen)")
   }
 
+  @Test func `another version shows its own defaults`() async throws {
+    for version in ["1", "2", "3"] {
+      var spec = profile("base", version)
+      if version != "1" { spec.variables = [Profile.Variable(name: "size", default: "of \(version)")] }
+      try site.elsewhere(.importProfile(name: "base", spec: spec))
+    }
+    try site.elsewhere(.createCluster(name: "a", spec: spec(addOns: []), labels: [:]))
+    site.finish()
+    let player = Player(site)
+    await player.user.settle()
+    await player.go("change-profile a")
+    await player.choose("version", "2")
+    #expect(player.open.plainForm?.text(of: "variable.size") == "of 2")
+  }
+
   @Test func `packs are picked and ordered, their values edited, and the folder is added`() async throws {
     let calls = Calls()
     let spec = profile("shop", "1.0.0")

@@ -58,8 +58,7 @@ struct UpgradeProfileScreen: FormScreen {
       form[AddOnProfileField.id]
       ?? AddOnProfileField.field(profiles, chosen: spec.addOnProfiles, besides: spec.profile.name)
     if let addOns { fields.append(addOns) }
-    let (values, secrets) = values(profile)
-    fields += VariableFields.fields(newVariables(profile), values: values, secrets: secrets)
+    fields += VariableFields.fields(newVariables(profile), values: [:], secrets: [:])
     let leaving = leaving(profile)
     if !leaving.isEmpty {
       fields.append(
