@@ -121,6 +121,13 @@ import Testing
     #expect(found == ["1/web.yaml:2:1 InvalidYAML", "2/profile.yaml:10:58 FileUnreadable"])
   }
 
+  @Test func `a variable does not make a label too long`() throws {
+    let label = String(repeating: "a", count: 60) + "-${vars.replicas}"
+    try put("profile.yaml", Self.definition)
+    try put("web.yaml", "{apiVersion: v1, kind: ConfigMap, metadata: {name: web, labels: {size: '\(label)'}}}")
+    #expect(try ProfileFolder.read(folder.path).count == 1)
+  }
+
   @Test func `a copied folder needs a new version`() throws {
     for name in ["1", "2"] {
       try put("\(name)/profile.yaml", Self.definition)

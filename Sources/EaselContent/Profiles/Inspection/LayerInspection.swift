@@ -29,11 +29,11 @@ struct LayerInspection {
     let newest = KubernetesMinor.newest.number
     let last = min(minors?.last ?? newest, newest)
     self.minors = (min(minors?.first ?? KubernetesMinor.oldest.number, last)...last).reversed()
-    rules = ManifestRules(oldestMinor: minors?.first)
     markers = Dictionary(
       variables.enumerated().filter { $1.type != .boolean }.map { index, variable in
         (variable.name, variable.type == .number ? "\(987_650_000 + index)" : "easelv\(100_000 + index)")
       }, uniquingKeysWith: { first, _ in first })
+    rules = ManifestRules(oldestMinor: minors?.first, markers: Array(markers.values))
     schemas = SchemaValidator(markers: Array(markers.values))
   }
 

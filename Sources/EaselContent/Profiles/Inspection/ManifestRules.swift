@@ -6,6 +6,8 @@ internal import FoundationEssentials
 struct ManifestRules {
   /// Of the profile; nil if it allows any.
   let oldestMinor: Int?
+  /// Texts that stand for the values of variables.
+  let markers: [String]
 
   /// The minor that no longer serves a version, from Kubernetes' "Deprecated API Migration Guide".
   private static let removals = [
@@ -31,7 +33,7 @@ struct ManifestRules {
   func check(
     _ object: ManifestObject, file: String, isRendered: Bool = false
   ) -> (problems: [EaselError], warnings: [EaselError]) {
-    var check = Check(object: object, file: file)
+    var check = Check(object: object, file: file, markers: markers)
     let json = object.json
     let (apiVersion, kind) = (json.apiVersion.string ?? "", json.kind.string ?? "")
     if apiVersion.hasPrefix("kustomize.config.k8s.io/") || file.hasSuffix("/kustomization.yaml") && kind.isEmpty {
@@ -62,6 +64,7 @@ struct ManifestRules {
   private struct Check {
     let object: ManifestObject
     let file: String
+    let markers: [String]
     var problems: [EaselError] = []
     var warnings: [EaselError] = []
 
@@ -75,11 +78,13 @@ struct ManifestRules {
       add(at: object.node.mark(of: path[...]), message, advice)
     }
 
+    /// A marker can be longer than the variable's values.
+    private func withShortValues(_ text: String) -> String { markers.reduce(text) { $0.replacing($1, with: "0") } }
+
     private mutating func labels(of metadata: YAMLNode?) {
       for field in metadata?["labels"]?.fields ?? [] {
-        guard let problem = Syntax.keyProblem(field.key) ?? field.value.json.string.flatMap(Syntax.valueProblem) else {
-          continue
-        }
+        let (key, value) = (withShortValues(field.key), withShortValues(field.value.json.string ?? ""))
+        guard let problem = Syntax.keyProblem(key) ?? Syntax.valueProblem(value) else { continue }
         add(at: field.mark, "the label \(field.key) is not valid: \(problem)", "change it, or make it an annotation")
       }
     }
