@@ -44,6 +44,12 @@ private func run(_ arguments: [String]) throws -> (status: Int32, output: String
     #expect(try FileManager.default.subpathsOfDirectory(atPath: folder) == ["lost+found"])
   }
 
+  @Test func `glibc versions are compared as numbers`() throws {
+    #expect(try run(KubeadmPlan.hasGlibc.reading(["2.9"]).arguments).status == 0)
+    let result = try run(KubeadmPlan.hasGlibc.reading(["2.100"]).arguments)
+    #expect(result.status == 1 && result.output.hasPrefix("the host has glibc 2."))
+  }
+
   @Test func `a reset is advised, with the host's name, only for what it removes`() throws {
     var advised: [String: Bool] = [:]
     for step in try plan().preflight() {

@@ -15,6 +15,13 @@ extension KubeadmPlan {
 
   var bringsContainerd: Bool { !runtimePrograms.isEmpty }
 
+  /// The project links the release binaries of 2.3 against glibc 2.35, by their release notes.
+  var containerdNeedsNewGlibc: Bool {
+    guard let item = runtimePrograms.first, let version = KubernetesVersion(item.version) else { return false }
+    return (version.major, version.minor) >= (2, 3)
+      && item.source?.contains("/containerd-\(version.digits)-linux-") == true
+  }
+
   /// containerd is restarted only when the running one was started with another configuration or is another program: the stamp holds
   /// both.
   func containerd() -> [PlanStep] {

@@ -11,12 +11,13 @@ extension KubeadmPlan {
   /// What an upgrade needs of a member, beyond its content.
   func upgradeChecks() -> [PlanStep] {
     let needed = contentBytes / 1024 + 500_000
-    var steps = [
-      require(
-        "disk", "Check the free disk space", Self.freeKilobytes.reading(["\(needed)", "/var/lib"]), "DiskFull",
-        "staging \(context.version) needs \(needed / 1000) MB free below /var/lib: free space, then retry"),
-      containerdCheck,
-    ]
+    var steps =
+      [
+        require(
+          "disk", "Check the free disk space", Self.freeKilobytes.reading(["\(needed)", "/var/lib"]), "DiskFull",
+          "staging \(context.version) needs \(needed / 1000) MB free below /var/lib: free space, then retry"),
+        containerdCheck,
+      ] + glibcChecks
     if rules.hasEtcd36 && isControlPlane {
       steps.append(
         require(
@@ -99,7 +100,7 @@ extension KubeadmPlan {
         "ToolMissing",
         "the kubelet or kube-proxy needs \(tool): install the package \(package) on the host")
     }
-    return steps + [
+    return steps + glibcChecks + [
       containerdCheck,
       require(
         "containers", "Check that containerd runs no other containers", Self.noContainers.reading(), "ContainerdInUse",
@@ -119,6 +120,23 @@ extension KubeadmPlan {
           ? "upgrade the host's own, which no package installed, or remove it with its unit to get the content's"
           : "upgrade the host's package containerd, or bring one with: easel content pull \(context.version)"))
   }
+
+  private var glibcChecks: [PlanStep] {
+    guard containerdNeedsNewGlibc else { return [] }
+    let least = context.version.knownMinor.containerd
+    return [
+      require(
+        "glibc", "The content's containerd can run on this system", Self.hasGlibc.reading(["2.35"]), "GlibcTooOld",
+        "containerd's release binaries need glibc 2.35: install a package of containerd \(least) or later, or upgrade the system",
+        check: Self.hasOwnContainerd.check([least]))
+    ]
+  }
+
+  static let hasGlibc = Script(
+    """
+    version=$(getconf GNU_LIBC_VERSION 2>/dev/null) || exit 0
+    [ "$(printf '%s\\n' "$1" "${version#* }" | sort -V | head -n 1)" = "$1" ] || { echo "the host has $version" >&2; exit 1; }
+    """)
 
   private func networkChecks() -> [PlanStep] {
     let members = context.others.map(\.address)
