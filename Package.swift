@@ -170,7 +170,7 @@ let package = Package(
         "SimulatedClusterAPI", "EaselManagement", "EaselClusterAPI", "EaselClusterAgent", "EaselRuntime",
         "EaselSimulation", "EaselKube", "EaselYAML", "EaselModel", "EaselProcess", "CSys", "easel",
       ]),
-    tests("ClusterAPITests", ["EaselClusterAPI", "EaselYAML", "EaselModel"], exclude: ["Goldens"]),
+    tests("ClusterAPITests", ["EaselClusterAPI", "EaselYAML", "EaselModel", "EaselSimulation"], exclude: ["Goldens"]),
     tests("ServicesTests", ["EaselServices", "EaselLocalServices", "EaselRuntime", "EaselModel", "EaselSimulation"]),
     tests("TerminalTests", ["EaselTerminal", "CSys"]),
     tests(

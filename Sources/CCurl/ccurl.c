@@ -139,7 +139,7 @@ static void prepare_route(ccurl_handle *handle, const ccurl_route *route) {
     api.easy_setopt(curl, CURLOPT_NOPROXY, "");
   }
   api.easy_setopt(curl, CURLOPT_SSL_VERIFYPEER, (long)!route->insecure);
-  api.easy_setopt(curl, CURLOPT_SSL_VERIFYHOST, route->insecure ? 0L : 2L);
+  api.easy_setopt(curl, CURLOPT_SSL_VERIFYHOST, route->insecure || route->any_name ? 0L : 2L);
 }
 
 /// Gives libcurl a request; it copies every text but the lists.

@@ -1,6 +1,6 @@
 internal import EaselModel
 
-/// Parses AWS's shared credentials file.
+/// Parses AWS's shared credentials file and its config file.
 ///
 /// It accepts the spellings of both botocore (Python's configparser) and aws-sdk-go-v2 (`internal/ini`). For invalid lines and repeated
 /// keys it follows botocore and refuses the profile: the Go SDK skips the line and takes the last key, so that a mistyped header puts
@@ -16,6 +16,9 @@ struct AWSCredentialsFile {
   private struct Section {
     var properties: [Property] = []
     var invalidLines: [Int] = []
+    var invalidConfigLines: [Int] = []
+
+    subscript(key: String) -> Property? { properties.last { $0.key == key && !$0.value.isEmpty } }
   }
 
   /// From the file's keys to those of the provider's Secret.
@@ -25,6 +28,27 @@ struct AWSCredentialsFile {
   ]
 
   private var sections: [String: Section] = [:]
+
+  static let alternative = "use the access key of an IAM user, which may assume a role with role_arn and source_profile"
+
+  /// - Parameter config: the text of the config file, whose values give way to those of the credentials file.
+  init(_ text: String, config: String) {
+    self.init(text)
+    for (header, section) in AWSCredentialsFile(config).sections.sorted(by: { $0.key > $1.key }) {
+      let words = header.split(maxSplits: 1, whereSeparator: \.isWhitespace)
+      guard header == "default" || words.count == 2 && words[0] == "profile" else { continue }
+      let name = words[words.count - 1].trimmed.filter { $0 != "\"" }
+      var merged = sections[name] ?? Section()
+      let known = Set(merged.properties.map(\.key))
+      // The parts of a key never come from two files.
+      let hasKeys = !known.isDisjoint(with: Self.secretKeys.keys)
+      merged.properties += section.properties.filter {
+        !known.contains($0.key) && !(hasKeys && Self.secretKeys[$0.key] != nil)
+      }
+      merged.invalidConfigLines += section.invalidLines
+      sections[name] = merged
+    }
+  }
 
   init(_ text: String) {
     var current: String?
@@ -82,21 +106,44 @@ struct AWSCredentialsFile {
     return "default"
   }
 
-  /// - Returns: the credentials by the keys of the provider's Secret.
-  /// - Throws: `InvalidCredentials` if the profile has no keys, or if it is not certain which account it means.
-  func credentials(of profile: String) throws -> [String: String] {
-    let section = sections[profile] ?? Section()
-    if let line = section.invalidLines.first {
+  /// The keys of a profile, and the role that it assumes with them.
+  ///
+  /// - Throws: `InvalidCredentials` if the profile has no keys that last, or if it is not certain which account it means.
+  func contents(of profile: String) throws -> CredentialsFile.Contents {
+    let section = try section(profile)
+    guard let role = section["role_arn"] else { return .init(credentials: try keys(of: profile)) }
+    guard let source = section["source_profile"]?.value, section["mfa_serial"] == nil else {
       throw Self.invalid(
-        "line \(line), in the section [\(profile)], is neither [NAME] nor KEY = VALUE", "correct or remove it")
+        "the role in line \(role.line) of the section [\(profile)] has no source_profile, or needs MFA: a cluster cannot assume it",
+        Self.alternative)
+    }
+    guard sections[source]?["role_arn"] == nil || sections[source]?["aws_access_key_id"] != nil else {
+      throw Self.invalid(
+        "the section [\(profile)] assumes its role through another role", "let the user of the keys assume it directly")
+    }
+    var values = ["roleARN": role.value]
+    values["externalID"] = section["external_id"]?.value
+    return .init(credentials: try keys(of: source), values: values)
+  }
+
+  private func section(_ profile: String) throws -> Section {
+    let section = sections[profile] ?? Section()
+    let lines = section.invalidLines.map { "\($0)" } + section.invalidConfigLines.map { "\($0) of the config file" }
+    guard let line = lines.first else { return section }
+    throw Self.invalid(
+      "line \(line), in the section [\(profile)], is neither [NAME] nor KEY = VALUE", "correct or remove it")
+  }
+
+  /// By the keys of the provider's Secret.
+  private func keys(of profile: String) throws -> [String: String] {
+    let section = try section(profile)
+    let temporary = ["sso_session", "sso_start_url", "login_session", "credential_process"].first { section[$0] != nil }
+    if let temporary, section["aws_access_key_id"] == nil {
+      throw Self.invalid(
+        "the section [\(profile)] gets its keys by \(temporary), which a cluster cannot renew", Self.alternative)
     }
     var found: [String: Property] = [:]
     for property in section.properties where !property.value.isEmpty {
-      guard property.key != "role_arn" else {
-        throw Self.invalid(
-          "the section [\(profile)] names a role in line \(property.line), and Easel cannot assume roles",
-          "choose a section that has only keys with --set profile=NAME")
-      }
       guard let key = Self.secretKeys[property.key] else { continue }
       if let earlier = found[key], earlier.value != property.value {
         throw Self.invalid(

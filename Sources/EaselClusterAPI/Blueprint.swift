@@ -6,11 +6,19 @@ package struct Blueprint: Sendable {
   package var name: String
   package var spec: Cluster.Spec
   /// The values of the environment's fields, the account's included.
-  let values: [String: String]
+  package private(set) var values: [String: String]
+  /// The pool whose values these are; nil for the cluster's own.
+  private var pool: String?
+  /// As it is stored: machine templates of the first revision have the values in that spelling.
+  package let account: Account.Spec
   package let environment: Environment
 
   /// The namespace of all objects that have one.
   package static let namespace = "default"
+
+  /// Of new clusters. Any change to the objects of a released revision would replace machines, or be refused by a webhook.
+  package static let latestRevision = 2
+  static let controlPlaneGroup = "control-plane"
 
   /// - Throws: `UnknownEnvironment`, or `MissingValue` for a cluster without an environment.
   package init(name: String, spec: Cluster.Spec, account: Account.Spec) throws {
@@ -18,9 +26,9 @@ package struct Blueprint: Sendable {
       throw EaselError(
         .refused, "NotApplicable", "cluster \(name) is in agent mode: Cluster API has no part in it")
     }
-    (self.name, self.spec) = (name, spec)
+    (self.name, self.spec, self.account) = (name, spec, account)
     environment = try Environment.named(infrastructure.environment)
-    values = account.values.merging(infrastructure.values) { $1 }
+    values = environment.normalized(account: account.values).merging(infrastructure.values) { $1 }
   }
 
   /// The definition with which a cluster begins: its first control plane alone.
@@ -56,7 +64,48 @@ package struct Blueprint: Sendable {
     return ["apiVersion": "v1", "kind": "Secret", "data": .object(data), "metadata": metadata]
   }
 
+  /// What its management cluster must have, and what it gets itself.
+  package var releases: [ProviderRelease] { environment.releases + environment.infrastructure(self).releases }
+  package var machinesKeepCredentials: Bool { environment.infrastructure(self).machinesKeepCredentials }
+  /// What stays in the environment when it is deleted.
+  package var kept: [String] { environment.infrastructure(self).kept }
+  /// After this time Cluster API gives up a machine that has not become a node.
+  package var startupSeconds: Int { environment.infrastructure(self).node.startupSeconds }
+
+  /// Whether the provider needs a thumbprint that the account does not have: without one, it would accept any certificate.
+  package var lacksThumbprint: Bool { environment.accountFields.contains { $0.form == .thumbprint && !has($0.name) } }
+
+  package mutating func pin(thumbprint: String) { values["thumbprint"] = thumbprint }
+
   // MARK: For the environments
+
+  var revision: Int { spec.infrastructure?.revision ?? 1 }
+  var machineRevision: Int { spec.infrastructure?.machineRevision ?? 1 }
+  var patches: [ObjectPatch] { (spec.infrastructure?.patches ?? []).map(ObjectPatch.init) }
+
+  /// With a pool's own values in the place of the cluster's.
+  func forPool(_ name: String) -> Blueprint {
+    var copy = self
+    copy.pool = name
+    for (key, value) in values where key.hasPrefix("\(name).") {
+      copy.values[String(key.dropFirst(name.count + 1))] = value
+    }
+    return copy
+  }
+
+  /// The values of the control plane, and those of each pool.
+  var groups: [Blueprint] { [self] + spec.pools.map { forPool($0.name) } }
+
+  /// Where a field's value comes from: `POOL.NAME` or `NAME`.
+  func key(of field: String) -> String {
+    pool.map { "\($0).\(field)" }.flatMap { values[$0] == nil ? nil : $0 } ?? field
+  }
+
+  func has(_ field: String) -> Bool { !text(field).isEmpty }
+
+  func list(_ field: String) -> [String] { text(field).split(separator: ",").map(\.trimmed).filter { !$0.isEmpty } }
+
+  func strings(_ field: String) -> JSON { .list(list(field).map { .string($0) }) }
 
   /// The value of a field; null, which is left out of the objects, where it is empty.
   subscript(field: String) -> JSON { values[field].flatMap { $0.isEmpty ? nil : .string($0) } ?? .null }

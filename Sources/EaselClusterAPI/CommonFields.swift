@@ -3,7 +3,19 @@ extension Field {
     "sshPublicKey", "A public SSH key for the user easel on the machines (default: none)")
 
   /// Every environment has these.
-  static let everywhere = [unhealthySeconds, maxUnhealthyPercent, agentImage]
+  static let everywhere = [
+    unhealthySeconds, maxUnhealthyPercent, agentImage,
+    extra(
+      "imageRegistry", "The registry that machines ask first for every image, as easel content push fills it", .registry
+    ),
+    extra("registryCA", "The authority of that registry's certificate", .certificates),
+    extra("proxy", "The HTTP proxy through which machines fetch images", .url),
+    extra("noProxy", "Hosts and networks that they reach without it", .list),
+  ]
+
+  static let zone = extra("zone", "The zone of workers (default: the provider chooses)").perPool
+  static let controlPlaneZones = extra("controlPlaneZones", "The zones over which control planes are spread", .list)
+  static let authority = extra("ca", "The private authority of the server's certificate", .certificates)
 
   static let unhealthySeconds = Field.number(
     "unhealthySeconds", "Replace a machine whose node has not been Ready for this many seconds", 300, in: 30...86_400)

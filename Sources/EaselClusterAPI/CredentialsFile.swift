@@ -16,18 +16,38 @@ package struct CredentialsFile: Sendable {
     }
   }
 
+  /// Where a text is from, for what its SDK reads beside it.
+  package struct Origin: Sendable {
+    /// Nil for standard input.
+    package var path: String?
+    /// Typed for a file that has none.
+    package var password: String?
+
+    package init(path: String? = nil) { self.path = path }
+
+    /// The text of a file, whose path is relative to this one's folder; nil if there is none.
+    func text(beside name: String) throws -> String? {
+      guard let path else { return nil }
+      let folder = path.lastIndex(of: "/").map { path[...$0] } ?? ""
+      let file = name.hasPrefix("/") ? name : folder + name
+      let home = ProcessInfo.processInfo.environment["HOME"] ?? ""
+      return try InputFile.read(file.hasPrefix("~/") ? home + file.dropFirst() : file).flatMap(TextEncoding.text)
+    }
+  }
+
   /// What it is, for people.
   package let title: String
   /// The environment variable that names it.
   package let variable: String?
   /// Where it is below the home directory.
   package let path: String?
-  private let parse: @Sendable (_ text: String, _ values: [String: String]) throws -> Contents
+  private let parse: @Sendable (_ text: String, _ values: [String: String], _ origin: Origin) throws -> Contents
 
   /// - Parameter values: of the account's fields, as far as they were given.
   /// - Throws: `InvalidCredentials` with what is missing.
-  package func read(_ text: String, _ values: [String: String]) throws -> Contents {
-    do { return try parse(text, values) } catch let error as EaselError where error.code == "InvalidCredentials" {
+  package func read(_ text: String, _ values: [String: String], from origin: Origin = Origin()) throws -> Contents {
+    do { return try parse(text, values, origin) } catch let error as EaselError where error.code == "InvalidCredentials"
+    {
       throw error
     } catch { throw Self.invalid("this is not \(title): \(error)") }
   }
@@ -46,7 +66,7 @@ package struct CredentialsFile: Sendable {
 
   private init(
     title: String, variable: String?, path: String?, canBeTyped: Bool = false,
-    parse: @escaping @Sendable (_ text: String, _ values: [String: String]) throws -> Contents
+    parse: @escaping @Sendable (_ text: String, _ values: [String: String], _ origin: Origin) throws -> Contents
   ) {
     (self.title, self.variable, self.path, self.canBeTyped, self.parse) = (title, variable, path, canBeTyped, parse)
   }
@@ -61,16 +81,17 @@ extension CredentialsFile {
   static let aws = CredentialsFile(
     title: "a credentials file of the AWS CLI", variable: "AWS_SHARED_CREDENTIALS_FILE", path: ".aws/credentials",
     canBeTyped: true
-  ) { text, values in
-    let file = AWSCredentialsFile(text)
+  ) { text, values, origin in
+    let config = ProcessInfo.processInfo.environment["AWS_CONFIG_FILE"] ?? "config"
+    let file = AWSCredentialsFile(text, config: try origin.text(beside: config) ?? "")
     let profile = try values["profile"] ?? file.defaultProfile(environment: ProcessInfo.processInfo.environment)
-    return Contents(credentials: try file.credentials(of: profile))
+    return try file.contents(of: profile)
   }
 
   /// What `az ad sp create-for-rbac` prints, in one of its two forms.
   static let azure = CredentialsFile(
     title: "the JSON that az ad sp create-for-rbac prints", variable: "AZURE_AUTH_LOCATION", path: nil, canBeTyped: true
-  ) { text, _ in
+  ) { text, _, _ in
     let json = try JSON(parsing: Array(text.utf8))
     guard let secret = json.password.string ?? json.clientSecret.string else { throw invalid("it has no password") }
     var values: [String: String] = [:]
@@ -82,7 +103,7 @@ extension CredentialsFile {
 
   static let gcp = CredentialsFile(
     title: "the JSON key of a service account", variable: "GOOGLE_APPLICATION_CREDENTIALS", path: nil
-  ) { text, _ in
+  ) { text, _, _ in
     let json = try JSON(parsing: Array(text.utf8))
     guard json.type == "service_account", json.private_key.string != nil, let project = json.project_id.string else {
       throw invalid("this is not the JSON key of a service account")
@@ -92,13 +113,13 @@ extension CredentialsFile {
 
   static let vsphere = CredentialsFile(
     title: "a file with username and password", variable: nil, path: nil, canBeTyped: true
-  ) { text, _ in
+  ) { text, _, _ in
     let (user, password) = try login(text)
     return Contents(credentials: ["username": user, "password": password])
   }
 
   static let nutanix = CredentialsFile(title: "a file with username and password", variable: nil, path: nil) {
-    text, _ in
+    text, _, _ in
     let (user, password) = try login(text)
     let login: JSON = [
       [
@@ -113,7 +134,7 @@ extension CredentialsFile {
   static let maas = CredentialsFile(
     title: "a clusterctl.yaml with MAAS_ENDPOINT and MAAS_API_KEY", variable: nil,
     path: ".config/cluster-api/clusterctl.yaml", canBeTyped: true
-  ) { text, _ in
+  ) { text, _, _ in
     let fields = try yaml(text)
     guard let key = fields.MAAS_API_KEY.string else { throw invalid("it has no MAAS_API_KEY") }
     return Contents(
@@ -122,15 +143,33 @@ extension CredentialsFile {
 
   static let openstack = CredentialsFile(
     title: "a clouds.yaml", variable: "OS_CLIENT_CONFIG_FILE", path: ".config/openstack/clouds.yaml"
-  ) { text, values in
+  ) { text, values, origin in
     let clouds = try yaml(text).clouds.object ?? [:]
-    guard let name = values["cloud"] ?? (clouds.count == 1 ? clouds.keys.first : nil), let cloud = clouds[name] else {
+    guard let name = values["cloud"] ?? (clouds.count == 1 ? clouds.keys.first : nil), var cloud = clouds[name] else {
       throw invalid("name one of its clouds with --set cloud=NAME: \(clouds.keys.sorted().joined(separator: ", "))")
     }
-    _ = try KeystoneRequest.body(auth: cloud.auth)
+    func merged(_ base: JSON, _ other: JSON) -> JSON {
+      guard let one = base.object, let two = other.object else { return other == .null ? base : other }
+      return .object(one.merging(two, uniquingKeysWith: merged))
+    }
+    if let profile = cloud.profile.string ?? cloud.cloud.string,
+      let known = try origin.text(beside: "clouds-public.yaml")
+    {
+      cloud = merged(try yaml(known)["public-clouds"][profile], cloud)
+    }
+    if let secure = try origin.text(beside: "secure.yaml") { cloud = merged(cloud, try yaml(secure).clouds[name]) }
+    if let password = origin.password { cloud.auth.password = .string(password) }
+    guard cloud.cert == .null, cloud.auth_type.string?.contains("oidc") != true else {
+      throw EaselError(
+        .usage, "InvalidCredentials", "the provider logs in neither with a client certificate nor by OpenID Connect",
+        advice: "use an application credential")
+    }
+    cloud.auth = try KeystoneRequest.explicit(auth: cloud.auth)
+    // The provider reads only the older of the two names.
+    if cloud.endpoint_type == .null { cloud.endpoint_type = cloud.interface }
     var credentials = ["clouds.yaml": (["clouds": [name: cloud]] as JSON).text]
     if let path = cloud.cacert.string {
-      guard let certificate = try InputFile.read(path).flatMap(TextEncoding.text) else {
+      guard let certificate = try InputFile.read(path).flatMap(TextEncoding.text) ?? origin.text(beside: path) else {
         throw invalid("the cacert \(path) of the cloud \(name) cannot be read")
       }
       credentials["cacert"] = certificate

@@ -8,10 +8,19 @@ package struct Field: Sendable {
     case address
     case number(ClosedRange<Int>)
     case choice([String])
+    /// Names, separated by commas.
+    case list
+    /// A server's name or address.
+    case host
+    case thumbprint
+    /// In PEM.
+    case certificates
+    case registry
+    case url
   }
 
   package let name: String
-  package let form: Form
+  package private(set) var form: Form
   package let help: String
   /// Empty for one that may be left out; nil for one that must be given.
   package let standard: String?
@@ -26,6 +35,35 @@ package struct Field: Sendable {
     var field = self
     field.choices = choices
     return field
+  }
+
+  /// Whether a value is stored only if it is given. Every field that is added to a released environment is: stored clusters must stay as they are.
+  package private(set) var isExtra = false
+  /// Whether `POOL.NAME` gives one pool another value.
+  package private(set) var isPerPool = false
+  /// Whether it names the image, which contains one version of Kubernetes.
+  private(set) var isImage = false
+
+  var perPool: Field {
+    var field = self
+    field.isPerPool = true
+    return field
+  }
+
+  var image: Field {
+    var field = perPool
+    field.isImage = true
+    return field
+  }
+
+  func of(_ form: Form) -> Field {
+    var field = self
+    field.form = form
+    return field
+  }
+
+  static func extra(_ name: String, _ help: String, _ form: Form = .text, permanent: Bool = false) -> Field {
+    Field(name: name, form: form, help: help, standard: "", example: "", isPermanent: permanent, isExtra: true)
   }
 
   /// One that must be given.
@@ -51,51 +89,33 @@ package struct Field: Sendable {
     return Field(name: name, form: .choice(choices), help: help, standard: first, example: first, isPermanent: true)
   }
 
-  /// A line of `authorized_keys`: options, the type, and the key in base64, which starts with the type's length.
-  private static func isPublicKey(_ text: String) -> Bool {
-    let words = text.split(separator: " ")
-    return zip(words, words.dropFirst()).contains { type, key in
-      ["ssh-", "ecdsa-", "sk-"].contains(where: type.hasPrefix) && key.hasPrefix("AAAA")
-    }
-  }
-
-  /// Why a value does not fit; nil if it does.
-  private func problem(_ value: String) -> String? {
-    switch form {
-    case .text:
-      if name == Field.sshPublicKey.name, !Self.isPublicKey(value) {
-        return "it is not a public key such as \"ssh-ed25519 AAAA...\"; give the contents of the .pub file"
-      }
-      // The texts go into templates that cloud-init and YAML read.
-      return value.unicodeScalars.contains { $0.value < 32 || $0.value == 127 } ? "it has control characters" : nil
-    case .address: return IPAddress(value) == nil ? "it is not an IP address" : nil
-    case .number(let range):
-      return Int(value).map(range.contains) == true
-        ? nil : "it is not a whole number from \(range.lowerBound) to \(range.upperBound)"
-    case .choice(let choices): return choices.contains(value) ? nil : "it is not \(choices.joined(separator: " or "))"
-    }
-  }
-
   /// All values of some fields, defaults included.
   ///
   /// - Parameters:
   ///   - path: where the values are in their object: `spec.infrastructure.values`.
+  ///   - pools: the cluster's.
   ///   - isSimulated: examples stand in for what must be given.
   /// - Throws: what is missing, unknown or does not fit, all at once.
   package static func settle(
-    _ given: [String: String], _ fields: [Field], of environment: Environment, at path: String, isSimulated: Bool
+    _ given: [String: String], _ fields: [Field], of environment: Environment, at path: String, pools: [String] = [],
+    isSimulated: Bool
   ) throws -> [String: String] {
     var values: [String: String] = [:]
     var problems: [EaselError] = []
     func add(_ code: String, _ name: String, _ message: String, _ advice: String) {
       problems.append(EaselError(.refused, code, message, advice: advice, field: "\(path).\(name)"))
     }
-    for field in fields {
+    func take(_ text: String, _ field: Field, as key: String) {
+      let value = field.normalized(text)
+      values[key] = value
+      guard !text.isEmpty, let problem = field.problem(value) else { return }
+      // Those can contain a key or a password.
+      let shown = [.certificates, .url].contains(field.form) ? "the value" : "\"\(text)\""
+      add("InvalidValue", key, "\(shown) does not fit: \(problem)", field.help)
+    }
+    for field in fields where !field.isExtra || given[field.name]?.isEmpty == false {
       if let value = given[field.name], !value.isEmpty || field.standard == "" {
-        values[field.name] = value
-        if !value.isEmpty, let problem = field.problem(value) {
-          add("InvalidValue", field.name, "\"\(value)\" does not fit: \(problem)", "\(field.help)")
-        }
+        take(value, field, as: field.name)
       } else if let value = field.standard ?? (isSimulated ? field.example : nil) {
         values[field.name] = value
       } else {
@@ -105,10 +125,24 @@ package struct Field: Sendable {
             + (field.choices == nil ? "" : "; easel account choices ACCOUNT \(field.name) lists the values"))
       }
     }
-    for name in given.keys.sorted() where !fields.contains(where: { $0.name == name }) {
-      add(
-        "UnknownField", name, "\(environment.title) has no field \"\(name)\" here",
-        fields.isEmpty ? "leave it out" : "its fields are: \(fields.map(\.name).joined(separator: ", "))")
+    for (name, value) in given.sorted(by: { $0.key < $1.key }) where !fields.contains(where: { $0.name == name }) {
+      let parts = name.split(separator: ".", maxSplits: 1).map(String.init)
+      guard parts.count == 2, let field = fields.first(where: { $0.name == parts[1] }) else {
+        add(
+          "UnknownField", name, "\(environment.title) has no field \"\(name)\" here",
+          fields.isEmpty ? "leave it out" : "its fields are: \(fields.map(\.name).joined(separator: ", "))")
+        continue
+      }
+      if value.isEmpty { continue }
+      if !field.isPerPool {
+        add("UnknownField", name, "\(field.name) is the same for all pools", "use --set \(field.name)=VALUE")
+      } else if !pools.contains(parts[0]) {
+        add(
+          "UnknownPool", name, "the cluster has no pool \"\(parts[0])\"",
+          "add it with --pool \(parts[0])=N, or remove the value")
+      } else {
+        take(value, field, as: name)
+      }
     }
     if let all = EaselError.all(problems) { throw all }
     return values

@@ -6,11 +6,13 @@ extension Environment.Node {
   /// Exists only on the machine that initializes the control plane.
   private static let isFirst = "[ -f /run/kubeadm/kubeadm.yaml ]"
 
-  /// - Parameter address: a free address in the machines' network.
-  mutating func shareAddress(_ address: String) {
+  mutating func shareAddress(of cluster: Blueprint) {
+    // With kube-vip's own 5, 3 and 1 s, a slow etcd makes the address move. These are those of the providers' templates.
+    let lease = cluster.machineRevision < 2 ? [] : [("leaseduration", 15), ("renewdeadline", 10), ("retryperiod", 2)]
+    let variables = lease.map { "\n    - {name: vip_\($0), value: \"\($1)\"}" }.joined()
     let manifest: JSON = [
       "path": .string(Self.manifest), "owner": "root:root", "permissions": "0644",
-      "content": .string(Self.pod(address)),
+      "content": .string(Self.pod(cluster.text("controlPlaneAddress"), variables)),
     ]
     files = { role, _ in role == .controlPlane ? [manifest] : [] }
     // Until kubeadm init has ended, admin.conf has no rights (kube-vip#684).
@@ -22,7 +24,7 @@ extension Environment.Node {
     "if \(isFirst); then sed -i 's#path: /etc/kubernetes/\(old)#path: /etc/kubernetes/\(new)#' \(manifest); fi"
   }
 
-  private static func pod(_ address: String) -> String {
+  private static func pod(_ address: String, _ variables: String) -> String {
     """
     apiVersion: v1
     kind: Pod
@@ -44,7 +46,7 @@ extension Environment.Node {
         - {name: vip_arp, value: "true"}
         - {name: cp_enable, value: "true"}
         - {name: cp_namespace, value: kube-system}
-        - {name: vip_leaderelection, value: "true"}
+        - {name: vip_leaderelection, value: "true"}\(variables)
         securityContext:
           capabilities: {add: [NET_ADMIN, NET_RAW]}
         volumeMounts:

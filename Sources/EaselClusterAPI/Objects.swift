@@ -11,10 +11,34 @@ extension Blueprint {
 
   /// In the order in which they can be applied. None contains a credential.
   package var objects: [JSON] {
+    // Templates were patched before they got their names.
+    unpatchedObjects.map { $0.kind.string?.hasSuffix("Template") == true ? $0 : patched($0) }
+  }
+
+  /// Those in which the account's values are, and whose change replaces no machine.
+  package var accountObjects: [JSON] {
+    objects.filter {
+      $0.kind == .string(environment.infrastructureKind.name) || $0.kind.string?.hasSuffix("Identity") == true
+    }
+  }
+
+  /// The objects by the names that patches use: a template is `CLUSTER-POOL`.
+  var patchTargets: [JSON] {
+    let objects = unpatchedObjects
+    let pools = spec.pools.map(\.name)
+    let templates =
+      ([Self.controlPlaneGroup] + pools).map { (environment.provider.apiVersion, machineTemplateKind, $0) }
+      + pools.map { ("\(Self.bootstrap)/v1beta2", "KubeadmConfigTemplate", $0) }
+    return objects.filter { $0.kind.string?.hasSuffix("Template") != true }
+      + templates.map { object($0, $1, "\(name)-\($2)", spec: [:]) }
+  }
+
+  private func patched(_ object: JSON) -> JSON { patches.reduce(object) { $1.applied(to: $0) } }
+
+  private var unpatchedObjects: [JSON] {
     let infrastructure = environment.infrastructure(self)
     let provider = environment.provider
-    let planes = machineTemplate("control-plane", infrastructure.controlPlane)
-    let workers = machineTemplate("workers", infrastructure.workers)
+    let planes = machineTemplate(of: Self.controlPlaneGroup, named: Self.controlPlaneGroup, infrastructure.controlPlane)
     var cluster = object("\(provider.apiVersion)", "\(provider.prefix)Cluster", name, spec: infrastructure.cluster)
     cluster.metadata.annotations = infrastructure.clusterAnnotations
     var objects =
@@ -25,10 +49,13 @@ extension Blueprint {
           of: spec.controlPlane.replicas),
       ]
     if !spec.pools.isEmpty {
-      objects.append(workers)
       for pool in spec.pools {
+        let own = forPool(pool.name)
+        // Pools with equal machines share the template.
+        let workers = machineTemplate(of: pool.name, named: "workers", environment.infrastructure(own).workers)
+        if !objects.contains(workers) { objects.append(workers) }
         let template = kubeadmConfigTemplate(pool, infrastructure.node, workers)
-        objects += [template, machineDeployment(pool, template, workers)]
+        objects += [template, own.machineDeployment(pool, template, workers)]
       }
       let isWorker: JSON = ["key": "\(Self.core)/deployment-name", "operator": "Exists"]
       objects.append(
@@ -49,13 +76,19 @@ extension Blueprint {
   }
 
   /// Templates cannot be changed: another content is another template, and the machines are replaced.
-  private func template(_ apiVersion: String, _ kind: String, _ part: String, _ spec: JSON) -> JSON {
-    let content = spec.withoutNulls
-    return object(apiVersion, kind, "\(name)-\(part)-\(content.contentDigest)", spec: ["template": ["spec": content]])
+  private func template(_ apiVersion: String, _ kind: String, of group: String, named part: String, _ spec: JSON)
+    -> JSON
+  {
+    var template = patched(
+      object(apiVersion, kind, "\(name)-\(group)", spec: ["template": ["spec": spec.withoutNulls]]))
+    template.metadata.name = "\(name)-\(part)-\(template.spec.template.spec.contentDigest)"
+    return template
   }
 
-  private func machineTemplate(_ part: String, _ spec: JSON) -> JSON {
-    template(environment.provider.apiVersion, "\(environment.provider.prefix)MachineTemplate", part, spec)
+  private var machineTemplateKind: String { "\(environment.provider.prefix)MachineTemplate" }
+
+  private func machineTemplate(of group: String, named part: String, _ spec: JSON) -> JSON {
+    template(environment.provider.apiVersion, machineTemplateKind, of: group, named: part, spec)
   }
 
   private func reference(_ group: String, _ object: JSON) -> JSON {
@@ -90,14 +123,20 @@ extension Blueprint {
 
   private func kubeadmControlPlane(_ node: Environment.Node, _ machines: JSON) -> JSON {
     let registration = self.registration(node, labels: [:])
+    let manager = node.kubeletArguments.filter { $0.key == "cloud-provider" }.merging(node.controllerManagerArguments) {
+      $1
+    }
+    let timeouts: JSON = [
+      "controlPlaneComponentHealthCheckSeconds": node.controlPlaneTimeoutSeconds.map { .int($0) } ?? .null
+    ]
     var config: JSON = [
       "clusterConfiguration": [
-        "controllerManager": ["extraArgs": arguments(node.kubeletArguments.filter { $0.key == "cloud-provider" })]
+        "controllerManager": ["extraArgs": arguments(manager)]
       ],
-      "initConfiguration": ["nodeRegistration": registration],
-      "joinConfiguration": ["nodeRegistration": registration],
-      "files": .list(node.files(.controlPlane, machines.metadata.name.string ?? "")),
-      "preKubeadmCommands": .list(node.preKubeadmCommands.map { .string($0) }),
+      "initConfiguration": ["nodeRegistration": registration, "timeouts": timeouts],
+      "joinConfiguration": ["nodeRegistration": registration, "timeouts": timeouts],
+      "files": .list(node.files(.controlPlane, machines.metadata.name.string ?? "") + setupFiles),
+      "preKubeadmCommands": .list((setupCommands + node.setupCommands + node.preKubeadmCommands).map { .string($0) }),
       "postKubeadmCommands": .list(node.postKubeadmCommands.map { .string($0) }),
       "users": users,
     ]
@@ -128,10 +167,11 @@ extension Blueprint {
         ]
       })
     return template(
-      "\(Self.bootstrap)/v1beta2", "KubeadmConfigTemplate", pool.name,
+      "\(Self.bootstrap)/v1beta2", "KubeadmConfigTemplate", of: pool.name, named: pool.name,
       [
         "joinConfiguration": ["nodeRegistration": registration],
-        "files": .list(node.files(.worker, machines.metadata.name.string ?? "")), "users": users,
+        "files": .list(node.files(.worker, machines.metadata.name.string ?? "") + setupFiles), "users": users,
+        "preKubeadmCommands": .list((setupCommands + node.setupCommands).map { .string($0) }),
       ])
   }
 
@@ -154,7 +194,7 @@ extension Blueprint {
           "metadata": ["labels": labels],
           "spec": [
             "clusterName": .string(self.name), "version": .string(spec.kubernetesVersion.description),
-            "bootstrap": ["configRef": reference(Self.bootstrap, config)],
+            "bootstrap": ["configRef": reference(Self.bootstrap, config)], "failureDomain": self[Field.zone.name],
             "infrastructureRef": reference(Environment.Provider.group, machines), "deletion": deletion,
           ],
         ],
@@ -220,6 +260,13 @@ extension JSON {
         })
     default: self
     }
+  }
+
+  /// The names of the templates that a KubeadmControlPlane or a MachineDeployment refers to.
+  package var templateNames: [String] {
+    let (plane, worker) = (self.spec.machineTemplate.spec, self.spec.template.spec)
+    return [plane.infrastructureRef.name, worker.infrastructureRef.name, worker.bootstrap.configRef.name].compactMap(
+      \.string)
   }
 
   /// FNV-1a over the text, as eight hexadecimal digits: a name for the content.

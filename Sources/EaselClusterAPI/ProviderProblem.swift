@@ -7,7 +7,10 @@ package enum ProviderProblem {
       "ask the environment for a higher quota, or use fewer or smaller machines"
     ),
     (
-      ["invalidamiid", "image not found", "no image", "failed to find ami", "template not found"],
+      [
+        "invalidamiid", "image not found", "no image", "failed to find ami", "template not found",
+        "unable to find template", "failed to find image",
+      ],
       "check the image: it must exist for this Kubernetes version"
     ),
     (
@@ -15,11 +18,23 @@ package enum ProviderProblem {
       "give the account the missing permission"
     ),
     (
-      ["authfailure", "invalid credentials", "401", "expiredtoken"],
+      [
+        "authfailure", "invalid credentials", "status 401", "code: 401", "got 401", "401 unauthorized",
+        "incorrect user name", "login failure", "expiredtoken",
+      ],
       "replace the account's credentials: easel account add NAME --environment ENVIRONMENT"
     ),
+    (["waitingforipallocation"], "if this lasts, check that the network has DHCP, or use the field addresses"),
+    (["thumbprint does not match", "x509:"], "add the account again with the server's new thumbprint or authority"),
     (["insufficientinstancecapacity", "no valid host", "zonal_resource_pool_exhausted"], "use another size or zone"),
   ]
+
+  /// Some errors are only in the log of the infrastructure provider.
+  package static func logAdvice(for environment: Environment?) -> String {
+    guard let environment else { return "read the log of the infrastructure provider" }
+    return
+      "read the provider's log: kubectl logs -n \(environment.provider.namespace) -l \(environment.providerSelector)"
+  }
 
   /// Nil where nothing is known that helps.
   package static func cure(for message: String) -> String? {

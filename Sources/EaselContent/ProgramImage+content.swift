@@ -1,3 +1,4 @@
+internal import EaselFiles
 internal import EaselHostPlan
 internal import EaselModel
 internal import EaselPlans
@@ -5,6 +6,16 @@ internal import EaselPlans
 extension ProgramImage {
   /// The name of its item in a content directory.
   package static let itemName = "easel-agent"
+
+  /// Runs `body` with a temporary content directory that has only this image.
+  package static func withContent(name: String, helm: TemporaryProgram, _ body: (ContentDirectory) throws -> Void)
+    throws
+  {
+    let folder = try TemporaryFolder()
+    defer { withExtendedLifetime((folder, helm)) {} }
+    _ = try add(to: folder.path, name: name, helm: helm.path)
+    try body(ContentDirectory(path: folder.path))
+  }
 
   /// Packs the program into a content directory, in the place of an earlier one.
   ///

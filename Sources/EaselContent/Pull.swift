@@ -2,6 +2,7 @@ internal import CSys
 package import EaselClusterAPI
 package import EaselModel
 package import EaselPlans
+internal import EaselProcess
 internal import FoundationEssentials
 internal import Glibc
 
@@ -235,7 +236,10 @@ package struct Pull: Sendable {
     var bytes: [UInt8] = []
     try patience.read(what, from: sources.addresses(of: place), sink: { bytes += $0 }) { address, _, sink in
       bytes = []
-      let response = try http.send(HTTPClient.Request(url: address)) { part in
+      let token =
+        address.hasPrefix("https://api.github.com/") ? ProcessEnvironment.current()["EASEL_GITHUB_TOKEN"] : nil
+      let request = HTTPClient.Request(url: address, headers: token.map { ["Authorization: Bearer \($0)"] } ?? [])
+      let response = try http.send(request) { part in
         guard bytes.count + part.count <= 1 << 20 else {
           throw HTTPFailure(url: address, reason: "this is not a short text", isTransient: false)
         }

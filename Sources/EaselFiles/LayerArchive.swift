@@ -7,6 +7,9 @@ package enum LayerArchive {
   /// - Parameter index: in the layer's `manifests`.
   package static func manifest(_ index: Int) -> String { "manifests/\(index)" }
 
+  /// A manifest as it was before the layer's patches.
+  package static func original(_ index: Int) -> String { "originals/\(index)" }
+
   package static func manifestIndex(of path: String) -> Int? {
     path.hasPrefix("manifests/") ? Int(path.dropFirst("manifests/".count)) : nil
   }

@@ -30,6 +30,9 @@ package struct TarReader {
 
   private let archive = archive_read_new()
   private let name: String
+  private let limit: Int
+
+  private init(name: String, limit: Int = maxBytes) { (self.name, self.limit) = (name, limit) }
 
   package static func read(_ bytes: [UInt8], named name: String, _ body: (Entry) throws -> Void) throws {
     try bytes.withUnsafeBytes { bytes in
@@ -37,8 +40,10 @@ package struct TarReader {
     }
   }
 
-  package static func read(file: String, named name: String, _ body: (Entry) throws -> Void) throws {
-    try TarReader(name: name).read({ archive_read_open_filename($0, file, 1 << 16) }, body)
+  package static func read(file: String, named name: String, limit: Int = maxBytes, _ body: (Entry) throws -> Void)
+    throws
+  {
+    try TarReader(name: name, limit: limit).read({ archive_read_open_filename($0, file, 1 << 16) }, body)
   }
 
   /// The bytes of one gzipped file.
@@ -67,7 +72,7 @@ package struct TarReader {
       guard result >= ARCHIVE_WARN else { throw failure }
       guard archive_entry_filetype(header) == TarBuilder.regularFile else { continue }
       let size = Int(clamping: archive_entry_size(header))
-      guard size <= Self.maxBytes - total else { throw tooLarge }
+      guard size <= limit - total else { throw tooLarge }
       total += size
       let path = (archive_entry_pathname(header) ?? archive_entry_pathname_utf8(header)).map { String(cString: $0) }
       try body(Entry(path: path ?? "", size: size, reader: self))
@@ -75,7 +80,7 @@ package struct TarReader {
   }
 
   private var tooLarge: EaselError {
-    EaselError(.usage, "TooLarge", "\(name) unpacks to more than \(Self.maxBytes >> 20) MiB")
+    EaselError(.usage, "TooLarge", "\(name) unpacks to more than \(limit >> 20) MiB")
   }
 
   private var failure: EaselError {

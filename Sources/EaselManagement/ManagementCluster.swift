@@ -1,3 +1,4 @@
+import EaselClusterAPI
 import EaselKube
 import EaselModel
 
@@ -18,8 +19,14 @@ package struct ManagementCluster: Sendable {
     var backoff = Backoff()
     (backoff.attempts, backoff.longestPause) = (30, 5)
     client = try KubeClient(access, backoff: backoff)
-    kinds = try await client.list(.customResourceDefinition, labels: "clusterctl.cluster.x-k8s.io").objects
-      .compactMap { MovableKind($0) }
+    var kinds: [MovableKind] = []
+    for selector in ["clusterctl.cluster.x-k8s.io"] + Environment.all.compactMap(\.provider.moves?.definitionSelector) {
+      let found = try await client.list(.customResourceDefinition, labels: selector).objects.compactMap {
+        MovableKind($0)
+      }
+      kinds += found.filter { new in !kinds.contains { $0.kind == new.kind } }
+    }
+    self.kinds = kinds
     guard kinds.contains(where: \.isCluster) else {
       throw EaselError(
         .notFound, "NoClusterAPI", "there is no Cluster API on \(name)",
@@ -37,12 +44,35 @@ package struct ManagementCluster: Sendable {
         + "with clusterctl")
   }
 
+  /// - Parameter providers: nil for all that it has.
+  /// - Throws: `ProvidersNotReady` if one of them has no pod that works.
+  package func requireAvailable(_ providers: [String]?) async throws {
+    for deployment in try await client.list(.deployment, labels: "cluster.x-k8s.io/provider").objects
+    where providers?.contains(deployment.provider ?? "") ?? true {
+      let isDown = deployment.status.observedGeneration != .null && deployment.status.availableReplicas.int ?? 0 == 0
+      guard isDown || deployment.spec.replicas == 0 else { continue }
+      throw EaselError(
+        .failed, "ProvidersNotReady", "\(deployment) has no working pod on \(name)",
+        advice: "see why: kubectl get pods -n \(deployment.namespace ?? "")")
+    }
+  }
+
   /// What is there of a cluster that has been deleted.
-  package func leftovers(of cluster: String, in namespace: String) async throws -> [String] {
+  ///
+  /// - Returns: apart from the rest, what has no owner and costs nothing, such as a ClusterResourceSet with its resources.
+  package func leftovers(of cluster: String, in namespace: String) async throws -> (left: [String], kept: [String]) {
     let labels = "\(MoveLabel.cluster)=\(cluster)"
-    return try await inParallel(kinds.filter(\.isNamespaced)) { kind in
-      try await client.list(kind.kind, in: namespace, labels: labels).objects.map(\.description)
-    }.flatMap { $0 }.sorted()
+    let found = try await inParallel(kinds.filter(\.isNamespaced)) {
+      try await client.list($0.kind, in: namespace, labels: labels).objects
+    }.joined()
+    func isKept(_ object: KubeObject) -> Bool {
+      object.owners.isEmpty && !object.isBeingDeleted
+        && ["ResourceSet", "Template", "Identity", "IPPool"].contains(where: object.kind.name.hasSuffix)
+    }
+    let kept = found.filter(isKept).flatMap { object in
+      [object.reference] + (object.spec.resources.array ?? []).map { "\($0.kind.string ?? "") \($0.name.string ?? "")" }
+    }
+    return (found.filter { !isKept($0) }.map(\.description).sorted(), kept.sorted())
   }
 
   func find(_ kind: KubeKind, _ name: String, in namespace: String) async throws -> KubeObject? {

@@ -50,6 +50,8 @@ enum MoveLabel {
   /// It is deleted because it has moved: webhooks permit that, and address pools keep its addresses.
   static let deleted = "clusterctl.cluster.x-k8s.io/delete-for-move"
   static let cluster = "cluster.x-k8s.io/cluster-name"
+  /// Easel's own: it means nothing, but its change makes a controller reconcile the object.
+  static let wake = "easel.dev/wake"
   /// One object alone is paused, by its user.
   static let paused = "cluster.x-k8s.io/paused"
 }

@@ -1,3 +1,4 @@
+internal import EaselClusterAPI
 internal import EaselEngine
 internal import EaselModel
 
@@ -30,6 +31,44 @@ extension Preview {
     return Set(old.keys).union(new.keys).sorted { ($0 ?? "") < ($1 ?? "") }.flatMap { pool in
       changes(in: pool.map { "pool \($0)" } ?? "control plane", from: old[pool] ?? [], to: new[pool] ?? [])
     }
+  }
+
+  /// Says so if no machine of the cluster, or none of a pool, is left afterwards.
+  static func replacements(_ operation: Operation, from site: SiteSnapshot, to after: SiteSnapshot) -> [String] {
+    let uid = operation.spec.target.uid
+    guard after.clusters.first(uid)?.spec.has(.clusterAPI) == true, operation.spec.verb != .replaceMachine else {
+      return []
+    }
+    let new = after.machines.filter { $0.spec.cluster.uid == uid }
+    let old = Dictionary(grouping: site.machines.filter { $0.spec.cluster.uid == uid }) { $0.spec.pool }
+    let replaced = old.filter { pool, machines in
+      new.contains { $0.spec.pool == pool } && Set(new.map(\.name)).isDisjoint(with: machines.map(\.name))
+    }
+    if replaced.isEmpty { return [] }
+    let pools = replaced.keys.map { $0.map { "pool \($0)" } ?? "the control plane" }.sorted().joined(separator: " and ")
+    return [
+      "this replaces every machine\(replaced.count == old.count ? "" : " of \(pools)"); the data on their own disks is lost"
+    ]
+  }
+
+  /// What a new cluster needs in its environment, and what it will lack.
+  static func controllerWarnings(_ operation: Operation, from site: SiteSnapshot, to after: SiteSnapshot) -> [String] {
+    guard operation.spec.verb == .createCluster, site.site.spec.simulation == nil,
+      let spec = after.clusters.first(operation.spec.target.uid)?.spec, let infrastructure = spec.infrastructure,
+      let environment = try? Environment.named(infrastructure.environment)
+    else { return [] }
+    var warnings: [String] = []
+    if infrastructure.values["agentImage", default: ""].isEmpty {
+      warnings.append(
+        "without agentImage, nothing repairs the add-ons, and kubectl edit easelcluster works only while this site runs; "
+          + "easel content push REGISTRY provides the image")
+    }
+    if let name = environment.cloudProvider,
+      after.profiles.composed(for: spec)?.spec.layers.contains(where: { $0.name == name }) != true
+    {
+      warnings.append("nodes run no pods without a cloud provider, and the profile does not have the pack \(name)")
+    }
+    return warnings + environment.notes
   }
 
   private static func changes(

@@ -55,7 +55,9 @@ struct SimulatedProvider: Codable, Sendable, Hashable {
           self.machines[index].role == .controlPlane
           ? object.kind == "KubeadmControlPlane"
           : object.kind == "MachineDeployment" && self.machines[index].pool == pool
-        if isOwner { self.machines[index].templates = Self.templates(object) }
+        // They differ if the account has changed since, or somebody else has changed the objects.
+        let observed = cluster.status.observed?.wanted?.templates?[object.metadata.name.string ?? ""]
+        if isOwner { self.machines[index].templates = Self.templates(object, names: observed) }
       }
     }
   }
@@ -81,11 +83,9 @@ struct SimulatedProvider: Codable, Sendable, Hashable {
   }
 
   /// What the machines of a KubeadmControlPlane or a MachineDeployment are made from: other machines follow where it changes.
-  private static func templates(_ owner: JSON) -> [String] {
-    let (plane, worker) = (owner.spec.machineTemplate.spec, owner.spec.template.spec)
-    let names = [plane.infrastructureRef.name, worker.infrastructureRef.name, worker.bootstrap.configRef.name]
-    let config = owner.spec.kubeadmConfigSpec
-    return names.compactMap(\.string) + (config == .null ? [] : [config.contentDigest])
+  private static func templates(_ owner: JSON, names: [String]? = nil) -> [String] {
+    let others = [owner.spec.kubeadmConfigSpec, owner.spec.template.spec.failureDomain].filter { $0 != .null }
+    return (names ?? owner.templateNames) + others.map(\.contentDigest)
   }
 
   private mutating func scale(
@@ -255,6 +255,13 @@ extension SimulatedWorld {
 }
 
 extension SimulatedWorld {
+  /// No node of the cluster is Ready from now on.
+  package mutating func stallMachines(of cluster: UID) {
+    guard var provider = providers[cluster] else { return }
+    provider.hasNetwork = false
+    update(provider)
+  }
+
   /// Makes the environment keep something that Cluster API does not delete; nil for nothing.
   package mutating func keepInEnvironment(_ leftover: String?, of cluster: UID) {
     guard var provider = providers[cluster] else { return }

@@ -30,6 +30,8 @@ package struct ProfileForm: Codable, Sendable {
     package var onFailure: Profile.Layer.Failure?
     package var imagePullPolicy: Profile.Layer.PullPolicy?
     package var needs: [String]?
+    package var ports: [String]?
+    package var patches: String?
 
     package init(name: String, kind: Profile.Layer.Kind, version: String) {
       (self.name, self.kind, self.version) = (name, kind, PlainText(version))
@@ -91,6 +93,7 @@ extension ProfileForm.Layer {
     (chart, values) = (layer.chart?.path, layer.chart?.values?.path)
     (repository, chartVersion) = (layer.chart?.repository, layer.chart?.version.map(PlainText.init))
     (imagePullPolicy, needs) = (layer.imagePullPolicy, layer.needs)
+    (ports, patches) = (layer.ports, layer.patches?.path)
     images = layer.images.isEmpty ? nil : layer.images
     (waitsForHealth, drift, onFailure) = (layer.waitsForHealth, layer.drift, layer.onFailure)
   }

@@ -30,6 +30,31 @@ import Testing
     #expect(try read(text) == ["AccessKeyID": "TEST", "SecretAccessKey": "hidden/1+="])
   }
 
+  @Test func `a role comes with the keys of its source, and keys that a cluster cannot renew are refused`() throws {
+    let config = """
+      [profile ops]
+      role_arn = arn:aws:iam::1:role/ops
+      source_profile = default
+      external_id = 42
+      [profile sso]
+      sso_session = corp
+      [profile mfa]
+      role_arn = arn:aws:iam::1:role/ops
+      source_profile = default
+      mfa_serial = 1
+      [default]
+      aws_session_token = of-another-key
+      """
+    let file = AWSCredentialsFile("[default]\naws_access_key_id = A\naws_secret_access_key = S", config: config)
+    let role = try file.contents(of: "ops")
+    #expect(role.values == ["roleARN": "arn:aws:iam::1:role/ops", "externalID": "42"])
+    #expect(role.credentials == ["AccessKeyID": "A", "SecretAccessKey": "S"])
+    for profile in ["sso", "mfa"] {
+      #expect(
+        #expect(throws: EaselError.self) { try file.contents(of: profile) }?.advice == AWSCredentialsFile.alternative)
+    }
+  }
+
   @Test func `the session token has an older name too`() throws {
     #expect(try read("[default]\n\(Self.test)aws_security_token = old")["SessionToken"] == "old")
   }

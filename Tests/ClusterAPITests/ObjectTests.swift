@@ -6,12 +6,15 @@ import Testing
 @testable import EaselClusterAPI
 
 @Suite struct ObjectTests {
-  @Test(arguments: Environment.all)
-  func `the objects are as they were`(environment: Environment) throws {
-    let objects = try Samples.blueprint(environment).objects
+  /// The files of a released revision must never change: clusters would replace their machines.
+  @Test(arguments: Environment.all, 1...Blueprint.latestRevision)
+  func `the objects are as they were`(environment: Environment, revision: Int) throws {
+    let stored = revision == 1 && environment.name == "gcp" ? ["network": "default"] : [:]
+    let objects = try Samples.blueprint(environment, values: stored, revision: revision).objects
     let text = try objects.map { try ManifestWriter.yaml(value: $0) }.joined(separator: "---\n")
-    let file = URL(filePath: #filePath).deletingLastPathComponent().appending(path: "Goldens/\(environment.name).yaml")
-    if ProcessInfo.processInfo.environment["EASEL_UPDATE_GOLDENS"] == "1" {
+    let file = URL(filePath: #filePath).deletingLastPathComponent().appending(
+      path: "Goldens/\(revision == 1 ? "" : "revision-\(revision)/")\(environment.name).yaml")
+    if ProcessInfo.processInfo.environment["EASEL_UPDATE_GOLDENS"] == "1", revision == Blueprint.latestRevision {
       return try text.write(to: file, atomically: true, encoding: .utf8)
     }
     #expect(

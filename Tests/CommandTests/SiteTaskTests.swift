@@ -19,7 +19,7 @@ import Testing
       siteName: "site",
       logs: TaskLogs(directory), log: EngineLog(path: "/dev/null"))
     let executor = RealExecutor(
-      inbox: inbox, hosts: hosts, clusters: ClusterLooks(store: store, inbox: inbox),
+      inbox: inbox, hosts: hosts, clusters: ClusterPollers(store: store, inbox: inbox, directory: directory),
       site: SiteExecutor(directory: directory, content: content, store: store, inbox: inbox, tasks: known))
     executor.start([
       DurableTask(

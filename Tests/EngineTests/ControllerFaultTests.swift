@@ -9,7 +9,7 @@ import Testing
   func `a cluster in an environment is created and deleted in spite of faults`(seed: UInt64) throws {
     let scene = try Scene(hosts: 1, seed: seed, faultRate: 0.2)
     try scene.site.submit(.addAccount(name: "demo", spec: Account.Spec(environment: "vsphere")))
-    var spec = scene.spec(3, 2)
+    var spec = scene.spec(3, 2, "v1.34.4")
     spec.mode = .controller
     spec.infrastructure = Cluster.Infrastructure(environment: "vsphere", account: "demo")
     func bringAbout(_ intent: Intent) throws {

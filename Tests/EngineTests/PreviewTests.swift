@@ -48,13 +48,13 @@ import Testing
       return plan.machineChanges.map { "\($0.machines): \($0.effect)" }
     }
     let workers = try scene.machines().filter { !$0.isControlPlane }.map(\.name).sorted()
-    #expect(try changes { $0.controlPlane.replicas = 3 } == ["control plane: 2 new with v1.31.4"])
+    #expect(try changes { $0.controlPlane.replicas = 3 } == ["control plane: 2 new with v1.34.4"])
     #expect(try changes { $0.pools[0].replicas = 2 } == ["pool workers: 1 of 3 deleted with their disks"])
     #expect(try changes { $0.pools[0].replicas = 0 } == workers.map { "\($0): deleted with its disk" })
     let relabelled = try changes { $0.pools[0].labels = ["tier": "web"] }
-    #expect(relabelled == workers.map { "\($0): replaced by a new machine with v1.31.4" })
-    let upgraded = try changes { $0.kubernetesVersion = KubernetesVersion(major: 1, minor: 32, patch: 1) }
-    #expect(upgraded.count == 4 && upgraded.allSatisfy { $0.hasSuffix("replaced by a new machine with v1.32.1") })
+    #expect(relabelled == workers.map { "\($0): replaced by a new machine with v1.34.4" })
+    let upgraded = try changes { $0.kubernetesVersion = KubernetesVersion(major: 1, minor: 35, patch: 1) }
+    #expect(upgraded.count == 4 && upgraded.allSatisfy { $0.hasSuffix("replaced by a new machine with v1.35.1") })
   }
 
   @Test func aPreviewOfWhatIsRefusedIsRefusedTheSameWay() throws {

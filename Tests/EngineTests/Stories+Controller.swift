@@ -11,7 +11,7 @@ extension Story {
       try scene.createInEnvironment(1, 3)
       try scene.run(scene.change("cloud") { $0.pools[0].replicas = 1 })
       try scene.run(scene.change("cloud") { $0.controlPlane.replicas = 3 })
-      try scene.upgrade("cloud")
+      try scene.run(scene.change("cloud") { $0.kubernetesVersion = KubernetesVersion("v1.35.1")! })
     },
     Story("autoscale a pool in an environment, and pause the cluster", hosts: 1) { scene in
       try scene.createInEnvironment(1, 1)
@@ -41,7 +41,7 @@ extension Story {
       try scene.createInEnvironment(1, 2)
       try scene.pretendAdopted()
       try scene.run(scene.change("cloud") { $0.pools[0].replicas = 1 })
-      try scene.upgrade("cloud")
+      try scene.run(scene.change("cloud") { $0.kubernetesVersion = KubernetesVersion("v1.35.1")! })
       let asked = try scene.site.snapshot().tasks.filter { $0.spec.verb.rawValue == "apply-objects" }.suffix(2)
       for task in asked { scene.site.note("asked for \((task.input as? ApplyInput)?.definition ?? "nothing")") }
     },
@@ -88,7 +88,7 @@ extension Scene {
     if try site.snapshot().accounts.isEmpty {
       try site.submit(.addAccount(name: "demo", spec: Account.Spec(environment: "aws")))
     }
-    var spec = spec(planes, workers)
+    var spec = spec(planes, workers, "v1.34.4")
     spec.mode = .controller
     spec.infrastructure = Cluster.Infrastructure(environment: "aws", account: "demo")
     let creation = try site.submit(.createCluster(name: "cloud", spec: spec, labels: [:]))
@@ -113,7 +113,7 @@ extension Scene {
   }
 
   /// Aborts an operation once it has come to a step.
-  fileprivate func abort(_ submission: Submission, at step: String) throws {
+  func abort(_ submission: Submission, at step: String) throws {
     let name = submission.operation?.name ?? ""
     try reach(step, of: submission)
     try site.submit(.abort(operation: name))

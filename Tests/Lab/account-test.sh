@@ -46,8 +46,8 @@ openssl x509 -in certificate.pem -noout -pubkey >public.pem
 export SSL_CERT_FILE=$PWD/certificate.pem
 "$vcenter" 127.0.0.1:8989 admin right certificate.pem key.pem >vcenter.log 2>&1 &
 python3 "$here/stand-ins/clouds.py" certificate.pem key.pem >clouds.log 2>&1 &
-# The first three calls make a user; from then on, moto checks who asks for what.
-INITIAL_NO_AUTH_ACTION_COUNT=3 "$python/moto_server" --port 5001 >moto.log 2>&1 &
+# The first five calls make a user and a role; from then on, moto checks who asks for what.
+INITIAL_NO_AUTH_ACTION_COUNT=5 "$python/moto_server" --port 5001 >moto.log 2>&1 &
 mkdir fernet credentials
 cat >keystone.conf <<END
 [database]
@@ -95,6 +95,9 @@ iam() {
 iam -d Action=CreateUser >user
 iam -d Action=PutUserPolicy -d PolicyName=easel --data-urlencode \
   'PolicyDocument={"Version": "2012-10-17", "Statement": {"Effect": "Allow", "Action": ["ec2:Describe*", "sts:*"], "Resource": "*"}}' >policy
+iam -d Action=CreateRole -d RoleName=ops --data-urlencode 'AssumeRolePolicyDocument={}' >role
+iam -d Action=PutRolePolicy -d RoleName=ops -d PolicyName=ops --data-urlencode \
+  'PolicyDocument={"Version": "2012-10-17", "Statement": {"Effect": "Allow", "Action": ["ec2:Describe*", "iam:Get*"], "Resource": "*"}}' >policy
 iam -d Action=CreateAccessKey >key
 
 key() { sed -n "s:.*<$1>\(.*\)</$1>.*:\1:p" key; }
@@ -110,6 +113,8 @@ cat >clouds.yaml <<'END'
 clouds:
   right: {auth: {auth_url: "http://127.0.0.1:5000", username: admin, password: right, project_name: admin}}
   wrong: {auth: {auth_url: "http://127.0.0.1:5000/v3", username: admin, password: wrong}}
+  unscoped: {auth: {auth_url: "http://127.0.0.1:5000", username: admin, password: right}}
+  split: {profile: ours, auth: {username: admin, tenant_name: admin, domain_id: default}}
   secure: {cacert: certificate.pem, auth: {auth_url: "https://127.0.0.1:5003", username: admin, password: right, project_name: admin}}
   any: {verify: false, auth: {auth_url: "https://127.0.0.1:5003", username: admin, password: right, project_name: admin}}
 END
@@ -138,12 +143,31 @@ says 0 "eu-central-1" choices cloud region
 says 2 "the instance types depend on region" choices cloud workerInstanceType
 says 0 "t3.large" choices cloud workerInstanceType --set region=eu-central-1
 says 0 "AWS has no images" choices cloud ami --set region=eu-central-1
+printf '[profile ops]\nrole_arn = arn:aws:iam::123456789012:role/ops\nsource_profile = default\n' >config
+says 0 "AWS accepts the credentials of role" add role --environment aws --from-file aws --set profile=ops
+version=(--version v1.35.2)
+says 3 "AWS has no instance profile control-plane." check role "${version[@]}" --set region=eu-central-1
+says 3 "publishes no image with Kubernetes v1.35.2 in eu-central-1" check cloud "${version[@]}" --set region=eu-central-1
+says 3 "there are: eu-central-1" check cloud "${version[@]}" --set region=eu-centrl-1
+says 3 "no private subnet of vpc-1 has a way out" check cloud "${version[@]}" --set region=eu-central-1 --set vpc=vpc-1 --set subnets=a
 
 says 0 "OpenStack accepts the credentials of stack" add stack --environment openstack --from-file clouds.yaml --set cloud=right
 says 3 "OpenStack refuses the credentials" add other --environment openstack --from-file clouds.yaml --set cloud=wrong
 says 0 "m1.medium  2 CPUs, 4 GiB" choices stack workerFlavor
 says 0 "ubuntu-2404-kube-{version}  v1.35.2" choices stack image
 says 0 "public" choices stack externalNetwork
+says 2 "the cloud names no project" add other --environment openstack --from-file clouds.yaml --set cloud=unscoped
+echo 'public-clouds: {ours: {auth: {auth_url: "http://127.0.0.1:5000"}}}' >clouds-public.yaml
+echo 'clouds: {split: {auth: {password: right}}}' >secure.yaml
+says 0 "OpenStack accepts the credentials of split" add split --environment openstack --from-file clouds.yaml --set cloud=split
+keystone "users/$(jq -r .token.user.id token)/application_credentials" '{"application_credential": {"name": "brief", "expires_at": "2999-01-01"}}' |
+  jq '{clouds: {brief: {auth: {auth_url: "http://127.0.0.1:5000", username: "admin", application_credential_name: "brief",
+    application_credential_secret: .application_credential.secret}}}}' >brief.yaml
+says 0 "an application credential that ends on 2999-01-01" add brief --environment openstack --from-file brief.yaml
+cluster=("${version[@]}" --set externalNetwork=public --set 'image=ubuntu-2404-kube-{version}' --set controlPlaneFlavor=m1.medium --set workerFlavor=m1.medium)
+says 3 "the cloud has no Octavia" check stack "${cluster[@]}"
+says 0 "nothing that was checked is missing" check stack "${cluster[@]}" --set loadBalancer=none
+says 3 "use a password, or an application credential without" check brief "${cluster[@]}" --set loadBalancer=none
 
 vsphere=(--environment vsphere --set server=127.0.0.1:8989)
 says 0 "VMware vSphere accepts the credentials of lab" add lab "${vsphere[@]}" --from-file login
@@ -152,6 +176,11 @@ says 0 "DC0" choices lab datacenter
 for choice in datastore:LocalDS_0 resourcePool:DC0_C0/Resources "network:VM Network" "template:ubuntu-2404-kube-{version}  v1.35.2"; do
   says 0 "${choice#*:}" choices lab "${choice%%:*}" --set datacenter=DC0
 done
+cluster=(--set controlPlaneAddress=192.0.2.10 --set datastore=LocalDS_0 --set resourcePool=DC0_C0/Resources --set 'network=VM Network'
+  --set 'template=ubuntu-2404-kube-{version}')
+says 0 "nothing that was checked is missing" check lab "${cluster[@]}" "${version[@]}" --set datacenter=/DC0
+says 3 '"Typo" is not among the datacenters' check lab "${cluster[@]}" "${version[@]}" --set datacenter=Typo
+says 3 '"ubuntu-2404-kube-v1.34.1" is not among the templates' check lab "${cluster[@]}" --version v1.34.1 --set datacenter=DC0
 
 # Certificates that only the account trusts.
 (
@@ -164,6 +193,10 @@ done
   thumbprint=$(openssl x509 -in certificate.pem -noout -fingerprint -sha1)
   says 0 "VMware vSphere accepts the credentials of far" add far "${vsphere[@]}" --from-file login --set "thumbprint=${thumbprint#*=}"
   says 3 "has the thumbprint ${thumbprint#*=}, not 12:34" add near "${vsphere[@]}" --from-file login --set thumbprint=12:34
+  # The certificate does not have this name.
+  says 0 "accepts the credentials of other-name" add other-name --environment vsphere --set server=https://localhost:8989/ui --from-file login \
+    --set "thumbprint=$(openssl x509 -in certificate.pem -noout -fingerprint -sha256 | tr A-F a-f)"
+  says 0 "accepts the credentials of signed" add signed "${vsphere[@]}" --from-file login --set-file ca=certificate.pem
 )
 
 azure=(--environment azure --set subscriptionID=subscription)
@@ -171,6 +204,8 @@ says 0 "Azure accepts the credentials of blue" add blue "${azure[@]}" --from-fil
 says 3 "Azure refuses the credentials (status 401: Invalid client secret provided.)" add other "${azure[@]}" --from-file azure-wrong
 says 0 "westeurope  West Europe" choices blue location
 says 0 "Standard_D2s_v5  2 CPUs, 8 GiB" choices blue workerVMSize --set location=westeurope
+says 3 "no access to such a subscription" add other --environment azure --set subscriptionID=other --from-file azure
+says 3 "use one of v1.35.1, or your own image" check blue "${version[@]}" --set location=westeurope
 
 google=(--environment gcp)
 says 0 "Google Cloud accepts the credentials of search, but they lack permissions: compute.networks.create" \
@@ -180,11 +215,14 @@ says 2 "the private key cannot be read" add other "${google[@]}" --from-file goo
 says 0 "us-central1" choices search region
 says 0 "n2-standard-2  2 CPUs, 8 GiB" choices search workerInstanceType --set region=europe-west3
 says 0 "projects/project/global/images/kube-{version}  v1.35.2, v1.34.1" choices search image
+says 3 "the network default has no Cloud NAT" check search "${version[@]}" --set region=europe-west3 --set network=default \
+  --set 'image=projects/project/global/images/kube-{version}'
 
 says 0 "MAAS accepts the credentials of rack" add rack --environment maas --from-file maas
 says 3 "MAAS refuses the credentials (status 401: Authorization Error" add other --environment maas --from-file maas-wrong
 says 0 "custom/kube-{version}  v1.35.2" choices rack image
 says 0 "edge" choices rack resourcePool
+says 0 "nothing that was checked is missing" check rack "${version[@]}" --set 'image=custom/kube-{version}'
 
 nutanix=(--environment nutanix --set prismCentral=127.0.0.1)
 says 0 "Nutanix accepts the credentials of prism" add prism "${nutanix[@]}" --from-file login
@@ -192,6 +230,8 @@ says 3 "Nutanix refuses the credentials (status 401: Authentication required.)" 
 says 0 "PE1" choices prism prismElement
 says 0 "vlan0" choices prism subnet
 says 0 "ubuntu-2404-kube-{version}  v1.35.2, v1.34.1" choices prism image
+says 3 "PC has the version pc.2024.3" check prism "${version[@]}" --set controlPlaneAddress=192.0.2.10 --set prismElement=PE1 --set subnet=vlan0 \
+  --set 'image=ubuntu-2404-kube-{version}'
 
 says 4 "there is no account" check other
 kill %1

@@ -25,7 +25,7 @@ struct ControllerModeServerTests {
   }
 
   @discardableResult
-  func easel(_ arguments: String..., status wanted: Int32 = 0) async throws -> String {
+  func easel(_ arguments: String..., status wanted: Int32? = 0) async throws -> String {
     var launch = ChildProcess.Launch([easelProgram, "--state", "\(folder)/site"] + arguments)
     (launch.output, launch.errors) = (.pipe, .pipe)
     let child = try ChildProcess(launch)
@@ -34,7 +34,8 @@ struct ControllerModeServerTests {
     let complaint = String(decoding: try await errors ?? [], as: UTF8.self)
     let status = await child.wait()
     #expect(
-      status == .exited(wanted), "easel \(arguments.joined(separator: " ")): \(output)\(complaint)\n\(taskLogs)")
+      wanted.map { status == .exited($0) } ?? true,
+      "easel \(arguments.joined(separator: " ")): \(output)\(complaint)\n\(taskLogs)")
     return output + complaint
   }
 
@@ -177,6 +178,7 @@ struct ControllerModeServerTests {
     try await easel("uncordon", machine.name, "--yes", "--wait", "--timeout", "90")
 
     try await easel("scale", "cluster", "sky", "--workers", "1", "--yes", "--wait", "--timeout", "90")
+    try await editInCluster()
     try await autoscale()
     try await pause()
     let old = try await own.controllers.list(KubeKind.machine).objects.map(\.name)
@@ -196,6 +198,22 @@ struct ControllerModeServerTests {
     #expect(try await own.controllers.list(KubeKind("v1", "Service")).objects.allSatisfy { $0.name != "web" })
     #expect(try await easel("events").contains("stay in the environment: precious"))
     try await easel("management", "remove", "lab", "--yes")
+  }
+
+  /// The agent's part, and that the site follows it.
+  private func editInCluster() async throws {
+    let resource = try await own.client.patch(
+      AppliedDefinition.kind, "sky", in: ClusterResource.namespace,
+      ["spec": ["pools": [["name": "workers", "replicas": 0]]]])
+    let desired = try JSONDecoder().decode(ClusterResource.Spec.self, from: Data(resource.spec.text.utf8))
+    #expect(try await MachineReconciler.reconcile(resource, desired, in: own.client))
+    #expect(try await own.controllers.list(KubeKind.machineDeployment).objects.first?.spec.replicas == 0)
+    try await waitUntil("the worker is gone") { try await own.controllers.list(KubeKind.machine).objects.count == 3 }
+    try await waitUntil("the site has followed") {
+      try await easel("diagnose", "cluster", "sky", status: nil)
+      let cluster = try JSON(parsing: Array(try await easel("get", "cluster", "sky", "-o", "json").utf8))
+      return cluster.spec.pools.array?.first?.replicas == 0 && cluster.status.operation == .null
+    }
   }
 
   /// A pool with a range keeps the size that the autoscaler gives it, through an upgrade as well.

@@ -54,20 +54,38 @@ struct MoveKillTests {
     ("waiting for the controllers of TARGET", 0), ("deleting", 0), ("deleting", 60), ("resuming", 0),
   ]
 
-  @Test func `a move that is killed at any step continues, there and back`() async throws {
-    try await sides.withCluster("killed") { cluster in
-      var (from, to) = (sides.here, sides.there)
-      let before = try await from.contents(of: cluster.namespace)
-      for (step, delay) in Self.deaths {
-        for _ in 0..<2 {
+  /// Side by side, because most of the time is spent waiting.
+  @Test func `a move that is killed at any step continues, however the provider takes a pause`() async throws {
+    _ = try await inParallel(SimulatedControllers.Provider.allCases) { provider in
+      try await sides.withCluster(provider.rawValue.lowercased(), provider: provider) { cluster in
+        var (from, to) = (sides.here, sides.there)
+        let before = try await from.contents(of: cluster.namespace)
+        // With these, a move pauses for two seconds after the first deletion, and before the last copy.
+        let later = [.ignoresPause, .emptiesDNS].contains(provider) ? [("copying", 2500), ("deleting", 2300)] : []
+        for (step, delay) in Self.deaths + later {
           if try await !run(cluster, from: from, to: to, killedAt: step, delay: delay) {
-            #expect(try await run(cluster, from: from, to: to))
+            try #require(try await run(cluster, from: from, to: to))
           }
-          #expect(try await from.contents(of: cluster.namespace) == [:], "\(step) \(delay)")
-          #expect(try await to.contents(of: cluster.namespace) == before, "\(step) \(delay)")
+          #expect(try await from.contents(of: cluster.namespace) == [:], "\(provider) \(step) \(delay)")
+          #expect(try await to.contents(of: cluster.namespace) == before, "\(provider) \(step) \(delay)")
           try await sides.expectActive(cluster, on: to)
           (from, to) = (to, from)
         }
+      }
+    }
+  }
+
+  @Test func `settling leaves a killed move active on one side, also without its target`() async throws {
+    try await sides.withCluster("settled") { cluster in
+      let (here, there) = (sides.here, sides.there)
+      let source = ManagedCluster(cluster.name, in: cluster.namespace, on: here.client)
+      #expect(try await !run(cluster, from: here, to: there, killedAt: "copying"))
+      #expect(try await source.resumeWithoutTarget())
+      for (step, side) in [("copying", here), ("deleting", there)] {
+        #expect(try await !run(cluster, from: here, to: there, killedAt: step))
+        if step == "deleting" { #expect(try await !source.resumeWithoutTarget()) }
+        #expect(try await sides.move(cluster, from: here, to: there).settle() == (step == "deleting"))
+        try await sides.expectActive(cluster, on: side)
       }
     }
   }

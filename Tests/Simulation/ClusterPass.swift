@@ -14,13 +14,17 @@ struct ClusterPass {
   let objects: [KubeObject]
   let cloud: SimulatedCloud
   let settings: SimulatedControllers.Settings
+  private let touched: Set<String>
   var changes: [Change] = []
   /// What this look makes of them: two controllers can write to one object.
   private var reported: [String: [JSON]] = [:]
   /// Whether a machine is starting, so that there is something to do soon.
   var isWaiting = false
 
-  init?(_ objects: [KubeObject], _ cloud: SimulatedCloud, _ settings: SimulatedControllers.Settings) {
+  init?(
+    _ objects: [KubeObject], _ cloud: SimulatedCloud, _ settings: SimulatedControllers.Settings, touched: Set<String>
+  ) {
+    self.touched = touched
     guard let cluster = objects.first(where: { $0.kind == .cluster }) else { return nil }
     (self.cluster, self.objects, self.cloud, self.settings) = (cluster, objects, cloud, settings)
     for object in objects { look(at: object) }
@@ -36,11 +40,22 @@ struct ClusterPass {
   ]
 
   private mutating func look(at object: KubeObject) {
+    if object.kind == .devMachineTemplate, settings.provider == .neverAcknowledges {
+      report(object, [Condition("Paused", false)])
+    }
     guard let finalizer = Self.finalizers[object.kind], isAdopted(object) else { return }
     let isPaused = cluster.spec.paused == true
     // Also while it is paused.
     if !object.isBeingDeleted, !finalizer.isEmpty, object.metadata.finalizers == .null {
       return changes.append(.patch(object, ["metadata": ["finalizers": [.string(finalizer)]]]))
+    }
+    if object.kind == .devCluster {
+      if settings.provider == .acknowledgesLate, isPaused, !touched.contains(object.uid) { return }
+      if settings.provider == .emptiesDNS, !object.isBeingDeleted {
+        cloud.publish(
+          apiServers: objects.count { $0.condition("APIServerProvisioned") == "True" && !$0.isBeingDeleted })
+      }
+      if [.ignoresPause, .emptiesDNS].contains(settings.provider) { return reconcileInfrastructure(object) }
     }
     if isPaused, object.isBeingDeleted { return }
     if object.condition("Paused") != (isPaused ? "True" : "False") {

@@ -14,6 +14,7 @@ package final class SimulatedCloud: Sendable {
   private struct State {
     var machines: [String: Machine] = [:]
     var history: [String: (created: Int, deleted: Int)] = [:]
+    var dns = (addresses: 0, timesEmptied: 0)
   }
 
   /// A machine starts while its controller looks at it ten times; its node, etcd and its API server take some more.
@@ -30,6 +31,13 @@ package final class SimulatedCloud: Sendable {
   /// How many machines a cluster has ever had, and how many of them are gone.
   package func history(of cluster: String) -> (created: Int, deleted: Int) {
     state.withLock { $0.history[cluster] ?? (0, 0) }
+  }
+
+  /// The record of the API servers, where the provider keeps one.
+  package var dns: (addresses: Int, timesEmptied: Int) { state.withLock { $0.dns } }
+
+  func publish(apiServers count: Int) {
+    state.withLock { $0.dns = (count, $0.dns.timesEmptied + ($0.dns.addresses > 0 && count == 0 ? 1 : 0)) }
   }
 
   /// How many parts of a machine run. It is started if it does not exist.

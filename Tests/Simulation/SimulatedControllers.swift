@@ -4,7 +4,21 @@ import EaselModel
 /// SIMULATED: Cluster API's controllers and Kubernetes' garbage collection on one API server. They work through the API alone, by what is
 /// stored, and in the order in which the real ones were recorded; `RecordingTests` holds them against that.
 package actor SimulatedControllers {
+  /// How the infrastructure provider takes a pause.
+  package enum Provider: String, CaseIterable, Sendable {
+    case acknowledges
+    /// As AWS's: its templates keep `Paused=False`.
+    case neverAcknowledges
+    /// As AWS's: its cluster notices a pause only when the object itself changes.
+    case acknowledgesLate
+    /// Its cluster has no condition `Paused`, and is reconciled all the time.
+    case ignoresPause
+    /// As MAAS's: the same, and it publishes the running control planes that it sees, also none.
+    case emptiesDNS
+  }
+
   package struct Settings: Sendable {
+    package var provider = Provider.acknowledges
     /// Between two looks at a cluster.
     package var pause = Duration.milliseconds(50)
     /// Whether they sleep through a look.
@@ -25,6 +39,8 @@ package actor SimulatedControllers {
   /// All objects by the cluster that they belong to, then by kind and name.
   private var objects: [String: [String: KubeObject]] = [:]
   private var gone: Set<String> = []
+  /// The objects that were created or annotated since their cluster was last active.
+  private var touched: Set<String> = []
   private var due: Set<String> = []
   private var busy: Set<String> = []
   /// Why they do not work any more.
@@ -125,6 +141,9 @@ package actor SimulatedControllers {
     let cluster = "\(object.namespace ?? "")/\(object.cluster ?? "")"
     let known = objects[cluster]?[object.description]
     guard known?.uid != object.uid || known?.version ?? 0 < object.version else { return }
+    if known?.uid != object.uid || known?.metadata.annotations != object.metadata.annotations {
+      touched.insert(object.uid)
+    }
     objects[cluster, default: [:]][object.description] = object
     haveChanged(cluster)
   }
@@ -154,7 +173,8 @@ package actor SimulatedControllers {
     }
     let members = members(of: cluster)
     await collectGarbage(members)
-    let pass = ClusterPass(members, cloud, settings)
+    let pass = ClusterPass(members, cloud, settings, touched: touched)
+    if let pass, pass.cluster.spec.paused != true { touched.subtract(members.map(\.uid)) }
     // Nothing is done to what another one has changed meanwhile.
     var versions = Dictionary(uniqueKeysWithValues: members.map { ($0.uid, $0.resourceVersion) })
     for change in pass?.changes ?? [] {

@@ -29,6 +29,8 @@ typedef struct ccurl_route {
   const char *_Nullable proxy;
   /// Takes any certificate of the server.
   bool insecure;
+  /// Takes a trusted certificate whatever names it has.
+  bool any_name;
 } ccurl_route;
 
 typedef struct ccurl_request {
@@ -72,7 +74,7 @@ typedef enum ccurl_outcome {
 
 /// Blocks until the answer is complete.
 ccurl_outcome ccurl_perform(ccurl_handle *_Nonnull handle, const ccurl_request *_Nonnull request);
-/// The certificate that a server shows, in PEM, which nobody has verified; null if there is none. Valid until the next request.
+/// The certificate that a server shows, in PEM, verified unless the route is insecure; null if there is none. Valid until the next request.
 const char *_Nullable ccurl_server_certificate(ccurl_handle *_Nonnull handle, const ccurl_request *_Nonnull request);
 /// libcurl's words for what went wrong with the last request.
 const char *_Nonnull ccurl_error(const ccurl_handle *_Nonnull handle);

@@ -13,8 +13,11 @@ package struct AccountAnswer: Sendable {
   package var text: String
   /// False if clusters cannot be created with them.
   package var isComplete: Bool
+  package var advice: String
 
-  package init(text: String, isComplete: Bool) { (self.text, self.isComplete) = (text, isComplete) }
+  package init(text: String, isComplete: Bool, advice: String = "") {
+    (self.text, self.isComplete, self.advice) = (text, isComplete, advice)
+  }
 }
 
 extension Environment {
@@ -23,17 +26,22 @@ extension Environment {
   /// - Throws: as `check`.
   package func answer(about account: String, _ inquiry: Inquiry) throws -> AccountAnswer {
     let accepts = "\(title) accepts the credentials of \(account)"
-    switch try check(inquiry) {
+    let permissions = try check(inquiry)
+    if let expiry = try expiry(inquiry) {
+      return AccountAnswer(text: "\(accepts), but \(expiry.message)", isComplete: false, advice: expiry.advice)
+    }
+    switch permissions {
     case nil:
       return AccountAnswer(
         text: "\(title) cannot be asked about credentials; the first cluster will show whether they are right",
         isComplete: true)
     case .unchecked: return AccountAnswer(text: "\(accepts); their permissions are unchecked", isComplete: true)
     case .missing([]):
-      return AccountAnswer(text: "\(accepts), and they have the permissions to create clusters", isComplete: true)
+      return AccountAnswer(text: "\(accepts), and they have the main permissions to create clusters", isComplete: true)
     case .missing(let names):
       return AccountAnswer(
-        text: "\(accepts), but they lack permissions: \(names.joined(separator: ", "))", isComplete: false)
+        text: "\(accepts), but they lack permissions: \(names.joined(separator: ", "))", isComplete: false,
+        advice: "add them to the account's policies")
     }
   }
 

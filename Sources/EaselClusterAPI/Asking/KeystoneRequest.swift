@@ -2,42 +2,72 @@ internal import EaselModel
 
 /// The request for a token, from the section `auth` of a cloud in clouds.yaml.
 enum KeystoneRequest {
+  /// The same login with one field for each fact. gophercloud, which the providers use, assumes no domain, knows no `tenant_name`, and
+  /// refuses an ID beside a name.
+  ///
   /// - Throws: `InvalidCredentials` with the field that is missing.
-  static func body(auth: JSON) throws -> JSON {
-    func first(_ names: String...) -> JSON? { names.lazy.map { auth[$0] }.first { $0 != .null && $0 != "" } }
-    func required(_ name: String) throws -> JSON {
-      if let value = first(name) { return value }
+  static func explicit(auth: JSON) throws -> JSON {
+    var result: JSON = [:]
+    /// Copies the first of these fields that has a value.
+    func take(_ choices: KeyValuePairs<String, String>) -> Bool {
+      guard let (source, target) = choices.first(where: { auth[$0.key] != .null && auth[$0.key] != "" }) else {
+        return false
+      }
+      result[target] = auth[source]
+      return true
+    }
+    func take(_ name: String) -> Bool { take([name: name]) }
+    func require(_ name: String) throws {
+      if take(name) { return }
       throw EaselError(
         .usage, "InvalidCredentials", "the cloud has no \(name)",
-        advice: "add it below auth in clouds.yaml; secure.yaml and OS_ variables are not read")
+        advice: "add it below auth in clouds.yaml or in secure.yaml beside it; OS_ variables are not read",
+        field: "auth.\(name)")
     }
-    /// `domain_id` and `domain_name` stand for both the user's and the project's.
-    func domain(_ owner: String) -> JSON {
-      first("\(owner)_domain_id").map { ["id": $0] } ?? first("\(owner)_domain_name").map { ["name": $0] }
-        ?? first("domain_id").map { ["id": $0] } ?? first("domain_name").map { ["name": $0] }
-        ?? first("default_domain").map { ["id": $0] } ?? ["name": "Default"]
+    func takeDomain(of owner: String) {
+      let (id, name) = ("\(owner)_domain_id", "\(owner)_domain_name")
+      if !take([id: id, name: name, "domain_id": id, "domain_name": name, "default_domain": id]) {
+        result[name] = "Default"
+      }
     }
-    func user() throws -> JSON {
-      try first("user_id").map { ["id": $0] } ?? ["name": required("username"), "domain": domain("user")]
+    func takeUser() throws {
+      if take("user_id") { return }
+      try require("username")
+      takeDomain(of: "user")
     }
-    if let id = first("application_credential_id", "application_credential_name") {
-      var credential: JSON = first("application_credential_id") != nil ? ["id": id] : ["name": id, "user": try user()]
-      credential.secret = try required("application_credential_secret")
-      return ["identity": ["methods": ["application_credential"], "application_credential": credential]]
+    try require("auth_url")
+    if take("application_credential_id") || take("application_credential_name") {
+      if result.application_credential_id == .null { try takeUser() }
+      try require("application_credential_secret")
+      return result
     }
-    var body: JSON
-    if let token = first("token"), first("password") == nil {
-      body = ["identity": ["methods": ["token"], "token": ["id": token]]]
-    } else {
-      var user = try user()
-      user.password = try required("password")
-      body = ["identity": ["methods": ["password"], "password": ["user": user]]]
+    if take("password") || !take("token") {
+      try takeUser()
+      try require("password")
     }
-    if let id = first("project_id", "tenant_id") {
-      body.scope.project = ["id": id]
-    } else if let name = first("project_name", "tenant_name") {
-      body.scope.project = ["name": name, "domain": domain("project")]
+    if !take(["project_id": "project_id", "tenant_id": "project_id"]),
+      take(["project_name": "project_name", "tenant_name": "project_name"])
+    {
+      takeDomain(of: "project")
     }
-    return body
+    return result
+  }
+
+  /// - Throws: as `explicit`.
+  static func body(auth given: JSON) throws -> JSON {
+    let auth = try explicit(auth: given)
+    func named(_ owner: String) -> JSON { ["id": auth["\(owner)_id"], "name": auth["\(owner)_name"]] }
+    let user: JSON = [
+      "id": auth.user_id, "name": auth.username, "domain": named("user_domain"), "password": auth.password,
+    ]
+    var (credential, project) = (named("application_credential"), named("project"))
+    (credential.secret, credential.user, project.domain) = (
+      auth.application_credential_secret, user, named("project_domain")
+    )
+    let method = credential.secret != .null ? "application_credential" : auth.token != .null ? "token" : "password"
+    let logins: JSON = ["application_credential": credential, "token": ["id": auth.token], "password": ["user": user]]
+    return
+      (["identity": ["methods": [.string(method)], method: logins[method]], "scope": ["project": project]] as JSON)
+      .withoutNulls
   }
 }

@@ -1,126 +1,113 @@
 internal import EaselModel
-internal import FoundationEssentials
 
 extension Environment {
   static let aws = Environment(
     "aws", "AWS",
     provider: Provider(
-      release: "v2.11.1", version: "v1beta2", prefix: "AWS", repository: "kubernetes-sigs/cluster-api-provider-aws",
+      release: "v2.11.1", version: "v1beta2", prefix: "AWS", namespace: "capa-system",
+      repository: "kubernetes-sigs/cluster-api-provider-aws",
       // As "clusterawsadm controller zero-credentials" leaves it.
-      variables: ["AWS_B64ENCODED_CREDENTIALS": "Cg=="], emptyCredentials: ["credentials": "\n"]),
-    accountFields: [.standard("profile", "The section of the credentials file", "default")],
+      variables: ["AWS_B64ENCODED_CREDENTIALS": "Cg=="], emptyCredentials: ["credentials": "\n"],
+      // A template stops being reconciled once its capacity is known, and keeps Paused=False.
+      moves: MoveBehavior(acknowledgingKinds: ["AWSCluster", "AWSMachine"])),
+    accountFields: [
+      .standard("profile", "The section of the credentials file", "default"),
+      .extra("roleARN", "A role that is assumed with the keys"),
+      .extra("externalID", "The external ID that the role demands"),
+    ],
     fields: [
-      .required("region", "The region", example: "eu-central-1", permanent: true).chosen(from: regions),
+      .required("region", "The region", example: "eu-central-1", permanent: true).chosen(from: AWSAPI.regions),
       .standard("controlPlaneInstanceType", "The size of control-plane machines", "t3.large")
-        .chosen(from: instanceTypes),
-      .standard("workerInstanceType", "The size of workers", "t3.large").chosen(from: instanceTypes),
-      .number("diskGiB", "The size of each machine's disk", 80, in: 20...16_384),
+        .chosen(from: AWSAPI.instanceTypes),
+      .standard("workerInstanceType", "The size of workers", "t3.large").chosen(from: AWSAPI.instanceTypes).perPool,
+      .number("diskGiB", "The size of each machine's disk", 80, in: 20...16_384).perPool,
       .optional("ami", "The image with Kubernetes (default: the provider's own image for the version)")
-        .chosen(from: images),
-      .sshPublicKey,
+        .chosen(from: AWSAPI.images).image,
+      .sshPublicKey, .zone, .extra("vpc", "The ID of an existing VPC (default: a new one)", permanent: true),
+      .extra(
+        "subnets", "The IDs of its subnets: public ones for the load balancer, private ones for machines", .list,
+        permanent: true),
     ],
     credentials: Credentials(
-      namespace: "capa-system", keys: ["AccessKeyID", "SecretAccessKey"], file: .aws, check: permissions),
+      namespace: "capa-system", keys: ["AccessKeyID", "SecretAccessKey"], file: .aws, check: AWSAPI.permissions,
+      expiry: AWSAPI.expiry),
     cloudProvider: "cloud-provider-aws",
     notes: [
-      "The IAM roles of the machines must exist: clusterawsadm bootstrap iam create-cloudformation-stack.",
-      "The security groups let the network layer's packets pass as Calico sends them.",
-    ]
+      "The instance profiles of the machines must exist: clusterawsadm bootstrap iam create-cloudformation-stack.",
+      "The account needs that stack's controllers policy, and AmazonEBSCSIDriverPolicy for volumes.",
+    ],
+    addOns: [
+      CloudAddOn("cloud-provider-aws"), CloudAddOn("calico"), CloudAddOn("aws-ebs-csi", configuration: driverSecret),
+    ],
+    rules: { $0.require("subnets", with: "vpc") + $0.require("vpc", with: "subnets") },
+    preflight: AWSAPI.preflight, leftovers: AWSAPI.leftovers
   ) { cluster in
     func machine(_ type: String, role: String) -> JSON {
-      [
+      // With two hops, every pod of a control plane would have the role that creates and deletes instances.
+      let hops: JSON = role == "control-plane" && cluster.machineRevision >= 2 ? 1 : 2
+      return [
         "instanceType": cluster[type], "ami": ["id": cluster["ami"]], "rootVolume": ["size": cluster.number("diskGiB")],
-        "iamInstanceProfile": "\(role).cluster-api-provider-aws.sigs.k8s.io", "sshKeyName": "",
-        // Pods such as the cloud provider's ask for the metadata too, one hop further away.
-        "instanceMetadataOptions": ["httpTokens": "required", "httpPutResponseHopLimit": 2],
+        "iamInstanceProfile": .string(AWSAPI.instanceProfile(role)), "sshKeyName": "",
+        "instanceMetadataOptions": ["httpTokens": "required", "httpPutResponseHopLimit": hops],
       ]
     }
-    let identity = cluster.object(
+    let keys = cluster.object(
       "infrastructure.cluster.x-k8s.io/v1beta2", "AWSClusterStaticIdentity", cluster.name, isGlobal: true,
       spec: [
         "secretRef": .string(cluster.credentialsSecret), "allowedNamespaces": ["list": [.string(Blueprint.namespace)]],
       ])
+    let role = cluster.object(
+      "infrastructure.cluster.x-k8s.io/v1beta2", "AWSClusterRoleIdentity", cluster.name, isGlobal: true,
+      spec: [
+        "roleARN": cluster["roleARN"], "externalID": cluster["externalID"], "sessionName": "easel",
+        "sourceIdentityRef": ["kind": keys.kind, "name": keys.metadata.name],
+        "allowedNamespaces": keys.spec.allowedNamespaces,
+      ])
+    let identity = cluster.has("roleARN") ? role : keys
     return Infrastructure(
       cluster: [
         "region": cluster["region"],
         // Without the empty name, the provider wants a key pair that is called "default".
         "sshKeyName": "",
-        "controlPlaneLoadBalancer": ["loadBalancerType": "nlb"],
+        "controlPlaneLoadBalancer": [
+          "loadBalancerType": "nlb", "healthCheckProtocol": cluster.revision < 2 ? .null : "HTTPS",
+        ],
+        "network": [
+          "vpc": ["id": cluster["vpc"]], "subnets": .list(cluster.list("subnets").map { ["id": .string($0)] }),
+          "cni": ["cniIngressRules": ingressRules(cluster)],
+        ],
         "identityRef": ["kind": identity.kind, "name": identity.metadata.name],
       ],
       controlPlane: machine("controlPlaneInstanceType", role: "control-plane"),
-      workers: machine("workerInstanceType", role: "nodes"), others: [identity],
+      workers: machine("workerInstanceType", role: "nodes"), others: cluster.has("roleARN") ? [keys, role] : [keys],
       node: Node(name: "{{ ds.meta_data.local_hostname }}"))
   }
 }
 
-// MARK: What AWS is asked
-
-private let regions = Choices("regions", examples: ["eu-central-1", "eu-north-1", "us-east-1"]) { aws in
-  try aws.call("ec2", "DescribeRegions").items("regionInfo").map { Choices.Item($0.text("regionName")) }
+/// What the nodes accept from each other. Without rules, the provider opens only BGP and IP in IP.
+private func ingressRules(_ cluster: Blueprint) -> JSON {
+  func rule(_ transport: String, _ range: ClosedRange<Int>?) -> JSON {
+    [
+      "description": "pod network", "protocol": .string(transport), "fromPort": .int(range?.lowerBound ?? -1),
+      "toPort": .int(range?.upperBound ?? 65535),
+    ]
+  }
+  guard let ports = cluster.spec.infrastructure?.networkPorts?.compactMap(NodePort.init) else {
+    return cluster.revision < 2 ? .null : [rule("-1", nil)]
+  }
+  // The provider has rules for no other protocols.
+  guard ports.allSatisfy({ ["tcp", "udp", "4", "50"].contains($0.transport) }) else { return [rule("-1", nil)] }
+  return .list(ports.map { rule($0.transport, $0.range) })
 }
 
-private let instanceTypes = Choices(
-  "instance types", needs: ["region"], examples: ["m6i.large", "t3.large", "t3.xlarge"]
-) { aws in
-  try aws.call("ec2", "DescribeInstanceTypeOfferings").items("instanceTypeOfferingSet").map {
-    Choices.Item($0.text("instanceType"))
-  }
-}
-
-private let images = Choices("images", needs: ["region"], examples: ["ami-0123456789abcdef0"]) { aws in
-  try aws.call("ec2", "DescribeImages", [("Owner.1", "self")]).items("imagesSet").map {
-    Choices.Item($0.text("imageId"), $0.text("name"))
-  }
-}
-
-/// What Cluster API's provider does in any cluster, as far as its documented policy does not restrict it to some resources.
-private let neededActions =
-  [
-    "AllocateAddress", "AuthorizeSecurityGroupIngress", "CreateInternetGateway", "CreateNatGateway", "CreateRouteTable",
-    "CreateSecurityGroup", "CreateSubnet", "CreateTags", "CreateVpc", "DeleteVpc", "RunInstances", "TerminateInstances",
-  ].map { "ec2:\($0)" }
-  + ["CreateListener", "CreateLoadBalancer", "CreateTargetGroup", "DeleteLoadBalancer", "RegisterTargets"].map {
-    "elasticloadbalancing:\($0)"
-  }
-
-@Sendable private func permissions(_ aws: Inquiry) throws -> Permissions {
-  var user = try aws.call("sts", "GetCallerIdentity").first("Arn")?.text ?? ""
-  let parts = user.split(separator: "/")
-  if parts.count > 1, parts[0].hasSuffix(":assumed-role") {
-    // The policies are those of the role, not of the session.
-    user = parts[0].replacing(":sts:", with: ":iam:").replacing(":assumed-role", with: ":role") + "/" + parts[1]
-  }
-  let actions = neededActions.enumerated().map { ("ActionNames.member.\($0 + 1)", $1) }
-  // Few accounts may ask about themselves.
-  guard let results = try? aws.call("iam", "SimulatePrincipalPolicy", [("PolicySourceArn", user)] + actions) else {
-    return .unchecked
-  }
-  let refused = results.first("EvaluationResults")?["member"].filter { $0.text("EvalDecision") != "allowed" }
-  return refused.map { .missing($0.map { $0.text("EvalActionName") }) } ?? .unchecked
-}
-
-extension Inquiry {
-  fileprivate func call(
-    _ service: String, _ action: String, _ parameters: [(name: String, value: String)] = []
-  ) throws -> XML {
-    let versions = ["ec2": "2016-11-15", "iam": "2010-05-08", "sts": "2011-06-15"]
-    // Only this one differs by region; the other ones are signed for the first region.
-    let region = service == "ec2" ? values["region"] ?? "us-east-1" : "us-east-1"
-    let host = service == "ec2" ? "ec2.\(region)" : service
-    // The variable that the tools of AWS know.
-    let endpoint = ProcessInfo.processInfo.environment["AWS_ENDPOINT_URL"] ?? "https://\(host).amazonaws.com"
-    var request = Request(url: "\(endpoint)/")
-    request.body = ([("Action", action), ("Version", versions[service] ?? "")] + parameters).map {
-      "\($0)=\($1.percentEncoded)"
-    }.joined(separator: "&")
-    request.login = "\(credentials["AccessKeyID"] ?? ""):\(credentials["SecretAccessKey"] ?? "")"
-    request.signature = "aws:amz:\(region):\(service)"
-    if let token = credentials["SessionToken"] { request.headers = ["X-Amz-Security-Token: \(token)"] }
-    return try send(request).xml ?? XML()
-  }
-}
-
-extension XML {
-  fileprivate func items(_ list: String) -> [XML] { first(list)?["item"] ?? [] }
+@Sendable private func driverSecret(_ cluster: Blueprint, _ credentials: [String: String]) -> [JSON] {
+  let role =
+    ["role_arn = \(cluster.text("roleARN"))", "source_profile = keys"]
+    + (cluster.has("externalID") ? ["external_id = \(cluster.text("externalID"))"] : []) + ["[profile keys]"]
+  let keys = [
+    "aws_access_key_id = \(credentials["AccessKeyID"] ?? "")",
+    "aws_secret_access_key = \(credentials["SecretAccessKey"] ?? "")",
+  ]
+  let config = (["[default]"] + (cluster.has("roleARN") ? role : []) + keys).map { $0 + "\n" }.joined()
+  return [CloudAddOn.secret("easel-aws", ["config": config, "region": cluster.text("region")])]
 }

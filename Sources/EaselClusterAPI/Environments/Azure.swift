@@ -4,45 +4,63 @@ extension Environment {
   static let azure = Environment(
     "azure", "Azure",
     provider: Provider(
-      release: "v1.26.0", version: "v1beta1", prefix: "Azure",
+      release: "v1.26.0", version: "v1beta1", prefix: "Azure", namespace: "capz-system",
       repository: "kubernetes-sigs/cluster-api-provider-azure",
       secretSettings: [
         "AZURE_AUTHORITY_HOST", "AZURE_RESOURCE_MANAGER_ENDPOINT", "AZURE_RESOURCE_MANAGER_AUDIENCE",
         "AZURE_SYNC_PERIOD", "AZURE_USER_AGENT_SUFFIX",
-      ]),
+      ],
+      // It asks a move to wait by an annotation. Azure Service Operator installs its own definitions.
+      moves: MoveBehavior(definitionSelector: "app.kubernetes.io/name=azure-service-operator")),
     accountFields: [
       .required("subscriptionID", "The subscription", example: "00000000-0000-0000-0000-000000000001"),
       .required("tenantID", "The tenant of the service principal", example: "00000000-0000-0000-0000-000000000002"),
       .required("clientID", "The client ID of the service principal", example: "00000000-0000-0000-0000-000000000003"),
     ],
     fields: [
-      .required("location", "The region", example: "westeurope", permanent: true).chosen(from: locations),
-      .standard("controlPlaneVMSize", "The size of control-plane machines", "Standard_D2s_v5").chosen(from: sizes),
-      .standard("workerVMSize", "The size of workers", "Standard_D2s_v5").chosen(from: sizes),
-      .number("diskGiB", "The size of each machine's disk", 128, in: 30...4095),
-      .sshPublicKey,
+      .required("location", "The region", example: "westeurope", permanent: true).chosen(from: AzureAPI.locations),
+      .standard("controlPlaneVMSize", "The size of control-plane machines", "Standard_D2s_v5").chosen(
+        from: AzureAPI.sizes),
+      .standard("workerVMSize", "The size of workers", "Standard_D2s_v5").chosen(from: AzureAPI.sizes).perPool,
+      .number("diskGiB", "The size of each machine's disk", 128, in: 30...4095).perPool,
+      .sshPublicKey, .zone,
+      .extra("image", "The resource ID of the image; {version} stands for 1.35.2 (default: the provider's own image)")
+        .image,
+      .extra(
+        "identity", "The resource ID of a managed identity for the machines (default: they get the account's secret)"),
+      .extra("vnet", "An existing virtual network (default: a new one)", permanent: true),
+      .extra("vnetResourceGroup", "Its resource group", permanent: true),
+      .extra("controlPlaneSubnet", "Its subnet for control planes", permanent: true),
+      .extra("workerSubnet", "Its subnet for workers", permanent: true),
     ],
     credentials: Credentials(
       keys: ["clientSecret"], file: .azure,
-      check: { azure in
-        _ = try azure.token()
-        return .unchecked
-      }),
-    cloudProvider: "cloud-provider-azure"
+      check: AzureAPI.permissions),
+    cloudProvider: "cloud-provider-azure",
+    notes: [
+      "The service principal needs the role Contributor on the subscription.",
+      "The pod network must use VXLAN: Azure drops IP in IP.",
+    ],
+    addOns: [CloudAddOn("cloud-provider-azure"), CloudAddOn("calico-operator"), CloudAddOn("azure-disk-csi")],
+    rules: azureRules, preflight: AzureAPI.preflight, leftovers: AzureAPI.leftovers
   ) { cluster in
     /// The cloud provider reads it. The infrastructure provider writes it into a Secret beside each machine template.
     func cloudConfiguration(_ role: Machine.Role, _ template: String) -> [JSON] {
       let key = role == .controlPlane ? "control-plane-azure.json" : "worker-node-azure.json"
       return [
         [
-          "path": "/etc/kubernetes/azure.json", "owner": "root:root", "permissions": "0644",
+          "path": "/etc/kubernetes/azure.json", "owner": "root:root",
+          "permissions": cluster.machineRevision < 2 ? "0644" : "0600",
           "contentFrom": ["secret": ["name": "\(template)-azure-json", "key": .string(key)]],
         ]
       ]
     }
     func machine(_ size: String) -> JSON {
       [
-        "vmSize": cluster[size],
+        "vmSize": cluster[size], "image": cluster.has("image") ? ["id": .string(AzureAPI.image(of: cluster))] : .null,
+        "identity": cluster.has("identity") ? "UserAssigned" : .null,
+        "userAssignedIdentities": cluster.has("identity")
+          ? [["providerID": "azure://\(cluster.text("identity"))"]] : .null,
         "osDisk": [
           "osType": "Linux", "diskSizeGB": cluster.number("diskGiB"),
           "managedDisk": ["storageAccountType": "Premium_LRS"],
@@ -57,6 +75,13 @@ extension Environment {
         "allowedNamespaces": ["list": [.string(Blueprint.namespace)]],
       ])
     identity.metadata.labels["clusterctl.cluster.x-k8s.io/move-hierarchy"] = "true"
+    func value(_ field: String, or standard: JSON) -> JSON { cluster.has(field) ? cluster[field] : standard }
+    // The gateway's name is also that of an object in the namespace that all clusters share. The default contains the cluster's.
+    let gateway: JSON = cluster.revision < 2 ? ["name": "node-natgateway"] : .null
+    var node = Node(name: "{{ ds.meta_data[\"local_hostname\"] }}", files: cloudConfiguration)
+    if cluster.machineRevision >= 2 { node.controlPlaneTimeoutSeconds = 1200 }
+    // The cloud provider allocates them.
+    if cluster.revision >= 2 { node.controllerManagerArguments = ["allocate-node-cidrs": "false"] }
     return Infrastructure(
       cluster: [
         "location": cluster["location"], "subscriptionID": cluster["subscriptionID"],
@@ -66,53 +91,30 @@ extension Environment {
           "namespace": identity.metadata.namespace,
         ],
         "networkSpec": [
-          "vnet": ["name": "\(cluster.name)-vnet"],
+          "vnet": ["name": value("vnet", or: "\(cluster.name)-vnet"), "resourceGroup": cluster["vnetResourceGroup"]],
           "subnets": [
-            ["name": "control-plane-subnet", "role": "control-plane"],
-            ["name": "node-subnet", "role": "node", "natGateway": ["name": "node-natgateway"]],
+            ["name": value("controlPlaneSubnet", or: "control-plane-subnet"), "role": "control-plane"],
+            ["name": value("workerSubnet", or: "node-subnet"), "role": "node", "natGateway": gateway],
           ],
         ],
       ], controlPlane: machine("controlPlaneVMSize"), workers: machine("workerVMSize"), others: [identity],
-      node: Node(name: "{{ ds.meta_data[\"local_hostname\"] }}", files: cloudConfiguration))
+      node: node, machinesKeepCredentials: !cluster.has("identity"))
   }
 }
 
-// MARK: What Azure is asked
-
-private let locations = Choices("regions", examples: ["northeurope", "westeurope", "westus3"]) { azure in
-  try azure.list("locations?api-version=2022-12-01").compactMap { location in
-    // The others are groups of regions, in which nothing can be created.
-    guard location.metadata.regionType != "Logical", let name = location.name.string else { return nil }
-    return Choices.Item(name, location.displayName.string ?? "")
+@Sendable private func azureRules(_ cluster: Blueprint) -> [EaselError] {
+  var problems = cluster.require("vnetResourceGroup", "controlPlaneSubnet", "workerSubnet", with: "vnet")
+  for group in cluster.groups {
+    for field in ["image", "identity"] where group.has(field) && !group.text(field).hasPrefix("/subscriptions/") {
+      let problem = group.problem(field, "it is not a resource ID", advice: "it starts with /subscriptions/")
+      if !problems.contains(problem) { problems.append(problem) }
+    }
   }
-}
-
-private let sizes = Choices("sizes", needs: ["location"], examples: ["Standard_D2s_v5", "Standard_D4s_v5"]) { azure in
-  let location = azure.values["location", default: ""].percentEncoded
-  return try azure.list("providers/Microsoft.Compute/locations/\(location)/vmSizes?api-version=2024-07-01").map {
-    size in
-    Choices.Item(
-      size.name.string ?? "", Choices.size(cpus: size.numberOfCores.int, memoryMiB: size.memoryInMB.int))
+  if cluster.spec.infrastructure?.networkPorts?.contains(where: { NodePort($0)?.transport == "4" }) == true {
+    problems.append(
+      EaselError(
+        .refused, "NetworkNotSupported", "the profile's pod network sends IP in IP, which Azure drops",
+        advice: "use one with VXLAN, such as the pack calico-operator or cilium", field: "spec.profile"))
   }
-}
-
-extension Inquiry {
-  fileprivate func token() throws -> String {
-    let form = [
-      ("client_id", values["clientID"]), ("client_secret", credentials["clientSecret"]),
-      ("grant_type", "client_credentials"), ("scope", "https://management.azure.com/.default"),
-    ]
-    var request = Request(
-      url: "https://login.microsoftonline.com/\(values["tenantID", default: ""].percentEncoded)/oauth2/v2.0/token")
-    request.body = form.map { "\($0)=\(($1 ?? "").percentEncoded)" }.joined(separator: "&")
-    return try json(request).access_token.string ?? ""
-  }
-
-  /// What the subscription has at a path.
-  fileprivate func list(_ path: String) throws -> [JSON] {
-    let subscription = values["subscriptionID", default: ""].percentEncoded
-    var request = Request(url: "https://management.azure.com/subscriptions/\(subscription)/\(path)")
-    request.headers = ["Authorization: Bearer \(try token())"]
-    return try json(request).value.array ?? []
-  }
+  return problems
 }

@@ -4,121 +4,133 @@ extension Environment {
   static let openstack = Environment(
     "openstack", "OpenStack",
     provider: Provider(
-      release: "v0.14.7", version: "v1beta1", prefix: "OpenStack",
+      release: "v0.14.7", version: "v1beta1", prefix: "OpenStack", namespace: "capo-system",
       repository: "kubernetes-sigs/cluster-api-provider-openstack",
       needs: [
         ProviderRelease(
           name: "openstack-resource-controller", repository: "k-orc/openstack-resource-controller", version: "v2.4.0",
           file: "install.yaml", definition: "images.openstack.k-orc.cloud")
-      ]),
+      ], moves: MoveBehavior()),
     accountFields: [.standard("cloud", "The name of the cloud in clouds.yaml", "openstack")],
     fields: [
-      .required("externalNetwork", "The network with floating IP addresses", example: "public", permanent: true)
-        .chosen(from: externalNetworks),
+      .required(
+        "externalNetwork", "The network with floating IP addresses, or none", example: "public", permanent: true
+      )
+      .chosen(from: OpenStackAPI.externalNetworks),
       .required(
         "image", "The image with Kubernetes; {version} stands for v1.35.2", example: "ubuntu-2404-kube-{version}"
-      ).chosen(from: images),
+      ).chosen(from: OpenStackAPI.images).image,
       .required("controlPlaneFlavor", "The flavor of control-plane machines", example: "m1.medium").chosen(
-        from: flavors),
-      .required("workerFlavor", "The flavor of workers", example: "m1.medium").chosen(from: flavors),
+        from: OpenStackAPI.flavors),
+      .required("workerFlavor", "The flavor of workers", example: "m1.medium").chosen(from: OpenStackAPI.flavors)
+        .perPool,
       .standard("subnetCIDR", "The network that is created for the machines", "10.6.0.0/24", permanent: true),
       .optional("dnsServer", "The machines' name server (default: OpenStack's own)"),
-      .sshPublicKey,
+      .sshPublicKey, .zone, .controlPlaneZones,
+      .extra("network", "An existing network for the machines (default: a new one)", permanent: true),
+      .extra("subnet", "Its subnet, if it has several", permanent: true),
+      .extra(
+        "loadBalancer", "With none, one control plane at a time has the API servers' address (default: octavia)",
+        .choice(["octavia", "none"]), permanent: true),
+      .extra(
+        "controlPlaneAddress",
+        "Without a load balancer: a free address in the existing network, for kube-vip (default: a floating one)",
+        .address, permanent: true),
+      .extra("bootVolumeGiB", "Boot from a volume of this size (default: the flavor's disk)", .number(10...65_536))
+        .perPool,
+      .extra("bootVolumeType", "Its type").perPool,
     ],
     credentials: Credentials(
       keys: ["clouds.yaml"], file: .openstack,
-      check: { openstack in
-        _ = try openstack.token()
-        return .unchecked
-      }),
+      check: OpenStackAPI.permissions, expiry: OpenStackAPI.expiry),
     cloudProvider: "cloud-provider-openstack",
-    notes: [
-      "The provider needs openstack-resource-controller beside it: add it to the profile's network layer too.",
-      "The API servers' load balancer needs Octavia.",
-    ]
+    notes: ["The cloud needs an image with Kubernetes, Cinder for volumes, and Octavia unless loadBalancer is none."],
+    addOns: [
+      CloudAddOn("cloud-provider-openstack", configuration: cloudConfiguration), CloudAddOn("calico"),
+      CloudAddOn("openstack-cinder-csi", configuration: cloudConfiguration),
+    ], rules: openStackRules, preflight: OpenStackAPI.preflight, leftovers: OpenStackAPI.leftovers
   ) { cluster in
+    func named(_ field: String) -> JSON { cluster.has(field) ? ["filter": ["name": cluster[field]]] : .null }
     func machine(_ flavor: String) -> JSON {
-      ["flavor": cluster[flavor], "image": ["filter": ["name": .string(cluster.image("image"))]]]
+      [
+        "flavor": cluster[flavor], "image": ["filter": ["name": .string(cluster.image("image"))]],
+        "rootVolume": ["sizeGiB": cluster.number("bootVolumeGiB"), "type": cluster["bootVolumeType"]],
+      ]
     }
-    return Infrastructure(
-      cluster: [
-        "identityRef": ["type": "Secret", "name": .string(cluster.credentialsSecret), "cloudName": cluster["cloud"]],
-        "externalNetwork": ["filter": ["name": cluster["externalNetwork"]]],
-        "managedSubnets": [
-          [
-            "cidr": cluster["subnetCIDR"],
-            "dnsNameservers": cluster["dnsServer"] == .null ? .null : [cluster["dnsServer"]],
-          ]
-        ],
-        "managedSecurityGroups": ["allowAllInClusterTraffic": true], "apiServerLoadBalancer": ["enabled": true],
-      ], controlPlane: machine("controlPlaneFlavor"), workers: machine("workerFlavor"),
-      node: Node(
-        name: "{{ local_hostname }}",
-        kubeletArguments: ["cloud-provider": "external", "provider-id": "openstack:///{{ instance_id }}"]))
-  }
-}
-
-// MARK: What OpenStack is asked
-
-private let externalNetworks = Choices("external networks", examples: ["public"]) { openstack in
-  try openstack.call("network", "v2.0", "networks?router:external=true").networks.array?.compactMap(\.name.string)
-    .map { Choices.Item($0) } ?? []
-}
-
-private let images = Choices("images", examples: ["ubuntu-2404-kube-{version}"]) { openstack in
-  Choices.Item.images(
-    try openstack.call("image", "v2", "images?limit=1000").images.array?.compactMap(\.name.string) ?? [])
-}
-
-private let flavors = Choices("flavors", examples: ["m1.large", "m1.medium", "m1.small"]) { openstack in
-  try openstack.call("compute", "", "flavors/detail").flavors.array?.map {
-    Choices.Item($0.name.string ?? "", Choices.size(cpus: $0.vcpus.int, memoryMiB: $0.ram.int))
-  } ?? []
-}
-
-extension Inquiry {
-  private func cloud() throws -> JSON {
-    try JSON(parsing: Array((credentials["clouds.yaml"] ?? "").utf8)).clouds[values["cloud"] ?? ""]
-  }
-
-  private func ask(_ request: Request) throws -> Answer {
-    var request = request
-    request.isInsecure = try cloud().verify == false
-    return try send(request)
-  }
-
-  /// Asks Keystone for a token; its answer lists the addresses of all other services.
-  fileprivate func token() throws -> Answer {
-    let auth = try cloud().auth
-    guard var url = auth.auth_url.string else {
-      throw EaselError(.usage, "InvalidCredentials", "the cloud has no auth_url", advice: "complete clouds.yaml")
+    var spec: JSON = [
+      "identityRef": ["type": "Secret", "name": .string(cluster.credentialsSecret), "cloudName": cluster["cloud"]],
+      "managedSecurityGroups": ["allowAllInClusterTraffic": true], "network": named("network"),
+      "subnets": cluster.has("subnet") ? [named("subnet")] : .null,
+      "controlPlaneAvailabilityZones": cluster.strings("controlPlaneZones"),
+    ]
+    if cluster.usesOctavia { spec.apiServerLoadBalancer = ["enabled": true] }
+    if !cluster.has("network") {
+      spec.managedSubnets = [["cidr": cluster["subnetCIDR"], "dnsNameservers": cluster.strings("dnsServer")]]
     }
-    while url.hasSuffix("/") { url.removeLast() }
-    if !url.hasSuffix("/v3") { url += "/v3" }
-    let body = try KeystoneRequest.body(auth: auth)
-    return try ask(
-      Request(
-        url: "\(url)/auth/tokens", headers: ["Content-Type: application/json"], body: (["auth": body] as JSON).text))
-  }
-
-  /// - Parameter version: the part of the path that some clouds have in their catalog, and others do not.
-  fileprivate func call(_ service: String, _ version: String, _ path: String) throws -> JSON {
-    let token = try token()
-    let region = try cloud().region_name
-    let endpoints = token.json.token.catalog.array?.first { $0.type.string == service }?.endpoints.array ?? []
-    guard
-      var url = endpoints.first(where: {
-        $0.interface == "public" && (region == .null || $0.region == region)
-      })?.url.string
-    else {
-      throw EaselError(
-        .failed, "NoChoices", "OpenStack's catalog has no \(service) service for this account",
-        advice: "clouds.yaml must name a project")
+    if cluster.hasExternalNetwork {
+      spec.externalNetwork = named("externalNetwork")
+    } else {
+      (spec.disableExternalNetwork, spec.disableAPIServerFloatingIP) = (true, true)
     }
-    while url.hasSuffix("/") { url.removeLast() }
-    if !version.isEmpty, !url.hasSuffix("/\(version)") { url += "/\(version)" }
-    return try ask(
-      Request(url: "\(url)/\(path)", headers: ["X-Auth-Token: \(token.headers["x-subject-token"] ?? "")"])
-    ).json
+    var controlPlane = machine("controlPlaneFlavor")
+    var node = Node(
+      name: "{{ local_hostname }}",
+      kubeletArguments: ["cloud-provider": "external", "provider-id": "openstack:///{{ instance_id }}"])
+    if case let address = cluster["controlPlaneAddress"], address != .null {
+      (spec.disableAPIServerFloatingIP, spec.apiServerFixedIP) = (true, address)
+      controlPlane.ports = [["allowedAddressPairs": [["ipAddress": address]]]]
+      node.shareAddress(of: cluster)
+    }
+    return Infrastructure(cluster: spec, controlPlane: controlPlane, workers: machine("workerFlavor"), node: node)
   }
+}
+
+extension Blueprint {
+  var usesOctavia: Bool { text("loadBalancer") != "none" }
+  var hasExternalNetwork: Bool { text("externalNetwork") != "none" }
+}
+
+@Sendable private func openStackRules(_ cluster: Blueprint) -> [EaselError] {
+  var problems =
+    cluster.require("network", with: "subnet") + cluster.require("network", with: "controlPlaneAddress")
+    + cluster.groups.flatMap { $0.require("bootVolumeGiB", with: "bootVolumeType") }.prefix(1)
+  if cluster.has("controlPlaneAddress"), cluster.usesOctavia {
+    problems.append(
+      cluster.problem(
+        "controlPlaneAddress", "the load balancer has the API servers' address", advice: "add --set loadBalancer=none"))
+  }
+  let needed = cluster.usesOctavia ? "network" : "controlPlaneAddress"
+  if !cluster.hasExternalNetwork, !cluster.has(needed) {
+    problems.append(
+      cluster.problem(
+        needed, "without an external network, nothing could reach the API servers", advice: "use --set \(needed)=VALUE",
+        code: "MissingValue"))
+  }
+  return problems
+}
+
+@Sendable private func cloudConfiguration(_ cluster: Blueprint, _ credentials: [String: String]) throws -> [JSON] {
+  let cloud = try OpenStackAPI.cloud(cluster.values, credentials)
+  let auth = try KeystoneRequest.explicit(auth: cloud.auth)
+  func value(_ name: String) -> String? { auth[name].string }
+  let global = CloudAddOn.section(
+    "Global", nil,
+    [
+      "auth-url": value("auth_url"), "user-id": value("user_id"), "username": value("username"),
+      "password": value("password"),
+      "user-domain-id": value("user_domain_id"), "user-domain-name": value("user_domain_name"),
+      "tenant-id": value("project_id"),
+      "tenant-name": value("project_name"), "tenant-domain-id": value("project_domain_id"),
+      "tenant-domain-name": value("project_domain_name"),
+      "application-credential-id": value("application_credential_id"),
+      "application-credential-name": value("application_credential_name"),
+      "application-credential-secret": value("application_credential_secret"), "region": cloud.region_name.string,
+      "os-endpoint-type": OpenStackAPI.interface(of: cloud), "tls-insecure": cloud.verify == false ? "true" : nil,
+      "ca-file": credentials["cacert"].map { _ in "/etc/config/cacert" },
+    ])
+  let balancer = CloudAddOn.section(
+    "LoadBalancer", nil, ["enabled": "\(cluster.usesOctavia)", "internal-lb": "\(!cluster.hasExternalNetwork)"])
+  return [
+    CloudAddOn.secret("easel-openstack", ["cloud.conf": global + balancer, "cacert": credentials["cacert"] ?? ""])
+  ]
 }

@@ -11,6 +11,8 @@ extension ProviderRelease {
     return (provider == nil ? [] : [(Self.group, "")]) + [("cluster.x-k8s.io/provider", name)]
   }
 
+  package var selector: String { labels.last.map { "\($0.name)=\($0.value)" } ?? "" }
+
   /// Whether clusterctl, or Easel in its place, has installed an object.
   package static func hasInstalled(_ object: JSON) -> Bool { object.metadata.labels[group] != .null }
 

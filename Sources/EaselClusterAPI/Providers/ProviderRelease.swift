@@ -18,7 +18,7 @@ package struct ProviderRelease: Sendable, Hashable {
     if name == "cluster-api" { return ("CoreProvider", name) }
     let types = [
       "bootstrap-": "BootstrapProvider", "control-plane-": "ControlPlaneProvider",
-      "infrastructure-": "InfrastructureProvider",
+      "infrastructure-": "InfrastructureProvider", "ipam-": "IPAMProvider",
     ]
     return types.first { name.hasPrefix($0.key) }.map { ($0.value, String(name.dropFirst($0.key.count))) }
   }
@@ -42,6 +42,11 @@ extension ProviderRelease {
   ].map {
     ProviderRelease(name: $0, repository: "kubernetes-sigs/cluster-api", version: clusterAPIVersion, file: $1)
   }
+
+  /// Gives machines static addresses.
+  package static let ipam = ProviderRelease(
+    name: "ipam-in-cluster", repository: "kubernetes-sigs/cluster-api-ipam-provider-in-cluster", version: "v1.0.3",
+    file: "ipam-components.yaml")
 
   /// In the order in which they are installed, with an environment's own last.
   static func all(for environment: Environment) -> [ProviderRelease] {

@@ -25,6 +25,10 @@ package struct ClusterAgent: Sendable {
     get { helm.program }
     set { helm.program = newValue }
   }
+  /// Applies the sizes and the version of the custom resource; returns false where only a site can.
+  package var reconcileMachines: @Sendable (KubeObject, ClusterResource.Spec, KubeClient) async throws -> Bool = {
+    _, _, _ in false
+  }
   let log: @Sendable (String) -> Void
 
   package init(_ cluster: KubeClient, name: String, identity: String, log: @escaping @Sendable (String) -> Void) {
@@ -68,6 +72,12 @@ package struct ClusterAgent: Sendable {
         let secret = secrets.values.first?.value ?? .null
         do {
           let spec = try spec(of: resource)
+          var machines: Result<Void, EaselError>?
+          do { machines = try await reconcileMachines(resource, spec, cluster) ? .success(()) : nil } catch let error
+            as EaselError
+          {
+            (machines, pause) = (.failure(error), 30)
+          }
           var report: AddOns.Report?
           var problem: EaselError?
           do { report = try await addOns.pass(spec, secret: secret) } catch let error as EaselError
@@ -80,7 +90,8 @@ package struct ClusterAgent: Sendable {
           }
           if report != nil || problem != nil {
             let status = StatusReport(
-              spec: spec, resource: resource, nodes: Array(nodes.values.values), report: report, problem: problem)
+              spec: spec, resource: resource, nodes: Array(nodes.values.values), report: report, problem: problem,
+              machines: machines)
             try await status.write(to: cluster)
           }
           pause = min(pause, report?.nextLook ?? pause)

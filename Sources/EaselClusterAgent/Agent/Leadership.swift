@@ -133,7 +133,7 @@ func within<T: Sendable>(seconds: Double, _ operation: @escaping @Sendable () as
 
 extension Bell {
   /// Waits until it rings, at most so long.
-  func wait(seconds: Double) async { _ = try? await within(seconds: seconds) { try await self.wait() } }
+  package func wait(seconds: Double) async { _ = try? await within(seconds: seconds) { try await self.wait() } }
 }
 
 extension Duration {

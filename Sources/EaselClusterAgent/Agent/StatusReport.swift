@@ -17,9 +17,12 @@ struct StatusReport {
   private let resource: KubeObject
   private(set) var status: ClusterResource.Status
 
-  /// - Parameter problem: why the add-ons could not be looked at.
+  /// - Parameters:
+  ///   - problem: why the add-ons could not be looked at.
+  ///   - machines: what came of applying sizes and version; nil where only a site can.
   init(
-    spec: ClusterResource.Spec, resource: KubeObject, nodes: [NodeState], report: AddOns.Report?, problem: EaselError?
+    spec: ClusterResource.Spec, resource: KubeObject, nodes: [NodeState], report: AddOns.Report?, problem: EaselError?,
+    machines: Result<Void, EaselError>? = nil
   ) {
     self.resource = resource
     let previous = try? JSONWriter.encode(resource.status).withUnsafeBytes {
@@ -51,7 +54,14 @@ struct StatusReport {
         set(Types.drifted, .yes, "Conflict", "\(report.conflicts.prefix(20).joined(separator: ", ")): \(advice)")
       }
     }
-    setWaitingForSite(spec, version, nodes.count)
+    switch machines {
+    case nil:
+      setWaitingForSite(spec, version, nodes.count)
+      return
+    case .success: set(Types.machinesApplied, .yes, "Applied")
+    case .failure(let error): set(Types.machinesApplied, .no, error.code, error.description)
+    }
+    set(Types.waitingForSite, .no, "ManagesItself")
   }
 
   private static func phase(_ addOns: [ClusterObservation.AddOn]) -> ClusterResource.Status.Phase {

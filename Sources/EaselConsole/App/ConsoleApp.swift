@@ -69,7 +69,12 @@ package struct ConsoleApp: Application {
   }
 
   package mutating func handle(_ event: EaselTerminal.Event<ConsoleMessage>) -> [ConsoleEffect] {
-    TimeWords.$current.withValue(times) { act(on: event) }
+    defer {
+      let name = stack.reversed().lazy.compactMap { ($0.screen as? ClusterDetailScreen)?.name }.first
+      let cluster = name.flatMap { feed?.view.cluster($0) }
+      environment.services.site.show(cluster: cluster?.spec.has(.clusterAPI) == true ? cluster?.uid : nil)
+    }
+    return TimeWords.$current.withValue(times) { act(on: event) }
   }
 
   /// The current time format.

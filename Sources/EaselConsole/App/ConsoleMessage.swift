@@ -33,6 +33,8 @@ package enum ConsoleMessage: Sendable {
 /// A reply to work that a screen started.
 package enum Reply: Sendable {
   case plans(Result<[PlanPreview], EaselError>)
+  /// The plans of changes that were completed for them.
+  case completed(ChangeSet, [PlanPreview])
   case log(Result<[String], EaselError>, from: Int)
   case units(Result<[HostUnit], EaselError>)
   case usage(Result<HostUsage, EaselError>, host: String)

@@ -30,6 +30,10 @@ package final class HTTPClient: Sendable {
     package var signature: String?
     /// Takes any certificate of the server.
     package var isInsecure = false
+    /// Takes a trusted certificate whatever names it has.
+    package var acceptsAnyName = false
+    /// Instead of `body`, with a method of its own.
+    var upload: (method: String, bytes: [UInt8])?
     /// Whether the body of an answer that is no success is delivered too.
     package var takesErrors = false
     /// Asks for the headers alone.
@@ -83,12 +87,12 @@ package final class HTTPClient: Sendable {
 }
 
 extension HTTPClient {
-  /// The certificate that a server shows, in PEM. Nobody has verified it.
+  /// The certificate that a server shows, in PEM.
   ///
   /// - Throws: `HTTPFailure` if it shows none.
-  package func certificate(of url: String) throws -> String {
+  package func certificate(of url: String, verifies: Bool = false) throws -> String {
     let connection = try Connection()
-    if let certificate = connection.certificate(url, limits) { return certificate }
+    if let certificate = connection.certificate(url, certificates, verifies: verifies, limits) { return certificate }
     throw HTTPFailure(url: url, reason: connection.error, isTransient: true)
   }
 }
@@ -118,11 +122,11 @@ private final class Connection: @unchecked Sendable {
 
   var error: String { String(cString: ccurl_error(handle)) }
 
-  func certificate(_ url: String, _ limits: HTTPClient.Limits) -> String? {
+  func certificate(_ url: String, _ certificates: String?, verifies: Bool, _ limits: HTTPClient.Limits) -> String? {
     let nobody = Exchange(offset: 0, takesErrors: false) { _ in }
     var request = HTTPClient.Request(url: url)
-    request.isInsecure = true
-    return with(request, nil, limits, nobody) { request in
+    request.isInsecure = !verifies
+    return with(request, certificates, limits, nobody) { request in
       ccurl_server_certificate(handle, &request).map { String(cString: $0) }
     } ?? nil
   }
@@ -131,13 +135,13 @@ private final class Connection: @unchecked Sendable {
     _ request: HTTPClient.Request, _ certificates: String?, _ limits: HTTPClient.Limits, _ exchange: Exchange,
     _ body: (inout ccurl_request) -> Result
   ) -> Result? {
-    let texts = [request.url, certificates, request.login, request.signature, request.body]
+    let texts = [request.url, certificates, request.login, request.signature, request.body, request.upload?.method]
     return withCStrings(texts.map { $0 ?? "" }) { values in
       withCStrings(request.headers) { headers in
         func text(_ index: Int) -> UnsafePointer<CChar>? { texts[index] == nil ? nil : UnsafePointer(values[index]) }
         return text(0).map { url in
           var call = ccurl_request(
-            url: url, headers: headers, method: nil, head: request.isHead, body: text(4),
+            url: url, headers: headers, method: text(5), head: request.isHead, body: text(4),
             body_size: Int64(request.body?.utf8.count ?? 0), login: text(2), signature: text(3), offset: request.offset,
             certificates: text(1), route: ccurl_route(),
             connect_seconds: limits.connectSeconds, stall_seconds: limits.stallSeconds,
@@ -148,8 +152,12 @@ private final class Connection: @unchecked Sendable {
             on_body: { bytes, count, context in
               Exchange.from(context)?.body(UnsafeRawBufferPointer(start: bytes, count: count)) ?? false
             })
-          call.route.insecure = request.isInsecure
-          return body(&call)
+          (call.route.insecure, call.route.any_name) = (request.isInsecure, request.acceptsAnyName)
+          guard let upload = request.upload else { return body(&call) }
+          return upload.bytes.withUnsafeBytes { bytes in
+            (call.body, call.body_size) = (bytes.baseAddress, Int64(bytes.count))
+            return body(&call)
+          }
         }
       }
     }

@@ -1,3 +1,5 @@
+internal import EaselModel
+
 /// A request without a successful response.
 struct HTTPFailure: Error, CustomStringConvertible {
   var url: String
@@ -22,6 +24,11 @@ struct HTTPFailure: Error, CustomStringConvertible {
     let words =
       switch status {
       case 401: " (login required)"
+      case 403 where response.headers["x-ratelimit-remaining"] == "0":
+        " (rate limit"
+          + (response.headers["x-ratelimit-reset"].flatMap { Int32($0) }.map {
+            " until \(Timestamp(milliseconds: Int64($0) * 1000))"
+          } ?? "") + ")"
       case 403: " (forbidden)"
       case 404: " (not found)"
       case 407: " (proxy login required)"

@@ -74,7 +74,7 @@ struct Patience: Sendable {
     return EaselError(
       .failed, "DownloadFailed", "fetching \(what): " + failures.map(\.description).joined(separator: "; "),
       advice: isLimited
-        ? "GitHub answers only some requests an hour: repeat the command later, or name a mirror in sources.yaml"
+        ? "GitHub answers only some requests an hour: repeat the command later, set EASEL_GITHUB_TOKEN, or name a mirror in sources.yaml"
         : isNetwork
           ? "check network and proxy (https_proxy), then repeat the command: it resumes where it stopped"
           : "check the version, and the addresses in sources.yaml")

@@ -23,9 +23,11 @@ extension ProfileDraft {
         lock.record(source, sha256: SHA256.hex(bytes))
       }
       for (index, file) in layer.manifests.enumerated() {
-        let bytes = stored[LayerArchive.manifest(index)] ?? Array(file.text.utf8)
+        let bytes =
+          stored[LayerArchive.original(index)] ?? stored[LayerArchive.manifest(index)] ?? Array(file.text.utf8)
         if file.isRemote { keep(.file(url: file.path), bytes) } else { files.append((file.path, bytes)) }
       }
+      if let patches = layer.patches { files.append((patches.path, Array(patches.text.utf8))) }
       if let chart = layer.chart {
         let archive = stored[LayerArchive.chart] ?? chart.archive.flatMap { Data(base64Encoded: $0) }.map(Array.init)
         if let source = try RemoteSource.chart(

@@ -20,7 +20,7 @@ package struct ProfileDraft {
 
   /// The files that a user may want to edit: the values and other files of the layers, in their order.
   package var editableFiles: [String] {
-    layers.flatMap { [$0.values].compactMap(\.self) + ($0.manifests ?? []).filter { !$0.contains("://") } }
+    layers.flatMap { [$0.values, $0.patches].compactMap(\.self) + ($0.manifests ?? []).filter { !$0.contains("://") } }
       + [ProfileFolder.definition]
   }
 
@@ -95,8 +95,17 @@ extension ProfileDraft {
       layer.manifests = (layer.manifests ?? []) + ["\(pack.name).yaml"]
       files.append(("\(pack.name).yaml", Array(filled(objects).utf8)))
     }
+    if let patches = pack.patches {
+      layer.patches = "\(pack.name)-patches.yaml"
+      files.append(("\(pack.name)-patches.yaml", Array(filled(patches).utf8)))
+    }
+    // A pack's ports can be any text, and other values can need other ports.
+    if pack.kind == .network, values == nil, pack.ports?.allSatisfy({ NodePort($0) != nil }) == true {
+      layer.ports = pack.ports
+    }
     if pack.chart != nil { addValues(values ?? pack.values.map(filled), to: &layer) }
-    let needs = (pack.hostNeeds ?? []) + (pack.ports.map { ["the ports \($0.joined(separator: ", "))"] } ?? [])
+    let needs =
+      (pack.hostNeeds ?? []) + (pack.ports.map { $0.isEmpty ? [] : ["the ports \($0.joined(separator: ", "))"] } ?? [])
     layer.needs = needs.isEmpty ? nil : needs
     layers.append(layer)
   }

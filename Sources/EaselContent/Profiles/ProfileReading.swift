@@ -11,6 +11,8 @@ final class ProfileReading {
   private let variables: [Profile.Variable]
   private var lock = ProfileLock()
   private var inspection: LayerInspection
+  /// Of the layer that is being read.
+  private var patches: ManifestPatches?
   private var problems: [EaselError] = []
   /// Fields whose files could not be read: that nothing came from them is no second error.
   private var unread: [String] = []
@@ -72,8 +74,23 @@ final class ProfileReading {
 
     let archive = try TarBuilder()
     inspection.startLayer(namespace: form.namespace ?? "default")
+    (layer.ports, patches) = (form.ports, nil)
+    if let path = form.patches {
+      attempt("\(field).patches") {
+        let file = Profile.File(path: path, text: try files.text(path))
+        (layer.patches, patches) = (
+          file, try ManifestPatches(file, in: files.folder, namespace: form.namespace ?? "default")
+        )
+      }
+    }
     for (index, path) in (form.manifests ?? []).enumerated() {
       attempt("\(field).manifests[\(index)]") { try addManifests(path, to: &layer, archive) }
+    }
+    for patch in patches?.unused ?? [] where !unread.contains(where: { $0.hasPrefix(field) }) {
+      problems.append(
+        definition.error(
+          "\(field).patches", "InvalidPatch", "the patch for \(patch) matches no object",
+          advice: "patches change the manifests that the layer names by URL"))
     }
     if form.chart == nil, !layer.manifests.isEmpty, inspection.objects.isEmpty,
       !unread.contains(where: { $0.hasPrefix(field) })
@@ -128,7 +145,11 @@ final class ProfileReading {
     var found: [EaselError] = []
     for name in isRemote || (try? files.isFolder(path)) != true ? [path] : try manifests(in: path) {
       let text = try isRemote ? ProfileFiles.text(try fetch(.manifest(name)), named: name) : files.text(name)
-      let bytes = Array(text.utf8)
+      var bytes = Array(text.utf8)
+      if isRemote, let patched = try patches?.apply(to: bytes, file: name) {
+        try archive.add(LayerArchive.original(layer.manifests.count), bytes)
+        bytes = patched
+      }
       do {
         try inspection.add(manifest: bytes, file: isRemote ? name : "\(files.folder)/\(name)", hasVariables: !isRemote)
       } catch let error as EaselError { found += error.each }

@@ -1,7 +1,8 @@
+internal import EaselModel
 internal import FoundationEssentials
 internal import Synchronization
 
-/// Reads manifests and blobs with the OCI distribution protocol, and logs in if required.
+/// Reads and writes manifests and blobs with the OCI distribution protocol, and logs in if required.
 final class RegistryClient: Sendable {
   private let http: HTTPClient
   private let logins: RegistryLogins
@@ -21,18 +22,57 @@ final class RegistryClient: Sendable {
   func get(
     _ repository: String, _ part: String, offset: Int64 = 0, sink: (UnsafeRawBufferPointer) throws -> Void
   ) throws -> HTTPClient.Response {
+    let request = HTTPClient.Request(
+      url: part, headers: ["Accept: " + Self.manifestTypes.joined(separator: ", ")], offset: offset)
+    return try send(request, to: repository, accepting: 416, sink: sink)
+  }
+
+  func hasBlob(_ digest: String, in repository: String) throws -> Bool {
+    try send(HTTPClient.Request(url: "blobs/\(digest)", isHead: true), to: repository, accepting: 404) { _ in }
+      .isSuccess
+  }
+
+  /// - Parameter part: below the repository, or a location that the registry has named.
+  /// - Returns: the location for the next request.
+  @discardableResult
+  func upload(
+    _ method: String, _ repository: String, _ part: String, _ bytes: [UInt8], _ headers: [String] = ["Content-Type:"]
+  ) throws -> String? {
+    var request = HTTPClient.Request(url: part, headers: headers + ["Expect:"])
+    (request.upload, request.takesErrors) = ((method, bytes), true)
+    var answer: [UInt8] = []
+    do { return try send(request, to: repository, accepting: nil) { answer = Array($0) }.headers["location"] } catch var
+      failure as HTTPFailure
+    {
+      if let message = try? JSON(parsing: answer).errors.array?.first?.message.string {
+        failure.reason += ": \(message)"
+      }
+      throw failure
+    }
+  }
+
+  private func send(
+    _ given: HTTPClient.Request, to repository: String, accepting status: Int?,
+    sink: (UnsafeRawBufferPointer) throws -> Void
+  ) throws -> HTTPClient.Response {
     let place = repository.split(separator: "://", maxSplits: 1).last ?? ""
     let host = host(of: repository)
     let scheme = repository.prefix(repository.count - place.count)
-    let api = host == "docker.io" ? "registry-1.docker.io" : host
-    var request = HTTPClient.Request(url: "\(scheme)\(api)/v2\(place.dropFirst(host.count))/\(part)", offset: offset)
-    var isFirst = true
+    let origin = "\(scheme)\(host == "docker.io" ? "registry-1.docker.io" : host)"
+    var request = given
+    if !given.url.contains("://") {
+      request.url = origin + (given.url.hasPrefix("/") ? "" : "/v2\(place.dropFirst(host.count))/") + given.url
+    }
+    // An upload can continue on a storage server, which gets no login.
+    let isOwn = request.url.hasPrefix(origin + "/")
+    var isFirst = isOwn
     while true {
-      let authorization = authorizations.withLock { $0[repository] }
-      request.headers = ["Accept: " + Self.manifestTypes.joined(separator: ", ")]
-      if let authorization { request.headers.append("Authorization: " + authorization) }
+      request.headers = given.headers
+      if isOwn, let authorization = authorizations.withLock({ $0[repository] }) {
+        request.headers.append("Authorization: " + authorization)
+      }
       let response = try http.send(request, sink: sink)
-      if response.isSuccess || response.status == 416 { return response }
+      if response.isSuccess || response.status == status { return response }
       // The token has expired, or there was none yet.
       guard response.status == 401, isFirst, let challenge = response.headers["www-authenticate"],
         let answer = try answer(challenge, String(place), isSecure: scheme == "https://")

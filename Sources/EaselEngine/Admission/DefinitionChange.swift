@@ -32,7 +32,7 @@ extension Admission {
     let intent = Intent.changeCluster(name: cluster.name, spec: spec, expecting: change.generation)
     var admitted: Admitted
     do {
-      try change.requireHarmless(for: cluster)
+      try change.found.requireHarmless(replacing: change.known, of: cluster.name, cluster.spec)
       admitted =
         spec == cluster.spec
         ? unchanged(cluster)
@@ -83,28 +83,5 @@ extension DefinitionChange {
     if found.variables != known.variables { spec.variables = found.variables ?? [:] }
     if found.paused != known.paused { spec.infrastructure?.paused = found.paused == true ? true : nil }
     return spec
-  }
-
-  /// Nobody has seen a plan. What may cost the cluster its data, or is a slip more often than a wish, is left to a command that shows one.
-  fileprivate func requireHarmless(for cluster: Cluster) throws {
-    func refuse(_ code: String, _ problem: String, _ options: String) -> EaselError {
-      EaselError(
-        .refused, code, problem,
-        advice: "to see the plan and confirm it: easel scale cluster \(cluster.name) \(options)")
-    }
-    if found.controlPlane != known.controlPlane, found.controlPlane.replicas < cluster.spec.controlPlane.replicas {
-      throw refuse(
-        "RemovesControlPlane", "control planes, which hold the cluster's data, are not removed without a confirmation",
-        "--control-plane \(found.controlPlane.replicas)")
-    }
-    let names = Set((found.pools ?? []).map(\.name))
-    let left = (known.pools ?? []).filter { pool in
-      !names.contains(pool.name) && cluster.spec.pools.contains { $0.name == pool.name && $0.replicas > 0 }
-    }
-    guard left.isEmpty else {
-      throw refuse(
-        "PoolMissing", "the pool \(left.map(\.name).joined(separator: ", ")) is missing, but has machines",
-        left.map { "--pool \($0.name)=0" }.joined(separator: " "))
-    }
   }
 }

@@ -159,6 +159,8 @@ extension IntentRules {
     let fields = (new.infrastructure?.values ?? [:]).changes(since: old.infrastructure?.values ?? [:])
     let values = changed.union(fields).sorted()
     if !values.isEmpty { parts.append("values of \(values.joined(separator: ", "))") }
+    let patches = old.infrastructure?.patches != new.infrastructure?.patches
+    if patches { parts.append("its patches") }
     let image = old.image != new.image
     if image, let before = old.image, let after = new.image { parts.append("from \(before) to \(after)") }
     if versions {
@@ -189,7 +191,8 @@ extension IntentRules {
     let words = parts.isEmpty ? "its settings" : parts.joined(separator: ", ")
     guard settings.isEmpty else { return (.changeCluster, "change", "change cluster \(name): \(words)") }
     switch (versions || image, planes, pools, profile) {
-    case (false, false, false, true): return (.changeProfile, "change", "change cluster \(name): \(words)")
+    case (false, false, false, true) where fields.isEmpty && !patches:
+      return (.changeProfile, "change", "change cluster \(name): \(words)")
     case (true, false, false, false): return (.upgradeCluster, "upgrade", "upgrade cluster \(name) \(words)")
     case (false, true, false, false): return (.scaleControlPlane, "scale", "scale cluster \(name): \(words)")
     case (false, false, true, false): return (.scalePool, "scale", "scale cluster \(name): \(words)")

@@ -22,6 +22,12 @@ struct WorkflowRunner {
     var next = 0
     var isPreviousRunning = false
     for step in workflow.steps {
+      // An earlier release may have recorded the steps in another order.
+      if let index = steps[next...].firstIndex(where: { $0.name == step.name }), index > next,
+        workflow.steps.count(where: { $0.name == step.name }) == 1
+      {
+        steps.insert(steps.remove(at: index), at: next)
+      }
       let isKnown = next < steps.count && steps[next].name == step.name
       var record = isKnown ? steps[next] : Operation.Step(name: step.name, title: step.title)
       let isDue = open || isPreviousRunning && step.canBeginEarly(state)
@@ -206,7 +212,10 @@ struct WorkflowRunner {
       return block.quiet
         ? .doing(stage: stage.name, task: task, message: block.message) : .blocked(stage: stage.name, block)
     }
-    let progress = task.status.progress.flatMap { $0.count > 1 ? ": \($0.title)" : nil } ?? ""
+    var progress = task.status.progress.flatMap { $0.count > 1 ? ": \($0.title)" : nil } ?? ""
+    if case .kubernetes = task.spec.target, let line = task.status.progress?.line, !line.isEmpty {
+      progress = ": \(line)"
+    }
     return .doing(stage: stage.name, task: task, message: stage.title + progress)
   }
 

@@ -20,6 +20,8 @@ protocol Platform: Sendable {
   func standing(of machine: Machine, in state: DecisionState) -> MachineStanding
   /// How the cluster itself can be asked; nil while nobody is there to ask.
   func request(in state: DecisionState) -> ObservationRequest?
+  /// Whether the executor keeps polling a cluster once it was asked about it.
+  var pollsByItself: Bool { get }
   /// Where a task about a node runs; nil while nothing can carry it out.
   func placement(about subject: Machine, orItself: Bool, in state: DecisionState) -> TaskPlacement?
   /// What makes the plans of its hosts, with their install paths; nil if it runs none.
@@ -31,6 +33,7 @@ protocol Platform: Sendable {
 }
 
 extension Platform {
+  var pollsByItself: Bool { false }
   func workflow(_ verb: Operation.Verb) -> Workflow? { workflows.first { $0.verb == verb } }
 }
 

@@ -212,8 +212,14 @@ struct ClusterHealth {
       let rests = state.operation.map { $0.status.phase.isFinal || $0.status.phase == .stopped } ?? true
       let done = rests ? state.tasks.values.compactMap(\.status.finishedAt).max() ?? .zero : .zero
       let hostChanged = standings.values.contains { $0.since.map { $0 > at } ?? false }
-      if done > at || hostChanged || state.now.seconds(since: at) >= state.rules.idleLook { state.lookAtCluster() }
-      state.lookAgain(at: max(state.now, at).adding(seconds: state.rules.idleLook))
+      let isPolled = state.platform.pollsByItself && cluster.status.observedBy == state.watcher
+      let interval = isPolled ? SiteSnapshot.staleSeconds : state.rules.idleLook
+      if done > at || hostChanged || state.now.seconds(since: at) >= interval
+        || state.platform.pollsByItself && !isPolled
+      {
+        state.lookAtCluster()
+      }
+      state.lookAgain(at: max(state.now, at).adding(seconds: interval))
       return
     }
     // Idle sites stay idle: what was seen is old only when a host or a member has changed since, or an operation has done something.

@@ -1,4 +1,5 @@
 import EaselModel
+import EaselProcess
 import FoundationEssentials
 
 extension Access {
@@ -74,7 +75,9 @@ extension Kubeconfig.User {
 extension ExecPlugin {
   fileprivate var json: JSON {
     [
-      "apiVersion": .string(apiVersion), "command": .string(command),
+      "apiVersion": .string(apiVersion),
+      // The engine can have another PATH.
+      "command": .string(command.contains("/") ? command : findProgram(command) ?? command),
       "args": args.map { .array($0.map { .string($0) }) } ?? .null,
       "env": env.map { .array($0.map { ["name": .string($0.name), "value": .string($0.value)] }) } ?? .null,
       "installHint": installHint.map { .string($0) } ?? .null,

@@ -24,6 +24,19 @@ extension KubeClient {
     } catch let error as EaselError where error.category == .notFound { return false }
   }
 
+  /// A kind in the most preferred version of its group that serves it; nil if none does.
+  package func kind(named name: String, inGroup group: String) async throws -> KubeKind? {
+    do {
+      for version in try await json(Request(path: "/apis/\(group)"), "looking up \(name)").versions.array ?? [] {
+        do { return try await resource(KubeKind(version.groupVersion.string ?? "", name)).kind } catch let error
+          as EaselError
+          where error.code == "UnknownKind"
+        {}
+      }
+    } catch let error as EaselError where error.code == "NotFound" {}
+    return nil
+  }
+
   /// All objects of a kind, read page by page while somebody goes through them.
   ///
   /// - Parameters:

@@ -158,7 +158,8 @@ private final class CurlThread: Sendable {
             body: request.body == nil ? nil : body.baseAddress,
             body_size: Int64(body.count), login: nil, signature: nil, offset: 0, certificates: text(2),
             route: ccurl_route(
-              certificate: text(3), key: text(4), connect_to: text(5), proxy: text(6), insecure: route.isInsecure),
+              certificate: text(3), key: text(4), connect_to: text(5), proxy: text(6), insecure: route.isInsecure,
+              any_name: false),
             connect_seconds: 10, stall_seconds: request.patience,
             context: Unmanaged.passRetained(exchange).toOpaque(),
             on_header: { bytes, count, context in

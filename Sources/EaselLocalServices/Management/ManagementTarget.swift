@@ -13,21 +13,25 @@ package struct ManagementTarget: Sendable {
   /// - Parameter file: nil for kubectl's kubeconfig.
   package init(kubeconfig file: String?, context: String?) throws {
     let config = try file.map { try Kubeconfig(files: [$0]) } ?? Kubeconfig()
-    let text = try config.standalone(context: context)
-    kubeconfig = Secret(text)
-    access = try Access(kubeconfig: text, name: "the kubeconfig")
+    try self.init(kubeconfig: Secret(config.standalone(context: context)))
+  }
+
+  package init(kubeconfig: Secret) throws {
+    self.kubeconfig = kubeconfig
+    access = try Access(kubeconfig: kubeconfig.text, name: "the kubeconfig")
   }
 
   package var server: String { access.server }
 
   /// Installs the providers of another management cluster, with the same versions and settings.
   package func copyProviders(
-    for environment: Environment, from source: Access, log: @escaping @Sendable (String) -> Void
+    for environment: Environment, releases: [ProviderRelease], from source: Access,
+    log: @escaping @Sendable (String) -> Void
   ) throws {
     try blocking {
       var copy = try ProviderCopy(from: KubeClient(source), to: KubeClient(access))
       copy.report = log
-      try await copy.install(for: environment)
+      try await copy.install(for: environment, releases: releases)
     }
   }
 

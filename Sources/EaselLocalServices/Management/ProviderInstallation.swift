@@ -16,6 +16,7 @@ package struct ProviderInstallation {
 
   private let environment: Environment
   private let setup: ProviderSetup
+  private let consumers: CredentialConsumers
   private let directory: StateDirectory
   private let site: Site
   /// The provider's variables, as an account has them.
@@ -23,20 +24,36 @@ package struct ProviderInstallation {
 
   /// Plans the installation and changes nothing. Blocks.
   package init(
-    _ environment: Environment, on target: ManagementTarget, from client: LocalSiteAccess,
+    _ environment: Environment, releases: [ProviderRelease], account name: String?, on target: ManagementTarget,
+    from client: LocalSiteAccess,
     log: @escaping @Sendable (String) -> Void
   ) throws {
     let snapshot = try client.snapshot()
     let setup = ProviderSetup(try KubeClient(target.access), report: log)
     (self.environment, self.setup, directory, site) = (environment, setup, client.directory, snapshot.site)
-    missing = try blocking { try await setup.missing(of: environment.releases) }
-    if let account = try? ClusterDefaults.account(in: environment.name, of: snapshot) {
+    missing = try blocking { try await setup.missing(of: releases) }
+    consumers = CredentialConsumers(in: try KubeClient(target.access), report: log)
+    let named = name.flatMap { snapshot.accounts.first(named: $0) }
+    if let name, named?.spec.environment != environment.name {
+      throw EaselError(
+        .notFound, "UnknownAccount", "there is no account \"\(name)\" in \(environment.title)",
+        advice: "see: easel get accounts")
+    }
+    if let account = named ?? (try? ClusterDefaults.account(in: environment.name, of: snapshot)) {
       let secrets = try client.store.read { try $0.secrets(of: ObjectReference(account)) }
       accountVariables = environment.providerVariables(account.spec.values, secrets.mapValues(\.text))
     }
-    let content = try? ContentDirectory(path: folder)
-    let absent = missing.filter { content?.has($0) != true }
-    if !absent.isEmpty { download = try pull(absent) }
+    if missing.contains(where: { $0 == environment.releases.last }),
+      let variable = environment.accountVariables.first(where: { value($0) == nil })
+    {
+      throw EaselError(
+        .usage, "MissingVariables",
+        "the provider for \(environment.title) has one account for all clusters, and needs \(variable)",
+        advice:
+          "first: easel account add NAME --environment \(environment.name); with several accounts, add --account NAME here"
+      )
+    }
+    download = try directory.download(of: missing, for: site, environment: environment.name)
   }
 
   package var folder: String { directory.contentFolder(of: site) }
@@ -54,24 +71,12 @@ package struct ProviderInstallation {
     try blocking { [setup] in try await setup.install(components) }
   }
 
-  /// - Throws: `ContentMissing` (refused) where nothing may be downloaded.
-  private func pull(_ releases: [ProviderRelease]) throws -> Pull {
-    guard site.spec.downloads != .forbid else {
-      throw EaselError(
-        .refused, "ContentMissing",
-        "the site's content lacks \(list(releases)), and downloads are forbidden",
-        advice: ContentAdvice.carry("--provider \(environment.name)"))
+  /// Gives the account to a provider that has one for all clusters. Blocks.
+  package func updateAccount() throws {
+    try blocking { [consumers, accountVariables, environment] in
+      try await consumers.setProviderVariables(accountVariables, of: environment)
     }
-    let variables = ProcessEnvironment.current()
-    var pull = Pull(
-      versions: [], architectures: [], sources: try Sources(file: nil, environment: variables), environment: variables)
-    // The cluster's nodes fetch the images themselves.
-    pull.providers = releases
-    try TrustList(state: directory.path).check(hosts: pull.hosts)
-    return pull
   }
-
-  private func list(_ releases: [ProviderRelease]) -> String { releases.map(\.title).joined(separator: ", ") }
 
   /// clusterctl takes variables from the environment, too.
   private func value(_ name: String) -> String? { ProcessEnvironment.current()[name] ?? accountVariables[name] }

@@ -1,3 +1,5 @@
+import EaselClusterAPI
+import EaselContent
 import EaselModel
 import EaselRuntime
 import EaselServices
@@ -32,6 +34,29 @@ package struct LocalPlanService: PlanService {
       }
     }
     return plans
+  }
+
+  package func withBuiltInProfiles(_ intents: [Intent], in site: SiteSnapshot) throws -> [Intent] {
+    // Without a management cluster they are refused, which needs no download first.
+    guard site.site.spec.simulation == nil, !site.managements.isEmpty else { return intents }
+    var imports: [Intent] = []
+    var known = Set(site.profiles.map(\.reference))
+    let completed = try intents.map { intent -> Intent in
+      guard case .createCluster(let name, var spec, let labels) = intent,
+        let builtIn = (try? Environment.named(spec.infrastructure?.environment ?? ""))?.builtInProfile,
+        spec.profile.name == Profile.builtInName || [builtIn.name, builtIn.text].contains(spec.profile.text)
+      else { return intent }
+      if known.insert(builtIn).inserted {
+        let sources = try directory.profileSources(of: site.site, stores: false)
+        sources.log = log
+        if let profile = try ProfileDraft(builtIn: builtIn.name, from: .installed())?.profile(sources: sources) {
+          imports.append(.importProfile(name: builtIn.name, spec: profile.spec))
+        }
+      }
+      if spec.profile.name != builtIn.name { spec.profile = builtIn }
+      return .createCluster(name: name, spec: spec, labels: labels)
+    }
+    return imports + completed
   }
 }
 

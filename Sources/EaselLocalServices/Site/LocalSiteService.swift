@@ -14,6 +14,7 @@ package final class LocalSiteService: SiteService {
   private let wait: Waiter
   private let starter: EngineStarter
   private let viewer: ViewerLockHolder
+  private let shown = Mutex<(cluster: UID?, lock: ViewerLock?)>((nil, nil))
   /// Every repaint asks about the same holder.
   private let buildCache = Mutex<(holder: String, other: OtherBuild?)>(("", nil))
 
@@ -26,6 +27,12 @@ package final class LocalSiteService: SiteService {
     starter = EngineStarter(directory: directory, options: ["--pace", "20"])
     viewer = ViewerLockHolder(directory)
     viewer.begin()
+  }
+
+  package func show(cluster: UID?) {
+    shown.withLock { shown in
+      if shown.cluster != cluster { shown = (cluster, cluster.flatMap { ViewerLock(directory, cluster: $0) }) }
+    }
   }
 
   /// Opens the site; nil if there is none. With a `writeError`, it is a read-only copy.

@@ -14,42 +14,56 @@ extension ManagedCluster {
     if cluster.metadata.annotations[Journal.annotation] != .null {
       return ClusterObservation(apiHealthy: false, message: "the Cluster is being moved")
     }
-    async let machines = client.list(served(Self.machine), in: namespace, labels: labels).objects
-    async let owners = inParallel([Self.controlPlane, Self.machineDeployment]) {
+    // One after another, so that they share a connection.
+    let machines = try await client.list(served(Self.machine), in: namespace, labels: labels).objects
+    let owners = try await inParallel([Self.controlPlane, Self.machineDeployment], atOnce: 1) {
       try await client.list(served($0), in: namespace, labels: labels).objects.filter { !$0.isBeingDeleted }
     }
-    var seen = ClusterObservation(apiHealthy: false, message: cluster.reason ?? "there is no control plane yet")
+    let waiting = machines.isEmpty ? [cluster] : machines.filter { $0.machinePhase != .running }
+    let failures = (try? await failures(of: waiting)) ?? [:]
+    var seen = ClusterObservation(
+      apiHealthy: false, message: failures[cluster.uid] ?? cluster.reason ?? "there is no control plane yet")
     let endpoint = cluster.spec.controlPlaneEndpoint
     if let host = endpoint.host.string, !host.isEmpty { seen.endpoint = "\(host):\(endpoint.port.int ?? 6443)" }
     if let own {
-      do {
-        seen.nodes = try await own.list(.node).objects.map(ClusterObservation.Node.init)
-        (seen.apiHealthy, seen.message) = (true, "")
-        if let resource = try await definition(in: own) {
-          (seen.addOns, seen.definition) = (resource.addOns, resource.spec)
-        }
-      } catch let error as EaselError { seen.message = error.message }
+      do { try await observeNodes(in: own, &seen) } catch let error as EaselError { seen.message = error.message }
     }
-    let after = try await owners.first?.first?.rolloutAfter
-    seen.machines = try await machines.map { ClusterObservation.Machine($0, of: name, rolloutAfter: after) }
-    seen.certificates = try await machines.compactMap { ClusterObservation.Certificate($0) }
-    seen.rollout = try await owners.joined().lazy.compactMap(\.rollout).first
-    seen.wanted = ClusterObservation.Wanted(try await owners)
+    let after = owners.first?.first?.rolloutAfter
+    seen.machines = machines.map {
+      ClusterObservation.Machine($0, of: name, rolloutAfter: after, failure: failures[$0.uid])
+    }
+    seen.certificates = machines.compactMap { ClusterObservation.Certificate($0) }
+    seen.rollout = owners.joined().lazy.compactMap(\.rollout).first
+    seen.wanted = ClusterObservation.Wanted(owners)
     return seen
   }
 
-  /// What the cluster's agent keeps; nil before it was installed.
-  private func definition(in own: KubeClient) async throws -> ClusterResource.Reading? {
-    let kind = KubeKind(ClusterResource.apiVersion, ClusterResource.kind)
-    do {
-      guard let object = try await own.find(kind, name, in: ClusterResource.namespace) else { return nil }
-      return try JSONWriter.encode(object.json).withUnsafeBytes {
-        try JSONReader(texts: 64).decode(ClusterResource.Reading.self, from: $0)
-      }
-    } catch let error as EaselError where error.code == "UnknownKind" {
-      return nil
+  /// The part that the cluster's own API server knows, in two requests.
+  package func observeNodes(in own: KubeClient, _ observed: inout ClusterObservation) async throws {
+    observed.nodes = try await own.list(.node).objects.map(ClusterObservation.Node.init)
+    (observed.apiHealthy, observed.message) = (true, "")
+    guard let object = try await AppliedDefinition.resource(of: name, in: own) else { return }
+    let resource = try JSONWriter.encode(object.json).withUnsafeBytes {
+      try JSONReader(texts: 64).decode(ClusterResource.Reading.self, from: $0)
+    }
+    (observed.addOns, observed.definition) = (resource.addOns, resource.spec)
+    observed.appliedByAgent = (try? AppliedDefinition(of: object)).flatMap {
+      $0.isFromAgent ? ClusterResource.Spec($0.spec) : nil
     }
   }
+
+  /// Calls back whenever the Cluster changes, or its API server goes away or returns, until it is cancelled.
+  package func watch(_ onChange: () async -> Void) async throws {
+    var isListed = false
+    for try await event in client.watch(
+      try await served(Self.clusterKind), in: namespace, fields: "metadata.name=\(name)", metadataOnly: true)
+    {
+      if isListed { await onChange() }
+      if event == .current { isListed = true }
+    }
+  }
+
+  package func isSame(as other: ManagedCluster) -> Bool { client === other.client && name == other.name }
 }
 
 extension ClusterObservation.Node {
@@ -63,7 +77,7 @@ extension ClusterObservation.Node {
 
 extension ClusterObservation.Machine {
   /// - Parameter rolloutAfter: when control planes must have been created, at the earliest.
-  fileprivate init(_ machine: KubeObject, of cluster: String, rolloutAfter: Timestamp?) {
+  fileprivate init(_ machine: KubeObject, of cluster: String, rolloutAfter: Timestamp?, failure: String?) {
     let labels = machine.metadata.labels
     let isControlPlane = labels["cluster.x-k8s.io/control-plane"] != .null
     let deployment = labels["cluster.x-k8s.io/deployment-name"].string
@@ -76,7 +90,7 @@ extension ClusterObservation.Machine {
         ?? KubernetesVersion(major: 0, minor: 0, patch: 0),
       isUpToDate: !isOutdated && !machine.isBeingDeleted, providerID: machine.spec.providerID.string,
       nodeName: machine.status.nodeRef.name.string)
-    if phase != .running { waiting = machine.reason }
+    if phase != .running { waiting = failure ?? machine.reason }
   }
 }
 
@@ -98,6 +112,7 @@ extension ClusterObservation.Wanted {
     self.init(
       version: version, controlPlane: planes.spec.replicas.int ?? 1,
       deployments: owners.dropFirst().joined().map { Deployment(name: $0.name, replicas: $0.spec.replicas.int ?? 1) })
+    templates = Dictionary(owners.joined().map { ($0.name, $0.json.templateNames) }) { $1 }
   }
 }
 
@@ -112,7 +127,7 @@ extension KubeObject {
     }
   }
 
-  fileprivate var createdAt: Timestamp {
+  var createdAt: Timestamp {
     json.metadata.creationTimestamp.string.flatMap { Timestamp($0) } ?? .zero
   }
 
@@ -130,7 +145,13 @@ extension KubeObject {
       // Of v1beta1.
       status.upToDateReplicas.int ?? status.updatedReplicas.int ?? 0, status.replicas.int ?? 0
     )
-    return current == wanted && all == wanted ? nil : "\(reference) has \(current) of \(wanted) machines up to date"
+    if current == wanted, all == wanted { return nil }
+    // "Scaling up from 1 to 3 replicas is blocked because:", then a line for each reason.
+    let blocker = conditions.compactMap(\.message.string).compactMap {
+      $0.split(separator: "is blocked because:\n").dropFirst().first
+    }.first
+    return blocker.map { "\(reference) is blocked: \(String($0).firstLine)" }
+      ?? "\(reference) has \(current) of \(wanted) machines up to date"
   }
 
   /// What its controllers wait for: the first condition that is not met, in the order in which they are met.

@@ -77,6 +77,18 @@ package struct ManagedCluster: Sendable {
     for object in objects { try await client.apply(object, as: Self.manager, force: true) }
   }
 
+  /// Applies what comes from the account. Of a cluster that is being deleted, nothing is created again.
+  package func updateAccount(_ blueprint: Blueprint, secret: KubeObject?) async throws {
+    let kind = blueprint.environment.infrastructureKind
+    guard try await client.find(KubeKind(kind.apiVersion, kind.name), name, in: namespace) != nil else { return }
+    try await update([secret].compactMap(\.self) + blueprint.accountObjects.map { KubeObject($0) })
+  }
+
+  package func machines(createdBefore time: Timestamp) async throws -> [String] {
+    try await client.list(served(Self.machine), in: namespace, labels: labels).objects.filter { $0.createdAt < time }
+      .map(\.name)
+  }
+
   /// Asks the API server and its webhooks about a definition; nothing changes.
   ///
   /// - Returns: the objects as they would be.
@@ -98,11 +110,14 @@ package struct ManagedCluster: Sendable {
   ///   - limit: seconds that it may take.
   ///   - report: is told what Cluster API still waits for, each time that changes.
   package func delete(within limit: Int, report: @escaping @Sendable (String) -> Void) async throws {
-    try await Deletion(limit: limit, report: report).wait {
+    try await ProgressWait(
+      limit: limit, stallLimit: 900, advice: "in the management cluster, " + logAdvice(), report: report
+    ).wait {
       guard let cluster = try await object() else { return nil }
       if !cluster.isBeingDeleted { try await client.delete(cluster.kind, name, in: namespace, uid: cluster.uid) }
       let machines = try await client.list(served(Self.machine), in: namespace, labels: labels).objects
-      let reason = cluster.deletionReason
+      let failure = try? await failures(of: machines.isEmpty ? [cluster] : machines).values.min()
+      let reason = failure ?? cluster.deletionReason
       return "\(machines.count) machines left" + (reason.isEmpty ? "" : ": \(reason)")
     }
   }
@@ -112,7 +127,7 @@ package struct ManagedCluster: Sendable {
     machine: String, within limit: Int, report: @escaping @Sendable (String) -> Void
   ) async throws {
     let kind = try await served(Self.machine)
-    try await Deletion(limit: limit, report: report).wait {
+    try await ProgressWait(limit: limit, advice: logAdvice(), report: report).wait {
       guard let object = try await client.find(kind, machine, in: namespace) else { return nil }
       if !object.isBeingDeleted { try await client.delete(kind, machine, in: namespace, uid: object.uid) }
       let reason = object.deletionReason

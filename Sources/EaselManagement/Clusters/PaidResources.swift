@@ -20,7 +20,9 @@ package struct PaidResources: Sendable {
   package func delete(within limit: Int, report: @escaping @Sendable (String) -> Void) async throws -> [String] {
     try await stopAgent()
     // Other controllers can create some of them again.
-    try await Deletion(limit: limit, report: report).wait {
+    try await ProgressWait(
+      limit: limit, advice: "read the logs of the cloud provider and the CSI driver in the cluster", report: report
+    ).wait {
       for service in try await balancers() where !service.isBeingDeleted {
         try await cluster.delete(service.kind, service.name, in: service.namespace)
       }

@@ -15,11 +15,15 @@ extension ClusterMove {
       let copies = try await inParallel(wave) { [uids] in try await share($0.copy(owners: uids)) }
       for (object, copy) in zip(wave, copies) { uids[object.uid] = copy.uid }
     }
-    for wave in objects.waves {
-      let copies = try await inParallel(wave) { [uids] in try await create($0.copy(owners: uids)) }
-      for (object, copy) in zip(wave, copies) { uids[object.uid] = copy.uid }
+    let (paused, active) = objects.wavesByPause
+    for (index, waves) in [paused, active].enumerated() where !waves.isEmpty {
+      if index > 0 { try await Task.sleep(for: Self.cacheDelay) }
+      for wave in waves {
+        let copies = try await inParallel(wave) { [uids] in try await create($0.copy(owners: uids)) }
+        for (object, copy) in zip(wave, copies) { uids[object.uid] = copy.uid }
+      }
+      _ = try await inParallel(waves.joined().filter { $0.status != .null }) { try await copyStatus(of: $0) }
     }
-    _ = try await inParallel(objects.own.filter { $0.status != .null }) { try await copyStatus(of: $0) }
     return uids
   }
 
@@ -85,7 +89,7 @@ extension KubeObject {
     for field in ["name", "namespace", "labels", "annotations", "finalizers"] {
       copy.json.metadata[field] = json.metadata[field]
     }
-    copy.json.metadata.annotations[MoveLabel.deleted] = .null
+    for mark in [MoveLabel.deleted, MoveLabel.wake] { copy.json.metadata.annotations[mark] = .null }
     let references = owners.compactMap { owner in
       uids[owner.uid.string ?? ""].map { uid in
         var owner = owner

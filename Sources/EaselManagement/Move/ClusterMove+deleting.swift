@@ -16,8 +16,8 @@ extension ClusterMove {
       guard try await cluster(on: source) != nil else { return }
       let objects = if let known { known } else { try await leftovers(of: journal) }
       known = nil
-      let parts = Array(objects.waves.dropFirst())
-      try await delete(parts.isEmpty ? objects.waves : parts, on: source)
+      let paused = try await deleteActive(of: objects, on: source)
+      try await delete(objects.own.count == 1 ? paused : Array(paused.dropFirst()), on: source)
     }
     throw EaselError(
       .failed, "NotDeleted", "objects of \(name) on \(source.name) cannot be deleted",
@@ -50,8 +50,19 @@ extension ClusterMove {
         continue
       }
       report("removing \(objects.own.count) earlier copies on \(target.name)")
-      try await delete(objects.waves, on: target)
+      try await delete(deleteActive(of: objects, on: target), on: target)
     }
+  }
+
+  /// Deletes the objects that are reconciled in spite of the pause.
+  ///
+  /// - Returns: the waves of the others.
+  private func deleteActive(of objects: ClusterObjects, on side: ManagementCluster) async throws -> [[KubeObject]] {
+    let (paused, active) = objects.wavesByPause
+    guard !active.isEmpty else { return paused }
+    try await delete(active, on: side)
+    try await Task.sleep(for: Self.cacheDelay)
+    return paused
   }
 
   /// Deletes objects of a paused cluster, those first that own nothing.

@@ -55,16 +55,8 @@ extension ClusterMove {
       // An earlier attempt may have succeeded without an answer.
       if found == new { return }
       guard found == old else { throw takenOver }
-      let text: JSON = try new.map { .string(try $0.text) } ?? .null
       do {
-        try await side.client.patch(
-          cluster.kind, name, in: namespace,
-          [
-            "metadata": [
-              "resourceVersion": .string(cluster.resourceVersion), "annotations": [Journal.annotation: text],
-            ],
-            "spec": ["paused": new == nil ? .null : true],
-          ])
+        try await side.client.patch(cluster.kind, name, in: namespace, try Journal.patch(new, of: cluster))
         return
       } catch let error as EaselError where error.code == "Conflict" {
         continue

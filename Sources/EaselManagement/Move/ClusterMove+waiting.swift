@@ -21,7 +21,14 @@ extension ClusterMove {
         }
       }
       group.addTask {
-        try? await Task.sleep(for: .seconds(patience))
+        let end = ContinuousClock.now + .seconds(patience)
+        var pause = Duration.seconds(2)
+        while (try? await Task.sleep(until: min(end, .now + pause))) != nil, ContinuousClock.now < end {
+          try? await wake(waiting, on: side) {
+            $0.isSettled(paused: paused, acknowledges: acknowledging.contains($0.kind))
+          }
+          pause = min(pause * 2, .seconds(30))
+        }
         return nil
       }
       var left: [String] = []
@@ -40,6 +47,25 @@ extension ClusterMove {
       advice: "check that the providers run on \(side.name)")
   }
 
+  /// Changes the objects that have not answered, and changes them back. Some controllers do not watch the Cluster, and would notice its
+  /// pause only at their resync, every ten minutes.
+  private func wake(_ objects: [KubeObject], on side: ManagementCluster, isSettled: (KubeObject) -> Bool) async throws {
+    let names = Set(objects.map(\.description))
+    let current = try await inParallel(Array(Set(objects.map(\.kind)))) {
+      try await side.client.list($0, in: namespace).objects
+    }
+    let silent = current.joined().filter { names.contains($0.description) && !isSettled($0) }
+    // Not cancelled in between: the answer to the first change is what ends the wait.
+    _ = try await Task {
+      try await inParallel(silent) { object in
+        for value: JSON in ["", .null] {
+          try await side.client.patch(
+            object.kind, object.name, in: namespace, ["metadata": ["annotations": [MoveLabel.wake: value]]])
+        }
+      }
+    }.value
+  }
+
   /// - Returns: what is left when the task is cancelled.
   private func unsettled(
     _ names: Set<String>, of kind: KubeKind, on side: ManagementCluster, isSettled: (KubeObject) -> Bool
@@ -56,17 +82,6 @@ extension ClusterMove {
       }
     } catch is CancellationError {}
     return names.map { "\(kind) \($0)" }
-  }
-}
-
-extension ClusterObjects {
-  /// Those whose controllers acknowledge a pause, as another object of the same kind shows, and those that ask a move to wait.
-  var pausing: [KubeObject] {
-    let kinds = Set(own.filter { $0.pausedCondition != nil }.map(\.kind))
-    return own.filter {
-      $0.metadata.annotations[MoveLabel.paused] == .null
-        && (kinds.contains($0.kind) || $0.metadata.annotations[MoveLabel.blocked] != .null)
-    }
   }
 }
 

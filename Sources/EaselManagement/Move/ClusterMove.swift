@@ -10,9 +10,13 @@ import EaselModel
 /// - A paused controller puts finalizers back, but cannot on an object that is being deleted. So objects are deleted first, and then
 ///   lose their finalizers.
 /// - The Cluster is created first and deleted last: a side without it has nothing of it.
+/// - An object whose controller ignores the pause is created last and deleted first.
 /// - Another run may have taken over while this one was suspended. So every step that cannot be undone depends on the journal, and
 ///   objects are deleted by their UIDs.
 package struct ClusterMove: Sendable {
+  /// For a controller that ignores the pause: to take in the other objects, or to finish a pass that it has begun.
+  static let cacheDelay = Duration.seconds(2)
+
   package let name: String
   package let namespace: String
   package let source: ManagementCluster

@@ -38,6 +38,15 @@ struct Journal: Codable, Hashable, Sendable {
 
   var text: String { get throws { String(decoding: try JSONWriter.encode(self), as: UTF8.self) } }
 
+  /// Sets or removes the journal together with the pause, unless the Cluster has changed since it was read.
+  static func patch(_ journal: Journal?, of cluster: KubeObject) throws -> JSON {
+    let text: JSON = try journal.map { .string(try $0.text) } ?? .null
+    return [
+      "metadata": ["resourceVersion": .string(cluster.resourceVersion), "annotations": [annotation: text]],
+      "spec": ["paused": journal == nil ? .null : true],
+    ]
+  }
+
   func isBetween(_ source: ManagementCluster, _ target: ManagementCluster) -> Bool {
     self.source == source.uid && self.target == target.uid
   }

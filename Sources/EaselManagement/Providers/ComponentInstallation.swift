@@ -38,7 +38,7 @@ struct ComponentInstallation: Sendable {
     } while ContinuousClock.now < end
     throw EaselError(
       .failed, "ProvidersNotReady", "\(title) does not work after \(Int(patience)) s: \(left[0])",
-      advice: "check that its images can be fetched: kubectl get pods -A")
+      advice: "see whether its pods are scheduled and get their images: kubectl get pods -A")
   }
 }
 

@@ -25,6 +25,29 @@ package struct ProviderCopy: Sendable {
     set { installation.report = newValue }
   }
 
+  /// Installed in the place of releases that cannot be copied.
+  package var substitutes: [ProviderComponents] = []
+
+  /// Of what providers need, that which something else than Easel or clusterctl has installed: its objects cannot be told from others.
+  ///
+  /// - Throws: `ProviderMissing` for a provider that is not there.
+  package static func uncopyable(_ releases: [ProviderRelease], on source: KubeClient) async throws -> [ProviderRelease]
+  {
+    var found: [ProviderRelease] = []
+    for release in releases where try await source.list(.deployment, labels: release.selector).objects.isEmpty {
+      guard release.provider == nil else { throw missing(release) }
+      found.append(release)
+    }
+    return found
+  }
+
+  private static func missing(_ release: ProviderRelease) -> EaselError {
+    EaselError(
+      .notFound, "ProviderMissing", "the management cluster has no provider \(release.name)",
+      advice: "install it there: easel management init NAME --kubeconfig FILE --environment ENVIRONMENT"
+        + (release == .ipam ? " --ipam" : ""))
+  }
+
   package init(from source: KubeClient, to target: KubeClient) {
     (self.source, installation) = (source, ComponentInstallation(target: target))
   }
@@ -34,16 +57,16 @@ package struct ProviderCopy: Sendable {
   /// - Parameter accountVariables: `Environment.providerVariables` of the target's account; nil if the target is another management
   ///   cluster.
   /// - Throws: `ProviderMissing` when the source does not have it.
-  package func install(for environment: Environment, accountVariables: [String: String]? = nil) async throws {
-    let releases = environment.releases
-    let found = try await objects("\(Self.provider) in (\(releases.map(\.name).joined(separator: ",")))")
-    for release in releases where release.provider != nil {
-      if found.contains(where: { $0.kind == .deployment && $0.provider == release.name }) { continue }
-      throw EaselError(
-        .notFound, "ProviderMissing", "the management cluster has no provider \(release.name)",
-        advice: "install it there: easel management init NAME --kubeconfig FILE --environment ENVIRONMENT")
+  package func install(
+    for environment: Environment, releases: [ProviderRelease]? = nil, accountVariables: [String: String]? = nil
+  ) async throws {
+    let releases = releases ?? environment.releases
+    let found = try await objects(
+      "\(Self.provider) in (\(releases.filter { $0.provider != nil }.map(\.name).joined(separator: ",")))")
+    let uncopyable = try await Self.uncopyable(releases, on: source)
+    for release in releases where release.provider == nil {
+      try await install(release, isCopied: !uncopyable.contains(release))
     }
-    try await installCertManager()
     let inventory = try await objects("\(Self.core)=inventory").filter { $0.kind == .customResourceDefinition }
     var components = inventory
     for object in found {
@@ -61,15 +84,18 @@ package struct ProviderCopy: Sendable {
   }
 
   /// Another installation of it would fight with this one over its webhooks. One that clusterctl could have made may be incomplete.
-  private func installCertManager() async throws {
-    let known = try await installation.target.find(.customResourceDefinition, "certificates.cert-manager.io")
-    if let known, known.metadata.labels[Self.core] != "cert-manager" { return }
-    let objects = try await objects("\(Self.core)=cert-manager")
-    if !objects.isEmpty { return try await installation.install("cert-manager", objects) }
+  private func install(_ release: ProviderRelease, isCopied: Bool) async throws {
+    let known = try await installation.target.find(.customResourceDefinition, release.definition ?? "")
+    if let known, let label = release.labels.last, known.metadata.labels[label.name] != .string(label.value) { return }
+    if isCopied { return try await installation.install(release.name, objects(release.selector)) }
+    if let substitute = substitutes.first(where: { $0.release == release }) {
+      return try await installation.install(release.title, substitute.objects.map { KubeObject($0) })
+    }
     guard known == nil else { return }
     throw EaselError(
-      .failed, "NoCertManager", "the cluster needs cert-manager, and the management cluster's own cannot be copied",
-      advice: "install cert-manager in the new cluster, then retry; a layer of the kind network can contain it")
+      .failed, release.name == "cert-manager" ? "NoCertManager" : "ProviderMissing",
+      "the cluster needs \(release.name), and the management cluster's own cannot be copied",
+      advice: "install it there first, or leave out --from")
   }
 
   private func objects(_ labels: String) async throws -> [KubeObject] {

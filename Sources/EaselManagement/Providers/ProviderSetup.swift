@@ -60,8 +60,7 @@ package struct ProviderSetup: Sendable {
   }
 
   private func deployments(of release: ProviderRelease) async throws -> [KubeObject] {
-    let label = release.labels[release.labels.count - 1]
-    return try await client.list(.deployment, labels: "\(label.name)=\(label.value)").objects
+    try await client.list(.deployment, labels: release.selector).objects
   }
 
   // MARK: Installation

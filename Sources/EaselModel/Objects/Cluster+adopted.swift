@@ -45,6 +45,8 @@ extension ClusterObservation {
     package var version: KubernetesVersion
     package var controlPlane: Int
     package var deployments: [Deployment]
+    /// By the name of the control plane or a MachineDeployment, the templates that it refers to.
+    package var templates: [String: [String]]?
 
     package init(version: KubernetesVersion, controlPlane: Int, deployments: [Deployment]) {
       (self.version, self.controlPlane, self.deployments) = (version, controlPlane, deployments)

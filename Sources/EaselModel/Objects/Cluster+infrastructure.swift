@@ -12,6 +12,16 @@ extension Cluster {
     package var paused: Bool?
     /// Control-plane machines created before this time are replaced. New machines have new certificates.
     package var rolloutAfter: Timestamp?
+    /// Changes to the generated objects, each an `ObjectPatch`; nil for none.
+    package var patches: [JSON]?
+    /// The revision of the generated objects with which the cluster was created; nil for the first. Set by Easel.
+    package var revision: Int?
+    /// The same for what machines are made from. It rises only with an upgrade of Kubernetes, which replaces them anyway.
+    package var machineRevision: Int?
+    /// The `ports` of the profile's network layers, for the firewall; nil if they are not known. Set by Easel.
+    package var networkPorts: [String]?
+
+    package static func builtInProfile(of environment: String) -> String { "\(environment)-default" }
 
     package init(
       environment: String, account: String, management: String? = nil, values: [String: String] = [:],
@@ -35,5 +45,9 @@ extension Cluster.Infrastructure {
       values: try fields.decodeIfPresent([String: String].self, forKey: .values) ?? [:],
       paused: try fields.decodeIfPresent(Bool.self, forKey: .paused) == true ? true : nil,
       rolloutAfter: try fields.decodeIfPresent(Timestamp.self, forKey: .rolloutAfter))
+    patches = try fields.decodeIfPresent([JSON].self, forKey: .patches).flatMap { $0.isEmpty ? nil : $0 }
+    revision = try fields.decodeIfPresent(Int.self, forKey: .revision)
+    machineRevision = try fields.decodeIfPresent(Int.self, forKey: .machineRevision)
+    networkPorts = try fields.decodeIfPresent([String].self, forKey: .networkPorts)
   }
 }

@@ -98,6 +98,8 @@ package struct ClusterResource: Codable, Sendable, Hashable {
     package static let ready = "Ready"
     /// The spec asks for what only a site can do: another Kubernetes version or another number of nodes.
     package static let waitingForSite = "WaitingForSite"
+    /// In controller mode: Cluster API's objects have the sizes and the version of the spec.
+    package static let machinesApplied = "MachinesApplied"
     /// Objects that have left the profile but hold data; the message lists them.
     package static let dataKept = "DataKept"
     /// Objects differ from the profile where a layer's policy is to show it, or another controller keeps changing them.
@@ -155,5 +157,21 @@ extension ClusterResource.Spec {
   package var nodeCounts: ClosedRange<Int> {
     let least = controlPlane.replicas + (pools ?? []).reduce(0) { $0 + $1.replicas }
     return least...least + (pools ?? []).reduce(0) { $0 + max(0, ($1.maxReplicas ?? $1.replicas) - $1.replicas) }
+  }
+}
+
+extension Cluster.Spec {
+  /// The same with the version, the sizes and the pause of a custom resource.
+  package func withMachines(of resource: ClusterResource.Spec) -> Cluster.Spec {
+    var spec = self
+    spec.kubernetesVersion = resource.kubernetesVersion
+    spec.controlPlane.replicas = resource.controlPlane.replicas
+    spec.pools = (resource.pools ?? []).map { given in
+      var pool = pools.first { $0.name == given.name } ?? Cluster.Pool(name: given.name, replicas: 0)
+      pool.size = PoolSize(given.replicas, upTo: given.maxReplicas)
+      return pool
+    }
+    spec.infrastructure?.paused = resource.paused == true ? true : nil
+    return spec
   }
 }

@@ -18,6 +18,8 @@ package struct Pack: Codable, Sendable, Hashable {
   package var values: String?
   /// The text of a manifest of its own, such as the custom resource for an operator.
   package var objects: String?
+  /// The text of the file with changes to `manifests`.
+  package var patches: String?
   /// Those that its objects do not name as containers.
   package var images: [String]?
   /// What it listens on in the hosts' network, with the purpose.

@@ -33,6 +33,10 @@ extension Profile {
     package var imagePullPolicy: PullPolicy?
     /// What hosts and networks must provide for it, for people; nil for nothing.
     package var needs: [String]?
+    /// What a network layer sends between nodes, each a `NodePort`; nil if that is not known.
+    package var ports: [String]?
+    /// The file with changes to the manifests that it names by URL. Its content has them with the changes.
+    package var patches: File?
     /// Nil if the files are in the layer itself, as profiles of the first releases have them.
     package var content: Content?
 
@@ -59,6 +63,8 @@ extension Profile {
       onFailure = try fields.decodeIfPresent(Failure.self, forKey: .onFailure) ?? onFailure
       imagePullPolicy = try fields.decodeIfPresent(PullPolicy.self, forKey: .imagePullPolicy)
       needs = try fields.decodeIfPresent([String].self, forKey: .needs)
+      ports = try fields.decodeIfPresent([String].self, forKey: .ports)
+      patches = try fields.decodeIfPresent(File.self, forKey: .patches)
       content = try fields.decodeIfPresent(Content.self, forKey: .content)
     }
   }

@@ -129,6 +129,8 @@ package struct ClusterObservation: Codable, Sendable, Hashable {
   package var addOns: [AddOn]?
   /// The definition in the cluster, which others can change as well; nil in a cluster without an agent.
   package var definition: ClusterResource.Spec?
+  /// In controller mode, what the cluster's agent has applied to Cluster API's objects since a site last did; nil for nothing.
+  package var appliedByAgent: ClusterResource.Spec?
   /// Of every control plane, and of the workers that have a problem; nil in controller mode.
   package var probes: [Probe]?
   /// What etcd itself says; nil if that is unknown, and in controller mode.

@@ -72,6 +72,13 @@ extension Cluster.Spec {
     var spec = self
     if spec.controlPlane.endpoint == nil { spec.controlPlane.endpoint = standing.controlPlane.endpoint }
     if spec.infrastructure?.management == nil { spec.infrastructure?.management = standing.infrastructure?.management }
+    if let known = standing.infrastructure {
+      spec.infrastructure?.revision = known.revision
+      spec.infrastructure?.machineRevision = known.machineRevision
+      spec.infrastructure?.networkPorts = known.networkPorts
+      let builtIn = Cluster.Infrastructure.builtInProfile(of: known.environment)
+      if profile.name == Profile.builtInName, standing.profile.name == builtIn { spec.profile = standing.profile }
+    }
     if spec.image == nil { spec.image = standing.image }
     if spec.profile.version.isEmpty { spec.profile.version = standing.profile.version }
     for (index, reference) in addOnProfiles.enumerated() where reference.version.isEmpty {

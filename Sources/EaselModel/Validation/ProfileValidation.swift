@@ -119,6 +119,11 @@ package enum ProfileValidation {
         field, "InvalidLayer", "the layer \"\(layer.name)\" has neither manifests nor a chart",
         advice: "give it manifests, a chart, or both")
     }
+    for (index, port) in (layer.ports ?? []).enumerated() where NodePort(port) == nil {
+      findings.add(
+        "\(field).ports[\(index)]", "InvalidPort", "\"\(port)\" is not a port",
+        advice: "write 8472/udp, 4240-4244/tcp or IP protocol 4")
+    }
     for (index, file) in layer.manifests.enumerated() {
       checkUses(in: file, "\(field).manifests[\(index)]", variables, &findings)
     }

@@ -1,7 +1,7 @@
 package import EaselModel
 
 extension TaskVerb {
-  /// Ask the environment for what costs nothing, with the account's credentials.
+  /// Ask the environment whether it accepts the account, and has what the cluster's machines need.
   package static let checkAccount = TaskVerb("check-account")
 }
 

@@ -29,7 +29,7 @@ enum Executors {
       fence: Fence(site: site.uid.text, epoch: epoch), siteName: site.name,
       onlyLooks: site.restoredFrom != nil, logs: TaskLogs(directory), log: log)
     return RealExecutor(
-      inbox: inbox, hosts: hosts, clusters: ClusterLooks(store: store, inbox: inbox),
+      inbox: inbox, hosts: hosts, clusters: ClusterPollers(store: store, inbox: inbox, directory: directory),
       site: SiteExecutor(directory: directory, content: content, store: store, inbox: inbox))
   }
 }

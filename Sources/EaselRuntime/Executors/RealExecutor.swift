@@ -6,11 +6,11 @@ import EaselModel
 final class RealExecutor: Executor {
   private let inbox: Inbox
   private let hosts: HostExecutor
-  private let clusters: ClusterLooks
+  private let clusters: ClusterPollers
   private let site: SiteExecutor
   private var runs: [UID: Task<Void, Never>] = [:]
 
-  init(inbox: Inbox, hosts: HostExecutor, clusters: ClusterLooks, site: SiteExecutor) {
+  init(inbox: Inbox, hosts: HostExecutor, clusters: ClusterPollers, site: SiteExecutor) {
     (self.inbox, self.hosts, self.clusters, self.site) = (inbox, hosts, clusters, site)
   }
 
@@ -54,7 +54,7 @@ final class RealExecutor: Executor {
 
   func look(_ looks: [ObservationRequest]) {
     hosts.look(looks)
-    clusters.look(looks)
+    clusters.poll(looks)
   }
   func watch(_ hosts: [Host]) { self.hosts.watch(hosts) }
   func notice(_ hosts: [Host]) { self.hosts.notice(hosts) }

@@ -84,8 +84,8 @@ extension DurableTask.Failure {
     switch error {
     case let failure as DurableTask.Failure: self = failure
     case let error as EaselError:
-      let advice = error.advice.isEmpty ? "" : " (\(error.advice))"
-      self.init(code: error.code, message: error.message + advice, retryable: false)
+      let messages = error.each.prefix(10).map { $0.message + ($0.advice.isEmpty ? "" : " (\($0.advice))") }
+      self.init(code: error.code, message: messages.joined(separator: "; "), retryable: false)
     default: self.init(code: "Unexpected", message: "\(error)", retryable: false)
     }
   }

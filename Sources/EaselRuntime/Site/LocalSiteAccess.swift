@@ -169,6 +169,10 @@ package final class LocalSiteAccess: SiteAccess {
         }
         let isAwaited =
           submissions.contains { $0.operation != nil } || known.operations.contains { !$0.status.phase.isFinal }
+          || intents.contains { intent in
+            guard case .addAccount(let name, _) = intent else { return false }
+            return known.clusters.contains { $0.spec.infrastructure?.account == name }
+          }
         return (submissions, try writer.lease(), isAwaited)
       }
     }

@@ -13,4 +13,13 @@ package protocol PlanService: Sendable {
     for intents: [Intent], in site: SiteSnapshot, as actor: Actor, detailed: Bool,
     locate: (Int, EaselError) -> EaselError
   ) throws -> [PlanPreview]
+
+  /// Gives new clusters in controller mode that name no other profile the built-in one of their environment. Blocks.
+  ///
+  /// - Returns: the intents, after the imports of those profiles that the site lacks.
+  func withBuiltInProfiles(_ intents: [Intent], in site: SiteSnapshot) throws -> [Intent]
+}
+
+extension PlanService {
+  package func withBuiltInProfiles(_ intents: [Intent], in site: SiteSnapshot) throws -> [Intent] { intents }
 }

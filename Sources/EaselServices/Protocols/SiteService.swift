@@ -12,6 +12,12 @@ package protocol SiteService: Sendable {
   func isLeaderGone(of lease: Lease) -> Bool
   /// The build of a lease holder, if it differs from this program's.
   func otherBuild(holder: String) -> OtherBuild?
+  /// Tells the engine which cluster is on the screen, so that it polls that one more often.
+  func show(cluster: UID?)
+}
+
+extension SiteService {
+  package func show(cluster: UID?) {}
 }
 
 /// The kinds of site on the start page.

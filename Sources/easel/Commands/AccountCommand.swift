@@ -24,13 +24,14 @@ let accountCommand = CommandDefinition(
         .value(
           "from-file", "FILE", "Read the credentials from this file; - is standard input", completes: .files),
         .value("set", "NAME=VALUE", "The value of one of the environment's fields", repeats: true),
+        .value("set-file", "NAME=FILE", "The same from a file, such as ca=FILE", repeats: true, completes: .files),
       ] + changeOptions, formats: OutputFormat.all
     ) { invocation in
       guard let environment = invocation.value("environment") else {
         throw invocation.usage("\(invocation.path) needs --environment NAME")
       }
       let name = invocation.arguments[0]
-      var spec = Account.Spec(environment: environment, values: try pairs(invocation, "set"))
+      var spec = Account.Spec(environment: environment, values: try fieldValues(invocation))
       var change = try Change(invocation, gate: SiteOpening.openOrMake(invocation))
       let isSimulated = try change.gate.snapshot().site.spec.simulation != nil
       if !isSimulated, let credentials = try Environment.named(environment).credentials {
@@ -41,7 +42,7 @@ let accountCommand = CommandDefinition(
         do { try check(account, secrets, invocation) } catch let error as EaselError where error.code == "Unreachable" {
           Terminal.err("warning: the credentials were not checked: \(error.message)")
         } catch let error as EaselError where error.code == "PermissionsMissing" {
-          Terminal.err("warning: \(error.message)")
+          Terminal.err("warning: \(error.message); \(error.advice)")
         }
         change.secrets = ["account/\(name)": secrets]
       }
@@ -49,10 +50,16 @@ let accountCommand = CommandDefinition(
     },
     CommandDefinition(
       name: "check", summary: "Ask the environment whether it accepts an account's credentials, and what they lack",
-      arguments: [accountName]
+      discussion:
+        "With --set, it is also asked for all that the machines of such a cluster need, as it is before a creation.",
+      arguments: [accountName],
+      options: [
+        .value("set", "NAME=VALUE", "The value of one of the cluster's fields", repeats: true), definitionOptions[0],
+      ]
     ) { invocation in
       let (account, isSimulated) = try storedAccount(invocation)
       if isSimulated { return Terminal.out("a simulated site has no credentials") }
+      if invocation.has("set") || invocation.has("version") { return try preflight(account, invocation) }
       try check(account, nil, invocation)
     },
     accountChoicesCommand,
@@ -77,9 +84,23 @@ private func check(_ account: Account, _ secrets: [String: Secret]?, _ invocatio
   let answer = try LocalAccountService(SiteOpening.directory(invocation)).check(account, credentials: secrets)
   guard answer.isComplete else {
     throw EaselError(
-      .refused, "PermissionsMissing", answer.text, advice: "add them to the account's policies")
+      .refused, "PermissionsMissing", answer.text, advice: answer.advice)
   }
   Terminal.err(answer.text)
+}
+
+private func preflight(_ account: Account, _ invocation: Invocation) throws {
+  let gate = try SiteOpening.open(invocation, startsEngine: false)
+  let environment = try Environment.named(account.spec.environment)
+  var request = try clusterRequest(invocation, of: .builtIn(at: .zero), in: gate)
+  request.infrastructure = Cluster.Infrastructure(
+    environment: environment.name, account: account.name,
+    values: try Field.settle(
+      pairs(invocation, "set"), environment.fields, of: environment, at: "spec.infrastructure.values",
+      isSimulated: false))
+  let cluster = Cluster(metadata: Metadata(name: "new-cluster", uid: "new", createdAt: .zero), spec: request.spec)
+  try blocking { [store = gate.store] in try await ControllerCluster.preflight(cluster, in: store, log: Terminal.err) }
+  Terminal.out("nothing that was checked is missing in \(environment.title) for \(request.version)")
 }
 
 /// The credentials from the named file, else from the usual one, else from the keyboard.
@@ -89,7 +110,14 @@ private func contents(
   let file = credentials.file
   if let path = invocation.value("from-file") ?? file.usualPath() {
     if !invocation.has("from-file") { Terminal.err("reading the credentials from \(path)") }
-    return try file.read(String(decoding: TextEncoding.utf8(try readFile(path)), as: UTF8.self), values)
+    let text = String(decoding: TextEncoding.utf8(try readFile(path)), as: UTF8.self)
+    var origin = CredentialsFile.Origin(path: path == "-" ? nil : path)
+    do { return try file.read(text, values, from: origin) } catch let error as EaselError
+      where error.field == "auth.password" && Terminal.canAsk
+    {
+      origin.password = Terminal.askSecret("password: ")
+      return try file.read(text, values, from: origin)
+    }
   }
   guard Terminal.canAsk, file.canBeTyped else {
     throw EaselError(
@@ -99,23 +127,4 @@ private func contents(
   var typed: [String: String] = [:]
   for key in credentials.keys { typed[key] = Terminal.askSecret("\(key): ") ?? "" }
   return CredentialsFile.Contents(credentials: typed)
-}
-
-/// Where a cluster's machines are to be; nil for the site's own hosts.
-///
-/// - Parameter profile: values that neither it nor the environment knows are reported as the environment's.
-func infrastructure(
-  _ invocation: Invocation, with profile: Profile, in snapshot: SiteSnapshot
-) throws -> Cluster.Infrastructure? {
-  guard let environment = invocation.value("environment") else {
-    for option in ["account", "management"] where invocation.has(option) {
-      throw invocation.usage("--\(option) needs --environment NAME")
-    }
-    return nil
-  }
-  let account = try invocation.value("account") ?? ClusterDefaults.account(in: environment, of: snapshot).name
-  let variables = Set(profile.spec.variables.map(\.name))
-  return Cluster.Infrastructure(
-    environment: environment, account: account, management: invocation.value("management"),
-    values: try pairs(invocation, "set").filter { !variables.contains($0.key) })
 }

@@ -1,3 +1,4 @@
+import EaselLocalServices
 import EaselModel
 import EaselRuntime
 import EaselSimulation
@@ -46,6 +47,14 @@ struct Change {
   /// - Parameter placing: gives the error of the intent at an index its place, for example in a file.
   func perform(
     _ intents: [Intent], asks: Bool = true, first: () throws -> Void = {}, placing: (Int, EaselError) -> EaselError
+  ) throws {
+    let all = try withBuiltInProfiles(intents, in: gate)
+    let added = all.count - intents.count
+    try perform(completed: all, asks: asks, first: first) { $0 < added ? $1 : placing($0 - added, $1) }
+  }
+
+  private func perform(
+    completed intents: [Intent], asks: Bool, first: () throws -> Void, placing: (Int, EaselError) -> EaselError
   ) throws {
     let format = OutputFormat(invocation)
     let timeout = try invocation.integer("timeout", in: 1...1_000_000)
@@ -130,6 +139,10 @@ struct Change {
     }
     try easel.confirm(intents.count == 1 ? "Continue?" : "Continue with all \(intents.count)?", typing: names)
   }
+}
+
+func withBuiltInProfiles(_ intents: [Intent], in gate: LocalSiteAccess) throws -> [Intent] {
+  try LocalPlanService(gate.directory) { Terminal.err($0) }.withBuiltInProfiles(intents, in: gate.snapshot())
 }
 
 /// Asks about what was printed before.

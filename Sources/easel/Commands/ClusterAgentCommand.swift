@@ -3,6 +3,7 @@ import EaselClusterAgent
 import EaselFiles
 import EaselKube
 import EaselLocalServices
+import EaselManagement
 import EaselModel
 import EaselPlans
 import EaselProcess
@@ -23,10 +24,11 @@ let clusterAgentCommand = CommandDefinition(
       let environment = ProcessEnvironment.current()
       // The name of a pod is its own; elsewhere several can run on one host.
       let identity = environment["POD_NAME"] ?? "\(Installation.hostName())-\(getpid())"
-      let agent = ClusterAgent(
+      var agent = ClusterAgent(
         try KubeClient(.standard(environment: environment)), name: invocation.arguments[0], identity: identity
       ) { Terminal.err("\(Timestamp.wallClock()) \($0)") }
-      try blocking {
+      agent.reconcileMachines = MachineReconciler.reconcile
+      try blocking { [agent] in
         try await withThrowingTaskGroup(of: Void.self) { group in
           group.addTask { try await agent.run() }
           group.addTask { try await Reactor.shared.wait(signals, .readable) }

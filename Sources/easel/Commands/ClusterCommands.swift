@@ -44,22 +44,30 @@ let createCommand = CommandDefinition(
           "control-plane-hosts", "HOSTS", "Hosts to use for the control plane, separated by commas", completes: .hosts),
         .value("worker-hosts", "HOSTS", "Hosts to use for the pool workers, separated by commas", completes: .hosts),
         .value("pool-hosts", "NAME=HOSTS", "Hosts to use for a pool, separated by commas", repeats: true),
-        .value("profile", "NAME[@VERSION]", "The profile (default kubeadm)", completes: .profiles),
+        .value(
+          "profile", "NAME[@VERSION]",
+          "The profile (default kubeadm; with --environment its built-in one, such as aws-default)",
+          completes: .profiles),
         addOnProfileOptions[0],
         .value("endpoint", "HOST:PORT", "The load balancer in front of the API servers; permanent"),
         .value("label", "KEY=VALUE", "A label of the cluster", short: "l", repeats: true),
         .value(
           "set", "NAME=VALUE", "The value of one of the profile's variables, or of the environment's fields",
           repeats: true),
-        variableOptions[1],
+        variableOptions[1], patchOption,
       ] + settingsOptions + clusterChangeOptions, formats: OutputFormat.all
     ) { invocation in
       var change = try Change(invocation)
       let snapshot = try change.gate.snapshot()
-      let base = try easel.profile(meaning: invocation.value("profile") ?? Profile.builtInName, in: snapshot)
+      // A site has the built-in profile of an environment only after its first use.
+      let builtIn = invocation.value("environment").map(Cluster.Infrastructure.builtInProfile)
+      let named = invocation.value("profile").flatMap {
+        $0 == builtIn && snapshot.profiles.first(meaning: $0) == nil ? nil : $0
+      }
+      let base = try easel.profile(meaning: named ?? Profile.builtInName, in: snapshot)
       let addOns = try invocation.all("addon-profile").map { try easel.profile(meaning: $0, in: snapshot).reference }
       let profile = snapshot.profiles.composed(base.reference, addOns) ?? base
-      let infrastructure = try infrastructure(invocation, with: profile, in: snapshot)
+      let infrastructure = try infrastructure(invocation, in: snapshot)
       let image = try applianceImage(invocation, for: profile, in: change.gate)
       var request = try clusterRequest(invocation, of: profile, addOns: addOns, image: image, in: change.gate)
       if let infrastructure {
@@ -68,13 +76,14 @@ let createCommand = CommandDefinition(
         try waitForHosts(request.spec.machineCount, in: change.gate)
       }
       let values = try GivenValues(invocation, for: profile)
-      request.variables = values.plain.filter { infrastructure?.values[$0.key] == nil }
       var spec = request.spec
+      try spec.take(values.plain, of: profile, invocation)
       spec.addOnProfiles = addOns
       let logins = try RegistryLoginFiles(invocation)
       try spec.takeSettings(of: invocation, logins: logins)
       let secrets = values.masked.merging(logins.secrets(for: spec.settings)) { $1 }
       if !secrets.isEmpty { change.secrets = [invocation.arguments[0]: secrets] }
+      try offerManagement(for: spec, named: invocation.arguments[0], invocation, change.gate)
       try change.perform(
         .createCluster(name: invocation.arguments[0], spec: spec, labels: try pairs(invocation, "label")))
     },
@@ -124,13 +133,17 @@ let scaleCommand = CommandDefinition(
         .value(
           "workers", "N", "Machines of the pool workers; in controller mode also a range for the autoscaler: 2..6"),
         .value("pool", "NAME=N", "Machines of a pool; a new pool is created", repeats: true),
+        .value(
+          "set", "NAME=VALUE", "In controller mode: a field of the environment, or POOL.FIELD for one pool",
+          repeats: true),
       ] + clusterChangeOptions, formats: OutputFormat.all
     ) { invocation in
       let change = try Change(invocation)
       let snapshot = try change.gate.snapshot()
       let cluster = try cluster(named: invocation.arguments[0], in: snapshot)
-      let spec = cluster.spec.scaled(
+      var spec = cluster.spec.scaled(
         controlPlane: try invocation.integer("control-plane"), pools: try poolSizes(invocation), cluster, in: snapshot)
+      try spec.take(pairs(invocation, "set"), of: nil, invocation)
       if !["control-plane", "workers", "pool"].contains(where: invocation.has) {
         throw invocation.usage("give what to scale: --control-plane N, --workers N or --pool NAME=N")
       }
@@ -177,7 +190,7 @@ let upgradeCommand = CommandDefinition(
       summary: "Upgrade a cluster to another version of Kubernetes, of its profile, or of its boxes' image",
       discussion:
         "Add-ons that leave the profile are removed. Their volume claims and custom resources stay unless --delete-data names the add-on;\n"
-        + "--yes does not delete them.",
+        + "--yes does not delete them. In controller mode, --set also takes the fields of the environment, such as a new image.",
       arguments: [clusterName],
       options: [
         .value("version", "VERSION", "v1.35.6, or v1.35 for its newest patch", completes: .versions), profileOption,
@@ -186,12 +199,13 @@ let upgradeCommand = CommandDefinition(
           "For a cluster of boxes: their next system, with its Kubernetes; NAME alone for the newest"),
         .value("delete-data", "ADDON", "Also delete the data of an add-on that leaves the profile", repeats: true),
       ]
-        + addOnProfileOptions + variableOptions + clusterChangeOptions, formats: OutputFormat.all, run: upgrade)
+        + addOnProfileOptions + variableOptions + [patchOption] + clusterChangeOptions, formats: OutputFormat.all,
+      run: upgrade)
   ])
 
 private func upgrade(_ invocation: Invocation) throws {
   guard
-    ["version", "image", "profile", "addon-profile", "remove-addon-profile", "set", "set-file"].contains(
+    ["version", "image", "profile", "addon-profile", "remove-addon-profile", "set", "set-file", "patch"].contains(
       where: invocation.has)
   else {
     throw invocation.usage(
@@ -203,7 +217,7 @@ private func upgrade(_ invocation: Invocation) throws {
   var spec = cluster.spec
   let wanted = try spec.takeProfiles(of: invocation, in: snapshot)
   let values = try GivenValues(invocation, for: wanted, known: cluster.maskedValues)
-  spec.variables.merge(values.plain) { $1 }
+  try spec.take(values.plain, of: wanted, invocation)
   if !values.masked.isEmpty { change.secrets = [cluster.name: values.masked] }
   if let name = invocation.value("image") {
     guard spec.has(.images) else {

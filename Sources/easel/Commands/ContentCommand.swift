@@ -40,17 +40,20 @@ let contentCommand = CommandDefinition(
         architecture,
         imageOptions[0], imageOptions[1],
         .value(
-          "profile", "DIR", "Also a profile's charts and images, and helm; or one of the site's, by name",
+          "profile", "DIR",
+          "Also a profile's charts and images, and helm; or by name one of the site's, or a built-in one such as aws-default",
           repeats: true, completes: .files),
         variableOptions[0],
         .value(
           "provider", "ENVIRONMENT", "Also what a management cluster for an environment needs, such as aws",
           repeats: true,
           choices: Environment.all.map(\.name)),
+        ipamOption,
         .value(
           "sources", "FILE", "Mirrors and tool versions (default: sources.yaml in ~/.config/easel or /etc/easel)",
           completes: .files),
       ], formats: OutputFormat.structures, run: pullContent),
+    contentPushCommand,
     CommandDefinition(
       name: "wanted", summary: "List what this site needs and has, for: easel content pull --for",
       options: [

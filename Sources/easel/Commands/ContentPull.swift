@@ -31,7 +31,11 @@ private func profileContent(_ invocation: Invocation, sources: ProfileSources) t
   let values = try pairs(invocation, "set")
   for name in invocation.all("profile") {
     let folder = OperatorFile.absolute(name)
-    if !ProfileFolder.isOne(folder), let profile = try existingSite(invocation)?.profiles.first(meaning: name) {
+    if !ProfileFolder.isOne(folder), sources.upstream != nil,
+      let draft = try ProfileDraft(builtIn: name, from: .installed())
+    {
+      try draft.withFolder { try content.add(folder: $0, values: values, sources: sources) }
+    } else if !ProfileFolder.isOne(folder), let profile = try existingSite(invocation)?.profiles.first(meaning: name) {
       content.add(profile, values: values, forAnyChoice: true)
     } else {
       try content.add(folder: folder, values: values, sources: sources)
@@ -80,7 +84,8 @@ func pullContent(_ invocation: Invocation) throws {
     wanted?.likelyImages ?? [], wanted?.helm == true, wanted?.here ?? []
   )
   pull.include(profiles)
-  for release in environments.flatMap(\.releases) where !pull.providers.contains(release) {
+  for release in environments.flatMap(\.releases) + (invocation.has("ipam") ? [.ipam] : [])
+  where !pull.providers.contains(release) {
     pull.providers.append(release)
   }
   try trust?.check(hosts: pull.hosts)

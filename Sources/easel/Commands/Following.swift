@@ -32,6 +32,8 @@ struct OperationFollower {
   /// When it was last made sure that an engine runs.
   private var engineCheckedAt: Int64
   private var hasStartedEngine = false
+  /// When it has last started one, and how many in a row have failed before the next check.
+  private var lastStart: (at: Timestamp, failures: Int)?
   private var isBlocked = false
 
   /// - Parameter isNew: the operation was submitted a moment ago, so an engine is just being started for it.
@@ -78,7 +80,19 @@ struct OperationFollower {
   private mutating func ensureEngine(_ now: Int64) throws {
     guard now - engineCheckedAt > (isBlocked ? 30_000 : 2000) else { return }
     engineCheckedAt = now
-    guard try gate.ensureEngine(), !hasStartedEngine else { return }
+    var failures = 0
+    if let lastStart, let end = try gate.snapshot().engineEnd, end.at >= lastStart.at {
+      failures = lastStart.failures + 1
+      guard failures < 5 else {
+        clearLive()
+        throw EaselError(
+          .failed, "EngineEnded", "the engine keeps ending: \(end.cause)",
+          advice: "remove the cause; the operation continues with the next engine")
+      }
+    }
+    let time = Timestamp.wallClock()
+    lastStart = try gate.ensureEngine() ? (time, failures) : nil
+    guard lastStart != nil, !hasStartedEngine else { return }
     hasStartedEngine = true
     print("engine  started")
   }

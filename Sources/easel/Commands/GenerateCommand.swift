@@ -14,7 +14,8 @@ let generateCommand = CommandDefinition(
         + "valid for any management cluster with the environment's provider. They contain no credentials.",
       arguments: [ArgumentDefinition(name: "NAME", help: "The cluster's name", completes: .clusters)],
       options: [environmentOption] + definitionOptions + [
-        .value("set", "NAME=VALUE", "The value of one of the environment's fields", repeats: true)
+        .value("set", "NAME=VALUE", "The value of one of the environment's fields", repeats: true), variableOptions[1],
+        patchOption,
       ], formats: OutputFormat.structures, run: generate)
   ])
 
@@ -48,10 +49,16 @@ private func newBlueprint(
   let profile = try profile(meaning: Profile.builtInName, in: gate.snapshot())
   var request = try clusterRequest(invocation, of: profile, in: gate)
   let values = try Field.settle(
-    try pairs(invocation, "set"), environment.accountFields + environment.fields, of: environment,
-    at: "spec.infrastructure.values", isSimulated: false)
+    try fieldValues(invocation), environment.accountFields + environment.fields, of: environment,
+    at: "spec.infrastructure.values", pools: request.pools.map(\.name), isSimulated: false)
   request.infrastructure = Cluster.Infrastructure(environment: environment.name, account: "", values: values)
-  let spec = request.spec
+  request.infrastructure?.revision = Blueprint.latestRevision
+  request.infrastructure?.machineRevision = Blueprint.latestRevision
+  var spec = request.spec
+  try spec.take([:], of: nil, invocation)
   if let error = EaselError.all(ClusterValidation.check(name: name, spec: spec, profile: profile)) { throw error }
-  return try Blueprint(name: name, spec: spec, account: Account.Spec(environment: environment.name))
+  let blueprint = try Blueprint(name: name, spec: spec, account: Account.Spec(environment: environment.name))
+  // Whoever applies these objects need not pivot them, so older versions can work.
+  if let error = EaselError.all(blueprint.problems(replacing: spec)) { throw error }
+  return blueprint
 }

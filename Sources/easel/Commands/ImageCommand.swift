@@ -5,7 +5,7 @@ import EaselRuntime
 let imageCommand = CommandDefinition(
   name: "image", summary: "Pack this program as the container image of the agent in clusters",
   discussion:
-    "The archive is for `ctr images import`, `skopeo copy oci-archive:FILE ...` and `easel content`. No Docker is needed.\n"
+    "The archive is for `ctr images import`; `easel content push` uploads the image to a registry. No Docker is needed.\n"
     + "See docs/cluster-agent.md.",
   options: [
     .value("output", "FILE", "The archive to write", completes: .files),
@@ -14,10 +14,7 @@ let imageCommand = CommandDefinition(
   ]
 ) { invocation in
   guard let file = invocation.value("output") else { throw invocation.usage("--output is missing") }
-  let name = invocation.value("name") ?? agentImage
+  let name = invocation.value("name") ?? AgentImage.name(withHelm: false)
   let size = try ProgramImage.write(to: file, name: name, helm: invocation.value("helm"))
   Terminal.out("\(file): \(name), \(size / 1_000_000) MB")
 }
-
-/// A name of its own for each build, so that a cluster never runs another one under the same name.
-let agentImage = "easel.dev/easel:\(Build.current.version)-\(Build.current.digest)"

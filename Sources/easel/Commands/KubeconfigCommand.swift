@@ -14,8 +14,17 @@ let kubeconfigCommand = CommandDefinition(
   ]
 ) { invocation in
   let gate = try SiteOpening.open(invocation, startsEngine: false)
+  let text = try kubeconfig(of: invocation.arguments[0], in: gate, invocation)
+  guard let file = invocation.value("file") else { return Terminal.write(text, to: 1) }
+  guard FileManager.default.createFile(atPath: file, contents: Data(text.utf8), attributes: [.posixPermissions: 0o600])
+  else { throw EaselError(.failed, "FileNotWritten", "writing \(file) failed", advice: "choose another --file") }
+  Terminal.out("written to \(file)")
+}
+
+/// The administrator's kubeconfig, with an address that answers from here. The audit log records that it was read.
+func kubeconfig(of name: String, in gate: LocalSiteAccess, _ invocation: Invocation) throws -> String {
   let snapshot = try gate.snapshot()
-  let cluster = try cluster(named: invocation.arguments[0], in: snapshot)
+  let cluster = try cluster(named: name, in: snapshot)
   if snapshot.site.spec.simulation != nil {
     throw EaselError(
       .notFound, "NoKubeconfig", "cluster \(cluster.name) is simulated: it has no API and no kubeconfig",
@@ -48,8 +57,5 @@ let kubeconfigCommand = CommandDefinition(
     }
   }
   if !planes.isEmpty { text = try Kubeconfig.text(text, addingContextsFor: planes.map { ($0.name, $0.address) }) }
-  guard let file = invocation.value("file") else { return Terminal.write(text, to: 1) }
-  guard FileManager.default.createFile(atPath: file, contents: Data(text.utf8), attributes: [.posixPermissions: 0o600])
-  else { throw EaselError(.failed, "FileNotWritten", "writing \(file) failed", advice: "choose another --file") }
-  Terminal.out("written to \(file)")
+  return text
 }

@@ -8,6 +8,8 @@ import EaselRuntime
 private let managementName = ArgumentDefinition(
   name: "NAME", help: "The management cluster's name on this site", completes: .managements)
 
+let ipamOption = OptionDefinition.flag("ipam", "Also the provider of static addresses, for vSphere without DHCP")
+
 let managementCommand = CommandDefinition(
   name: "management", summary: "Add and remove management clusters, where Cluster API creates machines",
   subcommands: [
@@ -23,7 +25,11 @@ let managementCommand = CommandDefinition(
         .value("kubeconfig", "FILE", "The cluster's kubeconfig (default: kubectl's)", completes: .files),
         .value("context", "NAME", "A context of the kubeconfig (default: its current one)"),
         .value("from", "KUBECONFIG", "Install what the management cluster of this kubeconfig has", completes: .files),
-        environmentOption,
+        .value("host", "HOST", "Create the cluster first, on this free host", completes: .hosts),
+        environmentOption, ipamOption,
+        .value(
+          "account", "NAME", "For MAAS, whose provider has one account for all clusters: give it this one",
+          completes: .accounts),
         .value(
           "image-registry", "REGISTRY",
           "Take the images from here, such as harbor.example/k8s; their paths stay the same"),
@@ -48,16 +54,31 @@ let managementCommand = CommandDefinition(
 
 private func initialize(_ invocation: Invocation) throws {
   let name = invocation.arguments[0]
-  let target = try ManagementTarget(kubeconfig: invocation.value("kubeconfig"), context: invocation.value("context"))
   let environment = try invocation.value("environment").map(Environment.named)
-  let gate = try SiteOpening.openOrMake(invocation)
-  if let environment {
-    let isReady = try provide(for: environment, in: target, invocation, gate)
-    // What is only planned cannot be checked.
-    if !isReady { return }
-  } else if invocation.has("from") || invocation.has("image-registry") {
-    throw invocation.usage("--from and --image-registry need --environment NAME, to choose the provider")
+  for option in ["from", "image-registry", "host", "ipam", "account"] where environment == nil && invocation.has(option)
+  {
+    throw invocation.usage("--\(option) needs --environment NAME, to choose the provider")
   }
+  let releases = (environment?.releases ?? []) + (invocation.has("ipam") ? [.ipam] : [])
+  guard let host = invocation.value("host") else {
+    let target = try ManagementTarget(kubeconfig: invocation.value("kubeconfig"), context: invocation.value("context"))
+    return try addManagement(
+      name, target, for: environment, with: releases, invocation, SiteOpening.openOrMake(invocation))
+  }
+  if invocation.has("kubeconfig") || invocation.has("context") {
+    throw invocation.usage("--host creates a cluster, and takes no kubeconfig")
+  }
+  let gate = try SiteOpening.open(invocation)
+  guard let target = try managementTarget(name, on: host, with: releases, invocation, gate) else { return }
+  try addManagement(name, target, for: environment, with: releases, invocation, gate)
+}
+
+func addManagement(
+  _ name: String, _ target: ManagementTarget, for environment: Environment?, with releases: [ProviderRelease],
+  _ invocation: Invocation, _ gate: LocalSiteAccess
+) throws {
+  // What is only planned cannot be checked.
+  if let environment, try !provide(releases, for: environment, in: target, invocation, gate) { return }
   try target.verify(name: name, for: environment)
   var change = try Change(invocation, gate: gate)
   change.secrets = ["management/\(name)": ["kubeconfig": target.kubeconfig]]
@@ -68,12 +89,16 @@ private func initialize(_ invocation: Invocation) throws {
 ///
 /// - Returns: false for a dry run in which something would have been installed.
 private func provide(
-  for environment: Environment, in target: ManagementTarget, _ invocation: Invocation, _ gate: LocalSiteAccess
+  _ releases: [ProviderRelease], for environment: Environment, in target: ManagementTarget, _ invocation: Invocation,
+  _ gate: LocalSiteAccess
 ) throws -> Bool {
   guard let file = invocation.value("from") else {
-    let installation = try ProviderInstallation(environment, on: target, from: gate) { Terminal.err($0) }
+    let installation = try ProviderInstallation(
+      environment, releases: releases, account: invocation.value("account"), on: target, from: gate
+    ) { Terminal.err($0) }
     guard installation.missing.isEmpty else { return try install(installation, on: target.server, invocation) }
     Terminal.err("\(target.server) already has Cluster API and its provider for \(environment.title)")
+    if invocation.has("account"), !invocation.has("dry-run") { try installation.updateAccount() }
     return true
   }
   if invocation.has("image-registry") { throw invocation.usage("--image-registry does not apply to --from") }
@@ -82,7 +107,7 @@ private func provide(
     Terminal.out("install in \(target.server) the providers of \(source.server)")
     return false
   }
-  try target.copyProviders(for: environment, from: source) { Terminal.err($0) }
+  try target.copyProviders(for: environment, releases: releases, from: source) { Terminal.err($0) }
   return true
 }
 

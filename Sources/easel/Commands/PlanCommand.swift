@@ -30,9 +30,11 @@ let planCommand = CommandDefinition(
   let manifests = try readManifests(invocation, stores: false)
   try refuseDefects(of: manifests, in: snapshot)
   let changes = try changes(by: manifests, in: snapshot)
-  try printPlans(
-    of: changes.map(\.intent), in: gate, actor: Actor.current(), format: format
-  ) { changes[$0].manifest.placed($1) }
+  let intents = try withBuiltInProfiles(changes.map(\.intent), in: gate)
+  let added = intents.count - changes.count
+  try printPlans(of: intents, in: gate, actor: Actor.current(), format: format) {
+    $0 < added ? $1 : changes[$0 - added].manifest.placed($1)
+  }
 }
 
 /// Prints what intents would do, each on what those before it lead to: the engine itself, run in a copy of the site.

@@ -20,7 +20,9 @@ struct ServerDryRun {
         _ = try Preview.of(intent, as: actor, after: &rehearsal, content: content)
         if case .importProfile = intent { continue }
         let cluster = try cluster(of: intent, in: rehearsal.site(), since: snapshot)
-        let objects = try blocking { [store = gate.store] in try await ControllerCluster.check(cluster, in: store) }
+        let objects = try blocking { [store = gate.store] in
+          try await ControllerCluster.check(cluster, in: store, log: Terminal.err)
+        }
         if format.isStructured {
           try printValue(objects.map(\.json), format: format)
         } else {

@@ -23,9 +23,11 @@ def named(*names):
 
 def nutanix(kind):
     services = {"PC": ["PRISM_CENTRAL"], "PE1": ["AOS"]}
+    versions = {"PC": "pc.2024.3", "PE1": "7.5.1"}
     names = {"cluster": ["PC", "PE1"], "subnet": ["vlan0"], "image": ["ubuntu-2404-kube-v1.35.2", "ubuntu-2404-kube-v1.34.1"]}
     return {"entities": [
-        {"status": {"name": name, "resources": {"config": {"service_list": services.get(name)}}}} for name in names[kind]]}
+        {"status": {"name": name, "resources": {"config": {"service_list": services.get(name), "build": {"version": versions.get(name)}}}}}
+        for name in names[kind]]}
 
 
 class Server(BaseHTTPRequestHandler):
@@ -53,7 +55,8 @@ class OpenStack(Server):
             return self.refuse("Keystone does not know the token")
         self.answer({
             "/compute/v2.1/flavors/detail": {"flavors": [{"name": "m1.medium", "vcpus": 2, "ram": 4096}]},
-            "/image/v2/images?limit=1000": {"images": named("ubuntu-2404-kube-v1.35.2", "cirros")},
+            "/image/v2/images?limit=1000": {"images": [{"id": "1", "name": "cirros"}], "next": "/v2/images?limit=1000&marker=1"},
+            "/image/v2/images?limit=1000&marker=1": {"images": named("ubuntu-2404-kube-v1.35.2")},
             "/network/v2.0/networks?router:external=true": {"networks": named("public")},
         }[self.path])
 
@@ -68,7 +71,14 @@ class Azure(Server):
     def do_GET(self):
         if self.headers.get("Authorization") != "Bearer token":
             return self.refuse("the token is missing")
+        if not self.path.startswith("/subscriptions/subscription"):
+            return self.answer({"error": {"code": "SubscriptionNotFound"}}, 404)
+        if "/communityGalleries/" in self.path:
+            return self.answer({"value": named("1.35.1")})
         self.answer({"value": {
+            "/subscriptions/subscription?api-version=2022-12-01": [],
+            "/subscriptions/subscription/providers/Microsoft.Authorization/permissions?api-version=2022-04-01": [
+                {"actions": ["*"], "notActions": ["Microsoft.Authorization/*/Write"]}],
             "/subscriptions/subscription/locations?api-version=2022-12-01": [
                 {"name": "westeurope", "displayName": "West Europe", "metadata": {"regionType": "Physical"}},
                 {"name": "europe", "displayName": "Europe", "metadata": {"regionType": "Logical"}}],
@@ -102,6 +112,7 @@ class Google(Server):
             "regions?pageToken=2": {"items": named("us-central1")},
             "regions/europe-west3": {"zones": [zone]},
             "zones/europe-west3-a/machineTypes": {"items": [{"name": "n2-standard-2", "guestCpus": 2, "memoryMb": 8192}]},
+            "global/networks": {"items": named("default")}, "regions/europe-west3/routers": {}, "global/images/kube-v1-35-2": {},
             "global/images": {"items": named("kube-v1-35-2", "kube-v1-34-1")},
         }[self.path.removeprefix("/compute/v1/projects/project/")])
 
@@ -114,7 +125,8 @@ class MAAS(Server):
         if (scheme, fields["oauth_consumer_key"], signature) != ("OAuth", '"consumer"', "&right"):
             return self.refuse("Authorization Error: Invalid signature.")
         self.answer({
-            "users/?op=whoami": {"username": "easel"}, "resourcepools/": named("default", "edge"),
+            "users/?op=whoami": {"username": "easel", "is_superuser": True}, "domains/": named("maas"),
+            "boot-resources/": named("kube-v1.35.2"), "resourcepools/": named("default", "edge"),
             "boot-resources/?type=uploaded": named("custom/kube-v1.35.2"),
         }[self.path.removeprefix("/MAAS/api/2.0/")])
 

@@ -17,13 +17,16 @@ struct BothSides: Sendable {
 
   /// Creates a cluster on this side, and runs a test beside controllers on both sides and an observer.
   func withCluster(
-    _ name: String, machines: Int = 2, controllersThere: Bool = true, _ body: (TestCluster) async throws -> Void
+    _ name: String, machines: Int = 2, controllersThere: Bool = true,
+    provider: SimulatedControllers.Provider = .acknowledges, _ body: (TestCluster) async throws -> Void
   ) async throws {
     let cluster = TestCluster(
       name: name, namespace: "\(name)-\(UInt32.random(in: 0...UInt32.max))", machines: machines)
     let cloud = SimulatedCloud()
+    var settings = SimulatedControllers.Settings()
+    settings.provider = provider
     let sides = (controllersThere ? [here, there] : [here]).map {
-      SimulatedControllers($0.controllers, in: cluster.namespace, cloud: cloud)
+      SimulatedControllers($0.controllers, in: cluster.namespace, cloud: cloud, settings: settings)
     }
     let controllers = sides.map { side in Task { try await side.run() } }
     defer { for task in controllers { task.cancel() } }
@@ -32,6 +35,7 @@ struct BothSides: Sendable {
     let observer = Observer(cluster, [here, there])
     try await body(cluster)
     #expect(await observer.stop() == [])
+    if provider == .emptiesDNS { #expect(cloud.dns == (addresses: 1, timesEmptied: 0)) }
   }
 
   /// Waits until the controllers of a side say that they work.

@@ -111,6 +111,14 @@ private actor Definitions {
       definition.metadata.creationTimestamp = .null
       // Older versions take the server as long again.
       definition.json.spec.versions = .array(definition.spec.versions.array?.filter { $0.storage == true } ?? [])
+      // Like AWS's templates, so that the simulated provider can write conditions there.
+      if definition.spec.names.kind == "DevMachineTemplate", var version = definition.spec.versions.array?.first {
+        version.schema.openAPIV3Schema.properties.status = [
+          "type": "object", "x-kubernetes-preserve-unknown-fields": true,
+        ]
+        version.subresources.status = [:]
+        definition.json.spec.versions = [version]
+      }
       do { try await client.create(definition) } catch let error as EaselError where error.code == "AlreadyExists" {}
     }
     // The server needs a moment until it serves what is defined.

@@ -43,11 +43,11 @@ extension WizardEnvironment {
           help: tr("The management cluster, until the new cluster manages itself."), isPermanent: true))
     }
     if accounts.isEmpty { fields += accountFields(site) }
-    return fields + environment.fields.map(field)
+    return fields + environment.fields.filter(isShown).sorted { !$0.isExtra && $1.isExtra }.map(field)
   }
 
   func accountFields(_ site: SiteSnapshot?) -> [EaselTerminal.Field] {
-    var fields = environment.accountFields.map(field)
+    var fields = environment.accountFields.filter { !$0.isExtra }.map(field)
     guard !Self.isSimulated(site), let needed = environment.credentials else { return fields }
     fields.append(
       EaselTerminal.Field(
@@ -63,10 +63,13 @@ extension WizardEnvironment {
     return fields
   }
 
+  /// Certificates come from files, on the command line.
+  private func isShown(_ field: EaselClusterAPI.Field) -> Bool { field.form != .certificates }
+
   private func field(_ field: EaselClusterAPI.Field) -> EaselTerminal.Field {
     let value: FieldValue
     if case .choice(let choices) = field.form {
-      value = .choice(Choice(choices.map { Option($0, $0) }, chosen: [values[field.name] ?? field.standard ?? ""]))
+      value = .choice(Choice(choices.map { Option($0, $0) }, chosen: [values[field.name] ?? choices[0]]))
     } else {
       value = .text(TextField(values[field.name] ?? "", limit: 1000))
     }

@@ -40,6 +40,11 @@ struct WizardEnvironment: Codable, Sendable, Hashable {
 
   static func isSimulated(_ site: SiteSnapshot?) -> Bool { site?.site.spec.simulation != nil }
 
+  /// What takes the place of the profile `kubeadm`; nil on hosts, and on a simulated site.
+  func builtInProfile(_ site: SiteSnapshot?) -> (reference: Cluster.ProfileReference, packs: [String])? {
+    isUsed && !Self.isSimulated(site) ? environment.builtInProfile.map { ($0, environment.packs) } : nil
+  }
+
   private func typed(_ fields: [EaselClusterAPI.Field]) -> [String: String] {
     values.filter { value in fields.contains { $0.name == value.key } }
   }
@@ -88,7 +93,7 @@ struct WizardEnvironment: Codable, Sendable, Hashable {
       throw EaselError(.usage, "NoCredentials", tr("enter the path of \(needed.file.title)"))
     }
     guard let text = file.text else { throw EaselError(.usage, "FileUnreadable", tr("\(path) cannot be read")) }
-    return try needed.file.read(text, values)
+    return try needed.file.read(text, values, from: .init(path: path))
   }
 
   /// - Parameter again: also if it was read before.

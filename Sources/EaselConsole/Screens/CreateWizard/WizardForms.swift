@@ -77,13 +77,20 @@ enum WizardForms {
   }
 
   private static func basicsForm(_ draft: WizardDraft, _ offer: VersionOffer, _ site: SiteSnapshot?) -> Form {
-    let profiles = (site?.profiles ?? []).sorted(by: ProfileRow.precedes).map { profile in
-      profile.name == profile.stack
-        ? Option(
-          profile.name, profile.name, detail: tr("\(profile.spec.version), Kubernetes \(profile.kubernetesWords)"))
-        : Option(
-          profile.name, "\(profile.stack) \(profile.spec.version)", detail: tr("Kubernetes \(profile.kubernetesWords)"))
-    }
+    let builtIn = draft.environment.builtInProfile(site)
+    let profiles = (site?.profiles ?? []).sorted(by: ProfileRow.precedes).filter { $0.reference != builtIn?.reference }
+      .map {
+        profile in
+        if let builtIn, profile.name == Profile.builtInName {
+          return Option(profile.name, builtIn.reference.name, detail: builtIn.packs.joined(separator: ", "))
+        }
+        return profile.name == profile.stack
+          ? Option(
+            profile.name, profile.name, detail: tr("\(profile.spec.version), Kubernetes \(profile.kubernetesWords)"))
+          : Option(
+            profile.name, "\(profile.stack) \(profile.spec.version)",
+            detail: tr("Kubernetes \(profile.kubernetesWords)"))
+      }
     let chosen = draft.stored(site)?.name ?? draft.profile
     let fields = [
       Field(

@@ -6,7 +6,7 @@ internal import EaselTerminal
 /// The plan of changes before they are confirmed, from the engine's own preview. Cancel has the focus; destructive
 /// changes ask for a name.
 struct PlanScreen: ConsoleScreen {
-  let changes: ChangeSet
+  private(set) var changes: ChangeSet
   let title: String
   let tab: RootTab
   private let confirm: String
@@ -137,8 +137,14 @@ struct PlanScreen: ConsoleScreen {
     return [
       .perform {
         await environment.onThread {
-          .plans(
-            Result(doing: tr("making the plan")) { try environment.plans(for: changes, in: site, detailed: false) })
+          var completed = changes
+          let result = Result(doing: tr("making the plan")) {
+            completed.intents = try environment.services.planner.withBuiltInProfiles(changes.intents, in: site)
+            let added = completed.intents.count - changes.intents.count
+            completed.placing = { $0 < added ? $1 : changes.placing($0 - added, $1) }
+            return try environment.plans(for: completed, in: site, detailed: false)
+          }
+          return (try? result.get()).map { .completed(completed, $0) } ?? .plans(result)
         }
       }
     ]
@@ -146,6 +152,9 @@ struct PlanScreen: ConsoleScreen {
 
   mutating func receive(_ reply: Reply, _ surroundings: Surroundings) -> [Request] {
     switch reply {
+    case .completed(let completed, let plans):
+      changes = completed
+      return receive(.plans(.success(plans)), surroundings)
     case .plans(let result):
       plans = result
       if let basis, case .success(let plans) = result {

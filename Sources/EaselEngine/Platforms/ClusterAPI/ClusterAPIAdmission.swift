@@ -7,8 +7,8 @@ struct ClusterAPIAdmission: PlatformAdmission {
     throws
   {
     if let cluster { try rules.requireAdoptable(spec, insteadOf: cluster) }
-    guard spec.infrastructure != cluster?.spec.infrastructure else { return }
-    try rules.settleInfrastructure(&spec, insteadOf: cluster?.spec)
+    guard cluster?.status.adopted == nil, spec != cluster?.spec else { return }
+    try rules.settleInfrastructure(&spec, of: name, insteadOf: cluster?.spec)
   }
 
   func checkChange(to spec: Cluster.Spec, of cluster: Cluster, _ rules: IntentRules) throws {

@@ -7,6 +7,7 @@ struct ClusterAPIPlatform: Platform {
   var admission: any PlatformAdmission { ClusterAPIAdmission() }
   var workflows: [Workflow] { Self.workflows }
   var abort: Workflow { Self.abort }
+  var pollsByItself: Bool { true }
 
   func claim(_ missing: [MissingMachines], in state: DecisionState) -> Act {
     .blocked(.waiting("Cluster API creates the machines"))
@@ -31,10 +32,17 @@ struct ClusterAPIPlatform: Platform {
   func reconcile(_ state: DecisionState) {
     guard !state.clusterDeleted else { return }
     if state.site.restoredFrom == nil { AccountCredentials.reconcile(state) }
+    state.updateCluster {
+      guard $0.status.initializedAt != nil else { return }
+      $0.status.conditions.set(
+        "BackedUp", .no, reason: "NotSupported",
+        message: "the site cannot log in to these machines: back up etcd yourself", at: state.now)
+    }
     guard state.operation?.status.phase.isFinal ?? true else { return }
     // What was seen before an operation changed something is old.
     if state.operation != nil, state.cluster?.status.observedAt ?? .zero < state.lastEnd() { return state.recheck() }
     state.followAdopted()
+    state.followAgent()
     let machines = state.cluster?.status.observed?.machines ?? []
     if machines.contains(where: { $0.phase != .running || !$0.isUpToDate }) { state.recheck() }
   }
@@ -56,11 +64,15 @@ extension DecisionState {
       let old = isAborting || operation?.spec.before == cluster.spec ? nil : operation?.spec.before
       return JSON.array(adopted.changes(in: cluster.name, from: old, to: cluster.spec)).text
     }
+    let blueprint = try blueprint()
+    return JSON.array((isFirst ? blueprint.withFirstControlPlaneOnly : blueprint).objects).text
+  }
+
+  func blueprint() throws -> Blueprint {
     guard let cluster, let account = before.account else {
       throw EaselError(.refused, "UnknownAccount", "the cluster's account does not exist any more")
     }
-    let blueprint = try Blueprint(name: cluster.name, spec: cluster.spec, account: account.spec)
-    return JSON.array((isFirst ? blueprint.withFirstControlPlaneOnly : blueprint).objects).text
+    return try Blueprint(name: cluster.name, spec: cluster.spec, account: account.spec)
   }
 
   /// Takes in the machines that Cluster API has.
@@ -100,6 +112,7 @@ extension DecisionState {
     if cluster.status.adopted != nil, let wanted = seen.wanted {
       spec = spec.following(wanted, of: cluster.name)
     }
+    if let applied = seen.appliedByAgent { spec = spec.withMachines(of: applied) }
     guard seen.apiHealthy else { return "the cluster's API does not respond: \(seen.message)" }
     let groups: [(pool: String?, count: Int)] =
       role == .controlPlane
@@ -111,8 +124,11 @@ extension DecisionState {
     let isComplete = groups.allSatisfy { group in done.count { $0.pool == group.pool } == group.count }
     let wanted = groups.reduce(0) { $0 + $1.count }
     if isComplete, own.count == wanted { return seen.rollout }
-    let others = own.filter { machine in !done.contains { $0.name == machine.name } }.map(\.words)
-    return (["\(done.count) of \(wanted) machines are ready"] + others.prefix(3)).joined(separator: "; ")
+    let others = own.filter { machine in !done.contains { $0.name == machine.name } }
+      .sorted { $0.waiting != nil && $1.waiting == nil }.map(\.words)
+    // Where no machine waits for anything, its owner does.
+    let owner = own.contains { $0.waiting != nil } ? [] : [seen.rollout].compactMap(\.self)
+    return (["\(done.count) of \(wanted) machines are ready"] + owner + others.prefix(3)).joined(separator: "; ")
   }
 }
 
@@ -121,6 +137,10 @@ extension ClusterObservation.Machine {
   var words: String {
     let state = !isUpToDate ? "leaving" : phase == .running ? "not Ready" : phase.words
     guard let waiting else { return "\(name) is \(state)" }
-    return "\(name) is \(state): \(waiting)" + (ProviderProblem.cure(for: waiting).map { " (\($0))" } ?? "")
+    return "\(name) is \(state): \(waiting.withCure)"
   }
+}
+
+extension String {
+  var withCure: String { self + (ProviderProblem.cure(for: self).map { " (\($0))" } ?? "") }
 }

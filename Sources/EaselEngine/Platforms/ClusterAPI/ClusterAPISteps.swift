@@ -4,7 +4,16 @@ internal import EaselPlans
 extension WorkflowStep {
   static let checkAccount = task(
     "Check the account",
-    .task(.checkAccount, "checking the account", skip: .stage("the credentials are used unchecked")))
+    .task(.checkAccount, "checking the account", skip: .stage("machines may be created and paid for that never work")))
+
+  /// Before new machines are made from other values or another image.
+  static let checkChange = checkAccount.only { state in
+    guard let cluster = state.cluster, cluster.status.adopted == nil, let old = state.operation?.spec.before else {
+      return false
+    }
+    return old.kubernetesVersion != cluster.spec.kubernetesVersion
+      || old.infrastructure?.values != cluster.spec.infrastructure?.values
+  }
 
   static let createFirstObjects = task(
     "Create the cluster with one control plane",
@@ -19,10 +28,9 @@ extension WorkflowStep {
         name: "first-control-plane", title: "waiting for the first control plane",
         isDone: { state, _ in state.cluster?.status.initializedAt != nil },
         act: { state, _ in
-          state.recheck()
           let seen = state.cluster?.status.observed
           let machine = seen?.machines?.first { $0.role == .controlPlane }?.words
-          return .blocked(.waiting(machine ?? seen?.message ?? "waiting for its machine"))
+          return state.waitForMachines(machine ?? seen?.message.withCure ?? "waiting for its machine")
         })
     ])
 
@@ -37,6 +45,11 @@ extension WorkflowStep {
 
   static let handOver = task(
     "Hand over the full definition", .apply("hand-over", "applying the definition") { try $0.objects() })
+
+  /// The firewall follows the profile's ports.
+  static let handOverChangedValues = handOver.only {
+    $0.operation?.spec.before?.infrastructure != $0.cluster?.spec.infrastructure
+  }
 
   static let deleteMachine = WorkflowStep(
     "delete-machine", "Delete the machine",
@@ -53,8 +66,7 @@ extension WorkflowStep {
           state.observation(after: state.operation?.spec.requestedAt ?? .zero)?.machines != nil
         },
         act: { state, _ in
-          state.recheck()
-          return .blocked(.waiting(state.cluster?.status.observed?.message ?? "reading the machines"))
+          state.waitForMachines(state.cluster?.status.observed?.message ?? "reading the machines")
         })
     ])
 
@@ -64,6 +76,11 @@ extension WorkflowStep {
   static let installLayers = task(
     "Install add-ons", .task(.installAddOns, "waiting for the add-ons", input: \.agentInput)
   ).only { !$0.addOns.isEmpty }
+
+  static let installChangedLayers = installLayers.only { state in
+    let images = [state.operation?.spec.before, state.cluster?.spec].map { $0?.infrastructure?.values["agentImage"] }
+    return state.changesAddOns || !state.addOns.isEmpty && images[0] != images[1]
+  }
 
   private static func ready(_ name: String, _ title: String, _ role: Machine.Role) -> WorkflowStep {
     WorkflowStep(
@@ -80,13 +97,23 @@ extension WorkflowStep {
               return .blocked(.waiting("checking the cluster"))
             }
             guard let missing = state.whatIsMissing(role) else { return .done }
-            state.recheck()
-            return .blocked(.waiting(missing))
+            return state.waitForMachines(missing)
           })
       ])
   }
 
   // MARK: The end of a cluster
+
+  static let checkDeletion = task(
+    "Check that the deletion can finish",
+    .task(
+      .checkDeletion, "checking the account and the management cluster",
+      skip: .stage("volumes may be deleted although the machines cannot be"))
+  ).only { state in
+    // Not in a deletion that an earlier release has begun.
+    state.hasAttempted(.checkDeletion)
+      || ![.pivotBack, .releaseResources, .applyObjects].contains(where: state.hasAttempted)
+  }
 
   static let releaseResources = task(
     "Delete load balancers and volumes",
@@ -115,22 +142,31 @@ extension WorkflowStep {
     ])
 
   static let takeInventory = task(
-    "Check that nothing is left",
+    "Check what is left",
     .task(
       .takeInventory, "checking what is left", skip: .stage("what is left stays in the environment and may cost money"))
   )
 
   // MARK: Aborting
 
+  static let settleMove = task(
+    "End the interrupted move",
+    .task(
+      .settleMove, "resuming the cluster on one side",
+      skip: .stage("the cluster stays paused until you finish the move by hand"))
+  ).only {
+    $0.hasAttempted(.settleMove) || $0.hasUnfinished($0.operation?.spec.verb == .deleteCluster ? .pivotBack : .pivot)
+  }
+
   /// After a pivot back, for a deletion that has come no further.
   static let pivotAgain = pivot.only { state in
     state.operation?.spec.verb == .deleteCluster && state.cluster?.status.pivotedAt == nil && !state.isUnfinished
+      && state.hasAttempted(.pivotBack)
   }
 
   /// The deletion of load balancers and volumes stops the cluster's agent.
   static let restoreAddOns = installLayers.only { state in
-    let name = state.cluster?.name ?? ""
-    return !state.isUnfinished && !state.attempts(item: name, stage: TaskVerb.releaseResources.rawValue).isEmpty
+    !state.isUnfinished && state.hasAttempted(.releaseResources)
   }
 
   static let restoreDefinition = WorkflowStep(
@@ -150,8 +186,8 @@ extension WorkflowStep {
     ]
   ).only { !$0.isUnfinished && $0.operation?.spec.verb != .deleteCluster }
 
-  static let deleteUnfinished = deleteObjects.only(\.isUnfinished)
-  static let takeInventoryOfUnfinished = takeInventory.only(\.isUnfinished)
+  static let deleteUnfinished = deleteObjects.only { $0.isUnfinished && $0.mayHaveObjects }
+  static let takeInventoryOfUnfinished = takeInventory.only { $0.isUnfinished && $0.mayHaveObjects }
   static let forgetUnfinished = forgetCluster.only(\.isUnfinished)
 
   // MARK: Forms of steps
@@ -176,6 +212,7 @@ extension Stage {
     Stage(
       name: task.verb.rawValue, title: title, skip: skip,
       isDone: { state, item in state.succeeded(item: item.name, stage: task.verb.rawValue) },
+      gate: { state, item in [.pivot, .pivotBack].contains(task.verb) ? AccountCredentials.gate(state, item) : nil },
       act: { state, _ in state.cluster.map { .task(TaskRequest(task, input(state), on: .api(of: $0))) } ?? .done })
   }
 
@@ -207,34 +244,5 @@ extension Stage {
           return .blocked(Block("NoDefinition", "\(error)", needsOperator: true))
         }
       })
-  }
-}
-
-extension DecisionState {
-  fileprivate var agentInput: AgentInput {
-    AgentInput(agent: addOns.isEmpty ? nil : agent(cluster?.spec.infrastructure?.values["agentImage"] ?? ""))
-  }
-
-  /// Whether its objects can be on their way from one cluster to the other.
-  var isMoving: Bool {
-    [TaskVerb.pivot, .pivotBack].contains { verb in
-      let attempts = attempts(item: cluster?.name ?? "", stage: verb.rawValue)
-      return !attempts.isEmpty && !attempts.contains { $0.status.state == .succeeded }
-    }
-  }
-
-  /// There is nothing to go back to: the cluster is not its own manager yet, or its machines are being deleted.
-  fileprivate var isUnfinished: Bool {
-    guard let operation, let cluster else { return false }
-    return operation.spec.verb == .createCluster && cluster.status.pivotedAt == nil
-      || succeeded(item: cluster.name, stage: TaskVerb.deleteObjects.rawValue)
-  }
-
-  /// What an abort returns to. A version that machines have already stays: Kubernetes cannot be downgraded. A cluster that is new
-  /// and manages itself goes on to its full size.
-  fileprivate var definitionBefore: Cluster.Spec? {
-    guard let cluster, var spec = operation?.spec.before else { return cluster?.spec }
-    spec.kubernetesVersion = cluster.spec.kubernetesVersion
-    return spec
   }
 }

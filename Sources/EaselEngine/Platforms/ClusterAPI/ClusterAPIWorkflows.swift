@@ -31,9 +31,11 @@ extension ClusterAPIPlatform {
     Workflow(
       verb, changes: .members, phase: { _ in phase },
       steps: [
+        .checkChange,
         .handOver,
         .fullControlPlane,
         .workerPools,
+        .installChangedLayers,
       ])
   }
 
@@ -61,12 +63,14 @@ extension ClusterAPIPlatform {
   /// Nothing in the cluster changes.
   static let adopt = Workflow(.adoptCluster, steps: [.readMachines])
 
+  /// Nothing is destroyed before the management cluster has the objects, with which it can finish.
   static let delete = Workflow(
     .deleteCluster, changes: .definition, phase: { _ in .deleting },
     permanent: { operation, _ in ["everything in cluster \(operation.spec.target.name) is lost, with its machines"] },
     steps: [
-      .releaseResources,
+      .checkDeletion,
       .pivotBack,
+      .releaseResources,
       .deleteObjects,
       .takeInventory,
       .forgetCluster,
@@ -77,6 +81,7 @@ extension ClusterAPIPlatform {
     Operation.Verb("abort"),
     steps: [
       .finishRunning,
+      .settleMove,
       .pivotAgain,
       .restoreDefinition,
       .restoreAddOns,
@@ -86,7 +91,8 @@ extension ClusterAPIPlatform {
     ])
 
   /// Another version of the profile, or other values of its variables.
-  static let changeProfile = Workflow(.changeProfile, phase: { _ in .running }, steps: [.installLayers])
+  static let changeProfile = Workflow(
+    .changeProfile, phase: { _ in .running }, steps: [.checkChange, .handOverChangedValues, .installLayers])
 
   static let workflows = [
     .cordonMachine, .uncordonMachine, .drainMachine, create, changeProfile, change(.scaleControlPlane, .scaling),

@@ -20,6 +20,25 @@ extension DecisionState {
       .normal, "DefinitionFollowed", "the Cluster API objects of \(cluster.name) were changed: \(spec.sizes)",
       about: ObjectReference(cluster))
   }
+
+  /// Takes over the sizes and the version that the cluster's agent has applied after an edit of the EaselCluster.
+  func followAgent() {
+    guard let cluster, let applied = cluster.status.observed?.appliedByAgent,
+      cluster.status.observedAt ?? .zero > tasks.values.compactMap(\.status.finishedAt).max() ?? .zero
+    else { return }
+    let versions = joinedMachines.compactMap(\.status.kubeletVersion)
+    updateCluster { $0.status.kubernetesVersion = versions.min() ?? $0.status.kubernetesVersion }
+    let spec = cluster.spec.withMachines(of: applied)
+    guard spec != cluster.spec else { return }
+    updateCluster {
+      $0.spec = spec
+      $0.metadata.generation += 1
+      $0.status.observedGeneration = $0.metadata.generation
+    }
+    event(
+      .normal, "DefinitionFollowed", "\(cluster.name) was changed in the cluster itself: \(spec.sizes)",
+      about: ObjectReference(cluster))
+  }
 }
 
 extension Cluster.Spec {

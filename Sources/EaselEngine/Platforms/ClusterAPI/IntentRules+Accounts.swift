@@ -1,9 +1,9 @@
 internal import EaselClusterAPI
 internal import EaselModel
 
-/// Intents about accounts, and what clusters in controller mode need.
+/// Intents about accounts, and management clusters.
 extension IntentRules {
-  private var isSimulated: Bool { site.site.spec.simulation != nil }
+  var isSimulated: Bool { site.site.spec.simulation != nil }
 
   /// The same name again gives it other credentials, which its clusters get too.
   func addAccount(_ name: String, _ spec: Account.Spec, uid: UID) throws -> Admitted {
@@ -34,8 +34,15 @@ extension IntentRules {
       ObjectReference(account), known == nil ? "add" : "update",
       "account \(name) in \(environment.title) was \(known == nil ? "added" : "updated")"
         + (isSimulated ? " (simulated: without credentials)" : "")
-        + (users.isEmpty ? "" : "; the new credentials reach \(list(users.map(\.name))) within a minute"))
+        + (users.isEmpty
+          ? "" : "; keep the old credentials valid until CredentialsUpdated is true for \(list(users.map(\.name)))"))
     admitted.writes = [Record(account)]
+    for var cluster in users where cluster.status.adopted == nil {
+      AccountCredentials.markPending(&cluster, at: now)
+      admitted.writes.append(Record(cluster))
+    }
+    // Such as a session token, which the new ones lack.
+    if sealed?.isEmpty == false { admitted.forgottenSecrets = [ObjectReference(account).secret("")] }
     return admitted
   }
 
@@ -105,61 +112,27 @@ extension IntentRules {
   }
 
   /// The management cluster for a new cluster: the only one where none is named.
-  private func settleManagement(_ name: String?) throws -> String? {
+  func settleManagement(_ name: String?, for environment: Environment) throws -> String? {
     if isSimulated { return nil }
     if let name { return try management(name).name }
     let all = site.managements.names
     if all.count == 1 { return all[0] }
+    let command = "easel management init NAME --environment \(environment.name)"
+    let adding = site.freeHosts.first.map {
+      "make one on a free host: \(command) --host \($0.name); or use --kubeconfig FILE"
+    }
     throw EaselError(
       .refused, "MissingValue", "a cluster in controller mode needs a management cluster",
       advice: all.isEmpty
-        ? "add one with: easel management init NAME --kubeconfig FILE"
+        ? adding ?? "add one with: \(command) --kubeconfig FILE"
         : "name one of \(list(all)) with --management", field: "spec.infrastructure.management")
   }
 
-  /// Cluster API connects no pods, and the built-in network needs the site's own hosts.
-  private func requireNetworkLayer(_ spec: Cluster.Spec) throws {
-    guard !isSimulated, let profile = site.profiles.first(spec.profile), profile.spec.networkLayer == nil else {
-      return
-    }
-    throw EaselError(
-      .refused, "NoNetworkLayer", "the profile \(profile.name) has no layer that connects pods in controller mode",
-      advice: "choose a profile with a layer of the kind network", field: "spec.profile")
-  }
-
-  private func account(_ name: String) throws -> Account {
+  func account(_ name: String) throws -> Account {
     if let account = site.accounts.first(named: name) { return account }
     throw EaselError(
       .notFound, "UnknownAccount", "there is no account \"\(name)\"",
       advice: site.accounts.isEmpty
         ? "add one with: easel account add NAME --environment ENVIRONMENT" : "there are: \(list(site.accounts.names))")
-  }
-
-  /// Checks where a cluster's machines are to be, and fills in the defaults: later builds may have others.
-  func settleInfrastructure(_ spec: inout Cluster.Spec, insteadOf old: Cluster.Spec? = nil) throws {
-    guard let infrastructure = spec.infrastructure else { return }
-    let environment = try Environment.named(infrastructure.environment)
-    let account = try account(infrastructure.account)
-    guard account.spec.environment == environment.name else {
-      throw EaselError(
-        .refused, "WrongEnvironment",
-        "account \(account.name) is in \(account.spec.environment), not in \(environment.name)",
-        advice: "use an account in \(environment.name)", field: "spec.infrastructure.account")
-    }
-    let path = "spec.infrastructure.values"
-    let values = try Field.settle(
-      infrastructure.values, environment.fields, of: environment, at: path, isSimulated: isSimulated)
-    spec.infrastructure?.values = values
-    if old == nil {
-      spec.infrastructure?.management = try settleManagement(infrastructure.management)
-      try requireNetworkLayer(spec)
-    }
-    guard let known = old?.infrastructure?.values else { return }
-    try throwAll(
-      environment.fields.filter { $0.isPermanent && known[$0.name] != values[$0.name] }.map { field in
-        EaselError(
-          .refused, "Permanent", "\(field.name) cannot be changed after creation",
-          advice: "restore \"\(known[field.name] ?? "")\"", field: "\(path).\(field.name)")
-      })
   }
 }

@@ -1,6 +1,8 @@
+import EaselClusterAPI
 import EaselClusterAgent
 import EaselContent
 import EaselKube
+import EaselManagement
 import EaselModel
 import EaselPlans
 import EaselYAML
@@ -26,7 +28,20 @@ extension SiteTask {
     let client = try KubeClient(controller.own())
     let helm = definition.addOns.contains { $0.chart != nil } ? try await helm(run) : nil
     defer { withExtendedLifetime(helm) {} }
-    let objects = try manifests(controller, agent, definition)
+    let blueprint = try await controller.pinnedBlueprint(renews: false)
+    try await CredentialConsumers(in: client) { run.log($0) }.write(
+      blueprint.addOnConfiguration(
+        for: definition.addOns.map(\.name), credentials: controller.credentials.mapValues(\.text)))
+    var objects = try manifests(controller, agent, definition)
+    // After the hand-over, the sizes and the version in the cluster count: its agent would apply older ones.
+    if let resource = try await AppliedDefinition.resource(of: blueprint.name, in: client),
+      try AppliedDefinition(of: resource) != nil,
+      let index = objects.firstIndex(where: { $0.kind == resource.kind })
+    {
+      for field in ["kubernetesVersion", "controlPlane", "pools", "paused"] {
+        objects[index].json.spec[field] = resource.spec[field]
+      }
+    }
     try await Applying(client).apply(objects.filter { $0.kind == .namespace })
     for content in definition.addOns.compactMap(\.content) {
       for part in AgentManifests.parts(of: content, try run.directory.layers.bytes(of: content)) {
@@ -44,13 +59,13 @@ extension SiteTask {
     worker.helmProgram = helm?.path
     try await withThrowingTaskGroup(of: Void.self) { [worker] group in
       group.addTask { try await worker.run() }
-      group.addTask { try await follow(wanted, of: controller.cluster.name, client, run) }
+      group.addTask { try await follow(wanted, of: blueprint, client, run) }
       defer { group.cancelAll() }
       try await group.next()
     }
   }
 
-  private static func helm(_ run: SiteTaskRun) async throws -> TemporaryProgram {
+  static func helm(_ run: SiteTaskRun) async throws -> TemporaryProgram {
     guard let site = try run.store.read({ try $0.objects(Site.self).first }) else {
       throw EaselError(.failed, "SiteMissing", "the store contains no site")
     }
@@ -84,29 +99,34 @@ extension SiteTask {
     return agent.image.isEmpty ? objects.filter { $0.kind != .deployment } : objects
   }
 
-  /// Waits until the agent says that all of these layers are healthy.
+  /// Waits until the agent says that all of these layers are healthy, and a node can run pods.
   private static func follow(
-    _ layers: [Profile.Layer], of name: String, _ client: KubeClient, _ run: SiteTaskRun
+    _ layers: [Profile.Layer], of cluster: Blueprint, _ client: KubeClient, _ run: SiteTaskRun
   ) async throws {
     let kind = KubeKind(ClusterResource.apiVersion, ClusterResource.kind)
     let end = ContinuousClock.now + .seconds(run.task.spec.timeLimitSeconds)
     var last = ""
     while true {
-      let resource = try await client.get(kind, name, in: ClusterResource.namespace)
+      let resource = try await client.get(kind, cluster.name, in: ClusterResource.namespace)
       // What it reports of an earlier definition does not count.
       let isCurrent = resource.status.observedGeneration == resource.metadata.generation
       let seen = isCurrent ? resource.status.addOns.array ?? [] : []
-      let left = layers.compactMap { layer -> String? in
+      var left = layers.compactMap { layer -> String? in
         let addOn = seen.first { $0.name == .string(layer.name) }
         if addOn?.phase == "Healthy", addOn?.version == .string(layer.version) { return nil }
         let message = addOn?.message.string ?? ""
         return "\(layer.name) is \(addOn?.phase.string ?? "Pending")" + (message.isEmpty ? "" : ": \(message)")
       }
-      guard let first = left.first else { return }
-      if first != last { run.show(first) }
-      last = first
+      let nodes = try await client.list(.node).objects
+      left += [NodeReadiness.problem(nodes, cloudProvider: cluster.environment.cloudProvider)].compactMap(\.self)
+      if left.isEmpty { return }
+      let message = left.joined(separator: "; ")
+      if message != last { run.show(message) }
+      last = message
       guard ContinuousClock.now < end else {
-        throw DurableTask.Failure(code: "NotHealthy", message: left.joined(separator: "; "), retryable: true)
+        throw EaselError(
+          .failed, "NotHealthy", message,
+          advice: "see the pods with: easel kubeconfig \(cluster.name), then kubectl get pods -A")
       }
       try await Task.sleep(for: .seconds(2))
     }

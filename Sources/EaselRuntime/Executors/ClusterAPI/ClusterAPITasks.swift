@@ -8,6 +8,9 @@ import EaselPlans
 extension SiteTask {
   static let clusterAPI: [SiteTask] = [
     .checkAccount,
+    .checkDeletion,
+    .updateCredentials,
+    .settleMove,
     .applyObjects,
     .deleteMachine,
     .installNetwork,
@@ -50,7 +53,7 @@ extension SiteTask {
         } catch let error as EaselError where error.isPassing {
           run.log("\(error.code): \(error.message)")
           guard ContinuousClock.now < end else { throw DurableTask.Failure(error, isRetryable: true) }
-          run.show("waiting for the API server: \(error.message)")
+          run.show("trying again: \(error.message)")
           try await Task.sleep(for: .seconds(5))
         }
       }
@@ -59,35 +62,53 @@ extension SiteTask {
 
   // MARK: Machines
 
-  private static let applyObjects = controller(.applyObjects) { cluster, _, input in
+  private static let applyObjects = controller(.applyObjects) { cluster, run, input in
     let objects = try cluster.objects()
-    if try await objects.object() == nil {
-      // Applying it would create all machines again.
-      guard cluster.cluster.status.initializedAt == nil else {
-        throw DurableTask.Failure(
-          code: "ClusterMissing", message: "the Cluster \(cluster.cluster.name) is not where the site has seen it last",
-          retryable: true)
-      }
-      if input.definition == nil { return }
-    }
+    if try await cluster.requireObject(objects) == nil, input.definition == nil { return }
     let definition = try input.definition.map {
       (try JSON(parsing: Array($0.utf8)).array ?? []).map { KubeObject($0) }
     }
     if cluster.cluster.status.adopted != nil { return try await objects.change(definition ?? []) }
     // The identity among them names the Secret.
-    let secret = try cluster.credentialsSecret(try cluster.blueprint())
-    guard let definition else { return try await objects.update([secret].compactMap(\.self)) }
-    try await objects.apply([secret].compactMap(\.self) + definition)
+    let secret = [try cluster.credentialsSecret(try cluster.blueprint())].compactMap(\.self)
+    guard let definition else { return try await objects.update(secret) }
+    let blueprint = try await cluster.pinnedBlueprint(renews: false)
+    guard try await announce(blueprint, to: cluster, run) else { return }
+    // The engine does not know a pinned thumbprint.
+    let current = blueprint.accountObjects.map { KubeObject($0) }
+    try await objects.apply(
+      secret + definition.map { object in current.first { $0.description == object.description } ?? object })
+  }
+
+  /// Writes the definition into the EaselCluster, from which the cluster's agent continues.
+  ///
+  /// - Returns: false if an abort leaves the cluster as its agent has changed it.
+  private static func announce(_ blueprint: Blueprint, to cluster: ControllerCluster, _ run: SiteTaskRun) async throws
+    -> Bool
+  {
+    guard cluster.cluster.status.pivotedAt != nil, case let own = try KubeClient(cluster.own()),
+      let resource = try await AppliedDefinition.resource(of: blueprint.name, in: own)
+    else { return true }
+    let operation = try run.operation()
+    if let applied = try? AppliedDefinition(of: resource), applied.isFromAgent,
+      ![blueprint.spec, operation?.spec.before].contains(where: {
+        $0 != nil && $0?.withMachines(of: .init(applied.spec)) == $0
+      })
+    {
+      if operation?.abortedAt != nil { return false }
+      throw EaselError(
+        .conflict, "ChangedInCluster",
+        "its sizes or its version were changed in the cluster itself, which this would undo",
+        advice: "abort this operation, wait until the site shows them, and repeat the change")
+    }
+    try await AppliedDefinition(blueprint).write(to: resource, withSpec: true, in: own)
+    return true
   }
 
   private static let deleteObjects = controller(.deleteObjects) { cluster, run, _ in
     let objects = try cluster.objects()
     try await objects.delete(within: run.task.spec.timeLimitSeconds) { run.show($0) }
-    // What else others have made for it is theirs.
-    if cluster.cluster.status.adopted != nil { return }
-    let blueprint = try cluster.blueprint()
-    let secret = try cluster.credentialsSecret(blueprint)
-    try await objects.deleteOthers([secret].compactMap(\.self) + blueprint.identities.map { KubeObject($0) })
+    try await objects.deleteOthers(cluster.companions())
   }
 
   private static let deleteMachine = controller(.deleteMachine) { cluster, run, _ in
@@ -107,64 +128,36 @@ extension SiteTask {
     return ReleaseResult(kept: kept.isEmpty ? nil : kept.joined(separator: ", "))
   }
 
-  private static let takeInventory = controller(.takeInventory) { cluster, _, _ in
-    let home = try await ManagementCluster(try cluster.management(), name: cluster.cluster.name)
-    let left = try await home.leftovers(of: cluster.cluster.name, in: cluster.namespace)
-    guard left.isEmpty else {
+  private static let takeInventory = finding(.takeInventory) { cluster, _, _ in
+    func requireNone(_ left: [String], in place: String) throws {
+      guard !left.isEmpty else { return }
       throw DurableTask.Failure(
-        code: "StillThere", message: "the management cluster still has \(left.prefix(5).joined(separator: ", "))",
-        retryable: true)
+        code: "StillThere", message: "\(place) still has \(left.prefix(5).joined(separator: ", "))", retryable: true)
     }
-  }
-
-  // MARK: The pivot
-
-  private static let installProviders = controller(.installProviders) { cluster, run, _ in
-    var copy = ProviderCopy(from: try KubeClient(cluster.management()), to: try KubeClient(cluster.own()))
-    copy.report = { run.show($0) }
-    let environment = try cluster.blueprint().environment
-    let variables = environment.providerVariables(
-      cluster.account?.spec.values ?? [:], cluster.credentials.mapValues(\.text))
-    try await copy.install(for: environment, accountVariables: variables)
-  }
-
-  private static let pivot = controller(.pivot) { cluster, run, _ in
-    try await move(cluster, run, from: try cluster.management(), to: try cluster.own())
-  }
-
-  private static let pivotBack = controller(.pivotBack) { cluster, run, _ in
-    try await move(cluster, run, from: try cluster.own(), to: try cluster.management())
-  }
-
-  private static func move(
-    _ cluster: ControllerCluster, _ run: SiteTaskRun, from: Access, to: Access
-  ) async throws {
-    func name(_ access: Access) -> String { access.server }
-    async let source = ManagementCluster(from, name: name(from))
-    async let target = ManagementCluster(to, name: name(to))
-    var move = try await ClusterMove(
-      cluster.cluster.name, in: cluster.namespace, from: source, to: target)
-    move.report = { run.show($0) }
-    try await move.run()
-  }
-
-  // MARK: The account
-
-  private static let checkAccount = controller(.checkAccount) { cluster, run, _ in
-    let environment = try cluster.blueprint().environment
-    let (values, credentials) = (cluster.account?.spec.values ?? [:], cluster.credentials)
-    let permissions = try await onOwnThread { try environment.check(environment.inquiry(values, credentials)) }
-    // What simulates policies does not know all of their conditions: the provider's own attempt decides.
-    if case .missing(let names) = permissions, !names.isEmpty {
-      run.log("the account seems to lack permissions: \(names.joined(separator: ", "))")
-    }
-    let kind = environment.infrastructureKind
-    let management = try await ManagementCluster(try cluster.management(), name: "the management cluster")
-    try management.requireProvider(of: KubeKind(kind.apiVersion, kind.name))
+    let home = try await ManagementCluster(try cluster.management(), name: cluster.cluster.name)
+    let objects = try await home.leftovers(of: cluster.cluster.name, in: cluster.namespace)
+    try requireNone(objects.left, in: "the management cluster")
+    let blueprint = try? cluster.blueprint()
+    let (title, kept) = (blueprint?.environment.title ?? "the environment", objects.kept + (blueprint?.kept ?? []))
+    var result = InventoryResult(checked: "the Cluster and its Machines in the management cluster")
+    result.kept = kept.isEmpty ? nil : kept.joined(separator: ", ")
+    result.unchecked = "what \(title) itself still has"
+    guard let leftovers = blueprint?.environment.leftovers else { return result }
+    do {
+      try requireNone(await cluster.ask { try leftovers.find(of: $0, $1) }, in: title)
+      result.checked?.append(", or of its \(leftovers.subject) in \(title)")
+      result.unchecked = nil
+    } catch let error as EaselError { result.unchecked = "its \(leftovers.subject): \(error.message)" }
+    return result
   }
 }
 
 extension SiteTaskRun {
+  func operation() throws -> Operation? {
+    try task.spec.operation.flatMap { reference in try store.read { try $0.object(Operation.self, uid: reference.uid) }
+    }
+  }
+
   /// Shows what the task does now, and adds it to its log.
   func show(_ line: String) {
     log(line)

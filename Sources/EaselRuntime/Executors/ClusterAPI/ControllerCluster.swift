@@ -10,8 +10,8 @@ import FoundationEssentials
 package struct ControllerCluster: Sendable {
   let cluster: Cluster
   let account: Account?
-  private let managementName: String
-  private let managementKubeconfig: Secret?
+  let managementName: String
+  let managementKubeconfig: Secret?
   let ownKubeconfig: Secret?
   /// The values of the profile's masked variables.
   let maskedValues: [String: String]
@@ -44,13 +44,18 @@ package struct ControllerCluster: Sendable {
       credentials: try account.map { try reader.secrets(of: ObjectReference($0)) } ?? [:])
   }
 
-  /// Asks the API server that has the cluster's objects, with its webhooks, about the definition; nothing changes.
+  /// Asks the environment, and the API server that has the cluster's objects with its webhooks, about the definition; nothing changes.
   ///
   /// - Parameter cluster: need not exist yet.
   /// - Returns: the objects as they would be.
   /// - Throws: everything that was refused.
-  package static func check(_ cluster: Cluster, in store: any SiteStore) async throws -> [KubeObject] {
+  package static func check(_ cluster: Cluster, in store: any SiteStore, log: (String) -> Void) async throws
+    -> [KubeObject]
+  {
     let planned = try store.read { try ControllerCluster(cluster, in: $0) }
+    do { try await planned.preflight(log: log) } catch let error as EaselError where error.isPassing {
+      log("not checked: \(error.message)")
+    }
     return try await planned.objects().check(try planned.blueprint().objects.map { KubeObject($0) })
   }
 
@@ -106,16 +111,17 @@ package struct ControllerCluster: Sendable {
     ManagedCluster(cluster.name, in: namespace, on: try KubeClient(access, backoff: backoff))
   }
 
-  /// The cluster's own objects, if it has taken them over without this site knowing: a site that was restored from a backup.
-  func unnoticedPivot(_ backoff: Backoff) async throws -> ManagedCluster? {
-    guard cluster.status.pivotedAt == nil, cluster.status.initializedAt != nil, let own = try? own() else { return nil }
-    let objects = try objects(own, backoff)
-    do { return try await objects.object() == nil ? nil : objects } catch let error as EaselError
-      where error.code == "UnknownKind"
-    { return nil }
+  /// The Cluster; nil if it was not created yet.
+  func requireObject(_ objects: ManagedCluster) async throws -> KubeObject? {
+    let object = try await objects.object()
+    // Applying it would create all machines again.
+    guard object != nil || cluster.status.initializedAt == nil else {
+      throw DurableTask.Failure(
+        code: "ClusterMissing", message: "the Cluster \(cluster.name) is not where the site has seen it last",
+        retryable: true)
+    }
+    return object
   }
-
-  func isKnown(_ kubeconfig: String) -> Bool { ownKubeconfig?.text == kubeconfig }
 
   // MARK: The definition
 

@@ -8,8 +8,7 @@ extension SiteTask {
   static let packAgent = SiteTask(.packAgent) { run, _ in
     let folder = run.content.path
     let helm = helm(in: run.content.current())
-    // A name of its own for each build, so that a cluster never runs another one under the same name.
-    let image = "easel.dev/easel:\(Build.current.version)-\(Build.current.digest)" + (helm == nil ? "" : "-helm")
+    let image = AgentImage.name(withHelm: helm != nil)
     let result = PackResult(image: image)
     if run.content.current().index.items.contains(where: { $0.images.contains(image) }) { return result }
     run.log(

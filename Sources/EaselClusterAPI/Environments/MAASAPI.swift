@@ -1,0 +1,58 @@
+internal import EaselModel
+internal import FoundationEssentials
+
+enum MAASAPI {
+  static func names(_ name: String, of path: String, examples: [String]) -> Choices {
+    Choices(name, examples: examples) { maas in
+      try maas.names("\(path)/").map { Choices.Item($0) }
+    }
+  }
+
+  /// Those that were uploaded: the others are distributions without Kubernetes.
+  static let images = Choices("images", examples: ["custom/kube-{version}"]) { maas in
+    Choices.Item.images(try maas.names("boot-resources/?type=uploaded"))
+  }
+
+  @Sendable static func permissions(_ maas: Inquiry) throws -> Permissions {
+    try maas.call("users/?op=whoami").is_superuser.bool.map {
+      .missing($0 ? [] : ["an administrator's, for DNS records"])
+    } ?? .unchecked
+  }
+
+  @Sendable static func preflight(_ check: inout Preflight) throws {
+    try check.require("dnsDomain", among: "domains") { try $0.names("domains/") }
+    try check.require("resourcePool", among: "resource pools") { try $0.names("resourcepools/") }
+    try check.require("tag", among: "tags") { try $0.names("tags/") }
+    try check.require("zone", "controlPlaneZones", among: "zones") { try $0.names("zones/") }
+    // The provider takes a name without a system for a custom one, and MAAS lists those in either way.
+    try check.require("image", among: "images") {
+      try $0.names("boot-resources/").flatMap {
+        [$0, $0.contains("/") ? String($0.trimmingPrefix("custom/")) : "custom/\($0)"]
+      }
+    }
+  }
+}
+
+extension Inquiry {
+  fileprivate func names(_ path: String) throws -> [String] { try call(path).array?.compactMap(\.name.string) ?? [] }
+
+  fileprivate func call(_ path: String) throws -> JSON {
+    let key = (credentials["apiKey"] ?? "").split(separator: ":", omittingEmptySubsequences: false)
+    guard key.count == 3 else {
+      throw EaselError(
+        .usage, "InvalidCredentials", "an API key of MAAS has three parts with \":\" between them",
+        advice: "copy it from your profile in MAAS")
+    }
+    var endpoint = values["endpoint", default: ""]
+    while endpoint.hasSuffix("/") { endpoint.removeLast() }
+    // OAuth 1.0 (RFC 5849) with the key itself as the signature.
+    let parameters = [
+      "version": "1.0", "signature_method": "PLAINTEXT", "consumer_key": String(key[0]), "token": String(key[1]),
+      "signature": "&\(key[2])", "nonce": "\(UInt64.random(in: 1...UInt64.max))",
+      "timestamp": "\(Int(Date().timeIntervalSince1970))",
+    ]
+    let list = parameters.sorted { $0.key < $1.key }.map { "oauth_\($0)=\"\($1.percentEncoded)\"" }
+    return try json(
+      Request(url: "\(endpoint)/api/2.0/\(path)", headers: ["Authorization: OAuth \(list.joined(separator: ", "))"]))
+  }
+}

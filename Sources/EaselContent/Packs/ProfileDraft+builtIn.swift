@@ -1,0 +1,37 @@
+internal import EaselClusterAPI
+internal import EaselFiles
+package import EaselModel
+internal import EaselYAML
+
+extension ProfileDraft {
+  /// An environment's built-in profile; nil if none has that name.
+  package init?(builtIn name: String, from library: @autoclosure () throws -> PackLibrary) throws {
+    guard
+      let environment = Environment.all.first(where: {
+        [$0.builtInProfile?.name, $0.builtInProfile?.text].contains(name)
+      }),
+      let reference = environment.builtInProfile
+    else { return nil }
+    try self.init(name: reference.name, version: reference.version, packs: environment.packs, from: library())
+  }
+
+  /// Runs `body` with the draft as a folder, which is removed afterwards.
+  package func withFolder<Result>(_ body: (String) throws -> Result) throws -> Result {
+    let folder = try TemporaryFolder()
+    defer { withExtendedLifetime(folder) {} }
+    try write(to: folder.path)
+    do { return try body(folder.path) } catch let error as EaselError {
+      let first = error.each[0]
+      let offline = "without a network, " + ContentAdvice.carry("--profile \(name)")
+      throw EaselError(
+        first.category, first.code, "preparing the profile \(name): \(first.message)",
+        advice: first.code == "DownloadFailed"
+          ? "\(first.advice); \(offline)" : first.advice.replacing("PROFILE", with: name))
+    }
+  }
+
+  /// Fetches its charts and manifests. Blocks.
+  package func profile(sources: ProfileSources) throws -> Profile? {
+    try withFolder { try ProfileFolder.read($0, sources: sources).first?.record.as(Profile.self) }
+  }
+}

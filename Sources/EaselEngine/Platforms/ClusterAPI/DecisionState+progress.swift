@@ -1,0 +1,46 @@
+internal import EaselModel
+internal import EaselPlans
+
+/// How far the operation of a cluster in controller mode has come.
+extension DecisionState {
+  var agentInput: AgentInput {
+    AgentInput(agent: addOns.isEmpty ? nil : agent(cluster?.spec.infrastructure?.values["agentImage"] ?? ""))
+  }
+
+  /// Whether its objects can be on their way from one cluster to the other.
+  var isMoving: Bool {
+    [.pivot, .pivotBack].contains(where: hasUnfinished)
+      && !succeeded(item: cluster?.name ?? "", stage: TaskVerb.settleMove.rawValue)
+  }
+
+  func hasAttempted(_ verb: TaskVerb) -> Bool { !attempts(item: cluster?.name ?? "", stage: verb.rawValue).isEmpty }
+
+  func hasUnfinished(_ verb: TaskVerb) -> Bool {
+    hasAttempted(verb) && !succeeded(item: cluster?.name ?? "", stage: verb.rawValue)
+  }
+
+  /// False for a creation that has stopped at its checks.
+  var mayHaveObjects: Bool {
+    operation?.spec.verb != .createCluster
+      || !attempts(item: cluster?.name ?? "", stage: "create-first-objects").isEmpty
+  }
+
+  /// There is nothing to go back to: the cluster is not its own manager yet, or its machines are being deleted.
+  var isUnfinished: Bool {
+    guard let operation, let cluster else { return false }
+    return operation.spec.verb == .createCluster && cluster.status.pivotedAt == nil
+      || hasAttempted(.deleteObjects)
+  }
+
+  /// What an abort returns to. A version that machines have already stays: Kubernetes cannot be downgraded. A cluster that is new
+  /// and manages itself goes on to its full size.
+  var definitionBefore: Cluster.Spec? {
+    guard let cluster, var spec = operation?.spec.before else { return cluster?.spec }
+    let abortedAt = operation?.abortedAt ?? now
+    let wasApplied = attempts(item: cluster.name, stage: "hand-over").contains { $0.metadata.createdAt <= abortedAt }
+    guard wasApplied, spec.kubernetesVersion != cluster.spec.kubernetesVersion else { return spec }
+    // With its image.
+    (spec.kubernetesVersion, spec.infrastructure) = (cluster.spec.kubernetesVersion, cluster.spec.infrastructure)
+    return spec
+  }
+}

@@ -1,0 +1,122 @@
+import EaselEngine
+import EaselKube
+import EaselManagement
+import EaselModel
+
+/// Observes one cluster in controller mode, again and again.
+actor ClusterPoller {
+  struct Observed: Sendable {
+    var value: ClusterObservation
+    var secrets: [ObservationWithSecrets.MintedSecret] = []
+  }
+
+  /// What the last full poll has found.
+  private struct Baseline {
+    var value: ClusterObservation
+    let objects: ManagedCluster
+    let own: KubeClient?
+    let time = ContinuousClock.now
+  }
+
+  private let uid: UID
+  private let store: any SiteStore
+  private let clients: KubeClientCache
+  /// Asks for the next poll.
+  private let signal: Bell
+  private var baseline: Baseline?
+  private var hasChanged = false
+  private var watch: (objects: ManagedCluster, task: Task<Void, Never>)?
+  /// Seconds that the last full poll took.
+  private var latency = 0.0
+
+  init(_ uid: UID, store: any SiteStore, clients: KubeClientCache, signal: Bell) {
+    (self.uid, self.store, self.clients, self.signal) = (uid, store, clients, signal)
+  }
+
+  deinit { watch?.task.cancel() }
+
+  /// - Returns: nil once the site no longer has the cluster.
+  func poll(_ schedule: PollSchedule) async -> Observed? {
+    let timeout = baseline?.value.apiHealthy == true ? min(60, max(schedule.timeoutSeconds, 3 * latency)) : 60
+    do {
+      guard try store.read({ try $0.record(.cluster, uid: uid) }) != nil else { return nil }
+      return try await withThrowingTaskGroup(of: Observed.self) { group in
+        group.addTask { try await self.observe(schedule) }
+        group.addTask {
+          try await Task.sleep(for: .seconds(timeout))
+          throw EaselError(.failed, "Unreachable", "the API server has not answered in \(Int(timeout.rounded(.up))) s")
+        }
+        defer { group.cancelAll() }
+        return try await group.next()
+      }
+    } catch {
+      baseline?.value.apiHealthy = false
+      return Observed(value: ClusterObservation(apiHealthy: false, message: EaselError(wrapping: error).message))
+    }
+  }
+
+  private func observe(_ schedule: PollSchedule) async throws -> Observed {
+    if let baseline, baseline.value.apiHealthy, let own = baseline.own, !schedule.isRequested, !hasChanged,
+      baseline.time.duration(to: .now) < .seconds(schedule.refreshSeconds)
+    {
+      if schedule.isEconomical { startWatch(baseline.objects) }
+      var value = baseline.value
+      try await baseline.objects.observeNodes(in: own, &value)
+      if value.nodes == baseline.value.nodes { return Observed(value: value) }
+    }
+    hasChanged = false
+    let start = ContinuousClock.now
+    let observed = try await observeAll()
+    latency = start.duration(to: .now) / .seconds(1)
+    if schedule.isEconomical, let baseline { startWatch(baseline.objects) }
+    return observed
+  }
+
+  private func observeAll() async throws -> Observed {
+    let cluster = try ControllerCluster(uid, in: store)
+    let (name, status) = (cluster.cluster.name, cluster.cluster.status)
+    func ownClient() throws -> KubeClient { try clients.client(for: cluster.ownKubeconfig, cluster.own) }
+    var own = try? ownClient()
+    let home =
+      try status.pivotedAt == nil ? clients.client(for: cluster.managementKubeconfig, cluster.management) : ownClient()
+    var objects = ManagedCluster(name, in: cluster.namespace, on: home)
+    var hasPivoted = false
+    // A site that was restored from a backup may not know of the pivot.
+    if status.pivotedAt == nil, status.initializedAt != nil, let own, try await objects.object() == nil {
+      let itself = ManagedCluster(name, in: cluster.namespace, on: own)
+      if (try? await itself.object()) != nil { (objects, hasPivoted) = (itself, true) }
+    }
+    var secrets: [ObservationWithSecrets.MintedSecret] = []
+    // It is new, or was renewed.
+    if let text = try await objects.kubeconfig(), text != cluster.ownKubeconfig?.text {
+      secrets = [
+        .init(
+          name: ObjectReference(cluster.cluster).secret(ControllerCluster.kubeconfig), value: Secret(text),
+          expiresAt: nil)
+      ]
+      own = try clients.client(for: Secret(text)) { try Access(kubeconfig: text, name: "the kubeconfig of \(name)") }
+    }
+    var value = try await objects.observe(own: own)
+    baseline = Baseline(value: value, objects: objects, own: own)
+    value.hasPivotedUnnoticed = hasPivoted ? true : nil
+    return Observed(value: value, secrets: secrets)
+  }
+
+  /// Cluster API sums up the state of all machines in the Cluster.
+  private func startWatch(_ objects: ManagedCluster) {
+    guard watch?.objects.isSame(as: objects) != true else { return }
+    watch?.task.cancel()
+    let task = Task { [weak self] in
+      try? await objects.watch { await self?.noteChange() }
+      if !Task.isCancelled { await self?.noteWatchEnded() }
+    }
+    watch = (objects, task)
+  }
+
+  private func noteChange() {
+    hasChanged = true
+    signal.ring()
+  }
+
+  private func noteWatchEnded() { (hasChanged, watch) = (true, nil) }
+}

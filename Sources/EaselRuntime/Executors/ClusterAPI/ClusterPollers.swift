@@ -1,0 +1,119 @@
+import EaselClusterAgent
+import EaselEngine
+import EaselKube
+import EaselModel
+import Glibc
+import Synchronization
+
+/// Polls each cluster in controller mode from the engine's first request about it until it is deleted.
+final class ClusterPollers: Sendable {
+  private struct Entry {
+    let signal = Bell()
+    var task: Task<Void, Never>?
+    var isRequested = true
+  }
+
+  private struct State {
+    var entries: [UID: Entry] = [:]
+    var onScreen: Set<UID> = []
+    var screenWatch: Task<Void, Never>?
+    /// When the next new poller may begin.
+    var nextStart = ContinuousClock.now
+  }
+
+  private let store: any SiteStore
+  private let inbox: Inbox
+  private let directory: StateDirectory
+  private let clients = KubeClientCache()
+  private let state = Mutex(State())
+
+  init(store: any SiteStore, inbox: Inbox, directory: StateDirectory) {
+    (self.store, self.inbox, self.directory) = (store, inbox, directory)
+  }
+
+  func poll(_ requests: [ObservationRequest]) {
+    for case .managedCluster(let uid) in requests {
+      state.withLock { state in
+        if let entry = state.entries[uid] {
+          state.entries[uid]?.isRequested = true
+          return entry.signal.ring()
+        }
+        if state.screenWatch == nil {
+          Self.raiseFileLimit()
+          state.screenWatch = Task { await watchScreens() }
+        }
+        // A new engine does not open all connections at once.
+        let start = max(state.nextStart, .now)
+        state.nextStart = start + .milliseconds(20)
+        var entry = Entry()
+        entry.task = Task { [signal = entry.signal] in await run(uid, from: start, signal) }
+        state.entries[uid] = entry
+      }
+    }
+  }
+
+  func end() {
+    state.withLock { state in
+      for task in state.entries.values.map(\.task) + [state.screenWatch] { task?.cancel() }
+    }
+  }
+
+  private func run(_ uid: UID, from start: ContinuousClock.Instant, _ signal: Bell) async {
+    defer { state.withLock { $0.entries[uid] = nil } }
+    let poller = ClusterPoller(uid, store: store, clients: clients, signal: signal)
+    if start > .now { await signal.wait(seconds: ContinuousClock.now.duration(to: start) / .seconds(1)) }
+    // The first interval is shorter by chance, so that the polls of all clusters spread evenly.
+    var share = Double.random(in: 0.1...1)
+    while !Task.isCancelled {
+      let schedule = state.withLock { state in
+        defer { state.entries[uid]?.isRequested = false }
+        return PollSchedule(
+          clusters: state.entries.count, isRequested: state.entries[uid]?.isRequested == true,
+          isOnScreen: state.onScreen.contains(uid))
+      }
+      let startedAt = Timestamp.wallClock()
+      guard let observed = await poller.poll(schedule), !Task.isCancelled else { return }
+      // With the time of its start: it does not show what a task has done meanwhile.
+      inbox.put(
+        .cluster(observed.value), about: uid, source: "cluster", observedAt: startedAt, secrets: observed.secrets)
+      try? await Task.sleep(for: .milliseconds(200))
+      await signal.wait(seconds: schedule.intervalSeconds * share)
+      share = 1
+    }
+  }
+
+  private func watchScreens() async {
+    while (try? await Task.sleep(for: .seconds(1))) != nil {
+      let shown = ViewerLock.clusters(in: directory)
+      state.withLock { state in
+        for uid in shown.subtracting(state.onScreen) { state.entries[uid]?.signal.ring() }
+        state.onScreen = shown
+      }
+    }
+  }
+
+  /// Each cluster's client keeps about ten descriptors.
+  private static func raiseFileLimit() {
+    var limit = rlimit()
+    let resource = __rlimit_resource_t(RLIMIT_NOFILE.rawValue)
+    guard getrlimit(resource, &limit) == 0 else { return }
+    limit.rlim_cur = max(limit.rlim_cur, min(limit.rlim_max, 65_536))
+    setrlimit(resource, &limit)
+  }
+}
+
+/// How one cluster is polled. A failure shows after at most the interval and the timeout together.
+struct PollSchedule {
+  /// How many the site has.
+  var clusters: Int
+  var isRequested = false
+  var isOnScreen = false
+
+  /// In a large site, Cluster API's objects are read only when something suggests that they have changed.
+  var isEconomical: Bool { clusters > 50 }
+  var intervalSeconds: Double { isOnScreen ? 1.5 : min(48, max(15, Double(clusters) / 20)) }
+  /// For a cluster that has answered quickly so far.
+  var timeoutSeconds: Double { isRequested ? 60 : isOnScreen ? 2.5 : 10 }
+  /// After this time everything is read again.
+  var refreshSeconds: Double { isEconomical && !isOnScreen ? 3600 : isOnScreen ? 3 : 0 }
+}

@@ -1,0 +1,93 @@
+import EaselClusterAPI
+import EaselKube
+import EaselManagement
+import EaselModel
+import EaselPlans
+
+/// The checks before anything is created or destroyed.
+extension SiteTask {
+  static let checkAccount = controller(.checkAccount) { cluster, run, _ in
+    try await cluster.preflight { run.log($0) }
+    let blueprint = try cluster.blueprint()
+    let profile = try run.store.read { Objects(try $0.objects(Profile.self)).composed(for: cluster.cluster.spec) }
+    _ = try blueprint.addOnConfiguration(
+      for: profile?.spec.layers.map(\.name) ?? [], credentials: cluster.credentials.mapValues(\.text))
+    guard cluster.cluster.status.initializedAt == nil else { return }
+    let management = try await ManagementCluster(try cluster.management(), name: "the management cluster")
+    let kind = blueprint.environment.infrastructureKind
+    try management.requireProvider(of: KubeKind(kind.apiVersion, kind.name))
+    try await cluster.requireWorkingProviders(on: management)
+    // Both are needed only once the first machine runs.
+    _ = try await run.components(of: ProviderCopy.uncopyable(blueprint.releases, on: KubeClient(cluster.management())))
+    if profile?.spec.hasCharts == true { _ = try await helm(run) }
+  }
+
+  static let checkDeletion = controller(.checkDeletion) { cluster, _, _ in
+    if cluster.cluster.status.adopted == nil {
+      _ = try await cluster.ask { try $0.environment.check($1) }
+    }
+    guard cluster.cluster.status.pivotedAt != nil else {
+      return try await cluster.requireWorkingProviders(
+        on: ManagementCluster(try cluster.management(), name: "the management cluster"))
+    }
+    let move = try await cluster.move(isBack: true)
+    try await cluster.requireWorkingProviders(on: move.target)
+    if let refusal = try await move.plan().refusal { throw refusal }
+  }
+}
+
+extension ControllerCluster {
+  /// Sends requests to the environment with the account's credentials.
+  func ask<Answer: Sendable>(_ request: @escaping @Sendable (Blueprint, Inquiry) throws -> Answer) async throws
+    -> Answer
+  {
+    let blueprint = try blueprint()
+    return try await onOwnThread {
+      try request(blueprint, blueprint.environment.inquiry(blueprint.values, credentials, seconds: 120))
+    }
+  }
+
+  /// For a cluster that need not exist, nor have a management cluster.
+  package static func preflight(_ cluster: Cluster, in store: any SiteStore, log: (String) -> Void) async throws {
+    let planned = try store.read { try ControllerCluster(cluster, in: $0) }
+    if let error = EaselError.all(try planned.blueprint().problems(replacing: nil)) { throw error }
+    try await planned.preflight(log: log)
+  }
+
+  /// - Throws: all that the environment lacks for the cluster's machines.
+  func preflight(log: (String) -> Void) async throws {
+    let (problems, unchecked) = try await ask { blueprint, api in
+      let preflight = try Preflight(blueprint, api)
+      return (preflight.problems, preflight.unchecked)
+    }
+    for subject in unchecked { log("not checked: \(subject)") }
+    if let error = EaselError.all(problems) { throw error }
+  }
+
+  /// Also that a provider with one account for all clusters can act for this cluster's.
+  fileprivate func requireWorkingProviders(on management: ManagementCluster) async throws {
+    let blueprint = try? blueprint()
+    try await management.requireAvailable(blueprint?.releases.map(\.name))
+    guard let environment = blueprint?.environment else { return }
+    let own = providerVariables(of: environment)
+    let provider = CredentialConsumers(in: try KubeClient(self.management())) { _ in }
+    guard let found = try await provider.providerVariables(own.keys, of: environment), found != own else { return }
+    func refusal(_ reason: String) -> EaselError {
+      EaselError(
+        .refused, "OtherAccount",
+        "the provider on the management cluster has one account for all clusters, and \(reason)",
+        advice:
+          "give it this one: easel management init \(managementName) --kubeconfig FILE --environment \(environment.name) --account \(account?.name ?? "")"
+      )
+    }
+    let other = environment.account(ofProviderVariables: found)
+    guard environment.isSameServer(other.values, as: account?.spec.values ?? [:]) else {
+      throw refusal("that is of another server")
+    }
+    do {
+      _ = try await ask { blueprint, _ in
+        try environment.check(environment.inquiry(blueprint.values, other.credentials.mapValues { Secret($0) }))
+      }
+    } catch let error as EaselError where !error.isPassing { throw refusal(error.message) }
+  }
+}

@@ -1,0 +1,49 @@
+import EaselContent
+import EaselLocalServices
+import EaselModel
+import EaselPlans
+import EaselProcess
+import EaselRuntime
+import Glibc
+
+let contentPushCommand = CommandDefinition(
+  name: "push", summary: "Upload the content's images and Easel's agent to a registry",
+  discussion:
+    "Images keep their paths: registry.k8s.io/pause:3.10 becomes harbor.example/k8s/pause:3.10. The login is that of podman, docker or\n"
+    + "helm registry login. Repeat an interrupted push to resume it.",
+  arguments: [
+    ArgumentDefinition(name: "REGISTRY", help: "Such as harbor.example/k8s; with http:// for one without TLS")
+  ],
+  options: [
+    .value("from", "DIR", "The content folder (default: the site's)", completes: .files),
+    .value("ca", "FILE", "The private authority of the registry's certificate", completes: .files),
+  ]
+) { invocation in
+  let text = invocation.arguments[0]
+  guard let registry = RegistryAddress(text) else {
+    throw invocation.usage("\"\(text)\" is not a registry such as harbor.example/k8s")
+  }
+  if let file = invocation.value("ca"), PEM.certificates(in: try readText(file)) == nil {
+    throw invocation.usage("--ca: \(file) contains no certificates in PEM")
+  }
+  let folder = try contentFolder(invocation, invocation.value("from"))
+  let push = Push(to: registry, certificates: invocation.value("ca"), environment: ProcessEnvironment.current())
+  let site = try existingSite(invocation)?.site
+  let sources =
+    try site.map { try SiteOpening.directory(invocation).profileSources(of: $0, stores: false) }
+    ?? ProfileSources(upstream: Sources(file: nil, environment: ProcessEnvironment.current()), content: [])
+  sources.contentFolders.insert(folder, at: 0)
+  // A site's own folder does not exist until something is brought there.
+  let content =
+    invocation.has("from") || access(folder + "/content.json", F_OK) == 0 ? try ContentDirectory(path: folder) : nil
+  let agent = AgentImage.name(withHelm: true)
+  try ProgramImage.withContent(name: agent, helm: sources.helm()) { try push.run($0, report: Terminal.out) }
+  if var content {
+    content.index.items.removeAll { $0.name == ProgramImage.itemName }
+    try push.run(content, report: Terminal.out)
+  }
+  let authority = invocation.value("ca").map { " --set-file registryCA=\($0.shellWord)" } ?? ""
+  Terminal.err(
+    "for a cluster in controller mode: --set imageRegistry=\(text)\(authority) --set agentImage=\(try push.name(of: agent))"
+  )
+}

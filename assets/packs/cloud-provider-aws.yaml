@@ -1,0 +1,18 @@
+name: cloud-provider-aws
+description: Nodes and load balancers in AWS
+kind: network
+provides: cloud provider
+versions: ["0.0.11"]
+kubernetes: v1.33-v1.36
+namespace: kube-system
+repository: https://kubernetes.github.io/cloud-provider-aws
+chart: aws-cloud-controller-manager
+values: |
+  # It has the control plane's instance profile, and runs before the pod network does.
+  hostNetworking: true
+  args: [--v=2, --cloud-provider=aws, --configure-cloud-routes=false]
+  tolerations:
+    - {key: node-role.kubernetes.io/control-plane, operator: Exists}
+    - {key: node.cloudprovider.kubernetes.io/uninitialized, operator: Exists}
+    - {key: node.kubernetes.io/not-ready, operator: Exists, effect: NoSchedule}
+ports: []

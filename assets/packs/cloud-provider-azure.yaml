@@ -1,0 +1,20 @@
+name: cloud-provider-azure
+description: Nodes and load balancers in Azure
+kind: network
+provides: cloud provider
+versions: ["1.36.0"]
+kubernetes: v1.33-v1.36
+namespace: kube-system
+repository: https://raw.githubusercontent.com/kubernetes-sigs/cloud-provider-azure/master/helm/repo
+chart: cloud-provider-azure
+values: |
+  infra:
+    clusterName: ${vars.cluster.name}
+  cloudControllerManager:
+    clusterCIDR: ${vars.cluster.podCIDR}
+    configureCloudRoutes: "false"
+    tolerations:
+      - {key: node-role.kubernetes.io/control-plane, operator: Exists}
+      - {key: node.cloudprovider.kubernetes.io/uninitialized, operator: Exists}
+      - {key: node.kubernetes.io/not-ready, operator: Exists, effect: NoSchedule}
+ports: []

@@ -1,0 +1,16 @@
+name: cloud-provider-nutanix
+description: Nodes in Nutanix
+kind: network
+provides: cloud provider
+versions: ["0.6.2"]
+kubernetes: v1.33-v1.36
+namespace: kube-system
+repository: https://nutanix.github.io/helm
+chart: nutanix-cloud-provider
+values: |
+  # Easel writes the ConfigMap and the Secret easel-nutanix from the cluster's account.
+  createConfig: false
+  configName: easel-nutanix
+  createSecret: false
+  secretName: easel-nutanix
+ports: []
