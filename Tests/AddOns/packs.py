@@ -14,6 +14,7 @@ from harness import PROGRAM, AgentWrites, Mirror, Server, User, imported, role_a
 
 QUIET_SECONDS = int(os.environ.get("QUIET_SECONDS", "300"))
 REGISTRIES = ["docker.io", "ecr-public.aws.com", "ghcr.io", "public.ecr.aws", "quay.io", "registry.k8s.io"]
+REGISTRIES += ["gcr.io", "mcr.microsoft.com"]
 LARGE = ["cilium", "longhorn", "cert-manager", "kube-prometheus-stack", "argo-cd"]
 VARIABLES = {"${vars.cluster.podCIDR}": "10.244.0.0/16", "${vars.cluster.name}": "edge"}
 
@@ -24,6 +25,8 @@ class Pack:
         self.fields = json.loads(user.easel("get", "packs", name, "-o", "json"))
         self.version = self.fields["versions"][0]
         self.namespace = self.fields.get("namespace", "default")
+        # Unpatched, an object may be invalid, or of a kind that the server lacks.
+        self.status = None if self.patched_kinds() else 0
         user.easel("create", "profile", name, "--pack", name)
 
     def text(self, field):
@@ -63,11 +66,11 @@ class Pack:
             self.helm(
                 "install", self.name, *self.chart(), "--create-namespace", "--values", "-", stdin=self.text("values")
             )
-        elif self.namespace != "default":
+        elif self.namespace not in ("default", "kube-system"):
             self.kubectl("target", "create", "namespace", self.namespace)
         for text in self.manifests():
             with self.default_namespace("target"):
-                self.kubectl("target", "apply", "--server-side", "-f", "-", stdin=text)
+                self.kubectl("target", "apply", "--server-side", "-f", "-", stdin=text, status=self.status)
 
     @contextlib.contextmanager
     def default_namespace(self, context):
@@ -76,6 +79,9 @@ class Pack:
         yield
         self.kubectl(context, "config", "set-context", context, "--namespace", "default")
 
+    def patched_kinds(self):
+        return set(re.findall(r"(?m)^kind: (\w+)", self.text("patches")))
+
     def objects(self, context):
         """What a server has of the objects that Helm and kubectl were given."""
         texts = self.manifests()
@@ -83,7 +89,8 @@ class Pack:
             texts += [self.helm("get", "manifest", self.name), self.helm("show", "crds", *self.chart())]
         text = "\n---\n".join(re.sub(r"(?m)^(Pulled|Digest): .*", "", each) for each in texts)
         with self.default_namespace(context):
-            found = json.loads(self.kubectl(context, "get", "-o", "json", "-f", "-", stdin=text))["items"]
+            words = ["get", "--ignore-not-found", "-o", "json", "-f", "-"]
+            found = json.loads(self.kubectl(context, *words, stdin=text, status=self.status))["items"]
         return {(each["kind"], each["metadata"].get("namespace"), each["metadata"]["name"]): each for each in found}
 
     def imports(self):
@@ -114,6 +121,9 @@ def comparable(value, key=""):
         return value
     if value.get("kind") == "Secret" and "data" in value:
         value = value | {"data": sorted(value["data"])}
+    if "start.ps1" in value:
+        # It ends its template, and so differs by the last newline (docs/profiles.md).
+        value = value | {"start.ps1": value["start.ps1"].rstrip("\n")}
     if "aggregationRule" in value:
         value = value | {"rules": None}
     left_out = {
@@ -185,6 +195,9 @@ def check(user, packs):
         wait_until(Server().add_ons, lambda: installed(user, names), 900)
         for pack in packs:
             expected, found = pack.objects("target"), pack.objects("admin")
+            # kubectl has no such patches: their results must only be accepted, and have their images imported.
+            expected = {key: each for key, each in expected.items() if key[0] not in pack.patched_kinds()}
+            expected |= {key: each for key, each in found.items() if key[0] in pack.patched_kinds()}
             for key, each in expected.items():
                 problems += differences(comparable(found[key]), comparable(each), f"{pack.name} {key}")
             images = container_images(list(expected.values()))
@@ -281,8 +294,9 @@ def main(mode, folder, *names):
         for port in (6443, 6444):
             pods.enter_context(Server(port).simulated_pods())
         shipped = [line.removeprefix("pack/") for line in user.run(PROGRAM, "get", "packs", "-o", "name").split()]
-        # Both Calico packs have the same objects, so one is checked apart.
-        names = names or (LARGE if mode == "bench" else [name for name in shipped if name != "calico-operator"])
+        # Packs that have the same objects as others are checked apart.
+        together = [name for name in shipped if not re.search("calico-operator|^cloud-provider-|-csi$", name)]
+        names = names or (LARGE if mode == "bench" else together)
         return {"check": check, "bench": bench}[mode](user, [Pack(user, mirror, name) for name in names])
 
 

@@ -38,6 +38,9 @@ add_ons = EASEL=$(abspath $(1)) PYTHONDONTWRITEBYTECODE=1 $(LAB_DIR)/kube-test.s
 pack-test: build ## Compare every pack with Helm and kubectl on real API servers (MIRROR=DIR, see docs/packs.md)
 	@$(call add_ons,bin/easel) Tests/AddOns/packs.py check $(abspath $(MIRROR))
 	@$(call add_ons,bin/easel) Tests/AddOns/packs.py check $(abspath $(MIRROR)) calico-operator
+	@for storage in aws-ebs azure-disk gcp-pd nutanix openstack-cinder vsphere; do \
+	  $(call add_ons,bin/easel) Tests/AddOns/packs.py check $(abspath $(MIRROR)) cloud-provider-$${storage%-*} $$storage-csi || exit; \
+	done
 
 pack-bench: build ## Measure five large packs beside Helm, large profiles and large plans (MIRROR=DIR)
 	@$(call add_ons,bin/easel) Tests/AddOns/packs.py bench $(abspath $(MIRROR))

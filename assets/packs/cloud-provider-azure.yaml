@@ -10,7 +10,11 @@ chart: cloud-provider-azure
 values: |
   infra:
     clusterName: ${vars.cluster.name}
+  # Left to the chart, the tags would follow the cluster's version, and a pull could not know them.
+  cloudNodeManager:
+    imageTag: v1.34.9
   cloudControllerManager:
+    imageTag: v1.34.9
     clusterCIDR: ${vars.cluster.podCIDR}
     configureCloudRoutes: "false"
     tolerations:
