@@ -66,7 +66,8 @@ extension Condition {
 extension String {
   /// Cluster API lists several reasons as lines that begin with a star.
   package var firstLine: String {
-    let line = split(separator: "\n").first.map(String.init) ?? ""
-    return line.hasPrefix("* ") ? String(line.dropFirst(2)) : line
+    let lines = split(separator: "\n").map { $0.drop { $0 == " " }.trimmingPrefix("* ") }
+    // A heading says nothing without its first item.
+    return lines.prefix(lines.first?.last == ":" ? 2 : 1).joined(separator: " ")
   }
 }

@@ -25,6 +25,13 @@ import Testing
     #expect(ManagedCluster.failure(of: machine, warnings: all, at: now) == "DevMachine has failed: no such image")
   }
 
+  @Test func `a condition's heading is shown with its first item`() {
+    #expect(
+      "Drain not completed yet:\n* Pod a/b: evicted\n* Pod a/c".firstLine == "Drain not completed yet: Pod a/b: evicted"
+    )
+    #expect("* one\n* two".firstLine == "one")
+  }
+
   @Test func `the first node must be initialized by its cloud provider, and Ready`() {
     var node = KubeObject(
       .node, "n1", ["spec": ["taints": [["key": "node.cloudprovider.kubernetes.io/uninitialized"]]]])
