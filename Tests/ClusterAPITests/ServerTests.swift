@@ -33,7 +33,8 @@ struct ServerTests {
     }
     for environment in Environment.all {
       for sample in try Samples.all(environment) {
-        let created = try create(sample.objects)
+        // The data set does not have the address pool's definition.
+        let created = try create(sample.objects.filter { $0.kind != "InClusterIPPool" })
         #expect(created.status == 0, "\(environment.name): \(created.text)")
       }
     }
