@@ -47,7 +47,13 @@ export SSL_CERT_FILE=$PWD/certificate.pem
 "$vcenter" 127.0.0.1:8989 admin right certificate.pem key.pem >vcenter.log 2>&1 &
 python3 "$here/stand-ins/clouds.py" certificate.pem key.pem >clouds.log 2>&1 &
 # The first five calls make a user and a role; from then on, moto checks who asks for what.
-INITIAL_NO_AUTH_ACTION_COUNT=5 "$python/moto_server" --port 5001 >moto.log 2>&1 &
+INITIAL_NO_AUTH_ACTION_COUNT=5 "$python/python" - >moto.log 2>&1 <<'END' &
+from moto.ec2.models.instance_types import InstanceTypeBackend as backend
+from moto.server import main
+# Unlike AWS, it puts all types on one page, which a busy machine does not render within Easel's timeout.
+backend.instance_types = [each for each in backend.instance_types if each["InstanceType"].startswith("t3.")]
+main(["--port", "5001"])
+END
 mkdir fernet credentials
 cat >keystone.conf <<END
 [database]
@@ -95,7 +101,8 @@ iam() {
 iam -d Action=CreateUser >user
 iam -d Action=PutUserPolicy -d PolicyName=easel --data-urlencode \
   'PolicyDocument={"Version": "2012-10-17", "Statement": {"Effect": "Allow", "Action": ["ec2:Describe*", "sts:*"], "Resource": "*"}}' >policy
-iam -d Action=CreateRole -d RoleName=ops --data-urlencode 'AssumeRolePolicyDocument={}' >role
+iam -d Action=CreateRole -d RoleName=ops --data-urlencode 'AssumeRolePolicyDocument={"Version": "2012-10-17", "Statement":
+  [{"Effect": "Allow", "Action": "sts:AssumeRole", "Principal": {"AWS": "arn:aws:iam::123456789012:user/easel"}}]}' >role
 iam -d Action=PutRolePolicy -d RoleName=ops -d PolicyName=ops --data-urlencode \
   'PolicyDocument={"Version": "2012-10-17", "Statement": {"Effect": "Allow", "Action": ["ec2:Describe*", "iam:Get*"], "Resource": "*"}}' >policy
 iam -d Action=CreateAccessKey >key
@@ -160,7 +167,7 @@ says 2 "the cloud names no project" add other --environment openstack --from-fil
 echo 'public-clouds: {ours: {auth: {auth_url: "http://127.0.0.1:5000"}}}' >clouds-public.yaml
 echo 'clouds: {split: {auth: {password: right}}}' >secure.yaml
 says 0 "OpenStack accepts the credentials of split" add split --environment openstack --from-file clouds.yaml --set cloud=split
-keystone "users/$(jq -r .token.user.id token)/application_credentials" '{"application_credential": {"name": "brief", "expires_at": "2999-01-01"}}' |
+keystone "users/$(jq -r .token.user.id token)/application_credentials" '{"application_credential": {"name": "brief", "expires_at": "2999-01-01T00:00:00"}}' |
   jq '{clouds: {brief: {auth: {auth_url: "http://127.0.0.1:5000", username: "admin", application_credential_name: "brief",
     application_credential_secret: .application_credential.secret}}}}' >brief.yaml
 says 0 "an application credential that ends on 2999-01-01" add brief --environment openstack --from-file brief.yaml
