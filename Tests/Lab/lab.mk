@@ -56,6 +56,10 @@ kube-test: test-build ## Test the Kubernetes client, the cluster agent and moves
 	@$(call add_ons,$(SCRATCH)/debug/easel) -m unittest discover --start-directory Tests/AddOns
 	@$(MAKE) lives LIVES=4
 
+.PHONY: move-sweep
+move-sweep: test-build ## Kill a move at every step, with every simulated behaviour of a provider
+	@$(call tested,move-sweep,--no-parallel --filter MoveKillTests,EASEL_FULL_SWEEP=1 $(LAB_DIR)/kube-test.sh)
+
 account-test: build ## Test accounts against Keystone, simulated clouds and stand-ins
 	@$(LAB_DIR)/account-test.sh $(CURDIR)/bin/easel
 

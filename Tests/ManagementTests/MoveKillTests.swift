@@ -54,7 +54,7 @@ struct MoveKillTests {
     ("waiting for the controllers of TARGET", 0), ("deleting", 0), ("deleting", 60), ("resuming", 0),
   ]
 
-  /// Side by side, because most of the time is spent waiting.
+  /// Side by side, because most of the time is spent waiting. `make move-sweep` tries every step with every provider.
   @Test func `a move that is killed at any step continues, however the provider takes a pause`() async throws {
     _ = try await inParallel(SimulatedControllers.Provider.allCases) { provider in
       try await sides.withCluster(provider.rawValue.lowercased(), provider: provider) { cluster in
@@ -62,7 +62,8 @@ struct MoveKillTests {
         let before = try await from.contents(of: cluster.namespace)
         // With these, a move pauses for two seconds after the first deletion, and before the last copy.
         let later = [.ignoresPause, .emptiesDNS].contains(provider) ? [("copying", 2500), ("deleting", 2300)] : []
-        for (step, delay) in Self.deaths + later {
+        let isFull = getenv("EASEL_FULL_SWEEP") != nil || provider == SimulatedControllers.Provider.allCases.first
+        for (step, delay) in (isFull ? Self.deaths : [("copying", 150), ("deleting", 60)]) + later {
           if try await !run(cluster, from: from, to: to, killedAt: step, delay: delay) {
             try #require(try await run(cluster, from: from, to: to))
           }
