@@ -6,7 +6,8 @@ extension Condition {
   var isBad: Bool {
     switch status {
     case .yes: namesTrouble
-    case .no: !namesTrouble
+    // What a cluster cannot have is no fault of it.
+    case .no: !namesTrouble && reason != "NotSupported"
     case .unknown: false
     }
   }

@@ -19,6 +19,11 @@ struct ControllerScenarios {
     return site
   }
 
+  @Test func `backups that a cluster cannot have do not degrade it, and failed ones do`() {
+    #expect(!Condition(type: "BackedUp", status: .no, reason: "NotSupported", since: .zero).isBad)
+    #expect(Condition(type: "BackedUp", status: .no, reason: "DiskFull", since: .zero).isBad)
+  }
+
   @Test func `its creation is followed step by step, and its pages show its machines`() async throws {
     let site = try site()
     site.advance(steps: 12)
