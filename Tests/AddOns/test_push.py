@@ -44,7 +44,12 @@ class PushTests(UserCase):
         self.start_registry()
         manifest = self.mirror.manifest
         platforms = [
-            {"mediaType": MANIFEST, "digest": digest(data), "size": len(data), "platform": {"os": "linux", "architecture": name}}
+            {
+                "mediaType": MANIFEST,
+                "digest": digest(data),
+                "size": len(data),
+                "platform": {"os": "linux", "architecture": name},
+            }
             for name, data in [("amd64", manifest), ("s390x", b"another")]
         ]
         index = json.dumps({"schemaVersion": 2, "mediaType": INDEX, "manifests": platforms}).encode()
@@ -69,7 +74,9 @@ class PatchTests(UserCase):
         pod = "apiVersion: v1\nkind: Pod\nmetadata: {name: till}\nspec: {containers: [{name: till, image: till}]}\n"
         self.user.write("mirror/charts.example/till.yaml", pod)
         self.profile("patched", manifests=["https://charts.example/till.yaml"], patches="patches.yaml")
-        self.user.write("patched/patches.yaml", "kind: Pod\nspec: {containers: [{name: till, image: registry.example/till:2}]}\n")
+        self.user.write(
+            "patched/patches.yaml", "kind: Pod\nspec: {containers: [{name: till, image: registry.example/till:2}]}\n"
+        )
         self.easel("apply", "-f", "patched")
         wanted = json.loads(self.easel("content", "wanted", "--profile", "patched@1.0.0", errors=False))
         self.assertEqual(wanted["images"], ["registry.example/till:2"])

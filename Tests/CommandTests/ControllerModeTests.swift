@@ -49,7 +49,7 @@ import Testing
     let create = ["create", "cluster", "cloud", "--environment", "aws", "--yes", "--wait"]
     #expect(try await site.easel(create).errors.contains("account add NAME --environment aws"))
     try await site.easel("account", "add", "demo", "--environment", "aws")
-    #expect(try await site.easel(create + ["--set", "zone=a"]).errors.contains("AWS has no field \"zone\""))
+    #expect(try await site.easel(create + ["--set", "colour=a"]).errors.contains("AWS has no field \"colour\""))
     #expect(try await site.easel(create + ["--set", "diskGiB=1"]).errors.contains("from 20 to 16384"))
     let asked = try await site.easel(create + ["--dry-run=server"])
     #expect(asked.status == 2 && asked.errors.contains("Cluster API, which has no part in a simulated site"))
@@ -82,7 +82,7 @@ import Testing
     #expect(try await site.easel("account", "add", "trial", "--environment", "dev").status == 0)
     let create = try await site.easel(
       "create", "cluster", "cloud", "--environment", "dev", "--version", "v1.35.2", "--yes")
-    #expect(create.status == 3 && create.errors.contains("management init NAME --kubeconfig FILE"), "\(create.errors)")
+    #expect(create.status == 3 && create.errors.contains("management init NAME --environment dev"), "\(create.errors)")
     let missing = try await site.easel("generate", "cluster", "cloud", "--environment", "aws", "--version", "v1.35.2")
     #expect(missing.errors.contains("--set 'region=eu-central-1'"), "\(missing.errors)")
     let printed = try await site.easel(

@@ -52,7 +52,8 @@ struct AccountCredentials {
     if let first = outdated.first {
       let names = first.name + (outdated.count > 1 ? " and \(outdated.count - 1) more" : "")
       let command =
-        first.isControlPlane ? "easel renew certificates \(first.spec.cluster.name)" : "easel replace machine \(first.name)"
+        first.isControlPlane
+        ? "easel renew certificates \(first.spec.cluster.name)" : "easel replace machine \(first.name)"
       problem = (
         "MachinesOutdated",
         "the old ones stay on \(names); replace with: \(command)"
