@@ -6,7 +6,7 @@ import EaselModel
 package struct ManagementCluster: Sendable {
   /// For messages: its context or file.
   package let name: String
-  let client: KubeClient
+  package let client: KubeClient
   /// The UID of its namespace `kube-system`: two addresses of one cluster have the same.
   let uid: String
   let kinds: [MovableKind]
@@ -34,8 +34,9 @@ package struct ManagementCluster: Sendable {
     }
   }
 
-  /// - Throws: `ProviderMissing` without the provider that serves this kind.
-  package func requireProvider(of kind: KubeKind) throws {
+  /// - Throws: `ProviderMissing` without the environment's provider.
+  package func requireProvider(of environment: Environment) throws {
+    let kind = environment.clusterKind
     if kinds.contains(where: { $0.serves(kind) }) { return }
     throw EaselError(
       .notFound, "ProviderMissing", "\(name) has no provider for \(kind) of \(kind.apiVersion)",
@@ -99,4 +100,8 @@ package struct ManagementCluster: Sendable {
       return []
     }
   }
+}
+
+extension Environment {
+  var clusterKind: KubeKind { KubeKind(infrastructureKind.apiVersion, infrastructureKind.name) }
 }

@@ -28,7 +28,7 @@ struct CredentialRealClusterTests {
           ["spec": ["selector": ["matchLabels": ["app": name]], "template": template]]))
     }
     let new = ["ours", "theirs"].map { secret($0, "bmV3").json }
-    let update = Task { try await consumers.restart(usersOf: consumers.write(new)) }
+    let update = Task { try await consumers.update(new) }
     try await waitUntil("it waits for the pods") {
       reports.withLock { $0.contains { $0.hasPrefix("restarting Deployment rotation/ours") } }
     }
@@ -36,8 +36,11 @@ struct CredentialRealClusterTests {
       "observedGeneration": 2, "replicas": 1, "updatedReplicas": 1, "readyReplicas": 1, "availableReplicas": 1,
     ]
     try await client.patch(.deployment, "ours", in: "rotation", below: "status", ["status": status])
-    try await update.value
-    try await consumers.restart(usersOf: consumers.write(new))
+    let error = await #expect(throws: EaselError.self) { try await update.value }
+    #expect(error?.code == "NotManaged" && error?.message.contains("rotation/theirs") == true)
+    try await client.patch(
+      .secret, "theirs", in: "rotation", ["metadata": ["labels": ["easel.dev/from-account": "false"]]])
+    try await consumers.update(new)
     #expect(try await client.list(.deployment, in: "rotation").objects.map(\.metadata.generation) == [2, 1])
     #expect(try await client.list(.secret, in: "rotation").objects.map(\.data.key) == ["bmV3", "b2xk"])
   }

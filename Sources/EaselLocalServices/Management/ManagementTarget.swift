@@ -37,10 +37,9 @@ package struct ManagementTarget: Sendable {
 
   /// Throws unless the cluster has Cluster API and the environment's provider.
   package func verify(name: String, for environment: Environment?) throws {
-    let kind = environment.map { KubeKind($0.infrastructureKind.apiVersion, $0.infrastructureKind.name) }
     try blocking {
       let management = try await ManagementCluster(access, name: name)
-      if let kind { try management.requireProvider(of: kind) }
+      if let environment { try management.requireProvider(of: environment) }
     }
   }
 }

@@ -9,6 +9,8 @@ import EaselModel
 package struct AppliedDefinition: Codable, Sendable, Hashable {
   static let annotation = "easel.dev/applied"
   static let kind = KubeKind(ClusterResource.apiVersion, ClusterResource.kind)
+  /// The fields of the EaselCluster's spec that its agent applies to the Cluster API objects.
+  package static let machineFields = ["kubernetesVersion", "controlPlane", "pools", "paused"]
 
   package var spec: Cluster.Spec
   package var account: Account.Spec
@@ -39,10 +41,7 @@ package struct AppliedDefinition: Codable, Sendable, Hashable {
     var patch: JSON = ["metadata": ["annotations": [Self.annotation: .string(text)]]]
     if withSpec {
       let own = try JSON(parsing: JSONWriter.encode(ClusterResource.Spec(spec)))
-      patch.spec = [
-        "kubernetesVersion": own.kubernetesVersion, "controlPlane": own.controlPlane, "pools": own.pools,
-        "paused": own.paused,
-      ]
+      patch.spec = .object(Dictionary(uniqueKeysWithValues: Self.machineFields.map { ($0, own[$0]) }))
     }
     try await client.patch(Self.kind, resource.name, in: resource.namespace, patch)
   }

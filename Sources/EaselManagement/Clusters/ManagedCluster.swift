@@ -79,8 +79,7 @@ package struct ManagedCluster: Sendable {
 
   /// Applies what comes from the account. Of a cluster that is being deleted, nothing is created again.
   package func updateAccount(_ blueprint: Blueprint, secret: KubeObject?) async throws {
-    let kind = blueprint.environment.infrastructureKind
-    guard try await client.find(KubeKind(kind.apiVersion, kind.name), name, in: namespace) != nil else { return }
+    guard try await client.find(blueprint.environment.clusterKind, name, in: namespace) != nil else { return }
     try await update([secret].compactMap(\.self) + blueprint.accountObjects.map { KubeObject($0) })
   }
 

@@ -18,14 +18,16 @@ package struct CredentialConsumers: Sendable {
 
   /// Applies the configuration of add-ons. An object of that name that somebody else has created stays as it is.
   ///
-  /// - Returns: what was applied.
+  /// - Returns: what was applied, and the objects of others that may have old credentials.
   @discardableResult
-  package func write(_ configuration: [JSON]) async throws -> [KubeObject] {
+  package func write(_ configuration: [JSON]) async throws -> (written: [KubeObject], stale: [KubeObject]) {
     var written: [KubeObject] = []
+    var stale: [KubeObject] = []
     for var object in configuration.map({ KubeObject($0) }) {
       if let known = try await client.find(object.kind, object.name, in: object.namespace),
-        known.metadata.labels[Self.label] == .null
+        case let label = known.metadata.labels[Self.label], label == .null || label == "false"
       {
+        if label == .null, known.data != object.data { stale.append(known) }
         report("\(object) is not Easel's, and does not get the account's credentials")
         continue
       }
@@ -35,11 +37,25 @@ package struct CredentialConsumers: Sendable {
       object.metadata.labels[Self.label] = ""
       written.append(try await client.apply(object, as: "easel-account", force: true))
     }
-    return written
+    return (written, stale)
+  }
+
+  /// Writes the configuration of add-ons, and restarts their pods.
+  ///
+  /// - Throws: `NotManaged`, after the rest is done, if somebody else's object may have old credentials.
+  package func update(_ configuration: [JSON]) async throws {
+    let (written, stale) = try await write(configuration)
+    try await restart(usersOf: written)
+    guard let object = stale.first else { return }
+    // A condition shows only the message.
+    throw EaselError(
+      .conflict, "NotManaged",
+      "Easel did not create \(object); label it \(Self.label)=true to have it overwritten, or =false once you have updated it"
+    )
   }
 
   /// Replaces the pods that use these objects, once for each version of them, and waits until the new ones are ready.
-  package func restart(usersOf objects: [KubeObject]) async throws {
+  private func restart(usersOf objects: [KubeObject]) async throws {
     var workloads: [KubeObject] = []
     for namespace in Set(objects.compactMap(\.namespace)).sorted() {
       let own = objects.filter { $0.namespace == namespace }

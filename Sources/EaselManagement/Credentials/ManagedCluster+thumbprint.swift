@@ -5,8 +5,7 @@ import EaselModel
 /// vSphere's provider copies the thumbprint of the infrastructure cluster to each VSphereVM, when it next reconciles its machine.
 extension ManagedCluster {
   package func thumbprint(in environment: Environment) async throws -> String? {
-    let kind = environment.infrastructureKind
-    return try await client.find(KubeKind(kind.apiVersion, kind.name), name, in: namespace)?.spec.thumbprint.string
+    try await client.find(environment.clusterKind, name, in: namespace)?.spec.thumbprint.string
   }
 
   /// Gives all machines the cluster's thumbprint.

@@ -30,15 +30,14 @@ extension SiteTask {
     defer { withExtendedLifetime(helm) {} }
     let blueprint = try await controller.pinnedBlueprint(renews: false)
     try await CredentialConsumers(in: client) { run.log($0) }.write(
-      blueprint.addOnConfiguration(
-        for: definition.addOns.map(\.name), credentials: controller.credentials.mapValues(\.text)))
+      controller.configuration(of: definition.addOns, blueprint))
     var objects = try manifests(controller, agent, definition)
     // After the hand-over, the sizes and the version in the cluster count: its agent would apply older ones.
     if let resource = try await AppliedDefinition.resource(of: blueprint.name, in: client),
       try AppliedDefinition(of: resource) != nil,
       let index = objects.firstIndex(where: { $0.kind == resource.kind })
     {
-      for field in ["kubernetesVersion", "controlPlane", "pools", "paused"] {
+      for field in AppliedDefinition.machineFields {
         objects[index].json.spec[field] = resource.spec[field]
       }
     }

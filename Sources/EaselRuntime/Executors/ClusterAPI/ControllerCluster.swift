@@ -132,6 +132,15 @@ package struct ControllerCluster: Sendable {
     return try Blueprint(name: cluster.name, spec: cluster.spec, account: account.spec)
   }
 
+  func profile(in store: any SiteStore) throws -> Profile.Spec? {
+    try store.read { Objects(try $0.objects(Profile.self)).composed(for: cluster.spec)?.spec }
+  }
+
+  /// What these layers get from the account.
+  func configuration(of layers: [Profile.Layer], _ blueprint: Blueprint) throws -> [JSON] {
+    try blueprint.addOnConfiguration(for: layers.map(\.name), credentials: credentials.mapValues(\.text))
+  }
+
   /// The Secret with the credentials; nil where the environment needs none.
   func credentialsSecret(_ blueprint: Blueprint) throws -> KubeObject? {
     guard !credentials.isEmpty else { return nil }

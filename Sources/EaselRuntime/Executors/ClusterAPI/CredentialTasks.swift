@@ -34,10 +34,7 @@ extension SiteTask {
       }
       let consumers = CredentialConsumers(in: own) { run.show($0) }
       try await consumers.setProviderVariables(cluster.providerVariables(of: environment), of: environment)
-      let profile = try run.store.read { Objects(try $0.objects(Profile.self)).composed(for: blueprint.spec) }
-      let configuration = try blueprint.addOnConfiguration(
-        for: profile?.spec.layers.map(\.name) ?? [], credentials: cluster.credentials.mapValues(\.text))
-      try await consumers.restart(usersOf: consumers.write(configuration))
+      try await consumers.update(cluster.configuration(of: cluster.profile(in: run.store)?.layers ?? [], blueprint))
     }
     if let failure { throw failure }
     return CredentialsResult(outdated: outdated)

@@ -9,17 +9,15 @@ extension SiteTask {
   static let checkAccount = controller(.checkAccount) { cluster, run, _ in
     try await cluster.preflight { run.log($0) }
     let blueprint = try cluster.blueprint()
-    let profile = try run.store.read { Objects(try $0.objects(Profile.self)).composed(for: cluster.cluster.spec) }
-    _ = try blueprint.addOnConfiguration(
-      for: profile?.spec.layers.map(\.name) ?? [], credentials: cluster.credentials.mapValues(\.text))
+    let profile = try cluster.profile(in: run.store)
+    _ = try cluster.configuration(of: profile?.layers ?? [], blueprint)
     guard cluster.cluster.status.initializedAt == nil else { return }
     let management = try await ManagementCluster(try cluster.management(), name: "the management cluster")
-    let kind = blueprint.environment.infrastructureKind
-    try management.requireProvider(of: KubeKind(kind.apiVersion, kind.name))
+    try management.requireProvider(of: blueprint.environment)
     try await cluster.requireWorkingProviders(on: management)
     // Both are needed only once the first machine runs.
-    _ = try await run.components(of: ProviderCopy.uncopyable(blueprint.releases, on: KubeClient(cluster.management())))
-    if profile?.spec.hasCharts == true { _ = try await helm(run) }
+    _ = try await run.components(of: ProviderCopy.uncopyable(blueprint.releases, on: management.client))
+    if profile?.hasCharts == true { _ = try await helm(run) }
   }
 
   static let checkDeletion = controller(.checkDeletion) { cluster, _, _ in
@@ -70,7 +68,7 @@ extension ControllerCluster {
     try await management.requireAvailable(blueprint?.releases.map(\.name))
     guard let environment = blueprint?.environment else { return }
     let own = providerVariables(of: environment)
-    let provider = CredentialConsumers(in: try KubeClient(self.management())) { _ in }
+    let provider = CredentialConsumers(in: management.client) { _ in }
     guard let found = try await provider.providerVariables(own.keys, of: environment), found != own else { return }
     func refusal(_ reason: String) -> EaselError {
       EaselError(
