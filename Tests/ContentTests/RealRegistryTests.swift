@@ -15,9 +15,9 @@ import TestServers
   ))
 struct RealRegistryTests {
   private let folder = TestFolder()
+  private let http = HTTPClient()
 
-  @Test func `an image is pulled from a real registry, also when the connection is cut`() async throws {
-    let port = try freePort()
+  private func startRegistry(port: Int) throws -> ChildProcess {
     let settings = """
       version: 0.1
       log: {level: error}
@@ -25,16 +25,44 @@ struct RealRegistryTests {
       http: {addr: "127.0.0.1:\(port)"}
       """
     try Data(settings.utf8).write(to: URL(filePath: folder.path + "/registry.yml"))
-    let registry = try ChildProcess(ChildProcess.Launch(["docker-registry", "serve", folder.path + "/registry.yml"]))
-    defer { registry.signal(SIGKILL) }
+    return try ChildProcess(ChildProcess.Launch(["docker-registry", "serve", folder.path + "/registry.yml"]))
+  }
+
+  /// - Returns: its address.
+  private func waitForRegistry(port: Int) throws -> String {
     let address = "http://127.0.0.1:\(port)"
-    let http = HTTPClient()
-    // Until it listens.
     try Patience(attempts: 100, firstPause: 0.05, longestPause: 0.1)
       .read("the registry", from: [address + "/v2/"], sink: { _ in }) { url, _, _ in
         let response = try http.send(HTTPClient.Request(url: url))
         guard response.isSuccess else { throw HTTPFailure(url: url, response) }
       }
+    return address
+  }
+
+  @Test func `a layer that is pushed in chunks arrives whole`() throws {
+    let port = try freePort()
+    let registry = try startRegistry(port: port)
+    defer { registry.signal(SIGKILL) }
+    let address = try waitForRegistry(port: port)
+    let upstream = try Upstream()
+    _ = try upstream.pull("v1.35.6").run(to: folder.path + "/stick")
+    var push = Push(to: try #require(RegistryAddress(address)), certificates: nil, environment: ["HOME": folder.path])
+    push.chunkSize = 10_000
+    try push.run(ContentDirectory(path: folder.path + "/stick")) { _ in }
+    let layers = try upstream.published(below: "/v2/k8s/pause").filter { $0.bytes.count > 2 * push.chunkSize }.filter {
+      layer in
+      var body: [UInt8] = []
+      _ = try http.send(HTTPClient.Request(url: address + layer.path.replacing("/k8s", with: ""))) { body += $0 }
+      return body == layer.bytes
+    }
+    #expect(layers.count == 1)
+  }
+
+  @Test func `an image is pulled from a real registry, also when the connection is cut`() async throws {
+    let port = try freePort()
+    let registry = try startRegistry(port: port)
+    defer { registry.signal(SIGKILL) }
+    let (address, http) = (try waitForRegistry(port: port), http)
 
     // The same image that the other tests use, pushed as it lies there.
     let upstream = try Upstream()

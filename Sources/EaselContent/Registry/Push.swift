@@ -127,18 +127,20 @@ package struct Push {
     var location = try registry.upload("POST", repository, "blobs/uploads/", []) ?? ""
     var (chunk, offset) = ([UInt8](), 0)
     let type = "Content-Type: application/octet-stream"
-    func flush() throws {
+    func flush(_ count: Int) throws {
       location =
         try registry.upload(
-          "PATCH", repository, location, chunk, [type, "Content-Range: \(offset)-\(offset + chunk.count - 1)"])
+          "PATCH", repository, location, Array(chunk[..<count]),
+          [type, "Content-Range: \(offset)-\(offset + count - 1)"])
         ?? location
-      (offset, chunk) = (offset + chunk.count, [])
+      offset += count
+      chunk.removeFirst(count)
     }
     try entry.read { bytes in
-      if chunk.count >= chunkSize { try flush() }
       chunk += bytes
+      while chunk.count > chunkSize { try flush(chunkSize) }
     }
-    if offset > 0 { try flush() }
+    if offset > 0 { try flush(chunk.count) }
     try registry.upload(
       "PUT", repository, location + (location.contains("?") ? "&" : "?") + "digest=\(digest)", chunk, [type])
   }
