@@ -17,6 +17,15 @@ import Testing
     #expect(EngineEnd.last(in: directory) == nil)
   }
 
+  @Test func `waiting for an operation ends when every engine fails`() async throws {
+    let site = try await TestSite.simulated(hosts: 1)
+    try await site.sqlite(
+      "CREATE TRIGGER broken BEFORE INSERT ON objects WHEN NEW.kind = 'Machine' BEGIN SELECT RAISE(FAIL, 'broken'); END"
+    )
+    let run = try await site.easel("create", "cluster", "edge", "--version", "v1.31.4", "--yes", "--wait")
+    #expect(run.status == 1 && run.errors.contains("the engine keeps ending"), "\(run.errors)")
+  }
+
   @Test func `hints name the site where that is not the usual one`() {
     let hint = "retry it with: easel retry a, or abort it with: easel abort a"
     #expect(hint.naming("easel") == hint)

@@ -32,8 +32,9 @@ struct OperationFollower {
   /// When it was last made sure that an engine runs.
   private var engineCheckedAt: Int64
   private var hasStartedEngine = false
-  /// When it has last started one, and how many in a row have failed before the next check.
-  private var lastStart: (at: Timestamp, failures: Int)?
+  /// When it has started the engine that has not failed yet.
+  private var lastStart: Timestamp?
+  private var failedEngines = 0
   private var isBlocked = false
 
   /// - Parameter isNew: the operation was submitted a moment ago, so an engine is just being started for it.
@@ -80,10 +81,9 @@ struct OperationFollower {
   private mutating func ensureEngine(_ now: Int64) throws {
     guard now - engineCheckedAt > (isBlocked ? 30_000 : 2000) else { return }
     engineCheckedAt = now
-    var failures = 0
-    if let lastStart, let end = try gate.snapshot().engineEnd, end.at >= lastStart.at {
-      failures = lastStart.failures + 1
-      guard failures < 5 else {
+    if let start = lastStart, let end = EngineEnd.last(in: gate.directory), end.at >= start {
+      (lastStart, failedEngines) = (nil, failedEngines + 1)
+      guard failedEngines < 5 else {
         clearLive()
         throw EaselError(
           .failed, "EngineEnded", "the engine keeps ending: \(end.cause)",
@@ -91,8 +91,9 @@ struct OperationFollower {
       }
     }
     let time = Timestamp.wallClock()
-    lastStart = try gate.ensureEngine() ? (time, failures) : nil
-    guard lastStart != nil, !hasStartedEngine else { return }
+    guard try gate.ensureEngine() else { return }
+    lastStart = time
+    guard !hasStartedEngine else { return }
     hasStartedEngine = true
     print("engine  started")
   }
