@@ -39,8 +39,8 @@ package struct CredentialsFile: Sendable {
   package let title: String
   /// The environment variable that names it.
   package let variable: String?
-  /// Where it is below the home directory.
-  package let path: String?
+  /// Where its SDK searches for it, in order.
+  private let paths: [String]
   private let parse: @Sendable (_ text: String, _ values: [String: String], _ origin: Origin) throws -> Contents
 
   /// - Parameter values: of the account's fields, as far as they were given.
@@ -53,22 +53,26 @@ package struct CredentialsFile: Sendable {
   }
 
   /// Where it is if nobody names another; nil if there is none.
-  package func usualPath(environment: [String: String] = ProcessInfo.processInfo.environment) -> String? {
+  package func usualPath(
+    environment: [String: String] = ProcessInfo.processInfo.environment, workingDirectory: String = "."
+  ) -> String? {
     // No fallback from the variable to the default path: that file can belong to another account.
     let named = variable.flatMap { environment[$0] }.flatMap { $0.isEmpty ? nil : $0 }
-    guard var file = named ?? path.map({ "~/\($0)" }) else { return nil }
-    if file.hasPrefix("~/") { file = (environment["HOME"] ?? "") + file.dropFirst() }
-    return FileManager.default.fileExists(atPath: file) ? file : nil
+    let folders = ["~/": environment["HOME"] ?? "", "./": workingDirectory]
+    return (named.map { [$0] } ?? paths).map { path in
+      folders[String(path.prefix(2))].map { $0 + path.dropFirst() } ?? path
+    }
+    .first { FileManager.default.fileExists(atPath: $0) }
   }
 
   /// Whether the keys of its Secret can be typed as they are.
   package let canBeTyped: Bool
 
   private init(
-    title: String, variable: String?, path: String?, canBeTyped: Bool = false,
+    title: String, variable: String?, paths: [String] = [], canBeTyped: Bool = false,
     parse: @escaping @Sendable (_ text: String, _ values: [String: String], _ origin: Origin) throws -> Contents
   ) {
-    (self.title, self.variable, self.path, self.canBeTyped, self.parse) = (title, variable, path, canBeTyped, parse)
+    (self.title, self.variable, self.paths, self.canBeTyped, self.parse) = (title, variable, paths, canBeTyped, parse)
   }
 
   private static func invalid(_ message: String) -> EaselError {
@@ -79,7 +83,7 @@ package struct CredentialsFile: Sendable {
 extension CredentialsFile {
   /// The account's field `profile` selects the section.
   static let aws = CredentialsFile(
-    title: "a credentials file of the AWS CLI", variable: "AWS_SHARED_CREDENTIALS_FILE", path: ".aws/credentials",
+    title: "a credentials file of the AWS CLI", variable: "AWS_SHARED_CREDENTIALS_FILE", paths: ["~/.aws/credentials"],
     canBeTyped: true
   ) { text, values, origin in
     let config = ProcessInfo.processInfo.environment["AWS_CONFIG_FILE"] ?? "config"
@@ -90,7 +94,7 @@ extension CredentialsFile {
 
   /// What `az ad sp create-for-rbac` prints, in one of its two forms.
   static let azure = CredentialsFile(
-    title: "the JSON that az ad sp create-for-rbac prints", variable: "AZURE_AUTH_LOCATION", path: nil, canBeTyped: true
+    title: "the JSON that az ad sp create-for-rbac prints", variable: "AZURE_AUTH_LOCATION", canBeTyped: true
   ) { text, _, _ in
     let json = try JSON(parsing: Array(text.utf8))
     guard let secret = json.password.string ?? json.clientSecret.string else { throw invalid("it has no password") }
@@ -102,7 +106,7 @@ extension CredentialsFile {
   }
 
   static let gcp = CredentialsFile(
-    title: "the JSON key of a service account", variable: "GOOGLE_APPLICATION_CREDENTIALS", path: nil
+    title: "the JSON key of a service account", variable: "GOOGLE_APPLICATION_CREDENTIALS"
   ) { text, _, _ in
     let json = try JSON(parsing: Array(text.utf8))
     guard json.type == "service_account", json.private_key.string != nil, let project = json.project_id.string else {
@@ -112,13 +116,13 @@ extension CredentialsFile {
   }
 
   static let vsphere = CredentialsFile(
-    title: "a file with username and password", variable: nil, path: nil, canBeTyped: true
+    title: "a file with username and password", variable: nil, canBeTyped: true
   ) { text, _, _ in
     let (user, password) = try login(text)
     return Contents(credentials: ["username": user, "password": password])
   }
 
-  static let nutanix = CredentialsFile(title: "a file with username and password", variable: nil, path: nil) {
+  static let nutanix = CredentialsFile(title: "a file with username and password", variable: nil) {
     text, _, _ in
     let (user, password) = try login(text)
     let login: JSON = [
@@ -133,7 +137,7 @@ extension CredentialsFile {
   /// Where clusterctl has them, too.
   static let maas = CredentialsFile(
     title: "a clusterctl.yaml with MAAS_ENDPOINT and MAAS_API_KEY", variable: nil,
-    path: ".config/cluster-api/clusterctl.yaml", canBeTyped: true
+    paths: ["~/.config/cluster-api/clusterctl.yaml"], canBeTyped: true
   ) { text, _, _ in
     let fields = try yaml(text)
     guard let key = fields.MAAS_API_KEY.string else { throw invalid("it has no MAAS_API_KEY") }
@@ -142,7 +146,8 @@ extension CredentialsFile {
   }
 
   static let openstack = CredentialsFile(
-    title: "a clouds.yaml", variable: "OS_CLIENT_CONFIG_FILE", path: ".config/openstack/clouds.yaml"
+    title: "a clouds.yaml", variable: "OS_CLIENT_CONFIG_FILE",
+    paths: ["./clouds.yaml", "~/.config/openstack/clouds.yaml", "/etc/openstack/clouds.yaml"]
   ) { text, values, origin in
     let clouds = try yaml(text).clouds.object ?? [:]
     guard let name = values["cloud"] ?? (clouds.count == 1 ? clouds.keys.first : nil), var cloud = clouds[name] else {
