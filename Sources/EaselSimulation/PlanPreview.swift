@@ -185,6 +185,7 @@ extension PlanPreview {
       }
     }
     lines.append("")
+    if operation == nil, steps.isEmpty, obstacles.isEmpty { return lines.joined(separator: "\n") }
     let count = "\(steps.count) step\(steps.count == 1 ? "" : "s") on \(order.count) host\(order.count == 1 ? "" : "s")"
     if obstacles.isEmpty {
       lines.append("\(count), about \(duration(expectedSeconds))")

@@ -51,6 +51,24 @@ extension Preview {
     ]
   }
 
+  /// Says so if a cluster that is to be deleted is also a management cluster of the site.
+  static func lostManagements(_ operation: Operation, in site: SiteSnapshot) -> [String] {
+    guard operation.spec.verb == .deleteCluster, let cluster = site.clusters.first(operation.spec.target.uid) else {
+      return []
+    }
+    let addresses =
+      site.machines.filter { $0.spec.cluster.uid == cluster.uid }.map(\.address) + [
+        cluster.spec.controlPlane.virtualIP ?? ""
+      ]
+    let servers = Set(addresses.flatMap { ["https://\($0):6443", "https://[\($0)]:6443"] })
+    return site.managements.filter { servers.contains($0.spec.server) }.flatMap { management in
+      [
+        "it is the management cluster \(management.name): creating and deleting clusters in controller mode needs another one"
+      ]
+        + site.clusters(on: management).map { "nothing will manage or delete the machines of \($0.name)" }
+    }
+  }
+
   /// What a new cluster needs in its environment, and what it will lack.
   static func controllerWarnings(_ operation: Operation, from site: SiteSnapshot, to after: SiteSnapshot) -> [String] {
     guard operation.spec.verb == .createCluster, site.site.spec.simulation == nil,

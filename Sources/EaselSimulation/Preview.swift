@@ -114,6 +114,7 @@ package enum Preview {
     plan.settings = settings(operation, in: after)
     plan.machineChanges = machineChanges(operation, from: site, to: after)
     plan.permanent += replacements(operation, from: site, to: after)
+    plan.permanent += lostManagements(operation, in: site)
     let warnings =
       plan.hosts.compactMap { site.hosts.first(named: $0) }.filter { $0.status.cluster == nil }
       .compactMap { $0.duplicateMachineID(among: site.hosts) }

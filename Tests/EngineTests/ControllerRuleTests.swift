@@ -117,6 +117,20 @@ import Testing
     #expect(try verbs(of: name).last == .settleMove && !verbs(of: name).contains(.releaseResources))
   }
 
+  @Test func `the plan to delete a management cluster says what is lost`() throws {
+    _ = try scene.create(1, 0)
+    let address = try #require(try scene.machines().first { $0.spec.cluster.name == "edge" }).address
+    let management = Management(
+      metadata: Metadata(name: "lab", uid: "lab", createdAt: .zero), spec: .init(server: "https://\(address):6443"))
+    try scene.site.store.write(epoch: nil) { try $0.put(management, expecting: 0) }
+    try store {
+      $0.spec.infrastructure?.management = "lab"
+      $0.status.pivotedAt = nil
+    }
+    let plan = try Preview.of(.deleteCluster(name: "edge"), as: Actor(name: "test"), in: scene.site.snapshot()).text
+    #expect(plan.contains("it is the management cluster lab") && plan.contains("the machines of cloud"), "\(plan)")
+  }
+
   @Test func `new credentials count as updated only when their task has succeeded`() throws {
     for _ in 0..<2 {
       try scene.site.submit(.addAccount(name: "demo", spec: Account.Spec(environment: "aws")))
