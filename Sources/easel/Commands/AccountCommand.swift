@@ -94,12 +94,8 @@ private func preflight(_ account: Account, _ invocation: Invocation) throws {
   let environment = try Environment.named(account.spec.environment)
   var request = try clusterRequest(invocation, of: .builtIn(at: .zero), in: gate)
   request.infrastructure = Cluster.Infrastructure(
-    environment: environment.name, account: account.name,
-    values: try Field.settle(
-      pairs(invocation, "set"), environment.fields, of: environment, at: "spec.infrastructure.values",
-      isSimulated: false))
-  let cluster = Cluster(metadata: Metadata(name: "new-cluster", uid: "new", createdAt: .zero), spec: request.spec)
-  try blocking { [store = gate.store] in try await ControllerCluster.preflight(cluster, in: store, log: Terminal.err) }
+    environment: environment.name, account: account.name, values: try pairs(invocation, "set"))
+  try request.spec.preflight(as: "new-cluster", in: gate)
   Terminal.out("nothing that was checked is missing in \(environment.title) for \(request.version)")
 }
 

@@ -59,6 +59,11 @@ func offerManagement(for spec: Cluster.Spec, named cluster: String, _ invocation
     Terminal.canAsk,
     !invocation.has("yes"), !invocation.has("dry-run"), let host = site.freeHosts.first?.name,
     let account = site.accounts.first(named: infrastructure.account),
+    account.spec.environment == infrastructure.environment
+  else { return }
+  // A mistyped value must not cost a host and several minutes.
+  try spec.preflight(as: cluster, in: gate)
+  guard
     isYes(
       Terminal.ask(
         "Cluster API needs a management cluster to create \(cluster). Make one on the free host \(host)? [y/N] "))
