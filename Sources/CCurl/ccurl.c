@@ -6,6 +6,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <time.h>
 
 /// The headers' macros would check the arguments of functions that are called by pointer here.
 #undef curl_easy_setopt
@@ -234,6 +235,9 @@ void ccurl_loop_start(ccurl_loop *loop, ccurl_handle *handle, const ccurl_reques
   prepare(handle, request);
   // A connection for each request that runs: what one holds back must not hold up another.
   api.easy_setopt(handle->curl, CURLOPT_HTTP_VERSION, (long)CURL_HTTP_VERSION_1_1);
+  // A watch keeps its buffers for as long as it runs, and a site can have a thousand. TLS delivers at most 16 KiB at once.
+  api.easy_setopt(handle->curl, CURLOPT_BUFFERSIZE, 16L << 10);
+  api.easy_setopt(handle->curl, CURLOPT_UPLOAD_BUFFERSIZE, 16L << 10);
   api.multi_add_handle((CURLM *)loop, handle->curl);
 }
 
@@ -246,9 +250,16 @@ void ccurl_pause(ccurl_handle *handle, bool pause) {
   api.easy_pause(handle->curl, pause ? CURLPAUSE_RECV : CURLPAUSE_CONT);
 }
 
-ccurl_handle *ccurl_loop_wait(ccurl_loop *loop, int wake, ccurl_outcome *outcome) {
+static int64_t monotonic_ms(void) {
+  struct timespec now;
+  clock_gettime(CLOCK_MONOTONIC, &now);
+  return (int64_t)now.tv_sec * 1000 + now.tv_nsec / 1000000;
+}
+
+ccurl_handle *ccurl_loop_wait(ccurl_loop *loop, int wake, int timeout_ms, ccurl_outcome *outcome) {
   CURLM *multi = (CURLM *)loop;
   struct curl_waitfd wakeup = {.fd = wake, .events = CURL_WAIT_POLLIN};
+  int64_t deadline = monotonic_ms() + timeout_ms;
   while (!wakeup.revents) {
     int count;
     api.multi_perform(multi, &count);
@@ -262,7 +273,9 @@ ccurl_handle *ccurl_loop_wait(ccurl_loop *loop, int wake, ccurl_outcome *outcome
       *outcome = finish(handle, code);
       return handle;
     }
-    api.multi_wait(multi, &wakeup, 1, 60000, &count);
+    int64_t remaining = deadline - monotonic_ms();
+    if (remaining <= 0) break;
+    api.multi_wait(multi, &wakeup, 1, (int)remaining, &count);
   }
   return NULL;
 }

@@ -28,9 +28,9 @@ enum LookBench {
       let engine = try ChildProcess(ChildProcess.Launch(["bin/easel", "--state", folder, "engine"]))
       defer { engine.signal(SIGKILL) }
       let start = monotonicSeconds()
-      while try gate.snapshot().clusters.contains(where: { $0.status.phase != .running }) {
+      try poll(until: "all clusters run") {
         if try statistics(of: engine.pid)[2] == "Z" { throw BenchError("the engine has ended") }
-        usleep(200_000)
+        return try gate.snapshot().clusters.allSatisfy { $0.status.phase == .running }
       }
       let wall = monotonicSeconds() - start
       let runningAt = Date.now.timeIntervalSince1970
@@ -66,11 +66,18 @@ enum LookBench {
     let start = monotonicSeconds()
     try blocking { try await setNode(isReady: false, on: client) }
     for (title, name) in [("the cluster on the screen", "c0"), ("the last of all clusters", nil)] {
-      while try gate.snapshot().clusters.contains(where: { $0.status.phase == .running && (name ?? $0.name) == $0.name }
-      ) {
-        usleep(200_000)
+      try poll(until: "a failure shows for \(title)") {
+        try !gate.snapshot().clusters.contains { $0.status.phase == .running && (name ?? $0.name) == $0.name }
       }
       report.row("until a failure shows for \(title)", seconds(monotonicSeconds() - start))
+    }
+  }
+
+  private static func poll(until description: String, _ condition: () throws -> Bool) throws {
+    let deadline = monotonicSeconds() + 600
+    while try !condition() {
+      guard monotonicSeconds() < deadline else { throw BenchError("timed out waiting until \(description)") }
+      usleep(200_000)
     }
   }
 

@@ -96,5 +96,5 @@ void ccurl_loop_stop(ccurl_loop *_Nonnull loop, ccurl_handle *_Nonnull handle);
 /// Holds back the body, or lets it come again. Also within callbacks.
 void ccurl_pause(ccurl_handle *_Nonnull handle, bool pause);
 
-/// Works until a request is complete, which it returns, or until `wake` can be read: then it returns null.
-ccurl_handle *_Nullable ccurl_loop_wait(ccurl_loop *_Nonnull loop, int wake, ccurl_outcome *_Nonnull outcome);
+/// Works until a request is complete, which it returns, or until `wake` can be read or `timeout_ms` have passed: then it returns null.
+ccurl_handle *_Nullable ccurl_loop_wait(ccurl_loop *_Nonnull loop, int wake, int timeout_ms, ccurl_outcome *_Nonnull outcome);

@@ -10,7 +10,13 @@ final class Discovery: Sendable {
     var isNamespaced: Bool
   }
 
-  private let known = Mutex<[String: Task<[Resource], any Error>]>([:])
+  private struct State {
+    var known: [String: [Resource]] = [:]
+    /// Removed when they have ended: a task keeps its stack for as long as it is held.
+    var requests: [String: Task<[Resource], any Error>] = [:]
+  }
+
+  private let state = Mutex(State())
 
   /// - Parameters:
   ///   - name: of a resource below another, such as `pods/eviction`.
@@ -21,22 +27,19 @@ final class Discovery: Sendable {
     func isIt(_ resource: Resource) -> Bool {
       name.map { $0 == resource.name } ?? (resource.kind.name == kind.name && !resource.name.contains("/"))
     }
+    let version = kind.apiVersion
     while true {
-      let (task, isNew) = known.withLock { known in
-        if let task = known[kind.apiVersion] { return (task, false) }
-        let task = Task { try await Self.resources(kind.apiVersion, read) }
-        known[kind.apiVersion] = task
+      var known: Resource?
+      let (task, isNew) = state.withLock { state -> (Task<[Resource], any Error>?, Bool) in
+        known = state.known[version]?.first(where: isIt)
+        if known != nil { return (nil, false) }
+        if let task = state.requests[version] { return (task, false) }
+        let task = Task { try await refresh(version, read) }
+        state.requests[version] = task
         return (task, true)
       }
-      var found: [Resource]?
-      // NotFound: there is no such version.
-      do { found = try await task.value } catch let error as EaselError where error.code == "NotFound" {} catch {
-        forget(kind.apiVersion, task)
-        throw error
-      }
-      if let resource = found?.first(where: isIt) { return resource }
-      // It may have been defined since.
-      forget(kind.apiVersion, task)
+      if let resource = try await task?.value.first(where: isIt) ?? known { return resource }
+      // It may have been defined since that request began.
       guard isNew else { continue }
       throw EaselError(
         .notFound, "UnknownKind", "the cluster knows no \(kind.name) of \(kind.apiVersion)",
@@ -44,8 +47,13 @@ final class Discovery: Sendable {
     }
   }
 
-  private func forget(_ version: String, _ task: Task<[Resource], any Error>) {
-    known.withLock { if $0[version] == task { $0[version] = nil } }
+  private func refresh(_ version: String, _ read: (String) async throws -> JSON) async throws -> [Resource] {
+    var found: [Resource] = []
+    defer { state.withLock { ($0.known[version], $0.requests[version]) = (found, nil) } }
+    // NotFound: there is no such version.
+    do { found = try await Self.resources(version, read) } catch let error as EaselError where error.code == "NotFound"
+    {}
+    return found
   }
 
   static func folder(_ apiVersion: String) -> String {

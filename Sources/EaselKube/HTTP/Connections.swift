@@ -82,14 +82,16 @@ private final class CurlThread: Sendable {
   init?(_ route: Route) {
     guard let loop = ccurl_loop_open() else { return nil }
     (self.route, self.loop) = (route, loop)
+    guard startThread() else { return nil }
+  }
+
+  private func startThread() -> Bool {
     let context = Unmanaged.passRetained(self)
     let error = csys_thread_start(
       "kube", { context in context.map { Unmanaged<CurlThread>.fromOpaque($0).takeRetainedValue().run() } },
       context.toOpaque())
-    if error != 0 {
-      context.release()
-      return nil
-    }
+    if error != 0 { context.release() }
+    return error == 0
   }
 
   deinit { _ = close(wake) }
@@ -100,11 +102,13 @@ private final class CurlThread: Sendable {
   }
 
   private func run() {
+    var hasWorked = false
     while true {
-      for order in orders.withLock({ orders in
-        defer { orders = [] }
-        return orders
-      }) {
+      let pending = orders.withLock { exchange(&$0, with: []) }
+      // glibc frees a thread's cache of allocations and its stack only when it ends, so an idle client waits on a new thread.
+      if pending.isEmpty, hasWorked, startThread() { return }
+      hasWorked = !pending.isEmpty
+      for order in pending {
         switch order {
         case .start(let exchange): start(exchange)
         case .resume(let exchange): exchange.handle.map { ccurl_pause($0, false) }
@@ -118,7 +122,7 @@ private final class CurlThread: Sendable {
         }
       }
       var outcome = CCURL_DONE
-      while let handle = ccurl_loop_wait(loop, wake, &outcome) {
+      while let handle = ccurl_loop_wait(loop, wake, hasWorked ? 1000 : 60_000, &outcome) {
         let words = String(cString: ccurl_error(handle))
         end(handle)?.end(outcome == CCURL_DONE ? .success(()) : .failure(failure(outcome, words)))
       }
