@@ -1,3 +1,4 @@
+import EaselClusterAPI
 import EaselLocalServices
 import EaselModel
 import EaselYAML
@@ -24,6 +25,15 @@ import Testing
         to: "\(folder.path)/\(pack.name)")
       let definition = try text("\(pack.name)/profile.yaml")
       #expect(definition.contains(pack.versions[0]) && !definition.contains("{version}"))
+    }
+  }
+
+  @Test(arguments: Environment.all.map(\.name).filter { $0 != "dev" })
+  func `each environment has a built-in profile with a pod network`(name: String) throws {
+    let draft = try #require(try ProfileDraft(builtIn: "\(name)-default", from: library))
+    #expect(draft.layers[0].version.text == "v1.33-v1.36")
+    for part in name == "maas" ? ["calico"] : ["calico", "cloud-provider", "-csi"] {
+      #expect(draft.layers.count { $0.name.contains(part) } == 1, "\(part)")
     }
   }
 

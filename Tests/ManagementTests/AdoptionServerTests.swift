@@ -160,7 +160,13 @@ extension ControllerModeServerTests {
     #expect(template.spec.template.spec.backend.docker.customImage == "kindest/node:v1.34.3")
 
     #expect(try await easel("scale", "cluster", "hill", "--pool", "new=1", "--yes", status: 3).contains("kubectl"))
+    // As the ClusterResourceSet of vSphere's template: it has the cluster's label, and does not go with it.
+    var spare = KubeObject(template.kind, "spare", in: "default", ["spec": template.spec])
+    spare.metadata.labels[MoveLabel.cluster] = "hill"
+    try await management.client.create(spare)
     try await easel("delete", "cluster", "hill", "--yes", "--wait", "--timeout", "240")
+    #expect(try await easel("events").contains(spare.reference))
+    try await management.client.delete(spare.kind, spare.name, in: "default")
   }
 
   private func replaceOne() async throws {
