@@ -150,6 +150,7 @@ extension CredentialsFile {
     paths: ["./clouds.yaml", "~/.config/openstack/clouds.yaml", "/etc/openstack/clouds.yaml"]
   ) { text, values, origin in
     let clouds = try yaml(text).clouds.object ?? [:]
+    guard !clouds.isEmpty else { throw invalid("the file has no cloud under the key clouds") }
     guard let name = values["cloud"] ?? (clouds.count == 1 ? clouds.keys.first : nil), var cloud = clouds[name] else {
       throw invalid("name one of its clouds with --set cloud=NAME: \(clouds.keys.sorted().joined(separator: ", "))")
     }

@@ -56,6 +56,12 @@ import Testing
     #expect(check.url == "https://two.example:5000/v3/auth/tokens" && check.body?.contains("\"Ops\"") == true)
   }
 
+  @Test(arguments: ["clouds:", "Clouds: {one: {}}", "clouds: [one]"])
+  func `a file without clouds is not answered with an empty choice`(text: String) {
+    let error = #expect(throws: EaselError.self) { try read(.openstack, text) }
+    #expect(error?.message.contains("no cloud under the key clouds") == true)
+  }
+
   @Test func `what the tools of Azure and Google Cloud print fills in the account's fields`() throws {
     let azure = try read(.azure, #"{"appId": "a", "password": "s&=", "tenant": "t"}"#)
     #expect(azure.credentials == ["clientSecret": "s&="] && azure.values == ["clientID": "a", "tenantID": "t"])
