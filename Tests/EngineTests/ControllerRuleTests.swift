@@ -2,8 +2,9 @@ import EaselClusterAPI
 import EaselEngine
 import EaselModel
 import EaselPlans
-import EaselSimulation
 import Testing
+
+@testable import EaselSimulation
 
 /// What stops a change in controller mode, and what its plan says. The environment is SIMULATED.
 @Suite struct ControllerRuleTests {
@@ -115,6 +116,16 @@ import Testing
     try scene.site.submit(.abort(operation: name))
     #expect(try scene.site.run(name).status.phase == .aborted)
     #expect(try verbs(of: name).last == .settleMove && !verbs(of: name).contains(.releaseResources))
+  }
+
+  @Test(arguments: ["", "registry.example/easel-agent:1"])
+  func `a plan without the agent says what is lost`(image: String) throws {
+    try store { $0.spec.infrastructure?.values["agentImage"] = image }
+    var site = try scene.site.snapshot()
+    site.site.spec.simulation = nil
+    let creation = try #require(site.operations.first { $0.spec.verb == .createCluster })
+    let warnings = Preview.controllerWarnings(creation, from: site, to: site)
+    #expect(warnings.joined().contains("nothing repairs the add-ons") == image.isEmpty, "\(warnings)")
   }
 
   @Test func `the plan to delete a management cluster says what is lost`() throws {
