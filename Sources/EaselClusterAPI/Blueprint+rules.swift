@@ -3,7 +3,7 @@ package import EaselModel
 /// What a definition must satisfy, as far as that is known without asking the environment.
 extension Blueprint {
   /// Cluster API v1.14 runs on these (its book, "Version support"), and after the pivot it runs in the cluster itself. kube-vip needs v1.32.
-  package static let supportedMinors = 33...36
+  package static let supportedMinors = KubernetesMinors(33...36)
 
   /// - Parameter old: the definition that it replaces; nil for a new cluster.
   package func problems(replacing old: Cluster.Spec?) -> [EaselError] {
@@ -14,12 +14,12 @@ extension Blueprint {
     let (version, minors) = (spec.kubernetesVersion, Self.supportedMinors)
     guard version != old?.kubernetesVersion else { return [] }
     // An older cluster must be able to reach them.
-    guard version.minor <= minors.upperBound, old != nil || version.minor >= minors.lowerBound else {
+    guard version.minor <= minors.last, old != nil || version.minor >= minors.first else {
       return [
         EaselError(
           .refused, "VersionNotSupported",
           "Cluster API \(ProviderRelease.clusterAPIVersion) runs in the cluster, and does not support Kubernetes \(version)",
-          advice: "use a version of v1.\(minors.lowerBound) to v1.\(minors.upperBound)", field: "spec.kubernetesVersion"
+          advice: "use a version of \(minors.words)", field: "spec.kubernetesVersion"
         )
       ]
     }

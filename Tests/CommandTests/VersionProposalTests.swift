@@ -59,6 +59,27 @@ import Testing
     #expect(firstVersion(in: objects) == expected, "\(objects)")
   }
 
+  @Test func `content that is too old for Cluster API is not proposed for it`() async throws {
+    let site = try TestSite()
+    let folder = site.path + "-content"
+    try FileManager.default.createDirectory(atPath: folder, withIntermediateDirectories: true)
+    let index = """
+      {"version": 1, "items": [{"path": "kubelet", "sha256": "\(String(repeating: "a", count: 64))", "size": 1,
+        "role": "binary", "name": "kubelet", "version": "v1.31.4", "arch": "amd64", "images": []}]}
+      """
+    try Data(index.utf8).write(to: URL(filePath: folder + "/content.json"))
+    func run(_ line: String) async throws -> Run { try await site.easel(line.split(separator: " ").map(String.init)) }
+    try #require(try await site.easel("site", "init", "--content", folder).status == 0)
+    for line in ["site set --downloads forbid", "account add trial --environment dev"] {
+      try #require(try await run(line).status == 0, "\(line)")
+    }
+    for line in ["create cluster cloud --environment dev", "management init lab --host n1 --environment dev"] {
+      let refused = try await run(line + " --dry-run")
+      #expect(
+        refused.status == 3 && refused.errors.contains("v1.36") && !refused.errors.contains("v1.31"), "\(refused)")
+    }
+  }
+
   private func firstVersion(in run: Run) -> String? { run.output.firstMatch(of: /v1\.\d+\.\d+/).map { String($0.0) } }
 
   private func proposal(of wizard: Run) -> String? {

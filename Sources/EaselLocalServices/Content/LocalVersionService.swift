@@ -34,15 +34,15 @@ package struct LocalVersionService: VersionService {
   /// Resolves a requested version or minor; without one, returns the proposal for the profiles. Blocks.
   ///
   /// - Throws: `ContentMissing` (refused) if that needs a download and the site forbids it, or `DownloadFailed`.
-  package func resolve(_ requested: VersionWish?, for profiles: [Cluster.ProfileReference], in site: SiteSnapshot)
-    throws
-    -> KubernetesVersion
-  {
+  package func resolve(
+    _ requested: VersionWish?, for profiles: [Cluster.ProfileReference], within limit: KubernetesMinors? = nil,
+    in site: SiteSnapshot
+  ) throws -> KubernetesVersion {
     if let exact = requested?.exact { return exact }
     let catalog = VersionCatalog(local: localVersions(in: site), site: site.site.spec)
     let selection =
       requested.map { catalog.newestPatch(of: $0.minor) }
-      ?? catalog.proposal(allowed: site.profiles.minors(allowedBy: profiles))
+      ?? catalog.proposal(allowed: site.profiles.minors(allowedBy: profiles, within: limit))
     switch selection {
     case .version(let version): return version
     case .lookup(let minor):

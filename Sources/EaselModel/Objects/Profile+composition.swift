@@ -51,8 +51,10 @@ extension Objects<Profile> {
   }
 
   /// The minors of Kubernetes that all of these profiles allow; nil for any. One that has none in common with those before it is ignored.
-  package func minors(allowedBy references: [Cluster.ProfileReference]) -> KubernetesMinors? {
-    references.compactMap { first($0)?.spec.minors }.reduce(nil) { common, next in
+  package func minors(allowedBy references: [Cluster.ProfileReference], within limit: KubernetesMinors? = nil)
+    -> KubernetesMinors?
+  {
+    references.compactMap { first($0)?.spec.minors }.reduce(limit) { common, next in
       common.map { $0.intersection(next) ?? $0 } ?? next
     }
   }

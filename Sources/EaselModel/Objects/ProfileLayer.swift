@@ -126,6 +126,8 @@ package struct KubernetesMinors: Sendable, Hashable {
   package let first: Int
   package let last: Int
 
+  package init(_ range: ClosedRange<Int>) { (first, last) = (range.lowerBound, range.upperBound) }
+
   package init?(_ text: String) {
     let minors = text.split(separator: "-", omittingEmptySubsequences: false).map { part in
       part.hasPrefix("v1.") ? Int(part.dropFirst(3)) : nil

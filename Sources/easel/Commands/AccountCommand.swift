@@ -92,7 +92,7 @@ private func check(_ account: Account, _ secrets: [String: Secret]?, _ invocatio
 private func preflight(_ account: Account, _ invocation: Invocation) throws {
   let gate = try SiteOpening.open(invocation, startsEngine: false)
   let environment = try Environment.named(account.spec.environment)
-  var request = try clusterRequest(invocation, of: .builtIn(at: .zero), in: gate)
+  var request = try clusterRequest(invocation, of: .builtIn(at: .zero), within: Blueprint.supportedMinors, in: gate)
   request.infrastructure = Cluster.Infrastructure(
     environment: environment.name, account: account.name, values: try pairs(invocation, "set"))
   try request.spec.preflight(as: "new-cluster", in: gate)

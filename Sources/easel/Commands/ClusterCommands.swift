@@ -1,3 +1,4 @@
+import EaselClusterAPI
 import EaselEngine
 import EaselModel
 import EaselRuntime
@@ -69,7 +70,9 @@ let createCommand = CommandDefinition(
       let profile = snapshot.profiles.composed(base.reference, addOns) ?? base
       let infrastructure = try infrastructure(invocation, in: snapshot)
       let image = try applianceImage(invocation, for: profile, in: change.gate)
-      var request = try clusterRequest(invocation, of: profile, addOns: addOns, image: image, in: change.gate)
+      var request = try clusterRequest(
+        invocation, of: profile, addOns: addOns, image: image,
+        within: infrastructure == nil ? nil : Blueprint.supportedMinors, in: change.gate)
       if let infrastructure {
         request.infrastructure = infrastructure
       } else if !invocation.has("dry-run") {
@@ -92,13 +95,14 @@ let createCommand = CommandDefinition(
 
 func clusterRequest(
   _ invocation: Invocation, of profile: Profile, addOns: [Cluster.ProfileReference] = [], image: OSImage? = nil,
-  in gate: LocalSiteAccess
+  within limit: KubernetesMinors? = nil, in gate: LocalSiteAccess
 )
   throws -> ClusterRequest
 {
   var request = ClusterRequest(
     profile: profile.reference,
-    version: try image?.kubernetesVersion ?? kubernetesVersion(invocation, for: [profile.reference] + addOns, in: gate))
+    version: try image?.kubernetesVersion
+      ?? kubernetesVersion(invocation, for: [profile.reference] + addOns, within: limit, in: gate))
   request.image = image
   request.controlPlaneReplicas = try invocation.integer("control-plane")
   request.controlPlaneHosts = commaList(invocation.value("control-plane-hosts"))

@@ -21,13 +21,7 @@ func managementTarget(
   if snapshot.clusters.first(named: name)?.spec.controlPlane.hosts != [host] {
     let profile = try profile(meaning: Profile.builtInName, in: snapshot).reference
     let version = try LocalVersionService(gate.directory) { Terminal.err($0) }.resolve(
-      nil, for: [profile], in: snapshot)
-    guard Blueprint.supportedMinors.contains(version.minor) else {
-      throw EaselError(
-        .refused, "VersionNotSupported",
-        "Cluster API does not run on \(version), the newest Kubernetes in the site's content",
-        advice: "easel content pull v1.\(Blueprint.supportedMinors.upperBound)")
-    }
+      nil, for: [profile], within: Blueprint.supportedMinors, in: snapshot)
     var request = ClusterRequest(profile: profile, version: version)
     request.controlPlaneHosts = [host]
     var spec = request.spec

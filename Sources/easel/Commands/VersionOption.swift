@@ -4,17 +4,17 @@ import EaselModel
 import EaselRuntime
 
 /// The version that `--version` names; without the option, the proposal for the profiles.
-func kubernetesVersion(_ invocation: Invocation, for profiles: [Cluster.ProfileReference], in site: LocalSiteAccess)
-  throws
-  -> KubernetesVersion
-{
+func kubernetesVersion(
+  _ invocation: Invocation, for profiles: [Cluster.ProfileReference], within limit: KubernetesMinors? = nil,
+  in site: LocalSiteAccess
+) throws -> KubernetesVersion {
   let requested = try invocation.value("version").map { text in
     do { return try VersionWish(text) } catch {
       throw invocation.usage("--version takes a Kubernetes version such as v1.35 or v1.35.6, not \"\(text)\"")
     }
   }
   let versions = LocalVersionService(site.directory) { Terminal.err($0) }
-  return try versions.resolve(requested, for: profiles, in: site.snapshot())
+  return try versions.resolve(requested, for: profiles, within: limit, in: site.snapshot())
 }
 
 /// For completion.

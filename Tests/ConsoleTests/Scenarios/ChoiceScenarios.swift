@@ -35,6 +35,22 @@ struct ChoiceScenarios {
     #expect(player.shows("(*) t3.large") && !player.shows("( ) eu-central-1"), "\(player.screen)")
   }
 
+  @Test(arguments: [[31], [31, 34]])
+  func `an environment offers only versions on which Cluster API runs`(minors: [Int]) async throws {
+    let player = Player(try realSite(), size: Size(width: 80, height: 24)) { environment in
+      environment.fake.versions = { _ in minors.map { KubernetesVersion(major: 1, minor: $0, patch: 2) } }
+    }
+    await player.user.settle()
+    await player.act("cluster.create")
+    await player.act("form.next")
+    await player.choose("version", "v1.31.2")
+    await player.act("form.previous")
+    await player.choose("place", "aws")
+    await player.act("form.next")
+    #expect(player.shows("aws-default") && !player.shows("v1.31.2"), "\(player.screen)")
+    #expect(player.shows("(*) v1.34.2") == minors.contains(34), "\(player.screen)")
+  }
+
   @Test func `an account is asked once for each list, and any other value can be typed`() async throws {
     let asked = Mutex<[ChoicesQuestion]>([])
     let player = await page(try realSite()) { environment in

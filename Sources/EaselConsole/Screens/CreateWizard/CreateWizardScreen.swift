@@ -128,7 +128,8 @@ struct CreateWizardScreen: VersionForm {
     let (profiles, isProposed) = ((choices.profile, choices.addOnProfiles), choices.version == proposedVersion)
     WizardForms.take(&form, into: &choices, site)
     if (choices.profile, choices.addOnProfiles) != profiles || choices.step == 0 {
-      if isProposed { choices.version = proposedVersion }
+      let isSupported = KubernetesVersion(choices.version).flatMap { choices.environment.supportedMinors?.contains($0) }
+      if isProposed || isSupported == false { choices.version = proposedVersion }
       form["version"]?.value = WizardForms.versions(choices, offer, site)
     }
     validate()

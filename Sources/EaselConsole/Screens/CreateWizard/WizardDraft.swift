@@ -129,7 +129,9 @@ struct WizardDraft: Codable, Sendable, Hashable {
   /// Nil if no known version fits the chosen profile.
   func proposedVersion(_ catalog: VersionCatalog, _ site: SiteSnapshot?) -> KubernetesVersion? {
     image(site)?.kubernetesVersion
-      ?? catalog.proposal(allowed: site?.profiles.minors(allowedBy: spec(site).profiles)).version
+      ?? catalog.proposal(
+        allowed: site?.profiles.minors(allowedBy: spec(site).profiles, within: environment.supportedMinors)
+      ).version
   }
 
   func changes(_ site: SiteSnapshot?) -> ChangeSet {

@@ -26,6 +26,9 @@ struct WizardEnvironment: Codable, Sendable, Hashable {
 
   var environment: Environment { Environment.all.first { $0.name == name } ?? Environment.all[0] }
 
+  /// Nil on the site's own hosts.
+  var supportedMinors: KubernetesMinors? { isUsed ? Blueprint.supportedMinors : nil }
+
   func accounts(_ site: SiteSnapshot?) -> [String] {
     (site?.accounts ?? []).filter { $0.spec.environment == name }.map(\.name)
   }

@@ -117,7 +117,7 @@ enum WizardForms {
           [Option(version, version, detail: tr("in the boxes' image \(image.reference.description)"))],
           chosen: [version]))
     }
-    var versions = Set(offer.catalog.all)
+    var versions = Set(offer.catalog.all.filter { draft.environment.supportedMinors?.contains($0) ?? true })
     if let proposed = draft.proposedVersion(offer.catalog, site) { versions.insert(proposed) }
     if versions.isEmpty { return .text(TextField(draft.version, limit: 40)) }
     return .choice(Choice(versions.sorted().map { offer.option($0) }, chosen: [draft.version]))
