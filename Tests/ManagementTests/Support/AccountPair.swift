@@ -110,10 +110,7 @@ struct AccountPair {
     try await source.reconcile(source.client)
     let controllers = try [source, target].map { try $0.startController() }
     defer { for controller in controllers { controller.cancel() } }
-    try await ClusterMove(
-      name, in: Blueprint.namespace, from: ManagementCluster(source.access, name: "source"),
-      to: ManagementCluster(target.access, name: "target")
-    ).run()
+    try await source.move(name, to: target).run()
   }
 }
 
@@ -122,6 +119,12 @@ extension APIServer {
     get throws { try Access(kubeconfig: TestCluster.kubeconfig(address), name: "test") }
   }
   var client: KubeClient { get throws { try KubeClient(access) } }
+
+  func move(_ name: String, to target: APIServer) async throws -> ClusterMove {
+    try await ClusterMove(
+      name, in: Blueprint.namespace, from: ManagementCluster(access, name: "source"),
+      to: ManagementCluster(target.access, name: "target"))
+  }
 
   /// The objects that have ever contained a text, plain or in base64.
   func objects(everContaining text: String) -> Set<String> {
@@ -135,7 +138,7 @@ extension APIServer {
     return Set(events.filter { contains($0.object.json) }.map(\.object.description))
   }
 
-  fileprivate func startController() throws -> Task<Void, any Error> {
+  func startController() throws -> Task<Void, any Error> {
     let client = try client
     return Task {
       while true {

@@ -17,12 +17,12 @@ extension SiteTask {
   }
 
   static let pivot = controller(.pivot) { cluster, run, _ in
-    try await cluster.move(isBack: false) { run.show($0) }.run()
+    try await cluster.move(isBack: false) { run.show($0) }.pivot()
     try await cluster.removeCredentialsFromManagement()
   }
 
   static let pivotBack = controller(.pivotBack) { cluster, run, _ in
-    try await cluster.move(isBack: true) { run.show($0) }.run()
+    try await cluster.move(isBack: true) { run.show($0) }.pivot()
   }
 
   static let settleMove = finding(.settleMove) { cluster, run, _ in
