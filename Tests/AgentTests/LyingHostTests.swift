@@ -184,7 +184,8 @@ import Testing
         echo '{"jsonrpc":"2.0","id":"x","result":{}}'
         echo '{"jsonrpc":"2.0","method":"noise","params":{}}'
         echo '{"jsonrpc":"2.0","method":"finished","params":{"key":"k","state":"succeeded","step":0,"stepCount":0,"stepTitle":"","line":"","logLines":0,"outputs":{},"secretOutputs":{}}}'
-        yes '{"jsonrpc":"2.0","method":"noise","params":{}}' &
+        # One write for each line: a pipe splits a write above PIPE_BUF, and an answer could land inside a line.
+        while echo '{"jsonrpc":"2.0","method":"noise","params":{}}'; do :; done &
         trap "kill $!" EXIT
         """#)
     for _ in 0..<3 { #expect(try await client.inventory().inventory.hostname == "h") }
