@@ -53,7 +53,7 @@ import Testing
     let checkup = try await site.easel("doctor", "-o", "json")
     let keys = try JSON(checkup.output)["items"]?.array.first { $0["name"] == .string("keys") }
     #expect(checkup.status == 1 && keys?["result"] == .string("wrong"), "\(checkup.output)")
-    #expect(keys?["message"]?.string?.contains("chmod 600 '\(site.path)/seal.key'") == true, "\(keys as Any)")
+    #expect(keys?["message"]?.string?.contains("chmod 600 \(site.path)/seal.key") == true, "\(keys as Any)")
     chmod(site.path + "/seal.key", 0o600)
     #expect(
       try JSON(try await site.easel("doctor", "-o", "json").output)["items"]?.array

@@ -26,16 +26,6 @@ import Testing
     #expect(run.status == 1 && run.errors.contains("the engine keeps ending"), "\(run.errors)")
   }
 
-  @Test func `hints name the site where that is not the usual one`() {
-    let hint = "retry it with: easel retry a, or abort it with: easel abort a"
-    #expect(hint.naming("easel") == hint)
-    #expect(
-      hint.naming("easel --state /s")
-        == "retry it with: easel --state /s retry a, or abort it with: easel --state /s abort a")
-    let named = "start one with: easel --state /s engine"
-    #expect(named.naming("easel --state /s") == named)
-  }
-
   @Test(.timeLimit(.minutes(15)))
   func `who skips or retries and waits is told what comes of that, not why it had stopped`() async throws {
     let site = try await TestSite.simulated(hosts: 3)

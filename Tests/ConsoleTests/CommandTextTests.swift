@@ -23,6 +23,10 @@ struct CommandTextTests {
     return cluster
   }
 
+  @Test func `a folder is one word of the shell`() {
+    #expect(text(.setContent(folder: "/media/USB STICK")) == "easel site set --content '/media/USB STICK'")
+  }
+
   @Test func `what has no options goes along as a definition`() throws {
     var spec = Fixture.cluster("north", version: "v1.31.4", control: 1, workers: 2, phase: .running).spec
     #expect(

@@ -46,7 +46,7 @@ enum CommandText {
           ? " --kubeconfig FILE" : " --management \(adoption.spec.infrastructure?.management ?? "NAME")")
     case .adoptHost(let name, let spec, _, _): "easel adopt host \(name)" + host(spec)
     case .forgetCluster(let name): "easel forget cluster \(name)"
-    case .setContent(let folder): "easel site set --content \(folder)"
+    case .setContent(let folder): "easel site set --content \(folder.shellWord)"
     case .setDownloads(let downloads): "easel site set --downloads \(downloads.rawValue)"
     case .setHistory(let operations, let days):
       "easel site set" + (operations.map { " --keep-operations \($0)" } ?? "")

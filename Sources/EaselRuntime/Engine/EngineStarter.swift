@@ -42,7 +42,7 @@ package struct EngineStarter: Sendable {
     } catch {
       throw EaselError(
         .failed, "EngineNotStarted", "starting the engine: \(error)",
-        advice: "the change is stored; start one with: easel --state \(directory.path) engine")
+        advice: "the change is stored; start one with: easel --state \(directory.path.shellWord) engine")
     }
   }
 

@@ -48,7 +48,7 @@ package struct StateDirectory: Sendable, Hashable {
     guard !heldSite else { return }
     throw EaselError(
       .notFound, "NoSite", "there is no site in \(path)",
-      advice: "create one with: easel --state \(path) site init, or: site init --simulated 6")
+      advice: "create one with: easel --state \(path.shellWord) site init, or: site init --simulated 6")
   }
 }
 

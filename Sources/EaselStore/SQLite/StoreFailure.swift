@@ -73,7 +73,7 @@ enum StoreFailure {
   static func openToOthers(_ path: String) -> EaselError {
     EaselError(
       .refused, "UnsafeDirectory", "opening the site in \(path): other users may write there",
-      advice: "check its contents, then: chmod 700 '\(path)'")
+      advice: "check its contents, then: chmod 700 \(path.shellWord)")
   }
 
   static func newerSchema(_ path: String, found: Int64, known: Int64) -> EaselError {

@@ -42,7 +42,7 @@ struct Keys {
     guard status.st_mode & 0o077 != 0 else { return }
     throw EaselError(
       .refused, "KeyExposed", "reading \(file): other users may read or change the site's key",
-      advice: "check who could read it, then: chmod 600 '\(file)'")
+      advice: "check who could read it, then: chmod 600 \(file.shellWord)")
   }
 
   static func startSodium() throws {

@@ -12,7 +12,7 @@ enum SiteOpening {
   }
 
   /// How this program is called for a site that is not the usual one.
-  static func program(_ directory: StateDirectory) -> String { "easel --state \(directory.path)" }
+  static func program(_ directory: StateDirectory) -> String { "easel --state \(directory.path.shellWord)" }
 
   /// - Parameter startsEngine: whether submitting an intent makes sure that an engine runs; false for whoever only looks.
   /// - Parameter readsHistory: whether operations that have ended are looked at, with their tasks.

@@ -14,12 +14,14 @@ struct Run: Sendable {
 
 /// A state directory of a test with the program that was built beside the tests. Everything that it started is ended with it.
 final class TestSite: Sendable {
+  let parent: String
   let path: String
 
-  init() throws {
+  init(directory: String = "site") throws {
     var template = Array("/tmp/easel-test-XXXXXX".utf8CString)
     guard mkdtemp(&template) != nil else { throw SystemError("make a test directory") }
-    path = String(decoding: template.dropLast().map { UInt8(bitPattern: $0) }, as: UTF8.self) + "/site"
+    parent = String(decoding: template.dropLast().map { UInt8(bitPattern: $0) }, as: UTF8.self)
+    path = "\(parent)/\(directory)"
   }
 
   /// One with simulated hosts.
@@ -36,7 +38,7 @@ final class TestSite: Sendable {
       kill(pid, SIGCONT)
       kill(pid, SIGKILL)
     }
-    try? FileManager.default.removeItem(atPath: String(path.dropLast("/site".count)))
+    try? FileManager.default.removeItem(atPath: parent)
   }
 
   /// The processes whose arguments are `--state <this directory> engine`.

@@ -140,7 +140,7 @@ struct DamagedStoreTests {
         chmod("\(directory.path)/\(file)", wrong)
         let error = failure { try use(try open(directory.path)) }
         #expect(error?.code == "KeyExposed" && error?.category == .refused, "\(file) \(wrong): \(error as Any)")
-        #expect(error?.advice.contains("chmod 600 '\(directory.path)/\(file)'") == true)
+        #expect(error?.advice.contains("chmod 600 \(directory.path)/\(file)") == true)
       }
       chmod("\(directory.path)/\(file)", 0o600)
       #expect(failure { try use(try open(directory.path)) } == nil)
