@@ -15,6 +15,8 @@ OPTIMIZED := $(SCRATCH)/optimized
 FLAGS     := --no-color-diagnostics -debug-info-format none
 SWIFTPM   := --scratch-path $(SCRATCH) $(FLAGS)
 STATIC    := .build/static-libraries
+# The debug build, linked like a release: these programs run on hosts without Swift.
+PORTABLE  := $(SCRATCH)/portable
 SEEDS     ?= 20000
 SEED      ?= 1
 LIVES     ?= 15
@@ -44,8 +46,20 @@ export SWIFT_BACKTRACE := enable=no
 help: ## Show this list
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "  %-14s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
 
-run: build ## Build in release and open the console (STATE=DIR for another site)
-	@bin/easel $(if $(STATE),--state '$(STATE)')
+run: portable ## Build without optimization and open the console (STATE=DIR for another site)
+	@$(PORTABLE)/easel $(if $(STATE),--state '$(STATE)')
+
+portable: packages $(STATIC) ## Build .build/portable/easel and its agent from the objects that the tests use
+	@swift build $(SWIFTPM) --product easel
+	@swift build $(SWIFTPM) --product easel-agent
+	@$(MAKE) $(PORTABLE)/easel $(PORTABLE)/easel-agent
+
+$(PORTABLE)/easel: LINKAGE := -static-stdlib
+$(PORTABLE)/easel-agent: LINKAGE := -static-executable
+$(PORTABLE)/%: $(SCRATCH)/debug/% packaging/StaticRuntime.swift
+	@mkdir -p $(@D)
+	@swiftc $(LINKAGE) -use-ld=lld -parse-as-library packaging/StaticRuntime.swift @$<.product/Objects.LinkFileList -o $@ -L$(STATIC) \
+	  -lncursesw -ltinfo -lssl -Xlinker --defsym=main=$(subst -,_,$*)_main -Xlinker --build-id=sha1 -Xlinker --gc-sections -Xlinker --strip-all
 
 build: packages bin/easel bin/easel-agent ## Build bin/easel and bin/easel-agent, in release
 
