@@ -41,7 +41,7 @@ TEST_PACKAGES := tmux openssh-server openssh-client sqlite3 procps iproute2 ncur
 export SWIFT_BACKTRACE := enable=no
 
 .PHONY: help build package test test-units test-engine test-commands test-terminals lint format bench run soak lives texts docs clean packages test-packages bench-packages swift FORCE
-.PHONY: check check-skips test-build lint-packages
+.PHONY: portable release-test binary-test check check-skips test-build lint-packages
 
 help: ## Show this list
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "  %-14s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
@@ -89,8 +89,7 @@ define publish
 if ! test $(2) -nt $(1); then mkdir -p bin; strip -o $(2).new $(1); mv -f $(2).new $(2); ls -l $(2) | awk '{print $$9, $$5}'; fi
 endef
 
-# Tests that drive processes and terminals mostly wait: they run one by one, in two rows, and after the others, beside which they would
-# starve.
+# Tests that drive processes and terminals mostly wait: they run one by one, in two rows. The others get the processors that these leave.
 COMMANDS := CommandTests
 TERMINALS := AgentTests|TerminalTests|TerminalCycleTests
 # In one process, the unit tests leave a processor idle most of the time.
@@ -102,14 +101,13 @@ test-build: test-packages
 check: test-build ## Build in debug and run the unit tests (FILTER=REGEX for any other choice of tests)
 	@$(call tested,check,$(if $(FILTER),--filter '$(FILTER)',--skip 'BinaryTests|SoakTests|$(COMMANDS)|$(TERMINALS)'))
 
-test: test-packages lint build test-build ## Run all tests that need no lab
-	@$(PYTHON) -m unittest discover --start-directory Tests/Runner
-	@$(MAKE) --jobs 2 --output-sync=none test-units test-engine
-	@$(MAKE) --jobs 2 --output-sync=none test-commands test-terminals
-	@$(call tested,soak,--filter SoakTests)
+test: test-packages ## Lint, and run all tests that need no lab
+	@$(MAKE) --jobs 2 --output-sync=none lint test-build
+	@$(MAKE) --jobs --keep-going --output-sync=none test-commands test-terminals test-units test-engine
 
 test-units:
-	@$(call tested,units,--skip 'SoakTests|$(COMMANDS)|$(TERMINALS)|$(ENGINE)')
+	@$(PYTHON) -m unittest discover --start-directory Tests/Runner
+	@$(call tested,units,--skip 'BinaryTests|SoakTests|$(COMMANDS)|$(TERMINALS)|$(ENGINE)',nice)
 
 test-engine:
 	@$(call tested,engine,--filter '$(ENGINE)' --skip 'SoakTests|$(COMMANDS)|$(TERMINALS)')
@@ -126,6 +124,12 @@ define tested
 NO_COLOR=1 PATH="$(CURDIR)/$(TOOLS):$$PATH" $(3) $(PYTHON) Tests/Runner/run_tests.py --timeout $(TEST_TIMEOUT) --events $(RESULTS)/$(1).jsonl \
   $(abspath $(SCRATCH))/debug/easelPackageTests.xctest --testing-library swift-testing $(2) 2>&1 | (trap '' INT TERM; tee $(SCRATCH)/$(1).log)
 endef
+
+binary-test: build test-build ## Check the size and the linkage of the release
+	@$(call tested,binaries,--filter BinaryTests)
+
+release-test: ## Run CI's stages and all long suites; skips those that have passed on this tree (STAGES="lab sweep" for some)
+	@.ci/run --release $(STAGES)
 
 check-skips: ## After test and kube-test: fail if a test ran in neither
 	@$(PYTHON) Tests/Runner/check_skips.py .ci/expected-skips.txt $(RESULTS)/*.jsonl

@@ -95,5 +95,5 @@ invite-test: build ## Let the lab's hosts register themselves, and run a cluster
 settings-test: build ## Give a cluster on the lab's hosts every setting, change them, and check their effect
 	@$(LAB_DIR)/settings-test.sh
 
-package-test: package ## Install the packages where nothing else is, and play a cluster's life there
+package-test: package binary-test ## Install the packages where nothing else is, and play a cluster's life there
 	@$(LAB_DIR)/package-test.sh
