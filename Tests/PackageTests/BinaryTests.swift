@@ -23,10 +23,12 @@ struct BinaryTests {
     #expect(needed("bin/easel-agent").isEmpty)
   }
 
-  @Test(arguments: ["bin/easel", "bin/easel-agent"])
-  func `a binary stays below 37 MB`(binary: String) {
+  /// The limit catches a new dependency on Foundation, whose ICU data adds about 40 MB at once. It leaves room for features: each
+  /// program may grow by half before someone must decide whether that is worth its copies to hosts and into clusters.
+  @Test(arguments: [("bin/easel", 56_000_000), ("bin/easel-agent", 36_000_000)])
+  func `a binary has no room for Foundation`(binary: String, limit: Int) {
     #expect(Checkout.size(binary) > 1_000_000)
-    #expect(Checkout.size(binary) < 37_000_000)
+    #expect(Checkout.size(binary) < limit)
   }
 
   @Test(arguments: ["bin/easel", "bin/easel-agent"])
