@@ -338,7 +338,7 @@ long phase "worker rebooted, its kubelet's log followed" rebooted_worker
 long phase "worker shut down and powered on" shut_down_worker
 long phase "worker removed and added back" worker_removed_and_back
 phase "backup restored under kill" restored "$SECOND" 3 1
-long phase "quorum lost, recovered under kill" recovered "$SECOND" 1
+phase "quorum lost, recovered under kill" recovered "$SECOND" 1
 phase "cluster deleted, hosts clean" deleted
 phase "hosts used again: a stack, content downloaded" stack_created
 long phase "stack upgraded while its agent is killed" stack_upgraded

@@ -21,8 +21,8 @@ lab-selftest: ## Test the lab itself: reboot, isolation, clean end
 lab-test: build ## Drive Easel through create, scale, upgrade and delete on the lab's hosts
 	@$(LAB_DIR)/lab-test.sh
 
-lab-test-short: build ## The phases of lab-test that CI runs
-	@$(LAB_DIR)/lab-test.sh --short
+lab-test-short: portable ## The phases of lab-test that CI runs, with the debug build
+	@EASEL=$(abspath $(PORTABLE))/easel $(LAB_DIR)/lab-test.sh --short
 
 disaster-test: build ## Cause each disaster of docs/recovery.md on the lab's hosts; check status, diagnosis, repair and data
 	@$(call install,faketime)
@@ -82,7 +82,7 @@ upgrade-test: build ## Continue, with this build, a site that released builds ha
 appliance-test: build ## Build, install, update and break boxes in virtual machines (PHASES="built installed" for some)
 	@$(LAB_DIR)/appliance-test.sh $(PHASES)
 
-appliance-test-short: build ## Build an image, install it with Trusted Boot, and start a site on the box; CI runs this
+appliance-test-short: build ## Build an image, install it with Trusted Boot, and start a site on the box
 	@$(LAB_DIR)/appliance-test.sh $(or $(PHASES),built installed set_up)
 
 appliance-bench: build ## Time a build beside mkosi and staging beside systemd-sysupdate, and measure an idle box's memory

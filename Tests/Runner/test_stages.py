@@ -1,0 +1,52 @@
+"""Tests .ci/run in a repository of its own, whose make targets only say that they ran."""
+
+import shutil
+import subprocess
+import tempfile
+import unittest
+from pathlib import Path
+
+CHECKOUT = Path(__file__).resolve().parents[2]
+MAKEFILE = "%:\n\t@mkdir -p .build; echo $@ >>.build/ran; test ! -e .build/fail-$@\n"
+
+
+class StageTests(unittest.TestCase):
+    def setUp(self) -> None:
+        self.root = Path(self.enterContext(tempfile.TemporaryDirectory()))
+        shutil.copytree(CHECKOUT / ".ci", self.root / ".ci")
+        (self.root / "Makefile").write_text("Makefile: ;\n" + MAKEFILE)
+        (self.root / ".gitignore").write_text("/.build/\n")
+        (self.root / ".build").mkdir()
+        subprocess.run(["git", "init", "--quiet"], cwd=self.root, check=True)
+
+    def run_ci(self, *arguments: str) -> tuple[int, list[str]]:
+        ran = self.root / ".build/ran"
+        ran.write_text("")
+        result = subprocess.run(["bash", ".ci/run", *arguments], cwd=self.root, capture_output=True, check=False)
+        return result.returncode, [target for target in ran.read_text().split() if target != "lab-build"]
+
+    def test_ci_runs_the_cheap_stages_first_and_stops_at_a_failure(self) -> None:
+        status, ran = self.run_ci()
+        self.assertEqual((status, ran[:4]), (0, ["lint", "test", "lab-test-short", "kube-test"]))
+        (self.root / ".build/fail-test").touch()
+        self.assertEqual(self.run_ci(), (1, ["lint", "test"]))
+
+    def test_stages_are_chosen_by_name(self) -> None:
+        self.assertEqual(self.run_ci("kube", "lint"), (0, ["kube-test", "lint"]))
+        self.assertEqual(self.run_ci("lint", "nonsense"), (2, []))
+
+    def test_a_release_continues_after_a_failure_and_resumes_on_the_same_tree(self) -> None:
+        (self.root / ".build/fail-test").touch()
+        status, everything = self.run_ci("--release")
+        self.assertEqual((status, everything[-1]), (1, "appliance-test"))
+        (self.root / ".build/fail-test").unlink()
+        self.assertEqual(self.run_ci("--release"), (0, ["test"]))
+        self.assertEqual(self.run_ci("--release"), (0, []))
+        (self.root / "uncommitted").write_text("a change")
+        self.assertEqual(self.run_ci("--release"), (0, everything))
+
+    def test_every_test_target_has_a_stage(self) -> None:
+        text = (CHECKOUT / "Makefile").read_text() + (CHECKOUT / "Tests/Lab/lab.mk").read_text()
+        suites = {line.split(":")[0] for line in text.splitlines() if "-test:" in line.split(" ")[0]}
+        # pack-test needs a mirror that only its caller has, and package-test runs binary-test.
+        self.assertEqual(suites - set(self.run_ci("--release")[1]), {"release-test", "pack-test", "binary-test"})
