@@ -60,6 +60,7 @@ extension SiteSnapshot {
     observed?.probes = []
     observed?.hasQuorum = nil
     observed?.dns = nil
+    observed?.isInspected = nil
     cluster.status.observed = observed
     cluster.status.conditions.expire(Self.observedConditions, observedAt: time)
     return cluster
@@ -67,7 +68,7 @@ extension SiteSnapshot {
 
   private static let observedConditions = [
     "Ready", "ControlPlaneReady", "WorkersReady", "APIServing", "EtcdQuorum", "MembersConsistent", "EtcdWritable",
-    "PodRoutes", "DNSReady", "AddOnsReady", "CertificatesValid",
+    "PodRoutes", "DNSReady", "AddOnsReady", "CertificatesValid", "Working", "Intact",
   ]
 }
 

@@ -227,6 +227,8 @@ package struct Cluster: Resource {
     package var backedUpAt: Timestamp?
     /// The Kubernetes version of that backup.
     package var backedUpVersion: KubernetesVersion?
+    /// The result of the last check.
+    package var check: ClusterCheck?
     /// Set while a user waits for an observation that is newer than this.
     package var pollRequestedAt: Timestamp?
     /// When each secret of the cluster ends, by name (`join-token`, `kubeconfig`, ...); values are in the sealed store.

@@ -9,6 +9,10 @@ extension Operation {
       case rejoinEtcd = "rejoin-etcd"
       case routes
       case restartDNS = "restart-dns"
+      case restoreHost = "restore-host"
+      case restoreObjects = "restore-objects"
+      case markNode = "mark-node"
+      case acceptChanges = "accept-changes"
       /// If any machine has it, a renewal leaves the others alone.
       case renewCertificates = "renew-certificates"
     }
@@ -24,6 +28,8 @@ extension Operation {
     package var revision: Int64 = 0
     /// The names of machines, or that of the cluster, by the raw value of a fix.
     package var fixes: [String: [String]] = [:]
+    /// The subjects of the defects that it must end, by the name of their machine or of the cluster; nil for none.
+    package var items: [String: [String]]?
     /// What cannot be undone, as sentences for the plan.
     package var consequences: [String] = []
     /// The names of machines with a failure that this repair does not address. It does not wait for them.

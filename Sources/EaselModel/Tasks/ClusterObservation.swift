@@ -139,6 +139,10 @@ package struct ClusterObservation: Codable, Sendable, Hashable {
   package var dns: DNS?
   /// Nil for none.
   package var failedPulls: [FailedPull]?
+  /// Nil for none.
+  package var defects: [Defect]?
+  /// True if the poll has searched the whole cluster for defects.
+  package var isInspected: Bool?
 
   package init(
     apiHealthy: Bool, message: String = "", nodes: [Node] = [], etcd: [EtcdMember] = [],

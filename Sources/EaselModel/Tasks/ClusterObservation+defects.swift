@@ -1,0 +1,76 @@
+extension ClusterObservation {
+  /// Something that differs from what Easel made, or that was observed not to work.
+  package struct Defect: Codable, Sendable, Hashable {
+    package enum Kind: String, Codable, Sendable, Hashable, CaseIterable {
+      /// A file or image of a host, or an object of the cluster.
+      case missing = "Missing"
+      case changed = "Changed"
+      /// A missing file that cannot be restored.
+      case lost = "Lost"
+      case etcdDataMissing = "EtcdDataMissing"
+      /// A kernel parameter, a packet filter rule, or the unit that keeps them.
+      case networkSetting = "NetworkSetting"
+      /// A network setting that the host has restored recently.
+      case restored = "Restored"
+      /// A label or taint that a node lacks.
+      case nodeMark = "NodeMark"
+      /// A second manifest of one of kubeadm's static pods.
+      case duplicateManifest = "DuplicateManifest"
+      /// The manifest of a static pod that Easel did not write.
+      case foreignManifest = "ForeignManifest"
+      case readOnly = "ReadOnly"
+      case addressesExhausted = "AddressesExhausted"
+      case componentDown = "ComponentDown"
+      case leaseStalled = "LeaseStalled"
+      case writeRefused = "WriteRefused"
+      case sandboxFails = "SandboxFails"
+      /// A webhook without a server, whose failure refuses requests.
+      case deadWebhook = "DeadWebhook"
+      /// The same with `failurePolicy: Ignore`, or an APIService that is not available.
+      case deadExtension = "DeadExtension"
+
+      /// Whether the cluster, or a node, cannot start new pods.
+      package var stopsPods: Bool {
+        [.readOnly, .addressesExhausted, .leaseStalled, .writeRefused, .sandboxFails].contains(self)
+      }
+    }
+
+    package var kind: Kind
+    /// Nil for the cluster as a whole.
+    package var node: String?
+    /// A path, or a kind and a name: `DaemonSet kube-system/kube-proxy`.
+    package var subject: String
+    package var detail: String?
+
+    package init(_ kind: Kind, _ subject: String, on node: String? = nil, detail: String? = nil) {
+      (self.kind, self.subject, self.node, self.detail) = (kind, subject, node, detail)
+    }
+
+    /// One line, without the node.
+    package var text: String {
+      let words =
+        switch kind {
+        case .missing, .etcdDataMissing, .nodeMark: "\(subject) is missing"
+        case .changed: "\(subject) was changed"
+        case .lost: "\(subject) is missing, and cannot be restored"
+        case .networkSetting: "\(subject) is not in effect"
+        case .restored: "\(subject) was lost, and has been restored"
+        case .duplicateManifest: "\(subject) is a second manifest of a static pod"
+        case .foreignManifest: "\(subject) is a static pod that Easel did not write"
+        case .readOnly: "\(subject) is on a read-only file system"
+        case .addressesExhausted: "no pod address is free in \(subject)"
+        case .componentDown: "\(subject) does not run"
+        case .leaseStalled: "no \(subject) renews its lease"
+        case .writeRefused: "the API server cannot create a \(subject)"
+        case .sandboxFails: "pod \(subject) gets no sandbox"
+        case .deadWebhook, .deadExtension: "\(subject) has no server"
+        }
+      return words + (detail.map { ": \($0)" } ?? "")
+    }
+
+    /// The same with the node.
+    package var sentence: String { (node.map { "\($0): " } ?? "") + text }
+  }
+
+  package func defects(_ kinds: Defect.Kind...) -> [Defect] { defects?.filter { kinds.contains($0.kind) } ?? [] }
+}
