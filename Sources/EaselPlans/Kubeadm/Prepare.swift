@@ -34,10 +34,8 @@ extension KubeadmPlan {
 
   /// Built-in modules are not loaded, and sysctls with the right value are not written. So hosts that can change
   /// neither (containers) pass if their settings are right, and otherwise fail with a clear message.
-  private func kernel() -> [PlanStep] {
-    let settings = [
-      "net/ipv4/ip_forward", "net/bridge/bridge-nf-call-iptables", "net/bridge/bridge-nf-call-ip6tables",
-    ]
+  func kernel() -> [PlanStep] {
+    let settings = MemberDeclaration.sysctls
     return [
       PlanStep(
         "write-modules", "Load the kernel modules at boot",

@@ -53,7 +53,7 @@ extension KubeadmPlan {
           Paths.complete, Paths.definition, Paths.kubeadmConfig, Paths.upgradeConfig, Paths.patches, Paths.routes,
           Paths.networkScript,
           Paths.containerdStamp, Paths.run,
-          Paths.member,
+          Paths.member, MemberDeclaration.baseline,
         ])),
       PlanStep(
         "remove-directories", "Remove empty directories",

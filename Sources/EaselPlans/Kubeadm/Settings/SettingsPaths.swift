@@ -1,3 +1,5 @@
+internal import EaselHostPlan
+
 /// The files of a cluster's settings.
 extension Paths {
   /// Easel's own inputs; a reset removes the directory.
@@ -23,5 +25,5 @@ extension Paths {
   /// The digest of each managed file as Easel left it, under the file's path.
   static let checksums = "\(settings)/checksums"
   /// Copies of files that were edited by hand, under their paths. A reset keeps them.
-  static let savedEdits = "/var/lib/easel-saved"
+  static let savedEdits = MemberDeclaration.saved
 }

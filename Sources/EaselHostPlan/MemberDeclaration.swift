@@ -1,0 +1,96 @@
+/// What Easel and kubeadm put on a member's host. The agent records these items after each plan, compares them at each poll, and
+/// restores them in a repair. A test fails for a plan that writes a path which is not covered here.
+package enum MemberDeclaration {
+  /// The recorded state, with copies of the files.
+  package static let baseline = "/var/lib/easel-baseline"
+  /// Copies of what a plan has overwritten, under their paths. A reset keeps them.
+  package static let saved = "/var/lib/easel-saved"
+  /// A line for each time that the routes unit had to restore something other than a route.
+  package static let restorations = "/run/easel-plans/restorations"
+  /// A link to the running agent, which plans and the pods of a check run.
+  package static let agentLink = "/run/easel-agent/program"
+
+  package static let manifests = "/etc/kubernetes/manifests"
+  package static let staticPods = ["etcd", "kube-apiserver", "kube-controller-manager", "kube-scheduler"]
+  package static let authorities = ["ca", "front-proxy-ca", "etcd/ca"].map { "/etc/kubernetes/pki/\($0)" }
+
+  /// Below /proc/sys; each must be 1.
+  package static let sysctls = [
+    "net/ipv4/ip_forward", "net/bridge/bridge-nf-call-iptables", "net/bridge/bridge-nf-call-ip6tables",
+  ]
+
+  /// What kubeadm writes on every control plane.
+  package static let controlPlaneFiles: [String] = {
+    let issued = [
+      "apiserver", "apiserver-kubelet-client", "apiserver-etcd-client", "front-proxy-client", "etcd/server",
+      "etcd/peer",
+      "etcd/healthcheck-client",
+    ].map { "/etc/kubernetes/pki/\($0)" }
+    let others = ["pki/sa.key", "pki/sa.pub", "admin.conf", "controller-manager.conf", "scheduler.conf"]
+    return (authorities + issued).flatMap { ["\($0).crt", "\($0).key"] } + others.map { "/etc/kubernetes/\($0)" }
+      + staticPods.map { "\(manifests)/\($0).yaml" }
+  }()
+
+  /// Too large for a copy: a repair takes them from the site's content.
+  package static let programs: [String] =
+    [InstallLayout.standard, .readOnlyUsr].flatMap {
+      ["kubeadm", "kubelet", "kubectl", "crictl", "etcdctl"].map($0.program)
+    }
+    + ["bridge", "host-local", "loopback", "portmap"].map { "/opt/cni/bin/\($0)" }
+    + ["containerd", "containerd-shim-runc-v2", "ctr", "runc"].map { "/opt/easel/bin/\($0)" }
+
+  /// Files and directories that are recorded whenever they exist.
+  package static let owned: [String] = {
+    let kubelet =
+      ["config.yaml", "instance-config.yaml", "kubeadm-flags.env"]
+      + [
+        "kubelet-client-current.pem", "kubelet.crt", "kubelet.key",
+      ].map { "pki/\($0)" }
+    let units =
+      [
+        "kubelet.service", "kubelet.service.d/10-kubeadm.conf", "kubelet.service.d/20-easel.conf",
+        "easel-routes.service",
+        "containerd.service.d/90-easel-proxy.conf",
+      ] + ["kubelet", "easel-routes", "containerd"].map { "multi-user.target.wants/\($0).service" }
+    let others = [
+      "/etc/easel", "/etc/kubernetes/kubelet.conf", "/etc/kubernetes/super-admin.conf", "\(manifests)/kube-vip.yaml",
+      "/etc/containerd/config.toml", "/etc/cni/net.d/00-easel.conflist", "/etc/sysctl.d/90-easel.conf",
+      "/etc/modules-load.d/easel.conf",
+    ]
+    return controlPlaneFiles + programs + others + kubelet.map { "/var/lib/kubelet/\($0)" }
+      + units.map { "/etc/systemd/system/\($0)" }
+  }()
+
+  /// Files and directories that may be the user's: a file there is recorded only once a plan has changed it.
+  package static let shared =
+    ["/etc/kubernetes", "/etc/containerd/certs.d", "/etc/systemd/system/containerd.service"]
+    + [InstallLayout.standard, .readOnlyUsr].map { $0.program("ctr") }
+
+  /// kubeadm's own backups, and the manifests of a fenced host.
+  package static let ignored = ["/etc/kubernetes/tmp", "/etc/kubernetes/fenced"]
+
+  /// Whether a path is one of the roots, or below one.
+  package static func isPath(_ path: String, in roots: [String]) -> Bool {
+    roots.contains { path.hasPrefix($0) && (path.utf8.count == $0.utf8.count || path.hasPrefix($0 + "/")) }
+  }
+}
+
+/// The subcommands of `easel-agent member`, which plans and polls run on a member.
+package enum MemberVerb: String, Sendable, CaseIterable {
+  /// Around each plan, with its number.
+  case begin, end
+  /// The part of a poll that is about the host.
+  case inspect
+  /// The part of a poll that is about the cluster.
+  case observe
+  case restore, accept
+  case restoreObjects = "restore-objects"
+  case acceptObjects = "accept-objects"
+  case check
+  /// In the pods of a check.
+  case echo, reach
+
+  package func command(_ arguments: [String] = []) -> [String] {
+    [MemberDeclaration.agentLink, "member", rawValue] + arguments
+  }
+}
