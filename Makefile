@@ -67,7 +67,7 @@ build: packages bin/easel bin/easel-agent ## Build bin/easel and bin/easel-agent
 $(STATIC): Makefile
 	@mkdir -p $(STATIC)
 	@runtime=$$(ls -d /usr/lib/gcc/$(ARCH)-linux-gnu/*/libstdc++.a 2>/dev/null | sort -V | tail -1); \
-	for archive in $(patsubst %,$(LIBDIR)/lib%.a,ncursesw tinfo sqlite3 yaml sodium crypto archive z) "$${runtime:-libstdc++.a}"; do \
+	for archive in $(patsubst %,$(LIBDIR)/lib%.a,ncursesw tinfo sqlite3 yaml sodium crypto ssl archive z) "$${runtime:-libstdc++.a}"; do \
 	  test -e "$$archive" || { echo "make: $$archive is missing: is its -dev package whole?" >&2; exit 1; }; \
 	  ln -sfn "$$archive" $(STATIC)/$${archive##*/}; done
 	@touch $(STATIC)
@@ -110,7 +110,8 @@ test-units:
 	@$(call tested,units,--skip 'BinaryTests|SoakTests|$(COMMANDS)|$(TERMINALS)|$(ENGINE)',nice)
 
 test-engine:
-	@$(call tested,engine,--filter '$(ENGINE)' --skip 'SoakTests|$(COMMANDS)|$(TERMINALS)')
+	@$(call tested,engine,--filter '$(ENGINE)' --skip 'SoakTests|$(COMMANDS)|$(TERMINALS)',nice)
+	@$(call tested,soak,--filter SoakTests,nice)
 
 test-commands:
 	@$(call tested,commands,--no-parallel --filter '$(COMMANDS)')

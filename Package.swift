@@ -115,7 +115,8 @@ let package = Package(
     library("EaselModel", [], hot),
     library("EaselHostPlan", ["COpenSSL"], small),
     library("EaselAgentProtocol", ["EaselHostPlan"], small),
-    library("EaselAgent", ["EaselHostPlan", "EaselAgentProtocol", "EaselProcess", "CSys"]),
+    library(
+      "EaselAgent", ["EaselHostPlan", "EaselAgentProtocol", "EaselModel", "EaselProcess", "CSys", "CTLS"], small),
     library("EaselProcess", ["CSys"]),
 
     .target(name: "CSys"),
@@ -128,6 +129,7 @@ let package = Package(
     .systemLibrary(name: "CArchive"),
     .target(name: "CCurl"),
     .target(name: "CLibcrypto"),
+    .target(name: "CTLS", linkerSettings: [.linkedLibrary("ssl"), .linkedLibrary("crypto")]),
     // A terminal emulator, for tests alone.
     .systemLibrary(name: "CVterm", path: "Tests/CVterm"),
 

@@ -36,7 +36,7 @@ private let table: [String: Set<String>] = [
   "EaselModel": [],
   "EaselHostPlan": ["COpenSSL"],
   "EaselAgentProtocol": ["EaselHostPlan"],
-  "EaselAgent": ["EaselHostPlan", "EaselAgentProtocol", "EaselProcess", "CSys"],
+  "EaselAgent": ["EaselHostPlan", "EaselAgentProtocol", "EaselModel", "EaselProcess", "CSys", "CTLS"],
   "EaselProcess": ["CSys"],
   "easel-agent": ["EaselAgent", "EaselHostPlan", "EaselAgentProtocol", "EaselProcess", "CSys", "CSodium"],
   // Not shipped.
@@ -54,7 +54,7 @@ private let table: [String: Set<String>] = [
 ]
 
 private let cTargets: Set<String> = [
-  "CSys", "CNcurses", "CAssets", "CSQLite", "CYAML", "CSodium", "COpenSSL", "CCurl", "CArchive", "CLibcrypto",
+  "CSys", "CNcurses", "CAssets", "CSQLite", "CYAML", "CSodium", "COpenSSL", "CCurl", "CArchive", "CLibcrypto", "CTLS",
 ]
 private let everywhere: Set<String> = ["FoundationEssentials", "Synchronization"]
 

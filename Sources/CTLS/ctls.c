@@ -1,0 +1,81 @@
+#include "CTLS.h"
+
+#include <openssl/err.h>
+#include <openssl/pem.h>
+#include <openssl/ssl.h>
+#include <openssl/x509v3.h>
+
+// A static program cannot load the providers that the host's openssl.cnf may name.
+static void initialize(void) { OPENSSL_init_ssl(OPENSSL_INIT_NO_LOAD_CONFIG, NULL); }
+
+static X509 *read_certificate(const char *text) {
+  BIO *input = BIO_new_mem_buf(text, -1);
+  X509 *certificate = PEM_read_bio_X509(input, NULL, NULL, NULL);
+  BIO_free(input);
+  return certificate;
+}
+
+static EVP_PKEY *read_key(const char *text) {
+  BIO *input = BIO_new_mem_buf(text, -1);
+  // With a passphrase, even an empty one, OpenSSL does not ask the terminal.
+  EVP_PKEY *key = PEM_read_bio_PrivateKey(input, NULL, NULL, "");
+  BIO_free(input);
+  return key;
+}
+
+ctls_session *ctls_open(int fd, const char *address, const char *authorities, const char *certificate, const char *key,
+                        const char **reason) {
+  initialize();
+  ERR_clear_error();
+  SSL_CTX *context = SSL_CTX_new(TLS_client_method());
+  X509 *own = read_certificate(certificate);
+  EVP_PKEY *secret = read_key(key);
+  SSL *session = NULL;
+  if (context && own && secret && SSL_CTX_use_certificate(context, own) == 1 && SSL_CTX_use_PrivateKey(context, secret) == 1) {
+    BIO *input = BIO_new_mem_buf(authorities, -1);
+    for (X509 *next; (next = PEM_read_bio_X509(input, NULL, NULL, NULL)); X509_free(next)) {
+      X509_STORE_add_cert(SSL_CTX_get_cert_store(context), next);
+    }
+    BIO_free(input);
+    ERR_clear_error();
+    SSL_CTX_set_verify(context, SSL_VERIFY_PEER, NULL);
+    session = SSL_new(context);
+  }
+  // The cluster's authority may be an intermediate one.
+  bool is_open = session && X509_VERIFY_PARAM_set_flags(SSL_get0_param(session), X509_V_FLAG_PARTIAL_CHAIN) == 1 &&
+                 X509_VERIFY_PARAM_set1_ip_asc(SSL_get0_param(session), address) == 1 && SSL_set_fd(session, fd) == 1 &&
+                 SSL_connect(session) == 1;
+  if (!is_open) {
+    long verdict = session ? SSL_get_verify_result(session) : X509_V_OK;
+    *reason = verdict == X509_V_OK ? ERR_reason_error_string(ERR_peek_last_error()) : X509_verify_cert_error_string(verdict);
+    SSL_free(session);
+    session = NULL;
+  }
+  EVP_PKEY_free(secret);
+  X509_free(own);
+  SSL_CTX_free(context);
+  return (ctls_session *)session;
+}
+
+int ctls_read(ctls_session *session, void *bytes, int capacity) { return SSL_read((SSL *)session, bytes, capacity); }
+
+bool ctls_write(ctls_session *session, const void *bytes, int count) { return SSL_write((SSL *)session, bytes, count) == count; }
+
+void ctls_close(ctls_session *session) { SSL_free((SSL *)session); }
+
+bool ctls_is_issued(const char *certificate, const char *key, const char *authorities) {
+  initialize();
+  X509 *own = read_certificate(certificate);
+  EVP_PKEY *secret = read_key(key);
+  bool is_issued = false;
+  if (own && secret && X509_check_ca(own) == 0 && X509_check_private_key(own, secret) == 1) {
+    BIO *input = BIO_new_mem_buf(authorities, -1);
+    for (X509 *next; !is_issued && (next = PEM_read_bio_X509(input, NULL, NULL, NULL)); X509_free(next)) {
+      is_issued = X509_verify(own, X509_get0_pubkey(next)) == 1;
+    }
+    BIO_free(input);
+  }
+  EVP_PKEY_free(secret);
+  X509_free(own);
+  return is_issued;
+}

@@ -1,0 +1,19 @@
+#pragma once
+/// A blocking TLS client with a client certificate, by OpenSSL. Certificates and keys are PEM.
+#include <stdbool.h>
+#include <stddef.h>
+
+typedef struct ctls_session ctls_session;
+
+/// Starts TLS on a connected socket, which stays the caller's. The server's certificate must be signed by one of `authorities` and
+/// name the IP address. Returns null on failure, and points `reason` to a static text.
+ctls_session *_Nullable ctls_open(int fd, const char *_Nonnull address, const char *_Nonnull authorities,
+                                  const char *_Nonnull certificate, const char *_Nonnull key,
+                                  const char *_Nullable *_Nonnull reason);
+/// The number of bytes; 0 or less at the end, on a timeout or on an error.
+int ctls_read(ctls_session *_Nonnull session, void *_Nonnull bytes, int capacity);
+bool ctls_write(ctls_session *_Nonnull session, const void *_Nonnull bytes, int count);
+void ctls_close(ctls_session *_Nonnull session);
+
+/// Whether the first certificate is no authority, belongs to the key, and is signed by one of `authorities`. Its dates are not checked.
+bool ctls_is_issued(const char *_Nonnull certificate, const char *_Nonnull key, const char *_Nonnull authorities);

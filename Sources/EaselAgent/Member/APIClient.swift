@@ -1,0 +1,120 @@
+import CSys
+import CTLS
+import EaselModel
+
+struct APIError: Error, CustomStringConvertible {
+  /// Of the response; 0 if there was none.
+  var status = 0
+  let description: String
+
+  init(_ description: String, status: Int = 0) { (self.description, self.status) = (description, status) }
+}
+
+/// One connection to the API server of a control plane. A poll makes about forty requests, and a kubectl for each would cost the host
+/// more than its idle control plane.
+final class APIClient {
+  struct Response {
+    let status: Int
+    let body: [UInt8]
+
+    var json: JSON { (try? JSON(parsing: body)) ?? .null }
+
+    /// - Throws: `APIError` unless it reports a success.
+    @discardableResult func value() throws -> JSON {
+      guard (200..<300).contains(status) else {
+        throw APIError(json.message.string ?? "status \(status)", status: status)
+      }
+      return json
+    }
+  }
+
+  static let adminConfig = "/etc/kubernetes/admin.conf"
+
+  let address: String
+  private let port: UInt16
+  private let credentials: KubeconfigText
+  private var connection: (socket: Socket, session: OpaquePointer, reader: HTTPReader)?
+  /// In milliseconds of the boot clock: no request waits beyond it.
+  var deadline = Int64.max
+
+  /// - Parameter kubeconfig: its text; nil for the administrator's.
+  init(address: String, port: UInt16 = 6443, kubeconfig: String? = nil) {
+    (self.address, self.port) = (address, port)
+    credentials = KubeconfigText(kubeconfig ?? Files.text(Self.adminConfig) ?? "")
+  }
+
+  deinit { disconnect() }
+
+  /// - Parameter isMetadata: whether a list is wanted with only the metadata of its items.
+  func request(_ method: String, _ path: String, body: JSON? = nil, isMetadata: Bool = false) throws -> Response {
+    let text = body?.text ?? ""
+    let accept = "application/json" + (isMetadata ? ";as=PartialObjectMetadataList;g=meta.k8s.io;v=v1" : "")
+    let head = [
+      "\(method) \(path) HTTP/1.1", "Host: \(address):\(port)", "User-Agent: easel-agent", "Accept: \(accept)",
+      "Content-Type: application/json", "Content-Length: \(text.utf8.count)", "", "",
+    ]
+    let bytes = Array((head.joined(separator: "\r\n") + text).utf8)
+    let milliseconds = Int(min(8000, deadline - csys_boot_milliseconds()))
+    guard milliseconds > 0 else { throw APIError("the API server responds too slowly") }
+    do {
+      var open = try connection ?? connect(milliseconds)
+      connection = open
+      open.socket.setTimeout(milliseconds: milliseconds)
+      guard ctls_write(open.session, bytes, Int32(bytes.count)) else {
+        throw APIError("the API server closed the connection")
+      }
+      let (status, body) = try open.reader.response()
+      connection = open
+      return Response(status: status, body: body)
+    } catch {
+      disconnect()
+      throw error
+    }
+  }
+
+  /// Nil if it does not exist.
+  func get(_ path: String) throws -> JSON? {
+    let response = try request("GET", path)
+    return response.status == 404 ? nil : try response.value()
+  }
+
+  func list(_ path: String, isMetadata: Bool = false) throws -> [JSON] {
+    try request("GET", path, isMetadata: isMetadata).value().items.array ?? []
+  }
+
+  private func connect(_ milliseconds: Int) throws -> (socket: Socket, session: OpaquePointer, reader: HTTPReader) {
+    let socket = try Socket(to: address, port: port, timeoutMilliseconds: milliseconds)
+    var reason: UnsafePointer<CChar>?
+    guard
+      let session = ctls_open(
+        socket.fd, address, credentials["certificate-authority-data"], credentials["client-certificate-data"],
+        credentials["client-key-data"], &reason)
+    else { throw APIError("TLS with \(address):\(port): \(reason.map { String(cString: $0) } ?? "no response")") }
+    let reader = HTTPReader {
+      let bytes = [UInt8](unsafeUninitializedCapacity: 16_384) { buffer, count in
+        count = buffer.baseAddress.map { max(0, Int(ctls_read(session, $0, 16_384))) } ?? 0
+      }
+      guard !bytes.isEmpty else { throw APIError("the API server did not respond in time") }
+      return bytes
+    }
+    return (socket, session, reader)
+  }
+
+  private func disconnect() {
+    if let connection { ctls_close(connection.session) }
+    connection = nil
+  }
+}
+
+extension JSON {
+  /// A condition of an object's status; null if it has none.
+  func condition(_ type: String) -> JSON { self.status.conditions.array?.first { $0.type.string == type } ?? .null }
+
+  /// Its text; empty for other values.
+  var orEmpty: String { string ?? "" }
+
+  /// Of an object: its name, after its namespace if it has one.
+  var qualifiedName: String {
+    [self.metadata.namespace.string, self.metadata.name.string].compactMap(\.self).joined(separator: "/")
+  }
+}

@@ -1,0 +1,51 @@
+/// Reads HTTP/1.1 responses (RFC 9112) from a connection that stays open.
+struct HTTPReader {
+  /// The largest body, in bytes.
+  static let limit = 128 << 20
+
+  /// Returns the next bytes; throws at the end of the stream.
+  private let next: () throws -> [UInt8]
+  private var buffer: ArraySlice<UInt8> = []
+
+  init(next: @escaping () throws -> [UInt8]) { self.next = next }
+
+  mutating func response() throws -> (status: Int, body: [UInt8]) {
+    let first = try line().split(separator: " ")
+    guard first.count >= 2, first[0].hasPrefix("HTTP/1."), let status = Int(first[1]) else { throw malformed }
+    var (length, isChunked) = (0, false)
+    while case let header = try line().lowercased(), !header.isEmpty {
+      if header.hasPrefix("content-length:") { length = Int(header.dropFirst(15).drop { $0 == " " }) ?? -1 }
+      if header.hasPrefix("transfer-encoding:") { isChunked = true }
+    }
+    guard isChunked else { return (status, try take(length)) }
+    var body: [UInt8] = []
+    while true {
+      guard let size = Int(try line().prefix { $0 != ";" }, radix: 16), size <= Self.limit - body.count else {
+        throw malformed
+      }
+      body += try take(size)
+      while !(try line().isEmpty) { guard size == 0 else { throw malformed } }
+      if size == 0 { return (status, body) }
+    }
+  }
+
+  private var malformed: APIError { APIError("the API server's response is not HTTP, or too large") }
+
+  private mutating func line() throws -> String {
+    while true {
+      if let end = buffer.firstIndex(of: 10) {
+        defer { buffer = buffer[(end + 1)...] }
+        return String(decoding: buffer[..<end].prefix { $0 != 13 }, as: UTF8.self)
+      }
+      guard buffer.count < 65_536 else { throw malformed }
+      buffer += try next()
+    }
+  }
+
+  private mutating func take(_ count: Int) throws -> [UInt8] {
+    guard (0...Self.limit).contains(count) else { throw malformed }
+    while buffer.count < count { buffer += try next() }
+    defer { buffer = buffer.dropFirst(count) }
+    return Array(buffer.prefix(count))
+  }
+}
