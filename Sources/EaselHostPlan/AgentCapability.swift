@@ -9,6 +9,8 @@ package enum AgentCapability: String, Sendable, CaseIterable {
   case usage
   /// `logs` takes the name of a static pod's container, and follows it through restarts.
   case containerLogs = "container-logs"
+  /// It keeps a baseline of the host, and has the subcommands of `MemberVerb`.
+  case member
 
   /// What an agent of this build reports.
   package static let allNames: [String] = allCases.map(\.rawValue)

@@ -23,6 +23,8 @@ enum KnownReading {
     "\(kubectl) --server=https://#:6443 \(limits) -n kube-system get services,pods -l k8s-app=kube-dns -o jsonpath=*",
     "BIN/kubeadm certs check-expiration",
     "cat /etc/easel/definition.json",
+    MemberVerb.inspect.command(["#"]).joined(separator: " "),
+    MemberVerb.observe.command(["#", "*", "*"]).joined(separator: " "),
   ].flatMap { (command: String) in
     InstallLayout.allCases.map { command.replacing("BIN", with: $0.binaries).split(separator: " ") }
   }

@@ -23,6 +23,7 @@ import Glibc
                                      the host; with -, the arguments are read from the first line
       forced-command [OPTIONS]       start `serve`, `receive -` or `send -`, whichever SSH_ORIGINAL_COMMAND asks for,
                                      and nothing else; for authorized_keys
+      member VERB [ARGUMENT...]      observe, check or repair this member of a cluster; plans and polls run these
       inventory                      print the host's inventory as JSON
       install-unit [--place] [--authorize USER] [--prefix DIR]
                                      install and start the systemd unit; --place also copies
@@ -81,6 +82,12 @@ import Glibc
       let fixed = Array(raw.dropFirst())
       if geteuid() != 0, fixed.isEmpty { throw command.becomeRoot() }
       return try await run(command.arguments + fixed)
+    case "member":
+      guard let verb = arguments.rest.first.flatMap(MemberVerb.init) else {
+        throw Arguments.Wrong(
+          message: "member takes one of: \(MemberVerb.allCases.map(\.rawValue).joined(separator: ", "))")
+      }
+      for line in try await MemberCommand.run(verb, Array(arguments.rest.dropFirst())) { print(line) }
     case "inventory":
       let encoder = JSONEncoder()
       encoder.outputFormatting = [.prettyPrinted, .sortedKeys, .withoutEscapingSlashes]

@@ -33,6 +33,12 @@ package struct HostInventory: Sendable {
     if let bytes = try? Files.read(memberFile, limit: 1 << 16) {
       reply.member = try? JSONDecoder().decode(InventoryReply.Member.self, from: Data(bytes))
     }
+    // A host that has lost only this file has not been reinstalled.
+    if reply.member == nil, memberFile == Baseline.memberFile, Files.status("/etc/kubernetes/kubelet.conf") != nil {
+      reply.member = Baseline.copy(of: memberFile).flatMap {
+        try? JSONDecoder().decode(InventoryReply.Member.self, from: Data($0))
+      }
+    }
     reply.installPrefix = InstallLayout.ofKubernetes(isMember: reply.member != nil).rawValue
     reply.appliance = Files.text("/run/easel-box/status")
     return reply

@@ -16,6 +16,7 @@ package actor PlanRunner {
   nonisolated let bootID: String
   private var owner: OwnerRecord
   private let audit: AuditLog
+  private let baseline: BaselineRecorder?
   /// The plans by key. Keys belong to a site: the plan of a former owner is replaced when the owner uses its key.
   private var tasks: [String: (number: Int64, site: String, state: TaskState)] = [:]
   private var nextNumber: Int64 = 1
@@ -35,6 +36,7 @@ package actor PlanRunner {
     bootID = Files.text("/proc/sys/kernel/random/boot_id") ?? ""
     owner = try OwnerRecord(configuration.state)
     audit = AuditLog(configuration.state)
+    baseline = BaselineRecorder(configuration)
   }
 
   var fence: Fence? { owner.fence }
@@ -44,6 +46,11 @@ package actor PlanRunner {
   /// Restores the state of the previous agent: finished plans, and an interrupted one, which continues or waits for its
   /// secrets.
   package func resume() async {
+    await resumePlans()
+    if running == nil { await baseline?.end(plan: nextNumber - 1) }
+  }
+
+  private func resumePlans() async {
     let records = TaskRecord.all(in: configuration.state)
     nextNumber = (records.last?.number ?? 0) + 1
     for record in records { tasks[record.key] = (record.number, record.fence.site, TaskState(record)) }
@@ -295,11 +302,13 @@ package actor PlanRunner {
     let execution = PlanExecution(
       state, secrets: secrets, finished: finished, stop: stop, configuration: configuration, executor: steps,
       record: { try writer.append($0) })
-    let bootID = bootID
+    let (bootID, number) = (bootID, tasks[state.key]?.number ?? 0)
     Task {
       do {
         try writer.append(.running(bootID: bootID))
+        await baseline?.begin()
         let end = await execution.run()
+        if case .stopped = end {} else { await baseline?.end(plan: number) }
         ended(state, end, writer)
       } catch {
         let failure = StepFailure(error)

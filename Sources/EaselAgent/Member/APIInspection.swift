@@ -1,0 +1,178 @@
+import CSys
+import EaselModel
+import Glibc
+
+/// The part of a poll that asks one API server about the whole cluster. Nodes and pods are printed with the fields of the kubectl
+/// templates that a site uses for older agents.
+struct APIInspection {
+  /// A leader renews its lease every 2 s, and a successor takes over after 15 s.
+  private static let leaseSeconds = 20.0
+
+  let api: APIClient
+  let cluster: String
+  /// Whether the host's control plane has only just started, so that its leases and pods may lag.
+  var isStarting = false
+
+  /// A part that fails does not hide the others. The row `inspected` says that none has failed.
+  func rows(includesPods: Bool) -> [Row] {
+    api.deadline = csys_boot_milliseconds() + 12_000
+    let parts = [nodes, definition] + (includesPods ? [dns, pendingPods, objects, extensions, leases, writes] : [])
+    var (rows, isComplete) = ([Row](), includesPods)
+    for part in parts {
+      do { rows += try part() } catch {
+        isComplete = false
+        guard (error as? APIError)?.status == 403, rows.isEmpty else { continue }
+        // admin.conf has all its rights from this object.
+        return [Row(.init(.missing, "ClusterRoleBinding kubeadm:cluster-admins", detail: "\(error)"))]
+      }
+    }
+    return rows + (isComplete ? [["inspected", "all"]] : [])
+  }
+
+  private func nodes() throws -> [Row] {
+    try api.list("/api/v1/nodes").flatMap { node -> [Row] in
+      let (name, info) = (node.metadata.name.orEmpty, node.status.nodeInfo)
+      let labels = (node.metadata.labels.object ?? [:]).map { "label \($0)=\($1.orEmpty)" }
+      let taints = (node.spec.taints.array ?? []).map {
+        "taint \($0.key.orEmpty)=\($0.value.orEmpty):\($0.effect.orEmpty)"
+      }
+      let row: Row = [
+        "nodes", name, node.spec.unschedulable == true ? "true" : "", info.kubeletVersion.orEmpty,
+        node.condition("Ready").status.orEmpty, info.bootID.orEmpty, node.condition("DiskPressure").status.orEmpty,
+      ]
+      let annotations = (node.metadata.annotations.object ?? [:]).keys.map { "annotation \($0)" }
+      return [row] + (labels + taints + annotations).map { ["marks", name, $0] }
+    }
+  }
+
+  private func definition() throws -> [Row] {
+    guard cluster != "-" else { return [] }
+    let path = "/apis/\(ClusterResource.apiVersion)/namespaces/\(ClusterResource.namespace)/easelclusters/\(cluster)"
+    // A field of a row has a limit, which the resource may exceed.
+    return try api.get(path).map { resource in
+      let text = resource.text.unicodeScalars.map(String.init)
+      return stride(from: 0, to: text.count, by: 400).map { ["agent", text[$0...].prefix(400).joined()] }
+    } ?? []
+  }
+
+  private func dns() throws -> [Row] {
+    let objects = try ["Service", "Pod"].flatMap { kind in
+      try api.list("/api/v1/namespaces/kube-system/\(kind.lowercased())s?labelSelector=k8s-app%3Dkube-dns").map {
+        (kind, $0)
+      }
+    }
+    return objects.map { kind, object in
+      let container = object.status.containerStatuses.array?.first ?? .null
+      return [
+        "dns", kind, object.metadata.name.orEmpty, object.condition("Ready").status.orEmpty,
+        "\(container.restartCount.int ?? 0)",
+        container.state.waiting.reason.orEmpty, object.condition("PodScheduled").message.orEmpty,
+      ]
+    }
+  }
+
+  private func pendingPods() throws -> [Row] {
+    let pods = try api.list("/api/v1/pods?fieldSelector=status.phase%3DPending&resourceVersion=0")
+      .filter { $0.metadata.labels[CheckRun.label] == .null }
+    let rows = pods.flatMap { pod -> [Row] in
+      let containers = (pod.status.initContainerStatuses.array ?? []) + (pod.status.containerStatuses.array ?? [])
+      return [["pending", "pod", pod.qualifiedName, pod.spec.nodeName.orEmpty, ""]]
+        + containers.map {
+          ["pending", "container", $0.image.orEmpty, $0.state.waiting.reason.orEmpty, $0.state.waiting.message.orEmpty]
+        }
+    }
+    let waiting = pods.filter { pod in
+      pod.status.podIP == .null && pod.metadata.deletionTimestamp == .null && Self.age(pod.status.startTime) ?? 0 > 20
+    }
+    guard !waiting.isEmpty, !isStarting else { return rows }
+    let events = try api.list("/api/v1/events?fieldSelector=reason%3DFailedCreatePodSandBox")
+    var nodes: Set<String> = []
+    return rows
+      + waiting.compactMap { pod in
+        guard let event = events.last(where: { $0.involvedObject.uid == pod.metadata.uid }),
+          nodes.insert(pod.spec.nodeName.orEmpty).inserted
+        else { return nil }
+        return Row(.init(.sandboxFails, pod.qualifiedName, on: pod.spec.nodeName.string, detail: event.message.string))
+      }
+  }
+
+  private func objects() throws -> [Row] { try ObjectBaseline(api).defects().map(Row.init) }
+
+  /// Webhooks and APIServices whose Service has no ready endpoint.
+  private func extensions() throws -> [Row] {
+    var (found, ready) = ([ClusterObservation.Defect](), [String: Bool]())
+    for kind in ["MutatingWebhookConfiguration", "ValidatingWebhookConfiguration"] {
+      for configuration in try api.list("/apis/admissionregistration.k8s.io/v1/\(kind.lowercased())s?resourceVersion=0")
+      {
+        let dead = try (configuration.webhooks.array ?? []).filter { webhook in
+          let service = webhook.clientConfig.service
+          guard let namespace = service.namespace.string, let name = service.name.string else { return false }
+          let isReady = try ready["\(namespace)/\(name)"] ?? hasEndpoint(name, in: namespace)
+          ready["\(namespace)/\(name)"] = isReady
+          return !isReady
+        }
+        guard let worst = dead.first(where: { $0.failurePolicy != "Ignore" }) ?? dead.first else { continue }
+        let service = "\(worst.clientConfig.service.namespace.orEmpty)/\(worst.clientConfig.service.name.orEmpty)"
+        found.append(
+          .init(
+            worst.failurePolicy == "Ignore" ? .deadExtension : .deadWebhook, "\(kind) \(configuration.qualifiedName)",
+            detail: "the Service \(service) of its webhook \(worst.name.orEmpty) has no ready endpoint"))
+      }
+    }
+    let aggregated =
+      "/apis/apiregistration.k8s.io/v1/apiservices?labelSelector=%21kube-aggregator.kubernetes.io%2Fautomanaged"
+    for service in try api.list(aggregated + "&resourceVersion=0")
+    where service.condition("Available").status == "False" {
+      found.append(
+        .init(
+          .deadExtension, "APIService \(service.qualifiedName)", detail: service.condition("Available").message.string))
+    }
+    return found.map(Row.init)
+  }
+
+  private func hasEndpoint(_ service: String, in namespace: String) throws -> Bool {
+    let (service, namespace) = (service.percentEncoded, namespace.percentEncoded)
+    let slices = try api.request(
+      "GET",
+      "/apis/discovery.k8s.io/v1/namespaces/\(namespace)/endpointslices?labelSelector=kubernetes.io%2Fservice-name%3D\(service)"
+    )
+    // Kubernetes 1.20 has no such API.
+    guard slices.status != 404 else { return true }
+    let endpoints = (slices.json.items.array ?? []).flatMap { $0.endpoints.array ?? [] }
+    return try endpoints.contains { $0.conditions.ready != false }
+      || api.get("/api/v1/namespaces/\(namespace)/services/\(service)")?.spec.type == "ExternalName"
+  }
+
+  /// A lease that seems old is read again, because its holder's clock may differ from this one.
+  private func leases() throws -> [Row] {
+    func renewal(_ name: String) throws -> JSON {
+      try api.get("/apis/coordination.k8s.io/v1/namespaces/kube-system/leases/\(name)")?.spec.renewTime ?? .null
+    }
+    let suspects = try ["kube-scheduler", "kube-controller-manager"].map { ($0, try renewal($0)) }
+      .filter { _, time in !isStarting && Self.age(time).map { abs($0) > Self.leaseSeconds } ?? true }
+    if !suspects.isEmpty { sleep(3) }
+    return try suspects.filter { try renewal($0) == $1 }.map { name, time in
+      Row(.init(.leaseStalled, name, detail: time.string.map { "it was last renewed at \($0.prefix(19))Z" }))
+    }
+  }
+
+  /// A refusal by a policy shows that admission works. Only a server's error counts.
+  private func writes() throws -> [Row] {
+    let metadata: JSON = ["generateName": "easel-dry-run-"]
+    let objects: [(String, JSON)] = [
+      ("ConfigMap", ["metadata": metadata]),
+      (
+        "Pod",
+        ["metadata": metadata, "spec": ["containers": [["name": "pause", "image": .string(CheckRun.pauseImage)]]]]
+      ),
+    ]
+    for (kind, object) in objects {
+      let response = try api.request(
+        "POST", "/api/v1/namespaces/default/\(kind.lowercased())s?dryRun=All&timeout=6s", body: object)
+      if response.status >= 500 { return [Row(.init(.writeRefused, kind, detail: response.json.message.string))] }
+    }
+    return []
+  }
+
+  private static func age(_ time: JSON) -> Double? { Timestamp(time.orEmpty).map(Timestamp.wallClock().seconds) }
+}

@@ -1,0 +1,177 @@
+import CSys
+import EaselHostPlan
+import EaselModel
+import Glibc
+
+/// Checks a cluster from a control plane: starts a pod on each node and a Service for them, lets the pods use both, and deletes them.
+///
+/// The pods have the pause image, which every node has, and run the node's own agent from a mount.
+struct CheckRun {
+  static let label = "easel.internal/check"
+  /// Each pod connects to the pods of this many other nodes, in a ring.
+  static let peers = 8
+  private static let namespace = "/api/v1/namespaces/kube-system"
+  private static let startSeconds: Int64 = 90
+
+  static var pauseImage: String {
+    let line = Files.text("/etc/containerd/config.toml")?.split(separator: "\n").first { $0.contains("sandbox_image") }
+    return line?.split(separator: "\"").dropFirst().first.map(String.init) ?? "registry.k8s.io/pause"
+  }
+
+  let api: APIClient
+  let nodes: [String]
+  private let name = "easel-check-\(Files.randomName().prefix(6))"
+
+  init(api: APIClient, nodes: [String]) { (self.api, self.nodes) = (api, nodes) }
+
+  func run() async -> ClusterCheck {
+    var result = ClusterCheck(checkedAt: .wallClock(), nodes: nodes.count, passed: [])
+    defer { remove(name) }
+    do {
+      try removeLeftovers()
+      let baseline = try ObjectBaseline(api)
+      // The check does not depend on it, and the next one tries again.
+      try? baseline.record(acceptsChanges: false)
+      let hasDNS = try baseline.hasDNS || api.get("/apis/apps/v1/namespaces/kube-system/deployments/coredns") != nil
+      let service = try create("services", service)
+      for (index, node) in nodes.enumerated() { try create("pods", pod(index, on: node)) }
+      let pods = try waitForPods(&result.failures)
+      result.nodes = pods.count
+      guard result.failures.isEmpty, !pods.isEmpty else { return result }
+      result.failures = await reach(from: pods, service: service.spec.clusterIP.orEmpty, resolves: hasDNS)
+      let parts: [ClusterCheck.Part] =
+        [.pods] + (pods.count > 1 ? [.network, .largePackets] : []) + [.service] + (hasDNS ? [.dns] : [])
+      result.passed = Array(parts.prefix { part in !result.failures.contains { $0.part == part } })
+    } catch {
+      result.failures.append(.init(.pods, "the test pods could not be created: \(error)"))
+    }
+    return result
+  }
+
+  // MARK: Objects
+
+  private var labels: JSON { [Self.label: .string(name), "app.kubernetes.io/managed-by": "easel"] }
+
+  private var service: JSON {
+    [
+      "metadata": ["name": .string(name), "labels": labels],
+      "spec": ["selector": labels, "ports": [["port": .int(Int(CheckPod.port))]]],
+    ]
+  }
+
+  /// The scheduler places it, so that is checked too. If this process is killed, it ends with its deadline.
+  private func pod(_ index: Int, on node: String) -> JSON {
+    let field: JSON = ["key": "metadata.name", "operator": "In", "values": [.string(node)]]
+    let security: JSON = [
+      "runAsUser": 65535, "runAsNonRoot": true, "allowPrivilegeEscalation": false, "readOnlyRootFilesystem": true,
+      "capabilities": ["drop": ["ALL"]], "seLinuxOptions": ["type": "spc_t"],
+    ]
+    let container: JSON = [
+      "name": "check", "image": .string(Self.pauseImage), "imagePullPolicy": "Never", "securityContext": security,
+      "command": ["/easel-agent", "member", .string(MemberVerb.echo.rawValue)],
+      "volumeMounts": [["name": "agent", "mountPath": "/easel-agent", "readOnly": true]],
+    ]
+    var spec: JSON = [
+      "restartPolicy": "Never", "activeDeadlineSeconds": .int(CheckPod.lifeSeconds), "terminationGracePeriodSeconds": 0,
+      "automountServiceAccountToken": false, "enableServiceLinks": false, "tolerations": [["operator": "Exists"]],
+      "containers": [container],
+    ]
+    spec.volumes = [["name": "agent", "hostPath": ["path": .string(MemberDeclaration.agentLink), "type": "File"]]]
+    spec.affinity.nodeAffinity.requiredDuringSchedulingIgnoredDuringExecution.nodeSelectorTerms = [
+      ["matchFields": [field]]
+    ]
+    return ["metadata": ["name": "\(name)-\(index)", "labels": labels], "spec": spec]
+  }
+
+  @discardableResult private func create(_ collection: String, _ object: JSON) throws -> JSON {
+    try api.request("POST", "\(Self.namespace)/\(collection)", body: object).value()
+  }
+
+  private func remove(_ name: String) {
+    _ = try? api.request("DELETE", "\(Self.namespace)/pods?gracePeriodSeconds=0&labelSelector=\(Self.label)%3D\(name)")
+    _ = try? api.request("DELETE", "\(Self.namespace)/services/\(name)")
+  }
+
+  /// Of checks that were killed. Younger objects may belong to one that is running.
+  private func removeLeftovers() throws {
+    let objects = try ["services", "pods"].flatMap {
+      try api.list("\(Self.namespace)/\($0)?labelSelector=\(Self.label)")
+    }
+    let old = objects.filter { object in
+      Timestamp(object.metadata.creationTimestamp.orEmpty).map(Timestamp.wallClock().seconds) ?? 0
+        > Double(CheckPod.lifeSeconds)
+    }
+    for name in Set(old.map(\.metadata.labels[Self.label].orEmpty)) { remove(name) }
+  }
+
+  // MARK: Starting
+
+  /// A node that has no room for another pod is left out.
+  ///
+  /// - Returns: the pods that run.
+  private func waitForPods(_ failures: inout [ClusterCheck.Failure]) throws -> [JSON] {
+    let start = csys_boot_milliseconds()
+    while true {
+      let pods = try api.list("\(Self.namespace)/pods?labelSelector=\(Self.label)%3D\(name)").filter {
+        !$0.condition("PodScheduled").message.orEmpty.contains("Too many pods") && $0.status.reason != "OutOfpods"
+      }
+      let waiting = pods.filter { $0.status.phase != "Running" || $0.status.podIP == .null }
+      if waiting.isEmpty { return pods }
+      let seconds = (csys_boot_milliseconds() - start) / 1000
+      // A kubelet tries again after about 15 s, so one failure is not waited out for longer.
+      let events = seconds < 20 ? [] : try api.list("\(Self.namespace)/events?fieldSelector=type%3DWarning")
+      let reasons = waiting.map { pod in
+        pod.status.message.string ?? events.last { $0.involvedObject.uid == pod.metadata.uid }?.message.string
+          ?? (pod.status.phase == "Failed" ? "it has exited" : nil)
+      }
+      if seconds >= Self.startSeconds || !reasons.contains(nil) {
+        failures += zip(waiting, reasons).map { pod, reason in
+          let fallback =
+            pod.spec.nodeName == .null ? "no scheduler has placed it" : "it is still pending after \(seconds) s"
+          let index = Int(pod.metadata.name.orEmpty.dropFirst(name.count + 1)) ?? 0
+          return .init(.pods, "a pod does not start on \(nodes.dropFirst(index).first ?? ""): \(reason ?? fallback)")
+        }
+        return pods
+      }
+      usleep(seconds < 10 ? 200_000 : 1_000_000)
+    }
+  }
+
+  // MARK: Connecting
+
+  private func reach(from pods: [JSON], service: String, resolves: Bool) async -> [ClusterCheck.Failure] {
+    let kubectl = [
+      "kubectl", "--kubeconfig=\(APIClient.adminConfig)", "--server=https://\(api.address):6443",
+      "--cache-dir=/run/easel-plans/kubectl-cache", "-n", "kube-system", "exec",
+    ]
+    return await withTaskGroup(of: [ClusterCheck.Failure].self) { group in
+      var failures: [ClusterCheck.Failure] = []
+      for (index, pod) in pods.enumerated() {
+        if index >= 16 { failures += await group.next() ?? [] }
+        guard failures.count < 20 else { break }
+        let peers = (1..<min(pods.count, Self.peers + 1)).map { pods[(index + $0) % pods.count] }
+        let arguments =
+          kubectl + [pod.metadata.name.orEmpty, "--", "/easel-agent", "member", MemberVerb.reach.rawValue]
+          + [service, resolves ? name : "-"] + peers.map { "\($0.spec.nodeName.orEmpty)=\($0.status.podIP.orEmpty)" }
+        group.addTask { Self.failures(await Subprocess.run(arguments, seconds: 60), on: pod.spec.nodeName.orEmpty) }
+      }
+      let all = await group.reduce(failures, +)
+      return ClusterCheck.Part.allCases.flatMap { part in
+        all.filter { $0.part == part }.sorted { $0.message < $1.message }
+      }
+    }
+  }
+
+  private static func failures(_ outcome: CommandRunner.Outcome?, on node: String) -> [ClusterCheck.Failure] {
+    guard let outcome, let found = try? JSON(parsing: outcome.output).array else {
+      return [
+        .init(
+          .pods,
+          "no command can be run in a pod on \(node): \(outcome?.lastErrors.last ?? "kubectl did not end in time")")
+      ]
+    }
+    return found.map {
+      .init(ClusterCheck.Part(rawValue: $0.part.orEmpty) ?? .pods, "a pod on \(node) \($0.message.orEmpty)")
+    }
+  }
+}

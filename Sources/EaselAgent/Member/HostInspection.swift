@@ -1,0 +1,123 @@
+import CSys
+import EaselHostPlan
+import EaselModel
+import Glibc
+
+/// The part of a poll that is about one member's host. It needs no API.
+struct HostInspection {
+  /// A kubelet that has run for this long has started its static pods, and no longer counts as restarting.
+  static let startSeconds: Int64 = 60
+  /// How long a restored network setting is reported.
+  private static let restorationSeconds = 600.0
+
+  let address: String
+
+  func rows() async -> [Row] {
+    async let listed = UnitStatus.read(["kubelet", "easel-routes"])
+    var defects = (try? await Baseline().defects()) ?? []
+    let units = await listed
+    var rows: [Row] = []
+    let kubelet = units["kubelet"]
+    if let kubelet, kubelet.restarts >= 2, kubelet.activeSeconds < Self.startSeconds {
+      rows.append(["restarting", "kubelet", await kubeletError() ?? ""])
+    }
+    if units["easel-routes"]?.isQueued == true {
+      defects.removeAll { $0.kind == .networkSetting }
+    } else {
+      defects += networkSettings(routes: units["easel-routes"])
+    }
+    defects += readOnlyFilesystems() + addresses() + restorations()
+    if hasManifest("etcd") { defects += etcdData() }
+    if kubelet?.activeSeconds ?? 0 >= Self.startSeconds { defects += stoppedComponents() }
+    if hasManifest("kube-apiserver"), (try? APIClient(address: address).request("GET", "/readyz"))?.status == 200 {
+      rows.append(["api", "ok"])
+    }
+    return rows + defects.map(Row.init)
+  }
+
+  private func hasManifest(_ pod: String) -> Bool { Files.status("\(MemberDeclaration.manifests)/\(pod).yaml") != nil }
+
+  private func kubeletError() async -> String? {
+    let log = await Subprocess.output(["journalctl", "-q", "-o", "cat", "-n", "400", "-u", "kubelet.service"]) ?? ""
+    return log.split(separator: "\n").last { $0.contains("command failed") || $0.contains("Failed to start") }
+      .map(String.init)
+  }
+
+  private func networkSettings(routes: UnitStatus?) -> [ClusterObservation.Defect] {
+    guard Files.status("/etc/easel/member-complete") != nil else { return [] }
+    let off = MemberDeclaration.sysctls.filter { Files.text("/proc/sys/\($0)") != "1" }
+      .map { "the kernel parameter \($0.replacing("/", with: ".")) = 1" }
+    let isStopped = ["inactive", "failed"].contains(routes?.state ?? "")
+    return (off + (isStopped ? ["the unit easel-routes"] : [])).map { .init(.networkSetting, $0) }
+  }
+
+  private func readOnlyFilesystems() -> [ClusterObservation.Defect] {
+    ["/var/lib/kubelet", "/var/lib/containerd", "/var/lib/etcd", "/var/lib/cni", "/var/log", "/etc/kubernetes"]
+      .filter { (path: String) in access(path, W_OK) != 0 && csys_errno() == EROFS }.map { .init(.readOnly, $0) }
+  }
+
+  /// The built-in network gives each node a /24, of which 253 addresses are for pods.
+  private func addresses() -> [ClusterObservation.Defect] {
+    let directory = "/var/lib/cni/networks/easel"
+    let used = Files.names(in: directory)?.count { $0.first?.isNumber == true } ?? 0
+    return used >= 253 ? [.init(.addressesExhausted, directory)] : []
+  }
+
+  private func restorations() -> [ClusterObservation.Defect] {
+    var last: [Substring: Timestamp] = [:]
+    for line in (Files.text(MemberDeclaration.restorations) ?? "").split(separator: "\n") {
+      let fields = line.split(separator: " ", maxSplits: 1)
+      if fields.count == 2, let time = Timestamp(String(fields[0])) { last[fields[1]] = time }
+    }
+    return last.filter { Timestamp.wallClock().seconds(since: $1) < Self.restorationSeconds }.sorted { $0.key < $1.key }
+      .map { .init(.restored, String($0), detail: "at \($1)") }
+  }
+
+  /// A running etcd keeps its deleted files open, and fails only later.
+  private func etcdData() -> [ClusterObservation.Defect] {
+    guard Socket.isListening(address, port: 2379) else { return [] }
+    let hasLog = Files.names(in: "/var/lib/etcd/member/wal")?.contains { $0.hasSuffix(".wal") } == true
+    return hasLog && Files.status("/var/lib/etcd/member/snap/db") != nil
+      ? [] : [.init(.etcdDataMissing, "/var/lib/etcd/member")]
+  }
+
+  private func stoppedComponents() -> [ClusterObservation.Defect] {
+    [("kube-scheduler", UInt16(10259)), ("kube-controller-manager", 10257)]
+      .filter { pod, port in
+        hasManifest(pod) && !["127.0.0.1", address].contains { Socket.isListening($0, port: port) }
+      }
+      .map { pod, _ in .init(.componentDown, pod) }
+  }
+}
+
+/// What systemd says of a service.
+struct UnitStatus {
+  let state: String
+  /// Automatic restarts since it was last started on request.
+  let restarts: Int
+  /// 0 unless it is active.
+  let activeSeconds: Int64
+  /// Whether it waits for another unit, as after a boot.
+  let isQueued: Bool
+
+  /// By name, without `.service`.
+  static func read(_ names: [String]) async -> [String: UnitStatus] {
+    let properties = "--property=Id,ActiveState,NRestarts,ActiveEnterTimestampMonotonic,Job"
+    let text = await Subprocess.output(["systemctl", "show", properties] + names.map { "\($0).service" }) ?? ""
+    var now = timespec()
+    clock_gettime(CLOCK_MONOTONIC, &now)
+    var units: [String: UnitStatus] = [:]
+    for block in text.split(separator: "\n\n") {
+      let lines = block.split(separator: "\n")
+      func value(_ name: String) -> Substring {
+        lines.first { $0.hasPrefix("\(name)=") }?.dropFirst(name.count + 1) ?? ""
+      }
+      let started = (Int64(value("ActiveEnterTimestampMonotonic")) ?? 0) / 1_000_000
+      units[String(value("Id").dropLast(".service".count))] = UnitStatus(
+        state: String(value("ActiveState")), restarts: Int(value("NRestarts")) ?? 0,
+        activeSeconds: value("ActiveState") == "active" ? Int64(now.tv_sec) - started : 0,
+        isQueued: !value("Job").isEmpty)
+    }
+    return units
+  }
+}
