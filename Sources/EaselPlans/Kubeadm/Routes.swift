@@ -40,6 +40,8 @@ extension KubeadmPlan {
         "watch-routes", "Restart the routes unit, which restores lost routes",
         .run(Command(["systemctl", "restart", "--no-block", "easel-routes.service"])),
         check: .idempotent(because: "the routes stay while the unit restarts")),
+      PlanStep(
+        "forget-restorations", "Clear the report of restored settings", .remove([MemberDeclaration.restorations])),
     ]
   }
 
@@ -48,7 +50,7 @@ extension KubeadmPlan {
   var networkScript: String {
     """
     #!/bin/sh
-    # Applies this member's routes; with `watch`, restores them whenever one is missing. Written by easel.
+    # Applies this member's routes and network settings; with `watch`, restores them whenever one is missing. Written by easel.
     routes=${0%/*}/routes
 
     # Prints the missing routes as commands for ip.
@@ -63,8 +65,25 @@ extension KubeadmPlan {
       esac
     \(context.networkLayer == nil ? bridgeRoute : "")}
 
+    # Applies the other settings, and prints those that were missing.
+    settings() {
+      for name in \(MemberDeclaration.sysctls.joined(separator: " ")); do
+        read -r value <"/proc/sys/$name" && [ "$value" != 1 ] && echo 1 >"/proc/sys/$name" && echo "the kernel parameter ${name##*/}"
+      done 2>/dev/null
+    \(context.networkLayer == nil ? packetFilter + bridge : "")  return $status
+    }
+
+    status=0
     if [ "$1" = watch ]; then
+      round=0
       while sleep 2; do
+        round=$((round + 1))
+        if [ $((round % 5)) = 0 ] && restored=$(settings; true) && [ -n "$restored" ]; then
+          echo "$restored" | sed 's/^/restoring /'
+          log=\(MemberDeclaration.restorations)
+          mkdir -p -m 700 \(Paths.run)
+          { tail -n 20 $log; echo "$restored" | sed "s/^/$(date -u +%FT%TZ) /"; } >$log.new 2>/dev/null && mv $log.new $log
+        fi
         lost=$(missing)
         if [ -z "$lost" ]; then reported=; continue; fi
         # While a link is down, every attempt fails in the same way.
@@ -75,12 +94,11 @@ extension KubeadmPlan {
       exit 1
     fi
 
-    status=0
     missing | ip -force -batch - || status=1
     ip -4 route show proto \(Self.routeProtocol) | while read -r net rest; do
       grep -qF -e "route replace $net via" "$routes" || ip -4 route del "$net" proto \(Self.routeProtocol)
     done
-    \(context.networkLayer == nil ? packetFilter : "")exit $status
+    settings >/dev/null
 
     """
   }
@@ -102,13 +120,35 @@ extension KubeadmPlan {
       "-s \(member.podCIDR) ! -d \(context.clusterPodCIDR) -m comment --comment easel-masquerade -j MASQUERADE"
     let forward = "\(context.clusterPodCIDR) -m comment --comment easel-forward -j ACCEPT"
     return """
-      iptables -w 30 -t nat -C POSTROUTING \(masquerade) 2>/dev/null ||
-        iptables -w 30 -t nat -A POSTROUTING \(masquerade) || status=1
-      # Docker drops what it does not know.
-      for side in -s -d; do
-        iptables -w 30 -C FORWARD "$side" \(forward) 2>/dev/null ||
-          iptables -w 30 -I FORWARD "$side" \(forward) || status=1
-      done
+        iptables -w 30 -t nat -C POSTROUTING \(masquerade) 2>/dev/null ||
+          { iptables -w 30 -t nat -A POSTROUTING \(masquerade) && echo "the packet filter rule easel-masquerade"; } || status=1
+        # Docker drops what it does not know.
+        for side in -s -d; do
+          iptables -w 30 -C FORWARD "$side" \(forward) 2>/dev/null ||
+            { iptables -w 30 -I FORWARD "$side" \(forward) && echo "the packet filter rule easel-forward"; } || status=1
+        done
+
+      """
+  }
+
+  /// The CNI plugin creates the bridge for the next pod, but does not connect the running ones again.
+  private var bridge: String {
+    let gateway = member.podCIDR.replacing(".0/", with: ".1/")
+    return """
+        pods() { ip -o link show type veth | grep ' link-netns cni-'; }
+        is_broken() {
+          links=$(pods) || return 1
+          echo "$links" | grep -qv ' master cni0 ' || [ -z "$(ip -o -4 address show dev cni0 to \(member.podCIDR) up)" ]
+        }
+        # The plugin may be connecting a pod just now.
+        if is_broken 2>/dev/null && sleep 1 && is_broken 2>/dev/null; then
+          ip link add cni0 type bridge 2>/dev/null
+          ip address replace \(gateway) dev cni0 && ip link set cni0 up && echo "the pods' bridge cni0"
+          pods | sed 's/^[0-9]*: \\([^@]*\\)@.*link-netns /\\1 /' | while read -r link namespace; do
+            ip link set "$link" master cni0 && ip link set "$link" type bridge_slave hairpin on
+            ip -n "$namespace" neigh flush all
+          done
+        fi
 
       """
   }
