@@ -60,6 +60,9 @@ struct KubeadmRules: Sendable {
   /// From 1.34 on kubeadm brings etcd 3.6, which takes over the data of 3.5 only as 3.5.24 and later leave it.
   var hasEtcd36: Bool { minor >= 34 }
 
+  /// Until 1.34, which keeps it in a file on the host, an upgrade reads the runtime's socket from an annotation of the node.
+  var readsSocketFromNode: Bool { minor < 34 }
+
   /// `kubeadm kubeconfig` left `alpha` in 1.21.
   var kubeconfigCommand: [String] { minor >= 21 ? ["kubeconfig"] : ["alpha", "kubeconfig"] }
 }

@@ -22,6 +22,16 @@ enum KubeadmObservation {
         probe, try query("api", "Check that the API server is ready", kubectl(["get", "--raw", "/readyz"])),
         try query("etcd-status", "Read the status of the host's etcd member", etcdctl(["endpoint", "status"])),
       ]
+    case .inspectedMember:
+      let inspect = MemberVerb.inspect.command([plan.member.address])
+      return try plans(.member, plan).filter { $0.steps.first?.name != "read-api" }
+        + [try query("inspect", "Compare the host with its baseline, and check its API server", inspect)]
+    case .inspectedAPI(let hasAgent, let includesPods):
+      let arguments = [plan.member.address, includesPods ? "all" : "nodes", hasAgent ? plan.context.clusterName : "-"]
+      return [
+        try query(
+          "observe", "Read the nodes, and search the cluster for defects", MemberVerb.observe.command(arguments))
+      ]
     case .etcd:
       return [
         try query("etcd-members", "List the etcd members", etcdctl(["member", "list"])),
@@ -48,6 +58,15 @@ enum KubeadmObservation {
   static func report(_ outputs: [String: String], of member: TaskContext.Member, now: Timestamp) -> MemberReport {
     var report = MemberReport(member)
     ProbeOutput.read(outputs["probe"] ?? "", into: &report, now: now)
+    let inspection = outputs["inspect"].map(InspectionOutput.init)
+    let outputs = outputs.merging(inspection?.outputs ?? [:]) { $1 }
+    report.defects = inspection?.defects(of: member.nodeName) ?? []
+    if let error = inspection?.kubeletError {
+      report.probe.kubelet = "restarting again and again"
+      if !error.isEmpty {
+        report.probe.logs = (report.probe.logs ?? [:]).merging(["kubelet": ProbeOutput.gist(of: error)]) { $1 }
+      }
+    }
     guard member.role == .controlPlane else { return report }
     report.probe.apiReady = outputs["api"].map { Substring($0).trimmed() == "ok" }
     report.status = EtcdOutput.status(outputs["etcd-status"])
@@ -55,6 +74,8 @@ enum KubeadmObservation {
   }
 
   static func observation(_ outputs: [String: String], completing poll: ClusterPoll) -> ClusterObservation {
+    let inspection = outputs["observe"].map(InspectionOutput.init)
+    let outputs = outputs.merging(inspection?.outputs ?? [:]) { $1 }
     var api: ClusterObservation?
     if poll.apiSource != nil {
       let resource = EtcdOutput.decode(ClusterResource.Reading.self, outputs["agent"])
@@ -62,6 +83,8 @@ enum KubeadmObservation {
       api?.definition = resource?.spec
       api?.dns = KubectlOutput.dns(outputs["dns"])
       api?.failedPulls = KubectlOutput.failedPulls(outputs["pending"])
+      api?.defects = inspection.map { $0.defects(of: nil) + $0.missingMarks(of: poll.marks) }
+      if inspection?.isComplete == true { api?.isInspected = true }
     }
     return poll.observation(
       api: api, members: EtcdOutput.members(list: outputs["etcd-members"], health: outputs["etcd-health"]))

@@ -27,6 +27,7 @@ package struct MemberReport: Sendable {
   package var probe: ClusterObservation.Probe
   package var status: EtcdStatus?
   package var certificates: [ClusterObservation.Certificate] = []
+  package var defects: [ClusterObservation.Defect] = []
 
   package init(_ member: TaskContext.Member, error: String? = nil) {
     (role, probe) = (member.role, ClusterObservation.Probe(node: member.nodeName, error: error))
@@ -41,6 +42,8 @@ package struct ClusterPoll: Sendable {
   /// The indices of the reports whose hosts are asked in the second round; nil if there is no healthy one.
   package let etcdSource: Int?
   package let apiSource: Int?
+  /// What each node should have, by its name.
+  package var marks: [String: NodeMarks] = [:]
 
   package init(_ given: [MemberReport]) {
     var reports = given
@@ -72,6 +75,8 @@ package struct ClusterPoll: Sendable {
   package func observation(api: ClusterObservation?, members: [ClusterObservation.EtcdMember]?) -> ClusterObservation {
     var observed = api ?? ClusterObservation(apiHealthy: false, message: apiFailure)
     observed.certificates = reports.flatMap(\.certificates)
+    let defects = reports.flatMap(\.defects) + (observed.defects ?? [])
+    observed.defects = defects.isEmpty ? nil : defects
     observed.probes = reports.compactMap { report in
       report.role == .controlPlane || report.probe != ClusterObservation.Probe(node: report.probe.node)
         ? report.probe : nil

@@ -38,10 +38,12 @@ enum KubectlOutput {
     ".status.containerStatuses[*].state.waiting.reason", condition("PodScheduled", "message"),
   ])
 
-  /// Nil without the Service: that cluster was created without CoreDNS.
+  /// Nil without the Service and without pods: that cluster was created without CoreDNS.
   static func dns(_ text: String?) -> ClusterObservation.DNS? {
     let objects = rows(text, fields: 6)
-    guard objects.contains(where: { $0[0] == "Service" }) else { return nil }
+    guard objects.contains(where: { $0[0] == "Service" }) else {
+      return objects.isEmpty ? nil : ClusterObservation.DNS(ready: 0, problem: "the Service kube-dns is missing")
+    }
     let pods = objects.filter { $0[0] == "Pod" }
     let ready = pods.count { $0[2] == "True" }
     guard ready == 0 else { return ClusterObservation.DNS(ready: ready) }

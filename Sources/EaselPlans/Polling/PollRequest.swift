@@ -7,6 +7,10 @@ package struct PollRequest: Sendable, Hashable {
     package var member: TaskContext.Member
     /// Why its host is not asked; nil if it is.
     package var failure: String?
+    /// Whether its agent has `easel-agent member`, which finds defects and takes the place of kubectl.
+    package var canInspect = false
+    /// What its node should have.
+    package var marks: NodeMarks?
 
     package init(host: UID, member: TaskContext.Member, failure: String? = nil) {
       (self.host, self.member, self.failure) = (host, member, failure)
@@ -30,4 +34,7 @@ package enum PollPart: Sendable, Hashable {
   case member
   case etcd
   case api(hasAgent: Bool, includesPods: Bool)
+  /// The same as `member` and `api` on a host that can inspect.
+  case inspectedMember
+  case inspectedAPI(hasAgent: Bool, includesPods: Bool)
 }

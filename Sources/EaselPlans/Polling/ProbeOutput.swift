@@ -72,13 +72,15 @@ enum ProbeOutput {
       || (line.first == "I" || line.first == "W") && line.dropFirst().prefix(4).allSatisfy(\.isNumber)
   }
 
-  /// The message and the error of one of etcd's JSON lines; other lines as they are.
-  private static func gist(of line: Substring) -> String {
+  /// The message and the error of one of etcd's JSON lines. Of other long lines both ends are kept, as Go puts the cause last.
+  static func gist(of line: Substring) -> String {
     func field(_ name: String) -> Substring? {
       line.firstRange(of: "\"\(name)\":\"").map { line[$0.upperBound...].prefix { $0 != "\"" } }
     }
     let parts = [field("msg"), field("error")].compactMap(\.self)
-    return plain(parts.isEmpty ? line : Substring(parts.joined(separator: ": ")))
+    guard parts.isEmpty else { return plain(Substring(parts.joined(separator: ": "))) }
+    let error = line.firstRange(of: " err=\"").map { line[$0.upperBound...] } ?? line
+    return plain(error.count <= 300 ? error : error.prefix(120) + " ... " + error.suffix(170))
   }
 
   /// A host's text, limited and without control characters.

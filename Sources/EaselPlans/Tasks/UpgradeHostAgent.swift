@@ -14,6 +14,11 @@ extension TaskDefinition<NoInput, NoResult> {
 }
 
 extension Host {
+  /// Whether its agent can compare it with a baseline, and run in a test pod.
+  package func canInspect(in site: Site) -> Bool {
+    status.agentCapabilities?.contains(AgentCapability.member.rawValue) ?? (site.spec.simulation != nil)
+  }
+
   /// Whether its agent lacks a capability that this build's has. A simulated host has all, unless it reports otherwise.
   package var lacksAgentCapabilities: Bool {
     if appliance != nil { return false }

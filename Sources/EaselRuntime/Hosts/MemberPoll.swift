@@ -27,7 +27,7 @@ struct MemberPoll: Sendable {
         if index >= Self.width, let (done, report) = await group.next() { reports[done] = report }
         group.addTask {
           do {
-            let outputs = try await ask(.member, target, distribution)
+            let outputs = try await ask(target.canInspect ? .inspectedMember : .member, target, distribution)
             return (index, distribution.report(outputs: outputs, of: target.member, now: .wallClock()))
           } catch {
             return (index, MemberReport(target.member, error: HostErrorMeaning(error).failure.message))
@@ -36,13 +36,16 @@ struct MemberPoll: Sendable {
       }
       for await (index, report) in group { reports[index] = report }
     }
-    let poll = ClusterPoll(reports)
+    var completed = ClusterPoll(reports)
+    for target in request.targets { completed.marks[target.member.nodeName] = target.marks }
+    let poll = completed
     @Sendable func outputs(_ part: PollPart, from index: Int?) async -> [String: String] {
       guard let index else { return [:] }
       return (try? await ask(part, request.targets[index], distribution)) ?? [:]
     }
     async let etcd = outputs(.etcd, from: poll.etcdSource)
-    async let api = outputs(.api(hasAgent: request.hasAgent, includesPods: request.includesPods), from: poll.apiSource)
+    let part = poll.apiSource.map { request.targets[$0].canInspect } == true ? PollPart.inspectedAPI : PollPart.api
+    async let api = outputs(part(request.hasAgent, request.includesPods), from: poll.apiSource)
     return await distribution.observation(outputs: etcd.merging(api) { $1 }, completing: poll)
   }
 

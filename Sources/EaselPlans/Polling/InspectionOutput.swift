@@ -1,0 +1,55 @@
+internal import EaselModel
+
+/// Parses what `easel-agent member inspect` and `observe` print: rows of tab-separated fields, the first of which names a section.
+struct InspectionOutput {
+  /// Of one host, and of the cluster.
+  static let defectLimit = 100
+
+  private var sections: [Substring: [Substring]] = [:]
+
+  init(_ text: String) {
+    for line in text.split(separator: "\n") {
+      guard let tab = line.firstIndex(of: "\t") else { continue }
+      sections[line[..<tab], default: []].append(line[line.index(after: tab)...])
+    }
+  }
+
+  var isComplete: Bool { sections["inspected"] != nil }
+
+  /// As the kubectl commands for older agents print them.
+  var outputs: [String: String] {
+    var outputs = ["agent": sections["agent"]?.joined() ?? ""]
+    for name in ["api", "nodes", "dns", "pending"] {
+      outputs[name] = sections[name[...]]?.joined(separator: "\n") ?? ""
+    }
+    return outputs
+  }
+
+  /// The last error of a kubelet that keeps restarting; nil if it does not.
+  var kubeletError: Substring? { rows("restarting").first?.last }
+
+  /// - Parameter node: the host that has printed them, which cannot speak for another.
+  func defects(of node: String?) -> [ClusterObservation.Defect] {
+    rows("defect").prefix(Self.defectLimit).compactMap { fields in
+      guard fields.count == 4, let kind = ClusterObservation.Defect.Kind(rawValue: String(fields[0])) else {
+        return nil
+      }
+      func text(_ index: Int) -> String? { fields[index].isEmpty ? nil : ProbeOutput.plain(fields[index]) }
+      return .init(kind, ProbeOutput.plain(fields[2]), on: node ?? text(1), detail: text(3))
+    }
+  }
+
+  /// The labels and taints that nodes lack. A node that does not exist is reported otherwise.
+  func missingMarks(of desired: [String: NodeMarks]) -> [ClusterObservation.Defect] {
+    let observed = Dictionary(grouping: rows("marks"), by: { $0[0] }).mapValues { Set($0.compactMap(\.last)) }
+    let missing = desired.sorted { $0.key < $1.key }.flatMap { node, marks -> [ClusterObservation.Defect] in
+      guard let present = observed[node[...]] else { return [] }
+      return marks.required.filter { !present.contains($0[...]) }.map { .init(.nodeMark, $0, on: node) }
+    }
+    return Array(missing.prefix(Self.defectLimit))
+  }
+
+  private func rows(_ section: Substring) -> [[Substring]] {
+    sections[section, default: []].map { $0.split(separator: "\t", omittingEmptySubsequences: false) }
+  }
+}

@@ -1,0 +1,72 @@
+import EaselHostPlan
+import EaselModel
+import EaselSimulation
+import Testing
+
+@testable import EaselPlans
+
+@Suite struct InspectionTests {
+  private let plane = context(goldenVersions[3]).member
+
+  @Test func `every file that a plan writes is declared, or is temporary`() throws {
+    let temporary = [Paths.run, Paths.archives, Paths.backups, "/run"] + InstallLayout.allCases.map(\.writable.library)
+    for verb in plannedVerbs where ![.stageImage, .bootImage, .factoryReset].contains(verb) {
+      for layout in [InstallLayout.standard, .readOnlyUsr] {
+        var host = server()
+        host.installPrefix = layout.rawValue
+        let plan = try KubeadmDistribution().plan(
+          for: verb, context: context(goldenVersions[4]), inventory: host, content: fullContent)
+        for step in plan.steps {
+          switch step.action {
+          case .write(let file):
+            #expect(
+              MemberDeclaration.isPath(file.path, in: MemberDeclaration.owned + MemberDeclaration.shared + temporary),
+              "\(file.path)")
+          case .place(_, let path, _):
+            #expect(
+              MemberDeclaration.programs.contains(path) || MemberDeclaration.isPath(path, in: temporary), "\(path)")
+          default: break
+          }
+        }
+      }
+    }
+  }
+
+  @Test func `a host's defects are its own, and a restarting kubelet does not run`() {
+    let error =
+      "E0101 run.go:72] \"command failed\" err=\"\(String(repeating: "x", count: 400)) delete /var/lib/kubelet/cpu_manager_state\""
+    let output =
+      "api\tok\nrestarting\tkubelet\t\(error)\ndefect\tMissing\tother\t/a\u{1b}[31m\t\ndefect\tOfALaterAgent\t\tx\t\n"
+    let report = KubeadmObservation.report(
+      ["probe": "unit kubelet active\n", "inspect": output], of: plane, now: .zero)
+    #expect(report.defects == [.init(.missing, "/a [31m", on: "one")])
+    #expect(report.probe.apiReady == true && report.probe.hasStoppedService)
+    #expect(report.probe.logs?["kubelet"]?.contains("/var/lib/kubelet/cpu_manager_state") == true)
+    #expect(KubeadmObservation.report(["inspect": ""], of: plane, now: .zero).probe.apiReady == false)
+  }
+
+  @Test func `a node that has registered again lacks its role, and DNS needs its Service`() {
+    var poll = ClusterPoll([KubeadmObservation.report(["inspect": "api\tok\n"], of: plane, now: .zero)])
+    poll.marks["one"] = NodeMarks(role: .controlPlane, pool: nil, isSchedulable: false, version: goldenVersions[4])
+    let output =
+      "nodes\tone\t\tv1.34.0\tTrue\tb\tFalse\nmarks\tone\tlabel a=b\ndns\tPod\tcoredns\tTrue\t0\t\t\ninspected\tall\n"
+    let observed = KubeadmObservation.observation(["observe": output], completing: poll)
+    #expect(observed.nodes.map(\.ready) == [true] && observed.isInspected == true)
+    #expect(observed.dns?.problem == "the Service kube-dns is missing")
+    let role = "node-role.kubernetes.io/control-plane="
+    #expect(observed.defects(.nodeMark).map(\.subject) == ["label \(role)", "taint \(role):NoSchedule"])
+  }
+
+  @Test func `damaged output gives a bounded result without control characters`() {
+    var random = RandomSource(seed: 37, for: "inspection")
+    let output = String(
+      repeating: "defect\tChanged\tone\t/etc/a\tdetail\nmarks\tone\tlabel a=b\nrestarting\tkubelet\terror\n", count: 120
+    )
+    for _ in 0..<40 {
+      let defects = InspectionOutput(String(decoding: random.damage(Array(output.utf8)), as: UTF8.self)).defects(
+        of: nil)
+      #expect(defects.count <= InspectionOutput.defectLimit)
+      #expect(!defects.contains { $0.sentence.unicodeScalars.contains(where: \.drivesTerminals) })
+    }
+  }
+}
