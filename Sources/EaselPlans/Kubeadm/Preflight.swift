@@ -18,6 +18,14 @@ extension KubeadmPlan {
           "staging \(context.version) needs \(needed / 1000) MB free below /var/lib: free space, then retry"),
         containerdCheck,
       ] + glibcChecks
+    if isControlPlane {
+      steps.append(
+        require(
+          "manifests", "Check that no static pod has two manifests",
+          Self.hasOneManifestEach.reading([Paths.manifests] + MemberDeclaration.staticPods), "DuplicateManifest",
+          "the kubelet would keep the old version from a second manifest: move it out of \(Paths.manifests), then retry"
+        ))
+    }
     if rules.hasEtcd36 && isControlPlane {
       steps.append(
         require(
@@ -39,6 +47,14 @@ extension KubeadmPlan {
     }
     return steps
   }
+
+  /// The kubelet reads every file in `$1` whose name does not begin with a dot.
+  static let hasOneManifestEach = Script(
+    #"""
+    directory=$1; shift
+    second=$(for pod in "$@"; do grep -lsxF "  name: $pod" "$directory"/* | grep -vxF "$directory/$pod.yaml"; done)
+    test -z "$second" || { echo "$second" | paste -sd ' ' >&2; exit 1; }
+    """#)
 
   /// On a host that is already prepared for this cluster, existing files and ports belong to it.
   private var isOurs: StepCheck { .contains(path: Paths.member, text: "\"\(context.clusterUID)\"") }

@@ -13,7 +13,14 @@ struct HostAdmission: PlatformAdmission {
     }
   }
 
-  func checkChange(to spec: Cluster.Spec, of cluster: Cluster, _ rules: IntentRules) throws {}
+  func checkChange(to spec: Cluster.Spec, of cluster: Cluster, _ rules: IntentRules) throws {
+    guard spec.kubernetesVersion != cluster.spec.kubernetesVersion, !rules.site.isStale(rules.site.observedAt(cluster)),
+      let duplicate = cluster.status.observed?.defects(.duplicateManifest).first
+    else { return }
+    throw EaselError(
+      .refused, "DuplicateManifest", "\(duplicate.sentence); the kubelet would keep its old version",
+      advice: "move the file away: easel repair cluster \(cluster.name)")
+  }
 
   func requireMachines(for spec: Cluster.Spec, of cluster: Cluster?, _ rules: IntentRules) throws {
     try rules.requireFreeVirtualIP(spec, of: cluster)
