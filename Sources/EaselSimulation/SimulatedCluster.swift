@@ -34,6 +34,10 @@ package struct SimulatedCluster: Codable, Sendable, Hashable {
   package var alarm: String?
   /// Why CoreDNS fails; nil if it works.
   package var dnsProblem: String?
+  /// What a poll finds among its objects; a repair ends those that it can restore.
+  package var objectDefects: [ClusterObservation.Defect]?
+  /// The part of a check that fails for a reason that no poll shows.
+  package var failingPart: ClusterCheck.Part?
   /// An image that a pod cannot pull.
   package var missingImage: String?
   /// The node on which etcd last started over.

@@ -25,7 +25,7 @@ package struct SimulatedHost: Codable, Sendable, Hashable {
     package var bootID: String?
     /// What `install-agent` gives to the cluster's agent.
     package var agent: ClusterAgentSpec?
-    /// The nodes that `reconcile-objects` deletes, or the members that `rejoin-etcd` removes.
+    /// The nodes that `reconcile-objects` deletes or `check-cluster` uses, or the members that `rejoin-etcd` removes.
     package var others: [String]?
     /// What `stage-image` and `boot-image` are about, and the trial of the latter.
     package var image: OSImage.Reference?
@@ -36,6 +36,8 @@ package struct SimulatedHost: Codable, Sendable, Hashable {
   package enum Defect: String, Codable, Sendable, Hashable, CaseIterable {
     case kubeletStopped, runtimeStopped, controlPlaneStopped, etcdDamaged, routesMissing, staleAddress,
       kubeletCertificateExpired
+    /// The manifest of the scheduler, or on a worker the configuration of the pod network.
+    case fileMissing
   }
 
   package struct Entry: Codable, Sendable, Hashable {

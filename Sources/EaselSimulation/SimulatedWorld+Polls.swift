@@ -40,6 +40,14 @@ extension SimulatedWorld {
     }
     if host.defects.contains(.runtimeStopped) { report.probe.runtime = "inactive" }
     if host.defects.contains(.routesMissing) { report.probe.missingRoutes = ["the pods of the other members"] }
+    if host.defects.contains(.fileMissing) {
+      let isPlane = target.member.role == .controlPlane
+      report.defects = [
+        .init(
+          .missing, isPlane ? "/etc/kubernetes/manifests/kube-scheduler.yaml" : "/etc/cni/net.d/00-easel.conflist",
+          on: node)
+      ]
+    }
     if host.diskFull { report.probe.fullFilesystems = [.init(path: "/", totalBytes: 100 << 30, freeBytes: 0)] }
     if host.defects.contains(.kubeletCertificateExpired) {
       report.certificates.append(.init(node: node, name: "kubelet-client", expiresAt: .zero))
@@ -78,6 +86,7 @@ extension SimulatedWorld {
       apiHealthy: true, nodes: nodes, addOns: cluster.agent?.report(at: now, defects: cluster.defects ?? [:]))
     observed.definition = cluster.agent?.definition
     guard request.includesPods else { return observed }
+    (observed.defects, observed.isInspected) = (cluster.objectDefects, true)
     observed.dns = ClusterObservation.DNS(ready: cluster.dnsProblem == nil ? 2 : 0, problem: cluster.dnsProblem)
     observed.failedPulls = cluster.missingImage.map {
       [.init(image: $0, pod: "default/web", node: nodes.last?.name ?? "", message: "not found (simulated)")]

@@ -57,6 +57,25 @@ extension SimulatedWorld {
     case .restartServices:
       edit(host: uid) { $0.defects.subtract(stopped.union([.runtimeStopped])) }
       pollSoon(task.cluster)
+    case .restoreHost:
+      edit(host: uid) { $0.defects.subtract(stopped.union([.runtimeStopped, .routesMissing, .fileMissing])) }
+      pollSoon(task.cluster)
+    case .restoreObjects, .acceptChanges:
+      if task.verb == .acceptChanges { edit(host: uid) { $0.defects.remove(.fileMissing) } }
+      cluster {
+        $0.objectDefects?.removeAll { $0.kind == .missing || $0.kind == .changed }
+        if task.verb == .restoreObjects, $0.failingPart == .service { $0.failingPart = nil }
+      }
+    case .checkCluster:
+      if let failure = needsAPI(task) { throw failure }
+      let known = task.cluster.flatMap { clusters[$0] }
+      let (failing, nodes) = (known?.failingPart ?? known?.dnsProblem.map { _ in .dns }, task.others?.count ?? 0)
+      let parts = ClusterCheck.Part.allCases.filter { nodes > 1 || ![.network, .largePackets].contains($0) }
+      let check = ClusterCheck(
+        checkedAt: time, nodes: nodes, passed: Array(parts.prefix { $0 != failing }),
+        failures: failing.map { [.init($0, "a pod on \(task.node) has failed the part \($0.rawValue) (simulated)")] }
+          ?? [])
+      outcome.facts = TaskValue(CheckResult(check: check))
     case .renewKubeletCertificate:
       if let failure = needsAPI(task) { throw failure }
       edit(host: uid) { $0.defects.subtract([.kubeletCertificateExpired, .kubeletStopped]) }

@@ -145,7 +145,8 @@ package struct SimulatedWorld: Sendable {
       node: task.subject?.nodeName ?? task.spec.context?.member.nodeName ?? host.name,
       role: role(of: task), startedAt: now, endsAt: now.adding(seconds: seconds), fault: fault,
       bootID: (task.input as? PowerInput)?.bootID, agent: (task.input as? AgentInput)?.agent,
-      others: (task.input as? ReconcileInput)?.retiredNodes ?? (task.input as? RejoinInput)?.staleMembers,
+      others: (task.input as? ReconcileInput)?.retiredNodes ?? (task.input as? RejoinInput)?.staleMembers
+        ?? (task.input as? CheckInput)?.nodes,
       image: (task.input as? StageImageInput)?.image ?? (task.input as? BootImageInput)?.image,
       trial: (task.input as? BootImageInput)?.trial)
     host.running.append(running)

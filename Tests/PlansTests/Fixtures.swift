@@ -58,6 +58,11 @@ func input(for verb: TaskVerb, role: Machine.Role = .controlPlane, about subject
   case .describeNode:
     DescribeNodeInput(subject: subject, labels: ["disk": "fast", "example.org/rack": "r1"], taints: taints)
   case .join: JoinInput(taints: role == .worker ? taints : [])
+  case .checkCluster: CheckInput(nodes: ["one", subject.nodeName])
+  case .restoreHost, .restoreObjects:
+    RestoreInput(items: [
+      "/usr/local/bin/kubelet", "/etc/containerd/config.toml", "kube-scheduler", "DaemonSet kube-system/kube-proxy",
+    ])
   case .publish: PublishInput(definition: "{\"a\":1}")
   case .upgradeComponents: ComponentsInput(fromVersion: nil, isFirst: role == .controlPlane)
   case .upgradeKubelet: KubeletInput(fromVersion: nil)
@@ -96,7 +101,10 @@ extension KubeadmDistribution {
 
   /// All queries of a poll.
   func pollPlans(context: TaskContext, hasAgent: Bool = false, inventory: Inventory? = nil) throws -> [HostPlan] {
-    try [PollPart.member, .etcd, .api(hasAgent: hasAgent, includesPods: true)].flatMap {
+    try [
+      PollPart.member, .etcd, .api(hasAgent: hasAgent, includesPods: true), .inspectedMember,
+      .inspectedAPI(hasAgent: hasAgent, includesPods: true),
+    ].flatMap {
       try pollPlans($0, context: context, inventory: inventory)
     }
   }

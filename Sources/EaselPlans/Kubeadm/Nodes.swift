@@ -17,7 +17,8 @@ extension KubeadmPlan {
   func describeNode(_ input: DescribeNodeInput) throws -> [PlanStep] {
     let taints = input.taints.map(Self.taintText).sorted()
     let manifest = ManifestOfNode(
-      name: input.subject.nodeName, labels: input.labels, taints: taints.joined(separator: ","))
+      name: input.subject.nodeName, labels: input.labels, taints: taints.joined(separator: ","),
+      socket: rules.readsSocketFromNode ? rules.criSocket : nil)
     let path = "\(Paths.run)/node-\(input.subject.nodeName).json"
     return [
       PlanStep(
@@ -78,7 +79,11 @@ extension KubeadmPlan {
   }
 
   func uncordon(_ input: NodeInput) -> [PlanStep] {
-    [
+    let requested = PlanStep(
+      "uncordon-any", "Uncordon \(input.subject.nodeName), whoever cordoned it",
+      .run(Command(kubectl(["uncordon", input.subject.nodeName]))),
+      check: .idempotent(because: "a schedulable node stays schedulable"))
+    return (input.isRequested == true ? [requested] : []) + [
       PlanStep(
         "uncordon", "Uncordon \(input.subject.nodeName), if Easel cordoned it",
         .run(api(Self.uncordonOurs, [input.subject.nodeName])),
@@ -250,6 +255,7 @@ private struct ManifestOfNode {
   var name: String
   var labels: [String: String]
   var taints: String
+  var socket: String?
 
   private struct Node: Encodable {
     var apiVersion = "v1"
@@ -258,10 +264,9 @@ private struct ManifestOfNode {
   }
 
   func json() throws -> String {
-    try sortedJSON(
-      Node(
-        metadata: ManifestMetadata(
-          name: name, labels: labels, annotations: [KubeadmPlan.taintsAnnotation: taints])))
+    var annotations = [KubeadmPlan.taintsAnnotation: taints]
+    annotations[NodeMarks.socketAnnotation] = socket
+    return try sortedJSON(Node(metadata: ManifestMetadata(name: name, labels: labels, annotations: annotations)))
   }
 }
 

@@ -53,7 +53,7 @@ struct TaskOutput {
     return BackupResult(backup: String(name), backupBytes: nil)
   }
 
-  private func unreadable(_ what: String) -> EaselError {
+  func unreadable(_ what: String) -> EaselError {
     EaselError(
       .failed, "OutputUnreadable",
       "reading the output of \(what) on \(context.member.nodeName): it is missing or has an unexpected format",

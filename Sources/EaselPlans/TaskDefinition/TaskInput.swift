@@ -22,8 +22,12 @@ package struct NoInput: TaskInput {
 /// For tasks that need only the node.
 package struct NodeInput: SubjectInput {
   package var subject: TaskContext.Member
+  /// True if a user has asked for just this, so that it also undoes what others have done.
+  package var isRequested: Bool?
 
-  package init(subject: TaskContext.Member) { self.subject = subject }
+  package init(subject: TaskContext.Member, isRequested: Bool? = nil) {
+    (self.subject, self.isRequested) = (subject, isRequested)
+  }
 
   package func validate() throws { try ContextCheck.check(subject, "subject") }
 }

@@ -66,7 +66,7 @@ extension KubeadmPlan {
   func restartServices() -> [PlanStep] {
     var api = stopAPIServer
     api.check = .command(kubectl(["get", "--raw", "/readyz"], timeoutSeconds: 5))
-    return [startContainerd, stopKubelet] + hosts() + (isControlPlane ? [api] : []) + [
+    return [startContainerd, stopKubelet, removeDamagedState] + hosts() + (isControlPlane ? [api] : []) + [
       startKubelet,
       PlanStep(
         "check-kubelet", "Check that the kubelet keeps running",
@@ -105,12 +105,16 @@ extension KubeadmPlan {
     exit 1
     """#)
 
-  /// It has read its configuration and credentials when it listens.
+  /// It reads its checkpoints only after it has begun to listen, so the same process must still run some seconds later.
   private static let kubeletStaysUp = Script(
     #"""
-    for try in $(seq 60); do
-      test -z "$(ss -Hltn 'sport = :10250')" || exit 0
-      sleep 0.5
+    good=0
+    for try in $(seq 40); do
+      sleep 1
+      pid=$(systemctl show -p MainPID --value kubelet.service)
+      if [ "$pid" = "$last" ] && [ -n "$(ss -Hltn 'sport = :10250')" ]; then good=$((good + 1)); else good=0; fi
+      test $good -lt 5 || exit 0
+      last=$pid
     done
     journalctl -q -o cat -n 30 -u kubelet.service | grep -iE 'err|fail' | grep -vF kubelet.service | tail -n 1 >&2
     exit 1

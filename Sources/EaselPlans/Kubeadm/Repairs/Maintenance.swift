@@ -47,7 +47,7 @@ extension KubeadmPlan {
           Command(
             [layout.program("kubeadm"), "init", "phase", "addon", "coredns", "--config", "/dev/stdin"],
             input: mintConfiguration)),
-        check: .command(kubectl + ["get", "deployment", "coredns"]), timeLimitSeconds: 120),
+        check: .command(kubectl + ["get", "deployment/coredns", "service/kube-dns"]), timeLimitSeconds: 120),
       PlanStep(
         "restart-dns", "Restart CoreDNS, with two pods if it has none", .run(Self.restartCoreDNS.command(kubectl)),
         check: .idempotent(because: "new pods replace the old ones"), timeLimitSeconds: 120),

@@ -1,0 +1,53 @@
+internal import EaselHostPlan
+package import EaselModel
+
+extension TaskVerb {
+  /// Let test pods use the cluster. Runs on a control-plane host, and succeeds whatever they find.
+  package static let checkCluster = TaskVerb("check-cluster")
+}
+
+package struct CheckInput: TaskInput {
+  package var nodes: [String]
+
+  package init(nodes: [String]) { self.nodes = nodes }
+
+  package func validate() throws { try ContextCheck.check(nodes: nodes, "nodes") }
+}
+
+package struct CheckResult: TaskData {
+  package var check: ClusterCheck
+
+  package init(check: ClusterCheck) { self.check = check }
+}
+
+extension TaskDefinition<CheckInput, CheckResult> {
+  /// It changes no host, so it runs beside other plans.
+  package static let checkCluster = TaskDefinition(
+    .checkCluster, words: "run test pods in", impact: .none, isReadOnly: true, isCancellable: true,
+    timeLimitSeconds: 300,
+    simulation: Simulation((4, 2)),
+    plan: Plan(
+      title: { context, _ in "run test pods in \(context.clusterName)" },
+      steps: { plan, input in
+        let command = Command.reading(MemberVerb.check.command([plan.member.address] + input.nodes))
+        return [
+          PlanStep(
+            "check", "Start a pod on each node, connect them, and delete them",
+            .capture(command, output: "check", secret: false),
+            timeLimitSeconds: 300)
+        ]
+      }),
+    read: { output in
+      guard var check = EtcdOutput.decode(ClusterCheck.self, output.outputs["check"]) else {
+        throw output.unreadable("the check")
+      }
+      check.passed = ClusterCheck.Part.allCases.filter(check.passed.contains)
+      check.failures = check.failures.prefix(10).map { .init($0.part, ProbeOutput.plain($0.message[...])) }
+      return CheckResult(check: check)
+    },
+    succeeded: { task, status in
+      var check = task.result?.check
+      check?.checkedAt = task.endedAt
+      status.updateCluster { $0.status.check = check }
+    })
+}
