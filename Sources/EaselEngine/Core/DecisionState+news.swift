@@ -59,6 +59,11 @@ extension ClusterObservation {
       }
     }
     if failedPulls?.map(\.image) == other.failedPulls?.map(\.image) { copy.failedPulls = other.failedPulls }
+    if defects?.map({ [$0.kind.rawValue, $0.node, $0.subject] })
+      == other.defects?.map({ [$0.kind.rawValue, $0.node, $0.subject] })
+    {
+      copy.defects = other.defects
+    }
     return etcd.count == other.etcd.count && copy == other
   }
 }

@@ -79,6 +79,7 @@ struct ClusterHealth {
     etcd(&conditions, planes, seen)
     certificates(&conditions, seen)
     podNetwork(&conditions, seen)
+    workloads(&conditions, seen)
     ownership(&conditions, planes)
     addOns(&conditions, seen)
 
@@ -182,8 +183,8 @@ struct ClusterHealth {
       "ControlPlaneReady", "WorkersReady", "APIServing", "EtcdQuorum", "MembersConsistent", "EtcdWritable", "PodRoutes",
       Host.owned,
     ]
-    let wrong = wanted.compactMap { conditions[$0] }.contains {
-      $0.status == .no && $0.reason != Condition.awayOnRequest
+    let wrong = (wanted + ["DNSReady", Self.working, Self.intact]).compactMap { conditions[$0] }.contains {
+      $0.status == .no && $0.reason != Condition.awayOnRequest && $0.reason != Self.changed
     }
     if wrong || conditions["CertificatesValid"]?.status == .no { return .failed }
     return wanted.contains { conditions[$0]?.reason == "NotObserved" && $0 != "EtcdWritable" && $0 != "PodRoutes" }
@@ -202,7 +203,7 @@ struct ClusterHealth {
     let at = cluster.status.observedAt ?? .zero
     if let requested = cluster.status.pollRequestedAt {
       if at > requested || state.platform.request(in: state) == nil {
-        state.updateCluster { $0.status.pollRequestedAt = nil }
+        if !CheckSchedule.isAwaited(in: state) { state.updateCluster { $0.status.pollRequestedAt = nil } }
       } else {
         state.lookAtCluster()
       }

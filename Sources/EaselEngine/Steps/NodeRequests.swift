@@ -25,8 +25,17 @@ extension DecisionState {
   }
 
   func describeNode(_ machine: Machine) -> Act {
-    let pool = pool(of: machine)
-    let input = DescribeNodeInput(subject: member(machine), labels: pool?.labels ?? [:], taints: pool?.taints ?? [])
-    return request(.describeNode, input, about: machine)
+    guard let marks = marks(of: machine) else { return .done }
+    return request(
+      .describeNode, DescribeNodeInput(subject: member(machine), labels: marks.labels, taints: marks.taints),
+      about: machine)
+  }
+
+  func marks(of machine: Machine) -> NodeMarks? {
+    cluster.map { cluster in
+      NodeMarks(
+        role: machine.spec.role, pool: pool(of: machine), isSchedulable: cluster.spec.controlPlane.schedulable == true,
+        version: machine.status.componentVersion ?? cluster.spec.kubernetesVersion)
+    }
   }
 }

@@ -5,17 +5,20 @@ import EaselModel
 /// Observations on request, for a user who is about to diagnose or repair.
 extension LocalSiteAccess {
   private static let pollTimeoutSeconds = 45.0
+  /// A check whose pods do not start takes this long.
+  private static let checkTimeoutSeconds = 180.0
 
-  /// Has an engine poll a cluster and its hosts now, and waits for the result. After a timeout, the status says how old it is.
+  /// Has an engine poll a cluster and its hosts and run its check now, and waits for the result. After a timeout, the status says how old it is.
   ///
   /// - Parameters:
   ///   - resumes: whether an engine may be started that would also continue interrupted operations.
+  ///   - alsoSimulated: whether one is started for a simulated site too.
   ///   - onDelay: called once if the result is not there after a few seconds.
-  package func poll(cluster name: String, resumes: Bool, onDelay: () -> Void) throws {
+  package func poll(cluster name: String, resumes: Bool, alsoSimulated: Bool = false, onDelay: () -> Void) throws {
     let site = try snapshot()
     // A simulated site does not change while no engine runs.
     guard let known = site.clusters.first(named: name), known.status.initializedAt != nil,
-      site.engineRuns || site.site.spec.simulation == nil && (resumes || !site.isMoving)
+      site.engineRuns || (site.site.spec.simulation == nil || alsoSimulated) && (resumes || !site.isMoving)
     else { return }
     try store.write(epoch: nil) { writer in
       guard var cluster = try writer.object(Cluster.self, uid: known.uid) else { return }
@@ -31,9 +34,12 @@ extension LocalSiteAccess {
       }
       return true
     }
-    guard try !wait(seconds: 4) else { return }
+    guard try !wait(seconds: 10) else { return }
     onDelay()
-    _ = try wait(seconds: Self.pollTimeoutSeconds)
+    guard try !wait(seconds: Self.pollTimeoutSeconds),
+      try snapshot().clusters.first(known.uid)?.status.observedAt ?? .zero > site.now
+    else { return }
+    _ = try wait(seconds: Self.checkTimeoutSeconds)
   }
 
   /// The clusters whose observed state decides what intents do.

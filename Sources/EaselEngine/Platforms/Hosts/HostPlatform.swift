@@ -43,7 +43,7 @@ struct HostPlatform: Platform {
     return standing
   }
 
-  /// Workers and pods are left out while an ordinary operation runs, which polls often.
+  /// Workers and pods are left out while an ordinary operation runs, which polls often. A repair must see its defects end.
   func request(in state: DecisionState) -> ObservationRequest? {
     let members = state.joinedMachines.filter { !$0.status.leftEtcd }
     let planes = members.filter(\.isControlPlane)
@@ -51,15 +51,17 @@ struct HostPlatform: Platform {
       return nil
     }
     let isRequested = cluster.status.pollRequestedAt != nil
-    let isQuiet = isRequested || state.operation?.status.phase.isMoving != true
+    let isQuiet = isRequested || state.operation?.status.phase.isMoving != true || state.repair?.items != nil
     let workers = isQuiet || state.repair != nil ? members.filter { !$0.isControlPlane } : []
     // A host that is known to be down would delay every poll.
     let asksAll = isRequested || !planes.contains { state.host(of: $0)?.status.phase == .ready }
     let targets = (planes + workers).compactMap { machine in
       state.host(of: machine).map { host in
         let isAsked = host.status.phase != .notReady || isRequested || asksAll && machine.isControlPlane
-        return PollRequest.Target(
+        var target = PollRequest.Target(
           host: host.uid, member: state.member(machine), failure: isAsked ? nil : "\(host.name) does not respond")
+        (target.canInspect, target.marks) = (state.canInspect(machine), isQuiet ? state.marks(of: machine) : nil)
+        return target
       }
     }
     return .cluster(
@@ -87,6 +89,7 @@ struct HostPlatform: Platform {
     guard !state.clusterDeleted else { return }
     HostHealth.endStarts(state)
     HostHealth.pollDoubtfulHosts(state)
+    CheckSchedule.reconcile(state)
   }
 }
 

@@ -1,0 +1,78 @@
+internal import EaselModel
+internal import EaselPlans
+
+/// Runs the check every few minutes, soon again after a failure, and whenever a user waits for a poll.
+///
+/// A cluster that is being changed is left alone: its operation ends with a check.
+struct CheckSchedule {
+  static let name = "check-cluster"
+  private static let intervalSeconds = 300.0
+  private static let retrySeconds = 30.0
+  /// A host that has come back needs time to start its pods.
+  private static let startSeconds = 60.0
+
+  static func reconcile(_ state: DecisionState) {
+    guard let cluster = state.cluster, state.site.restoredFrom == nil else { return }
+    let last = state.lastTask(of: name)
+    if let last, !last.status.state.isFinal {
+      let isLost =
+        last.status.state == .unknown
+        || state.now.seconds(since: last.metadata.createdAt) > Double(last.spec.timeLimitSeconds)
+      // What an operation does to the cluster would fail it.
+      if isLost || state.operation?.status.phase.isMoving == true { Attempts(state: state).cancel(last) }
+      return
+    }
+    guard isDue(cluster, after: last, state), let request = request(in: state) else { return }
+    state.start(request, item: cluster.name, stage: "check", attempt: 1, for: name, "running the test pods")
+  }
+
+  /// Whether a user who has asked for a poll still waits for its check.
+  static func isAwaited(in state: DecisionState) -> Bool { state.lastTask(of: name)?.status.state.isFinal == false }
+
+  private static func isDue(_ cluster: Cluster, after last: DurableTask?, _ state: DecisionState) -> Bool {
+    let observedAt = cluster.status.observedAt ?? .zero
+    if let requested = cluster.status.pollRequestedAt {
+      return observedAt > requested && last?.metadata.createdAt ?? .zero < requested
+    }
+    let check = cluster.status.check
+    let endedAt = max(check?.checkedAt ?? .zero, last?.status.finishedAt ?? .zero)
+    let hasFailed =
+      check?.failures.isEmpty == false || last?.status.failure != nil && endedAt > check?.checkedAt ?? .zero
+    // A simulated cluster changes only with an observation.
+    guard state.site.spec.simulation == nil else { return hasFailed && observedAt > endedAt }
+    let isStarting = state.joinedMachines.contains {
+      state.now.seconds(since: state.platform.standing(of: $0, in: state).since ?? .zero) < startSeconds
+    }
+    return !isStarting && observedAt.seconds(since: endedAt) >= (hasFailed ? retrySeconds : intervalSeconds)
+      && state.now.seconds(since: observedAt) < state.rules.freshness
+  }
+
+  /// Nil where the poll already shows that no pod can start.
+  private static func request(in state: DecisionState) -> TaskRequest? {
+    guard state.operation?.status.phase.isMoving != true, state.cluster?.status.conditions[Host.owned]?.status != .no,
+      let observed = state.cluster?.status.observed, observed.apiHealthy, observed.alarms.isEmpty,
+      observed.defects(.leaseStalled, .writeRefused).isEmpty
+    else { return nil }
+    return state.checkRequest()
+  }
+}
+
+extension DecisionState {
+  func canInspect(_ machine: Machine) -> Bool { host(of: machine)?.canInspect(in: site) == true }
+
+  /// On the nodes that are not known to fail. Nil if there is none, or no control plane that can run it.
+  func checkRequest() -> TaskRequest? {
+    let observed = cluster?.status.observed
+    let ready = Set(observed?.nodes.lazy.filter { $0.ready && $0.diskPressure != true }.map(\.name) ?? [])
+    let failing = Set(observed?.defects(.readOnly, .addressesExhausted).compactMap(\.node) ?? [])
+    let working = joinedMachines.filter {
+      $0.status.phase != .deleting && canInspect($0) && platform.standing(of: $0, in: self).trouble == nil
+    }
+    let nodes = working.map(\.spec.nodeName).filter { ready.contains($0) && !failing.contains($0) }
+    guard !nodes.isEmpty, let runner = working.first(where: { $0.isControlPlane && probe(of: $0)?.isServing == true })
+    else {
+      return nil
+    }
+    return placement(on: runner).map { TaskRequest(.checkCluster, CheckInput(nodes: nodes), on: $0) }
+  }
+}

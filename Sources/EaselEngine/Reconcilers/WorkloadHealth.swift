@@ -1,0 +1,43 @@
+internal import EaselModel
+
+/// The conditions that say whether workloads can use a cluster, and whether it is as Easel made it.
+extension ClusterHealth {
+  static let working = "Working"
+  static let intact = "Intact"
+  /// The reason of `Intact` for edits by hand, which do not change the phase.
+  static let changed = "Changed"
+
+  func workloads(_ conditions: inout [Condition], _ observed: ClusterObservation?) {
+    guard let observed, let cluster = state.cluster else { return }
+    func message(_ defects: [ClusterObservation.Defect]) -> String {
+      (defects.first?.sentence ?? "") + (defects.count > 1 ? "; and \(defects.count - 1) more" : "")
+    }
+    let missing = observed.defects(.missing, .lost, .etcdDataMissing, .networkSetting)
+    let changed = observed.defects(.changed, .nodeMark, .duplicateManifest)
+    conditions.report(
+      Self.intact,
+      problem: !missing.isEmpty
+        ? ("Missing", message(missing)) : changed.isEmpty ? nil : (Self.changed, message(changed)),
+      isObserved: !observed.isBlind, at: state.now)
+
+    let blocking = observed.defects?.filter(\.kind.stopsPods) ?? []
+    if let first = blocking.first {
+      return conditions.set(Self.working, .no, reason: first.kind.rawValue, message: message(blocking), at: state.now)
+    }
+    guard let check = cluster.status.check else {
+      return conditions.report(Self.working, problem: nil, isObserved: false, at: state.now)
+    }
+    let isOld =
+      state.site.spec.simulation == nil && state.now.seconds(since: check.checkedAt) > ClusterCheck.staleSeconds
+    if !observed.apiHealthy || isOld {
+      conditions.set(
+        Self.working, .unknown, reason: "NotChecked", message: "last checked at \(check.checkedAt)", at: state.now)
+    } else if let failure = check.failures.first {
+      conditions.set(
+        Self.working, .no, reason: "CheckFailed", message: "\(failure.message) (at \(check.checkedAt))", at: state.now)
+    } else {
+      conditions.set(
+        Self.working, .yes, reason: "Checked", message: "test pods passed at \(check.checkedAt)", at: state.now)
+    }
+  }
+}
