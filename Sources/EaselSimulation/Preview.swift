@@ -121,7 +121,8 @@ package enum Preview {
       + layerWarnings(plan, of: after.clusters.first(operation.spec.target.uid), in: site, content: content)
       + controllerWarnings(operation, from: site, to: after)
       + boxWarnings(plan, image: after.clusters.first(operation.spec.target.uid)?.spec.image, in: site)
-    plan.warnings = warnings.isEmpty ? nil : warnings
+    let hazards = site.clusters.first(operation.spec.target.uid).map(Diagnosis.hazards) ?? []
+    plan.warnings = warnings.isEmpty && hazards.isEmpty ? nil : warnings + hazards
     return plan
   }
 

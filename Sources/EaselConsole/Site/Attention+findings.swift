@@ -19,6 +19,7 @@ extension Attention {
   static func hasSymptoms(_ cluster: Cluster, in site: SiteSnapshot) -> Bool {
     guard let observed = cluster.status.observed else { return false }
     return site.isStale(site.observedAt(cluster)) || !observed.apiHealthy || observed.failedPulls != nil
+      || observed.defects != nil
       || cluster.status.conditions.contains { $0.status != .yes } || observed.nodes.contains { $0.diskPressure == true }
       || observed.probes?.contains {
         $0.fullFilesystems != nil || $0.hasStoppedService || $0.isIncomplete == true || $0.apiReady == false

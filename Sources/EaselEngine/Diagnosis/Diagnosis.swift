@@ -28,6 +28,8 @@ package struct Diagnosis: Encodable, Sendable {
   package let healthy: Bool
   /// The most severe first.
   package let findings: [Entry]
+  /// What was shown to work, a sentence each.
+  package let verified: [String]
 
   package init(of cluster: Cluster, in site: SiteSnapshot) {
     self.init(cluster, nil, Self.findings(of: cluster, in: site), site)
@@ -50,6 +52,7 @@ package struct Diagnosis: Encodable, Sendable {
     observedAt = cluster.map(site.observedAt) ?? host.flatMap(site.lastSeen)
     let open = site.operations.first { $0.spec.target.uid == cluster?.uid && !$0.status.phase.isFinal }
     (operation, healthy) = (open?.name, found.isEmpty)
+    verified = host == nil ? cluster.map { Self.evidence(of: $0, in: site) } ?? [] : []
     findings = found.map { finding in
       let remedy = Self.remedy(for: finding, in: site, during: open)
       return Entry(
@@ -65,7 +68,8 @@ package struct Diagnosis: Encodable, Sendable {
 
   /// Without their remedies, which are costly to check. The most severe first.
   package static func findings(of cluster: Cluster, machines: [Machine], in site: SiteSnapshot) -> [Finding] {
-    let found = ClusterDiagnosis(cluster: cluster, machines: machines, site: site).findings
+    let others = ClusterDiagnosis(cluster: cluster, machines: machines, site: site).findings
+    let found = DefectDiagnosis(cluster: cluster, machines: machines, site: site)?.completing(others) ?? others
     return Finding.Severity.allCases.flatMap { severity in found.filter { $0.severity == severity } }
   }
 

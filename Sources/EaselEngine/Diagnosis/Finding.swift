@@ -26,6 +26,22 @@ package struct Finding: Sendable {
     case nodeNotReady = "NodeNotReady"
     case otherImage = "OtherImage"
     case notObserved = "NotObserved"
+    case missing = "Missing"
+    case changed = "Changed"
+    /// Changed, and something fails that depends on it.
+    case damaged = "Damaged"
+    case restored = "Restored"
+    case strayManifest = "StrayManifest"
+    case nodeMarks = "NodeMarks"
+    case readOnlyFilesystem = "ReadOnlyFilesystem"
+    case addressesExhausted = "AddressesExhausted"
+    case componentDown = "ComponentDown"
+    case podsDoNotStart = "PodsDoNotStart"
+    case writesFail = "WritesFail"
+    case deadWebhook = "DeadWebhook"
+    case deadExtension = "DeadExtension"
+    case checkFailed = "CheckFailed"
+    case agentOutdated = "AgentOutdated"
     /// A condition of the cluster that no other cause explains.
     case condition = "Condition"
   }
@@ -50,6 +66,8 @@ package struct Finding: Sendable {
   var remedies: [Remedy]
   /// What `easel repair cluster` does about it, and to which machines.
   var fixes: [(fix: Operation.Repair.Fix, names: [String])] = []
+  /// What those fixes must end.
+  var defects: [ClusterObservation.Defect] = []
 }
 
 /// What repairs a finding.

@@ -7,7 +7,8 @@ import EaselStore
 let diagnoseCommand = CommandDefinition(
   name: "diagnose", summary: "Name what is wrong with a cluster or a host, and the command that repairs it",
   discussion:
-    "It observes the cluster now, also while its API is down, and repairs nothing. For that it starts the site's engine, unless\n"
+    "It observes the cluster now, also while its API is down, runs the test pods of `check cluster`, and repairs nothing.\n"
+    + "For that it starts the site's engine, unless\n"
     + "that would continue an interrupted operation. The exit status is 0 whatever it finds; with -o json, read the field healthy.\n"
     + "See docs/recovery.md.",
   arguments: [
@@ -82,6 +83,9 @@ extension Diagnosis {
       lines += ["", "\(finding.severity.rawValue): \(finding.summary) [\(finding.cause.rawValue)]"]
       lines += finding.evidence.map { $0.hasPrefix(" ") ? "    \($0)" : "  - \($0)" }
       lines += ["  run: \(finding.commandLine)", "       \(finding.advice.naming(Hints.program))"]
+    }
+    if !verified.isEmpty, findings.allSatisfy({ $0.severity == .notice }) {
+      lines += ["", "shown to work:"] + verified.map { "  - \($0)" }
     }
     return lines.joined(separator: "\n")
   }

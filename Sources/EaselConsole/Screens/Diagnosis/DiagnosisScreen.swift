@@ -95,6 +95,11 @@ struct DiagnosisScreen: ConsoleScreen {
     ]
   }
 
+  private var verified: [[Span]] {
+    guard let shown = diagnosis?.verified, !shown.isEmpty else { return [] }
+    return [[Span(tr("Shown to work"), .heading)]] + shown.map { [Span("  "), Span($0)] }
+  }
+
   private func details(of finding: Diagnosis.Entry) -> [[Span]] {
     [
       [Span(tr("Remedy"), .heading)], [Span("  "), Span(finding.command, .accent)], [Span("  "), Span(finding.advice)],
@@ -105,7 +110,10 @@ struct DiagnosisScreen: ConsoleScreen {
 
   mutating func draw(on canvas: Canvas, _ surroundings: Surroundings) {
     canvas.spans(heading, x: 1)
-    guard let selected else { return }
+    guard let selected else {
+      return Pager(verified).draw(
+        &pager, on: canvas.part(Rect(x: 1, y: 2, width: canvas.width - 1, height: max(0, canvas.height - 2))))
+    }
     let height = max(1, min(findings.count, canvas.height / 3))
     let first = max(0, index - height + 1)
     for (row, finding) in findings.dropFirst(first).prefix(height).enumerated() {
@@ -118,7 +126,7 @@ struct DiagnosisScreen: ConsoleScreen {
   }
 
   mutating func lines(_ surroundings: Surroundings) -> [PlainLine] {
-    [PlainLine(heading.plainText)]
+    ([heading] + (findings.isEmpty ? verified : [])).map { PlainLine($0.plainText) }
       + findings.enumerated().flatMap { number, finding in
         [PlainLine(finding.summary, choice: number, identity: finding.summary)]
           + details(of: finding).filter { !$0.isEmpty }.map { PlainLine($0.plainText) }

@@ -1,0 +1,331 @@
+internal import EaselModel
+internal import EaselPlans
+
+/// The findings from a poll's defects and from the check. What is missing comes before the failures that it causes.
+struct DefectDiagnosis {
+  private typealias Defect = ClusterObservation.Defect
+
+  private let cluster: Cluster
+  private let members: [Machine]
+  private let site: SiteSnapshot
+  private let observed: ClusterObservation
+
+  /// Nil where nothing current is known.
+  init?(cluster: Cluster, machines: [Machine], site: SiteSnapshot) {
+    guard cluster.spec.has(.hosts), cluster.status.conditions[Host.owned]?.status != .no,
+      !site.isStale(site.observedAt(cluster)),
+      let observed = cluster.status.observed
+    else { return nil }
+    (self.cluster, self.site, self.observed) = (cluster, site, observed)
+    members = machines.filter { $0.status.joinedAt != nil && $0.status.phase != .deleting }
+      .sorted { NaturalOrder.precedes($0.name, $1.name) }
+  }
+
+  /// - Parameter others: the findings of the other rules.
+  func completing(_ others: [Finding]) -> [Finding] {
+    var others = others
+    var found = members.flatMap { findings(of: $0, explaining: &others) }
+    found += [objects(explaining: &others)].compactMap(\.self) + observed.defects(.deadWebhook).map(webhook)
+    found += others
+    for symptom in symptoms {
+      let index = found.firstIndex { finding in
+        finding.severity != .notice
+          && ![.clockSkew, .imagePull, .changed, .nodeMarks, .condition].contains(finding.cause)
+          && (symptom.hosts.isEmpty || finding.hosts == symptom.hosts)
+      }
+      guard let index else {
+        found.append(symptom)
+        continue
+      }
+      found[index].evidence += symptom.evidence.prefix(2)
+      if symptom.cause != .checkFailed { found[index].severity = min(found[index].severity, symptom.severity) }
+    }
+    return found + notices
+  }
+
+  // MARK: Causes
+
+  private func findings(of machine: Machine, explaining others: inout [Finding]) -> [Finding] {
+    let host = machine.host?.name ?? machine.name
+    func defects(_ kinds: Defect.Kind...) -> [Defect] {
+      observed.defects?.filter { $0.node == machine.spec.nodeName && kinds.contains($0.kind) } ?? []
+    }
+    func finding(
+      _ cause: Finding.Cause, _ summary: String, _ defects: [Defect], _ remedy: Remedy,
+      _ fix: Operation.Repair.Fix? = nil
+    )
+      -> Finding?
+    {
+      guard !defects.isEmpty else { return nil }
+      var finding = Finding(
+        cause: cause, summary: summary, evidence: Self.evidence(defects), hosts: [host], remedies: [remedy])
+      if let fix { (finding.fixes, finding.defects) = ([(fix, [machine.name])], defects) }
+      return finding
+    }
+    let drift = defects(.missing, .changed, .duplicateManifest, .networkSetting)
+    let isEdit = drift.allSatisfy { $0.kind == .changed }
+    let cause: Finding.Cause =
+      isEdit
+      ? .changed
+      : drift.contains { $0.kind == .missing }
+        ? .missing : drift.contains { $0.kind == .networkSetting } ? .routesMissing : .strayManifest
+    var restore = finding(cause, Self.summary(drift, on: host), drift, restoring(drift), .restoreHost)
+    if var explaining = restore {
+      let affectsEtcd =
+        drift.contains { $0.subject.contains("etcd") }
+        || observed.probe(of: machine.spec.nodeName)?.isIncomplete == true
+      let effects: [Finding.Cause] =
+        cause == .routesMissing || cause == .strayManifest
+        ? [.routesMissing]
+        : [.kubeletStopped, .runtimeStopped, .apiServerDown, .nodeNotReady, .routesMissing, .hostStarting]
+          + (affectsEtcd ? [.memberDamaged] : [])
+      Self.fold(&others, into: &explaining) { $0.hosts == [host] && effects.contains($0.cause) }
+      // The quorum may return with the files, so nothing is given up before that was tried.
+      if machine.isControlPlane, !observed.apiHealthy, cause == .missing || cause == .changed {
+        explaining.severity = .critical
+      }
+      restore = explaining
+    }
+    let replace = Remedy(
+      .replaceMachine, on: cluster.name, machine: machine.name, "a new machine takes the place of \(machine.name)")
+    let isDamaged = others.contains { $0.cause == .memberDamaged && $0.hosts == [host] }
+    let rejoin = observed.etcd.count { $0.voting && $0.healthy } >= 3
+    var found = [
+      finding(
+        .readOnlyFilesystem, "a file system of \(host) is read-only", defects(.readOnly),
+        Remedy(
+          "easel host reboot \(host)",
+          "mounts it again; the kernel does this after disk errors, so first read: easel logs \(host)/kubelet, and dmesg on the host",
+          intent: .host(.reboot, names: [host]))),
+      restore,
+      isDamaged
+        ? nil : finding(.memberDamaged, "\(host) has lost files that cannot be restored", defects(.lost), replace),
+      isDamaged
+        ? nil
+        : finding(
+          .memberDamaged, "the data of etcd was deleted on \(host)", defects(.etcdDataMissing),
+          rejoin
+            ? repair("replaces the member's data from the others")
+            : Remedy(
+              .backupCluster, on: cluster.name,
+              "saves what etcd still holds; then restore that backup: easel restore cluster \(cluster.name)"),
+          rejoin ? .rejoinEtcd : nil),
+      finding(
+        .addressesExhausted, "\(host) has no address for new pods", defects(.addressesExhausted),
+        repair("releases the addresses of pods that are gone"), .restoreHost),
+      finding(
+        .nodeMarks, "node \(machine.spec.nodeName) lacks its role, labels or taints", defects(.nodeMark),
+        repair("sets them again; to do without them, change the cluster's definition"), .markNode),
+    ].compactMap(\.self)
+    if found.first?.cause == .readOnlyFilesystem {
+      Self.fold(&others, into: &found[0]) {
+        $0.hosts == [host] && [.kubeletStopped, .runtimeStopped, .nodeNotReady].contains($0.cause)
+      }
+    }
+    return found
+  }
+
+  private func objects(explaining others: inout [Finding]) -> Finding? {
+    let defects = observed.defects(.missing, .changed).filter { $0.node == nil }
+    guard !defects.isEmpty else { return nil }
+    var finding = Finding(
+      cause: defects.contains { $0.kind == .missing } ? .missing : .changed, summary: Self.summary(defects, on: nil),
+      evidence: Self.evidence(defects), remedies: [restoring(defects)], fixes: [(.restoreObjects, [cluster.name])],
+      defects: defects)
+    if defects.contains(where: { $0.subject.contains("dns") }), others.contains(where: { $0.cause == .dnsDown }) {
+      Self.fold(&others, into: &finding) { $0.cause == .dnsDown }
+      (finding.cause, finding.summary) = (.dnsDown, "cluster DNS is down: \(finding.summary)")
+    }
+    return finding
+  }
+
+  private func webhook(_ defect: Defect) -> Finding {
+    let words = defect.subject.split(separator: " ")
+    return Finding(
+      cause: .deadWebhook, summary: "webhook \(words.last ?? "") has no server", evidence: [defect.text],
+      remedies: [
+        Remedy(
+          "kubectl describe \((words.first ?? "").lowercased().shellWord) \(String(words.last ?? "").shellWord)",
+          "shows which requests it refuses; start its server again, or, if that is gone for good, delete this object with kubectl"
+        )
+      ])
+  }
+
+  // MARK: Symptoms
+
+  /// Each is a finding of its own only if no other explains it.
+  private var symptoms: [Finding] {
+    var found: [Finding] = []
+    if let defect = observed.defects(.writeRefused).first {
+      found.append(
+        Finding(
+          cause: .writesFail, severity: .critical, summary: "the API refuses writes", evidence: [defect.text],
+          remedies: [
+            Remedy(
+              "kubectl get validatingwebhookconfigurations,mutatingwebhookconfigurations",
+              "lists the webhooks, which are the usual cause")
+          ]))
+    }
+    let stalled = observed.defects(.leaseStalled)
+    if let first = stalled.first {
+      let planes = members.filter { $0.isControlPlane && isReady($0) }
+      found.append(
+        Finding(
+          cause: .componentDown, severity: .critical, summary: "no \(first.subject) is working",
+          evidence: stalled.map(\.text),
+          remedies: [repair("restarts it; if it fails again, its log says why: easel logs HOST/\(first.subject)")],
+          fixes: [(.restoreHost, planes.map(\.name))],
+          defects: planes.flatMap { plane in stalled.map { Defect($0.kind, $0.subject, on: plane.spec.nodeName) } }
+            + stalled))
+    }
+    for defect in observed.defects(.componentDown, .sandboxFails) where observed.apiHealthy {
+      guard let machine = members.first(where: { $0.spec.nodeName == defect.node }), let host = machine.host?.name
+      else { continue }
+      let isPod = defect.kind == .sandboxFails
+      // Under a refusing API the components restart all the time.
+      guard isPod || found.isEmpty || found.contains(where: { !$0.hosts.isEmpty }) else { continue }
+      found.append(
+        Finding(
+          cause: isPod ? .podsDoNotStart : .componentDown,
+          summary: isPod ? "pods do not start on \(host)" : "\(defect.subject) does not run on \(host)",
+          evidence: [defect.text], hosts: [host],
+          remedies: [
+            repair("restarts it; if that does not help, see: easel logs \(host)/\(isPod ? "kubelet" : defect.subject)")
+          ],
+          fixes: [(.restoreHost, [machine.name])], defects: [defect]))
+    }
+    return found + [failedCheck].compactMap(\.self)
+  }
+
+  private var failedCheck: Finding? {
+    guard cluster.status.conditions[ClusterHealth.working]?.reason == "CheckFailed", let check = cluster.status.check,
+      let part = check.failures.first?.part
+    else { return nil }
+    let named = members.filter { machine in
+      isReady(machine)
+        && check.failures.contains {
+          $0.message.split(whereSeparator: " :".contains).contains(machine.spec.nodeName[...])
+        }
+    }
+    var finding = Finding(
+      cause: .checkFailed, summary: "", evidence: check.failures.map(\.message), since: check.checkedAt, remedies: [])
+    let again = "easel check cluster \(cluster.name)"
+    switch part {
+    case .pods:
+      (finding.summary, finding.fixes) = (
+        "test pods do not run", named.isEmpty ? [] : [(.restoreHost, named.map(\.name))]
+      )
+      finding.remedies = [
+        repair("restarts the services of these nodes"), Remedy(again, "run it again when the cause above is corrected"),
+      ]
+    case .network:
+      (finding.summary, finding.fixes) = ("pods cannot reach pods on other nodes", [(.restoreHost, named.map(\.name))])
+      finding.remedies = [
+        repair(
+          "applies the network settings again; if that does not help, a firewall drops packets with the pods' addresses"
+        )
+      ]
+    case .largePackets:
+      finding.summary = "full-size packets are lost between nodes"
+      finding.remedies = [
+        Remedy(
+          again, "run it again when the MTU of the hosts' interfaces is no larger than that of the network between them"
+        )
+      ]
+    case .service:
+      (finding.summary, finding.fixes) = ("pods cannot reach a new Service", [(.restoreObjects, [cluster.name])])
+      finding.defects = [Defect(.componentDown, "kube-proxy")]
+      finding.remedies = [repair("restarts kube-proxy")]
+    case .dns:
+      (finding.summary, finding.fixes) = ("pods cannot resolve names", [(.restartDNS, [cluster.name])])
+      finding.remedies = [repair("restarts the kubelets and CoreDNS, or shows its log if it still fails")]
+    }
+    return finding
+  }
+
+  // MARK: Notices
+
+  private var notices: [Finding] {
+    var found = observed.defects(.foreignManifest, .restored, .deadExtension).map { defect in
+      let machine = members.first { $0.spec.nodeName == defect.node }
+      var finding = Finding(
+        cause: .deadExtension, severity: .notice, summary: Self.summary([defect], on: machine?.host?.name),
+        evidence: [defect.text],
+        hosts: [machine?.host?.name].compactMap(\.self),
+        remedies: [
+          Remedy(
+            "kubectl get apiservices,validatingwebhookconfigurations,mutatingwebhookconfigurations",
+            "start its server again, or delete it")
+        ])
+      if defect.kind == .foreignManifest {
+        (finding.cause, finding.remedies) = (
+          .strayManifest, [Remedy(.acceptChanges, on: cluster.name, "keeps it; if it is not yours, delete the file")]
+        )
+      } else if defect.kind == .restored, let machine {
+        (finding.cause, finding.fixes, finding.defects) = (.restored, [(.routes, [machine.name])], [defect])
+        finding.remedies = [
+          repair("only clears this notice; look for what reloads the firewall or the kernel parameters on the host")
+        ]
+      }
+      return finding
+    }
+    let old = members.compactMap { $0.host.flatMap { site.hosts.first($0.uid) } }.filter { host in
+      host.status.phase == .ready && !host.canInspect(in: site.site)
+    }
+    guard let first = old.first else { return found }
+    found.append(
+      Finding(
+        cause: .agentOutdated, severity: .notice,
+        summary: "older agents cannot check \(old.count == 1 ? first.name : "\(old.count) hosts")",
+        evidence: ["their files are not compared, and no test pod runs on them"], hosts: old.map(\.name),
+        remedies: [
+          first.appliance == nil
+            ? Remedy("easel host upgrade --all", "upgrades the agents; nothing else restarts")
+            : Remedy(
+              "easel upgrade cluster \(cluster.name) --image IMAGE",
+              "an image that this Easel has built contains the newer agent")
+        ]))
+    return found
+  }
+
+  // MARK: Words
+
+  private func isReady(_ machine: Machine) -> Bool {
+    machine.host.flatMap { site.hosts.first($0.uid) }?.status.phase == .ready
+  }
+
+  private func repair(_ advice: String) -> Remedy { Remedy(.repairCluster, on: cluster.name, advice) }
+
+  private func restoring(_ defects: [Defect]) -> Remedy {
+    guard defects.contains(where: { $0.kind == .missing || $0.kind == .changed }) else {
+      return repair(
+        defects.contains { $0.kind == .networkSetting }
+          ? "applies the network settings again" : "moves the file to \(HandEdits.directory)")
+    }
+    return repair(
+      "restores what Easel made, and saves what it replaces; to keep the changes instead: easel accept changes \(cluster.name)"
+    )
+  }
+
+  /// Short enough for a row of the overview: of a path, only the file's name.
+  private static func summary(_ defects: [Defect], on host: String?) -> String {
+    guard var first = defects.first(where: { $0.kind == .missing }) ?? defects.first else { return "" }
+    if first.subject.hasPrefix("/") { first.subject = String(first.subject.split(separator: "/").last ?? "") }
+    if first.subject.hasPrefix("packet filter rule") { first.subject = "a packet filter rule" }
+    first.detail = nil
+    return first.text + (host.map { " on \($0)" } ?? "") + (defects.count > 1 ? ", and \(defects.count - 1) more" : "")
+  }
+
+  private static func evidence(_ defects: [Defect]) -> [String] {
+    defects.prefix(12).map(\.text) + (defects.count > 12 ? ["and \(defects.count - 12) more"] : [])
+  }
+
+  private static func fold(_ others: inout [Finding], into cause: inout Finding, where isEffect: (Finding) -> Bool) {
+    for effect in others where isEffect(effect) {
+      cause.evidence += [effect.summary] + effect.evidence.prefix(2).map { "  \($0)" }
+      cause.severity = min(cause.severity, effect.severity)
+      if cause.cause == .changed { cause.cause = .damaged }
+    }
+    others.removeAll(where: isEffect)
+  }
+}

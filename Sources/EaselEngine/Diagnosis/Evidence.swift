@@ -1,0 +1,41 @@
+package import EaselModel
+
+extension Diagnosis {
+  /// What the last poll and the last check have shown to work, a sentence each.
+  package static func evidence(of cluster: Cluster, in site: SiteSnapshot) -> [String] {
+    guard let observed = cluster.status.observed, observed.apiHealthy, !site.isStale(site.observedAt(cluster)) else {
+      return []
+    }
+    var shown = [
+      "the API responds, and \(observed.nodes.count(where: \.ready)) of \(observed.nodes.count) nodes are Ready"
+    ]
+    if observed.hasQuorum == true {
+      shown.append(
+        "etcd has a quorum: \(observed.etcd.count(where: \.healthy)) of \(observed.etcd.count) members are healthy")
+    }
+    if observed.isInspected == true {
+      let claims: [(String, [ClusterObservation.Defect])] = [
+        ("scheduler and controller manager renew their leases", observed.defects(.leaseStalled)),
+        ("a dry-run write passes", observed.defects(.writeRefused)),
+        (
+          "files, settings and system objects are as Easel left them",
+          observed.defects(.missing, .changed, .lost, .networkSetting, .nodeMark, .duplicateManifest)
+        ),
+      ]
+      shown += claims.filter(\.1.isEmpty).map(\.0)
+    }
+    guard let check = cluster.status.check, cluster.status.conditions[ClusterHealth.working]?.reason != "NotChecked"
+    else { return shown }
+    let age =
+      "(\(check.nodes) node\(check.nodes == 1 ? "" : "s"), \(max(0, site.now.seconds(since: check.checkedAt)).asDuration) ago)"
+    return shown + check.passed.enumerated().map { $1.claim + ($0 == 0 ? " \(age)" : "") }
+  }
+
+  /// What can make any change of a cluster fail or hang, for its plan.
+  package static func hazards(of cluster: Cluster) -> [String] {
+    cluster.status.observed?.defects(
+      .duplicateManifest, .foreignManifest, .deadWebhook, .deadExtension, .writeRefused, .leaseStalled
+    )
+    .map(\.sentence) ?? []
+  }
+}
