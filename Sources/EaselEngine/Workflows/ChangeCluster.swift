@@ -38,5 +38,6 @@ extension Workflow {
       .installAgent,
       .installAddOns,
       .waitForPodNetwork,
+      .checkWorkloads,
     ])
 }

@@ -34,5 +34,6 @@ extension Workflow {
       .installAgent,
       .installAddOns,
       .waitForPodNetwork,
+      .checkWorkloads,
     ])
 }

@@ -22,5 +22,6 @@ extension Workflow {
       .packAgent,
       .importImages,
       .installAgent,
+      .checkWorkloads,
     ])
 }

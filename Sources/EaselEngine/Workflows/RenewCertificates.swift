@@ -22,6 +22,7 @@ extension Workflow {
       .renewCertificates,
       .renewKubeletCertificates,
       .waitReady,
+      .checkWorkloads,
     ])
 }
 

@@ -29,6 +29,7 @@ extension Workflow {
       .publishDefinition,
       .installAgent,
       .waitForPodNetwork,
+      .checkWorkloads,
     ])
 
   private static let host = WorkflowArgument(

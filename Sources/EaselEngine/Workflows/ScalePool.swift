@@ -23,5 +23,6 @@ extension Workflow {
       .importImages,
       .installAgent,
       .waitForPodNetwork,
+      .checkWorkloads,
     ])
 }

@@ -23,5 +23,6 @@ extension Workflow {
       .packAgent,
       .importImages,
       .installAgent,
+      .checkWorkloads,
     ])
 }

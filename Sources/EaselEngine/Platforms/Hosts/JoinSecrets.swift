@@ -20,11 +20,9 @@ enum JoinSecrets {
     guard case .task(let request) = state.request(.mintJoinSecrets, NoInput(), about: machine) else {
       return Block("NoControlPlane", "no control-plane machine can create join secrets")
     }
-    let retried = state.operation?.spec.controls.compactMap { control -> Timestamp? in
-      if case .retry(_, _, let at) = control { at } else { nil }
-    }.max()
     switch Attempts(state: state).next(
-      request, item: cluster.name, stage: "mint-join-secrets", retriedAt: retried, reason: "creating join secrets")
+      request, item: cluster.name, stage: "mint-join-secrets", retriedAt: state.lastRetry,
+      reason: "creating join secrets")
     {
     case .doing: return .waiting("waiting for new join secrets")
     case .backingOff(let until, let failure):

@@ -29,6 +29,7 @@ extension [WorkflowStep] {
     .importImages,
     .installAgent,
     .waitForPodNetwork,
+    .checkWorkloads,
   ]
 }
 

@@ -1,0 +1,71 @@
+internal import EaselModel
+internal import EaselPlans
+
+extension WorkflowStep {
+  /// The last step of each change that can affect workloads.
+  static let checkWorkloads = checking(isRequired: true)
+  /// The same for an operation that only asks.
+  static let checkOnce = checking(isRequired: false)
+
+  /// Seconds in which a failed check is repeated: CoreDNS and kube-proxy may still be starting.
+  private static let settleSeconds = 180.0
+  private static let pauseSeconds = 5.0
+
+  private static func checking(isRequired: Bool) -> WorkflowStep {
+    let name = "check-workloads"
+    let stage = Stage(
+      name: name, title: "running the test pods", skip: .stage("the operation ends although pods may not work"),
+      isDone: { state, item in
+        guard let check = state.checks(item, stage: name).last else { return false }
+        // The failure may be one that this operation does not address.
+        return check.failures.isEmpty || !isRequired || state.joinedMachines.contains(where: state.isSkipped)
+      },
+      act: { state, item in
+        let retriedAt = state.lastRetry ?? .zero
+        let checks = state.checks(item, stage: name).filter { $0.checkedAt > retriedAt }
+        if let first = checks.first, let last = checks.last, let failure = last.failures.first {
+          guard last.checkedAt.seconds(since: first.checkedAt) < settleSeconds else {
+            let advice = "for its cause: easel diagnose \(item.name)"
+            return .blocked(Block("CheckFailed", "\(failure.message); \(advice)", needsOperator: true))
+          }
+          let next = last.checkedAt.adding(seconds: pauseSeconds * Double(checks.count))
+          guard state.now >= next else {
+            state.lookAgain(at: next)
+            return .blocked(.waiting("checking again soon: \(failure.message)"))
+          }
+        }
+        if let request = state.checkRequest() { return .task(request) }
+        let since = max(retriedAt, state.lastEnd())
+        state.recheck()
+        let message = "no control plane serves, or no node is Ready"
+        return .blocked(
+          state.now.seconds(since: since) < state.rules.patience
+            ? .waiting(message) : Block("CheckImpossible", message, needsOperator: true))
+      })
+    // A cluster of older agents cannot be checked; its diagnosis says so.
+    let applies: @Sendable (DecisionState) -> Bool = { state in
+      state.standingControlPlanes.isEmpty || state.standingControlPlanes.contains(where: state.canInspect)
+    }
+    return WorkflowStep(
+      name, "Check that pods, Services and DNS work", items: { applies($0) ? Item.cluster($0) : [] }, expected: applies,
+      [stage])
+  }
+}
+
+extension DecisionState {
+  /// When the operator last said to retry anything of the running operation.
+  var lastRetry: Timestamp? {
+    operation?.spec.controls.compactMap { control -> Timestamp? in
+      if case .retry(_, _, let at) = control { at } else { nil }
+    }.max()
+  }
+
+  /// The results of the running operation's checks, oldest first.
+  fileprivate func checks(_ item: Item, stage: String) -> [ClusterCheck] {
+    attempts(item: item.name, stage: stage).compactMap { task in
+      var check = TaskDefinition.checkCluster.result(of: task)?.check
+      check?.checkedAt = task.status.finishedAt ?? .zero
+      return check
+    }
+  }
+}
