@@ -40,6 +40,7 @@ extension Words {
     "change-profile": tr("change profile"), "upgrade-agent": tr("upgrade agent"),
     "restore-cluster": tr("restore cluster"),
     "recover-cluster": tr("recover cluster"), "repair-cluster": tr("repair cluster"),
+    "check-cluster": tr("check cluster"), "accept-changes": tr("accept changes"),
     "change-addresses": tr("change addresses"), "power-off-host": tr("power off host"),
     "Installing": tr("Installing"), "Healthy": tr("Healthy"), "Degraded": tr("Degraded"), "Removing": tr("Removing"),
     "network": tr("network"), "storage": tr("storage"), "addon": tr("add-on"),

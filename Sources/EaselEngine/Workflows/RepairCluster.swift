@@ -9,12 +9,13 @@ extension Workflow {
   /// The repairs that lose nothing, for the causes that a diagnosis finds. Each needs only what the steps before it have brought back.
   static let repairCluster = Workflow(
     repair: WorkflowCommand(
-      .repairCluster, summary: "Repair stopped services, full disks, etcd alarms, missing routes and DNS",
+      .repairCluster, summary: "Restore what Easel made; repair stopped services, full disks, etcd alarms and DNS",
       action: WorkflowAction(
-        key: "F", label: "Repair services, disks, alarms, routes and DNS", title: "Repair {1}", confirm: "Repair")),
+        key: "F", label: "Repair files, objects, services, disks and DNS", title: "Repair {1}", confirm: "Repair")),
     admit: { try $0.admitFixes() },
     steps: [
       fix(.freeDisk, "free-disk", "Free disk space", "freeing disk space", .freeDisk),
+      .restoreHosts,
       WorkflowStep(
         "restart-services", "Restart services", isParallel: true, machines: { $0.machines(needing: .restartServices) },
         [.restartServices]),
@@ -25,9 +26,13 @@ extension Workflow {
       discardData,
       .rejoinEtcd,
       fix(.routes, "apply-routes", "Apply the routes", "applying the routes", .connect),
+      .restoreObjects,
+      .markNodes,
       chooseNameServers,
       repairDNS,
       .waitReady,
+      .confirmRestored,
+      .checkWorkloads,
     ])
 
   private static func fix(
@@ -82,7 +87,7 @@ extension Workflow {
 }
 
 extension DecisionState {
-  fileprivate func machines(needing fix: Operation.Repair.Fix) -> [Machine] {
+  func machines(needing fix: Operation.Repair.Fix) -> [Machine] {
     let names = repair?[fix] ?? []
     return names.isEmpty ? [] : orderedMachines.filter { names.contains($0.name) }
   }
@@ -95,7 +100,23 @@ extension RepairRequest {
     for (fix, names) in findings.flatMap(\.fixes) where fix != .rejoinEtcd || observed.hasQuorum == true {
       repair[fix] += names.filter { !repair[fix].contains($0) }
     }
-    markRepaired(repair[.restartServices] + repair[.rejoinEtcd])
+    let restarted = repair[.restartServices] + repair[.restoreHost]
+    if !repair[.restoreHost].isEmpty {
+      repair[.restartServices] = repair[.restartServices].filter { !repair[.restoreHost].contains($0) }
+    }
+    // A kubelet registers a deleted node again, but without its role, labels and taints.
+    for machine in machines where restarted.contains(machine.name) && !repair[.markNode].contains(machine.name) {
+      if !observed.nodes.contains(where: { $0.name == machine.spec.nodeName }) {
+        repair[.markNode].append(machine.name)
+      }
+    }
+    repair.fixes = repair.fixes.filter { !$0.value.isEmpty }
+    let defects = findings.flatMap(\.defects)
+    note(defects)
+    repair.consequences += defects.filter { [.changed, .duplicateManifest].contains($0.kind) }.map {
+      "\($0.sentence); that is undone, and a copy is saved in \(HandEdits.directory)"
+    }
+    markRepaired(restarted + repair[.rejoinEtcd])
     guard repair.fixes.isEmpty else { return }
     throw EaselError(
       .refused, "NothingToRepair",

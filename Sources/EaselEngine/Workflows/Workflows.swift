@@ -13,6 +13,8 @@ extension Workflow {
     .restoreCluster,
     .recoverCluster,
     .repairCluster,
+    .checkCluster,
+    .acceptChanges,
     .replaceMachine,
     .changeAddresses,
     .removeMachine,

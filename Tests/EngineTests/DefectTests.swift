@@ -1,0 +1,78 @@
+import EaselEngine
+import EaselModel
+import EaselPlans
+import EaselSimulation
+import Testing
+
+/// Clusters whose nodes are all Ready, and that still do not work.
+@Suite struct DefectTests {
+  private func edit(_ scene: Scene, _ change: (inout SimulatedCluster) -> Void) throws {
+    scene.site.world.edit(cluster: try scene.cluster().uid, change)
+    try scene.site.settle(seconds: 60)
+  }
+
+  @Test(arguments: ClusterObservation.Defect.Kind.allCases)
+  func `every kind of defect is a finding that names its subject`(kind: ClusterObservation.Defect.Kind) throws {
+    let scene = try Scene.running(1, 1)
+    let isOfCluster = [.leaseStalled, .writeRefused, .deadWebhook, .deadExtension].contains(kind)
+    try edit(scene) { $0.objectDefects = [.init(kind, "the-subject", on: isOfCluster ? nil : "h1")] }
+    let finding = try #require(try scene.diagnosis().findings.first)
+    #expect(finding.evidence.contains { $0.contains("the-subject") })
+    #expect(finding.command != "easel events")
+    if kind.stopsPods || kind == .missing { #expect(try scene.cluster().status.phase == .failed) }
+  }
+
+  @Test func `missing files and objects are restored, and the repair ends with a check`() throws {
+    let scene = try Scene.running(3, 1)
+    for host in ["h1", "h2", "h4"] { try scene.damage(host, .fileMissing) }
+    try edit(scene) { $0.objectDefects = [.init(.missing, "DaemonSet kube-system/kube-proxy")] }
+    #expect(try scene.condition("Intact") == .no && scene.cluster().status.phase == .failed)
+    let repair = try scene.repair(scene.diagnosis().findings.first?.intent)
+    #expect(
+      try scene.tasks(of: repair) == [
+        "restore-host h1", "restore-host h4", "restore-host h2", "restore-objects h1", "publish h1", "check-cluster h1",
+      ])
+    #expect(try scene.diagnosis().verified.contains("pods resolve its name"))
+  }
+
+  @Test func `a repair whose effect is not observed does not succeed`() throws {
+    let scene = try Scene.running(1, 1)
+    try edit(scene) { $0.objectDefects = [.init(.nodeMark, "label rack=r1", on: "h2")] }
+    let status = try scene.run(.run(.repairCluster, cluster: "edge")).status
+    #expect(status.phase == .stopped && status.message.contains("label rack=r1 is missing"))
+  }
+
+  @Test func `an edit by hand leaves the cluster Running, and can be accepted`() throws {
+    let scene = try Scene.running(1)
+    try edit(scene) { $0.objectDefects = [.init(.changed, "ConfigMap kube-system/coredns")] }
+    #expect(try scene.cluster().status.phase == .running && scene.diagnosis().findings.map(\.cause) == [.changed])
+    try scene.repair(.run(.acceptChanges, cluster: "edge"))
+    #expect(scene.refusal(.run(.acceptChanges, cluster: "edge")) == "NothingToAccept")
+  }
+
+  @Test(arguments: ClusterCheck.Part.allCases)
+  func `a failed check without a known cause is a finding, and stops a change`(part: ClusterCheck.Part) throws {
+    let scene = try Scene.running(1, 1, free: 1)
+    try edit(scene) { $0.failingPart = part }
+    #expect(try scene.run(.run(.checkCluster, cluster: "edge")).status.phase == .succeeded)
+    #expect(try scene.cluster().status.phase == .failed && scene.diagnosis().findings.map(\.cause) == [.checkFailed])
+    let scale = try scene.run(scene.change { $0.pools[0].replicas = 2 })
+    #expect(scale.status.phase == .stopped && scale.status.message.contains("(simulated)"))
+    try edit(scene) { $0.failingPart = nil }
+    try scene.site.submit(.retry(operation: scale.name, step: nil, item: nil))
+    #expect(try scene.site.run(scale.name, limit: 900).status.phase == .succeeded)
+    #expect(try scene.condition("Working") == .yes)
+  }
+
+  @Test func `a second manifest refuses an upgrade, and other plans warn of it`() throws {
+    let scene = try Scene.running(1, 1)
+    try edit(scene) {
+      $0.objectDefects = [.init(.duplicateManifest, "/etc/kubernetes/manifests/etcd.yaml.bak", on: "h1")]
+    }
+    #expect(
+      scene.refusal(try scene.change { $0.kubernetesVersion = KubernetesVersion("v1.32.1")! }) == "DuplicateManifest")
+    let plan = try Preview.of(
+      scene.change { $0.pools[0].replicas = 0 }, as: Actor(name: "test"), in: scene.site.snapshot())
+    #expect(plan.warnings?.contains { $0.contains("etcd.yaml.bak") } == true)
+  }
+}
