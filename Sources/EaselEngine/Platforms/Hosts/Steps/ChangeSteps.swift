@@ -58,7 +58,8 @@ extension WorkflowStep {
       Stage(
         name: "cordon", title: "cordoning",
         isDone: { state, item in state.succeeded(item: item.name, stage: "cordon") },
-        act: { state, item in state.fromSpeaker(.cordon, item) })
+        act: { state, item in state.fromSpeaker(.cordon, item) }),
+      observeCordon(true),
     ])
 
   static let uncordonSubject = WorkflowStep(
@@ -67,8 +68,22 @@ extension WorkflowStep {
       Stage(
         name: "uncordon", title: "uncordoning",
         isDone: { state, item in state.succeeded(item: item.name, stage: "uncordon") },
-        act: { state, item in state.fromSpeaker(.uncordon, item) })
+        act: { state, item in
+          state[item].map {
+            state.request(.uncordon, NodeInput(subject: state.member($0), isRequested: true), about: $0)
+          } ?? .done
+        }),
+      observeCordon(false),
     ])
+
+  private static func observeCordon(_ isCordoned: Bool) -> Stage {
+    .observed("observe-cordon", "checking the node") { state, item, observed in
+      let name = state[item]?.spec.nodeName ?? item.name
+      let node = observed.nodes.first { $0.name == name }
+      return node?.cordoned == isCordoned
+        ? nil : "node \(name) is \(node == nil ? "missing" : isCordoned ? "schedulable" : "still cordoned")"
+    }
+  }
 
   static let drainSubject = WorkflowStep(
     "drain", "Drain", items: subject,
