@@ -3,8 +3,9 @@ import EaselModel
 import EaselRuntime
 
 let checkCommand = CommandDefinition(
-  name: "check", summary: "Find out whether a change would work, and change nothing",
+  name: "check", summary: "Find out whether a cluster works, or whether a change would",
   subcommands: [
+    checkClusterCommand,
     CommandDefinition(
       name: "upgrade", summary: "Will this upgrade work, and if not, what is missing on which host?",
       discussion:
@@ -24,7 +25,7 @@ let checkCommand = CommandDefinition(
       let format = OutputFormat(invocation)
       if format.isStructured { try printValue(checkup, format: format) } else { tell(checkup) }
       if !checkup.isPossible { throw Ending(status: 3) }
-    }
+    },
   ])
 
 private func tell(_ checkup: UpgradeCheckup) {

@@ -3,13 +3,16 @@ import EaselModel
 import EaselRuntime
 
 extension [CommandDefinition] {
-  /// Adds the command of each workflow that declares one: below a verb of the same name, or else as a new verb.
+  /// Adds the command of each workflow that declares one: below a verb of the same name, or else as a new verb. A command that is
+  /// written out by hand takes precedence.
   func addingWorkflowCommands(before anchor: String) -> [CommandDefinition] {
     var verbs = self
     for command in WorkflowCommand.all {
       let definition = CommandDefinition(command)
       if let index = verbs.firstIndex(where: { $0.name == command.path[0] }) {
-        verbs[index].subcommands.append(definition)
+        if !verbs[index].subcommands.contains(where: { $0.name == definition.name }) {
+          verbs[index].subcommands.append(definition)
+        }
         continue
       }
       let verb =

@@ -26,9 +26,9 @@ func warnOfAge(of objects: [any Resource], in snapshot: SiteSnapshot) {
 /// Polls a cluster now, and tells the reader what takes so long, or why it is not polled.
 ///
 /// - Parameter resumes: false for a command that changes nothing, as a new engine would continue interrupted operations.
-func poll(cluster: String, in gate: LocalSiteAccess, resumes: Bool) throws {
-  try gate.poll(cluster: cluster, resumes: resumes) {
-    Terminal.err("waiting for the hosts of \(cluster) to respond ...")
+func poll(cluster: String, in gate: LocalSiteAccess, resumes: Bool, alsoSimulated: Bool = false) throws {
+  try gate.poll(cluster: cluster, resumes: resumes, alsoSimulated: alsoSimulated) {
+    Terminal.err("waiting for the hosts of \(cluster) to respond, or for its test pods ...")
   }
   guard !resumes else { return }
   let site = try gate.snapshot()

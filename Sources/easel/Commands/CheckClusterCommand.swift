@@ -1,0 +1,59 @@
+import EaselEngine
+import EaselModel
+import EaselRuntime
+
+let checkClusterCommand = CommandDefinition(
+  name: "cluster", aliases: ["clusters", "cl"],
+  summary: "Show that pods start, reach each other, reach a Service and resolve names",
+  discussion:
+    "It starts a pod on each Ready node, with an image that the nodes have, and deletes all that it has created. Exit status 1\n"
+    + "unless the cluster was shown to work. See docs/health.md.",
+  arguments: [ArgumentDefinition(name: "CLUSTER", help: "The cluster's name", completes: .clusters)],
+  formats: OutputFormat.structures
+) { invocation in
+  let access = try SiteOpening.open(invocation)
+  let before = try access.snapshot()
+  let name = try cluster(named: invocation.arguments[0], in: before).name
+  try poll(cluster: name, in: access, resumes: false, alsoSimulated: true)
+  let site = try access.snapshot()
+  let report = CheckReport(of: try cluster(named: name, in: site), since: before.now, in: site)
+  let format = OutputFormat(invocation)
+  if format.isStructured { try printValue(report, format: format) } else { Terminal.out(report.text) }
+  if !report.passed { throw Ending(status: 1) }
+}
+
+private struct CheckReport: Encodable {
+  let kind = "ClusterCheck"
+  let cluster: String
+  let simulated: Bool
+  let passed: Bool
+  /// What was shown to work, and what was not.
+  let verified: [String]
+  let problems: [String]
+
+  /// - Parameter since: an earlier result does not count.
+  init(of cluster: Cluster, since: Timestamp, in site: SiteSnapshot) {
+    var current = cluster
+    if current.status.check?.checkedAt ?? .zero <= since { current.status.check = nil }
+    let findings = Diagnosis(of: cluster, in: site).findings
+    var problems = current.status.check?.failures.map(\.message) ?? []
+    if cluster.status.phase != .running || current.status.check == nil {
+      problems += findings.filter { $0.cause != .checkFailed }.map(\.summary)
+    }
+    if let operation = cluster.status.operation, current.status.check == nil {
+      problems.append("no test pod was started, as operation \(operation) has not ended")
+    } else if current.status.check == nil, cluster.spec.has(.hosts) {
+      problems.append("no test pod was started")
+    }
+    (self.cluster, simulated, self.problems) = (cluster.name, site.site.spec.simulation != nil, problems)
+    (passed, verified) = (problems.isEmpty, Diagnosis.evidence(of: current, in: site))
+  }
+
+  var text: String {
+    let lines =
+      ["cluster \(cluster): check \(passed ? "passed" : "failed")\(simulated ? " (simulated)" : "")"]
+      + verified.map { "  ok      \($0)" } + problems.map { "  FAILED  \($0)" }
+    return (lines + (passed ? [] : ["for causes and remedies: \(Hints.program) diagnose \(cluster)"])).joined(
+      separator: "\n")
+  }
+}
