@@ -46,6 +46,7 @@ etcd_full() {
     on "$host" "sed -i 's|^\( *- \)--data-dir=.*|&\n\1--quota-backend-bytes=$quota|' /etc/kubernetes/manifests/etcd.yaml" &&
       eventually 180 "etcd with a quota on $host" has_quota "$host" || return 1
   done
+  hand_edits_accepted || return 1
   for _ in {1..40}; do head -c 700000 /dev/urandom | base64 | etcd_on "$first" put filler >/dev/null 2>&1 || break; done
   diagnosed EtcdNoSpace && condition_is EtcdWritable False && condition_is EtcdQuorum True && repaired_by repair cluster "$CLUSTER" &&
     equal "the alarms" "$(etcd_on "$first" alarm list)" "" && data_is_kept && healthy

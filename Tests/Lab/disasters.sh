@@ -33,6 +33,8 @@ diagnosed() {
   jq -r '.findings[] | "    \(.cause): \(.summary)", (.evidence[] | "      \(.)"), "      $ \(.command)"' "$WORK/diagnosis"
   [[ -z ${2:-} ]] || jq -r '.findings[0].summary' "$WORK/diagnosis" | grep -qF "$2" || fail "it does not name $2"
 }
+# Status 3 means that there are none.
+hand_edits_accepted() { easel accept changes "$CLUSTER" --yes --wait >/dev/null || (($? == 3)); }
 healthy() { diagnosed "" && condition_is Ready True; }
 # advised WORD...: the first finding advises this command.
 advised() { equal "the advised command" "$(jq -r '.findings[0].command' "$WORK/diagnosis")" "easel $*"; }

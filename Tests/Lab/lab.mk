@@ -28,6 +28,19 @@ disaster-test: build ## Cause each disaster of docs/recovery.md on the lab's hos
 	@$(call install,faketime)
 	@$(LAB_DIR)/disaster-test.sh
 
+.PHONY: health-test advice-test sweep-test box-scripts-test
+health-test: build ## Break a cluster in ways that leave its nodes Ready; check status, diagnosis and repair
+	@$(LAB_DIR)/health-test.sh
+
+advice-test: build ## Check backups, and the advice in partitions and blocked drains, on the lab's hosts
+	@$(LAB_DIR)/advice-test.sh
+
+sweep-test: build ## Delete and damage each item that a create leaves, and repair it (SWEEP_BATCH=N at a time)
+	@$(LAB_DIR)/sweep-test.sh
+
+box-scripts-test: ## Run a box's scripts on loop devices with a software TPM
+	@$(LAB_DIR)/box-scripts-test.sh
+
 .PHONY: stick-test pack-test pack-bench
 stick-test: build ## Bring a chart to the lab by stick, with the network cut, and see its pods run
 	@$(LAB_DIR)/stick-test.sh
@@ -74,6 +87,10 @@ lab-bench: bench-packages build ## Create clusters and copy content, by Easel an
 
 recovery-bench: test-packages build ## Time the diagnosis and replacement of a dead host, and a restore, beside a join and a restore by hand
 	@$(LAB_DIR)/recovery-bench.sh
+
+.PHONY: health-bench
+health-bench: test-packages build ## Time a cause's way to the screen and the check, and measure what polling costs a control plane
+	@$(LAB_DIR)/health-bench.sh
 
 upgrade-test: build ## Continue, with this build, a site that released builds have set up on the lab's hosts
 	@$(LAB_DIR)/upgrade-test.sh

@@ -9,8 +9,6 @@ set -uo pipefail
 # shellcheck source=timing.sh
 . "$here/timing.sh"
 
-console() { in_lab tmux -S "$WORK/tmux" "$@"; }
-screen_shows() { console capture-pane -p | grep -qF "$1"; }
 cause_shown() { power_cut "$1" && eventually 120 "the cause on the screen" screen_shows "$1 does not respond"; }
 
 replacement() {
@@ -53,7 +51,7 @@ restore_by_hand() {
 }
 restoration() {
   easel backup cluster "$CLUSTER" --wait >/dev/null && timed restore easel restore cluster "$CLUSTER" --yes --wait && healthy &&
-    timed hand restore_by_hand && healthy
+    timed hand restore_by_hand && hand_edits_accepted && healthy
 }
 
 begin_scenario

@@ -1,6 +1,9 @@
 # timing.sh: pairs of measurements; sourced.
 # shellcheck shell=bash
 
+console() { in_lab tmux -S "$WORK/tmux" "$@"; }
+screen_shows() { console capture-pane -p | grep -qF "$1"; }
+
 # timed NAME COMMAND...: appends the seconds to the file NAME.
 timed() {
   local name=$1 started=$EPOCHREALTIME

@@ -1,0 +1,118 @@
+#!/bin/bash
+# sweep-test.sh: finds what a create has left by comparing the hosts and their API before and after. It deletes each item, and then
+# damages it. Within a minute Easel must name the item or have it back, and after a repair it must be as it was.
+#
+# SWEEP_BATCH items are broken at a time on each host, or in the API (default 1). One that another hides is tried again alone.
+# SWEEP_ONLY is a pattern for the items to sweep. With LAB_CONTINUE=1, it uses the cluster that LAB_KEEP=1 has left.
+# shellcheck disable=SC2317 # phases are called by name
+set -uo pipefail
+# shellcheck source=scenario.sh
+. "$(dirname "${BASH_SOURCE[0]}")/scenario.sh"
+# shellcheck source=disasters.sh
+. "$here/disasters.sh"
+# shellcheck source=health.sh
+. "$here/health.sh"
+# shellcheck source=sweep-items.sh
+. "$here/sweep-items.sh"
+
+all_host_items() { local host; for host in "${LAB_HOSTS[@]}"; do host_items "$host" || return 1; done; }
+recorded_before() {
+  local host
+  all_host_items >"$WORK/items-before" || return 1
+  for host in "${LAB_HOSTS[@]}"; do
+    mkdir -p "$WORK/before-$host-files" && on "$host" tar -C / -c etc | tar -C "$WORK/before-$host-files" -x || return 1
+  done
+}
+is_harmless() {
+  local pattern
+  # shellcheck disable=SC2053 # it is a pattern
+  for pattern in "${harmless[@]}"; do [[ $1 != $pattern ]] || return 0; done
+  return 1
+}
+# An item that several hosts have is swept on one of them, in turns.
+items_found() {
+  local place kind name count=0
+  mapfile -t harmless < <(grep -vE '^(#|$)' "$here/sweep-harmless.txt")
+  if [[ ! -f $WORK/items-after ]]; then
+    cp "$(host_root lab1)/etc/kubernetes/super-admin.conf" "$WORK/" && { all_host_items && api_items; } >"$WORK/items-after" || return 1
+  fi
+  grep -vxFf "$WORK/items-before" "$WORK/items-after" | while IFS=$'\t' read -r place kind name _; do
+    # shellcheck disable=SC2053 # it is a pattern
+    is_harmless "$kind $name" || [[ "$kind $name" != ${SWEEP_ONLY:-*} ]] || printf '%s\t%s\t%s\n' "$place" "$kind" "$name"
+  done | sort -t $'\t' -k 2 | awk -F '\t' -v OFS='\t' '
+    function choose() { if (key != "") { load[best]++; print best, key } }
+    $2 OFS $3 != key { choose(); key = $2 OFS $3; best = $1 }
+    load[$1] + 0 < load[best] + 0 { best = $1 }
+    END { choose() }' >"$WORK/items"
+  count=$(wc -l <"$WORK/items")
+  echo "    $count items: $(cut -f 2 "$WORK/items" | sort | uniq -c | xargs)"
+  ((count > 0))
+}
+
+# repair_all: follows the advice until nothing is left.
+repair_all() {
+  for _ in 1 2 3; do
+    easel repair cluster "$CLUSTER" --yes --wait >"$WORK/repair.log" 2>&1
+    case $? in 0 | 3) ;; *) tail -n 5 "$WORK/repair.log"; return 1 ;; esac
+    [[ $(cluster_json | jq '.status.phase == "Running" and .status.observed.defects == null') == false ]] || return 0
+  done
+  healthy
+}
+# round ACTION ITEM...: items that were not named are added to `hidden`.
+round() {
+  local action=$1 item place kind name start status unnamed=() left=()
+  local -A expected=()
+  shift
+  for item in "$@"; do
+    IFS=$'\t' read -r place kind name <<<"$item"
+    expected[$item]=$(fingerprint "$place" "$kind" "$name")
+  done
+  for item in "$@"; do
+    IFS=$'\t' read -r place kind name <<<"$item"
+    "$action" "$place" "$kind" "$name"
+    case $? in 0) unnamed+=("$item") ;; 2) ;; *) hidden+=("$item") ;; esac
+  done
+  ((${#unnamed[@]} > 0)) || return 0
+  start=$SECONDS
+  while ((${#unnamed[@]} > 0 && SECONDS - start < 60)) && sleep 2; do
+    status=$(status_text) left=()
+    for item in "${unnamed[@]}"; do
+      IFS=$'\t' read -r place kind name <<<"$item"
+      if [[ $status == *"$(keyword "$kind" "$name")"* ]]; then
+        echo "    $action $item: named after $((SECONDS - start)) s"
+      elif [[ $kind == route && $(fingerprint "$place" "$kind" "$name") == "${expected[$item]}" ]]; then
+        echo "    $action $item: back after $((SECONDS - start)) s"
+      else
+        left+=("$item")
+      fi
+    done
+    unnamed=("${left[@]}")
+  done
+  hidden+=("${unnamed[@]}")
+  repair_all || return 1
+  for item in "$@"; do
+    IFS=$'\t' read -r place kind name <<<"$item"
+    [[ $(fingerprint "$place" "$kind" "$name") == "${expected[$item]}" ]] || fail "$action $item: not repaired" || return 1
+  done
+}
+# swept ACTION PLACES: the items of the places that match, a batch from each place in each round.
+swept() {
+  local number=0 batch hidden=() again=() item
+  while mapfile -t batch < <(awk -F '\t' -v places="$2" -v round=$((number++)) -v size="${SWEEP_BATCH:-1}" \
+    '$1 ~ places && int(count[$1]++ / size) == round' "$WORK/items") && ((${#batch[@]} > 0)); do
+    round "$1" "${batch[@]}" || return 1
+  done
+  again=("${hidden[@]}") hidden=()
+  for item in "${again[@]}"; do round "$1" "$item" || return 1; done
+  ((${#hidden[@]} == 0)) || fail "not named within a minute: $(printf '\n      %s' "${hidden[@]}")"
+}
+
+begin_scenario
+if [[ -d $WORK/site ]]; then keep_engine; else phase "3 + 1 created" four_nodes_created recorded_before; fi
+phase "what the create has left" items_found
+phase "each item of the hosts deleted" swept delete ^lab
+phase "each item of the hosts damaged" swept damage ^lab
+phase "each object and mark deleted" swept delete ^api
+phase "each object and mark damaged" swept damage ^api
+phase "healthy, with its data" eval 'healthy && data_is_kept'
+end_scenario
