@@ -9,9 +9,9 @@ package final class TarBuilder {
   private let archive = archive_write_new()
   private var output: [UInt8] = []
 
-  package init() throws {
+  package init(compressionLevel: Int = 4) throws {
     try check(archive_write_add_filter_gzip(archive))
-    try check(archive_write_set_options(archive, "gzip:!timestamp,gzip:compression-level=4"))
+    try check(archive_write_set_options(archive, "gzip:!timestamp,gzip:compression-level=\(compressionLevel)"))
     // Unlike pax, it stores names as bytes, whatever the locale.
     try check(archive_write_set_format_gnutar(archive))
     try check(archive_write_set_bytes_in_last_block(archive, 1))

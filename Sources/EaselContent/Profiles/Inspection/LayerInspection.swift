@@ -184,7 +184,11 @@ struct LayerInspection {
   private mutating func render(
     _ renderer: ChartRenderer, _ document: YAMLDocument?, _ given: [String: String], validates: Bool = false
   ) throws -> [Profile.Layer.Image] {
-    let output = try renderer.render(values: try document.map { try values(given).fill($0).json } ?? [:])
+    let filled = try document.map { try values(given).fill($0).json } ?? [:]
+    let output = try renderer.render(values: filled)
+    if given.isEmpty, let warning = try ReleaseSize.warning(for: renderer.chart, values: filled, output: output) {
+      warnings.append(warning)
+    }
     var (images, problems) = ([Profile.Layer.Image](), [EaselError]())
     for (path, text) in HelmOutput.sources(in: output) {
       let file = "\(renderer.chart.shown)/\(path)"
