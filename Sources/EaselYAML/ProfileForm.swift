@@ -28,6 +28,7 @@ package struct ProfileForm: Codable, Sendable {
     package var waitsForHealth: Bool?
     package var drift: Profile.Layer.Drift?
     package var onFailure: Profile.Layer.Failure?
+    package var ignoreFields: [IgnoredField]?
     package var imagePullPolicy: Profile.Layer.PullPolicy?
     package var needs: [String]?
     package var ports: [String]?
@@ -93,6 +94,7 @@ extension ProfileForm.Layer {
     (chart, values) = (layer.chart?.path, layer.chart?.values?.path)
     (repository, chartVersion) = (layer.chart?.repository, layer.chart?.version.map(PlainText.init))
     (imagePullPolicy, needs) = (layer.imagePullPolicy, layer.needs)
+    ignoreFields = layer.ignoreFields
     (ports, patches) = (layer.ports, layer.patches?.path)
     images = layer.images.isEmpty ? nil : layer.images
     (waitsForHealth, drift, onFailure) = (layer.waitsForHealth, layer.drift, layer.onFailure)

@@ -59,6 +59,7 @@ final class ProfileReading {
     layer.waitsForHealth = form.waitsForHealth ?? layer.waitsForHealth
     layer.drift = form.drift ?? layer.drift
     layer.onFailure = form.onFailure ?? layer.onFailure
+    layer.ignoreFields = form.ignoreFields
     (layer.imagePullPolicy, layer.needs) = (form.imagePullPolicy, form.needs)
     for (index, image) in layer.images.enumerated() {
       attempt("\(field).images[\(index)]") { _ = try ImageReference(image) }

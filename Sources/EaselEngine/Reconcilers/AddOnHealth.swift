@@ -77,8 +77,8 @@ extension DecisionState {
       var found = cluster.status.observed?.definition,
       at > agent.installedAt.adding(seconds: watcher == nil ? 0 : Self.longestLook)
     else { return nil }
-    // What may be deleted is for the cluster's agent alone, and an empty list says the same as none.
-    found.deleteData = nil
+    // What may be deleted or ignored is for the cluster's agent alone, and an empty list says the same as none.
+    (found.deleteData, found.ignoreFields) = (nil, nil)
     if found.addOnProfiles?.isEmpty == true { found.addOnProfiles = nil }
     if found.pools?.isEmpty == true { found.pools = nil }
     if found.variables?.isEmpty == true { found.variables = nil }

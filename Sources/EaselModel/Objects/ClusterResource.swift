@@ -26,6 +26,8 @@ package struct ClusterResource: Codable, Sendable, Hashable {
     /// What may be deleted with its data when it has left the profile: custom resource definitions and persistent volume claims as
     /// `Kind/NAME` or `Kind/NAMESPACE/NAME`, or all of a layer by the layer's name.
     package var deleteData: [String]?
+    /// The fields that all layers leave to other controllers in this cluster, besides their own `ignoreFields`.
+    package var ignoreFields: [IgnoredField]?
   }
 
   package struct Status: Codable, Sendable, Hashable {

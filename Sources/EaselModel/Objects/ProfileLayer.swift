@@ -29,6 +29,8 @@ extension Profile {
     package var waitsForHealth: Bool
     package var drift: Drift
     package var onFailure: Failure
+    /// The fields that it leaves to other controllers; nil for none.
+    package var ignoreFields: [IgnoredField]?
     /// Replaces the policy of all its containers; nil leaves them as they are.
     package var imagePullPolicy: PullPolicy?
     /// What hosts and networks must provide for it, for people; nil for nothing.
@@ -61,6 +63,7 @@ extension Profile {
       waitsForHealth = try fields.decodeIfPresent(Bool.self, forKey: .waitsForHealth) ?? waitsForHealth
       drift = try fields.decodeIfPresent(Drift.self, forKey: .drift) ?? drift
       onFailure = try fields.decodeIfPresent(Failure.self, forKey: .onFailure) ?? onFailure
+      ignoreFields = try fields.decodeIfPresent([IgnoredField].self, forKey: .ignoreFields)
       imagePullPolicy = try fields.decodeIfPresent(PullPolicy.self, forKey: .imagePullPolicy)
       needs = try fields.decodeIfPresent([String].self, forKey: .needs)
       ports = try fields.decodeIfPresent([String].self, forKey: .ports)

@@ -124,6 +124,11 @@ package enum ProfileValidation {
         "\(field).ports[\(index)]", "InvalidPort", "\"\(port)\" is not a port",
         advice: "write 8472/udp, 4240-4244/tcp or IP protocol 4")
     }
+    for (index, ignored) in (layer.ignoreFields ?? []).enumerated() where ignored.segments == nil {
+      findings.add(
+        "\(field).ignoreFields[\(index)].path", "InvalidPath", "\"\(ignored.path)\" is not a field that can be ignored",
+        advice: "write /spec/replicas, /webhooks/*/failurePolicy or /metadata/annotations/NAME")
+    }
     for (index, file) in layer.manifests.enumerated() {
       checkUses(in: file, "\(field).manifests[\(index)]", variables, &findings)
     }

@@ -93,6 +93,17 @@ extension AgentManifests {
                         claims as Kind/NAME or Kind/NAMESPACE/NAME, or a whole layer by its name.
                       x-kubernetes-list-type: atomic
                       items: {type: string}
+                    ignoreFields:
+                      type: array
+                      description: Fields of add-ons' objects that are left to other controllers.
+                      x-kubernetes-list-type: atomic
+                      items:
+                        type: object
+                        required: [kind, path]
+                        properties:
+                          kind: {type: string, minLength: 1}
+                          name: {type: string, minLength: 1}
+                          path: {type: string, pattern: '^(/[^/]+)+$', description: A JSON pointer such as /spec/replicas.}
                 status:
                   type: object
                   properties:
