@@ -66,6 +66,23 @@ class ApplyTests(UserCase):
             with self.subTest(name):
                 self.assertRegex(self.easel("apply", "-f", name, status=2), expected)
 
+    def test_a_release_that_cannot_fit_into_its_secret_is_a_warning(self):
+        self.assertRegex(self.easel("apply", "-f", "release-too-large"), r"warning: .*release.* 1 MiB")
+        self.replace("release-too-large/maps/templates/all.yaml", "randAlphaNum 450000", 'repeat 450000 "a"')
+        self.assertNotIn("warning", self.easel("apply", "-f", "release-too-large"))
+
+    def test_an_image_in_several_fields_is_listed(self):
+        self.easel("apply", "-f", "image-in-parts")
+        self.assertIn("registry.example/shop/scanner:v1.2.0", self.easel("describe", "profile", "image-in-parts"))
+
+    def test_an_ignored_field_needs_a_path_and_an_object(self):
+        for kind, path, status, expected in [
+            ("ConfigMap", "data.team", 3, r"error: .*ignoreFields\[0\].path"),
+            ("Configmap", "/data/team", 0, r"warning: .*ignoreFields\[0\].*no Configmap"),
+        ]:
+            self.profile("merge-key", manifests=["objects.yaml"], ignoreFields=[{"kind": kind, "path": path}])
+            self.assertRegex(self.easel("apply", "-f", "merge-key", status=status), expected)
+
     def test_an_export_of_palette_is_imported(self):
         self.easel("apply", "-f", "palette-export/export.json")
         self.assertIn("shelf", self.easel("describe", "profile", "shop"))

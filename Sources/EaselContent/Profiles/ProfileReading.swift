@@ -107,7 +107,16 @@ final class ProfileReading {
       layer.chart?.values = valuesFile
     }
     attempt(field) { try inspection.finishLayer() }
-    sources.warnings += inspection.warnings.map { placed($0, field) }
+    // Whoever lists images has looked into it.
+    sources.warnings += inspection.warnings.filter { $0.code != ImageScan.gapCode || layer.images.isEmpty }.map {
+      placed($0, field)
+    }
+    for (index, ignored) in (form.ignoreFields ?? []).enumerated() where !inspection.mayContain(ignored) {
+      sources.warnings.append(
+        definition.error(
+          "\(field).ignoreFields[\(index)]", "UnusedField",
+          "the layer has no \(ignored.kind)\(ignored.name.map { " \($0)" } ?? "")", advice: "check kind and name"))
+    }
     guard !layer.manifests.isEmpty || layer.chart != nil else { return layer }
     let bytes = try archive.finish()
     var content = Profile.Layer.Content(sha256: SHA256.hex(bytes), size: bytes.count)

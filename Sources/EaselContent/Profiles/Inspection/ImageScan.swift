@@ -3,15 +3,27 @@ internal import EaselYAML
 
 /// Finds the images in an object: those of its containers, and likely ones in any other text.
 enum ImageScan {
+  /// Of the warnings about images that cannot be listed.
+  static let gapCode = "ImagesIncomplete"
+
   /// The references are as they are written.
-  static func images(in object: JSON) -> [Profile.Layer.Image] {
-    guard !["CustomResourceDefinition", "Secret"].contains(object.kind.string) else { return [] }
+  ///
+  /// - Returns: `gaps` are warnings about images that the object needs, but does not name whole.
+  static func images(in object: JSON) -> (images: [Profile.Layer.Image], gaps: [EaselError]) {
+    guard !["CustomResourceDefinition", "Secret"].contains(object.kind.string) else { return ([], []) }
+    let parts = ImageParts(object)
+    var gaps = Set(parts.incomplete).sorted().map { "names only a part of an image: \($0)" }
     var images: [Profile.Layer.Image] = []
     if let path = object.podSpecPath {
       let pod = path.reduce(object) { $0[$1] }
       let uses =
         JSON.containerLists.flatMap { pod[$0].array ?? [] }.map { ($0.image, $0.imagePullPolicy) }
         + (pod.volumes.array ?? []).map { ($0.image.reference, $0.image.pullPolicy) }
+      // As the operator of KubeVirt, which derives the names of the others from it.
+      let knowsOwnImage = (pod.containers.array ?? []).contains { container in
+        container.image != .null && (container.env.array ?? []).contains { $0.value == container.image }
+      }
+      if knowsOwnImage { gaps.append("is told its own image, so it may start others whose names are built in") }
       // Istio replaces `auto` when the pod is created.
       for case (.string(let name), let policy) in uses where name != "auto" {
         let isLatest = (try? ImageReference(name))?.version == "latest"
@@ -23,7 +35,12 @@ enum ImageScan {
     for (key, value) in object.object ?? [:] where key != "metadata" && key != "status" {
       search(value, named: key, &likely)
     }
-    return images + likely.map { Profile.Layer.Image(String($0), isLikely: true) }
+    let others = likely.map(String.init).filter { !parts.fragments.contains($0) } + parts.images
+    let subject = "\(object.kind.string ?? "") \(object.metadata.name.string ?? "")"
+    return (
+      images + others.map { Profile.Layer.Image($0, isLikely: true) },
+      gaps.map { EaselError(.usage, gapCode, "\(subject) \($0)", advice: "list what it needs in the layer's images") }
+    )
   }
 
   /// - Parameter name: the field, variable or option that the value belongs to.
@@ -56,14 +73,18 @@ enum ImageScan {
     }
   }
 
+  /// Pictures and disks are called images too.
+  static func isOtherFile(_ word: Substring) -> Bool {
+    [".png", ".jpg", ".jpeg", ".svg", ".gif", ".ico", ".webp", ".iso", ".img", ".qcow2"].contains(where: word.hasSuffix)
+  }
+
   private static func isImage(_ word: Substring, isLabelled: Bool, mayBeShort: Bool) -> Bool {
     let hasPath = word.utf8.contains(47)
     let hasVersion = word.utf8.reversed().prefix { $0 != 47 }.contains(58)
     guard isLabelled ? mayBeShort || hasPath || hasVersion : hasPath && hasVersion, !word.contains("//"),
       let image = try? ImageReference(String(word)), image.repository.contains(where: \.isLetter)
     else { return false }
-    let pictures = [".png", ".jpg", ".jpeg", ".svg", ".gif", ".ico", ".webp", ".iso", ".img", ".qcow2"]
-    if pictures.contains(where: word.hasSuffix) || ["true", "false", "null", "auto"].contains(word) { return false }
+    if isOtherFile(word) || ["true", "false", "null", "auto"].contains(word) { return false }
     // `kubernetes.io/role:master` is a label.
     let isRelease = image.version == "latest" || image.version.contains(where: \.isNumber)
     return isLabelled ? mayBeShort || isRelease || hasPath : isRelease && word.hasPrefix(image.registry + "/")

@@ -18,6 +18,8 @@ struct LayerInspection {
 
   // Of the current layer.
   private(set) var objects: Set<String> = []
+  /// The names of its objects by their kinds, also of a chart's.
+  private var names: [String: Set<String>] = [:]
   private(set) var usedVariables: Set<String> = []
   private(set) var warnings: [EaselError] = []
   private(set) var renderProblem: String?
@@ -39,6 +41,14 @@ struct LayerInspection {
 
   mutating func startLayer(namespace: String) {
     (self.namespace, found, objects, usedVariables, warnings, renderProblem) = (namespace, [:], [], [], [], nil)
+    names = [:]
+  }
+
+  /// False if the current layer certainly has no object with this field.
+  func mayContain(_ field: IgnoredField) -> Bool {
+    if renderProblem != nil { return true }
+    guard let names = names[field.kind] else { return false }
+    return !usedVariables.isEmpty || field.name.map(names.contains) ?? true
   }
 
   /// - Throws: what is wrong in custom resources that precede their definitions.
@@ -73,7 +83,7 @@ struct LayerInspection {
           problems += result.problems.isEmpty ? schemas.validate(object, file: file) : result.problems
           warn(result.warnings)
           if result.problems.isEmpty { register(object, file: file) }
-          record(ImageScan.images(in: object.json))
+          record(scan(object.json))
         }
       } catch let error as EaselError { problems += error.each }
     }
@@ -91,6 +101,15 @@ struct LayerInspection {
         .usage, "DuplicateObject", "\(name) is defined again; the last one counts", file: file,
         line: object.node.mark.line)
     ])
+  }
+
+  /// - Returns: its images.
+  private mutating func scan(_ object: JSON) -> [Profile.Layer.Image] {
+    names[object.kind.string ?? "", default: []].insert(object.metadata.name.string ?? "")
+    let (images, gaps) = ImageScan.images(in: object)
+    // A chart is rendered several times.
+    warn(gaps.filter { !warnings.contains($0) })
+    return images
   }
 
   private mutating func noteDefinition(_ object: JSON) {
@@ -205,7 +224,7 @@ struct LayerInspection {
             problems += schemas.validate(object, file: file, isRendered: true)
           }
           noteDefinition(object.json)
-          images += ImageScan.images(in: object.json)
+          images += scan(object.json)
         }
       }
     }
