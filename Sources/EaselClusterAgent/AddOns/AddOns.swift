@@ -12,6 +12,10 @@ struct AddOns {
     var drifted: [Place] = []
     /// The objects that another controller keeps changing, each as a sentence.
     var conflicts: [String] = []
+    /// The layers that lack only a server which a later layer brings.
+    var awaitingLaterLayers: Set<String> = []
+    /// What has failed besides the layers.
+    var problem: EaselError?
     /// Seconds until another look is needed, if nothing changes; nil: none.
     var nextLook: Double?
 
@@ -29,11 +33,16 @@ struct AddOns {
   var inventories: [String: Inventory]
   private(set) var outline: Outline?
   var repairs = Repairs()
-  private var unfinished: [String: Installation.Progress] = [:]
+  /// The digests of objects that differ in more than their ignored fields.
+  var confirmedDrift: [Place: String] = [:]
+  var plans = Plans()
+  var unfinished: [String: Installation.Progress] = [:]
   private var isPruned = false
   /// Of the running pass: profiles are large, so it does not stay.
   private var definition: Definition?
   var attempts: [String: Attempts] = [:]
+  /// The removals that are announced or have failed, by layer.
+  var removals: [String: Attempts] = [:]
 
   init(
     _ cluster: KubeClient, name: String, helm: Helm, patience: Double, bell: Bell,
@@ -51,28 +60,33 @@ struct AddOns {
     if outline?.source != source {
       let definition = try await Definition(spec, secret: secret, in: cluster)
       (self.definition, outline, attempts) = (definition, Outline(definition, source), [:])
-      (unfinished, isPruned) = ([:], false)
+      (unfinished, isPruned, removals, confirmedDrift, plans) = ([:], false, [:], [:], Plans())
     }
     follow()
     guard let layers = outline?.layers, observations.areCurrent else { return nil }
     var report = Report()
     var blocker: String?
-    var areAllInstalled = true
     for layer in layers {
       // No layer of the network can be healthy before nodes are Ready, and that takes all of them.
       let addOn = try await bring(layer, spec, secret, blocker: layer.isNetwork ? nil : blocker, &report)
       report.addOns.append(addOn)
-      if (try? layer.digest.get()) != inventories[layer.name]?.digest { areAllInstalled = false }
-      if layer.waitsForHealth, addOn.phase != .healthy { blocker = blocker ?? layer.name }
+      if layer.waitsForHealth, addOn.phase != .healthy, !report.awaitingLaterLayers.contains(layer.name) {
+        blocker = blocker ?? layer.name
+      }
     }
-    // What has moved to another layer must belong to it before the old one goes.
-    try await removeOthers(than: layers, Set(spec.deleteData ?? []), canBegin: areAllInstalled, &report)
+    do {
+      try await removeUnused(spec, secret, &report)
+      if !isPruned, report.addOns.allSatisfy({ $0.phase == .healthy }) {
+        isPruned = true
+        try await ProfilePruning.prune(
+          in: cluster, keeping: Set(spec.profiles + inventories.values.flatMap { $0.good?.profiles ?? [] }))
+      }
+    } catch let error as EaselError where error.code != "Unreachable" {
+      log(message(of: error))
+      report.problem = error
+      report.lookAgain(in: 30)
+    }
     follow()
-    if !isPruned, report.addOns.allSatisfy({ $0.phase == .healthy }) {
-      isPruned = true
-      try await ProfilePruning.prune(
-        in: cluster, keeping: Set(spec.profiles + inventories.values.flatMap { $0.good?.profiles ?? [] }))
-    }
     return report
   }
 
@@ -90,55 +104,69 @@ struct AddOns {
         name: layer.name, version: inventories[layer.name]?.version ?? "", phase: phase, message: message)
     }
     do {
-      let digest = try layer.digest.get()
-      let known = inventories[layer.name]
-      let refusal = known?.refused.flatMap { $0.digest == digest ? $0 : nil }
-      if let refusal, known?.digest == nil, let good = known?.good, isDue(layer.name, &report) {
-        try await install(layer.name, spec, secret, from: good.profiles, insteadOf: refusal)
+      _ = try layer.digest.get()
+      var progress: (phase: AddOn.Phase, message: String) = (.failed, "")
+      if refusal(of: layer) == nil {
+        if let blocker, !isInstalled(layer) { return state(.pending, "waits for \(blocker)") }
+        progress = try await advance(layer, spec, secret, &report)
       }
-      if known?.digest != digest, refusal == nil {
-        if let blocker { return state(.pending, "waits for \(blocker)") }
-        if isDue(layer.name, &report) {
-          try await install(layer.name, spec, secret)
-        } else if let error = attempts[layer.name]?.error {
-          return state(.failed, error)
-        }
-        if let waiting = unfinished[layer.name]?.reason, let since = inventories[layer.name]?.since {
-          _ = isDue(layer.name, &report)
-          // Usually the operator that should provide it does not run.
-          let cause = try await health(of: layer.name, &report, ofMissing: false).reason.map { "\($0); " } ?? ""
-          let isLate = Timestamp.wallClock().seconds(since: since) > patience
-          return state(isLate ? .failed : .installing, outline?.redacted(cause + waiting) ?? "")
-        }
-      }
-      try await settle(layer, spec, secret, &report)
-      let conflicts = repairs.conflicts(among: (inventories[layer.name]?.objects ?? [:]).keys)
-      report.conflicts += conflicts
-      if !conflicts.isEmpty { report.lookAgain(in: 600) }
-      let health = try await health(of: layer.name, &report)
-      if let refusal {
-        return state(
-          .failed, "\(layer.version) has failed, so \(known?.version ?? "") was installed again: \(refusal.reason)")
-      }
-      guard let reason = health.reason else {
-        try await noteHealth(of: layer.name, spec)
-        return state(.healthy, conflicts.first ?? "")
-      }
-      guard let inventory = inventories[layer.name], !inventory.wasHealthy else { return state(.degraded, reason) }
-      var hasFailed = Timestamp.wallClock().seconds(since: inventory.since) > patience
-      if case .failed = health { hasFailed = true }
-      if hasFailed, layer.onFailure == .rollBack, try await rollBack(layer, digest, spec, secret, reason) {
-        report.lookAgain(in: 1)
-      }
-      return state(hasFailed ? .failed : .installing, reason)
+      guard let refusal = refusal(of: layer) else { return state(progress.phase, progress.message) }
+      report.awaitingLaterLayers.remove(layer.name)
+      let outcome = try await rollBack(layer, refusal, spec, secret, &report)
+      return state(.failed, outcome)
     } catch let error as EaselError where error.code != "Unreachable" {
-      let count = error.each.count
-      let message = (outline?.redacted(error.each[0].description) ?? "") + (count > 1 ? ", and \(count - 1) more" : "")
-      log("\(layer.name): \(message)")
-      attempts[layer.name, default: Attempts()].fail(message)
-      report.lookAgain(in: attempts[layer.name]?.rest ?? 10)
-      return state(.failed, message)
+      noteFailure(of: layer.name, error, &report)
+      return state(.failed, message(of: error))
     }
+  }
+
+  /// Installs, repairs and examines the desired version of a layer, and refuses it if it fails.
+  private mutating func advance(
+    _ layer: Outline.Layer, _ spec: ClusterResource.Spec, _ secret: JSON, _ report: inout Report
+  ) async throws -> (phase: AddOn.Phase, message: String) {
+    if !isInstalled(layer) {
+      if isDue(layer.name, &report) {
+        do { try await install(layer.name, spec, secret) } catch let error as EaselError
+          where error.code != "Unreachable" && inventories[layer.name]?.digest == nil
+        {
+          guard error.isFaultOfLayer || isLate(layer.name), try await refuse(layer, spec, because: message(of: error))
+          else { throw error }
+          return (.failed, message(of: error))
+        }
+      } else if let error = attempts[layer.name]?.error {
+        return (.failed, error)
+      }
+      if let waiting = unfinished[layer.name]?.reason {
+        _ = isDue(layer.name, &report)
+        // Usually the operator that should provide it does not run.
+        let cause = try await self.health(of: layer.name, spec, secret, &report, ofMissing: false).reason
+        let reason = outline?.redacted((cause.map { "\($0); " } ?? "") + waiting) ?? ""
+        guard isLate(layer.name) else { return (.installing, reason) }
+        _ = try await refuse(layer, spec, because: reason)
+        return (.failed, reason)
+      }
+    } else if var inventory = inventories[layer.name], inventory.refused != nil {
+      // The definition has returned to the installed version.
+      inventory.refused = nil
+      try await save(inventory)
+    }
+    try await settle(layer, spec, secret, &report)
+    let conflicts = noteConflicts(of: layer.name, &report)
+    let health = try await self.health(of: layer.name, spec, secret, &report)
+    guard let reason = health.reason else {
+      try await noteHealth(of: layer.name, spec)
+      return (.healthy, conflicts.first ?? "")
+    }
+    guard inventories[layer.name]?.wasHealthy == false else { return (.degraded, reason) }
+    var hasFailed = isLate(layer.name)
+    if report.awaitingLaterLayers.contains(layer.name) {
+      // Its time counts from the start of the layers that it waits for.
+      let later = (outline?.layers ?? []).drop { $0.name != layer.name }
+      hasFailed = later.allSatisfy { isInstalled($0) && isLate($0.name) }
+    }
+    if case .failed = health { hasFailed = true }
+    if hasFailed { _ = try await refuse(layer, spec, because: reason) }
+    return (hasFailed ? .failed : .installing, reason)
   }
 
   mutating func install(
@@ -146,26 +174,45 @@ struct AddOns {
     insteadOf refusal: Inventory.Refusal? = nil
   ) async throws {
     var progress: Installation.Progress
-    if let started = unfinished.removeValue(forKey: layer), profiles == nil {
+    if let started = unfinished.removeValue(forKey: layer) {
       progress = started
     } else {
       guard let rendered = try await render(layer, spec, secret, from: profiles) else { return }
       log("installing \(layer) \(rendered.layer.version)")
       progress = Installation.Progress(rendered)
     }
+    let needsOthers = progress.rendered.chart != nil && !progress.hasChart
+    let others = needsOthers ? try await self.others(than: layer, spec, secret) : Installation.Others()
     var inventory = inventories[layer] ?? Inventory(layer: layer, since: .wallClock())
     inventory.refused = refusal
-    defer { inventories[layer] = inventory }
-    if try await installation(spec).install(&progress, &inventory, sparing: objects(besides: layer)) {
-      attempts[layer] = nil
-    } else {
-      unfinished[layer] = progress
-      if attempts[layer]?.error != nil { attempts[layer] = nil }
-      attempts[layer, default: Attempts()].poll()
+    do {
+      defer { inventories[layer] = inventory }
+      if try await installation(of: layer).install(&progress, &inventory, besides: others) {
+        attempts[layer] = nil
+      } else {
+        unfinished[layer] = progress
+        if attempts[layer]?.error != nil { attempts[layer] = nil }
+        attempts[layer, default: Attempts()].poll()
+      }
     }
-    inventories[layer] = inventory
     follow()
     try await observations.wait(for: progress.installed)
+    try await pruneReplaced(layer, spec, secret)
+  }
+
+  private mutating func others(than layer: String, _ spec: ClusterResource.Spec, _ secret: JSON) async throws
+    -> Installation.Others
+  {
+    var others = Installation.Others(definitions: try await definitions(besides: layer, spec, secret))
+    let ignored = installation(of: layer).ignored
+    for inventory in inventories.values where !ignored.fields.isEmpty {
+      others.withIgnoredFields.formUnion(inventory.leaving.union(inventory.objects.keys).filter(ignored.cover))
+    }
+    guard let inventory = inventories[layer], inventory.release != nil else { return others }
+    let ownership = try await self.ownership(besides: layer, spec, secret)
+    others.needed = Set(
+      inventory.objects.keys.filter { ownership.isInProfile($0) || ownership.isRecorded($0, besides: layer) })
+    return others
   }
 
   mutating func render(
@@ -180,101 +227,46 @@ struct AddOns {
     return try await Rendered(layer, source.values, in: cluster)
   }
 
-  func installation(_ spec: ClusterResource.Spec) -> Installation {
-    Installation(
-      cluster: cluster, name: name, helm: helm,
-      removal: Removal(cluster: cluster, released: Set(spec.deleteData ?? [])))
+  func installation(of layer: String) -> Installation {
+    let ignored = outline?.layers.first { $0.name == layer }?.ignored
+    return Installation(cluster: cluster, name: name, helm: helm, ignored: ignored ?? IgnoredFields())
   }
 
-  private func objects(besides layer: String) -> Set<Place> {
-    Set(inventories.values.filter { $0.layer != layer }.flatMap(\.objects.keys))
+  // MARK: State
+
+  /// Writes it if it has changed.
+  mutating func save(_ inventory: Inventory) async throws {
+    if inventory != inventories[inventory.layer] { try await inventory.write(to: cluster, of: name) }
+    inventories[inventory.layer] = inventory
+  }
+
+  /// In the desired version.
+  func isInstalled(_ layer: Outline.Layer) -> Bool {
+    inventories[layer.name]?.digest.map { $0 == (try? layer.digest.get()) } ?? false
+  }
+
+  func hasLeft(_ layer: String) -> Bool { outline?.layers.contains { $0.name == layer } == false }
+
+  private func isLate(_ layer: String) -> Bool {
+    inventories[layer].map { Timestamp.wallClock().seconds(since: $0.since) > patience } ?? false
+  }
+
+  /// Without the values of masked variables.
+  func message(of error: EaselError) -> String {
+    let count = error.each.count
+    return (outline?.redacted(error.each[0].description) ?? "") + (count > 1 ? ", and \(count - 1) more" : "")
+  }
+
+  mutating func noteFailure(of layer: String, _ error: EaselError, _ report: inout Report) {
+    let text = message(of: error)
+    log("\(layer): \(text)")
+    attempts[layer, default: Attempts()].fail(text)
+    report.lookAgain(in: attempts[layer]?.rest ?? 10)
   }
 
   func isDue(_ layer: String, _ report: inout Report) -> Bool {
     guard let rest = attempts[layer]?.rest, rest > 0 else { return true }
     report.lookAgain(in: rest)
     return false
-  }
-
-  // MARK: Health
-
-  private func health(of layer: String, _ report: inout Report, ofMissing: Bool = true) async throws -> Health {
-    guard let inventory = inventories[layer] else { return .waiting("is not installed") }
-    let examination = Examination(cluster: cluster)
-    var worst = Health.healthy
-    // A few are enough for a reason.
-    var rest = 5
-    for place in Examination.causesFirst(inventory.objects.keys) where rest > 0 {
-      let seen = observations[place]?.health
-      if seen == nil, !ofMissing || place.kind == .job && inventory.wasHealthy { continue }
-      var health = seen ?? .waiting("does not exist")
-      guard health != .healthy || (!inventory.wasHealthy && Examination.isNeeded(for: place.kind)) else { continue }
-      if seen != nil { health = try await examination.health(of: place, health) }
-      guard let reason = health.reason else { continue }
-      rest -= 1
-      if case .failed = health { worst = .failed("\(place): \(reason)") }
-      if worst == .healthy { worst = .waiting("\(place): \(reason)") }
-    }
-    // Pods and endpoints are not watched. What has been wrong for an hour need not be looked at every ten seconds.
-    if worst != .healthy {
-      let age = Timestamp.wallClock().seconds(since: inventory.since)
-      report.lookAgain(in: min(max(10, age / 20), 60) * Double.random(in: 0.8...1.2))
-    }
-    return worst
-  }
-
-  private mutating func noteHealth(of layer: String, _ spec: ClusterResource.Spec) async throws {
-    guard var inventory = inventories[layer], !inventory.wasHealthy else { return }
-    inventory.wasHealthy = true
-    inventory.good = Inventory.Release(
-      profile: spec.profile, addOnProfiles: spec.addOnProfiles, version: inventory.version)
-    try await inventory.write(to: cluster, of: name)
-    inventories[layer] = inventory
-    log("\(layer) \(inventory.version) is healthy")
-  }
-
-  /// - Returns: false if there is nothing to return to.
-  private mutating func rollBack(
-    _ layer: Outline.Layer, _ digest: String, _ spec: ClusterResource.Spec, _ secret: JSON, _ reason: String
-  ) async throws -> Bool {
-    guard let good = inventories[layer.name]?.good, good.profiles != spec.profiles else { return false }
-    log("rolling back \(layer.name) to \(good.version): \(reason)")
-    try await install(
-      layer.name, spec, secret, from: good.profiles, insteadOf: Inventory.Refusal(digest: digest, reason: reason))
-    return true
-  }
-
-  // MARK: What has left the profile
-
-  private mutating func removeOthers(
-    than layers: [Outline.Layer], _ released: Set<String>, canBegin: Bool, _ report: inout Report
-  ) async throws {
-    var removal = Removal(cluster: cluster, released: released)
-    for (layer, known) in inventories.sorted(by: { $0.key > $1.key }) {
-      var inventory = known
-      let hasLeft = !layers.contains { $0.name == layer }
-      removal.releasesLayer = hasLeft && released.contains(layer)
-      if hasLeft, !inventory.objects.isEmpty || inventory.release != nil {
-        guard canBegin else {
-          report.addOns.append(
-            .init(name: layer, version: known.version, phase: .removing, message: "waits for the others"))
-          continue
-        }
-        log("removing \(layer)")
-        let installation = Installation(cluster: cluster, name: name, helm: helm, removal: removal)
-        try await installation.uninstall(&inventory, sparing: objects(besides: layer))
-      }
-      inventory.kept = inventory.kept.filter { !observations.isMissing($0) }
-      let free = inventory.kept.filter(removal.isReleased)
-      if !free.isEmpty { inventory.kept.subtract(free.subtracting(try await removal.remove(free))) }
-      report.kept += inventory.kept.sorted()
-      if hasLeft, inventory.kept.isEmpty {
-        try await cluster.delete(.secret, Inventory.name(layer), in: ClusterResource.namespace)
-        inventories[layer] = nil
-      } else if inventory != known {
-        try await inventory.write(to: cluster, of: name)
-        inventories[layer] = inventory
-      }
-    }
   }
 }

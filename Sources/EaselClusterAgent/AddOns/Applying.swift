@@ -12,6 +12,7 @@ package struct Applying: Sendable {
   var manager = OwnedFields.manager
   /// Whether it returns only when the definitions among the objects are established.
   var establishes = true
+  var ignored = IgnoredFields()
 
   package init(_ cluster: KubeClient) { self.cluster = cluster }
 
@@ -90,8 +91,32 @@ package struct Applying: Sendable {
     }
   }
 
-  private func apply(_ object: KubeObject) async throws -> KubeObject {
-    do { return try await cluster.apply(object, as: manager, force: true) } catch let error as EaselError {
+  /// Whether applying an object would leave all its values as they are.
+  func changesNothing(_ object: KubeObject) async throws -> Bool {
+    guard var live = try await cluster.existing(Place(object)),
+      var applied = try? await send(ignored.merging(live, into: object), isDryRun: true)
+    else { return false }
+    for field in ["managedFields", "resourceVersion"] {
+      (live.metadata[field], applied.metadata[field]) = (.null, .null)
+    }
+    return live == applied
+  }
+
+  private func send(_ object: KubeObject, isDryRun: Bool = false) async throws -> KubeObject {
+    do { return try await cluster.apply(object, as: manager, force: true, isDryRun: isDryRun) } catch let error
+      as EaselError where error.category != .notFound && NullFields.occur(in: object)
+    {
+      // Only now, as a definition can have a megabyte.
+      guard let definition = try? await cluster.definition(of: object.kind) else { throw error }
+      return try await cluster.apply(
+        NullFields.prune(object, by: definition), as: manager, force: true, isDryRun: isDryRun)
+    }
+  }
+
+  private func apply(_ desired: KubeObject) async throws -> KubeObject {
+    let live = ignored.cover(Place(desired)) ? try await cluster.existing(Place(desired)) : nil
+    let object = live.map { ignored.merging($0, into: desired) } ?? desired
+    do { return try await send(object) } catch let error as EaselError {
       // A job cannot be changed: the new version runs as a new job.
       guard object.kind.name == "Job", error.code == "Invalid", error.description.contains("immutable") else {
         throw error

@@ -1,7 +1,7 @@
 import EaselKube
 import EaselModel
 
-/// Installs one version of a layer and removes what the one before had and it has not.
+/// Installs one version of a layer, and marks as leaving what the one before had and it has not.
 ///
 /// The inventory is written before anything is changed and after everything is: whoever finds it unfinished begins again, and everything
 /// here can be done twice.
@@ -18,18 +18,26 @@ struct Installation {
     init(_ rendered: Rendered) { self.rendered = rendered }
   }
 
+  /// What the rest of the profile means for a chart.
+  struct Others {
+    /// The custom resource definitions that other layers keep up to date.
+    var definitions: Set<Place> = []
+    /// The objects that Helm must not delete; nil if the layer has no release yet.
+    var needed: Set<Place>?
+    /// The objects of all layers that have ignored fields of this one.
+    var withIgnoredFields: Set<Place> = []
+  }
+
   let cluster: KubeClient
   /// The cluster's name.
   let name: String
   let helm: Helm
-  let removal: Removal
+  let ignored: IgnoredFields
 
   /// Manifests come before the chart, except those that need it.
   ///
   /// - Returns: false if objects wait for their kind, namespace or webhook, which an operator may still provide.
-  func install(_ progress: inout Progress, _ inventory: inout Inventory, sparing others: Set<Place>) async throws
-    -> Bool
-  {
+  func install(_ progress: inout Progress, _ inventory: inout Inventory, besides others: Others) async throws -> Bool {
     let (rendered, layer) = (progress.rendered, progress.rendered.layer)
     if inventory.digest != nil || inventory.version != layer.version { inventory.since = .wallClock() }
     let isStarted = !progress.installed.isEmpty || progress.reason != nil
@@ -40,8 +48,8 @@ struct Installation {
     if layer.chart != nil, !progress.hasChart {
       let definitions = try await helm.definitions(of: rendered)
       try await apply(
-        definitions.objects.filter { !others.contains($0.place) }, &progress, &inventory, establishes: true)
-      try await helm.install(rendered, skippingDefinitions: definitions.areComplete, in: cluster)
+        definitions.objects.filter { !others.definitions.contains($0.place) }, &progress, &inventory, establishes: true)
+      try await installChart(rendered, &inventory, others, skippingDefinitions: definitions.areComplete)
       let released = try await StoredRelease.objects(of: rendered, in: cluster) ?? []
       for place in try await located(released, of: layer).objects.map(\.place) {
         // The watches tell the fields of a new object. Of any other, they may still have those from before.
@@ -57,17 +65,51 @@ struct Installation {
       return false
     }
     if layer.chart == nil, let release = inventory.release {
-      // Its objects can be the layer's own now; the others go below.
+      // Its objects can be the layer's own now; the others are leaving.
       try await helm.forget(layer.name, in: release, cluster)
       inventory.release = nil
     }
-    let installed = Set(progress.installed.keys.map(\.withoutVersion)).union(others.map(\.withoutVersion))
-    inventory.kept.formUnion(
-      try await removal.remove(inventory.objects.keys.filter { !installed.contains($0.withoutVersion) }))
-    inventory.kept.subtract(progress.installed.keys)
+    let installed = Set(progress.installed.keys.map(\.withoutVersion))
+    inventory.leaving = inventory.leaving.union(inventory.objects.keys).filter {
+      !installed.contains($0.withoutVersion)
+    }
+    inventory.kept = inventory.kept.filter { !installed.contains($0.withoutVersion) }
     (inventory.objects, inventory.digest) = (progress.installed, rendered.digest)
     try await inventory.write(to: cluster, of: name)
     return true
+  }
+
+  private func installChart(
+    _ rendered: Rendered, _ inventory: inout Inventory, _ others: Others, skippingDefinitions: Bool
+  ) async throws {
+    var live = PostRendering.LiveFields(ignored: ignored, namespace: rendered.layer.namespace ?? "default")
+    for place in others.withIgnoredFields {
+      if let object = try await cluster.existing(place) { live.objects.append(object.json) }
+    }
+    var protection = UpgradeProtection(cluster)
+    do {
+      if let needed = others.needed {
+        // An object can also move from the chart to the layer's manifests. Whoever deletes a StatefulSet must note its claims.
+        let own = Set(try await located(rendered.objects, of: rendered.layer).objects.map(\.place.withoutVersion))
+        try await protection.add(
+          inventory.objects.keys.filter {
+            needed.contains($0) || own.contains($0.withoutVersion) || $0.kind == .statefulSet
+          })
+      }
+      try await helm.install(
+        rendered, skippingDefinitions: skippingDefinitions, isRollback: inventory.refused != nil, live: live,
+        in: cluster)
+      await protection.withdraw()
+    } catch {
+      await protection.withdraw()
+      // Helm compares with the last revision that succeeded, so it would never delete what this one has created.
+      let attempted = (try? await StoredRelease.objects(of: rendered, in: cluster, newest: true)) ?? []
+      let places = (try? await located(attempted, of: rendered.layer).objects.map(\.place)) ?? []
+      let new = places.filter { inventory.objects[$0] == nil }
+      for place in new { inventory.objects[place] = "" }
+      if !new.isEmpty { try? await inventory.write(to: cluster, of: name) }
+      throw error
+    }
   }
 
   private func apply(
@@ -80,7 +122,7 @@ struct Installation {
     for object in new { inventory.objects[object.place] = "" }
     if recordsStart || !new.isEmpty { try await inventory.write(to: cluster, of: name) }
     var applying = Applying(cluster)
-    applying.establishes = establishes
+    (applying.establishes, applying.ignored) = (establishes, ignored)
     let (applied, errors) = try await applying.apply(left) { (Place($0), OwnedFields.digest($0)) }
     progress.installed.merge(applied) { $1 }
     func isTemporary(_ error: EaselError) -> Bool {
@@ -93,14 +135,21 @@ struct Installation {
 
   /// Applies objects again as they were installed: a chart's from its stored release, which is not rendered again.
   ///
+  /// - Parameter onlyIfEqual: skips the objects that differ in more than their ignored fields. Of the others it regains the
+  ///   ownership of whole lists, which a change of one element takes away.
   /// - Returns: the digests of their fields now; nil if the release is gone.
-  func restore(_ places: Set<Place>, of rendered: Rendered) async throws -> [Place: String]? {
+  func restore(_ places: Set<Place>, of rendered: Rendered, onlyIfEqual: Bool = false) async throws -> [Place: String]?
+  {
     var restored: [Place: String] = [:]
+    var rest = places
     func apply(_ objects: [PendingObject], as manager: String = OwnedFields.manager) async throws {
       var applying = Applying(cluster)
-      applying.manager = manager
-      let drifted = try await located(objects, of: rendered.layer).objects.filter {
-        places.contains($0.place) && restored[$0.place] == nil
+      (applying.manager, applying.ignored) = (manager, ignored)
+      var drifted: [PendingObject] = []
+      for object in try await located(objects, of: rendered.layer).objects where rest.contains(object.place) {
+        rest.remove(object.place)
+        if onlyIfEqual, try await !applying.changesNothing(object.load()) { continue }
+        drifted.append(object)
       }
       if !drifted.isEmpty { try await createNamespace(of: rendered) }
       let (applied, errors) = try await applying.apply(drifted) { (Place($0), OwnedFields.digest($0)) }
@@ -112,26 +161,10 @@ struct Installation {
       try await apply(released, as: Helm.manager)
     }
     try await apply(rendered.objects)
-    if rendered.chart != nil, places.contains(where: { restored[$0] == nil }) {
+    if rendered.chart != nil, !rest.isEmpty {
       try await apply(try await helm.definitions(of: rendered).objects)
     }
     return restored
-  }
-
-  func uninstall(_ inventory: inout Inventory, sparing others: Set<Place>) async throws {
-    try await removal.removeDefinitions(inventory.objects.keys)
-    if let release = inventory.release, inventory.objects.keys.contains(where: others.contains) {
-      try await helm.forget(inventory.layer, in: release, cluster)
-      inventory.release = nil
-    } else if let release = inventory.release {
-      // Helm deletes the sets that tell which claims are theirs.
-      for place in inventory.objects.keys { inventory.kept.formUnion(try await removal.claims(of: place)) }
-      try await inventory.write(to: cluster, of: name)
-      try await helm.uninstall(inventory.layer, from: release, cluster)
-      inventory.release = nil
-    }
-    inventory.kept.formUnion(try await removal.remove(inventory.objects.keys.filter { !others.contains($0) }))
-    inventory.objects = [:]
   }
 
   /// The objects with their namespaces, of equal ones the last; and the kinds that nothing defines yet.

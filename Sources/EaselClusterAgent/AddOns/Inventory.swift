@@ -38,6 +38,16 @@ struct Inventory: Codable, Hashable, Sendable {
   /// The last one that was healthy.
   var good: Release?
   var refused: Refusal?
+  /// Nil in the inventories of older agents.
+  private var undecided: Set<Place>?
+
+  /// Objects that have left the layer, and are neither deleted nor kept yet: another layer may get them or need them.
+  var leaving: Set<Place> {
+    get { undecided ?? [] }
+    set { undecided = newValue.isEmpty ? nil : newValue }
+  }
+
+  init(layer: String, since: Timestamp) { (self.layer, self.since) = (layer, since) }
 
   static func name(_ layer: String) -> String { "addon-\(layer)" }
 

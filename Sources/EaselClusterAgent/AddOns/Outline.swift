@@ -7,9 +7,12 @@ struct Outline: Sendable {
     var name: String
     var version: String
     var isNetwork: Bool
+    var hasChart: Bool
     var waitsForHealth: Bool
     var drift: Profile.Layer.Drift
     var onFailure: Profile.Layer.Failure
+    /// Its own and those of the cluster's definition.
+    var ignored: IgnoredFields
     /// See `Rendered.digest`; or why it cannot be installed.
     var digest: Result<String, EaselError>
   }
@@ -25,9 +28,11 @@ struct Outline: Sendable {
     var variables: [String: String]?
     /// The data of the Secret, as a digest.
     var secret: UID
+    var ignoreFields: [IgnoredField]
 
     init(_ spec: ClusterResource.Spec, secret: JSON) {
       (profiles, variables, self.secret) = (spec.profiles, spec.variables, UID("").derived(secret.text))
+      ignoreFields = spec.ignoreFields ?? []
     }
   }
 
@@ -36,9 +41,9 @@ struct Outline: Sendable {
     secrets = definition.secrets.filter { $0.count > 3 }
     layers = definition.profile.addOns.map { layer in
       Layer(
-        name: layer.name, version: layer.version, isNetwork: layer.kind == .network,
+        name: layer.name, version: layer.version, isNetwork: layer.kind == .network, hasChart: layer.chart != nil,
         waitsForHealth: layer.waitsForHealth, drift: layer.drift,
-        onFailure: layer.onFailure,
+        onFailure: layer.onFailure, ignored: IgnoredFields(fields: (layer.ignoreFields ?? []) + source.ignoreFields),
         digest: Result { () throws(EaselError) in
           do { return try Rendered.digest(of: layer, definition.values) } catch let error as EaselError {
             throw error

@@ -27,6 +27,8 @@ struct Repairs {
     records[place] = Record(count: count, next: now + .seconds(seconds), manager: manager)
   }
 
+  mutating func forget(_ place: Place) { records[place] = nil }
+
   mutating func expire(at now: ContinuousClock.Instant = .now) {
     records = records.filter { $0.value.next.duration(to: now).seconds < Self.quietSeconds }
   }

@@ -19,5 +19,15 @@ enum Retention {
   /// Helm's annotation for what it keeps.
   static let policy = "helm.sh/resource-policy"
 
-  static func holdsData(_ kind: KubeKind) -> Bool { kinds.contains(kind.name) || !ownGroups.contains(kind.group) }
+  static func holdsData(_ kind: KubeKind) -> Bool { kinds.contains(kind.name) || isCustom(kind) }
+
+  static func isCustom(_ kind: KubeKind) -> Bool { !ownGroups.contains(kind.group) }
+
+  /// Whether a chart or a user has given it the policy `keep`.
+  static func isKeptByAnnotation(_ object: KubeObject) -> Bool {
+    let owners = (object.metadata.managedFields.array ?? []).filter {
+      $0.fieldsV1["f:metadata"]["f:annotations"]["f:\(policy)"] != .null
+    }
+    return object.metadata.annotations[policy] == "keep" && owners.map(\.manager.string) != [UpgradeProtection.manager]
+  }
 }

@@ -90,7 +90,8 @@ package struct ClusterAgent: Sendable {
           }
           if report != nil || problem != nil {
             let status = StatusReport(
-              spec: spec, resource: resource, nodes: Array(nodes.values.values), report: report, problem: problem,
+              spec: spec, resource: resource, nodes: Array(nodes.values.values), report: report,
+              problem: problem ?? report?.problem,
               machines: machines)
             try await status.write(to: cluster)
           }

@@ -50,7 +50,7 @@ struct StatusReport {
       if report.conflicts.isEmpty {
         setList(Types.drifted, report.drifted, "ChangedByOthers", "the layer's policy is to show it")
       } else {
-        let advice = "repairs back off; remove the field from the layer, or set drift: show"
+        let advice = "repairs back off; name the field in the layer's ignoreFields, or set drift: show"
         set(Types.drifted, .yes, "Conflict", "\(report.conflicts.prefix(20).joined(separator: ", ")): \(advice)")
       }
     }

@@ -2,11 +2,13 @@ import EaselKube
 import EaselModel
 import EaselYAML
 
-/// What the post-renderer does: every object gets the labels of its layer, and Helm is told to keep what holds data.
-package enum ChartLabels {
-  package static func add(to manifests: [UInt8], layer: String, version: String, imagePullPolicy: String? = nil)
-    -> String
-  {
+/// Every object of a chart gets the labels of its layer, and Helm is told to keep what holds data.
+enum ChartLabels {
+  /// - Parameter change: gets each object first.
+  static func add(
+    to manifests: [UInt8], layer: String, version: String, imagePullPolicy: String? = nil,
+    change: (KubeObject) -> KubeObject = { $0 }
+  ) -> String {
     documents(manifests).map { bytes in
       var unchanged: String { String(decoding: bytes, as: UTF8.self) }
       // What cannot be read here is Helm's to judge.
@@ -16,7 +18,7 @@ package enum ChartLabels {
       let objects = ManifestObject.all(in: document.root).map(\.json)
       guard objects.allSatisfy({ $0.kind.string != nil && $0.metadata.object != nil }) else { return unchanged }
       let labelled = objects.map { object in
-        var object = object
+        var object = change(KubeObject(object)).json
         Labels.set(on: &object.metadata, layer: layer, version: version)
         if let imagePullPolicy { object.changeContainers { $0.imagePullPolicy = .string(imagePullPolicy) } }
         if Retention.holdsData(KubeObject(object).kind) { object.metadata.annotations[Retention.policy] = "keep" }

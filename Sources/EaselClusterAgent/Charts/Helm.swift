@@ -26,7 +26,14 @@ struct Helm: Sendable {
   init(program: String? = findProgram("helm")) { self.program = program }
 
   /// Installs or upgrades the release of a layer, unless exactly this is installed.
-  func install(_ rendered: Rendered, skippingDefinitions: Bool, in cluster: KubeClient) async throws {
+  ///
+  /// - Parameters:
+  ///   - isRollback: runs no hooks, as they have run for this version before.
+  ///   - live: the values of the ignored fields.
+  func install(
+    _ rendered: Rendered, skippingDefinitions: Bool, isRollback: Bool, live: PostRendering.LiveFields,
+    in cluster: KubeClient
+  ) async throws {
     let (layer, namespace) = (rendered.layer, rendered.layer.namespace ?? "default")
     let last = try await StoredRelease.history(of: layer.name, in: namespace, cluster).first
     if let last, last.status == "deployed", last.manifest(withDigest: rendered.digest) != nil { return }
@@ -34,13 +41,19 @@ struct Helm: Sendable {
       // Helm was killed and refuses everything until this is gone; what it has made stays and belongs to the next revision.
       try await last.delete(in: cluster)
     }
+    // Helm upgrades no release whose removal has failed.
+    if last?.status == "uninstalling" { try await forget(layer.name, in: namespace, cluster) }
     let renderer = try await PostRenderer(layer, helm: self, folder: rendered.folder)
+    var variables = renderer.environment
+    if !live.objects.isEmpty {
+      variables[PostRendering.LiveFields.variable] = try rendered.folder.write("live.json", JSONWriter.encode(live))
+    }
+    let options = (skippingDefinitions ? ["--skip-crds"] : []) + (isRollback ? ["--no-hooks"] : [])
     try await run(
       ["upgrade"] + arguments(rendered, chart: rendered.chart ?? "") + [
         "--install", "--create-namespace", "--description", "easel \(layer.version) \(rendered.digest)",
         "--history-max", "5",
-      ] + (skippingDefinitions ? ["--skip-crds"] : []) + renderer.arguments, rendered.folder,
-      environment: renderer.environment)
+      ] + options + renderer.arguments, rendered.folder, environment: variables)
   }
 
   func arguments(_ rendered: Rendered, chart: String) throws -> [String] {

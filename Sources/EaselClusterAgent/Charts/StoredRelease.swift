@@ -27,10 +27,14 @@ struct StoredRelease {
   }
 
   /// The objects of the revision that installed a layer, as Helm has applied them; nil if there is none.
-  static func objects(of rendered: Rendered, in cluster: KubeClient) async throws -> [PendingObject]? {
+  ///
+  /// - Parameter newest: takes the newest revision instead: one that has failed does not say what it was made from.
+  static func objects(of rendered: Rendered, in cluster: KubeClient, newest: Bool = false) async throws
+    -> [PendingObject]?
+  {
     let (name, namespace) = (rendered.layer.name, rendered.layer.namespace ?? "default")
     for release in try await history(of: name, in: namespace, cluster) {
-      guard let manifest = release.manifest(withDigest: rendered.digest) else { continue }
+      guard let manifest = release.manifest(withDigest: newest ? nil : rendered.digest) else { continue }
       let spool = try ObjectSpool(in: rendered.folder)
       var objects: [PendingObject] = []
       try DocumentStream.read(Array(manifest.utf8), file: name) { document in
@@ -48,12 +52,12 @@ struct StoredRelease {
   }
 
   /// Nil for a revision with other files or values, and for a damaged one, which Helm skips too.
-  func manifest(withDigest digest: String) -> String? {
+  func manifest(withDigest digest: String?) -> String? {
     guard let encoded = Data(base64Encoded: secret.data.release.string ?? ""),
       let packed = Data(base64Encoded: encoded),
       let json = try? TarReader.decompress(Array(packed), named: secret.name),
       let payload = try? json.withUnsafeBytes({ try JSONReader(texts: 64).decode(Payload.self, from: $0) }),
-      payload.info?.description?.contains(digest) == true
+      digest.map({ payload.info?.description?.contains($0) == true }) ?? true
     else { return nil }
     return payload.manifest ?? ""
   }

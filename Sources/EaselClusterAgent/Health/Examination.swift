@@ -64,15 +64,24 @@ struct Examination {
 
   /// A webhook without a running server refuses or delays what others do.
   private func webhooks(of place: Place) async throws -> Health {
-    let configuration = try await cluster.get(place.kind, place.name)
-    for webhook in configuration.webhooks.array ?? [] {
-      let service = webhook.clientConfig.service
-      guard let name = service.name.string else { continue }
-      let endpoints = try? await cluster.get(KubeKind("v1", "Endpoints"), name, in: service.namespace.string)
+    guard let service = try await unservedServices(of: place).first else { return .healthy }
+    return .waiting("no pod serves \(service.namespace ?? "")/\(service.name)")
+  }
+
+  /// The services without ready pods that a webhook configuration or an API service sends requests to.
+  func unservedServices(of place: Place) async throws -> [Place] {
+    let object = try await cluster.get(place.kind, place.name)
+    let references: [JSON] = object.webhooks.array?.map(\.clientConfig.service) ?? [object.spec.service]
+    var unserved: [Place] = []
+    for reference in references {
+      guard let name = reference.name.string else { continue }
+      let service = Place(KubeKind("v1", "Service"), name, in: reference.namespace.string ?? "default")
+      if unserved.contains(service) { continue }
+      let endpoints = try? await cluster.get(KubeKind("v1", "Endpoints"), name, in: service.namespace)
       if endpoints?.subsets.array?.contains(where: { $0.addresses.array?.isEmpty == false }) != true {
-        return .waiting("no pod serves \(service.namespace.string ?? "default")/\(name)")
+        unserved.append(service)
       }
     }
-    return .healthy
+    return unserved
   }
 }

@@ -7,6 +7,7 @@ struct Observations {
     var health: Health
     /// See `OwnedFields`.
     var fields: String
+    var storage: [Dependency]
   }
 
   let cluster: KubeClient
@@ -29,7 +30,7 @@ struct Observations {
       kinds[kind] = Followed(watch, bell: bell, log: log) { object in
         Seen(
           health: isDefinition && object.metadata.deletionTimestamp == .null ? .healthy : Health(object),
-          fields: OwnedFields.digest(object))
+          fields: OwnedFields.digest(object), storage: Dependency.storage(of: object))
       }
     }
   }

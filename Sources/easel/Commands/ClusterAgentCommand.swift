@@ -46,10 +46,12 @@ let clusterAgentCommand = CommandDefinition(
       ]
     ) { invocation in
       let input = try readAll(STDIN_FILENO, "standard input", limit: TarReader.maxBytes)
+      let (layer, version, policy) = (invocation.arguments[0], invocation.argument(1) ?? "", invocation.argument(2))
       Terminal.out(
-        ChartLabels.add(
-          to: input, layer: invocation.arguments[0],
-          version: invocation.argument(1) ?? "", imagePullPolicy: invocation.argument(2)))
+        try blocking {
+          try await PostRendering.run(
+            input, layer: layer, version: version, imagePullPolicy: policy, environment: ProcessEnvironment.current())
+        })
     },
     CommandDefinition(
       name: "definition",
