@@ -166,9 +166,14 @@ class User:
         text = "\n---\n".join(json.dumps({"apiVersion": "easel.internal/v1"} | each) for each in (host, cluster))
         return self.easel("plan", "-f", "-", "-o", "wide", stdin=text, status=status)
 
-    def define(self, *folders):
-        """Puts profiles into the first API server, as a site does."""
+    def define(self, *folders, **fields):
+        """Puts profiles into the first API server, as a site does, with further fields in the definition's spec."""
         text = self.easel("cluster-agent", "definition", "edge", *(f"--filename={f}" for f in folders), errors=False)
+        if fields:
+            *head, last, secret = text.split("\n---\n")
+            objects = json.loads(last)
+            objects["items"][-1]["spec"] |= fields
+            text = "\n---\n".join([*head, json.dumps(objects), secret])
         apply = [
             "kubectl",
             "--context",
@@ -235,17 +240,27 @@ class Server:
 
     def report_ready(self, group, kind, workload):
         metadata = workload["metadata"]
+        if "easel.test/stuck" in metadata.get("annotations", {}):
+            return
+        is_broken = "/broken:" in workload["spec"]["template"]["spec"]["containers"][0].get("image", "")
         status = {"observedGeneration": metadata["generation"]}
         if kind == "jobs":
             now = metadata["creationTimestamp"]
             conditions = [{"type": t, "status": "True"} for t in ("SuccessCriteriaMet", "Complete")]
             status = {"succeeded": 1, "startTime": now, "completionTime": now, "conditions": conditions}
+            if is_broken:
+                conditions = [{"type": t, "status": "True"} for t in ("FailureTarget", "Failed")]
+                status = {"failed": 1, "startTime": now, "conditions": conditions}
         elif kind == "daemonsets":
             names = ["desiredNumberScheduled", "currentNumberScheduled", "updatedNumberScheduled", "numberReady"]
             status |= dict.fromkeys([*names, "numberAvailable"], 1)
         else:
             names = ["replicas", "updatedReplicas", "readyReplicas", "availableReplicas"]
             status |= dict.fromkeys(names, workload["spec"].get("replicas", 1))
+            if is_broken:
+                status["conditions"] = [
+                    {"type": "Progressing", "status": "False", "reason": "ProgressDeadlineExceeded"}
+                ]
         first = next(iter(status))
         if workload.get("status", {}).get(first) != status[first]:
             path = f"/apis/{group}/v1/namespaces/{metadata['namespace']}/{kind}/{metadata['name']}/status"
@@ -253,7 +268,10 @@ class Server:
 
     @contextlib.contextmanager
     def simulated_pods(self):
-        """Stands in for controllers and kubelets: no pod runs. Polling would take a benchmark's processors."""
+        """Stands in for controllers and kubelets: no pod runs, and workloads with the image `broken` fail.
+
+        One with the annotation `easel.test/stuck` gets no status. Polling would take a benchmark's processors.
+        """
 
         def follow(group, kind, events):
             for event in (json.loads(line) for line in events if line.endswith(b"\n")):
