@@ -98,6 +98,8 @@ private func inBlockStyle(_ event: inout yaml_event_t) {
 /// Quotes that its characters need are libyaml's to add.
 private func isText(_ text: String) -> Bool {
   guard let first = text.first, !text.contains(where: \.isNewline) else { return false }
+  // Only in double quotes can they be written as escapes.
+  if text.unicodeScalars.contains(where: \.drivesTerminals) { return false }
   if first.isNumber {
     // Addresses and versions.
     return text.allSatisfy { $0.isNumber || $0 == "." || $0 == "/" } && text.count { $0 == "." } >= 2

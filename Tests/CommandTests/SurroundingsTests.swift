@@ -59,14 +59,14 @@ import Testing
     let site = try await site()
     let asked = ["easel-no-such\u{1b}[2J\u{9b}1mverb\u{7}", "x"]
     let piped = try await site.easel(asked)
-    #expect(piped.status == 2 && piped.errors.contains("\u{1b}"))
+    #expect(piped.status == 2 && !piped.errors.contains("\u{1b}"))
     var launch = ChildProcess.Launch([
       "script", "-qec", "exec \(TestSite.program) --state \(site.path) '\(asked[0])' x", "/dev/null",
     ])
     launch.environment = TestSite.environment
     launch.output = .pipe
     let shown = try await TestSite.end(of: try ChildProcess(launch)).output
-    #expect(shown.contains("easel-no-such?[2J?1mverb?"), "\(shown)")
+    #expect(shown.contains(#"easel-no-such\u001b[2J\u009b1mverb\u0007"#), "\(shown)")
     #expect(!shown.unicodeScalars.contains { $0 == "\u{1b}" || $0 == "\u{9b}" || $0 == "\u{7}" })
   }
 

@@ -19,7 +19,7 @@ package final class EngineLog: Sendable {
 
   /// Writes one line; a log that cannot be written stops nothing.
   package func write(_ message: String) {
-    let line = Array("\(Timestamp.wallClock()) [\(getpid())] \(message)\n".utf8)
+    let line = Array("\(Timestamp.wallClock()) [\(getpid())] \(message.escapingControls)\n".utf8)
     file.withLock { descriptor in
       rotate(&descriptor)
       _ = line.withUnsafeBytes { Glibc.write(descriptor, $0.baseAddress, $0.count) }

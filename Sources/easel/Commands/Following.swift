@@ -227,7 +227,7 @@ struct OperationFollower {
   }
 
   private mutating func setLive(_ text: String) {
-    let fitted = String(text.prefix(Terminal.width - 1))
+    let fitted = String(text.escapingControls.prefix(Terminal.width - 1))
     guard fitted != liveLine else { return }
     Terminal.clearLine(stream)
     Terminal.write(fitted, to: stream)

@@ -15,7 +15,7 @@ let kubeconfigCommand = CommandDefinition(
 ) { invocation in
   let gate = try SiteOpening.open(invocation, startsEngine: false)
   let text = try kubeconfig(of: invocation.arguments[0], in: gate, invocation)
-  guard let file = invocation.value("file") else { return Terminal.write(text, to: 1) }
+  guard let file = invocation.value("file") else { return Terminal.outFile(text) }
   guard FileManager.default.createFile(atPath: file, contents: Data(text.utf8), attributes: [.posixPermissions: 0o600])
   else { throw EaselError(.failed, "FileNotWritten", "writing \(file) failed", advice: "choose another --file") }
   Terminal.out("written to \(file)")

@@ -1,3 +1,5 @@
+import EaselRuntime
+
 /// A table in kubectl's style: columns separated by two blanks.
 struct Table {
   var headings: [String]
@@ -6,6 +8,7 @@ struct Table {
   init(_ headings: [String]) { self.headings = headings }
 
   func text() -> String {
+    let rows = rows.map { $0.map(\.escapingControls) }
     var widths = headings.map(\.count)
     for row in rows { for (index, cell) in row.enumerated() { widths[index] = max(widths[index], cell.count) } }
     let lines = ([headings] + rows).map { row in

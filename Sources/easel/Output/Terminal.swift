@@ -1,5 +1,5 @@
 import CSys
-import EaselModel
+import EaselRuntime
 import Glibc
 import Synchronization
 
@@ -53,19 +53,11 @@ enum Terminal {
   /// Clears the current line on a terminal.
   static func clearLine(_ descriptor: Int32) { send("\r\u{1B}[K", to: descriptor) }
 
-  /// Writes the whole text. On a terminal, control characters are shown as `?`, because names and messages can come
-  /// from hosts.
-  static func write(_ text: String, to descriptor: Int32) {
-    send(isatty(descriptor) == 1 ? plain(text) : text, to: descriptor)
-  }
+  /// Writes the whole text, with control characters escaped: it can come from files and hosts, and a pipe often ends on a terminal.
+  static func write(_ text: String, to descriptor: Int32) { send(text.escapingControls, to: descriptor) }
 
-  private static func plain(_ text: String) -> String {
-    func moves(_ scalar: Unicode.Scalar) -> Bool { scalar.drivesTerminals && scalar != "\t" && scalar != "\n" }
-    guard text.unicodeScalars.contains(where: moves) else { return text }
-    var plain = String.UnicodeScalarView()
-    for scalar in text.unicodeScalars { plain.append(moves(scalar) ? "?" : scalar) }
-    return String(plain)
-  }
+  /// Prints a file that another program wrote. Unless a terminal shows it, no byte changes.
+  static func outFile(_ text: String) { send(outputIsTerminal ? text.escapingControls : text, to: 1) }
 
   /// The first error of standard output; 0 for none. The command's status tells of it.
   static let outputError = Atomic<Int32>(0)

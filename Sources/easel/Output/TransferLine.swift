@@ -1,4 +1,5 @@
 import EaselContent
+import EaselRuntime
 
 /// How a transfer goes, on standard error: on a terminal in one line that is kept up to date, elsewhere a line for each file.
 struct TransferLine: Sendable {
@@ -11,7 +12,7 @@ struct TransferLine: Sendable {
     tellNews()
     guard isTerminal else { return }
     Terminal.clearLine(2)
-    Terminal.write(String(progress.line().prefix(Terminal.width - 1)), to: 2)
+    Terminal.write(String(progress.line().escapingControls.prefix(Terminal.width - 1)), to: 2)
   }
 
   /// Says the last news and leaves an empty line.
