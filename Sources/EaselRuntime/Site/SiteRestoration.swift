@@ -17,7 +17,13 @@ package enum SiteRestoration {
     package var madeAt: Timestamp
     /// What is wrong with the audit log, as it was in the original.
     package var audit: AuditVerification
+    /// What the backup lacks, and what to do about it.
+    package var warning: String?
   }
+
+  private static let missingTrust =
+    "the backup is from an earlier build, which left out the list of trusted keys: this site accepts unsigned content until you "
+    + "add them again with: easel content trust add KEY"
 
   /// - Parameter pulse: called again and again; what it throws ends the work.
   /// - Throws: `SiteExists`, `DirectoryNotEmpty` (conflict), and what `SiteArchive.unpack` throws; nothing is left then.
@@ -31,8 +37,8 @@ package enum SiteRestoration {
     try? FileManager.default.removeItem(atPath: aside)
     do {
       guard mkdir(aside, 0o700) == 0 else { throw failure(aside) }
-      let madeAt = try SiteArchive.unpack(file, passphrase: passphrase, into: aside, pulse: pulse)
-      let result = try note(aside, madeAt, from: file, as: actor)
+      let (madeAt, isWhole) = try SiteArchive.unpack(file, passphrase: passphrase, into: aside, pulse: pulse)
+      let result = try note(aside, madeAt, warning: isWhole ? nil : missingTrust, from: file, as: actor)
       guard rename(aside, directory.path) == 0 else { throw failure(directory.path) }
       sync(String(directory.path[...(directory.path.lastIndex(of: "/") ?? directory.path.startIndex)]))
       return result
@@ -45,7 +51,7 @@ package enum SiteRestoration {
 
   /// Writes into the copy what tells it from the original. The store is closed when this returns.
   private static func note(
-    _ path: String, _ madeAt: Timestamp, from file: String, as actor: Actor
+    _ path: String, _ madeAt: Timestamp, warning: String?, from file: String, as actor: Actor
   ) throws -> Result {
     let store = try SQLiteStore.open(directory: path, create: false)
     try store.checkKeys()
@@ -67,9 +73,14 @@ package enum SiteRestoration {
         AuditRecord(
           at: now, actor: actor.name, verb: "restore-site", object: ObjectReference(site),
           detail: "from a backup of \(madeAt), \(file)"))
+      if let warning {
+        try writer.append(
+          Event(
+            at: now, severity: .warning, reason: "TrustNotRestored", message: warning, object: ObjectReference(site)))
+      }
       return site
     }
-    return Result(site: site, madeAt: madeAt, audit: try store.verifyAudit())
+    return Result(site: site, madeAt: madeAt, audit: try store.verifyAudit(), warning: warning)
   }
 
   /// Lets a restored site change its hosts, now that an operator has confirmed an operation. An engine that only looked gives way to

@@ -12,7 +12,7 @@ private let passphraseFile = OptionDefinition.value(
 let backupCommand = CommandDefinition(
   name: "backup", summary: "Back up the whole site to one encrypted file",
   discussion:
-    "A consistent copy of the database, keys, known hosts and etcd snapshots, also while an engine runs. Logs are not included.\n"
+    "A consistent copy of the state directory, also while an engine runs. Logs and content are not included.\n"
     + "Without the passphrase nobody can read the file, including you.",
   arguments: [
     ArgumentDefinition(name: "FILE", help: "The file to write; an existing one is replaced", completes: .files)
@@ -42,6 +42,7 @@ let restoreCommand = CommandDefinition(
   Interrupts.catchThem()
   let result = try SiteRestoration.restore(
     file, into: directory, passphrase: passphrase, as: Actor.current(), pulse: endIfInterrupted)
+  if let warning = result.warning { Terminal.err("warning: \(warning.naming(Hints.program))") }
   for finding in result.audit.findings { Terminal.err("warning: the audit log was restored as it was: \(finding)") }
   Terminal.out(
     "restored the site \(result.site.name) of \(result.madeAt) into \(directory.path); it changes nothing on its hosts until you "
