@@ -186,22 +186,31 @@ package final class LocalBoxService: BoxService {
     }
   }
 
+  /// Reads the folders that have a content.json. Other programs use that name too, so one that is no index is skipped.
+  ///
+  /// - Throws: `ContentUnreadable`, or why the first is unreadable, if there is no content.
+  package static func content(in folders: [String]) throws -> (found: [ContentDirectory], skipped: [String]) {
+    let found = folders.compactMap { try? ContentDirectory(path: $0) }
+    guard !found.isEmpty else {
+      _ = try folders.first.map { try ContentDirectory(path: $0) }
+      throw EaselError(
+        .notFound, "ContentUnreadable", "found no stick with content",
+        advice: "copy the output of easel appliance build to a USB stick or SD card with FAT, exFAT, NTFS or ext4")
+    }
+    return (found, folders.filter { folder in !found.contains { $0.path == folder } })
+  }
+
   private func addSticks(progress: @Sendable (String) -> Void) throws -> String {
     defer { _ = try? Program.run([Self.scripts + "/sticks", "unmount"]) }
     let folders = try Program.run([Self.scripts + "/sticks", "mount"]).split(separator: "\n").map(String.init)
-    guard !folders.isEmpty else {
-      throw EaselError(
-        .notFound, "ContentUnreadable", "found no stick with content",
-        advice: "copy the output of easel appliance build to a stick with FAT, exFAT, NTFS or ext4")
-    }
+    let (found, skipped) = try Self.content(in: folders)
     try removeOldImages()
-    var images: [OSImage] = []
-    for folder in folders {
-      progress("copying \(folder)")
-      try easel("content", "add", folder)
-      images += try ContentDirectory(path: folder).index.osImages
+    for directory in found {
+      progress("copying \(directory.path)")
+      try easel("content", "add", directory.path)
     }
-    let names = images.map(\.reference.description).joined(separator: ", ")
-    return "Added \(images.isEmpty ? "the content" : names). You can remove the stick."
+    let names = found.flatMap(\.index.osImages).map(\.reference.description).joined(separator: ", ")
+    let note = skipped.isEmpty ? "" : " Skipped \(skipped.joined(separator: ", ")): content.json is unreadable."
+    return "Added \(names.isEmpty ? "the content" : names).\(note) You can remove the stick."
   }
 }

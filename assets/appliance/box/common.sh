@@ -43,6 +43,41 @@ with_esp() {
   ) 9>"$runtime/esp.lock"
 }
 
+# disk_of DEVICE: the whole disk that it is on, or itself.
+disk_of() { lsblk -nslpo NAME "$1" | tail -n 1; }
+
+# is_removable DISK: on USB, an SD card, or a drive with a removable medium.
+is_removable() {
+  [[ $(lsblk -dno TRAN "$1") == usb ]] || grep -qsx 1 "/sys/block/${1##*/}/removable" || grep -qsx SD "/sys/block/${1##*/}/device/type"
+}
+
+# Lines of device and type, for each file system on a removable disk. They come from udev: nothing is mounted to find them.
+stick_file_systems() {
+  local device type
+  lsblk -nlpo NAME,FSTYPE | while read -r device type; do
+    if [[ $type == @(vfat|exfat|ntfs|ext4|iso9660) && $device != /dev/mapper/* ]] && is_removable "$(disk_of "$device")"; then
+      echo "$device $type"
+    fi
+  done
+}
+
+# mount_stick DEVICE TYPE DIRECTORY: fails for one that is mounted for writing. Even with "ro", ext4 would replay its journal unless told
+# not to, and delete its orphans unless the device itself is read-only.
+mount_stick() {
+  local options=ro,nosuid,nodev,noexec
+  [[ $2 != ext4 ]] || options+=,noload
+  ! findmnt --source "$1" --options rw >/dev/null && mkdir -p "$3" && blockdev --setro "$1" || return 1
+  mount -t "${2/ntfs/ntfs3}" -o $options "$1" "$3" &>/dev/null || { blockdev --setrw "$1"; return 1; }
+}
+
+# unmount_stick DIRECTORY: the stick may be gone.
+unmount_stick() {
+  local device
+  device=$(findmnt -no SOURCE "$1")
+  umount --lazy "$1"
+  blockdev --setrw "$device" 2>/dev/null || true
+}
+
 has_secure_boot() {
   [[ $(od -An -tu1 -j4 -N1 /sys/firmware/efi/efivars/SecureBoot-8be4df61-93ca-11d2-aa0d-00e098032b8c 2>/dev/null) == *1 ]]
 }
