@@ -52,6 +52,10 @@ ask() {
   rm $runtime/typed
 }
 
+# systemd-cryptenroll keeps a token that has the same policy, although a cleared or another TPM cannot unseal it. So the token is wiped in a
+# call of its own, but only once the TPM has answered: one that failed during this boot may unseal it at the next.
+seal_again() { enroll_tpm tpm2 && systemd-cryptenroll --wipe-slot=tpm2 "$partition" && enroll_tpm tpm2; } >&2
+
 unlock() {
   if has_tpm && systemd-cryptsetup attach easel-data "$partition" - tpm2-device=auto,headless,discard; then return; fi
   modprobe --quiet --all atkbd usbhid hid_generic hyperv_keyboard || true
@@ -60,8 +64,8 @@ unlock() {
     cryptsetup open --allow-discards --key-file $key "$partition" easel-data; do
     prompt="That is not the key. Recovery key:"
   done
-  # The next boot needs nobody.
-  if has_tpm; then enroll_tpm tpm2 || true; fi
+  # The console shows it. If the key is sealed, the next boot needs nobody.
+  if has_tpm && seal_again; then echo sealed; else echo unsealed; fi >$runtime/recovered
 }
 
 open_partition() {
