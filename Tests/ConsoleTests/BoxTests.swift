@@ -100,10 +100,43 @@ struct BoxTests {
   @Test func `the installer erases a disk only after a typed word`() async {
     let box = FakeBox { $0.disks = [BoxStatus.Disk(path: "/dev/sda", bytes: 64 << 30, contents: .used, model: "SSD")] }
     let user = await open(box)
-    await answer(user, "", "", "", "", "", "", "", "")
+    await answer(user, "", "")
+    #expect(!user.screen.contains("Erase"))
+    await answer(user, "")
+    user.press(.up)
+    await answer(user, "")
+    #expect(user.screen.contains("Erase /dev/sda"))
+    await answer(user, "", "")
     #expect(box.actions.isEmpty)
-    await answer(user, "", "", "erase", "")
+    await answer(user, "")
+    user.press(.up)
+    await answer(user, "", "erase", "")
     #expect(box.actions == [.install(disk: "/dev/sda")])
+  }
+
+  @Test func `the installer shows serial numbers, selects the empty disk, and erases it by its stable name`() async {
+    let disks = [BoxStatus.Disk.Contents.used, .empty].enumerated().map { index, contents in
+      BoxStatus.Disk(
+        path: "/dev/nvme\(index)n1", bytes: 931 << 30, contents: contents, model: "Samsung SSD 970 EVO Plus 1TB",
+        serial: "S4EWNX0R12345678901\(index)",
+        stableNames: ["/dev/disk/by-id/nvme-0", "/dev/disk/by-path/pci-\(index)"])
+    }
+    let box = FakeBox { $0.disks = disks }
+    let user = await open(box)
+    for _ in ["status", "menu"] {
+      #expect(disks.allSatisfy { user.screen.contains($0.serial) })
+      await answer(user, "")
+    }
+    #expect(user.screen.contains(disks[1].serial) && user.screen.contains("/dev/disk/by-path/pci-1"))
+    await answer(user, "erase", "")
+    #expect(box.actions == [.install(disk: "/dev/disk/by-path/pci-1")])
+  }
+
+  @Test(arguments: [nil, BoxStatus.Recovery.sealed, .unsealed])
+  func `the status says that a boot needed the recovery key`(recovery: BoxStatus.Recovery?) async {
+    let user = await open(FakeBox { $0.recovery = recovery })
+    #expect(user.screen.contains("needed the recovery key") == (recovery != nil))
+    #expect(user.screen.contains("the next may too") == (recovery == .unsealed))
   }
 
   @Test func `on a site with other hosts too, the first chosen host decides for boxes`() throws {

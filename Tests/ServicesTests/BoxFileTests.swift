@@ -1,3 +1,4 @@
+import EaselContent
 import EaselLocalServices
 import EaselModel
 import EaselServices
@@ -70,7 +71,8 @@ final class BoxFileTests {
 
   @Test(arguments: [
     "address: 10.0.0.5", "gateway: 10.0.0.1", "vlan: 0", "dns: [x]", "hostname: A", "join: x", "disk: sda",
-    "proxy: a b",
+    "proxy: a b", "disk: /dev/", "disk: /dev/disk/by-label/data", "disk: /dev/disk/by-id/",
+    "disk: /dev/disk/by-id/ata-a-part1",
   ])
   func `a wrong answer is refused with its field`(line: String) {
     let error = #expect(throws: EaselError.self) { try answers("password: long enough\n" + line) }
@@ -84,13 +86,56 @@ final class BoxFileTests {
     let (auto, named) = (
       try answers("password: long enough\ndisk: auto"), try answers("password: long enough\ndisk: /dev/d0")
     )
-    #expect(
-      try auto.target(among: disks(.used, .empty)) == "/dev/d1"
-        && named.target(among: disks(.used, .empty)) == "/dev/d0")
+    #expect(try auto.target(among: disks(.used, .empty)) == "/dev/d1" && named.target(among: disks(.used)) == "/dev/d0")
     #expect(try auto.target(among: disks(.installed, .empty)) == nil && named.target(among: disks(.installed)) == nil)
     for unclear in [disks(.used), disks(.empty, .empty), []] {
       #expect(throws: EaselError.self) { try auto.target(among: unclear) }
     }
+  }
+
+  /// The disk that an answer erases, or the code of its refusal. The disks are lines of `install disks`, with "|" for a tab.
+  private func target(_ answer: String, among lines: String...) throws -> String? {
+    let answers = try answers("password: long enough\ndisk: \(answer)")
+    let text = lines.joined(separator: "\n").replacing("|", with: "\t").replacing("BIG", with: "\(64 << 30)")
+    let disks = LocalBoxService.disks(in: text.trimmed)
+    try #require(disks.count == lines.count)
+    do { return try answers.target(among: disks) } catch let error as EaselError { return error.code }
+  }
+
+  @Test(arguments: [
+    ("sda", "sdb"), ("sda", "sdaa"), ("vdb", "vda"), ("xvda", "xvdb"), ("nvme0n1", "nvme1n1"), ("mmcblk0", "mmcblk1"),
+  ])
+  func `a kernel name erases data only where no other disk can get that name`(name: String, other: String) throws {
+    let (path, used) = ("/dev/\(name)", "/dev/\(name)|BIG|used|||")
+    for rest in ["BIG|used|||", "BIG|empty|||", "1024|used|||"] {
+      #expect(try target(path, among: used, "/dev/\(other)|\(rest)") == "AmbiguousDisk")
+    }
+    #expect(try target(path, among: "\(path)|BIG|empty|||", "/dev/\(other)|BIG|used|||") == path)
+    #expect(try target(path, among: used, "/dev/pmem0|BIG|used|||") == path)
+    #expect(try answers("password: long enough\ndisk: \(path)").warning?.contains("by-id") == true)
+  }
+
+  @Test func `a stable name erases its disk whatever the kernel calls it, unless two disks claim it`() throws {
+    let (id, shared, port) = (
+      "/dev/disk/by-id/ata-SSD_2", "/dev/disk/by-id/ata-0", "/dev/disk/by-path/pci-0000:00:17.0-ata-2"
+    )
+    for (first, second) in [("sda", "sdb"), ("sdb", "sda")] {
+      let other = "/dev/\(first)|BIG|used|SSD|1|\(shared) /dev/disk/by-id/ata-SSD_1"
+      let meant = "/dev/\(second)|BIG|used|SSD|2|\(shared) \(id) \(port)"
+      for name in [id, port] { #expect(try target(name, among: other, meant) == id) }
+      for name in [shared, id + "0"] { #expect(try target(name, among: other, meant) == "NoDisk") }
+    }
+    #expect(try target(id, among: "/dev/sda|1024|used|SSD|2|\(id)") == "NoDisk")
+    #expect(try answers("password: long enough\ndisk: \(id)").warning == nil)
+  }
+
+  @Test func `another program's content.json on a stick does not stop an update`() throws {
+    try write(#"{"pages": []}"#, to: "content.json")
+    let content = "/" + #filePath.split(separator: "/").dropLast(2).joined(separator: "/") + "/Fixtures/content/v2"
+    let (found, skipped) = try LocalBoxService.content(in: [folder, content])
+    #expect(found.map(\.path) == [content] && skipped == [folder])
+    let error = #expect(throws: EaselError.self) { try LocalBoxService.content(in: [folder]) }
+    #expect(error?.message.contains(folder) == true)
   }
 
   @Test func `with a VLAN the address is on the VLAN alone`() throws {

@@ -1,5 +1,5 @@
 # Copy this file to box.yaml on the stick, and the box asks nothing. Only the password is required.
-disk: auto                  # the only empty disk; or a path such as /dev/nvme0n1, which is erased without a question
+disk: auto                  # the only empty disk; or a name in /dev/disk/by-id or by-path, which is erased without a question
 password: ""                # of the box's console; at least 8 characters
 # hostname: shop-1
 # interface: enp1s0         # default: every wired one; with an address or a VLAN, the first

@@ -73,13 +73,23 @@ extension BoxApp {
       fact(
         tr("Secure Boot"), system.secureBoot ? tr("on") : tr("off: the firmware does not verify the system"),
         system.secureBoot ? .ok : .warning)
-      fact(
-        tr("Data"), system.encrypted ? tr("encrypted to the TPM") : tr("not encrypted: no TPM 2.0 was found"),
-        system.encrypted ? .ok : .warning)
+      switch status.recovery {
+      case nil:
+        fact(
+          tr("Data"), system.encrypted ? tr("encrypted to the TPM") : tr("not encrypted: no TPM 2.0 was found"),
+          system.encrypted ? .ok : .warning)
+      case .sealed:
+        fact(tr("Data"), tr("this boot needed the recovery key; the data is encrypted to the TPM again"), .warning)
+      case .unsealed:
+        fact(
+          tr("Data"),
+          tr("this boot needed the recovery key, and the next may too: turn the TPM on in the firmware, or clear it"),
+          .critical)
+      }
     }
     if let disks = status.disks {
       if disks.isEmpty { fact(tr("Disks"), tr("none found: connect one, or set its controller to AHCI"), .critical) }
-      for (index, disk) in disks.prefix(8).enumerated() { fact(index == 0 ? tr("Disks") : "", disk.summary) }
+      for (index, disk) in disks.prefix(8).enumerated() { fact(index == 0 ? tr("Disks") : "", disk.summary()) }
       if disks.contains(where: { $0.contents == .installed }) {
         y += 1
         fact("", tr("Easel is already installed, and starts unless you press Enter. You can remove the stick."), .info)

@@ -33,10 +33,16 @@ extension BoxApp {
     let start = installed.map { [Menu.Item("boot", tr("Start the system on \($0.path)"))] } ?? []
     let items = disks.map { disk in
       Menu.Item(
-        ActionID(rawValue: disk.path), tr("Install on \(disk.summary)"),
-        disabledReason: disk.bytes < BoxStatus.Disk.minimumBytes ? tr("needs 18 GiB") : nil)
+        ActionID(rawValue: disk.path), tr("Install on \(disk.summary(withSerial: disk.isLargeEnough))"),
+        disabledReason: disk.isLargeEnough ? nil : tr("needs 18 GiB"))
     }
-    return Menu(tr("Choose a disk"), start + items + [Menu.Item("off", tr("Shut down"))])
+    var menu = Menu(
+      tr("Choose a disk"), start + items + [Menu.Item("back", tr("Back")), Menu.Item("off", tr("Shut down"))])
+    if installed == nil {
+      // Never a disk with data: without an empty one, "Back" is selected.
+      menu.scroll = Scroll(selected: disks.firstIndex { $0.contents == .empty && $0.isLargeEnough } ?? disks.count)
+    }
+    return menu
   }
 
   mutating func choose(_ action: ActionID, _ status: BoxStatus) -> [Effect<Message>] {
@@ -62,14 +68,18 @@ extension BoxApp {
         tr("Its clusters' data, its site, its network settings and its password are lost. The system stays."),
         tr("Erase"), typing: status.hostname, .factoryReset)
     case "logout": return logOut()
+    case "back": break
     case "boot":
       return status.disks?.first { $0.contents == .installed }.map { perform(.bootInstalled(disk: $0.path)) } ?? []
     default:
       guard let disk = status.disks?.first(where: { $0.path == action.rawValue }) else { break }
-      confirm(
-        tr("Erase \(disk.path)?"), tr("Everything on \(disk.summary) is lost."), tr("Erase and install"),
-        typing: "erase",
-        .install(disk: disk.path))
+      // Another disk can get the path while the dialog is open.
+      let name = disk.uniqueName(among: status.disks ?? [])
+      let lines =
+        [tr("Everything on \(disk.summary()) is lost.")] + (name.map { [tr("Its name in box.yaml: \($0)")] } ?? [])
+      let dialog = Dialog(
+        tr("Erase \(disk.path)?"), body: lines.map { [Span($0)] }, confirm: tr("Erase and install"), typedName: "erase")
+      page = .confirmation(dialog, .install(disk: name ?? disk.path))
     }
     return []
   }
@@ -81,14 +91,16 @@ extension BoxStatus {
 }
 
 extension BoxStatus.Disk {
-  var summary: String {
+  /// The model comes last, where a narrow screen cuts the line.
+  func summary(withSerial: Bool = true) -> String {
     let state =
       switch contents {
       case .empty: tr("empty")
       case .used: tr("has data")
       case .installed: tr("has Easel")
       }
-    return "\(path) ("
-      + [Words.bytes(bytes), String(model.prefix(20)), state].filter { !$0.isEmpty }.joined(separator: ", ") + ")"
+    let number = withSerial && !serial.isEmpty ? tr("S/N \(serial)") : ""
+    let facts = [Words.bytes(bytes), state, number, String(model.prefix(20)).trimmed]
+    return "\(path) (\(facts.filter { !$0.isEmpty }.joined(separator: ", ")))"
   }
 }

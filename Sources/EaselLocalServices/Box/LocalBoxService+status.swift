@@ -27,6 +27,7 @@ extension LocalBoxService {
     (status.interfaces, status.settings, status.role) = (wiredInterfaces, storedSettings, role)
     status.hasPassword = TextFile.exists(Self.state + "/password")
     status.hasShell = release.contains("EASEL_SHELL=yes")
+    status.recovery = TextFile.read(Self.runtime + "/recovered").flatMap { BoxStatus.Recovery(rawValue: $0.trimmed) }
     if let system = status.system, let failed = system.failedVersions.last, failed > system.image.version {
       status.fallbackReason = TextFile.read("\(Self.state)/failed/\(failed)")?.split(separator: "\n").last.map(
         String.init)
@@ -81,11 +82,18 @@ extension LocalBoxService {
   }
 
   func disks() -> [BoxStatus.Disk] {
-    ((try? Program.run([Self.scripts + "/install", "disks"])) ?? "").split(separator: "\n").compactMap { line in
-      let fields = line.split(separator: "\t", omittingEmptySubsequences: false).map(String.init)
-      guard fields.count == 4, let bytes = Int64(fields[1]), let contents = BoxStatus.Disk.Contents(rawValue: fields[2])
+    Self.disks(in: (try? Program.run([Self.scripts + "/install", "disks"])) ?? "")
+  }
+
+  /// Reads the output of `install disks`, whose last line may have lost its empty fields to trimming.
+  package static func disks(in text: String) -> [BoxStatus.Disk] {
+    text.split(separator: "\n").compactMap { line in
+      let fields = (line + "\t\t\t").split(separator: "\t", omittingEmptySubsequences: false).map(String.init)
+      guard fields.count >= 6, let bytes = Int64(fields[1]), let contents = BoxStatus.Disk.Contents(rawValue: fields[2])
       else { return nil }
-      return BoxStatus.Disk(path: fields[0], bytes: bytes, contents: contents, model: fields[3])
+      return BoxStatus.Disk(
+        path: fields[0], bytes: bytes, contents: contents, model: fields[3], serial: fields[4],
+        stableNames: fields[5].split(separator: " ").map(String.init))
     }
   }
 

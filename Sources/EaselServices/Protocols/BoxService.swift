@@ -18,7 +18,7 @@ package enum BoxAction: Sendable, Hashable {
   case addSticks
   case showRecoveryKey
   case reboot, powerOff, factoryReset
-  /// In the installer: erases a disk, installs, and reboots.
+  /// In the installer: erases the disk with that path or stable name, installs, and reboots.
   case install(disk: String)
   /// In the installer: someone is at the console, so it does not leave for the installed system.
   case stay
@@ -43,11 +43,28 @@ package struct BoxStatus: Sendable, Hashable {
     package var bytes: Int64
     package var contents: Contents
     package var model: String
+    /// Empty if the disk has none.
+    package var serial: String
+    /// Its links in /dev/disk/by-id and /dev/disk/by-path. Unlike `path`, they do not depend on the order of detection.
+    package var stableNames: [String]
 
-    package init(path: String, bytes: Int64, contents: Contents, model: String) {
+    package init(
+      path: String, bytes: Int64, contents: Contents, model: String, serial: String = "", stableNames: [String] = []
+    ) {
       (self.path, self.bytes, self.contents, self.model) = (path, bytes, contents, model)
+      (self.serial, self.stableNames) = (serial, stableNames)
+    }
+
+    package var isLargeEnough: Bool { bytes >= Self.minimumBytes }
+
+    /// The first stable name that no other disk claims.
+    package func uniqueName(among disks: [Disk]) -> String? {
+      stableNames.first { name in !disks.contains { $0.path != path && $0.stableNames.contains(name) } }
     }
   }
+
+  /// What became of the TPM's key after this boot needed the recovery key.
+  package enum Recovery: String, Sendable { case sealed, unsealed }
 
   package var hostname = ""
   /// In the installer, what the box would have.
@@ -59,6 +76,8 @@ package struct BoxStatus: Sendable, Hashable {
   package var role = Role.none
   package var hasPassword = false
   package var hasShell = false
+  /// Nil unless this boot needed the recovery key.
+  package var recovery: Recovery?
   /// Why the newest image that the box has fallen back from failed.
   package var fallbackReason: String?
   /// What runs without a person, such as the answers of box.yaml; changes wait for it.

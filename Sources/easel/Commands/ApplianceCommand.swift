@@ -99,6 +99,7 @@ private func check(_ invocation: Invocation) throws {
   let (path, format) = (folder(invocation.arguments[0]), OutputFormat(invocation))
   if [".yaml", ".yml", ".txt"].contains(where: path.lowercased().hasSuffix) {
     let answers = try BoxAnswers.read(path, named: path)
+    if let warning = answers.warning { Terminal.err("warning: \(warning)") }
     return format.isStructured ? try printValue(answers.settings, format: format) : Terminal.out("\(path) is valid")
   }
   let check = try ImageCheck(
