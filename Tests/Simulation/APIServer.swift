@@ -117,6 +117,8 @@ package final class APIServer: Sendable {
     }
     let body = request.body.isEmpty ? JSON.null : try JSON(parsing: request.body)
     let answer = try shared.storage.withLock { storage -> JSON in
+      let unchanged = query["dryRun"] == nil ? nil : storage
+      defer { if let unchanged { storage = unchanged } }
       guard rest.count > 1 else {
         if request.method == "POST" { return try storage.create(body, in: resource, namespace: namespace) }
         let version = JSON.string(String(storage.version))

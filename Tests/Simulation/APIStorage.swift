@@ -48,6 +48,7 @@ struct APIStorage {
     add("apps", "Deployment DaemonSet StatefulSet")
     add("batch", "Job")
     add("coordination.k8s.io", "Lease")
+    add("discovery.k8s.io", "EndpointSlice")
     add("rbac.authorization.k8s.io", "Role RoleBinding")
     add("rbac.authorization.k8s.io", "ClusterRole ClusterRoleBinding", isNamespaced: false)
     let admission = "MutatingWebhookConfiguration ValidatingWebhookConfiguration"

@@ -133,6 +133,9 @@ extension ClusterPass {
     guard let machine = first(.machine, .string(devMachine.name)), machine.spec.bootstrap.dataSecretName != .null else {
       return report(devMachine, [Condition("Ready", false), Condition("VMProvisioned", false)])
     }
+    if !Self.kubeletStarts(with: first(.config, machine.spec.bootstrap.configRef.name)) {
+      return report(devMachine, [Condition("Ready", false), Condition("NodeProvisioned", false, "KubeletExited")])
+    }
     let parts = cloud.parts(of: devMachine.name, in: cluster.name, version: machine.spec.version.string ?? "")
     let names =
       ["VMProvisioned", "NodeProvisioned"]
@@ -144,6 +147,18 @@ extension ClusterPass {
       parts == 0 ? [:] : ["initialization": ["provisioned": true]])
     if parts > 0, devMachine.spec.providerID == .null {
       changes.append(.patch(devMachine, ["spec": ["providerID": .string("in-memory://\(devMachine.name)")]]))
+    }
+  }
+}
+
+extension ClusterPass {
+  /// A kubelet exits on most labels of Kubernetes' own domains. Of the few that it accepts, only two domains are simulated.
+  fileprivate static func kubeletStarts(with config: KubeObject?) -> Bool {
+    let arguments = config?.spec.joinConfiguration.nodeRegistration.kubeletExtraArgs.array ?? []
+    let labels = arguments.first { $0.name == "node-labels" }?.value.string ?? ""
+    return labels.split(separator: ",").allSatisfy { label in
+      func isWithin(_ domains: String...) -> Bool { domains.contains { ".\(label)".contains(".\($0)/") } }
+      return !isWithin("kubernetes.io", "k8s.io") || isWithin("node.kubernetes.io", "kubelet.kubernetes.io")
     }
   }
 }

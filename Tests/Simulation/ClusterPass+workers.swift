@@ -46,10 +46,12 @@ extension ClusterPass {
         Condition("Available", sum("readyReplicas") >= wanted), Condition("RollingOut", !others.isEmpty),
         Condition("ScalingUp", count < wanted), Condition("Deleting", false, "NotDeleting"),
       ], fields)
-    // A new one is there before an old one goes.
+    // An old one goes as soon as enough others are ready, whether or not its successor can be created.
+    let unavailable = deployment.spec.rollout.strategy.rollingUpdate.maxUnavailable.int ?? 0
     for set in others where owned(by: set, .machine).isEmpty && set.spec.replicas == 0 { delete([set]) }
     if let old = others.first(where: { $0.spec.replicas != 0 }) {
-      if ready.count > wanted, owned(by: old, .machine).count == old.spec.replicas.int {
+      let own = owned(by: old, .machine)
+      if ready.count > wanted - unavailable || areReady(own) != true, own.count == old.spec.replicas.int {
         return scale(old, to: (old.spec.replicas.int ?? 1) - 1)
       }
       guard machines.count <= wanted else { return }
