@@ -27,6 +27,7 @@ import Testing
 
     let objects = try await succeed("generate", "cluster", "cloud")
     #expect(objects.contains("\nkind: KubeadmControlPlane\n") && objects.contains("  replicas: 3\n"))
+    #expect(objects.contains("maxUnavailable: 0\n"))
 
     _ = try await succeed("scale", "cluster", "cloud", "--workers", "5", "--yes", "--wait")
     cluster = try JSON(try await succeed("get", "cluster", "cloud", "-o", "json"))

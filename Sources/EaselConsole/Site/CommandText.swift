@@ -96,7 +96,7 @@ enum CommandText {
   /// Labels, taints and rollout of pools have no options, nor have all settings.
   private static func needsFile(_ spec: Cluster.Spec) -> Bool {
     !spec.settings.isEmpty
-      || spec.pools.contains { !$0.labels.isEmpty || !$0.taints.isEmpty || $0.rollout != Cluster.Rollout() }
+      || spec.pools.contains { !$0.labels.isEmpty || !$0.taints.isEmpty || $0.rollout != spec.defaultRollout }
   }
 
   private static func create(_ spec: Cluster.Spec) -> String {
@@ -180,7 +180,7 @@ enum CommandText {
     }
     for pool in new.pools {
       guard let place = probe.pools.firstIndex(where: { $0.name == pool.name }) else {
-        probe.pools.append(Cluster.Pool(name: pool.name, size: pool.size))
+        probe.pools.append(old.newPool(pool.name, size: pool.size))
         text += self.pool(pool)
         continue
       }

@@ -60,7 +60,8 @@ package struct Cluster: Resource {
   }
 
   package struct Rollout: Codable, Sendable, Hashable {
-    /// How many machines of the pool may be unavailable during an upgrade: 1 or more.
+    /// How many machines of the pool may be unavailable during an upgrade. Only in controller mode can it be 0: a new machine
+    /// is then ready before an old one is drained.
     package var maxUnavailable: Int
     /// Seconds before a drain is reported as blocked. 0 is refused: a drain always has a timeout.
     package var drainTimeoutSeconds: Int
@@ -157,9 +158,23 @@ package struct Cluster: Resource {
       addOnProfiles = try fields.decodeIfPresent([ProfileReference].self, forKey: .givenAddOnProfiles) ?? []
       network = try fields.decodeIfPresent(Network.self, forKey: .network) ?? network
       controlPlane = try fields.decodeIfPresent(ControlPlane.self, forKey: .controlPlane) ?? controlPlane
-      pools = try fields.decodeIfPresent([Pool].self, forKey: .pools) ?? pools
+      pools = try fields.decodeIfPresent([GivenPool].self, forKey: .pools)?.map(completed) ?? pools
       filledVariables = try fields.decodeIfPresent([String: String].self, forKey: .filledVariables)
       if let given = try fields.decodeIfPresent(Settings.self, forKey: .givenSettings) { settings = given }
+    }
+
+    /// Of a pool that does not state its own. Cluster API can add a machine before it removes one; a site's hosts change in place.
+    package var defaultRollout: Rollout { has(.clusterAPI) ? Rollout(maxUnavailable: 0) : Rollout() }
+
+    /// A pool with the defaults of this cluster.
+    package func newPool(_ name: String, size: PoolSize) -> Pool {
+      Pool(name: name, replicas: size.replicas, maxReplicas: size.maxReplicas, rollout: defaultRollout)
+    }
+
+    private func completed(_ given: GivenPool) -> Pool {
+      var pool = given.pool
+      pool.rollout.maxUnavailable = given.maxUnavailable ?? defaultRollout.maxUnavailable
+      return pool
     }
 
     /// The number of machines of all roles in the spec.
@@ -304,25 +319,25 @@ extension Cluster.ControlPlane {
   }
 }
 
-extension Cluster.Rollout {
-  package init(from decoder: any Decoder) throws {
-    let fields = try decoder.container(keyedBy: CodingKeys.self)
-    self.init()
-    maxUnavailable = try fields.decodeIfPresent(Int.self, forKey: .maxUnavailable) ?? maxUnavailable
-    drainTimeoutSeconds = try fields.decodeIfPresent(Int.self, forKey: .drainTimeoutSeconds) ?? drainTimeoutSeconds
-  }
-}
+/// A pool as it is written. The default of `maxUnavailable` depends on the cluster's mode.
+private struct GivenPool: Decodable {
+  private struct Rollout: Decodable { var maxUnavailable: Int?, drainTimeoutSeconds: Int? }
+  private enum CodingKeys: String, CodingKey { case name, replicas, maxReplicas, hosts, labels, taints, rollout }
 
-extension Cluster.Pool {
-  package init(from decoder: any Decoder) throws {
+  var pool: Cluster.Pool
+  var maxUnavailable: Int?
+
+  init(from decoder: any Decoder) throws {
     let fields = try decoder.container(keyedBy: CodingKeys.self)
-    self.init(
+    pool = Cluster.Pool(
       name: try fields.decode(String.self, forKey: .name), replicas: try fields.decode(Int.self, forKey: .replicas),
-      maxReplicas: try fields.decodeIfPresent(Int.self, forKey: .maxReplicas))
-    hosts = try fields.decodeIfPresent([String].self, forKey: .hosts) ?? hosts
-    labels = try fields.decodeIfPresent([String: String].self, forKey: .labels) ?? labels
-    taints = try fields.decodeIfPresent([Cluster.Taint].self, forKey: .taints) ?? taints
-    rollout = try fields.decodeIfPresent(Cluster.Rollout.self, forKey: .rollout) ?? rollout
+      maxReplicas: try fields.decodeIfPresent(Int.self, forKey: .maxReplicas),
+      hosts: try fields.decodeIfPresent([String].self, forKey: .hosts) ?? [],
+      labels: try fields.decodeIfPresent([String: String].self, forKey: .labels) ?? [:],
+      taints: try fields.decodeIfPresent([Cluster.Taint].self, forKey: .taints) ?? [])
+    let rollout = try fields.decodeIfPresent(Rollout.self, forKey: .rollout)
+    if let seconds = rollout?.drainTimeoutSeconds { pool.rollout.drainTimeoutSeconds = seconds }
+    maxUnavailable = rollout?.maxUnavailable
   }
 }
 

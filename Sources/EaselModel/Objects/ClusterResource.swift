@@ -169,7 +169,7 @@ extension Cluster.Spec {
     spec.kubernetesVersion = resource.kubernetesVersion
     spec.controlPlane.replicas = resource.controlPlane.replicas
     spec.pools = (resource.pools ?? []).map { given in
-      var pool = pools.first { $0.name == given.name } ?? Cluster.Pool(name: given.name, replicas: 0)
+      var pool = pools.first { $0.name == given.name } ?? newPool(given.name, size: 0)
       pool.size = PoolSize(given.replicas, upTo: given.maxReplicas)
       return pool
     }

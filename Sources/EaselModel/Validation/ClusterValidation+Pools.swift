@@ -32,7 +32,7 @@ extension ClusterValidation {
       if let most = pool.maxReplicas { checkRange("\(field).maxReplicas", pool.replicas, most, spec, &findings) }
       findings.labels("\(field).labels", pool.labels)
       checkTaints("\(field).taints", pool.taints, &findings)
-      checkRollout("\(field).rollout", pool.rollout, &findings)
+      checkRollout("\(field).rollout", pool.rollout, spec, &findings)
     }
     let sizes = spec.pools.map { $0.maxReplicas ?? $0.replicas }.filter { (0...mostMachines).contains($0) }
     if sizes.reduce(spec.controlPlane.replicas, { $0 &+ $1 }) > mostMachines {
@@ -77,11 +77,15 @@ extension ClusterValidation {
     }
   }
 
-  private static func checkRollout(_ field: String, _ rollout: Cluster.Rollout, _ findings: inout Findings) {
-    if !(1...mostMachines).contains(rollout.maxUnavailable) {
+  private static func checkRollout(
+    _ field: String, _ rollout: Cluster.Rollout, _ spec: Cluster.Spec, _ findings: inout Findings
+  ) {
+    let least = spec.defaultRollout.maxUnavailable
+    if !(least...mostMachines).contains(rollout.maxUnavailable) {
       findings.add(
-        "\(field).maxUnavailable", "InvalidRollout", "\(rollout.maxUnavailable) is less than 1",
-        advice: "use 1, the default: one machine of the pool at a time")
+        "\(field).maxUnavailable", "InvalidRollout",
+        "\(rollout.maxUnavailable) is not a number from \(least) to \(mostMachines)",
+        advice: "use \(least), the default: one machine of the pool at a time")
     }
     if !(1...86_400).contains(rollout.drainTimeoutSeconds) {
       findings.add(

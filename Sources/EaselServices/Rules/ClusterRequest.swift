@@ -11,6 +11,8 @@ package struct ClusterRequest: Sendable {
   package var podCIDR: String?
   package var serviceCIDR: String?
   package var pools: [Cluster.Pool] = []
+  /// Whether the pools get the default rollout of the cluster's mode instead of their own.
+  package var usesDefaultRollout = false
   /// The values of the profile's variables, except masked ones.
   package var variables: [String: String] = [:]
   /// Nil for a cluster on the site's own hosts.
@@ -33,6 +35,7 @@ package struct ClusterRequest: Sendable {
     if let serviceCIDR { spec.network.serviceCIDR = serviceCIDR }
     if let infrastructure { (spec.mode, spec.infrastructure) = (.controller, infrastructure) }
     if let image { spec.use(image) }
+    for index in pools.indices where usesDefaultRollout { spec.pools[index].rollout = spec.defaultRollout }
     return spec
   }
 }

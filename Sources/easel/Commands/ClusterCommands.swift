@@ -110,6 +110,7 @@ func clusterRequest(
   request.podCIDR = invocation.value("pod-cidr")
   request.serviceCIDR = invocation.value("service-cidr")
   request.pools = try poolSizes(invocation).map { Cluster.Pool(name: $0.name, size: $0.size) }
+  request.usesDefaultRollout = true
   for (pool, hosts) in try pairs(invocation, "pool-hosts") {
     guard let index = request.pools.firstIndex(where: { $0.name == pool }) else {
       throw invocation.usage("--pool-hosts names the pool \"\(pool)\", which does not exist")

@@ -53,7 +53,8 @@ struct WizardDraft: Codable, Sendable, Hashable {
     var labels = ""
     /// `dedicated=web:NoSchedule`
     var taints = ""
-    var maxUnavailable = String(Cluster.Rollout().maxUnavailable)
+    /// Empty for the default.
+    var maxUnavailable = ""
     var drainSeconds = String(Cluster.Rollout().drainTimeoutSeconds)
   }
 
@@ -75,6 +76,13 @@ struct WizardDraft: Codable, Sendable, Hashable {
     if environment.isUsed { environment.readFile(site, with: service, again: again) }
   }
 
+  var defaultMaxUnavailable: Int {
+    Cluster.Spec(
+      mode: environment.isUsed ? .controller : .agent, profile: .init(name: profile, version: ""),
+      kubernetesVersion: KubernetesVersion(major: 0, minor: 0, patch: 0)
+    ).defaultRollout.maxUnavailable
+  }
+
   /// The definition of the cluster. Invalid versions and numbers become values that validation refuses.
   func spec(_ site: SiteSnapshot?) -> Cluster.Spec {
     let stored = stored(site)
@@ -87,7 +95,8 @@ struct WizardDraft: Codable, Sendable, Hashable {
         hosts: environment.isUsed ? [] : pool.hosts,
         labels: pool.labelPairs.pairs, taints: pool.taintList.taints,
         rollout: Cluster.Rollout(
-          maxUnavailable: Int(pool.maxUnavailable) ?? -1, drainTimeoutSeconds: Int(pool.drainSeconds) ?? -1))
+          maxUnavailable: pool.maxUnavailable.isEmpty ? defaultMaxUnavailable : Int(pool.maxUnavailable) ?? -1,
+          drainTimeoutSeconds: Int(pool.drainSeconds) ?? -1))
     }
     var request = ClusterRequest(
       profile: stored?.reference ?? Cluster.ProfileReference(name: profile, version: ""),
@@ -217,8 +226,8 @@ extension WizardDraft.Pool {
           path: "\(path).taints",
           text: tr("\(wrong) is not a taint: enter key=value:NoSchedule, PreferNoSchedule or NoExecute")))
     }
-    if Int(maxUnavailable) == nil {
-      found.append(EaselErrorText(path: "\(path).rollout.maxUnavailable", text: tr("enter a number, 1 or more")))
+    if !maxUnavailable.isEmpty, Int(maxUnavailable) == nil {
+      found.append(EaselErrorText(path: "\(path).rollout.maxUnavailable", text: tr("enter a number")))
     }
     if Int(drainSeconds) == nil {
       found.append(EaselErrorText(path: "\(path).rollout.drainTimeoutSeconds", text: tr("enter a number of seconds")))

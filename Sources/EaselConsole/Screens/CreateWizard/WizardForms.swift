@@ -236,7 +236,7 @@ enum WizardForms {
       Field(
         "maxUnavailable", tr("Unavailable"), .text(TextField(pool.maxUnavailable, limit: 4)),
         help: tr("Rollout: how many machines of the pool may be unavailable at the same time during an upgrade."),
-        standard: WizardDraft.Pool().maxUnavailable),
+        standard: "\(draft.defaultMaxUnavailable)"),
       Field(
         "drainSeconds", tr("Drain timeout"), .text(TextField(pool.drainSeconds, limit: 6)),
         help: tr(
@@ -289,7 +289,7 @@ enum WizardForms {
       case "workerHosts": pool.hosts = list
       case "labels": pool.labels = text
       case "taints": pool.taints = text
-      case "maxUnavailable": pool.maxUnavailable = text
+      case "maxUnavailable": pool.maxUnavailable = field.typed
       case "drainSeconds": pool.drainSeconds = text
       default: break
       }

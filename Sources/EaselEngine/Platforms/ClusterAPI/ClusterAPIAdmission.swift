@@ -6,6 +6,12 @@ struct ClusterAPIAdmission: PlatformAdmission {
   func applyDefaults(to spec: inout Cluster.Spec, name: String, replacing cluster: Cluster?, _ rules: IntentRules)
     throws
   {
+    if let cluster, cluster.status.adopted != nil {
+      // Its rollouts are in its own objects; the site's copy has a placeholder, which a file may leave out.
+      for (index, pool) in spec.pools.enumerated() where pool.rollout == spec.defaultRollout {
+        spec.pools[index].rollout = cluster.spec.pools.first { $0.name == pool.name }?.rollout ?? pool.rollout
+      }
+    }
     if let cluster { try rules.requireAdoptable(spec, insteadOf: cluster) }
     guard cluster?.status.adopted == nil, spec != cluster?.spec else { return }
     try rules.settleInfrastructure(&spec, of: name, insteadOf: cluster?.spec)

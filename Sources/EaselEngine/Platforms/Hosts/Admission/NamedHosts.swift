@@ -75,7 +75,7 @@ extension Cluster.Spec {
       if let index = spec.pools.firstIndex(where: { $0.name == name }) {
         spec.pools[index].size = size
       } else {
-        spec.pools.append(Cluster.Pool(name: name, size: size))
+        spec.pools.append(newPool(name, size: size))
       }
     }
     let machines = site.machines.filter { $0.spec.cluster.uid == cluster.uid }
