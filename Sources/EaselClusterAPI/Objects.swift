@@ -158,7 +158,7 @@ extension Blueprint {
   }
 
   private func kubeadmConfigTemplate(_ pool: Cluster.Pool, _ node: Environment.Node, _ machines: JSON) -> JSON {
-    var registration = self.registration(node, labels: pool.labels)
+    var registration = self.registration(node, labels: pool.labels(setBy: .kubelet))
     registration.taints = .list(
       pool.taints.map { taint in
         [
@@ -180,6 +180,8 @@ extension Blueprint {
     let labels: JSON = [
       "\(Self.core)/cluster-name": .string(self.name), "\(Self.core)/deployment-name": .string(name),
     ]
+    var machineLabels = labels
+    for (key, value) in pool.labels(setBy: .clusterAPI) { machineLabels[key] = .string(value) }
     var deployment = object(
       "\(Self.core)/v1beta2", "MachineDeployment", name,
       spec: [
@@ -191,7 +193,7 @@ extension Blueprint {
           ]
         ],
         "template": [
-          "metadata": ["labels": labels],
+          "metadata": ["labels": machineLabels],
           "spec": [
             "clusterName": .string(self.name), "version": .string(spec.kubernetesVersion.description),
             "bootstrap": ["configRef": reference(Self.bootstrap, config)], "failureDomain": self[Field.zone.name],
