@@ -31,6 +31,14 @@ package struct Blueprint: Sendable {
     values = environment.normalized(account: account.values).merging(infrastructure.values) { $1 }
   }
 
+  /// Nil unless Easel generates the cluster's objects.
+  package init?(of cluster: Cluster, account: Account?) {
+    guard cluster.status.adopted == nil, let account,
+      let blueprint = try? Blueprint(name: cluster.name, spec: cluster.spec, account: account.spec)
+    else { return nil }
+    self = blueprint
+  }
+
   /// The definition with which a cluster begins: its first control plane alone.
   package var withFirstControlPlaneOnly: Blueprint {
     var first = self
@@ -67,6 +75,8 @@ package struct Blueprint: Sendable {
   /// What its management cluster must have, and what it gets itself.
   package var releases: [ProviderRelease] { environment.releases + environment.infrastructure(self).releases }
   package var machinesKeepCredentials: Bool { environment.infrastructure(self).machinesKeepCredentials }
+  /// Whether new machines come from a fixed stock, in which a rollout needs a free one.
+  package var needsSpareMachine: Bool { environment.infrastructure(self).needsSpareMachine }
   /// What stays in the environment when it is deleted.
   package var kept: [String] { environment.infrastructure(self).kept }
   /// After this time Cluster API gives up a machine that has not become a node.

@@ -30,6 +30,8 @@ package struct Environment: Sendable {
   let addOns: [CloudAddOn]
   /// Which values do not fit each other.
   let rules: @Sendable (Blueprint) -> [EaselError]
+  /// Whether the provider deletes the API servers' address together with the control plane that has it.
+  let endpointDiesWithMachine: @Sendable (Blueprint) -> Bool
   let preflight: @Sendable (inout Preflight) throws -> Void
   package let leftovers: Leftovers?
   let infrastructure: @Sendable (Blueprint) -> Infrastructure
@@ -38,6 +40,7 @@ package struct Environment: Sendable {
     _ name: String, _ title: String, provider: Provider, accountFields: [Field] = [], fields: [Field],
     credentials: Credentials? = nil, cloudProvider: String? = nil, notes: [String] = [], addOns: [CloudAddOn] = [],
     rules: (@Sendable (Blueprint) -> [EaselError])? = nil,
+    endpointDiesWithMachine: (@Sendable (Blueprint) -> Bool)? = nil,
     preflight: (@Sendable (inout Preflight) throws -> Void)? = nil,
     leftovers: Leftovers? = nil,
     infrastructure: @escaping @Sendable (Blueprint) -> Infrastructure
@@ -47,6 +50,7 @@ package struct Environment: Sendable {
     (self.notes, self.infrastructure) = (notes, infrastructure)
     (self.addOns, self.leftovers) = (addOns, leftovers)
     self.rules = rules ?? { @Sendable _ in [] }
+    self.endpointDiesWithMachine = endpointDiesWithMachine ?? { @Sendable _ in false }
     self.preflight = preflight ?? { @Sendable _ in }
   }
 
@@ -120,6 +124,7 @@ package struct Environment: Sendable {
     var machinesKeepCredentials = false
     /// What the provider does not delete with the cluster.
     var kept: [String] = []
+    var needsSpareMachine = false
   }
 
   /// How kubeadm makes nodes of the machines.

@@ -42,12 +42,13 @@ extension Blueprint {
     var cluster = object("\(provider.apiVersion)", "\(provider.prefix)Cluster", name, spec: infrastructure.cluster)
     cluster.metadata.annotations = infrastructure.clusterAnnotations
     var objects =
-      infrastructure.others + [
-        self.cluster, cluster, planes, kubeadmControlPlane(infrastructure.node, planes),
+      infrastructure.others + [self.cluster, cluster, planes, kubeadmControlPlane(infrastructure.node, planes)]
+    if !keepsControlPlanes {
+      objects.append(
         healthCheck(
           "control-plane", infrastructure.node, ["matchLabels": ["\(Self.core)/control-plane": ""]],
-          of: spec.controlPlane.replicas),
-      ]
+          of: spec.controlPlane.replicas))
+    }
     if !spec.pools.isEmpty {
       for pool in spec.pools {
         let own = forPool(pool.name)
@@ -114,7 +115,8 @@ extension Blueprint {
       ])
   }
 
-  private var controlPlaneName: String { "\(name)-control-plane" }
+  /// Of the KubeadmControlPlane, and of its health check.
+  package var controlPlaneName: String { "\(name)-control-plane" }
 
   /// Without limits a machine whose pods cannot leave would never go.
   private var deletion: JSON {
@@ -151,7 +153,7 @@ extension Blueprint {
         "kubeadmConfigSpec": config,
         "rollout": [
           // They are valid for a year, and nobody else may look after the cluster then.
-          "before": ["certificatesExpiryDays": 30],
+          "before": keepsControlPlanes ? .null : ["certificatesExpiryDays": 30],
           "after": spec.infrastructure?.rolloutAfter.map { .string("\($0)") } ?? .null,
         ],
       ])

@@ -40,7 +40,10 @@ enum Samples {
     }
     for field in environment.fields {
       guard case .choice(let choices) = field.form else { continue }
-      samples += try choices.map { try blueprint(environment, values: [field.name: $0]) }
+      // The extras have that one, with the fields that it needs.
+      samples += try choices.filter { $0 != extras[environment.name]?[field.name] }.map {
+        try blueprint(environment, values: [field.name: $0])
+      }
     }
     let everywhere = ["imageRegistry": "harbor.example/k8s", "proxy": "http://proxy.example:3128"]
     let account = environment.name == "aws" ? ["roleARN": "arn:aws:iam::1:role/easel", "externalID": "easel"] : [:]

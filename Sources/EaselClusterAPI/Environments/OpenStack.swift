@@ -30,11 +30,11 @@ extension Environment {
       .extra("network", "An existing network for the machines (default: a new one)", permanent: true),
       .extra("subnet", "Its subnet, if it has several", permanent: true),
       .extra(
-        "loadBalancer", "With none, one control plane at a time has the API servers' address (default: octavia)",
+        "loadBalancer", "With none, the control planes share controlPlaneAddress (default: octavia)",
         .choice(["octavia", "none"]), permanent: true),
       .extra(
         "controlPlaneAddress",
-        "Without a load balancer: a free address in the existing network, for kube-vip (default: a floating one)",
+        "Without a load balancer: a free address in the existing network, for kube-vip",
         .address, permanent: true),
       .extra("bootVolumeGiB", "Boot from a volume of this size (default: the flavor's disk)", .number(10...65_536))
         .perPool,
@@ -48,7 +48,10 @@ extension Environment {
     addOns: [
       CloudAddOn("cloud-provider-openstack", configuration: cloudConfiguration), CloudAddOn("calico"),
       CloudAddOn("openstack-cinder-csi", configuration: cloudConfiguration),
-    ], rules: openStackRules, preflight: OpenStackAPI.preflight, leftovers: OpenStackAPI.leftovers
+    ], rules: openStackRules,
+    // The provider releases a floating address with its machine, and only an administrator can allocate the same one again.
+    endpointDiesWithMachine: { !$0.usesOctavia && !$0.has("controlPlaneAddress") }, preflight: OpenStackAPI.preflight,
+    leftovers: OpenStackAPI.leftovers
   ) { cluster in
     func named(_ field: String) -> JSON { cluster.has(field) ? ["filter": ["name": cluster[field]]] : .null }
     func machine(_ flavor: String) -> JSON {
@@ -99,11 +102,11 @@ extension Blueprint {
       cluster.problem(
         "controlPlaneAddress", "the load balancer has the API servers' address", advice: "add --set loadBalancer=none"))
   }
-  let needed = cluster.usesOctavia ? "network" : "controlPlaneAddress"
-  if !cluster.hasExternalNetwork, !cluster.has(needed) {
+  if !cluster.hasExternalNetwork, cluster.usesOctavia, !cluster.has("network") {
     problems.append(
       cluster.problem(
-        needed, "without an external network, nothing could reach the API servers", advice: "use --set \(needed)=VALUE",
+        "network", "without an external network, nothing could reach the API servers",
+        advice: "use --set network=VALUE",
         code: "MissingValue"))
   }
   return problems

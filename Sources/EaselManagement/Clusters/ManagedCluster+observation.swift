@@ -113,6 +113,7 @@ extension ClusterObservation.Wanted {
       version: version, controlPlane: planes.spec.replicas.int ?? 1,
       deployments: owners.dropFirst().joined().map { Deployment(name: $0.name, replicas: $0.spec.replicas.int ?? 1) })
     templates = Dictionary(owners.joined().map { ($0.name, $0.json.templateNames) }) { $1 }
+    renewsCertificates = planes.spec.rollout.before.certificatesExpiryDays == .null ? nil : true
   }
 }
 

@@ -72,6 +72,23 @@ package struct ManagedCluster: Sendable {
     }
   }
 
+  /// Whether a control plane still has another version. Until none has, Cluster API creates no worker.
+  func isUpgrading(to version: KubernetesVersion) async throws -> Bool {
+    try await client.list(served(Self.machine), in: namespace, labels: labels).objects.contains {
+      $0.metadata.labels["cluster.x-k8s.io/control-plane"] != .null && $0.spec.version != .string(version.description)
+    }
+  }
+
+  /// Turns off what replaces control planes unattended: their health check, and the renewal of their certificates.
+  package func stopReplacing(controlPlane name: String) async throws {
+    try await client.delete(Self.healthCheck, name, in: namespace)
+    var rollout = try await client.get(Self.controlPlane, name, in: namespace).spec.rollout.object ?? [:]
+    rollout["before"] = nil
+    // The schema refuses an empty one.
+    let patch: JSON = rollout.isEmpty ? .null : .object(["before": .null])
+    try await client.patch(Self.controlPlane, name, in: namespace, ["spec": .object(["rollout": patch])])
+  }
+
   /// Applies objects that the definition needs, and nothing else.
   package func update(_ objects: [KubeObject]) async throws {
     for object in objects { try await client.apply(object, as: Self.manager, force: true) }

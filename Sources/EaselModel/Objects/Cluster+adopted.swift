@@ -47,6 +47,8 @@ extension ClusterObservation {
     package var deployments: [Deployment]
     /// By the name of the control plane or a MachineDeployment, the templates that it refers to.
     package var templates: [String: [String]]?
+    /// True if Cluster API replaces the control planes before their certificates expire. Nil for false.
+    package var renewsCertificates: Bool?
 
     package init(version: KubernetesVersion, controlPlane: Int, deployments: [Deployment]) {
       (self.version, self.controlPlane, self.deployments) = (version, controlPlane, deployments)

@@ -66,6 +66,7 @@ extension TaskType {
     TaskDefinition.checkAccount.type,
     TaskDefinition.checkDeletion.type,
     TaskDefinition.updateCredentials.type,
+    TaskDefinition.protectControlPlane.type,
     TaskDefinition.settleMove.type,
     TaskDefinition.applyObjects.type,
     TaskDefinition.deleteMachine.type,

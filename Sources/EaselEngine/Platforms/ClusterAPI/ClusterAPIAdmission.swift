@@ -42,6 +42,11 @@ struct ClusterAPIAdmission: PlatformAdmission {
     guard [.deleteCluster, .renewCertificates, .replaceMachine].contains(verb) else { return cluster }
     try rules.requireNotPaused(cluster)
     if verb == .deleteCluster { return try rules.settleDeletion(of: cluster) }
+    let blueprint = Blueprint(
+      of: cluster, account: rules.site.accounts.first(named: cluster.spec.infrastructure?.account ?? ""))
+    if verb == .renewCertificates || machine?.isControlPlane == true, let refusal = blueprint?.controlPlaneRefusal {
+      throw refusal
+    }
     if verb == .renewCertificates { return withNewControlPlanes(cluster, at: rules.now) }
     guard let observed = cluster.status.observed, observed.machines != nil else {
       throw EaselError(

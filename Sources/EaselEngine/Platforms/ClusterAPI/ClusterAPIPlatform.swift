@@ -31,7 +31,10 @@ struct ClusterAPIPlatform: Platform {
   /// Cluster API goes on without an operation: what is under way is followed to its end.
   func reconcile(_ state: DecisionState) {
     guard !state.clusterDeleted else { return }
-    if state.site.restoredFrom == nil { AccountCredentials.reconcile(state) }
+    if state.site.restoredFrom == nil {
+      AccountCredentials.reconcile(state)
+      ControlPlaneProtection.reconcile(state)
+    }
     state.updateCluster {
       guard $0.status.initializedAt != nil else { return }
       $0.status.conditions.set(

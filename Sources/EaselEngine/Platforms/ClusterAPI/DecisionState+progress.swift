@@ -1,3 +1,4 @@
+internal import EaselClusterAPI
 internal import EaselModel
 internal import EaselPlans
 
@@ -38,6 +39,10 @@ extension DecisionState {
     guard let cluster, var spec = operation?.spec.before else { return cluster?.spec }
     let abortedAt = operation?.abortedAt ?? now
     let wasApplied = attempts(item: cluster.name, stage: "hand-over").contains { $0.metadata.createdAt <= abortedAt }
+    if wasApplied, Blueprint(of: cluster, account: before.account)?.keepsControlPlanes == true {
+      // Cluster API would remove the oldest, which has the endpoint.
+      spec.controlPlane.replicas = cluster.spec.controlPlane.replicas
+    }
     guard wasApplied, spec.kubernetesVersion != cluster.spec.kubernetesVersion else { return spec }
     // With its image.
     (spec.kubernetesVersion, spec.infrastructure) = (cluster.spec.kubernetesVersion, cluster.spec.infrastructure)

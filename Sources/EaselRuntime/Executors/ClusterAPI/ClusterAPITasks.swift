@@ -10,6 +10,7 @@ extension SiteTask {
     .checkAccount,
     .checkDeletion,
     .updateCredentials,
+    .protectControlPlane,
     .settleMove,
     .applyObjects,
     .deleteMachine,
@@ -103,6 +104,10 @@ extension SiteTask {
     }
     try await AppliedDefinition(blueprint).write(to: resource, withSpec: true, in: own)
     return true
+  }
+
+  private static let protectControlPlane = controller(.protectControlPlane) { cluster, _, _ in
+    try await cluster.objects().stopReplacing(controlPlane: cluster.blueprint().controlPlaneName)
   }
 
   private static let deleteObjects = controller(.deleteObjects) { cluster, run, _ in
