@@ -1,6 +1,11 @@
 package import EaselModel
 
 extension ClusterObservation {
+  /// `rollout`, if it is about the control plane. That comes before the pools.
+  package var controlPlaneRollout: String? {
+    rollout?.hasPrefix(Cluster.Adopted.controlPlaneKind) == true ? rollout : nil
+  }
+
   /// Why a machine cannot be replaced now; nil if it can. Cluster API itself would delete any machine.
   package func objection(toReplacing name: String) -> EaselError? {
     func refusal(_ code: String, _ message: String, _ advice: String) -> EaselError {

@@ -63,19 +63,21 @@ struct SimulatedProvider: Codable, Sendable, Hashable {
   }
 
   /// Takes in Cluster API objects. Control planes come and go one by one, workers of all pools side by side once those are there.
-  mutating func apply(_ objects: [JSON], at now: Timestamp, seed: UInt64) {
+  /// A pool drains the workers that its `maxUnavailable` allows at once.
+  mutating func apply(_ objects: [JSON], holdingPools: Bool, at now: Timestamp, seed: UInt64) {
     machines.removeAll { $0.goneAt.map { $0 <= now } ?? false }
     var random = RandomSource(seed: seed, for: "\(name)/\(now.milliseconds)")
     for object in objects {
       if let host = object.spec.controlPlaneEndpoint.host.string { endpoint = "\(host):6443" }
-      if object.kind == "KubeadmControlPlane" { scale(.controlPlane, nil, object, at: now, &random) }
+      if object.kind == "KubeadmControlPlane" { scale(.controlPlane, nil, object, at: now, creatingAt: now, &random) }
     }
+    if holdingPools { return }
     let planesReady = machines.filter { $0.role == .controlPlane }.map(\.readyAt).max() ?? now
     var pools: Set<String> = []
     for object in objects where object.kind == "MachineDeployment" {
       let pool = Cluster.pool(of: object.metadata.name.string ?? "", in: name)
       pools.insert(pool)
-      scale(.worker, pool, object, at: max(now, planesReady), &random)
+      scale(.worker, pool, object, at: now, creatingAt: max(now, planesReady), &random)
     }
     for index in machines.indices where machines[index].goneAt == nil {
       if let pool = machines[index].pool, !pools.contains(pool) { remove(index, at: now) }
@@ -89,7 +91,8 @@ struct SimulatedProvider: Codable, Sendable, Hashable {
   }
 
   private mutating func scale(
-    _ role: EaselModel.Machine.Role, _ pool: String?, _ object: JSON, at now: Timestamp, _ random: inout RandomSource
+    _ role: EaselModel.Machine.Role, _ pool: String?, _ object: JSON, at now: Timestamp, creatingAt start: Timestamp,
+    _ random: inout RandomSource
   ) {
     let templates = Self.templates(object)
     let rolloutAfter = object.spec.rollout.after.string.flatMap { Timestamp($0) }
@@ -112,15 +115,17 @@ struct SimulatedProvider: Codable, Sendable, Hashable {
       return machine.version != version || isKnown && machine.templates != templates
     }
     let current = own.filter { !outdated.contains($0) }
-    var next = now
+    var next = start
     for _ in 0..<max(0, wanted - current.count) {
       let readyAt = create(role, pool, version, templates, at: next, &random)
       if role == .controlPlane { next = readyAt }
     }
-    // A new one is there before an old one goes.
+    // Otherwise a new one is there before an old one goes.
+    let unavailable = object.spec.rollout.strategy.rollingUpdate.maxUnavailable.int ?? 0
     let added = machines.suffix(max(0, wanted - current.count)).map(\.readyAt)
     for (position, index) in (outdated + current.dropFirst(wanted).reversed()).enumerated() {
-      remove(index, at: position < added.count ? added[position] : role == .controlPlane ? next : now)
+      let end = position < added.count ? added[position] : role == .controlPlane ? next : start
+      remove(index, at: position < unavailable ? now : end)
       if role == .controlPlane, position >= added.count { next = next.adding(seconds: Self.endSeconds) }
     }
   }
@@ -212,9 +217,9 @@ extension SimulatedWorld {
     switch task.spec.verb {
     case .applyObjects:
       // Without a definition, only the credentials are applied.
-      guard let definition = (task.input as? ApplyInput)?.definition else { return outcome }
+      guard let input = task.input as? ApplyInput, let definition = input.definition else { return outcome }
       let objects = try? JSON(parsing: Array(definition.utf8)).array
-      provider.apply(objects ?? [], at: now, seed: seed)
+      provider.apply(objects ?? [], holdingPools: input.holdsPools == true, at: now, seed: seed)
     case .installNetwork, .installAddOns:
       provider.hasNetwork = true
       if let wanted = (task.input as? AgentInput)?.agent, let definition = wanted.definition,

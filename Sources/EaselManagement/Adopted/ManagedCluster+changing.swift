@@ -4,8 +4,9 @@ import EaselModel
 /// Changes in the objects of a cluster that Easel did not create. Only the named fields are written, so that all others keep their owners.
 extension ManagedCluster {
   /// - Parameter changes: kind, name and the changed fields of each object.
+  /// - Parameter holdingPools: the changes of pools are only checked.
   /// - Throws: before anything changes, if Kubernetes would be downgraded or a template does not exist.
-  package func change(_ changes: [KubeObject]) async throws {
+  package func change(_ changes: [KubeObject], holdingPools: Bool = false) async throws {
     var pending: [(object: KubeObject, fields: JSON, template: KubeObject?)] = []
     for change in changes where change.spec != [:] {
       let kind = change.json.kind == "KubeadmControlPlane" ? Self.controlPlane : Self.machineDeployment
@@ -24,7 +25,7 @@ extension ManagedCluster {
       }
       pending.append((object, fields, copy))
     }
-    for (object, fields, template) in pending {
+    for (object, fields, template) in pending where !holdingPools || object.kind.name != Self.machineDeployment.name {
       if let template { try await create(template) }
       try await client.patch(object.kind, object.name, in: namespace, ["spec": fields])
     }

@@ -5,7 +5,7 @@ import EaselModel
 /// The part of the cluster's agent that applies the sizes and the version of the EaselCluster to Cluster API's objects.
 package enum MachineReconciler {
   /// - Returns: false if the cluster does not manage its own machines.
-  /// - Throws: why the change is refused. Nothing was changed then.
+  /// - Throws: why the change is refused. Nothing was changed then. `WaitingForControlPlane` while only the pools are left.
   package static func reconcile(_ resource: KubeObject, _ desired: ClusterResource.Spec, in client: KubeClient)
     async throws -> Bool
   {
@@ -19,7 +19,9 @@ package enum MachineReconciler {
     if blueprint.lacksThumbprint, let known = try await cluster.thumbprint(in: blueprint.environment) {
       blueprint.pin(thumbprint: known)
     }
-    try await cluster.apply(blueprint.objects.map { KubeObject($0) })
+    let version = blueprint.spec.kubernetesVersion
+    let holdsPools = try await cluster.isUpgrading(to: version)
+    try await cluster.apply(blueprint.objects.map { KubeObject($0) }, holdingPools: holdsPools)
     // If a site has changed the resource meanwhile, this differs from its spec, which the next pass applies.
     if let current = try await AppliedDefinition.resource(of: resource.name, in: client).flatMap(
       AppliedDefinition.init(of:))
@@ -27,7 +29,11 @@ package enum MachineReconciler {
       applied = current
     }
     (applied.spec, applied.isFromAgent) = (applied.spec.withMachines(of: desired), true)
+    applied.hasPendingPools = holdsPools ? true : nil
     try await applied.write(to: resource, withSpec: false, in: client)
+    if holdsPools {
+      throw EaselError(.failed, "WaitingForControlPlane", "the pools change once every control plane has \(version)")
+    }
     return true
   }
 
@@ -37,7 +43,7 @@ package enum MachineReconciler {
   {
     let old = applied.spec
     let spec = old.withMachines(of: desired)
-    guard spec != old else { return nil }
+    guard spec != old || applied.hasPendingPools == true else { return nil }
     try desired.requireHarmless(replacing: ClusterResource.Spec(old), of: name, old)
     let blueprint = try Blueprint(name: name, spec: spec, account: applied.account)
     let problems = ClusterValidation.check(name: name, spec: spec, insteadOf: old, profile: nil).filter {

@@ -48,8 +48,9 @@ package struct ManagedCluster: Sendable {
 
   /// Applies the whole definition, in its order. Pools that are no longer in it are deleted.
   ///
+  /// - Parameter holdingPools: leaves all pools as they are.
   /// - Throws: `Downgrade` if somebody else has upgraded it further, before anything changes.
-  package func apply(_ objects: [KubeObject]) async throws {
+  package func apply(_ objects: [KubeObject], holdingPools: Bool = false) async throws {
     var objects = objects
     for index in objects.indices where [Self.controlPlane, Self.machineDeployment].contains(objects[index].kind) {
       let object = objects[index]
@@ -62,6 +63,7 @@ package struct ManagedCluster: Sendable {
         objects[index].json.spec.replicas = .int(range.nearest(to: size))
       }
     }
+    if holdingPools { return try await update(objects.filter { $0.kind != Self.machineDeployment }) }
     try await update(objects)
     let defined = Set(objects.map(\.description))
     for kind in [Self.machineDeployment, Self.healthCheck] {

@@ -9,8 +9,12 @@ extension TaskVerb {
 package struct ApplyInput: TaskInput {
   /// The objects as a JSON array; nil to apply only the credentials.
   package var definition: String?
+  /// True leaves the MachineDeployments as they are, and deletes nothing. Nil for false.
+  package var holdsPools: Bool?
 
-  package init(definition: String?) { self.definition = definition }
+  package init(definition: String?, holdsPools: Bool = false) {
+    (self.definition, self.holdsPools) = (definition, holdsPools ? true : nil)
+  }
 }
 
 extension TaskDefinition<ApplyInput, NoResult> {

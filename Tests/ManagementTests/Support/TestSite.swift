@@ -10,8 +10,8 @@ import Testing
 final class TestSite: Sendable {
   private static let user = Actor(name: "test")
 
-  private let folder: String
-  private let gate: LocalSiteAccess
+  let folder: String
+  let gate: LocalSiteAccess
   private let engine = Mutex<ChildProcess?>(nil)
 
   init(in folder: String) throws {

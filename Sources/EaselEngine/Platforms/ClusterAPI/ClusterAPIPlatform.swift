@@ -126,11 +126,13 @@ extension DecisionState {
     let done = own.filter { $0.isUpToDate && $0.phase == .running && $0.nodeName.map(ready.contains) ?? false }
     let isComplete = groups.allSatisfy { group in done.count { $0.pool == group.pool } == group.count }
     let wanted = groups.reduce(0) { $0 + $1.count }
-    if isComplete, own.count == wanted { return seen.rollout }
+    // A pool that is stuck must not keep back the change that repairs it.
+    let rollout = role == .controlPlane ? seen.controlPlaneRollout : seen.rollout
+    if isComplete, own.count == wanted { return rollout }
     let others = own.filter { machine in !done.contains { $0.name == machine.name } }
       .sorted { $0.waiting != nil && $1.waiting == nil }.map(\.words)
     // Where no machine waits for anything, its owner does.
-    let owner = own.contains { $0.waiting != nil } ? [] : [seen.rollout].compactMap(\.self)
+    let owner = own.contains { $0.waiting != nil } ? [] : [rollout].compactMap(\.self)
     return (["\(done.count) of \(wanted) machines are ready"] + owner + others.prefix(3)).joined(separator: "; ")
   }
 }

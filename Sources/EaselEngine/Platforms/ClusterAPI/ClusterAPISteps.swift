@@ -1,3 +1,4 @@
+internal import EaselClusterAPI
 internal import EaselModel
 internal import EaselPlans
 
@@ -12,7 +13,7 @@ extension WorkflowStep {
       return false
     }
     return old.kubernetesVersion != cluster.spec.kubernetesVersion
-      || old.infrastructure?.values != cluster.spec.infrastructure?.values
+      || old.infrastructure?.values != cluster.spec.infrastructure?.values || state.needsSpareMachine
   }
 
   static let createFirstObjects = task(
@@ -44,7 +45,12 @@ extension WorkflowStep {
     "Pivot: the cluster takes over its machines", .task(.pivot, "moving the Cluster API objects into the cluster"))
 
   static let handOver = task(
-    "Hand over the full definition", .apply("hand-over", "applying the definition") { try $0.objects() })
+    "Hand over the full definition",
+    .apply("hand-over", "applying the definition", holdsPools: \.mustHoldPools) { try $0.objects() })
+
+  static let handOverPools = task(
+    "Hand over the worker pools", .apply("hand-over-pools", "applying the definition of the pools") { try $0.objects() }
+  ).only { $0.holdsPools && $0.cluster?.isPaused != true }
 
   /// The firewall follows the profile's ports.
   static let handOverChangedValues = handOver.only {
@@ -182,7 +188,7 @@ extension WorkflowStep {
             $0.metadata.generation += 1
           }
           return .done
-        }), .apply("hand-over", "applying the definition") { try $0.objects() },
+        }), .apply("hand-over", "applying the definition", holdsPools: { !$0.hasChangedPools }) { try $0.objects() },
     ]
   ).only { !$0.isUnfinished && $0.operation?.spec.verb != .deleteCluster }
 
@@ -227,6 +233,7 @@ extension Stage {
   /// - Parameter once: not again: what followed has grown since.
   fileprivate static func apply(
     _ name: String, _ title: String, once: Bool = false,
+    holdsPools: @escaping @Sendable (DecisionState) -> Bool = { _ in false },
     objects: @escaping @Sendable (DecisionState) throws -> String
   ) -> Stage {
     Stage(
@@ -239,7 +246,8 @@ extension Stage {
       act: { state, _ in
         guard let cluster = state.cluster else { return .done }
         do {
-          return .task(TaskRequest(.applyObjects, ApplyInput(definition: try objects(state)), on: .api(of: cluster)))
+          let input = ApplyInput(definition: try objects(state), holdsPools: holdsPools(state))
+          return .task(TaskRequest(.applyObjects, input, on: .api(of: cluster)))
         } catch {
           return .blocked(Block("NoDefinition", "\(error)", needsOperator: true))
         }

@@ -34,6 +34,7 @@ extension ClusterAPIPlatform {
         .checkChange,
         .handOver,
         .fullControlPlane,
+        .handOverPools,
         .workerPools,
         .installChangedLayers,
       ])
@@ -56,6 +57,7 @@ extension ClusterAPIPlatform {
   static let renewCertificates = Workflow(
     .renewCertificates, phase: { _ in .running },
     steps: [
+      .checkChange,
       .handOver,
       .fullControlPlane,
     ])

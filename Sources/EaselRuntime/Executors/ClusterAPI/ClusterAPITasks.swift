@@ -69,7 +69,10 @@ extension SiteTask {
     let definition = try input.definition.map {
       (try JSON(parsing: Array($0.utf8)).array ?? []).map { KubeObject($0) }
     }
-    if cluster.cluster.status.adopted != nil { return try await objects.change(definition ?? []) }
+    let holdsPools = input.holdsPools == true
+    if cluster.cluster.status.adopted != nil {
+      return try await objects.change(definition ?? [], holdingPools: holdsPools)
+    }
     // The identity among them names the Secret.
     let secret = [try cluster.credentialsSecret(try cluster.blueprint())].compactMap(\.self)
     guard let definition else { return try await objects.update(secret) }
@@ -78,7 +81,8 @@ extension SiteTask {
     // The engine does not know a pinned thumbprint.
     let current = blueprint.accountObjects.map { KubeObject($0) }
     try await objects.apply(
-      secret + definition.map { object in current.first { $0.description == object.description } ?? object })
+      secret + definition.map { object in current.first { $0.description == object.description } ?? object },
+      holdingPools: holdsPools)
   }
 
   /// Writes the definition into the EaselCluster, from which the cluster's agent continues.
@@ -102,7 +106,10 @@ extension SiteTask {
         "its sizes or its version were changed in the cluster itself, which this would undo",
         advice: "abort this operation, wait until the site shows them, and repeat the change")
     }
-    try await AppliedDefinition(blueprint).write(to: resource, withSpec: true, in: own)
+    var applied = AppliedDefinition(blueprint)
+    // Not every operation hands over the pools.
+    applied.hasPendingPools = (try? AppliedDefinition(of: resource))?.hasPendingPools
+    try await applied.write(to: resource, withSpec: true, in: own)
     return true
   }
 
