@@ -35,6 +35,12 @@ package struct PlanPreview: Codable, Sendable, Hashable {
     /// The files on the host in which a hand edit would be lost; nil for none.
     package var overwrites: [String]?
 
+    /// What applying Cluster API's objects means depends on the objects.
+    package var impact: Impact {
+      guard verb == .applyObjects else { return verb.impact }
+      return effect == .repave ? .dataLost : effect == .restart ? .joins : .none
+    }
+
     /// The title with its object: `drain edge-cp-1`.
     package var action: String { "\(title) \(item)" }
   }
@@ -174,7 +180,7 @@ extension PlanPreview {
       lines.append("Host \(host)")
       for step in steps where step.host == host {
         var line = "  \(pad("\(step.number)", 3, right: true)). \(pad(step.action, 44)) "
-        line += "\(pad(step.verb.impact.words, Impact.width)) \(step.reason)"
+        line += "\(pad(step.impact.words, Impact.width)) \(step.reason)"
         if !step.risk.isEmpty { line += "; \(step.risk)" }
         lines.append(line)
         if let text = step.text {

@@ -113,13 +113,14 @@ package enum Preview {
     (plan.layers, plan.nodes) = layers(operation, plan, from: site, to: after)
     plan.settings = settings(operation, in: after)
     plan.machineChanges = machineChanges(operation, from: site, to: after)
+    describeRollout(operation, in: &plan, copy.handedOut, from: site, to: after)
     plan.permanent += replacements(operation, from: site, to: after)
     plan.permanent += lostManagements(operation, in: site)
     let warnings =
       plan.hosts.compactMap { site.hosts.first(named: $0) }.filter { $0.status.cluster == nil }
       .compactMap { $0.duplicateMachineID(among: site.hosts) }
       + layerWarnings(plan, of: after.clusters.first(operation.spec.target.uid), in: site, content: content)
-      + controllerWarnings(operation, from: site, to: after)
+      + controllerWarnings(operation, from: site, to: after) + spareMachineWarnings(plan, operation, in: after)
       + boxWarnings(plan, image: after.clusters.first(operation.spec.target.uid)?.spec.image, in: site)
     let hazards = site.clusters.first(operation.spec.target.uid).map(Diagnosis.hazards) ?? []
     plan.warnings = warnings.isEmpty && hazards.isEmpty ? nil : warnings + hazards

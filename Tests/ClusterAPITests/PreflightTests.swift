@@ -63,6 +63,30 @@ import Testing
     #expect(preflight.problems == [] && preflight.unchecked.contains("the provider's images (status 403)"))
   }
 
+  @Test func `a rollout in MAAS needs a Ready machine that fits each group that it replaces`() throws {
+    let old = try Samples.blueprint(.maas, values: ["workers.tag": "gpu"]) { $0.pools[0].rollout.maxUnavailable = 0 }
+    func lacking(_ machines: [JSON], _ change: (inout Cluster.Spec) -> Void) throws -> [String] {
+      var new = old
+      change(&new.spec)
+      let api = Inquiry(old.values, ["apiKey": "a:b:c"]) { request in
+        .init(status: 200, body: Array((request.url.contains("/machines/") ? JSON.array(machines) : []).text.utf8))
+      }
+      return try Preflight(new, api, replacing: old.spec).problems.filter { $0.code == "NoSpareMachine" }.map {
+        $0.message.contains("pool workers") ? "workers" : "control plane"
+      }
+    }
+    func upgrade(_ spec: inout Cluster.Spec) {
+      spec.kubernetesVersion = KubernetesVersion(major: 1, minor: 35, patch: 3)
+    }
+    let plain: JSON = ["status_name": "Ready", "cpu_count": 4, "memory": 8192]
+    var (tagged, small, deployed) = (plain, plain, plain)
+    (tagged.tag_names, small.memory, deployed.status_name) = (["gpu"], 4096, "Deployed")
+    #expect(try lacking([small, deployed], upgrade) == ["control plane", "workers"])
+    #expect(try lacking([plain], upgrade) == ["workers"] && lacking([tagged], upgrade) == [])
+    #expect(try lacking([]) { $0.pools[0].labels = ["a": "b"] } == ["workers"])
+    #expect(try lacking([]) { $0.pools[0].replicas = 1 } == [])
+  }
+
   @Test func `machines of a cluster with a longer name are not leftovers`() throws {
     let names = [
       "cloud-control-plane-x7k2p", "cloud-workers-b4d8f-x7k2p", "cloud-workers-control-plane-x7k2p",

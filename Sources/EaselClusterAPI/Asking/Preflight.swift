@@ -4,15 +4,19 @@ package import EaselModel
 package struct Preflight {
   let cluster: Blueprint
   let api: Inquiry
+  /// The pools whose machines are about to be replaced; nil stands for the control plane.
+  let replacedGroups: [String?]
   package private(set) var problems: [EaselError] = []
   /// What the account may not ask about, with the environment's answer.
   package private(set) var unchecked: [String] = []
 
   /// Asks the environment. Blocks.
   ///
+  /// - Parameter old: the definition that the cluster's machines have; nil for a new cluster.
   /// - Throws: as `Environment.check`.
-  package init(_ cluster: Blueprint, _ api: Inquiry) throws {
+  package init(_ cluster: Blueprint, _ api: Inquiry, replacing old: Cluster.Spec? = nil) throws {
     (self.cluster, self.api) = (cluster, api)
+    replacedGroups = old.map(cluster.replacedGroups) ?? []
     let environment = cluster.environment
     switch try environment.check(api) {
     case .missing(let names) where !names.isEmpty:

@@ -31,6 +31,7 @@ extension Environment {
     notes: [
       "MAAS needs an image with Kubernetes, and the key must be an administrator's.",
       "This machine and the management cluster must resolve names in MAAS's DNS domain.",
+      "Upgrades, and the yearly renewal of the control planes' certificates, need a spare machine in MAAS.",
     ], addOns: [CloudAddOn("calico")], preflight: MAASAPI.preflight
   ) { cluster in
     let machine: JSON = [
@@ -46,6 +47,6 @@ extension Environment {
       node: Node(
         name: "{{ v1.local_hostname }}", kubeletArguments: [:],
         setupCommands: cluster.machineRevision < 2 ? [] : [waitForContainerd], startupSeconds: 3600),
-      kept: ["the API servers' name in the DNS domain \(cluster.text("dnsDomain"))"])
+      kept: ["the API servers' name in the DNS domain \(cluster.text("dnsDomain"))"], needsSpareMachine: true)
   }
 }

@@ -30,6 +30,36 @@ enum MAASAPI {
         [$0, $0.contains("/") ? String($0.trimmingPrefix("custom/")) : "custom/\($0)"]
       }
     }
+    try requireSpareMachines(&check)
+  }
+
+  /// A rollout deploys a new machine before it releases an old one. One spare can serve several pools, one after another.
+  private static func requireSpareMachines(_ check: inout Preflight) throws {
+    let cluster = check.cluster
+    let surging = cluster.spec.pools.filter { $0.replicas > 0 && $0.rollout.maxUnavailable == 0 }.map(\.name)
+    let groups = check.replacedGroups.filter { $0.map(surging.contains) ?? true }
+    guard !groups.isEmpty,
+      let answer = try check.ask(about: "the spare machines", { try $0.call("machines/?status=ready") })
+    else { return }
+    let ready = (answer.array ?? []).filter { $0.status_name == "Ready" }
+    for pool in groups {
+      let group = pool.map(cluster.forPool) ?? cluster
+      let zones = group.list(pool == nil ? "controlPlaneZones" : "zone")
+      func fits(_ machine: JSON) -> Bool {
+        guard machine.cpu_count.int ?? 0 >= group.number("cpus").int ?? 0,
+          machine.memory.int ?? 0 >= group.number("memoryMiB").int ?? 0
+        else { return false }
+        if group.has("resourcePool"), machine.pool.name != group["resourcePool"] { return false }
+        if group.has("tag"), machine.tag_names.array?.contains(group["tag"]) != true { return false }
+        return zones.isEmpty || zones.contains(machine.zone.name.string ?? "")
+      }
+      if ready.contains(where: fits) { continue }
+      check.add(
+        EaselError(
+          .refused, "NoSpareMachine",
+          "MAAS has no Ready machine that fits \(pool.map { "pool \($0)" } ?? "the control plane"), and the rollout needs a spare one",
+          advice: "commission or release one" + (pool == nil ? "" : ", or set the pool's rollout.maxUnavailable to 1")))
+    }
   }
 }
 

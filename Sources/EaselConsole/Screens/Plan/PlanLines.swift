@@ -56,7 +56,7 @@ enum PlanLines {
         lines.append(
           [
             Span("     "), .padded(step.host, 14), Span(" "),
-            .padded(Words.word(step.verb.impact), Impact.width, style(step.verb.impact)),
+            .padded(Words.word(step.impact), Impact.width, style(step.impact)),
             Span(" "), Span(step.action),
           ] + (step.risk.isEmpty ? [] : [Span("; \(step.risk)", .warning)]))
       }

@@ -53,7 +53,8 @@ package struct ControllerCluster: Sendable {
     -> [KubeObject]
   {
     let planned = try store.read { try ControllerCluster(cluster, in: $0) }
-    do { try await planned.preflight(log: log) } catch let error as EaselError where error.isPassing {
+    let old = try store.read { try $0.record(.cluster, uid: cluster.uid)?.as(Cluster.self)?.spec }
+    do { try await planned.preflight(replacing: old, log: log) } catch let error as EaselError where error.isPassing {
       log("not checked: \(error.message)")
     }
     return try await planned.objects().check(try planned.blueprint().objects.map { KubeObject($0) })

@@ -7,7 +7,7 @@ import EaselPlans
 /// The checks before anything is created or destroyed.
 extension SiteTask {
   static let checkAccount = controller(.checkAccount) { cluster, run, _ in
-    try await cluster.preflight { run.log($0) }
+    try await cluster.preflight(replacing: run.operation()?.spec.before) { run.log($0) }
     let blueprint = try cluster.blueprint()
     let profile = try cluster.profile(in: run.store)
     _ = try cluster.configuration(of: profile?.layers ?? [], blueprint)
@@ -53,9 +53,9 @@ extension ControllerCluster {
   }
 
   /// - Throws: all that the environment lacks for the cluster's machines.
-  func preflight(log: (String) -> Void) async throws {
+  func preflight(replacing old: Cluster.Spec? = nil, log: (String) -> Void) async throws {
     let (problems, unchecked) = try await ask { blueprint, api in
-      let preflight = try Preflight(blueprint, api)
+      let preflight = try Preflight(blueprint, api, replacing: old)
       return (preflight.problems, preflight.unchecked)
     }
     for subject in unchecked { log("not checked: \(subject)") }
