@@ -137,6 +137,7 @@ extension FakeServices: HostService, AccountService {
 
   func choices(for question: ChoicesQuestion) throws -> [Choices.Item] { try choices(question) }
   func check(_ account: Account, credentials: [String: Secret]?) throws -> AccountAnswer { throw Self.unavailable }
+  func kubeconfig(at path: String, context: String?, for cluster: Cluster) throws -> Secret { throw Self.unavailable }
   func defaultPath(of file: CredentialsFile) -> String? { nil }
   func readCredentials(at path: String) -> String? { try? readFile(path) }
 }

@@ -9,3 +9,12 @@
 /// - Returns: null, or what went wrong.
 const char *_Nullable clibcrypto_sign(
   const char *_Nonnull key, const void *_Nonnull bytes, size_t count, unsigned char *_Nonnull signature, size_t *_Nonnull size);
+
+/// Issues an administrator's client certificate with a new P-256 key, as Cluster API does: `kubernetes-admin` in `system:masters`.
+///
+/// - Parameter authority: the certificate and the private key of the issuer, in PEM.
+/// - Parameter from, until: its validity, in seconds since 1970.
+/// - Parameter text: gets the certificate and then its key, in PEM.
+/// - Parameter size: the room in `text`, then its length.
+/// - Returns: null, or what went wrong.
+const char *_Nullable clibcrypto_issue(const char *_Nonnull authority, long from, long until, char *_Nonnull text, size_t *_Nonnull size);

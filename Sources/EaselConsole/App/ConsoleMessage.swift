@@ -61,6 +61,8 @@ package enum Reply: Sendable {
   case choices(Result<[Choices.Item], EaselError>, ChoicesQuestion)
   /// What an environment says of an account's credentials.
   case account(Result<AccountAnswer, EaselError>)
+  /// A kubeconfig that reaches its cluster.
+  case kubeconfig(Result<Secret, EaselError>)
   /// The index of the content folder.
   case content(Result<SiteContent, EaselError>)
   /// The exact version that would be downloaded, and how much it is.

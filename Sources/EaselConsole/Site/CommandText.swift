@@ -72,6 +72,7 @@ enum CommandText {
     case .removeAccount(let name): "easel account remove \(name)"
     case .addManagement(let name, _): "easel management init \(name) --kubeconfig FILE"
     case .removeManagement(let name): "easel management remove \(name)"
+    case .setKubeconfig(let name): "easel kubeconfig \(name) --import FILE"
     case .retry(let operation, let step, let item): "easel retry \(operation)" + part(step, item)
     case .skip(let operation, let step, let item): "easel skip \(operation)" + part(step, item)
     case .abort(let operation): "easel abort \(operation)"

@@ -51,7 +51,7 @@ struct Premise: Sendable {
     case .retry(let name, _, _), .skip(let name, _, _), .abort(let name): operation = site.operation(name)
     case .adoptCluster, .adoptObjects, .adoptHost, .setContent, .setDownloads, .setHistory, .setBackupInterval,
       .importProfile,
-      .deleteProfile, .addAccount, .removeAccount, .addManagement, .removeManagement:
+      .deleteProfile, .addAccount, .removeAccount, .addManagement, .removeManagement, .setKubeconfig:
       break
     }
     clusters = names.clusters.compactMap(site.cluster)

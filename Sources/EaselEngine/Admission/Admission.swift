@@ -91,6 +91,7 @@ package enum Admission {
     case .removeAccount(let name): return try rules.removeAccount(name)
     case .addManagement(let name, let spec): return try rules.addManagement(name, spec, uid: newUID())
     case .removeManagement(let name): return try rules.removeManagement(name)
+    case .setKubeconfig(let name): return try rules.setKubeconfig(of: name)
     case .retry(let operation, let step, let item): return try rules.retry(operation, step: step, item: item)
     case .skip(let operation, let step, let item): return try rules.skip(operation, step: step, item: item)
     case .abort(let operation): return try rules.abort(operation)

@@ -35,6 +35,13 @@ package struct LocalAccountService: AccountService {
     return try environment.answer(about: account.name, environment.inquiry(account.spec.values, secrets))
   }
 
+  package func kubeconfig(at path: String, context: String?, for cluster: Cluster) throws -> Secret {
+    let (file, store) = (OperatorFile.absolute(path), try directory.openStoreToRead())
+    return try blocking {
+      try await ControllerCluster.verifiedKubeconfig(at: file, context: context, for: cluster, in: store)
+    }
+  }
+
   package func defaultPath(of file: CredentialsFile) -> String? { file.usualPath() }
 
   package func readCredentials(at path: String) -> String? {

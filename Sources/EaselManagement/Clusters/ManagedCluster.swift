@@ -44,6 +44,14 @@ package struct ManagedCluster: Sendable {
       .flatMap { Data(base64Encoded: $0) }.map { String(decoding: $0, as: UTF8.self) }
   }
 
+  /// The certificate and the key of the cluster's CA, in PEM; nil where Cluster API does not have both.
+  package func authority() async throws -> Secret? {
+    guard let secret = try await client.find(.secret, "\(name)-ca", in: namespace) else { return nil }
+    let parts = ["tls.crt", "tls.key"].compactMap { secret.data[$0].string.flatMap { Data(base64Encoded: $0) } }
+    guard parts.count(where: { !$0.isEmpty }) == 2 else { return nil }
+    return Secret(parts.map { String(decoding: $0, as: UTF8.self) }.joined(separator: "\n"))
+  }
+
   // MARK: Changes
 
   /// Applies the whole definition, in its order. Pools that are no longer in it are deleted.

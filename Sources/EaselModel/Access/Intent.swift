@@ -48,6 +48,8 @@ package enum Intent: Sendable, Hashable {
   case addManagement(name: String, spec: Management.Spec)
   /// Forgets a management cluster that has no cluster of this site. Nothing in it changes.
   case removeManagement(name: String)
+  /// Replaces the kubeconfig with which the site reaches a cluster in controller mode. The caller has already tried it.
+  case setKubeconfig(cluster: String)
   case retry(operation: String, step: String?, item: String?)
   case skip(operation: String, step: String, item: String)
   case abort(operation: String)
@@ -74,6 +76,7 @@ extension Intent {
     switch self {
     case .createCluster(let name, _, _), .changeCluster(let name, _, _, _): name
     case .adoptObjects(let adoption): adoption.name
+    case .setKubeconfig(let name): name
     case .addAccount(let name, _): "account/\(name)"
     case .addManagement(let name, _): "management/\(name)"
     default: nil

@@ -1,14 +1,14 @@
-internal import EaselModel
+package import EaselModel
 internal import FoundationEssentials
 
 /// The validity of an X.509 certificate (RFC 5280, section 4.1). Nothing else is read or verified, which spares the program
 /// OpenSSL's X.509 code.
-struct CertificateValidity: Equatable {
+package struct CertificateValidity: Equatable {
   let notBefore: Timestamp
-  let notAfter: Timestamp
+  package let notAfter: Timestamp
 
   /// - Parameter text: base64 of DER, or of PEM as in a kubeconfig.
-  init?(base64 text: Substring) {
+  package init?(base64 text: Substring) {
     guard var bytes = Data(base64Encoded: String(text)).map(Array.init) else { return nil }
     if bytes.starts(with: "-----".utf8) {
       let lines = String(decoding: bytes, as: UTF8.self).split(whereSeparator: \.isNewline)

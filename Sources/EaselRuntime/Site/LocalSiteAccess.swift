@@ -170,6 +170,7 @@ package final class LocalSiteAccess: SiteAccess {
         let isAwaited =
           submissions.contains { $0.operation != nil } || known.operations.contains { !$0.status.phase.isFinal }
           || intents.contains { intent in
+            if case .setKubeconfig = intent { return true }
             guard case .addAccount(let name, _) = intent else { return false }
             return known.clusters.contains { $0.spec.infrastructure?.account == name }
           }
@@ -187,10 +188,13 @@ package final class LocalSiteAccess: SiteAccess {
       sealed: Set(values.keys), now: snapshot.now, newUID: UID.fresh)
     try admitted.commit(to: writer)
     let object = admitted.auditObject
-    var isAdoption = false
-    if case .adoptObjects = intent { isAdoption = true }
+    let isKubeconfig =
+      switch intent {
+      case .adoptObjects, .setKubeconfig: true
+      default: false
+      }
     for (name, value) in values {
-      guard object.kind == .cluster, !isAdoption else {
+      guard object.kind == .cluster, !isKubeconfig else {
         try writer.setSecret(object.secret(name), value, expiresAt: nil)
         continue
       }

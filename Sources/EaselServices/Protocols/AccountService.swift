@@ -11,6 +11,8 @@ package protocol AccountService: Sendable {
   func defaultPath(of file: CredentialsFile) -> String?
   /// The text of a credentials file; nil unless it is a readable regular file of at most 1 MiB.
   func readCredentials(at path: String) -> String?
+  /// Reads a kubeconfig file, and checks that it reaches this cluster in controller mode. Blocks.
+  func kubeconfig(at path: String, context: String?, for cluster: Cluster) throws -> Secret
 }
 
 /// What an environment is asked for the choices of a field.

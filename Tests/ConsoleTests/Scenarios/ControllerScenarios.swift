@@ -77,6 +77,17 @@ struct ControllerScenarios {
     try Golden.compare(player.user.grid, with: "cluster-objects.80x24")
   }
 
+  @Test func `a kubeconfig is imported from a file, which must be named`() async throws {
+    let site = try site()
+    site.finish()
+    let player = Player(site, size: Size(width: 80, height: 24))
+    await player.user.settle()
+    await player.go("cluster cloud")
+    await player.act("cluster.kubeconfig")
+    await player.act("form.next")
+    #expect(player.problem(of: "file") == "required", "\(player.screen)")
+  }
+
   @Test func `the autoscaler gets a range, and a paused cluster is resumed with the same key`() async throws {
     let site = try site()
     site.finish()

@@ -84,6 +84,9 @@ struct ClusterDetailScreen: ListTabsScreen {
       Binding(
         "cluster.pause", [.character("Z")], tr("Pause or resume Cluster API's work on its machines"),
         group: tr("Cluster"), changes: true),
+      Binding(
+        "cluster.kubeconfig", [.character("I")], tr("Import a new kubeconfig for the site"), group: tr("Cluster"),
+        changes: true),
       Binding("cluster.objects", [.character("O")], tr("Its Cluster API objects"), group: tr("Cluster")),
       Binding(
         "cluster.operation", [.character("o")], tr("Its latest operation"), hint: tr("operation"),
@@ -303,6 +306,7 @@ struct ClusterDetailScreen: ListTabsScreen {
     if let cluster, cluster.spec.has(.clusterAPI) {
       items += [
         Menu.Item("cluster.objects", tr("Cluster API objects"), key: .character("O")),
+        Menu.Item("cluster.kubeconfig", tr("Import a kubeconfig ..."), key: .character("I"), disabledReason: locked),
         Menu.Item(
           "cluster.pause", cluster.isPaused ? tr("Resume ...") : tr("Pause ..."), key: .character("Z"),
           disabledReason: locked ?? busy),

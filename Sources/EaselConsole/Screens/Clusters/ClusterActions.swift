@@ -73,6 +73,11 @@ enum ClusterActions {
         return [.say(tr("only clusters in controller mode have Cluster API objects"), isProblem: false)]
       }
       return [.open(ObjectTreeScreen(cluster.name))]
+    case "cluster.kubeconfig":
+      guard cluster.spec.has(.clusterAPI) else {
+        return [.say(tr("only clusters in controller mode take a kubeconfig"), isProblem: false)]
+      }
+      return [.open(KubeconfigScreen(cluster))]
     case "cluster.pause": return whenIdle(cluster, site) { pause(cluster) }
     case "cluster.delete": return whenIdle(cluster, site) { [.open(DeleteScreen.page(cluster))] }
     case "cluster.operation":

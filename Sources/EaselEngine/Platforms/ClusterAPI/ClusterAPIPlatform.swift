@@ -35,6 +35,7 @@ struct ClusterAPIPlatform: Platform {
       AccountCredentials.reconcile(state)
       ControlPlaneProtection.reconcile(state)
     }
+    ManagedConditions.reconcile(state)
     state.updateCluster {
       guard $0.status.initializedAt != nil else { return }
       $0.status.conditions.set(

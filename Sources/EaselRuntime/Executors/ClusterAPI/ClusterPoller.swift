@@ -1,3 +1,4 @@
+import EaselClusterAPI
 import EaselEngine
 import EaselKube
 import EaselManagement
@@ -28,6 +29,8 @@ actor ClusterPoller {
   private var watch: (objects: ManagedCluster, task: Task<Void, Never>)?
   /// Seconds that the last full poll took.
   private var latency = 0.0
+  /// Cluster API's kubeconfig at the time when the CA was last read: a new CA comes with a new kubeconfig.
+  private var authorityReadFor: String?
 
   init(_ uid: UID, store: any SiteStore, clients: KubeClientCache, signal: Bell) {
     (self.uid, self.store, self.clients, self.signal) = (uid, store, clients, signal)
@@ -51,8 +54,18 @@ actor ClusterPoller {
       }
     } catch {
       baseline?.value.apiHealthy = false
-      return Observed(value: ClusterObservation(apiHealthy: false, message: EaselError(wrapping: error).message))
+      // What was read may not have been stored.
+      authorityReadFor = nil
+      return Observed(
+        value: ClusterObservation(apiHealthy: false, message: explanation(of: EaselError(wrapping: error))))
     }
+  }
+
+  private func explanation(of error: EaselError) -> String {
+    guard let cluster = try? ControllerCluster(uid, in: store), cluster.cluster.status.pivotedAt != nil,
+      let end = cluster.siteKubeconfig?.expiresAt, end < .wallClock()
+    else { return error.message }
+    return "the site's kubeconfig expired at \(end); \(SiteCertificate.advice(for: cluster.cluster.name))"
   }
 
   private func observe(_ schedule: PollSchedule) async throws -> Observed {
@@ -86,17 +99,30 @@ actor ClusterPoller {
       let itself = ManagedCluster(name, in: cluster.namespace, on: own)
       if (try? await itself.object()) != nil { (objects, hasPivoted) = (itself, true) }
     }
-    var secrets: [ObservationWithSecrets.MintedSecret] = []
-    // It is new, or was renewed.
-    if let text = try await objects.kubeconfig(), text != cluster.ownKubeconfig?.text {
-      secrets = [
-        .init(
-          name: ObjectReference(cluster.cluster).secret(ControllerCluster.kubeconfig), value: Secret(text),
-          expiresAt: nil)
-      ]
-      own = try clients.client(for: Secret(text)) { try Access(kubeconfig: text, name: "the kubeconfig of \(name)") }
+    var (kubeconfig, authority) = (cluster.siteKubeconfig, cluster.authority)
+    var changed: [SiteCertificate: Secret] = [:]
+    if cluster.isKubeconfigRenewed { changed[.kubeconfig] = kubeconfig?.secret }
+    if let text = try await objects.kubeconfig() {
+      if text != kubeconfig?.secret.text, case let found = SiteKubeconfig(Secret(text)),
+        found.supersedes(kubeconfig, at: .wallClock())
+      {
+        kubeconfig = found
+        changed[.kubeconfig] = found.secret
+        own = try clients.client(for: found.secret) { try Access(kubeconfig: text, name: "the kubeconfig of \(name)") }
+      }
+      if text != authorityReadFor, let found = try await objects.authority(), found.text != authority?.text {
+        authority = found
+        changed[.authority] = found
+      }
+      authorityReadFor = text
+    }
+    let secrets = changed.map { kind, value in
+      ObservationWithSecrets.MintedSecret(
+        name: ObjectReference(cluster.cluster).secret(kind.rawValue), value: value, expiresAt: nil)
     }
     var value = try await objects.observe(own: own)
+    // Without them, the engine keeps the certificates that it knows.
+    if value.machines != nil { value.certificates += kubeconfig?.certificates(with: authority) ?? [] }
     baseline = Baseline(value: value, objects: objects, own: own)
     value.hasPivotedUnnoticed = hasPivoted ? true : nil
     return Observed(value: value, secrets: secrets)

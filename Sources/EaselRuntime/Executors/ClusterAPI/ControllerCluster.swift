@@ -12,7 +12,13 @@ package struct ControllerCluster: Sendable {
   let account: Account?
   let managementName: String
   let managementKubeconfig: Secret?
-  let ownKubeconfig: Secret?
+  /// The stored one; or a new one, if that is about to expire.
+  let siteKubeconfig: SiteKubeconfig?
+  var ownKubeconfig: Secret? { siteKubeconfig?.secret }
+  /// Whether it is new, and not stored yet.
+  let isKubeconfigRenewed: Bool
+  /// The certificate and the key of its CA.
+  let authority: Secret?
   /// The values of the profile's masked variables.
   let maskedValues: [String: String]
   /// The account's credentials, by the keys of the Secret that the provider reads.
@@ -65,7 +71,11 @@ package struct ControllerCluster: Sendable {
     own: [String: Secret], credentials: [String: Secret]
   ) {
     (self.cluster, self.account, managementName, self.credentials) = (cluster, account, management, credentials)
-    (managementKubeconfig, ownKubeconfig) = (managementSecrets[Self.kubeconfig], own[Self.kubeconfig])
+    let (stored, authority) = (own[Self.kubeconfig].map(SiteKubeconfig.init), own[SiteCertificate.authority.rawValue])
+    // If that fails, the stored one may still work; a poll reports its expiry.
+    let current = (try? stored?.renewed(by: authority, for: cluster.name, at: .wallClock())) ?? stored
+    (managementKubeconfig, siteKubeconfig, self.authority) = (managementSecrets[Self.kubeconfig], current, authority)
+    isKubeconfigRenewed = current?.expiresAt != stored?.expiresAt
     let masked = own.filter { $0.key.hasPrefix(Cluster.variableSecret) }.map { name, value in
       (
         String(name.dropFirst(Cluster.variableSecret.count)),

@@ -1,0 +1,44 @@
+import EaselKube
+import EaselManagement
+import EaselModel
+
+extension ControllerCluster {
+  /// The administrator's kubeconfig of a cluster, renewed if it is about to expire; nil before it has one.
+  package static func kubeconfig(of cluster: Cluster, in store: any SiteStore) throws -> Secret? {
+    try store.read { try ControllerCluster(cluster, in: $0) }.ownKubeconfig
+  }
+
+  /// Reads a context of a kubeconfig file that is to replace the site's, and tries it.
+  ///
+  /// - Returns: a kubeconfig that refers to no other files.
+  /// - Throws: `OtherCluster`, or the errors of the file and of the API server.
+  package static func verifiedKubeconfig(
+    at file: String, context: String?, for cluster: Cluster, in store: any SiteStore
+  )
+    async throws -> Secret
+  {
+    let given = SiteKubeconfig(Secret(try EaselKube.Kubeconfig(files: [file]).standalone(context: context)))
+    let known = try store.read { try ControllerCluster(cluster, in: $0) }
+    var backoff = Backoff()
+    backoff.attempts = 2
+    let client = try KubeClient(Access(kubeconfig: given.secret.text, name: file), backoff: backoff)
+    _ = try await client.list(.node).objects
+    let hasSameAuthority = given.authorityData == known.siteKubeconfig?.authorityData
+    var isSame = hasSameAuthority
+    if cluster.status.pivotedAt != nil {
+      // Its CA may have been replaced, and another cluster may have the same name.
+      let objects = ManagedCluster(cluster.name, in: known.namespace, on: client)
+      do {
+        let observed = try await objects.observe(own: nil)
+        isSame =
+          observed.machines != nil && (hasSameAuthority || observed.endpoint == cluster.status.observed?.endpoint)
+      } catch let error as EaselError where error.code == "UnknownKind" { isSame = false }
+    }
+    guard isSame else {
+      throw EaselError(
+        .refused, "OtherCluster", "\(file) is the kubeconfig of another cluster than \(cluster.name)",
+        advice: "use /etc/kubernetes/admin.conf of one of its control planes")
+    }
+    return given.secret
+  }
+}
