@@ -19,7 +19,8 @@ struct ClusterDiagnosis {
           since: time, remedies: [Remedy("easel engine --until-idle", "observes it")])
       ]
     }
-    guard cluster.spec.has(.hosts), cluster.status.conditions[Host.owned]?.status != .no else { return conditions }
+    guard cluster.spec.has(.hosts) else { return conditions + [managedDNS(observed)].compactMap(\.self) }
+    guard cluster.status.conditions[Host.owned]?.status != .no else { return conditions }
     let members = members(observed)
     var found = merge(members.compactMap { member in member.primary.map { (member, $0) } }, of: members, observed)
     found +=

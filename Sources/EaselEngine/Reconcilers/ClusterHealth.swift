@@ -60,14 +60,15 @@ struct ClusterHealth {
     }
     let planesAreUnknown = isUnknown(planes, of: wantedPlanes)
     let workersAreUnknown = isUnknown(workers, of: wantedWorkers)
+    let fault = planesAreUp ? seen?.controlPlaneProblem : nil
     conditions.set(
-      "ControlPlaneReady", planesAreUp ? .yes : planesAreUnknown ? .unknown : .no,
+      "ControlPlaneReady", planesAreUp && fault == nil ? .yes : planesAreUnknown ? .unknown : .no,
       reason: planesAreUp
-        ? "AllReady"
+        ? fault == nil ? "AllReady" : "NotWorking"
         : !initialized
           ? "NotInitialized"
           : planesAreUnknown ? "NotObserved" : planesAreAway ? Condition.awayOnRequest : "NotAllReady",
-      message: "\(planesUp) of \(wantedPlanes) ready"
+      message: fault ?? "\(planesUp) of \(wantedPlanes) ready"
         + (planesUp < planes.count ? missing(planes) + (votes(planes, seen).map { "; \($0.marginWords)" } ?? "") : ""),
       at: now)
     conditions.set(
@@ -186,6 +187,7 @@ struct ClusterHealth {
     let wrong = (wanted + ["DNSReady", Self.working, Self.intact]).compactMap { conditions[$0] }.contains {
       $0.status == .no && $0.reason != Condition.awayOnRequest && $0.reason != Self.changed
     }
+    if cluster.spec.has(.clusterAPI), conditions["DNSReady"]?.status == .no { return .failed }
     if wrong || conditions["CertificatesValid"]?.status == .no { return .failed }
     return wanted.contains { conditions[$0]?.reason == "NotObserved" && $0 != "EtcdWritable" && $0 != "PodRoutes" }
       ? .unknown : .running

@@ -121,6 +121,8 @@ package struct ClusterObservation: Codable, Sendable, Hashable {
   package var hasPivotedUnnoticed: Bool?
   /// What Cluster API has not done yet of the definition, whatever the machines look like; nil when it has done all.
   package var rollout: String?
+  /// In controller mode: what does not work in a control plane whose API responds; nil for nothing.
+  package var controlPlaneProblem: String?
   /// Nil in agent mode, and on a simulated site without an autoscaled pool.
   package var wanted: Wanted?
   /// The `host:port` that the environment has given the API servers; nil in agent mode, and before it has.

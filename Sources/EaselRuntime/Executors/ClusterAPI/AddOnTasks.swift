@@ -58,7 +58,9 @@ extension SiteTask {
     worker.helmProgram = helm?.path
     try await withThrowingTaskGroup(of: Void.self) { [worker] group in
       group.addTask { try await worker.run() }
-      group.addTask { try await follow(wanted, of: blueprint, client, run) }
+      group.addTask {
+        try await follow(wanted, of: blueprint, needsDNS: controller.cluster.status.pivotedAt == nil, client, run)
+      }
       defer { group.cancelAll() }
       try await group.next()
     }
@@ -100,7 +102,7 @@ extension SiteTask {
 
   /// Waits until the agent says that all of these layers are healthy, and a node can run pods.
   private static func follow(
-    _ layers: [Profile.Layer], of cluster: Blueprint, _ client: KubeClient, _ run: SiteTaskRun
+    _ layers: [Profile.Layer], of cluster: Blueprint, needsDNS: Bool, _ client: KubeClient, _ run: SiteTaskRun
   ) async throws {
     let kind = KubeKind(ClusterResource.apiVersion, ClusterResource.kind)
     let end = ContinuousClock.now + .seconds(run.task.spec.timeLimitSeconds)
@@ -118,6 +120,10 @@ extension SiteTask {
       }
       let nodes = try await client.list(.node).objects
       left += [NodeReadiness.problem(nodes, cloudProvider: cluster.environment.cloudProvider)].compactMap(\.self)
+      // After the pivot, the providers in the cluster resolve their environment through it.
+      if left.isEmpty, needsDNS, let problem = await ComponentHealth(of: client, after: nil).dns?.problem {
+        left = [problem]
+      }
       if left.isEmpty { return }
       let message = left.joined(separator: "; ")
       if message != last { run.show(message) }

@@ -31,9 +31,11 @@ actor ClusterPoller {
   private var latency = 0.0
   /// Cluster API's kubeconfig at the time when the CA was last read: a new CA comes with a new kubeconfig.
   private var authorityReadFor: String?
+  private let components: ComponentMonitor
 
   init(_ uid: UID, store: any SiteStore, clients: KubeClientCache, signal: Bell) {
     (self.uid, self.store, self.clients, self.signal) = (uid, store, clients, signal)
+    components = ComponentMonitor(signal: signal)
   }
 
   deinit { watch?.task.cancel() }
@@ -43,7 +45,7 @@ actor ClusterPoller {
     let timeout = baseline?.value.apiHealthy == true ? min(60, max(schedule.timeoutSeconds, 3 * latency)) : 60
     do {
       guard try store.read({ try $0.record(.cluster, uid: uid) }) != nil else { return nil }
-      return try await withThrowingTaskGroup(of: Observed.self) { group in
+      var observed = try await withThrowingTaskGroup(of: Observed.self) { group in
         group.addTask { try await self.observe(schedule) }
         group.addTask {
           try await Task.sleep(for: .seconds(timeout))
@@ -52,6 +54,13 @@ actor ClusterPoller {
         defer { group.cancelAll() }
         return try await group.next()
       }
+      if observed?.value.apiHealthy == true, let own = baseline?.own,
+        let health = await components.health(of: own, schedule)
+      {
+        observed?.value.controlPlaneProblem = health.controlPlaneProblem
+        observed?.value.dns = health.dns
+      }
+      return observed
     } catch {
       baseline?.value.apiHealthy = false
       // What was read may not have been stored.

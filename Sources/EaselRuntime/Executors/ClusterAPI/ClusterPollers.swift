@@ -116,4 +116,9 @@ struct PollSchedule {
   var timeoutSeconds: Double { isRequested ? 60 : isOnScreen ? 2.5 : 10 }
   /// After this time everything is read again.
   var refreshSeconds: Double { isEconomical && !isOnScreen ? 3600 : isOnScreen ? 3 : 0 }
+
+  /// After this time the leases, a write and DNS are checked again.
+  func componentSeconds(isFailing: Bool) -> Double {
+    isRequested ? 0 : isEconomical && !isOnScreen && !isFailing ? 300 : 10
+  }
 }
