@@ -86,7 +86,7 @@ let package = Package(
       [
         "EaselModel", "EaselPlans", "EaselEngine", "EaselSimulation", "EaselStore", "EaselHosts", "EaselHostPlan",
         "EaselAgentProtocol", "EaselProcess", "EaselContent", "EaselYAML", "EaselKube", "EaselClusterAgent",
-        "EaselClusterAPI", "EaselManagement", "CSys",
+        "EaselClusterAPI", "EaselManagement", "EaselFiles", "CSys",
       ], small),
     library("EaselSimulation", ["EaselModel", "EaselPlans", "EaselEngine", "EaselClusterAPI"]),
     library("EaselEngine", ["EaselModel", "EaselPlans", "EaselClusterAPI"]),

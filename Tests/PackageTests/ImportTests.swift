@@ -16,7 +16,7 @@ private let table: [String: Set<String>] = [
   "EaselRuntime": [
     "EaselModel", "EaselPlans", "EaselEngine", "EaselSimulation", "EaselStore", "EaselHosts", "EaselHostPlan",
     "EaselAgentProtocol", "EaselProcess", "EaselContent", "EaselYAML", "EaselKube", "EaselClusterAgent",
-    "EaselClusterAPI", "EaselManagement", "CSys",
+    "EaselClusterAPI", "EaselManagement", "EaselFiles", "CSys",
   ],
   "EaselSimulation": ["EaselModel", "EaselPlans", "EaselEngine", "EaselClusterAPI"],
   "EaselEngine": ["EaselModel", "EaselPlans", "EaselClusterAPI"],
