@@ -28,7 +28,7 @@ package struct CertificateValidity: Equatable {
   }
 
   /// Removes one element from the front; everything if it is invalid.
-  private static func element(_ bytes: inout ArraySlice<UInt8>) -> (tag: UInt8, body: ArraySlice<UInt8>)? {
+  static func element(_ bytes: inout ArraySlice<UInt8>) -> (tag: UInt8, body: ArraySlice<UInt8>)? {
     var rest = bytes
     bytes = []
     guard let tag = rest.popFirst(), let first = rest.popFirst() else { return nil }
