@@ -1,5 +1,7 @@
+import EaselEngine
 import EaselHostPlan
 import EaselModel
+import EaselPlans
 import EaselSimulation
 import EaselStore
 import FoundationEssentials
@@ -19,26 +21,29 @@ import Testing
     return database + hash.finish()
   }
 
+  private func store(_ name: String, _ database: [UInt8], keys: [String: [UInt8]], in site: TestSite) throws {
+    let directory = "\(site.path)/backups/\(name)"
+    try TestKeys.write(keys, to: "\(site.parent)/\(name)")
+    try Shell.sh(#"mkdir -p "$2"; tar -C "$1" -cf "$2/pki.tar" pki"#, "\(site.parent)/\(name)", directory)
+    try Data(database).write(to: URL(filePath: "\(directory)/etcd.db"))
+    for file in BackupFolder.files { try SealedCopy.seal("\(directory)/\(file)", in: site.path) }
+  }
+
   /// With the fields that f52f45e stored: no cluster UID and no version.
-  private func refusal(_ database: [UInt8], authority: String = "our CA", edit: (String) throws -> Void = { _ in })
+  private func refusal(_ database: [UInt8], kubeconfig: String? = nil, edit: (String) throws -> Void = { _ in })
     async throws -> String?
   {
     let site = try await TestSite.simulated(hosts: 1)
     try await site.output(of: "create cluster edge --version v1.33.4 --yes --wait")
     let folder = BackupFolder(directory: StateDirectory(given: site.path))
-    try FileManager.default.createDirectory(atPath: "\(folder.folder)/old", withIntermediateDirectories: true)
-    for (name, bytes) in [("etcd.db", database), ("pki.tar", Array("pki/ca.crt \(authority)".utf8))] {
-      try Data(bytes).write(to: URL(filePath: "\(folder.folder)/old/\(name)"))
-      try SealedCopy.seal("\(folder.folder)/old/\(name)", in: site.path)
-    }
+    try store("old", database, keys: TestKeys.files.get(), in: site)
     try edit("\(folder.folder)/old/etcd.db.sealed")
     let snapshot = try SimulatedSite.snapshot(of: SQLiteStore.openToRead(directory: site.path), now: .wallClock())
     let cluster = try #require(snapshot.clusters.first)
     let backup = Backup(
       metadata: Metadata(name: "old", uid: "b", createdAt: .never), spec: .init(cluster: "edge", takenAt: .never))
     do {
-      let kubeconfig = Secret("certificate-authority-data: \(Data("our CA".utf8).base64EncodedString())\n")
-      try folder.verify(backup, for: cluster, kubeconfig: kubeconfig, in: snapshot)
+      try folder.verify(backup, for: cluster, kubeconfig: Secret(kubeconfig ?? TestKeys.kubeconfig), in: snapshot)
     } catch let error as EaselError {
       return error.code
     }
@@ -56,12 +61,68 @@ import Testing
   @Test func `another version, another cluster's keys and damage are refused`() async throws {
     let good = Self.snapshot(["v1.33.4"])
     #expect(try await refusal(Self.snapshot(["v1.32.1"])) == "BackupVersionDiffers")
-    #expect(try await refusal(good, authority: "their CA") == "BackupOfAnotherCluster")
+    #expect(try await refusal(good, kubeconfig: "certificate-authority-data: b3RoZXI=") == "BackupOfAnotherCluster")
     #expect(try await refusal(Array(good.dropFirst())) == "BackupDamaged")
     #expect(try await refusal(good) { try FileManager.default.removeItem(atPath: $0) } == "BackupDamaged")
     #expect(
       try await refusal(good) { try Data(contentsOf: URL(filePath: $0)).dropLast(9).write(to: URL(filePath: $0)) }
         == "BackupDamaged")
+  }
+
+  @Test func `a new backup with a wrong key or another authority is deleted`() async throws {
+    let site = try await TestSite.simulated(hosts: 1)
+    let folder = BackupFolder(directory: StateDirectory(given: site.path))
+    let good = try TestKeys.files.get()
+    var (wrongKey, foreign) = (good, good)
+    wrongKey["pki/sa.key"] = good["pki/ca.key"]
+    (foreign["pki/ca.key"], foreign["pki/ca.crt"]) = (good["pki/etcd/ca.key"], good["pki/etcd/ca.crt"])
+    let kubeconfig = Secret(try TestKeys.kubeconfig)
+    for (name, keys) in ["good": good, "wrong-key": wrongKey, "foreign": foreign] {
+      try store(name, Self.snapshot(["v1.33.4"]), keys: keys, in: site)
+      #expect(((try? folder.accept(name, kubeconfig: kubeconfig)) != nil) == (name == "good"))
+    }
+    #expect(try FileManager.default.contentsOfDirectory(atPath: "\(site.path)/backups") == ["good"])
+  }
+
+  @Test
+  func `an incomplete backup of an earlier release is not the default, and can be named while a host has the keys`()
+    async throws
+  {
+    let site = try await TestSite.simulated(hosts: 2)
+    try await site.output(of: "create cluster edge --version v1.33.4 --yes --wait")
+    let good = try TestKeys.files.get()
+    try store("good", Self.snapshot(["v1.33.4"]), keys: good, in: site)
+    try store("keyless", Self.snapshot(["v1.33.4"]), keys: good.filter { $0.key != "pki/ca.key" }, in: site)
+    try store("empty", Self.snapshot(["none"]), keys: good, in: site)
+    func verify(_ names: [String], from: String? = nil) throws -> (backup: String?, warnings: [String]) {
+      var snapshot = try SimulatedSite.snapshot(of: SQLiteStore.openToRead(directory: site.path), now: .wallClock())
+      let observedAt = try #require(snapshot.clusters.first?.status.observedAt)
+      (snapshot.site.spec.simulation, snapshot.now) = (nil, observedAt)
+      for (index, name) in names.enumerated() {
+        let time = observedAt.adding(seconds: Double(index))
+        snapshot.objects[Backup.self].put(
+          Backup(
+            metadata: Metadata(name: name, uid: UID(name), createdAt: time), spec: .init(cluster: "edge", takenAt: time)
+          ))
+      }
+      let (intent, warnings) = try StateDirectory(given: site.path).verifyBackup(
+        of: .run(.restoreCluster, cluster: "edge", arguments: from.map { ["from": $0] } ?? [:]), in: snapshot,
+        store: MemoryStore())
+      guard case .run(_, _, _, let arguments) = intent else { return (nil, warnings) }
+      return (arguments["from"], warnings)
+    }
+    func refusal(_ names: [String], from: String? = nil) -> String? {
+      #expect(throws: EaselError.self) { try verify(names, from: from) }?.code
+    }
+    let chosen = try verify(["good", "keyless", "empty"])
+    #expect(chosen.backup == "good" && chosen.warnings.count == 2)
+    #expect(chosen.warnings.last?.hasSuffix("backup keyless is incomplete: pki/ca.key is missing") == true)
+    #expect(try verify(["good", "keyless"], from: "keyless").backup == "keyless")
+    #expect(refusal(["keyless"]) == "BackupIncomplete")
+    #expect(refusal(["empty"], from: "empty") == "BackupIncomplete")
+    try await site.output(of: "host power-off host1 --yes --wait")
+    try await site.output(of: "diagnose edge")
+    #expect(refusal(["keyless"], from: "keyless") == "BackupIncomplete")
   }
 
   @Test(arguments: 1...20 as ClosedRange<UInt64>)

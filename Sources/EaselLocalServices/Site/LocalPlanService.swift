@@ -19,10 +19,15 @@ package struct LocalPlanService: PlanService {
     for intents: [Intent], in snapshot: SiteSnapshot, as actor: Actor, detailed: Bool,
     locate: (Int, EaselError) -> EaselError
   ) throws -> [PlanPreview] {
+    let verified = try intents.map {
+      try directory.verifyBackup(of: $0, in: snapshot, store: directory.openStoreToRead())
+    }
     var plans = try Preview.of(
-      intents, as: actor, in: snapshot, content: { try directory.content(for: $0, in: snapshot) },
+      verified.map(\.intent), as: actor, in: snapshot, content: { try directory.content(for: $0, in: snapshot) },
       tellsPlans: detailed, placing: locate)
-    for intent in intents { try directory.verifyBackup(of: intent, in: snapshot, store: directory.openStoreToRead()) }
+    for (index, warnings) in verified.map(\.warnings).enumerated() where !warnings.isEmpty {
+      plans[index].warnings = (plans[index].warnings ?? []) + warnings
+    }
     let upstream = Upstream(directory: directory, site: snapshot.site, tell: log)
     for index in plans.indices {
       do {

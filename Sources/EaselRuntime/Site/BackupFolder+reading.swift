@@ -1,4 +1,3 @@
-import EaselEngine
 import EaselHostPlan
 import EaselHosts
 import EaselModel
@@ -6,7 +5,7 @@ import EaselStore
 import FoundationEssentials
 import Glibc
 
-/// Decrypts and verifies the backups of clusters.
+/// Decrypts the backups of clusters.
 extension BackupFolder {
   /// Outside the folder of backups, which a backup of the site copies.
   private func decrypted(_ name: String) -> String { "\(directory.path)/restoring-\(name)" }
@@ -50,34 +49,7 @@ extension BackupFolder {
     }
   }
 
-  /// Reads the whole backup, and compares what is in it with the cluster.
-  ///
-  /// - Parameter kubeconfig: the cluster's, for its certificate authority.
-  /// - Throws: `BackupDamaged`, `BackupOfAnotherCluster` or `BackupVersionDiffers` (refused).
-  func verify(_ backup: Backup, for cluster: Cluster, kubeconfig: Secret?, in site: SiteSnapshot) throws {
-    var snapshot = SnapshotScanner()
-    try read("etcd.db", of: backup.name) { snapshot.add($0) }
-    guard snapshot.hasValidChecksum else {
-      throw Self.damaged(backup.name, "its snapshot does not match etcd's checksum")
-    }
-    var keys: [UInt8] = []
-    try read("pki.tar", of: backup.name) { keys += $0 }
-    var found = backup
-    if let authority = kubeconfig.flatMap(Self.authority) {
-      found.spec.clusterUID = keys.firstRange(of: authority) == nil ? "another" : cluster.uid
-    }
-    found.spec.kubernetesVersion = backup.spec.kubernetesVersion ?? snapshot.kubernetesVersion
-    try found.requireSuitable(for: cluster, in: site)
-  }
-
-  private static func authority(in kubeconfig: Secret) -> [UInt8]? {
-    let words = kubeconfig.text.split(whereSeparator: \.isWhitespace)
-    return words.drop { $0 != "certificate-authority-data:" }.dropFirst().first.flatMap {
-      Data(base64Encoded: String($0))
-    }.map(Array.init)
-  }
-
-  private func read(_ file: String, of name: String, _ take: (ArraySlice<UInt8>) throws -> Void) throws {
+  func read(_ file: String, of name: String, _ take: (ArraySlice<UInt8>) throws -> Void) throws {
     let path = "\(folder)/\(name)/\(file).sealed"
     guard access(path, F_OK) == 0 else { throw Self.damaged(name, "\(path) is missing") }
     do {
@@ -87,7 +59,7 @@ extension BackupFolder {
     }
   }
 
-  private static func damaged(_ name: String, _ why: String) -> EaselError {
+  static func damaged(_ name: String, _ why: String) -> EaselError {
     EaselError(
       .refused, "BackupDamaged", "backup \(name) is damaged: \(why)",
       advice: "use another one; list them with: easel get backups")

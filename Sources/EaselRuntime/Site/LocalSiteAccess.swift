@@ -135,8 +135,9 @@ package final class LocalSiteAccess: SiteAccess {
     }
     for case .importProfile(_, let profile) in intents { try directory.layers.add(profile) }
     let admitted = try ensuringEngineIfRefused {
+      var intents = intents
       if intents.count == 1, case .run = intents[0] {
-        try directory.verifyBackup(of: intents[0], in: snapshot(), store: store)
+        intents[0] = try directory.verifyBackup(of: intents[0], in: snapshot(), store: store).intent
       }
       return try admit(intents, sealing: values, as: actor, placing: placing)
     }

@@ -6,6 +6,8 @@ import Glibc
 struct SnapshotScanner {
   /// kubeadm's ConfigMap is stored as text, with sorted keys.
   private static let marker = Array("\nkind: ClusterConfiguration\nkubernetesVersion: ".utf8)
+  /// In the keys of kubeadm's roles. Keys are not encrypted, as the ConfigMap can be.
+  private static let roleMarker = Array("bindings/kubeadm:".utf8)
   private static let checksumBytes = 32
   /// More than the marker with a version, and than the checksum.
   private static let overlap = 128
@@ -15,11 +17,15 @@ struct SnapshotScanner {
   private var tail: [UInt8] = []
   /// The highest one: older revisions of the ConfigMap can still be in the file.
   private(set) var kubernetesVersion: KubernetesVersion?
+  private var hasRoles = false
+
+  /// False for an etcd that has started over empty: an API server creates none of kubeadm's objects.
+  var hasClusterData: Bool { hasRoles || kubernetesVersion != nil }
 
   mutating func add(_ piece: ArraySlice<UInt8>) {
     let bytes = tail + piece
     var start = 0
-    while let index = Self.indexOfMarker(in: bytes, from: start) {
+    while let index = Self.index(of: Self.marker, in: bytes, from: start) {
       start = index + Self.marker.count
       let line = bytes[start...].prefix(40)
       guard let end = line.firstIndex(of: 10),
@@ -27,6 +33,7 @@ struct SnapshotScanner {
       else { continue }
       kubernetesVersion = max(version, kubernetesVersion ?? version)
     }
+    hasRoles = hasRoles || Self.index(of: Self.roleMarker, in: bytes, from: 0) != nil
     hash.update(bytes.dropLast(Self.overlap))
     tail = Array(bytes.suffix(Self.overlap))
   }
@@ -38,11 +45,11 @@ struct SnapshotScanner {
     return tail.count > Self.checksumBytes && whole.finish() == Array(tail.suffix(Self.checksumBytes))
   }
 
-  private static func indexOfMarker(in bytes: [UInt8], from start: Int) -> Int? {
+  private static func index(of marker: [UInt8], in bytes: [UInt8], from start: Int) -> Int? {
     bytes.withUnsafeBytes { buffer in
       guard let base = buffer.baseAddress else { return nil }
       var index = start
-      // The marker's "C" is rare enough.
+      // The "C" of the first marker is rare enough. The second is searched only until it is found.
       let anchor = 7
       while index + marker.count <= buffer.count,
         let found = memchr(base + index + anchor, Int32(marker[anchor]), buffer.count - index - marker.count + 1)
