@@ -19,6 +19,9 @@ package struct Backup: Resource {
 
   package struct Status: ObjectStatus {
     package var sizeBytes: Int64
+    /// True if it has passed all checks. False if it was taken without a quorum, so that it may lack the newest data. Nil in the
+    /// backups of earlier releases.
+    package var verified: Bool?
 
     package init() { self.init(sizeBytes: 0) }
     package init(sizeBytes: Int64) { self.sizeBytes = sizeBytes }
@@ -29,21 +32,29 @@ extension Backup {
   /// How many backups of each cluster are kept.
   private static let ofEachCluster = 10
 
-  /// The backups that can be deleted. The newest of each cluster is always kept.
+  /// The backups that can be deleted. The newest of each cluster is always kept, and one that was taken without a quorum displaces
+  /// only others of its kind.
   package static func outdated(
     _ backups: some Sequence<Backup>, _ history: Site.History, at now: Timestamp
   ) -> [Backup] {
     let start = history.start(at: now)
     return Dictionary(grouping: backups, by: \.spec.cluster).values.flatMap { backups in
-      backups.sorted { $0.spec.takenAt > $1.spec.takenAt }.enumerated()
-        .filter { index, backup in index >= ofEachCluster || index > 0 && backup.spec.takenAt < start }.map(\.element)
+      let sorted = backups.sorted { $0.spec.takenAt > $1.spec.takenAt }
+      return sorted.enumerated().filter { index, backup in
+        let newer = sorted[..<index].count { backup.lacksQuorum || !$0.lacksQuorum }
+        return newer >= ofEachCluster || newer > 0 && backup.spec.takenAt < start
+      }.map(\.element)
     }
   }
+
+  package var lacksQuorum: Bool { status.verified == false }
 
   package static let columns: [PrintedColumn<Backup>] = [
     .name, PrintedColumn("CLUSTER") { backup, _ in backup.spec.cluster },
     PrintedColumn("SIZE") { backup, _ in "\((backup.status.sizeBytes + (1 << 20) - 1) >> 20) MiB" }, .age,
     PrintedColumn("VERSION", wide: true) { backup, _ in backup.spec.kubernetesVersion?.description ?? "-" },
+    PrintedColumn("VERIFIED", wide: true) { backup, _ in backup.status.verified.map { $0 ? "yes" : "no quorum" } ?? "-"
+    },
   ]
 }
 

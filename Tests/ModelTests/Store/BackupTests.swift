@@ -22,6 +22,17 @@ import Testing
     #expect(outdated([backup("busy", day: 1), backup("busy", day: 19), backup("calm", day: 0)], days: 5) == ["1-busy"])
   }
 
+  @Test func `backups that were taken without a quorum displace only one another`() {
+    let doubtful = (2...13).map { day in
+      var backup = backup("edge", day: day)
+      backup.status.verified = false
+      return backup
+    }
+    let now = noon.adding(seconds: 86_400 * 14)
+    let outdated = Backup.outdated([backup("edge", day: 0)] + doubtful, Site.History(days: 13), at: now)
+    #expect(outdated.map(\.name).sorted() == ["2-edge", "3-edge"])
+  }
+
   @Test func `a sealed copy opens with the key of its site alone`() throws {
     let (site, other) = (TemporaryDirectory(), TemporaryDirectory())
     for directory in [site, other] { _ = try SQLiteStore.open(directory: directory.path, create: true) }
