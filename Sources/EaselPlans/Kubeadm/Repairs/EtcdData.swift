@@ -33,9 +33,9 @@ extension KubeadmPlan {
               "\(work)/pki.tar", "/etc/kubernetes/pki/ca.crt",
             ]),
             code: "BackupOfAnotherCluster",
-            message: "backup \(input.backup) has another certificate authority than this cluster")),
-        build(input.etcd, from: "\(work)/etcd.db", options: []),
-      ]
+            message: "backup \(input.backup) has another certificate authority than this cluster"))
+      ] + checkEncryptionKeys(of: "\(work)/pki.tar", backup: input.backup)
+      + [build(input.etcd, from: "\(work)/etcd.db", options: [])]
   }
 
   /// Prints the revision of the member's database; nothing if etcd's tool cannot read it.
@@ -98,21 +98,25 @@ extension KubeadmPlan {
   var repairTools: String { "\(layout.writable.library)/repair" }
   private func tool(_ input: EtcdInput) -> String { "\(repairTools)/etcdutl-\(input.stamp)" }
 
-  /// etcdutl of the content; content of earlier releases has none.
   func findTool(_ input: EtcdInput) -> [PlanStep] {
-    let directories = [
-      PlanStep("make-work", "Create a temporary directory", .directory(path: workDirectory(input), mode: 0o700)),
-      PlanStep("make-tools", "Create a directory for etcd's tool", .directory(path: repairTools, mode: 0o700)),
-    ]
+    [PlanStep("make-work", "Create a temporary directory", .directory(path: workDirectory(input), mode: 0o700))]
+      + findTool(at: tool(input), isRequired: true)
+  }
+
+  /// etcdutl of the content; content of earlier releases has none.
+  func findTool(at path: String, isRequired: Bool) -> [PlanStep] {
+    let directory = PlanStep(
+      "make-tools", "Create a directory for etcd's tool", .directory(path: repairTools, mode: 0o700))
     if let item = content.items(role: "binary", name: "etcdutl", for: context.version, arch: architecture).first {
-      return directories + [place(item, at: tool(input), step: "place-etcdutl")]
+      return [directory, place(item, at: path, step: "place-etcdutl")]
     }
-    return directories + [
+    var link = Self.linkTool.command([path, layout.program("etcdctl"), "\(context.version)"])
+    if !isRequired { link.successStatuses = [0, 1] }
+    return [
+      directory,
       PlanStep(
-        "find-etcdutl", "Find a program that restores snapshots",
-        .run(Self.linkTool.command([tool(input), layout.program("etcdctl"), "\(context.version)"])),
-        check: .exists(tool(input)),
-        timeLimitSeconds: 120)
+        "find-etcdutl", "Find a program that restores snapshots", .run(link), check: .exists(path),
+        timeLimitSeconds: 120),
     ]
   }
 

@@ -35,21 +35,16 @@ extension KubeadmPlan {
     let isComplete = StepCheck.exists(Paths.complete)
     steps[index].check = isComplete
     if let clear = steps.firstIndex(where: { $0.name == "clear-half-made" }) { steps[clear].check = isComplete }
-    let authorities =
-      ["ca", "front-proxy-ca", "etcd/ca"].flatMap { ["pki/\($0).crt", "pki/\($0).key"] } + ["pki/sa.key", "pki/sa.pub"]
     let work = workDirectory(input)
     steps.insert(
-      contentsOf: [
-        PlanStep(
-          "restore-keys", "Restore the certificate authorities and the key of service accounts",
-          .run(Command(["tar", "-C", "/etc/kubernetes", "-xf", work + "/pki.tar"] + authorities)), check: isComplete),
+      contentsOf: restoreKeys(from: work + "/pki.tar", unless: isComplete) + [
         PlanStep(
           "install-data", "Put the restored data in place",
           .run(
             Script(#"mkdir -p -m 700 "${2%/*}" && rm -rf "$2" && cp -a "$1" "$2""#).command([
               work + "/data/member", Self.etcdMember,
             ])),
-          check: isComplete, timeLimitSeconds: 600),
+          check: isComplete, timeLimitSeconds: 600)
       ], at: index)
     return steps + [removeWorkDirectories]
   }

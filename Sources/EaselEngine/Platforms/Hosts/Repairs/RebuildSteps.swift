@@ -99,7 +99,7 @@ extension WorkflowStep {
         ? Array($0.orderedMachines.filter { $0.isControlPlane && $0.status.phase != .deleting }.prefix(1)) : []
     },
     [
-      .preflight, .prepare, .stageSnapshot,
+      .preflightSeed, .prepare, .stageSnapshot,
       .task("initialize", "restoring the control plane") { state, machine in
         state.request(.initializeFromSnapshot, state.etcdInput(machine), on: machine)
       },
@@ -189,6 +189,15 @@ extension Stage {
   ) {
     $0.request(.restartServices, on: $1)
   }
+
+  /// The backup brings the files of the API server's volumes, so these are checked only when it is unpacked.
+  fileprivate static let preflightSeed = Stage(
+    name: preflight.name, title: preflight.title, isDone: preflight.isDone, gate: preflight.gate,
+    act: { state, item in
+      guard var placement = state[item].flatMap({ state.placement(on: $0) }) else { return .done }
+      placement.context?.settings?.values.apiServer.extraVolumes = []
+      return .task(TaskRequest(.preflight, on: placement))
+    })
 
   fileprivate static let stageSnapshot = task("stage-snapshot", "unpacking the backup") { state, machine in
     state.request(
