@@ -38,6 +38,7 @@ package struct SimulatedHost: Codable, Sendable, Hashable {
       kubeletCertificateExpired
     /// The manifest of the scheduler, or on a worker the configuration of the pod network.
     case fileMissing
+    case keysMissing
   }
 
   package struct Entry: Codable, Sendable, Hashable {

@@ -83,6 +83,10 @@ extension SimulatedWorld {
     case .stageImage: if let failure = stageImage(task, on: host) { return .failure(failure) }
     case .bootImage: if let failure = bootImage(task, on: host) { return .failure(failure) }
     case .backup:
+      if host.defects.contains(.keysMissing) {
+        return .failure(
+          TaskFailure("BackupIncomplete", "missing or damaged: /etc/kubernetes/pki/ca.key", retryable: false))
+      }
       let second = time.description.prefix(19).filter { !"-:".contains($0) }
       outcome.facts = TaskValue(BackupResult(backup: "\(second)Z-\(task.item)", backupBytes: Quoted(24 << 20)))
     case .renewCertificates:

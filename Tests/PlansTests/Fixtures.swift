@@ -70,6 +70,7 @@ func input(for verb: TaskVerb, role: Machine.Role = .controlPlane, about subject
   case .stageImage: StageImageInput(image: OSImage.demos[1].reference)
   case .bootImage: BootImageInput(image: OSImage.demos[1].reference, trial: "trial-1", bootID: "boot-1")
   case .importImages, .installAgent: AgentInput(agent: agent)
+  case .backup: BackupInput(members: ["one"], requiresQuorum: true)
   case .stopControlPlane, .rebuildEtcd: etcdInput(usesOwnData: true)
   case .initializeFromSnapshot: etcdInput(usesOwnData: false)
   case .stageSnapshot:

@@ -4,7 +4,8 @@ internal import EaselPlans
 /// Backs up etcd and the keys of a cluster when the last backup is old enough, as the site's `backupHours` say. Alone writes the
 /// condition `BackedUp`.
 ///
-/// A cluster that is being changed is left alone: its own operation saves what it needs. One that fails is tried again after an hour.
+/// A cluster that is being changed is left alone: its own operation saves what it needs. A backup that has failed on every control
+/// plane is tried again after an hour.
 struct BackupSchedule {
   static let name = "back-up-etcd"
   private static let retrySeconds = 3600.0
@@ -13,18 +14,29 @@ struct BackupSchedule {
     guard let cluster = state.cluster, let initializedAt = cluster.status.initializedAt else { return }
     let last = state.lastTask(of: name)
     guard last?.status.state.isFinal ?? true else { return }
-    note(last, in: state)
+    let hasFallback = fallback(in: state) != nil
+    if !hasFallback { note(last, in: state) }
     let hours = Double(state.site.spec.backupHours)
     guard hours > 0, state.operation.map(\.status.phase.isFinal) ?? true else { return }
     // A backup of another minor version cannot be restored.
     let isOutdated = cluster.status.backedUpVersion.map { $0.minor != cluster.status.kubernetesVersion?.minor } ?? false
     let due = isOutdated ? .zero : (cluster.status.backedUpAt ?? initializedAt).adding(seconds: hours * 3600)
-    let failedAt = last?.status.state == .succeeded ? nil : last?.status.finishedAt
+    let failedAt = last?.status.state == .succeeded || hasFallback ? nil : last?.status.finishedAt
     let retry = failedAt?.adding(seconds: min(hours * 3600, retrySeconds)) ?? .zero
     guard state.now >= max(due, retry), cluster.status.conditions[Host.owned]?.status != .no,
       let request = state.platform.backup(in: state)
     else { return }
-    state.start(request, item: cluster.name, stage: "backup", attempt: 1, for: name, "backing up etcd and the keys")
+    let attempt = hasFallback ? (last?.spec.attempt ?? 0) + 1 : 1
+    state.start(
+      request, item: cluster.name, stage: "backup", attempt: attempt, for: name, "backing up etcd and the keys")
+  }
+
+  /// The control plane to try next, if the backup has failed on another one and none has succeeded since.
+  static func fallback(in state: DecisionState) -> Machine? {
+    guard let last = state.lastTask(of: name), last.status.state == .failed,
+      last.status.finishedAt ?? .zero > state.cluster?.status.backedUpAt ?? .zero
+    else { return nil }
+    return state.backupSource(after: last)
   }
 
   /// A backup is named after its second, so two must not end in the same one.

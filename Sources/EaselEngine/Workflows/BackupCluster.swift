@@ -1,12 +1,11 @@
 package import EaselModel
-internal import EaselPlans
 
 extension Operation.Verb {
   package static let backupCluster = Operation.Verb("backup-cluster")
 }
 
 extension Workflow {
-  /// It does not check the cluster first: one that is unhealthy needs its backup most.
+  /// A cluster that has lost its quorum can be backed up too, as it may have nothing else. That backup is marked.
   static let backupCluster = Workflow(
     WorkflowCommand(
       .backupCluster, summary: "Save a snapshot of etcd and the cluster's keys in the site", arguments: [source],
@@ -19,7 +18,7 @@ extension Workflow {
 
   private static let source = WorkflowArgument(
     name: "from", kind: .machine, label: "Control plane",
-    help: "The machine that takes the snapshot (default: the first that responds)"
+    help: "The machine that takes the snapshot (default: the first that has all keys and data)"
   ) { cluster, site in
     site.machines.filter { $0.spec.cluster.uid == cluster.uid && $0.isControlPlane && $0.status.joinedAt != nil }.map {
       ObjectReference($0)
@@ -29,12 +28,18 @@ extension Workflow {
   private static let saveSnapshot = Stage(
     name: "backup", title: "saving etcd and the keys",
     isDone: { state, item in state.succeeded(item: item.name, stage: "backup") },
-    gate: { state, _ in BackupSchedule.waitForPrevious(in: state) },
-    act: { state, _ in
-      guard let machine = state[source].map({ state.machines[$0.uid] }) ?? state.speaker() else {
-        return .blocked(Block("NoControlPlane", "no control-plane machine is available", needsOperator: true))
+    gate: { state, _ in
+      // The quorum may have come back while no engine ran.
+      if state.cluster?.status.observed?.hasQuorum == false,
+        state.observation(after: state.operation?.spec.requestedAt ?? .zero) == nil
+      {
+        return .waiting("checking the quorum")
       }
-      return state.hostGate(.machine(machine), needsOperator: true).map(Act.blocked)
-        ?? state.request(.backup, on: machine)
+      return BackupSchedule.waitForPrevious(in: state)
+    },
+    act: { state, item in
+      state.takeBackup(
+        for: item, on: state[source].flatMap { state.machines[$0.uid] },
+        requiresQuorum: state.cluster?.status.observed?.hasQuorum != false)
     })
 }

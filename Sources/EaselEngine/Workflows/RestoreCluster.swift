@@ -15,7 +15,7 @@ extension Workflow {
     changes: .members, phase: { _ in .provisioning }, admit: { try $0.admitRestore() }, steps: .rebuild)
 
   private static let backup = WorkflowArgument(
-    name: "from", kind: .backup, label: "Backup", help: "The backup to restore (default: the newest)"
+    name: "from", kind: .backup, label: "Backup", help: "The backup to restore (default: the newest good one)"
   ) { cluster, site in
     site.objects[Backup.self].filter { $0.belongs(to: cluster) }.map { ObjectReference($0) }
   }

@@ -16,49 +16,6 @@ extension KubeadmPlan {
     return steps + importImages(for: "\(stagedDirectory)/kubeadm")
   }
 
-  /// The newest three are kept. They contain the cluster's keys, so only root can read the directory.
-  func backup() -> [PlanStep] {
-    [
-      PlanStep("make-backups", "Create the backup directory", .directory(path: Paths.backups, mode: 0o700)),
-      PlanStep(
-        "check-disk", "Check the free space for a snapshot",
-        .require(
-          Script(
-            #"""
-            need=$(du -sk /var/lib/etcd/member/snap | awk '{print $1 + 100000}')
-            test "$(df -Pk -- "$1" | awk 'NR == 2 {print $4}')" -ge "$need"
-            """#
-          ).reading([Paths.backups]), code: "DiskFull",
-          message: "\(Paths.backups) has not enough space for an etcd snapshot: free space, then retry"),
-        timeLimitSeconds: 60),
-      PlanStep(
-        "save", "Save a snapshot of etcd and the keys",
-        .run(
-          Self.saveBackup.command(
-            [Paths.backups, context.clusterName] + layout.etcdctl([], commandTimeoutSeconds: 240))),
-        check: .idempotent(because: "each run saves a new snapshot, and only the newest three are kept"),
-        timeLimitSeconds: 300),
-      PlanStep(
-        "read-backup", "Record the path of the backup",
-        .capture(
-          Script(#"ls -1 "$1" | grep -v '^\.' | sort | tail -n 1"#).reading([Paths.backups]), output: "backup",
-          secret: false)),
-    ]
-  }
-
-  static let saveBackup = Script(
-    #"""
-    umask 077
-    directory=$1; cluster=$2; shift 2
-    new="$directory/.new"
-    rm -rf "$new" && mkdir -p "$new" || exit 1
-    "$@" snapshot save "$new/etcd.db" && tar -C /etc/kubernetes -cf "$new/pki.tar" pki || exit 1
-    chmod 600 "$new/etcd.db" && sync "$new/etcd.db" "$new/pki.tar" && mv "$new" "$directory/$(date -u +%Y%m%dT%H%M%SZ)-$cluster" || exit 1
-    ls -1 "$directory" | grep -- "-$cluster\$" | sort -r | tail -n +4 | while read -r old; do
-      rm -rf "${directory:?}/$old"
-    done
-    """#)
-
   // MARK: - Components
 
   /// Content that was corrected since the host was staged is brought first.

@@ -1,8 +1,22 @@
+package import EaselHostPlan
 package import EaselModel
 
 extension TaskVerb {
   /// Save a snapshot of etcd and the PKI on the control-plane host.
   package static let backup = TaskVerb("backup")
+}
+
+/// Its fields are nil in the tasks of earlier releases.
+package struct BackupInput: TaskInput {
+  /// The nodes that etcd should have as its members.
+  package var members: [String]?
+  package var requiresQuorum: Bool?
+
+  package init(members: [String], requiresQuorum: Bool) {
+    (self.members, self.requiresQuorum) = (members, requiresQuorum)
+  }
+
+  package func validate() throws { try ContextCheck.check(nodes: members ?? [], "members") }
 }
 
 package struct BackupResult: TaskData {
@@ -14,20 +28,28 @@ package struct BackupResult: TaskData {
   package init(backup: String, backupBytes: Quoted<Int64>?) {
     (self.backup, self.backupBytes) = (backup, backupBytes)
   }
+
+  /// Deletes the host's copy, if the site has rejected it.
+  package func discardPlan() throws -> HostPlan {
+    try HostPlan(
+      title: "discard backup \(backup)",
+      steps: [PlanStep("discard", "Remove the rejected backup", .remove(["\(Paths.backups)/\(backup)"]))])
+  }
 }
 
-extension TaskDefinition<NoInput, BackupResult> {
+extension TaskDefinition<BackupInput, BackupResult> {
   package static let backup = TaskDefinition(
-    .backup, words: "back up etcd and keys of", impact: .none, timeLimitSeconds: 300,
+    .backup, words: "back up etcd and keys of", impact: .none, timeLimitSeconds: 900,
     simulation: Simulation((5, 2)),
-    plan: Plan(title: { "back up \($0.clusterName) on \($0.here)" }, steps: { $0.backup() }),
+    plan: Plan(title: { context, _ in "back up \(context.clusterName) on \(context.here)" }, steps: { $0.backup($1) }),
     read: { try $0.noteBackup() },
     succeeded: { task, status in
+      let hasQuorum = task.input?.requiresQuorum != false
       var version: KubernetesVersion?
       status.updateCluster {
         // The context has the version of the spec, which an upgrade has already raised.
         version = $0.status.kubernetesVersion
-        ($0.status.backedUpAt, $0.status.backedUpVersion) = (task.endedAt, version)
+        if hasQuorum { ($0.status.backedUpAt, $0.status.backedUpVersion) = (task.endedAt, version) }
       }
       // Where the copy has not left the host, there is no size.
       guard let cluster = task.context?.clusterName, let name = task.result?.backup,
@@ -35,9 +57,14 @@ extension TaskDefinition<NoInput, BackupResult> {
       else { return }
       var spec = Backup.Spec(cluster: cluster, takenAt: task.endedAt)
       (spec.clusterUID, spec.kubernetesVersion) = (task.context?.clusterUID, version)
-      status.add(
-        Backup(
-          metadata: Metadata(name: name, uid: UID("backup-\(name)"), createdAt: task.endedAt), spec: spec,
-          status: .init(sizeBytes: size)))
+      var backup = Backup(
+        metadata: Metadata(name: name, uid: UID("backup-\(name)"), createdAt: task.endedAt), spec: spec,
+        status: .init(sizeBytes: size))
+      backup.status.verified = hasQuorum
+      status.add(backup)
+      guard !hasQuorum else { return }
+      status.event(
+        "BackupWithoutQuorum",
+        "backup \(name) was taken without a quorum and may lack the newest data; it is not the default of a restore")
     })
 }

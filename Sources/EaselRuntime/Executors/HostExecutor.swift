@@ -88,9 +88,12 @@ final class HostExecutor {
       }
       secrets[name] = value
     }
+    let cluster = task.spec.verb == .backup ? task.scope : nil
+    let kubeconfig = try cluster.flatMap { uid in try store.read { try $0.secret("cluster/\(uid)/kubeconfig") } }
     let run = TaskRun(
       task: task, host: host, session: session(of: host), inbox: inbox, logs: logs, content: content.current(),
-      backups: backups, layers: layers, fence: fence, siteName: siteName, actor: actor(of: task), secrets: secrets)
+      backups: backups, layers: layers, fence: fence, siteName: siteName, actor: actor(of: task), secrets: secrets,
+      kubeconfig: kubeconfig)
     return Task { await run.perform() }
   }
 

@@ -23,6 +23,8 @@ struct TaskRun: Sendable {
   let siteName: String
   let actor: String
   let secrets: [String: Secret]
+  /// The cluster's, for a backup: it has the certificate authority that the backup must have. It is not sent to the host.
+  var kubeconfig: Secret?
   let started = Timestamp.wallClock()
 
   func perform() async {

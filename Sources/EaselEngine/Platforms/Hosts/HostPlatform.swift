@@ -80,8 +80,9 @@ struct HostPlatform: Platform {
   }
 
   func backup(in state: DecisionState) -> TaskRequest? {
-    guard let speaker = state.speaker(), state.isReachable(speaker) else { return nil }
-    return state.placement(on: speaker).map { TaskRequest(.backup, on: $0) }
+    guard state.cluster?.status.observed?.hasQuorum != false else { return nil }
+    let machine = BackupSchedule.fallback(in: state) ?? state.backupSource(after: nil)
+    return machine.flatMap { state.backupRequest(on: $0) }
   }
 
   func reconcile(_ state: DecisionState) {

@@ -7,10 +7,19 @@ import EaselPlans
 
 /// The tasks that copy or prune a host's files after their plan.
 extension HostTask {
-  /// The copy is part of the task: a backup on the host alone is lost with the host.
+  /// The copy is part of the task: a backup on the host alone is lost with the host. One that no restore could use is kept nowhere.
   static let backup = afterPlan(.backup) { run, result in
     run.log(["copy the backup \(result.backup) to the site"])
     result.backupBytes = Quoted(try await run.backups.take(result.backup, from: run.session.client(), fence: run.fence))
+    let name = result.backup
+    do {
+      try await onOwnThread { try run.backups.accept(name, kubeconfig: run.kubeconfig) }
+    } catch let error as EaselError {
+      let plan = try result.discardPlan()
+      let request = RunRequest(key: "\(run.task.key)/discard", digest: try plan.digest(), fence: run.fence, plan: plan)
+      _ = try? await run.session.client().run(request, patience: .none)
+      throw DurableTask.Failure(code: error.code, message: error.message, retryable: false)
+    }
   }
 
   /// The decrypted files stay neither here nor in the host's content store.

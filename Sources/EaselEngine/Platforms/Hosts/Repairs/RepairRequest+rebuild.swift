@@ -8,6 +8,9 @@ extension RepairRequest {
     let age = rules.now.seconds(since: backup.spec.takenAt).asDuration
     repair.consequences.append(
       "\(age) of changes are lost: everything written to the cluster since \(backup.spec.takenAt)")
+    if backup.lacksQuorum {
+      repair.consequences.append("\(backup.name) was taken without a quorum, so earlier changes may be lost too")
+    }
     try admitRebuild()
     expireSettings(changedSince: backup.spec.takenAt)
   }
@@ -108,7 +111,8 @@ extension RepairRequest {
       try named.requireSuitable(for: cluster, in: rules.site)
       return named
     }
-    guard let newest = backups.filter({ $0.belongs(to: cluster) }).max(by: { $0.spec.takenAt < $1.spec.takenAt }) else {
+    let own = backups.filter { $0.belongs(to: cluster) }.sorted { $0.spec.takenAt > $1.spec.takenAt }
+    guard let newest = own.first(where: { !$0.lacksQuorum }) ?? own.first else {
       throw EaselError(
         .refused, "NoBackup", "the site has no backup of cluster \(name)",
         advice: "see what else can be done: easel diagnose \(name)")

@@ -14,7 +14,7 @@ extension WorkflowStep {
         skip: .stage("there is no new snapshot to restore"),
         isDone: { state, _ in !state.isUpgradeBackupDue },
         gate: { state, _ in BackupSchedule.waitForPrevious(in: state) },
-        act: { state, _ in state.speaker().map { state.request(.backup, on: $0) } ?? .done })
+        act: { state, item in state.speaker() == nil ? .done : state.takeBackup(for: item) })
     ])
 
   static let stageContent = WorkflowStep(
