@@ -15,13 +15,23 @@ extension KubeadmPlan {
 
   /// On a control plane that is stopped.
   func rebuildEtcd(_ input: EtcdInput) -> [PlanStep] {
-    (input.usesOwnData ? findTool(input) + [buildFromOwnData(input)] : []) + replaceData(input) + start(input) + [
+    let build = input.usesOwnData ? findTool(input) + [buildFromOwnData(input)] : []
+    return build + replaceData(input) + [forgetFormerMembers] + start(input) + [
       PlanStep(
         "wait-for-etcd", "Wait until etcd has a leader",
         .wait(.reading(layout.etcdctl(["member", "list"], commandTimeoutSeconds: 2)), everySeconds: 1),
         timeLimitSeconds: 600),
       disarmAlarms, waitForAPI, removeWorkDirectories, keepKubeconfig,
     ]
+  }
+
+  /// etcd reads these flags only if it has no data. It then refuses to start, instead of joining its former members or serving an
+  /// empty cluster.
+  private var forgetFormerMembers: PlanStep {
+    PlanStep(
+      "forget-members", "Remove the former members from etcd's manifest",
+      .run(Script(Self.setMembersFunction + #"set_members "$1""#).command(["\(member.nodeName)=\(peerURL)"])),
+      check: .idempotent(because: "it writes the same flags again"))
   }
 
   /// On a prepared host. kubeadm init keeps the authorities and the data that it finds.
@@ -116,9 +126,19 @@ extension KubeadmPlan {
     ]
   }
 
+  /// Defines `set_members NAME=URL,...`.
+  private static let setMembersFunction =
+    HandEdits.editFunction + #"""
+      set_members() {
+        edit \#(Paths.manifests)/etcd.yaml -e '/^ *- --initial-cluster-state=/d' \
+          -e "s|^\( *- \)--initial-cluster=.*|\1--initial-cluster=$1\n\1--initial-cluster-state=existing|"
+      }
+
+      """#
+
   /// `$3` names the members that are replaced. etcd refuses a change for five seconds after a member has connected.
   static let addLearner = Script(
-    HandEdits.editFunction + #"""
+    setMembersFunction + #"""
       name=$1; peer=$2; stale=" $3 "; shift 3
       retry() { for try in $(seq 60); do "$@" && return; sleep 1; done; exit 1; }
       list=$("$@" member list) || exit 1
@@ -129,9 +149,7 @@ extension KubeadmPlan {
       add() { "$@" member list | grep -qF ", $peer," || "$@" member add "$name" --learner "--peer-urls=$peer" >/dev/null; }
       retry add "$@"
       list=$("$@" member list) || exit 1
-      cluster=$(echo "$list" | awk -F', ' -v name="$name" -v peer="$peer" '{print ($4 == peer ? name : $3) "=" $4}' | paste -sd ,)
-      edit \#(Paths.manifests)/etcd.yaml -e '/^ *- --initial-cluster-state=/d' \
-        -e "s|^\( *- \)--initial-cluster=.*|\1--initial-cluster=$cluster\n\1--initial-cluster-state=existing|"
+      set_members "$(echo "$list" | awk -F', ' -v name="$name" -v peer="$peer" '{print ($4 == peer ? name : $3) "=" $4}' | paste -sd ,)"
       """#)
 
   private static let promoteLearner = Script(
