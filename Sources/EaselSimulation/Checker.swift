@@ -28,7 +28,7 @@ package struct Checker: Sendable {
       let (up, boots) = (host.alive, host.boots)
       // Power is lost, or the host was installed anew; what a task of ours sent down is our act.
       if let last = lastHosts[uid], last.up && !up && !host.isDownByRequest || last.boots != boots { disaster = true }
-      let defects = host.defects.intersection([.etcdDamaged, .staleAddress]).count
+      let defects = host.defects.intersection([.etcdDamaged, .etcdEmptied, .etcdIsolated, .staleAddress]).count
       if defects > lastHosts[uid]?.defects ?? 0 { disaster = true }
       lastHosts[uid] = (up, boots, defects)
     }

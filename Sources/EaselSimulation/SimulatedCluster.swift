@@ -51,7 +51,7 @@ extension SimulatedWorld {
   package func isHealthy(_ member: SimulatedCluster.Member, of cluster: SimulatedCluster) -> Bool {
     guard let host = hosts[member.host] else { return false }
     return host.alive && host.owner == cluster.uid
-      && host.defects.isDisjoint(with: [.controlPlaneStopped, .etcdDamaged, .staleAddress])
+      && host.defects.isDisjoint(with: [.controlPlaneStopped, .etcdDamaged, .etcdEmptied, .etcdIsolated, .staleAddress])
   }
 
   package func isReady(_ node: SimulatedCluster.Node, of cluster: SimulatedCluster) -> Bool {

@@ -38,7 +38,9 @@ package struct SimulatedHost: Codable, Sendable, Hashable {
       kubeletCertificateExpired
     /// The manifest of the scheduler, or on a worker the configuration of the pod network.
     case fileMissing
-    case keysMissing
+    case keysMissing, etcdEmptied
+    /// Its etcd runs, but reaches no other member.
+    case etcdIsolated
   }
 
   package struct Entry: Codable, Sendable, Hashable {

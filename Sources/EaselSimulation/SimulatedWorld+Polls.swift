@@ -15,8 +15,9 @@ extension SimulatedWorld {
         name: member.node, id: String(id(of: member, in: cluster), radix: 16), voting: member.votesFrom <= now,
         healthy: isHealthy(member, of: cluster))
     }
-    return poll.observation(
+    let observed = poll.observation(
       api: poll.apiSource.map { _ in describe(cluster, request) }, members: poll.etcdSource.map { _ in members })
+    return inspectingEtcd(observed, request)
   }
 
   /// A real site polls all the time. A simulated one is told of a change that no host's absence shows, after the same delay.
@@ -60,13 +61,14 @@ extension SimulatedWorld {
     }
     report.certificates.append(.init(node: node, name: "apiserver", expiresAt: cluster.certificatesEnd))
     if host.defects.contains(.etcdDamaged) { report.probe.logs = ["etcd": "failed to open database (simulated)"] }
-    guard let member = cluster.members.first(where: { $0.host == host.uid }), isHealthy(member, of: cluster) else {
-      return report
-    }
+    guard let member = cluster.members.first(where: { $0.host == host.uid }),
+      isHealthy(member, of: cluster) || host.defects == [.etcdIsolated]
+    else { return report }
     report.probe.etcd = .notResponding
     guard cluster.certificatesEnd > now else { return report }
     let leader =
-      hasQuorum(cluster) ? cluster.members.first { isHealthy($0, of: cluster) }.map { id(of: $0, in: cluster) } : nil
+      hasQuorum(cluster) && isHealthy(member, of: cluster)
+      ? cluster.members.first { isHealthy($0, of: cluster) }.map { id(of: $0, in: cluster) } : nil
     report.status = MemberReport.EtcdStatus(
       clusterID: 1, memberID: id(of: member, in: cluster), leader: leader ?? 0,
       revision: Self.revision - (member.lag ?? 0),

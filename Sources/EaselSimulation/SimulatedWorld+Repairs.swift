@@ -37,7 +37,8 @@ extension SimulatedWorld {
     case .stopControlPlane:
       edit(host: uid) { $0.defects.formUnion(stopped) }
       let member = task.cluster.flatMap { clusters[$0] }?.members.first { $0.host == uid }
-      let isIntact = hosts[uid]?.defects.contains(.etcdDamaged) == false && hosts[uid]?.owner == task.cluster
+      let isIntact =
+        hosts[uid]?.defects.isDisjoint(with: [.etcdDamaged, .etcdEmptied]) == true && hosts[uid]?.owner == task.cluster
       outcome.facts = TaskValue(
         RevisionResult(revision: isIntact ? Quoted(Self.revision - (member.map { $0.lag ?? 0 } ?? 1)) : nil))
       pollSoon(task.cluster)

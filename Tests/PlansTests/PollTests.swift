@@ -76,6 +76,28 @@ import Testing
     #expect(observed.etcd.filter(\.healthy).map(\.name) == ["three", "two"])
   }
 
+  @Test func `an etcd that leads itself without the cluster's data has no quorum`() {
+    let observed = KubeadmObservation.observation(
+      whole(healthy: [true, true, true]), completing: poll([own(id: Self.firstID), own(id: 2), own(id: 3)]))
+    let empty = EtcdInspector.read(["etcd-inspection": "data Empty\n"])
+    let one = EtcdInspector.complete(observed, with: ["one": empty, "two": .init()])
+    #expect(one.hasQuorum == true && !one.hasLostData && one.etcd.filter(\.healthy).map(\.name) == ["three", "two"])
+    let all = EtcdInspector.complete(observed, with: ["one": empty, "two": empty, "three": empty])
+    #expect(all.hasQuorum == false && all.hasLostData)
+  }
+
+  @Test(arguments: 1...5 as ClosedRange<UInt64>)
+  func `a damaged inspection never makes a member's own data lost`(seed: UInt64) {
+    var random = RandomSource(seed: seed, for: "inspection")
+    let text = "unreachable two\ndata Own\ncrash {\"level\":\"fatal\",\"msg\":\"a\u{1b}[2J\"}\n"
+    for _ in 0..<50 {
+      let found = EtcdInspector.read([
+        "etcd-inspection": String(decoding: random.damage(Array(text.utf8)), as: UTF8.self)
+      ])
+      #expect(found.dataLoss == nil && found.crash?.unicodeScalars.contains(where: \.drivesTerminals) != true)
+    }
+  }
+
   @Test func `a survivor without a leader means that the quorum is lost`() {
     let observed = KubeadmObservation.observation([:], completing: poll([nil, nil, own(id: 3, leader: 0)]))
     #expect(

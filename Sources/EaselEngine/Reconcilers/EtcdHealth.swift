@@ -41,6 +41,9 @@ extension ClusterHealth {
     if votes.spare >= 0 {
       let message = "\(votes.healthy) of \(votes.all) voting members healthy, \(votes.spare) may fail"
       conditions.set("EtcdQuorum", .yes, reason: "HasQuorum", message: message, at: now)
+    } else if seen.hasLostData {
+      conditions.set(
+        "EtcdQuorum", .no, reason: "DataLost", message: "no member that responds has the cluster's data", at: now)
     } else if votes.isLost {
       let responding = max(votes.healthy, seen.probes?.count { $0.etcd == .noLeader } ?? 0)
       let message = "\(responding) of \(votes.all) voting members respond, \(votes.all / 2 + 1) are needed"

@@ -29,6 +29,8 @@ extension ClusterObservation {
     package var fullFilesystems: [Filesystem]?
     /// The last error of each component that does not run, by its name.
     package var logs: [String: String]?
+    /// Nil unless etcd or the API was in trouble, and the inspection has found something.
+    package var inspection: EtcdInspection?
 
     package init(node: String, error: String? = nil) { (self.node, self.error) = (node, error) }
 

@@ -64,7 +64,8 @@ package struct ClusterPoll: Sendable {
   private static func state(
     of status: MemberReport.EtcdStatus, beside reference: MemberReport.EtcdStatus?
   ) -> ClusterObservation.Probe.Etcd {
-    guard let reference, status.leader != 0 else { return .noLeader }
+    guard let reference else { return .noLeader }
+    guard status.leader != 0 else { return status.clusterID == reference.clusterID ? .noLeader : .diverged }
     let isAlone = status.leader != reference.leader && status.revision < reference.revision / 2
     return status.clusterID != reference.clusterID || isAlone ? .diverged : .serving
   }

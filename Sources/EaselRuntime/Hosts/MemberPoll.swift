@@ -46,7 +46,7 @@ struct MemberPoll: Sendable {
     async let etcd = outputs(.etcd, from: poll.etcdSource)
     let part = poll.apiSource.map { request.targets[$0].canInspect } == true ? PollPart.inspectedAPI : PollPart.api
     async let api = outputs(part(request.hasAgent, request.includesPods), from: poll.apiSource)
-    return await distribution.observation(outputs: etcd.merging(api) { $1 }, completing: poll)
+    return await inspectingEtcd(distribution.observation(outputs: etcd.merging(api) { $1 }, completing: poll))
   }
 
   /// - Throws: only if all of the part's queries fail.
@@ -83,7 +83,7 @@ struct MemberPoll: Sendable {
   }
 
   /// The work is not waited for after the timeout: a call to an agent cannot be cancelled.
-  private func withTimeout(
+  func withTimeout(
     on target: PollRequest.Target, _ work: @escaping @Sendable () async throws -> [String: String]
   ) async -> Result<[String: String], any Error> {
     let (results, continuation) = AsyncStream.makeStream(of: Result<[String: String], any Error>.self)
