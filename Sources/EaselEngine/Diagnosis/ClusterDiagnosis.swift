@@ -6,7 +6,7 @@ struct ClusterDiagnosis {
   let machines: [Machine]
   let site: SiteSnapshot
 
-  private var name: String { cluster.name }
+  var name: String { cluster.name }
 
   var findings: [Finding] {
     guard cluster.status.initializedAt != nil else { return conditions }
@@ -61,71 +61,6 @@ struct ClusterDiagnosis {
           probe: probes[node], hasExpiredCertificate: expired.contains(node),
           isSimulated: site.site.spec.simulation != nil)
       }
-  }
-
-  // MARK: Quorum
-
-  /// Control planes that are lost become one finding if the others cannot have a quorum, even when they are repaired.
-  private func merge(
-    _ found: [(MemberDiagnosis, Finding)], of members: [MemberDiagnosis], _ observed: ClusterObservation
-  ) -> [Finding] {
-    guard observed.hasQuorum != true else { return found.map(\.1) }
-    let planes = members.filter(\.machine.isControlPlane)
-    let failed = found.filter(\.0.machine.isControlPlane).map(\.1)
-    let lost = failed.filter { [.hostDown, .hostReinstalled, .memberDamaged].contains($0.cause) }
-    let isBeyondRepair = planes.count - lost.count <= planes.count / 2
-    let isUnexplained =
-      observed.hasQuorum == false && failed.count == lost.count && !planes.contains(where: \.hasExpiredCertificate)
-    guard isBeyondRepair || isUnexplained else {
-      return found.map { member, finding in
-        var finding = finding
-        if member.machine.isControlPlane, finding.severity == .warning { finding.severity = .critical }
-        return finding
-      }
-    }
-    let hosts = Set(lost.flatMap(\.hosts))
-    return [quorumLost(lost, planes)] + found.map(\.1).filter { hosts.isDisjoint(with: $0.hosts) }
-  }
-
-  private func quorumLost(_ lost: [Finding], _ planes: [MemberDiagnosis]) -> Finding {
-    let names = lost.flatMap(\.hosts)
-    let list = names.joined(separator: ", ")
-    let down = lost.filter { $0.cause == .hostDown }.flatMap(\.hosts)
-    let leaderless = planes.filter { $0.probe?.etcd == .noLeader }.map(\.own.host.name)
-    let hasData = lost.count < planes.count || planes.contains { $0.machine.status.hasStaleEtcd == true }
-    var finding = Finding(
-      cause: .quorumLost, severity: .critical,
-      summary: names.isEmpty ? "quorum is lost: etcd has no leader" : "quorum is lost without \(list)",
-      evidence: lost.flatMap { finding in [finding.summary] + finding.evidence.prefix(2).map { "  \($0)" } }
-        + leaderless.map { "etcd runs on \($0), but has no leader" }, hosts: planes.map(\.own.host.name),
-      since: lost.compactMap(\.since).max(),
-      remedies: [])
-    if names.isEmpty { finding.evidence.append("no member has failed: check the network between them, port 2380") }
-    if hasData {
-      finding.remedies.append(
-        Remedy(.recoverCluster, on: name, "starts etcd over from the survivor with the newest data").unlessAlive(down))
-    }
-    finding.remedies.append(Remedy(.restoreCluster, on: name, "restores the newest backup").unlessAlive(down))
-    finding.remedies += down.prefix(1).map(Remedy.powerOn)
-    let hasBackup = site.objects[Backup.self].contains {
-      $0.belongs(to: cluster) && (try? $0.requireSuitable(for: cluster, in: site)) != nil
-    }
-    finding.remedies.append(
-      hasBackup
-        ? Remedy("easel host add NAME", "adds a host, on which easel restore cluster \(name) can then restore")
-          .unlessAlive(down)
-        : Remedy(
-          "easel diagnose \(name)",
-          "the site has no backup to restore: bring \(list) back with the data, then check again"))
-    // Without a survivor nobody can tell whether there is a quorum.
-    if planes.count == 1, let only = lost.first {
-      (finding.cause, finding.summary, finding.evidence) = (
-        only.cause, only.summary, only.evidence + ["it is the only control plane"]
-      )
-    } else if down.count == planes.count {
-      (finding.cause, finding.summary) = (.hostDown, "no control plane responds")
-    }
-    return finding
   }
 
   // MARK: The whole cluster

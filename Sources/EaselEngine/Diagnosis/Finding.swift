@@ -11,7 +11,9 @@ package struct Finding: Sendable {
     case addressChanged = "AddressChanged"
     case formerMember = "FormerMember"
     case memberDamaged = "MemberDamaged"
+    case memberIsolated = "MemberIsolated"
     case quorumLost = "QuorumLost"
+    case dataLost = "DataLost"
     case etcdNoSpace = "EtcdNoSpace"
     case etcdCorrupt = "EtcdCorrupt"
     case certificatesExpired = "CertificatesExpired"
@@ -94,6 +96,15 @@ package struct Remedy: Sendable {
     var remedy = self
     remedy.advice +=
       "; not needed if \(names) can be switched on, or \(hosts.count == 1 ? "has" : "have") only moved: easel host set \(first) --address IP"
+    return remedy
+  }
+
+  /// The same remedy, which gives up the members on hosts that do not respond.
+  func givingUp(_ hosts: [String]) -> Remedy {
+    guard !hosts.isEmpty else { return self }
+    var remedy = unlessAlive(hosts)
+    remedy.advice +=
+      ". Easel cannot tell a dead host from one that is cut off: \(hosts.joined(separator: ", ")) may still be running the cluster, so check that first"
     return remedy
   }
 

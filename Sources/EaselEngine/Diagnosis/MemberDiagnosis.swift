@@ -4,6 +4,8 @@ internal import EaselModel
 struct MemberDiagnosis {
   /// How long the services of a host that has come back may take to start.
   private static let startSeconds = 60.0
+  /// More than Kubernetes' `node-monitor-grace-period` and a poll.
+  private static let nodeGraceSeconds = 90.0
 
   let machine: Machine
   let own: HostDiagnosis
@@ -14,8 +16,8 @@ struct MemberDiagnosis {
   let hasExpiredCertificate: Bool
   let isSimulated: Bool
 
-  private var host: Host { own.host }
-  private var member: ClusterObservation.EtcdMember? { observed.etcd.first { $0.name == machine.spec.nodeName } }
+  var host: Host { own.host }
+  var member: ClusterObservation.EtcdMember? { observed.etcd.first { $0.name == machine.spec.nodeName } }
 
   var primary: Finding? {
     if let away = own.away { return away }
@@ -34,7 +36,8 @@ struct MemberDiagnosis {
     if hasExpiredCertificate { return nil }
     if let disk { return disk }
     guard let failure = stoppedService ?? controlPlane ?? unreadyNode else { return nil }
-    guard !isSimulated, let since = host.status.conditions["Reachable"]?.since,
+    guard !isSimulated, !(failure.cause == .memberDamaged && isProvenDamaged),
+      let since = host.status.conditions["Reachable"]?.since,
       own.now.seconds(since: since) < Self.startSeconds
     else {
       return failure
@@ -79,9 +82,9 @@ struct MemberDiagnosis {
       ])
   }
 
-  private var again: Remedy { Remedy("easel diagnose \(cluster.name)", "check again in a minute") }
+  var again: Remedy { Remedy("easel diagnose \(cluster.name)", "check again in a minute") }
 
-  private var replacements: [Remedy] {
+  var replacements: [Remedy] {
     [
       Remedy(
         .replaceMachine, on: cluster.name, machine: machine.name, "a new machine takes the place of \(machine.name)"),
@@ -93,15 +96,29 @@ struct MemberDiagnosis {
 
   private var silence: Finding {
     let remedies = observed.apiHealthy ? replacements.map { $0.unlessAlive([host.name]) } : []
-    var finding = own.silence(
-      remedies: remedies + [.powerOn(host.name), Remedy(again.command, "switch \(host.name) on, then check again")])
-    if finding.cause == .hostDown { finding.summary += " (\(machine.isControlPlane ? "control plane" : "worker"))" }
+    let wait = Remedy(again.command, "switch \(host.name) on, or restore the network to it, then check again")
+    var finding = own.silence(remedies: remedies + [.powerOn(host.name), wait])
+    if finding.cause == .hostDown, isKnownToRun {
+      finding.summary = "\(host.name) runs, but the site cannot reach it"
+      finding.remedies = [
+        Remedy(again.command, "its cluster still reaches it: check the network from this machine to it, and its sshd")
+      ]
+    } else if finding.cause == .hostDown {
+      finding.summary += " (\(machine.isControlPlane ? "control plane" : "worker"))"
+    }
     finding.evidence += symptoms
     return finding
   }
 
+  /// The node of a dead host stays Ready for a while.
+  private var isKnownToRun: Bool {
+    if machine.isControlPlane { return observed.hasQuorum == true && member?.healthy == true }
+    let since = host.status.conditions["Reachable"]?.since ?? own.now
+    return node?.ready == true && (isSimulated || own.now.seconds(since: since) > Self.nodeGraceSeconds)
+  }
+
   /// What the rest of the cluster says of the machine.
-  private var symptoms: [String] {
+  var symptoms: [String] {
     var words: [String] = []
     if let node, node.observedAt == nil { words.append("its node is \(node.ready ? "still Ready" : "not Ready")") }
     if machine.isControlPlane, observed.hasQuorum == true {
@@ -139,7 +156,6 @@ struct MemberDiagnosis {
 
   private var controlPlane: Finding? {
     guard machine.isControlPlane, let probe else { return nil }
-    let damaged = "the etcd member on \(host.name) is damaged"
     if machine.status.hasStaleEtcd == true {
       return repairable(
         .memberDamaged, "\(host.name) has not joined etcd again", ["a repair has stopped it and did not finish"],
@@ -150,19 +166,7 @@ struct MemberDiagnosis {
         .memberDamaged, "the control plane on \(host.name) is damaged",
         ["manifests or keys are missing in /etc/kubernetes"], replacements)
     }
-    let why: String? =
-      switch probe.etcd {
-      case .notRunning: "etcd does not run, although the kubelet does"
-      case .diverged: "it runs with other data than the other members"
-      case .noLeader, .notResponding:
-        observed.hasQuorum == true && member?.healthy != true ? "it runs, but takes no part in the cluster" : nil
-      case .serving, nil: nil
-      }
-    if let why, member?.healthy != true {
-      var finding = finding(.memberDamaged, damaged, [why] + log(of: "etcd") + symptoms.suffix(1), replacements)
-      finding.fixes = [(.rejoinEtcd, [machine.name])]
-      return finding
-    }
+    if let failure = etcdFailure { return failure }
     // An API server fails with its etcd.
     guard probe.apiReady == false, probe.etcd == .serving, observed.alarms.isEmpty else { return nil }
     var finding = repairable(
@@ -183,10 +187,9 @@ struct MemberDiagnosis {
       "restarts the kubelet; if that does not help, its log says why: easel logs \(host.name)/kubelet")
   }
 
-  private func log(of name: String) -> [String] { probe?.logs?[name].map { ["its log: \($0)"] } ?? [] }
+  func log(of name: String) -> [String] { probe?.logs?[name].map { ["its log: \($0)"] } ?? [] }
 
-  private func finding(_ cause: Finding.Cause, _ summary: String, _ evidence: [String], _ remedies: [Remedy]) -> Finding
-  {
+  func finding(_ cause: Finding.Cause, _ summary: String, _ evidence: [String], _ remedies: [Remedy]) -> Finding {
     Finding(cause: cause, summary: summary, evidence: evidence, hosts: [host.name], remedies: remedies)
   }
 

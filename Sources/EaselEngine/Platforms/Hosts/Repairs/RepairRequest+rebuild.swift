@@ -37,10 +37,10 @@ extension RepairRequest {
         .refused, "HasQuorum", "etcd of cluster \(name) has its quorum, so there is nothing to recover",
         advice: "find the cause and its repair: easel diagnose \(name)")
     }
-    guard controlPlanes.contains(where: { !isGone($0) }) else {
+    guard controlPlanes.contains(where: { !isGone($0) }), !observed.hasLostData else {
       let hasBackup = (try? chooseBackup()) != nil
       throw EaselError(
-        .refused, "NoSurvivor", "no control plane of cluster \(name) is left to recover from",
+        .refused, "NoSurvivor", "no control plane of cluster \(name) is left with data to recover from",
         advice: hasBackup
           ? "restore a backup: easel restore cluster \(name)"
           : "bring one of its hosts back: the site has no backup to restore")

@@ -1,0 +1,90 @@
+import EaselEngine
+import EaselModel
+import EaselSimulation
+import Testing
+
+/// Advice destroys nothing on a guess: a member or a site that is cut off is not taken for damage.
+@Suite struct PartitionTests {
+  private let recover = Intent.run(.recoverCluster, cluster: "edge")
+  private let restore = Intent.run(.restoreCluster, cluster: "edge")
+
+  private func cutOff(_ names: String..., in scene: Scene, _ isCut: Bool = true) throws {
+    for name in names { scene.site.world.partition(try scene.uid(name), isCut) }
+    try scene.site.settle(seconds: 120)
+  }
+
+  /// The only finding, which must not advise a change.
+  private func harmlessFinding(_ scene: Scene) throws -> Diagnosis.Entry {
+    let findings = try scene.diagnosis().findings
+    #expect(findings.count == 1 && findings.allSatisfy { $0.intent == nil && $0.summary.count <= 44 }, "\(findings)")
+    return try #require(findings.first)
+  }
+
+  @Test func `a member without a leader is not damaged, and its unreachable peers are named`() throws {
+    let scene = try Scene.running(3, free: 1)
+    try scene.damage("h3", .etcdIsolated)
+    let finding = try harmlessFinding(scene)
+    #expect(finding.cause == .memberIsolated && finding.evidence.first == "h3 cannot connect to port 2380 of h1, h2")
+    #expect(scene.refusal(.run(.repairCluster, cluster: "edge")) == "NothingToRepair")
+  }
+
+  @Test(arguments: [false, true])
+  func `intact members that cannot reach one another need their network, not a recovery`(isOneDamaged: Bool) throws {
+    let scene = try Scene.running(3)
+    try scene.damage("h1", isOneDamaged ? .etcdDamaged : .etcdIsolated)
+    try scene.damage("h2", .etcdIsolated)
+    let finding = try #require(try scene.diagnosis().findings.first { $0.hosts.contains("h3") || $0.hosts == ["h1"] })
+    #expect(finding.intent == nil && finding.evidence.contains { $0.contains("cannot connect to port 2380") })
+  }
+
+  @Test(arguments: ["h2", "h4"])
+  func `a host that its cluster still reaches is not replaced`(host: String) throws {
+    let scene = try Scene.running(3, 1, free: 1)
+    try cutOff(host, in: scene)
+    #expect(try harmlessFinding(scene).summary == "\(host) runs, but the site cannot reach it")
+  }
+
+  @Test(arguments: [1, 3])
+  func `data that is gone on all members is restored, not recovered`(planes: Int) throws {
+    let scene = try Scene.running(planes, 1)
+    try scene.run(.run(.backupCluster, cluster: "edge"))
+    for number in 1...planes { try scene.damage("h\(number)", .etcdEmptied) }
+    let findings = try scene.diagnosis().findings
+    #expect(findings.map(\.cause) == [.dataLost] && findings.map(\.command) == ["easel restore cluster edge"])
+    #expect(try scene.cluster().status.conditions["EtcdQuorum"]?.reason == "DataLost")
+    #expect(scene.refusal(recover) == "NoSurvivor")
+    try scene.repair(restore)
+  }
+
+  @Test func `data that is gone on most members is recovered from the one that has it`() throws {
+    let scene = try Scene.running(3)
+    for host in ["h1", "h2"] { try scene.damage(host, .etcdEmptied) }
+    let finding = try #require(try scene.diagnosis().findings.first)
+    #expect(
+      finding.command == "easel recover cluster edge" && finding.evidence.contains { $0.contains("data is gone") })
+    try scene.repair(finding.intent)
+    #expect(try scene.site.world.clusters[scene.cluster().uid]?.seed == "h3")
+  }
+
+  @Test func `a member that keeps crashing is damaged, also while it listens and just after its host has started`()
+    throws
+  {
+    let scene = try Scene.running(3)
+    try scene.damage("h1", .etcdDamaged)
+    var (site, cluster) = (try scene.site.snapshot(), try scene.cluster())
+    var host = try scene.host("h1")
+    host.status.conditions.set("Reachable", .no, reason: "Timeout", at: site.now)
+    host.status.conditions.set("Reachable", .yes, reason: "Answers", at: site.now)
+    site.hosts.put(host)
+    (site.site.spec.simulation, cluster.status.observedAt) = (nil, site.now)
+    var inspection = ClusterObservation.EtcdInspection()
+    inspection.crash = "walpb: crc mismatch"
+    for state in [ClusterObservation.Probe.Etcd.notRunning, .notResponding] {
+      cluster.status.observed?.probes?[0].etcd = state
+      cluster.status.observed?.probes?[0].inspection = inspection
+      let findings = Diagnosis(of: cluster, in: site).findings
+      #expect(
+        findings.map(\.cause) == [.memberDamaged] && findings[0].evidence.contains("its log: walpb: crc mismatch"))
+    }
+  }
+}
