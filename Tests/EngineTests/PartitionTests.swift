@@ -44,6 +44,18 @@ import Testing
     #expect(try harmlessFinding(scene).summary == "\(host) runs, but the site cannot reach it")
   }
 
+  @Test func `a site that reaches no host does not know the state, and suspects its own network`() throws {
+    let scene = try Scene.running(3, 1, free: 1)
+    try scene.run(.run(.backupCluster, cluster: "edge"))
+    try cutOff("h1", "h2", "h3", "h4", "h5", in: scene)
+    #expect(try scene.cluster().status.phase == .unknown && scene.condition("Ready") == .unknown)
+    #expect(try harmlessFinding(scene).advice.hasPrefix("check the network of this machine first"))
+    #expect(
+      try Diagnosis(of: scene.host("h5"), in: scene.site.snapshot()).findings.map(\.command) == ["easel diagnose h5"])
+    try cutOff("h1", "h2", "h3", "h4", "h5", in: scene, false)
+    #expect(try scene.cluster().status.phase == .running && scene.diagnosis().healthy)
+  }
+
   @Test(arguments: [1, 3])
   func `data that is gone on all members is restored, not recovered`(planes: Int) throws {
     let scene = try Scene.running(planes, 1)

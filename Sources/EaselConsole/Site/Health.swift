@@ -99,6 +99,8 @@ extension Cluster {
     let bad = status.conditions.filter(\.isBad)
     switch status.phase {
     case .failed where status.operation != nil: return (tr("Stopped"), .critical)
+    case .unknown where status.conditions["APIServing"]?.reason == "NotObserved":
+      return (tr("No response"), .critical)
     case .unknown: return (tr("Unknown"), .stale)
     case .running, .failed:
       if status.observed?.isBlind == true { return (tr("No response"), .critical) }

@@ -6,6 +6,7 @@ extension ClusterDiagnosis {
   func merge(
     _ found: [(MemberDiagnosis, Finding)], of members: [MemberDiagnosis], _ observed: ClusterObservation
   ) -> [Finding] {
+    if observed.hasQuorum != true, let silence = outOfReach(found, of: members) { return [silence] }
     let planes = members.filter(\.machine.isControlPlane)
     if let loss = dataLost(planes, observed) { return [loss] + found.map(\.1).filter { $0.cause == .hostDown } }
     guard observed.hasQuorum != true else { return found.map(\.1) }

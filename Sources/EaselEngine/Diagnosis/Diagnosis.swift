@@ -37,9 +37,10 @@ package struct Diagnosis: Encodable, Sendable {
 
   package init(of host: Host, in site: SiteSnapshot) {
     guard let cluster = host.status.cluster.flatMap({ site.clusters.first(named: $0) }) else {
-      self.init(
-        nil, host, HostDiagnosis(host: site.current(host), now: site.now, knownHosts: site.knownHosts).freeHostFindings,
-        site)
+      let own = HostDiagnosis(
+        host: site.current(host), now: site.now, knownHosts: site.knownHosts,
+        isSiteCutOff: site.hosts.count > 1 && site.reachesNoHost)
+      self.init(nil, host, own.freeHostFindings, site)
       return
     }
     self.init(

@@ -8,6 +8,8 @@ struct HostDiagnosis {
   let host: Host
   let now: Timestamp
   var knownHosts: String?
+  /// Whether the site has other hosts, and reaches none of them either.
+  var isSiteCutOff = false
 
   static func hasProblem(_ host: Host) -> Bool {
     let diagnosis = HostDiagnosis(host: host, now: .zero)
@@ -28,7 +30,8 @@ struct HostDiagnosis {
         "easel host remove \(host.name) --force", "removes it from the site",
         intent: .removeHost(name: host.name, force: true)
       ).unlessAlive([host.name])
-      return [silence(remedies: [.powerOn(host.name), remove])]
+      let wait = Remedy("easel diagnose \(host.name)", "check the network of this machine first, then check again")
+      return [silence(remedies: [.powerOn(host.name), isSiteCutOff || host.lacksRoute ? wait : remove])]
     }
     let disks = (host.status.inventory?.disks ?? []).filter { $0.mountPoint == "/" || $0.mountPoint.hasPrefix("/var") }
       .map { ClusterObservation.Filesystem(path: $0.mountPoint, totalBytes: $0.totalBytes, freeBytes: $0.freeBytes) }

@@ -56,7 +56,7 @@ struct ClusterHealth {
     // Without the API, a machine that has no trouble of its own may well be ready.
     func isUnknown(_ machines: [Machine], of desired: Int) -> Bool {
       seen?.nodes.first?.observedAt != nil && machines.count >= desired
-        && machines.allSatisfy { standing($0).trouble == nil }
+        && (isOutOfReach || machines.allSatisfy { standing($0).trouble == nil })
     }
     let planesAreUnknown = isUnknown(planes, of: wantedPlanes)
     let workersAreUnknown = isUnknown(workers, of: wantedWorkers)
