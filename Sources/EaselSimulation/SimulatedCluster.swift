@@ -42,6 +42,8 @@ package struct SimulatedCluster: Codable, Sendable, Hashable {
   package var missingImage: String?
   /// The node on which etcd last started over.
   package var seed: String?
+  /// The hosts of the members before that, with the number of their boot if they were running.
+  package var formerBoots: [String: Int]?
 
   package init(uid: UID, certificatesEnd: Timestamp) { (self.uid, self.certificatesEnd) = (uid, certificatesEnd) }
 }

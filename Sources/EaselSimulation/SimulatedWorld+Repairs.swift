@@ -54,7 +54,11 @@ extension SimulatedWorld {
         $0.defects = $0.defects.subtracting([.staleAddress]).union(task.role == .controlPlane ? stopped : [])
       }
       pollSoon(task.cluster)
-    case .fence: edit(host: uid) { $0.defects.formUnion(stopped) }
+    case .fence:
+      guard !isInFormerQuorum(uid, of: task.cluster) else {
+        throw TaskFailure(FenceInput.refusal, "it has kept running as a second cluster", retryable: false)
+      }
+      edit(host: uid) { $0.defects.formUnion(stopped) }
     case .restartServices:
       edit(host: uid) { $0.defects.subtract(stopped.union([.runtimeStopped])) }
       pollSoon(task.cluster)
@@ -89,6 +93,15 @@ extension SimulatedWorld {
     return outcome
   }
 
+  /// Whether most members from before etcd started over have run ever since, this one among them.
+  private func isInFormerQuorum(_ uid: UID, of cluster: UID?) -> Bool {
+    guard let former = cluster.flatMap({ clusters[$0]?.formerBoots }) else { return false }
+    let running = former.filter { key, boots in
+      hosts[UID(key)].map { $0.alive && $0.boots == boots && $0.owner == cluster } ?? false
+    }
+    return running["\(uid)"] != nil && running.count * 2 > former.count
+  }
+
   private mutating func startMember(_ task: SimulatedHost.Running, on uid: UID, at time: Timestamp, isSeed: Bool)
     throws(TaskFailure)
   {
@@ -98,7 +111,11 @@ extension SimulatedWorld {
     if !isSeed, let failure = needsAPI(task) { throw failure }
     var cluster = clusters[id] ?? SimulatedCluster(uid: id, certificatesEnd: .zero)
     if cluster.certificatesEnd <= time { cluster.certificatesEnd = time.adding(seconds: 365 * 86_400) }
-    if isSeed { (cluster.members, cluster.alarm, cluster.seed) = ([], nil, task.node) }
+    if isSeed {
+      let boots = cluster.members.map { ("\($0.host)", isHealthy($0, of: cluster) ? hosts[$0.host]?.boots ?? 0 : 0) }
+      cluster.formerBoots = Dictionary(boots) { first, _ in first }
+      (cluster.members, cluster.alarm, cluster.seed) = ([], nil, task.node)
+    }
     cluster.members.removeAll { task.others?.contains($0.node) == true }
     cluster.members.append(SimulatedCluster.Member(node: task.node, host: uid, votesFrom: time))
     if cluster.nodes[task.node] == nil {

@@ -1,3 +1,4 @@
+import EaselHostPlan
 import EaselModel
 import EaselPlans
 import Testing
@@ -8,7 +9,7 @@ struct RebuildServerTests {
   @Test func `the survivor starts with its data, and without it neither joins a former member nor starts empty`() throws
   {
     let (one, two) = (try LocalControlPlane("one", address: "2.1.1"), try LocalControlPlane("two", address: "2.1.2"))
-    try LocalControlPlane.start(one, two)
+    try LocalControlPlane.startCluster(one, two)
     // etcd commits its database at least for a snapshot.
     try two.etcdctl("snapshot", "save", "\(two.root)/snapshot")
     two.stop()
@@ -17,8 +18,8 @@ struct RebuildServerTests {
       #"printf '    - %s\n' "--initial-cluster=$2" --initial-cluster-state=existing >"$1""#, manifest,
       "\(one.peer),\(two.peer)")
     let input = EtcdInput(stamp: "test", usesOwnData: true, revision: 0, renewsCertificates: false)
-    let steps = try two.plan(.rebuildEtcd, input).prefix { !["start-kubelet", "write-hosts"].contains($0.name) }
-    #expect(try two.run(steps.filter { !$0.name.contains("hosts") }).failure == nil)
+    let steps = try two.plan(.rebuildEtcd, input).prefix { $0.name != "write-hosts" }
+    #expect(try two.run(Array(steps)).failure == nil)
     let flags = try Shell.sh(#"sed 's/^ *- //; s/https:/http:/' "$1""#, manifest).split(separator: "\n").map(
       String.init)
     try #require(flags == ["--initial-cluster=\(two.peer)", "--initial-cluster-state=existing"])
@@ -28,5 +29,17 @@ struct RebuildServerTests {
     try Shell.sh(#"rm -r "$1/var/lib/etcd/member""#, two.root)
     try two.start(flags)
     #expect(two.waitForExit() == 1)
+  }
+
+  @Test func `a former member is left running only with a quorum that is old enough`() throws {
+    let (one, two) = (try LocalControlPlane("one", address: "2.2.1"), try LocalControlPlane("two", address: "2.2.2"))
+    try LocalControlPlane.startCluster(one, two)
+    func isLeftRunning(after seconds: Int) throws -> Bool {
+      let check = try one.plan(.fence, FenceInput(servingSeconds: seconds))[0]
+      return try one.run([check]).failure?.hasPrefix(FenceInput.refusal) == true
+    }
+    #expect(try isLeftRunning(after: 0) && !isLeftRunning(after: 1_000_000_000))
+    two.stop()
+    #expect(try !isLeftRunning(after: 0))
   }
 }

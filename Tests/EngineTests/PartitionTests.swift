@@ -37,6 +37,12 @@ import Testing
     #expect(finding.intent == nil && finding.evidence.contains { $0.contains("cannot connect to port 2380") })
   }
 
+  @Test func `the only member has no network to repair, and is recovered if it has no leader`() throws {
+    let scene = try Scene.running(1)
+    try scene.damage("h1", .etcdIsolated)
+    #expect(try scene.diagnosis().findings.map(\.command) == ["easel recover cluster edge"])
+  }
+
   @Test(arguments: ["h2", "h4"])
   func `a host that its cluster still reaches is not replaced`(host: String) throws {
     let scene = try Scene.running(3, 1, free: 1)
@@ -49,11 +55,46 @@ import Testing
     try scene.run(.run(.backupCluster, cluster: "edge"))
     try cutOff("h1", "h2", "h3", "h4", "h5", in: scene)
     #expect(try scene.cluster().status.phase == .unknown && scene.condition("Ready") == .unknown)
-    #expect(try harmlessFinding(scene).advice.hasPrefix("check the network of this machine first"))
-    #expect(
-      try Diagnosis(of: scene.host("h5"), in: scene.site.snapshot()).findings.map(\.command) == ["easel diagnose h5"])
+    // Simulated hosts get the advice to power them on.
+    var site = try scene.site.snapshot()
+    site.site.spec.simulation = nil
+    for var host in site.hosts {
+      host.spec.transport = .ssh
+      site.hosts.put(host)
+    }
+    let findings =
+      try Diagnosis(of: scene.cluster(), in: site).findings + Diagnosis(of: site.hosts[4], in: site).findings
+    #expect(findings.map(\.command) == ["easel diagnose edge", "easel diagnose h5"])
+    #expect(findings.allSatisfy { $0.advice.hasPrefix("check the network of this machine first") })
     try cutOff("h1", "h2", "h3", "h4", "h5", in: scene, false)
     #expect(try scene.cluster().status.phase == .running && scene.diagnosis().healthy)
+  }
+
+  @Test(arguments: [Operation.Verb.recoverCluster, .restoreCluster])
+  func `a majority that is given up may still run, as advice and plan say, and is not stopped unasked`(
+    verb: Operation.Verb
+  ) throws {
+    let scene = try Scene.running(3)
+    try scene.run(.run(.backupCluster, cluster: "edge"))
+    // The site cannot know that the others have a quorum.
+    scene.site.checksStatus = false
+    try cutOff("h2", "h3", in: scene)
+    try scene.damage("h1", .etcdIsolated)
+    #expect(try scene.diagnosis().findings.first?.advice.contains("h2, h3 may still be running") == true)
+    let intent = Intent.run(verb, cluster: "edge")
+    let plan = try Preview.of(intent, as: Actor(name: "operator"), in: scene.site.snapshot())
+    #expect(plan.permanent.contains { $0.contains("second cluster") } && plan.text.contains("may still be running"))
+    #expect(try scene.run(intent).status.phase == .succeeded)
+    try cutOff("h2", "h3", in: scene, false)
+    for name in ["h2", "h3"] {
+      #expect(
+        try scene.host(name).status.fence?.stoppedAt == nil && scene.site.world.hosts[scene.uid(name)]?.defects == [])
+      let finding = try #require(try scene.diagnosis().findings.first)
+      #expect(finding.cause == .secondCluster && finding.command == "easel host reset \(name)")
+      try scene.run(#require(finding.intent))
+      try scene.site.settle(seconds: 120)
+    }
+    #expect(try scene.diagnosis().healthy)
   }
 
   @Test(arguments: [1, 3])

@@ -71,6 +71,7 @@ func input(for verb: TaskVerb, role: Machine.Role = .controlPlane, about subject
   case .bootImage: BootImageInput(image: OSImage.demos[1].reference, trial: "trial-1", bootID: "boot-1")
   case .importImages, .installAgent: AgentInput(agent: agent)
   case .backup: BackupInput(members: ["one"], requiresQuorum: true)
+  case .fence: FenceInput(servingSeconds: 600)
   case .stopControlPlane, .rebuildEtcd: etcdInput(usesOwnData: true)
   case .initializeFromSnapshot: etcdInput(usesOwnData: false)
   case .stageSnapshot:

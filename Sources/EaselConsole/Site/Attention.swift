@@ -224,6 +224,12 @@ struct Attention: Sendable, Hashable {
           since: owned.since, place: .host(host.name))
       ]
     }
+    if let fence = status.fence, fence.isServing == true, status.phase == .ready {
+      let text = tr("runs a second cluster beside \(fence.cluster.name): see its diagnosis")
+      return [
+        Attention(urgency: .critical, subject: host.name, text: text, since: fence.since, place: .host(host.name))
+      ]
+    }
     if let owner = status.leftover, status.phase == .ready {
       let text =
         status.fence == nil

@@ -32,7 +32,9 @@ package struct Diagnosis: Encodable, Sendable {
   package let verified: [String]
 
   package init(of cluster: Cluster, in site: SiteSnapshot) {
-    self.init(cluster, nil, Self.findings(of: cluster, in: site), site)
+    // No repair of the cluster depends on it, and the overview has a row for each of its hosts.
+    let second = Finding.secondCluster(among: site.hosts, of: cluster.uid)
+    self.init(cluster, nil, [second].compactMap(\.self) + Self.findings(of: cluster, in: site), site)
   }
 
   package init(of host: Host, in site: SiteSnapshot) {

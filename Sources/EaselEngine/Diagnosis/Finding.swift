@@ -10,6 +10,7 @@ package struct Finding: Sendable {
     case noAccess = "NoAccess"
     case addressChanged = "AddressChanged"
     case formerMember = "FormerMember"
+    case secondCluster = "SecondCluster"
     case memberDamaged = "MemberDamaged"
     case memberIsolated = "MemberIsolated"
     case quorumLost = "QuorumLost"

@@ -144,6 +144,7 @@ struct HostDiagnosis {
 
   private var formerMember: Finding? {
     guard host.status.leftover != nil else { return nil }
+    if let second = Finding.secondCluster(among: [host]) { return second }
     let fence = host.status.fence.map {
       $0.stoppedAt.map { "Easel has stopped it at \($0)" } ?? "Easel has not stopped it yet"
     }

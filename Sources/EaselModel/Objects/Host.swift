@@ -129,8 +129,12 @@ extension Host {
     package var cluster: ObjectReference
     /// Nil until that is done.
     package var stoppedAt: Timestamp?
+    /// When the member was given up; nil if an earlier release did that.
+    package var since: Timestamp?
+    /// True if it came back with a quorum of its own that had kept running. Then only a reset stops it.
+    package var isServing: Bool?
 
-    package init(cluster: ObjectReference) { self.cluster = cluster }
+    package init(cluster: ObjectReference, since: Timestamp? = nil) { (self.cluster, self.since) = (cluster, since) }
   }
 
   /// A requested absence of a host. It ends when the host is seen after another boot; for a cluster member, when its

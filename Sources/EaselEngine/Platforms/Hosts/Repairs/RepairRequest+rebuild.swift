@@ -58,6 +58,7 @@ extension RepairRequest {
     markRepaired(controlPlanes.map(\.name))
     let lost = controlPlanes.filter(isGone)
     try requireNoSecondCluster()
+    warnOfSecondCluster(lost)
     for machine in lost {
       retire(machine)
       cluster.spec.forgetHost(of: machine)
@@ -91,6 +92,21 @@ extension RepairRequest {
       let pool = cluster.spec.pools[index].name
       cluster.spec.pools[index].replicas = machines.count { $0.spec.pool == pool && $0.status.phase != .deleting }
     }
+  }
+
+  /// A host that does not respond may only be cut off from the site.
+  private mutating func warnOfSecondCluster(_ lost: [Machine]) {
+    let silent = lost.compactMap(host(of:)).filter { $0.status.phase != .ready && $0.status.absence?.isOff != true }
+    guard !silent.isEmpty else { return }
+    let hosts = rules.list(silent.map(\.name))
+    guard silent.count * 2 > controlPlanes.count else {
+      return repair.consequences.append("\(hosts) may still be running, but not as a quorum: Easel cannot tell")
+    }
+    repair.consequences += [
+      "Easel cannot tell whether \(hosts) \(silent.count == 1 ? "is" : "are") off or only cut off, and may still be running the cluster",
+      "if so, this makes a second cluster, which lacks all that is written there; one of the two must be given up later, "
+        + "with all its changes. Easel stops a quorum that has kept running only on request",
+    ]
   }
 
   /// A member that runs out of the site's reach cannot be stopped, and would continue with the old data.

@@ -111,7 +111,7 @@ extension DecisionState {
   fileprivate func releaseWithoutReset(_ machine: Machine) {
     guard let host = machine.host else { return }
     updateMachine(machine.uid) { $0.status.hostReset = true }
-    updateHost(host.uid) { $0.status.fence = Host.Fence(cluster: machine.spec.cluster) }
+    updateHost(host.uid) { $0.status.fence = Host.Fence(cluster: machine.spec.cluster, since: now) }
     event(
       .warning, "ResetSkipped", "host \(host.name) was released without a reset: it is stopped when it comes back",
       about: ObjectReference(machine))
