@@ -41,6 +41,7 @@ import Testing
     try scene.run(.abort(operation: stopped.name))
     try waitADay(scene)
     #expect(try backups(scene).isEmpty && scene.condition("BackedUp") == .no)
+    #expect(try scene.diagnosis().findings.contains { $0.command == "easel backup cluster edge" })
   }
 
   @Test func `a control plane that is named is the only one tried`() throws {

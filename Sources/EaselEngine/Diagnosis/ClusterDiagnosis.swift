@@ -37,6 +37,7 @@ struct ClusterDiagnosis {
     found += members.compactMap { $0.image(newestRunning: newest) }
     let since = cluster.status.conditions["Ready"].flatMap { $0.status == .yes ? nil : $0.since }
     for index in found.indices where found[index].since == nil { found[index].since = since }
+    found += [failedBackup].compactMap(\.self)
     return found.contains { $0.severity != .notice }
       ? found + conditions.filter { $0.summary.hasPrefix("AddOns") } : found + conditions
   }
@@ -140,6 +141,14 @@ struct ClusterDiagnosis {
         Remedy(.repairCluster, on: name, "restarts the kubelets and CoreDNS, or shows its log if it still fails")
       ],
       fixes: [(.restartDNS, [name])])
+  }
+
+  /// A notice, so that it hides no condition.
+  private var failedBackup: Finding? {
+    guard let condition = cluster.status.conditions["BackedUp"], condition.status == .no else { return nil }
+    return Finding(
+      cause: .condition, severity: .notice, summary: "the scheduled backup has failed", evidence: [condition.message],
+      since: condition.since, remedies: [Remedy(.backupCluster, on: name, "tries again; remove the cause first")])
   }
 
   private func pull(_ pull: ClusterObservation.FailedPull) -> Finding {

@@ -54,9 +54,14 @@ package struct Diagnosis: Encodable, Sendable {
     (self.cluster, self.host, simulated) = (cluster?.name, host?.name, site.site.spec.simulation != nil)
     observedAt = cluster.map(site.observedAt) ?? host.flatMap(site.lastSeen)
     let open = site.operations.first { $0.spec.target.uid == cluster?.uid && !$0.status.phase.isFinal }
-    (operation, healthy) = (open?.name, found.isEmpty)
     verified = host == nil ? cluster.map { Self.evidence(of: $0, in: site) } ?? [] : []
-    findings = found.map { finding in
+    let own = open ?? site.operations.first { $0.spec.target.uid == host?.uid && !$0.status.phase.isFinal }
+    let stuck = own.flatMap { OperationDiagnosis(operation: $0, site: site).finding }
+    // After the causes, which it may be waiting for.
+    let all =
+      found.filter { $0.severity != .notice } + [stuck].compactMap(\.self) + found.filter { $0.severity == .notice }
+    (operation, healthy) = (open?.name, all.isEmpty)
+    findings = all.map { finding in
       let remedy = Self.remedy(for: finding, in: site, during: open)
       return Entry(
         cause: finding.cause, severity: finding.severity, summary: finding.summary, hosts: finding.hosts,
