@@ -162,8 +162,9 @@ import Testing
   func drains() throws {
     let blocked = try Stage([("drain two", "", 1), ("poddisruptionbudgets", "default web 0\nkube-system dns 1\n", 0)])
     defer { blocked.remove() }
+    let refusing = ["/bin/sh", "-c", #"echo "it would violate the pod's disruption budget" >&2; "$@""#, "sh"]
     let report = blocked.directory.appendingPathComponent("report")
-    #expect(try blocked.run(KubeadmPlan.drainWithReport, [report.path, "two", "60"] + blocked.client) == 0)
+    #expect(try blocked.run(KubeadmPlan.drainWithReport, [report.path, "two", "60"] + refusing + blocked.client) == 0)
     let text = try String(contentsOf: report, encoding: .utf8)
     #expect(text.contains("PodDisruptionBudget default/web allows no disruption") && !text.contains("kube-system/dns"))
     #expect(blocked.calls.first?.contains("--timeout=60s") == true)

@@ -121,7 +121,7 @@ extension KubeadmPlan {
     "$@" uncordon "$node" && "$@" annotate node "$node" easel.internal/cordoned-by-
     """#)
 
-  /// kubectl respects the timeout and all disruption budgets. When it fails, the reason and the blocking budgets are
+  /// kubectl respects the timeout and all disruption budgets. When it fails, the causes and their remedies are
   /// written to a file, and the next step fails with its last line, so that the error has its own code.
   func drain(_ input: DrainInput) -> [PlanStep] {
     let report = "\(Paths.run)/drain-\(input.subject.nodeName)"
@@ -136,8 +136,7 @@ extension KubeadmPlan {
         "check-drained", "Check that the pods are gone",
         .require(
           Script(#"test ! -e "$1" || { cat "$1" >&2; exit 1; }"#).reading([report]), code: "DrainBlocked",
-          message: "the pods of \(input.subject.nodeName) could not be evicted within \(input.drainTimeoutSeconds) s: "
-            + "relax the listed disruption budget, add capacity, or raise the drain timeout, then retry"),
+          message: "the pods of \(input.subject.nodeName) could not be evicted within \(input.drainTimeoutSeconds) s"),
         timeLimitSeconds: 30),
     ]
   }
@@ -152,15 +151,31 @@ extension KubeadmPlan {
     cat "$report.errors" >&2
     if [ $status -ne 0 ]; then
       {
+        "$@" get pods -A --field-selector "spec.nodeName=$node" -o \
+          'jsonpath={range .items[?(@.metadata.deletionTimestamp)]}{.metadata.namespace}/{.metadata.name} {.metadata.finalizers[*]}{"\n"}{end}' |
+          head -n 3 | while read -r pod finalizers; do
+            if [ -n "$finalizers" ]; then
+              echo "pod $pod is held by the finalizer $finalizers: repair its controller, or remove the finalizer"
+            else
+              echo "pod $pod is still terminating: check its kubelet, or raise the drain timeout"
+            fi
+          done
+        if grep -qiE 'disruption ?budget' "$report.errors"; then
+          "$@" get poddisruptionbudgets -A --no-headers -o \
+            'custom-columns=NS:.metadata.namespace,NAME:.metadata.name,ALLOWED:.status.disruptionsAllowed' |
+            awk '$3 == 0 {found = found " " $1 "/" $2}
+              END {if (found) print "PodDisruptionBudget" found " allows no disruption now: relax it, add capacity, or raise the drain timeout"}'
+        fi
+        grep -m 1 webhook "$report.errors" | cut -c 1-400
+      } 2>/dev/null | awk '{printf "%s%s", (NR > 1 ? "; " : ""), $0}' >"$report.causes"
+      {
         echo "kubectl drain exited with status $status"
-        grep -v '^WARNING' "$report.errors" | tail -n 3
-        "$@" get poddisruptionbudgets -A --no-headers -o \
-          'custom-columns=NS:.metadata.namespace,NAME:.metadata.name,ALLOWED:.status.disruptionsAllowed' 2>/dev/null |
-          awk '$3 == 0 {found = found " " $1 "/" $2} END {if (found) print "PodDisruptionBudget" found " allows no disruption now"}'
+        grep -vi '^warning' "$report.errors" | tail -n 3
+        test ! -s "$report.causes" || echo "$(cat "$report.causes"); then retry"
       } >"$report.new"
       mv "$report.new" "$report"
     fi
-    rm -f "$report.errors"
+    rm -f "$report.errors" "$report.causes"
     """#)
 
   // MARK: - Leaving
