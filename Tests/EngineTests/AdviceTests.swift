@@ -50,6 +50,16 @@ import Testing
       refusal(of: .removeHost(name: "h2", force: false), in: scene).hasSuffix("easel remove machine edge-workers-1"))
   }
 
+  @Test func `every plan with a drain says what it deletes`() throws {
+    let scene = try Scene(hosts: 2)
+    try scene.create(1, 1)
+    let drain = Intent.run(.drainMachine, cluster: "edge", machine: "edge-workers-1")
+    for intent in [drain, try scene.change { $0.pools[0].replicas = 0 }] {
+      #expect(try Preview.of(intent, as: actor, in: scene.site.snapshot()).text.contains("bare pods and emptyDir data"))
+    }
+    #expect(try Preview.of(drain, as: actor, in: scene.site.snapshot()).permanent.count == 1)
+  }
+
   @Test func `a plan warns of hosts with the same machine ID`() throws {
     let scene = try Scene(hosts: 3)
     var site = try scene.site.snapshot()

@@ -10,5 +10,10 @@ extension Workflow {
     WorkflowCommand(
       .drainMachine, path: ["drain"], summary: "Cordon a machine's node and evict its pods", subject: .node,
       action: WorkflowAction(label: "Drain", title: "Drain {1}", confirm: "Drain")),
+    permanent: { _, _ in
+      [
+        "bare pods, which have no controller, are deleted and do not come back; the emptyDir data of evicted pods is deleted"
+      ]
+    },
     steps: [.cordonSubject, .drainSubject])
 }

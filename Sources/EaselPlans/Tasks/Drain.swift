@@ -28,6 +28,6 @@ extension TaskDefinition<DrainInput, NoResult> {
     .drain, words: "drain", impact: .podsMove, timeLimitSeconds: 360,
     simulation: Simulation((10, 10), parts: ["cordon", "evict pods"]),
     plan: Plan(title: { "drain \($1.subject.nodeName)" }, steps: { $0.drain($1) }),
-    risk: { _, _ in "a disruption budget may block it" },
+    risk: { _, _ in "bare pods and emptyDir data are deleted; a disruption budget may block it" },
     succeeded: { _, site in site.updateMachine { $0.status.drained = true } })
 }
