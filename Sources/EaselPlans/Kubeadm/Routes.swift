@@ -68,7 +68,9 @@ extension KubeadmPlan {
     # Applies the other settings, and prints those that were missing.
     settings() {
       for name in \(MemberDeclaration.sysctls.joined(separator: " ")); do
-        read -r value <"/proc/sys/$name" && [ "$value" != 1 ] && echo 1 >"/proc/sys/$name" && echo "the kernel parameter ${name##*/}"
+        value=
+        read -r value <"/proc/sys/$name" # dash gets the first byte of such a file, and then reports its end
+        [ "$value" = 0 ] && echo 1 >"/proc/sys/$name" && echo "the kernel parameter ${name##*/}"
       done 2>/dev/null
     \(context.networkLayer == nil ? packetFilter + bridge : "")  return $status
     }
