@@ -1,6 +1,9 @@
 package import EaselModel
 
 extension Diagnosis {
+  private static let leases = "scheduler and controller manager renew their leases"
+  private static let write = "a dry-run write passes"
+
   /// What the last poll and the last check have shown to work, a sentence each.
   package static func evidence(of cluster: Cluster, in site: SiteSnapshot) -> [String] {
     guard let observed = cluster.status.observed, observed.apiHealthy, !site.isStale(site.observedAt(cluster)) else {
@@ -13,10 +16,14 @@ extension Diagnosis {
       shown.append(
         "etcd has a quorum: \(observed.etcd.count(where: \.healthy)) of \(observed.etcd.count) members are healthy")
     }
+    if cluster.spec.has(.clusterAPI), let dns = observed.dns {
+      if observed.controlPlaneProblem == nil { shown += [leases, write] }
+      if dns.ready > 0 { shown.append("the DNS Service has a ready endpoint") }
+    }
     if observed.isInspected == true {
       let claims: [(String, [ClusterObservation.Defect])] = [
-        ("scheduler and controller manager renew their leases", observed.defects(.leaseStalled)),
-        ("a dry-run write passes", observed.defects(.writeRefused)),
+        (leases, observed.defects(.leaseStalled)),
+        (write, observed.defects(.writeRefused)),
         (
           "files, settings and system objects are as Easel left them",
           observed.defects(.missing, .changed, .lost, .networkSetting, .nodeMark, .duplicateManifest)

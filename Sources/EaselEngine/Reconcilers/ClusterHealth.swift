@@ -187,7 +187,6 @@ struct ClusterHealth {
     let wrong = (wanted + ["DNSReady", Self.working, Self.intact]).compactMap { conditions[$0] }.contains {
       $0.status == .no && $0.reason != Condition.awayOnRequest && $0.reason != Self.changed
     }
-    if cluster.spec.has(.clusterAPI), conditions["DNSReady"]?.status == .no { return .failed }
     if wrong || conditions["CertificatesValid"]?.status == .no { return .failed }
     return wanted.contains { conditions[$0]?.reason == "NotObserved" && $0 != "EtcdWritable" && $0 != "PodRoutes" }
       ? .unknown : .running
