@@ -47,11 +47,11 @@ struct CheckSchedule {
       && state.now.seconds(since: observedAt) < state.rules.freshness
   }
 
-  /// Nil where the poll already shows that no pod can start.
+  /// Nil where the poll already shows that the cluster is broken: the check would only wait for its timeouts.
   private static func request(in state: DecisionState) -> TaskRequest? {
     guard state.operation?.status.phase.isMoving != true, state.cluster?.status.conditions[Host.owned]?.status != .no,
       let observed = state.cluster?.status.observed, observed.apiHealthy, observed.alarms.isEmpty,
-      observed.defects(.leaseStalled, .writeRefused).isEmpty
+      observed.defects(.leaseStalled, .writeRefused, .missing).isEmpty
     else { return nil }
     return state.checkRequest()
   }
