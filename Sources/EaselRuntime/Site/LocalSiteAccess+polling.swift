@@ -1,6 +1,7 @@
 import EaselEngine
 import EaselHosts
 import EaselModel
+import EaselPlans
 
 /// Observations on request, for a user who is about to diagnose or repair.
 extension LocalSiteAccess {
@@ -37,7 +38,9 @@ extension LocalSiteAccess {
     guard try !wait(seconds: 10) else { return }
     onDelay()
     guard try !wait(seconds: Self.pollTimeoutSeconds),
-      try snapshot().clusters.first(known.uid)?.status.observedAt ?? .zero > site.now
+      try snapshot().tasks.contains(where: {
+        $0.scope == known.uid && $0.spec.verb == .checkCluster && !$0.status.state.isFinal
+      })
     else { return }
     _ = try wait(seconds: Self.checkTimeoutSeconds)
   }
