@@ -59,6 +59,9 @@ struct DefectDiagnosis {
       guard !defects.isEmpty else { return nil }
       var finding = Finding(
         cause: cause, summary: summary, evidence: Self.evidence(defects), hosts: [host], remedies: [remedy])
+      if defects.first?.kind == .lost {
+        finding.remedies.append(Remedy("easel host add NAME", "adds a host, so that this machine can be replaced"))
+      }
       if let fix { (finding.fixes, finding.defects) = ([(fix, [machine.name])], defects) }
       return finding
     }
@@ -270,7 +273,7 @@ struct DefectDiagnosis {
       return finding
     }
     let old = members.compactMap { $0.host.flatMap { site.hosts.first($0.uid) } }.filter { host in
-      host.status.phase == .ready && !host.canInspect(in: site.site)
+      host.status.phase == .ready && host.spec.transport != .simulated && !host.canInspect(in: site.site)
     }
     guard let first = old.first else { return found }
     found.append(
