@@ -1,5 +1,6 @@
 import EaselHostPlan
 import EaselModel
+import EaselProcess
 import FoundationEssentials
 import Glibc
 import Synchronization

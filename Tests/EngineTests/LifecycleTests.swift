@@ -87,7 +87,7 @@ import Testing
     ).operation!.name
     let wanted = [
       "choose-hosts", "check-cluster", "preflight", "prepare-hosts", "join-control-planes", "join-workers",
-      "connect-members", "wait-ready", "publish-definition",
+      "connect-members", "wait-ready", "publish-definition", "check-workloads",
     ]
     var seen: Set<String> = []
     _ = try scene.runUntil {

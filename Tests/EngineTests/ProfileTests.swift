@@ -31,7 +31,7 @@ import Testing
     try scene.importStack()
     let create = try scene.createStack(1, 1)
     #expect(create.status.phase == .succeeded, "\(create.status.message)")
-    #expect(create.status.steps.last?.items.map(\.name) == ["storage", "web", "metrics"])
+    #expect(create.status.steps.dropLast().last?.items.map(\.name) == ["storage", "web", "metrics"])
     func addOns() throws -> [AddOn] {
       let site = try scene.site.snapshot()
       let cluster = try scene.cluster()

@@ -171,7 +171,10 @@ import Testing
     scene.site.world.edit(cluster: try scene.cluster().uid) { $0.dnsProblem = "pod coredns keeps crashing" }
     try scene.site.settle(seconds: 60)
     let tasks = try scene.tasks(of: scene.repair(.run(.repairCluster, cluster: "edge")))
-    #expect(tasks.map { $0.prefix { $0 != " " } } == ["configure-kubelet", "configure-kubelet", "repair-dns"])
+    #expect(
+      tasks.map { $0.prefix { $0 != " " } } == [
+        "configure-kubelet", "configure-kubelet", "repair-dns", "check-cluster",
+      ])
   }
 
   @Test func `the address of another host is refused`() throws {

@@ -42,7 +42,7 @@ extension Story {
       try scene.pretendAdopted()
       try scene.run(scene.change("cloud") { $0.pools[0].replicas = 1 })
       try scene.run(scene.change("cloud") { $0.kubernetesVersion = KubernetesVersion("v1.35.1")! })
-      let asked = try scene.site.snapshot().tasks.filter { $0.spec.verb.rawValue == "apply-objects" }.suffix(2)
+      let asked = try scene.site.snapshot().tasks.filter { $0.spec.verb.rawValue == "apply-objects" }.suffix(3)
       for task in asked { scene.site.note("asked for \((task.input as? ApplyInput)?.definition ?? "nothing")") }
     },
     Story("delete in an environment that keeps a volume", hosts: 1) { scene in
