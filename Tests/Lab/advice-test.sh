@@ -230,7 +230,8 @@ are_left_running() {
 }
 
 if (($# > 0)); then
-  LAB_KEEP=1 LAB_CONTINUE=1 begin_scenario
+  export LAB_KEEP=1 LAB_CONTINUE=1
+  begin_scenario
   for name in "$@"; do
     # shellcheck disable=SC2086 # a name with its arguments
     phase "$name" $name

@@ -136,7 +136,7 @@ site_moved() {
   local host hosts addresses=() number=5
   mapfile -t hosts < <(member_hosts control-plane && member_hosts worker)
   for host in "${hosts[@]}"; do move "$host" "10.79.0.2$((number++))" && addresses+=(--address "$(lab_address "$host")") || return 1; done
-  diagnosed "HostDown HostDown" && under_kills host set "${hosts[@]}" "${addresses[@]}" && is_whole "$1" "$2" || return 1
+  diagnosed HostDown && under_kills host set "${hosts[@]}" "${addresses[@]}" && is_whole "$1" "$2" || return 1
   for host in "${hosts[@]}"; do move "$host" "10.79.0.2${host#lab}" || return 1; done
   for host in "${hosts[@]}"; do easel host set "$host" --address "$(lab_address "$host")" --yes --wait || return 1; done
   is_whole "$1" "$2"
@@ -215,7 +215,8 @@ certificates_expired() {
 }
 
 if (($# > 0)); then
-  LAB_KEEP=1 LAB_CONTINUE=1 begin_scenario
+  export LAB_KEEP=1 LAB_CONTINUE=1
+  begin_scenario
   for name in "$@"; do
     # shellcheck disable=SC2086 # a name with its arguments
     phase "$name" $name

@@ -129,6 +129,19 @@ END
 cordoned_by_kubectl() {
   kubectl cordon lab4 && easel uncordon lab4 --yes --wait && equal "the cordon" "$(kubectl get node lab4 -o 'jsonpath={.spec.unschedulable}')" ""
 }
+# While the reboot stands, a second change is refused with its name.
+budget_stops_reboot() {
+  local operation status=0
+  kubectl create deployment web --image "$(image_named pause "$FIRST")" && kubectl rollout status deployment/web --timeout 2m &&
+    kubectl create pdb web --selector app=web --min-available 1 &&
+    cluster_json | jq '.spec.pools[0].rollout.drainTimeoutSeconds = 20' | easel apply -f - --yes --wait &&
+    operation=$(easel host reboot lab4 --yes -o name) && operation=${operation#operation/} || return 1
+  { ! easel backup cluster "$CLUSTER" && ! easel scale cluster "$CLUSTER" --workers 0 --yes; } 2>"$WORK/refused" &&
+    equal "the refusals that name $operation" "$(grep -c "^error: .*$operation" "$WORK/refused")" 2 &&
+    diagnosed OperationStopped && diagnosis_has default/web && diagnosis_has "easel abort $operation" || status=1
+  easel abort "$operation" --yes --wait && kubectl delete pdb,deployment web &&
+    equal "the cordon" "$(kubectl get node lab4 -o 'jsonpath={.spec.unschedulable}')" "" && healthy && return "$status"
+}
 renewed_by_hand() { on lab2 kubeadm certs renew all >/dev/null && healthy; }
 changes_accepted() {
   on lab2 "echo '# mine' >>$MANIFESTS/kube-scheduler.yaml" && kubectl -n kube-system patch configmap coredns -p '{"data":{"mine":"yes"}}' &&
@@ -173,6 +186,7 @@ phase "the schedulers hang" scheduler_hangs
 phase "a webhook without a server" webhook_dead
 phase "an APIService without a server" api_service_dead
 phase "a cordon of kubectl's ended" cordoned_by_kubectl
+phase "a disruption budget stops a reboot" budget_stops_reboot
 phase "certificates renewed by hand" renewed_by_hand
 phase "changes by hand accepted" changes_accepted
 phase "a second manifest refuses the upgrade" second_manifest
