@@ -40,7 +40,9 @@ extension ConsoleApp {
         drawMessage(first, on: canvas.part(Rect(y: 1, width: canvas.width, height: 1)))
       }
     }
-    menu?.draw(on: over)
+    // A long menu scrolls rather than hide that the data is stale.
+    let staleRows = stale != nil && canvas.height > 9 ? bottom - 1 : 0
+    menu?.draw(on: over.part(Rect(width: over.width, height: over.height - staleRows)))
     question?.dialog.draw(on: over)
   }
 

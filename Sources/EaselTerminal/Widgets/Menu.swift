@@ -64,6 +64,9 @@ package struct Menu: Sendable {
     let inner = small ? outer : outer.part(outer.bounds.inset(horizontal: 1, vertical: 1))
     scroll.fit(count: items.count, height: inner.height)
     let visible = scroll.visible(count: items.count)
+    if !small, visible.count < items.count {
+      outer.text(" \(visible.lowerBound + 1)-\(visible.upperBound)/\(items.count) ", x: 2, y: outer.height - 1, .muted)
+    }
     for index in visible {
       let item = items[index]
       let y = index - visible.lowerBound
