@@ -8,9 +8,8 @@ let diagnoseCommand = CommandDefinition(
   name: "diagnose", summary: "Name what is wrong with a cluster or a host, and the command that repairs it",
   discussion:
     "It observes the cluster now, also while its API is down, runs the test pods of `check cluster`, and repairs nothing.\n"
-    + "For that it starts the site's engine, unless\n"
-    + "that would continue an interrupted operation. The exit status is 0 whatever it finds; with -o json, read the field healthy.\n"
-    + "See docs/recovery.md.",
+    + "For that it starts the site's engine, unless that would continue an interrupted operation.\n"
+    + "The exit status is 0 whatever it finds; with -o json, read the field healthy. See docs/recovery.md.",
   arguments: [
     ArgumentDefinition(
       name: "NAME", help: "A cluster, a host or a machine; also cluster/NAME or host/NAME", repeats: true,
