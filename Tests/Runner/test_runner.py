@@ -58,16 +58,3 @@ class RunnerTests(unittest.TestCase):
         self.assertEqual(self.check_skips("", SKIPPED, PASSED)[0], 0)
         self.assertEqual(self.check_skips("Suite/", SKIPPED)[0], 0)
         self.assert_fails(self.check_skips("Other/", PASSED), "unknown test: Other/")
-
-    def test_ci_stops_at_the_first_stage_that_fails_or_times_out(self) -> None:
-        def stages(lines: str) -> tuple[int, str]:
-            return run("bash", "-euc", f'. "$0"; {lines}', HERE / "../../.ci/stages.sh")
-
-        self.assertEqual(stages("stage a 1 true")[0], 0)
-        self.assert_fails(
-            stages("stage a 1 true; stage b 1 false; stage c 1 true"), r"a +\d+:\d\d +passed\nb .*failed\n$"
-        )
-        self.assert_fails(stages("stage a 0 sleep 300"), "a .*timed out")
-        self.assert_fails(stages("SECONDS=9000; stage a 10 sleep 300"), "a .*timed out")
-        self.assert_fails(stages("start a 1 false; stage b 1 true; finish a"), "a .*failed")
-        self.assert_fails(stages("start a 10 sleep 300; stage b 1 false"), "b .*failed")

@@ -31,6 +31,14 @@ class StageTests(unittest.TestCase):
         (self.root / ".build/fail-test").touch()
         self.assertEqual(self.run_ci(), (1, ["lint", "test"]))
 
+    def test_a_stage_ends_at_its_own_deadline_or_at_that_of_the_run(self) -> None:
+        (self.root / "Makefile").write_text("hang:\n\t@sleep 300\n")
+        for lines in ("stage a 0 hang", "total_minutes=0; stage a 10 hang"):
+            script = f". .ci/stages.sh; {lines}; run_stages --fail-fast a"
+            result = subprocess.run(["bash", "-c", script], cwd=self.root, capture_output=True, text=True, check=False)
+            self.assertEqual(result.returncode, 1)
+            self.assertRegex(result.stdout, r"\na .*timed-out\n$")
+
     def test_stages_are_chosen_by_name(self) -> None:
         self.assertEqual(self.run_ci("kube", "lint"), (0, ["kube-test", "lint"]))
         self.assertEqual(self.run_ci("lint", "nonsense"), (2, []))
