@@ -97,11 +97,13 @@ round() {
 }
 # swept ACTION PLACES: the items of the places that match, a batch from each place in each round.
 swept() {
-  local number=0 batch hidden=() again=() item
-  while mapfile -t batch < <(awk -F '\t' -v places="$2" -v round=$((number++)) -v size="${SWEEP_BATCH:-1}" \
-    '$1 ~ places && int(count[$1]++ / size) == round' "$WORK/items") && ((${#batch[@]} > 0)); do
+  local rounds=0 batch hidden=() again=() item
+  while mapfile -t batch < <(awk -F '\t' -v places="$2" -v round="$rounds" -v size="${SWEEP_BATCH:-1}" \
+    '$1 ~ places { seen = count[$1]++; if (int(seen / size) == round) print }' "$WORK/items") && ((${#batch[@]} > 0)); do
     round "$1" "${batch[@]}" || return 1
+    rounds=$((rounds + 1))
   done
+  ((rounds > 0)) || fail "no item of $2" || return 1
   again=("${hidden[@]}") hidden=()
   for item in "${again[@]}"; do round "$1" "$item" || return 1; done
   ((${#hidden[@]} == 0)) || fail "not named within a minute: $(printf '\n      %s' "${hidden[@]}")"
