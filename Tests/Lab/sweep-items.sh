@@ -59,7 +59,7 @@ delete() {
   local node part key
   case $2 in
     file) if [[ -f $WORK/before-$1-files$3 ]]; then on "$1" "cat >'$3'" <"$WORK/before-$1-files$3"; else on "$1" rm "'$3'"; fi ;;
-    sysctl) on "$1" sysctl -qw "$3=$(awk -F '\t' -v name="$3" '$3 == name {print $4}' "$WORK/items-before")" ;;
+    sysctl) on "$1" sysctl -qw "$3=$(awk -F '\t' -v host="$1" -v name="$3" '$1 == host && $3 == name {print $4}' "$WORK/items-before")" ;;
     route) on "$1" ip route del "$3" ;;
     rule) on "$1" "iptables ${3/ -A / -D }" ;;
     link) on "$1" ip link delete "$3" ;;
