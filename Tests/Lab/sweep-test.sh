@@ -49,6 +49,15 @@ items_found() {
   ((count > 0))
 }
 
+# The bridge of a node without pods is not missed: the next pod brings it back.
+pod_on_each_node() {
+  admin apply -f - <<END && admin rollout status daemonset/sweep --timeout 2m
+---
+{apiVersion: apps/v1, kind: DaemonSet, metadata: {name: sweep}, spec: {selector: {matchLabels: {app: sweep}}, template: {metadata: {labels: {app: sweep}},
+  spec: {tolerations: [{operator: Exists}], containers: [{name: pause, image: "$(grep -m 1 -o '[^[:space:]]*/pause:[^[:space:]]*' "$WORK/items-after")"}]}}}}
+END
+}
+
 # repair_all: follows the advice until nothing is left.
 repair_all() {
   for _ in 1 2 3; do
@@ -112,6 +121,7 @@ swept() {
 begin_scenario
 if [[ -d $WORK/site ]]; then keep_engine; else phase "3 + 1 created" four_nodes_created recorded_before; fi
 phase "what the create has left" items_found
+phase "a pod on each node" pod_on_each_node
 phase "each item of the hosts deleted" swept delete ^lab
 phase "each item of the hosts damaged" swept damage ^lab
 phase "each object and mark deleted" swept delete ^api
