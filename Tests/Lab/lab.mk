@@ -65,7 +65,8 @@ hosts-test: build ## Run a cluster on hosts with printing shells, lost+found, no
 
 kube-test: test-build ## Test the Kubernetes client, the cluster agent and moves against real API servers
 	@$(call tested,clusters,--no-parallel --filter 'RealClusterTests|KillTests|ChartTests',$(LAB_DIR)/kube-test.sh)
-	@$(call tested,servers,--filter ServerTests,$(LAB_DIR)/kube-test.sh)
+	@$(call tested,servers,--filter ServerTests --skip ControllerModeServerTests,$(LAB_DIR)/kube-test.sh)
+	@$(call tested,controller-mode,--filter ControllerModeServerTests,$(LAB_DIR)/kube-test.sh)
 	@$(call add_ons,$(SCRATCH)/debug/easel) -m unittest discover --start-directory Tests/AddOns
 	@$(MAKE) lives LIVES=4
 
