@@ -14,7 +14,8 @@ if [[ -z ${KUBE_TEST_WORK:-} ]]; then
   refresh_package_lists
   build_part registry "$(part_key registry "$here/build-registry.sh")" build-registry.sh
   KUBE_TEST_WORK=$(mktemp -d /tmp/easel-kube-test.XXXXXX)
-  export KUBE_TEST_WORK LAB_KUBERNETES LAB_REGISTRY LAB_TOOLS
+  # common.sh gives LAB_REGISTRY another meaning when this script starts again.
+  export KUBE_TEST_WORK LAB_KUBERNETES LAB_TOOLS PATH=$LAB_REGISTRY:$PATH
   trap 'rm -rf "$KUBE_TEST_WORK"' EXIT
   unshare --net --pid --fork --kill-child --mount-proc "$0" "$@"
   exit
@@ -104,7 +105,7 @@ END
 printf '%s\n' 'apiVersion: v1' 'kind: Config' 'current-context: agent' >kubeconfig.agent
 export KUBECONFIG=$PWD/kubeconfig.agent:$PWD/kubeconfig
 export EASEL_TEST_TARGET_APISERVER=$PWD/target.pid EASEL_TEST_TARGET_AUDIT=$PWD/target-audit.log
-export EASEL_TEST_KUBECONFIG=$PWD/kubeconfig EASEL_TEST_APISERVER=$PWD/apiserver.pid EASEL_TEST_AUDIT=$PWD/apiserver-audit.log PATH=$LAB_TOOLS:$LAB_REGISTRY:$LAB_KUBERNETES/${LAB_VERSIONS[1]}:$PATH
+export EASEL_TEST_KUBECONFIG=$PWD/kubeconfig EASEL_TEST_APISERVER=$PWD/apiserver.pid EASEL_TEST_AUDIT=$PWD/apiserver-audit.log PATH=$LAB_TOOLS:$LAB_KUBERNETES/${LAB_VERSIONS[1]}:$PATH
 
 limit=$((SECONDS + 120))
 for port in 6443 6444; do
