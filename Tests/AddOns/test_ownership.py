@@ -90,21 +90,21 @@ class OwnershipTests(UpgradeCase):
     def test_delete_data_spares_what_other_layers_need(self):
         base = "/api/v1/namespaces/needs"
         old = [manifest("v1", "Namespace", "needs"), claim("mounted"), claim("data-db-0"), claim("unused")]
-        old += [definition(kind) for kind in ("Shelf", "Crate", "Pallet", "Spare")]
+        old += [definition(kind) for kind in ("Shelf", "Carton", "Pallet", "Spare")]
         volume = {"name": "data", "persistentVolumeClaim": {"claimName": "mounted"}}
         templates = [{"metadata": {"name": "data"}, "spec": claim("data")["spec"]}]
         user = [workload("Deployment", "web", volumes=[volume]), manifest("shop.example/v1", "Shelf", "top")]
         user.append(workload("StatefulSet", "db", volumeClaimTemplates=templates))
         staying = {
             "user": {"manifests": user},
-            "chart": {"templates": [config_map("a")], "crds": [definition("Crate")]},
+            "chart": {"templates": [config_map("a")], "crds": [definition("Carton")]},
         }
         staying = {name: layer | {"version": "1.0.0"} for name, layer in staying.items()}
         other = {"manifests": [manifest("shop.example/v1", "Pallet", "full")]}
         first = self.write_profile("needs", "1.0.0", old={"manifests": old}, other=other, **staying)
         self.install(first, states=healthy("1.0.0", "old", "other", *staying))
         needed = [base, f"{base}/persistentvolumeclaims/mounted", f"{base}/persistentvolumeclaims/data-db-0"]
-        before = self.existing(*needed, *(f"{DEFINITIONS}/{k}s.shop.example" for k in ("shelf", "crate", "pallet")))
+        before = self.existing(*needed, *(f"{DEFINITIONS}/{k}s.shop.example" for k in ("shelf", "carton", "pallet")))
         unused = self.existing(f"{base}/persistentvolumeclaims/unused", f"{DEFINITIONS}/spares.shop.example")
         second = self.write_profile("needs", "2.0.0", **staying)
         self.install(second, states=healthy("1.0.0", *staying), deleteData=["old", "Namespace/needs"])
