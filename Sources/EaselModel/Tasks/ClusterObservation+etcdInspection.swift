@@ -1,7 +1,7 @@
 extension ClusterObservation {
   /// The evidence that tells a damaged etcd member from one that is cut off.
   package struct EtcdInspection: Codable, Sendable, Hashable {
-    package enum DataLoss: String, Codable, Sendable, Hashable {
+    package enum DataLoss: String, Codable, Sendable, Hashable, CaseIterable {
       case empty = "Empty"
       case foreign = "Foreign"
     }
