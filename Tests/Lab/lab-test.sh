@@ -25,7 +25,8 @@ hosts_added() {
   start_engine
   # One control plane has a read-only /usr, in every boot. The standard layout stays on the others.
   install -D -m 0644 /dev/stdin "$(host_root lab3)/etc/systemd/system/lab-boot.service.d/usr.conf" <<<$'[Service]\nExecStartPost=mount --bind -o ro /usr /usr'
-  on lab3 'mount --bind -o ro /usr /usr && test ! -w /usr/local' || return 1
+  # kube-proxy mounts /lib/modules, which a real host has and containerd could not create there.
+  on lab3 'mkdir -p /lib/modules && mount --bind -o ro /usr /usr && test ! -w /usr/local' || return 1
   ! easel host add lab1 --address "$(lab_address lab1)" --user root --ssh-config "$LAB_SSH_CONFIG_UNKNOWN" \
     --host-key SHA256:AAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA --yes 2>"$WORK/refused" || { fail "a wrong host key was accepted"; return 1; }
   add_hosts || return 1
