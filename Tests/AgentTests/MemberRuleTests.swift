@@ -15,6 +15,23 @@ import Testing
     }
   }
 
+  @Test func `a failed check names the system pods that cannot start, and not those that are starting`() {
+    func pod(_ name: String, _ state: JSON) -> JSON {
+      [
+        "metadata": ["name": .string(name), "namespace": "kube-system"], "spec": ["nodeName": "n3"],
+        "status": ["containerStatuses": [["state": state]]],
+      ]
+    }
+    let pods = [
+      pod("etcd", ["running": [:]]), pod("coredns", ["waiting": ["reason": "ContainerCreating"]]),
+      pod("kube-proxy", ["waiting": ["reason": "CreateContainerError", "message": "read-only file system"]]),
+    ]
+    #expect(
+      CheckRun.stuckPods(pods) == [
+        "the pod kube-system/kube-proxy on n3 does not run: CreateContainerError: read-only file system"
+      ])
+  }
+
   @Test func `responses are read whole however they are split, and damage never traps`() throws {
     var random = Seeded(state: 1)
     for _ in 0..<100 {

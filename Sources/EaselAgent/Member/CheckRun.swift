@@ -39,6 +39,9 @@ struct CheckRun {
       result.nodes = pods.count
       guard result.failures.isEmpty, !pods.isEmpty else { return result }
       result.failures = await reach(from: pods, service: service.spec.clusterIP.orEmpty, resolves: hasDNS)
+      if let part = result.failures.first?.part, let system = try? api.list("\(Self.namespace)/pods") {
+        result.failures += Self.stuckPods(system).map { .init(part, $0) }
+      }
       let parts: [ClusterCheck.Part] =
         [.pods] + (pods.count > 1 ? [.network, .largePackets] : []) + [.service] + (hasDNS ? [.dns] : [])
       result.passed = Array(parts.prefix { part in !result.failures.contains { $0.part == part } })
@@ -46,6 +49,22 @@ struct CheckRun {
       result.failures.append(.init(.pods, "the test pods could not be created: \(error)"))
     }
     return result
+  }
+
+  /// The pods that cannot start, such as kube-proxy or a network's agent: the likely cause of a failed connection.
+  static func stuckPods(_ pods: [JSON]) -> [String] {
+    let lines = pods.compactMap { pod -> String? in
+      let containers = (pod.status.initContainerStatuses.array ?? []) + (pod.status.containerStatuses.array ?? [])
+      let waiting = containers.map(\.state.waiting).first {
+        !["", "ContainerCreating", "PodInitializing"].contains($0.reason.orEmpty)
+      }
+      return waiting.map {
+        let reason = [$0.reason.orEmpty, String($0.message.orEmpty.prefix(300))].filter { !$0.isEmpty }
+        return "the pod \(pod.qualifiedName) on \(pod.spec.nodeName.orEmpty) does not run: "
+          + reason.joined(separator: ": ")
+      }
+    }
+    return Array(lines.prefix(5))
   }
 
   // MARK: Objects
