@@ -10,6 +10,10 @@ package enum MemberDeclaration {
   /// A link to the running agent, which plans and the pods of a check run.
   package static let agentLink = "/run/easel-agent/program"
 
+  /// Exists once the host has become a member.
+  package static let completeMark = "/etc/easel/member-complete"
+  /// A file for each address that the built-in network has given to a pod.
+  package static let podAddresses = "/var/lib/cni/networks/easel"
   package static let manifests = "/etc/kubernetes/manifests"
   package static let staticPods = ["etcd", "kube-apiserver", "kube-controller-manager", "kube-scheduler"]
   package static let authorities = ["ca", "front-proxy-ca", "etcd/ca"].map { "/etc/kubernetes/pki/\($0)" }

@@ -137,7 +137,7 @@ final class Baseline {
       return .init(comesFromPlan || isRestorable(name) ? .missing : .lost, name)
     }
     // An older agent has recorded nothing, so these may have been missing when the baseline was taken.
-    let isControlPlane = host.exists("/etc/easel/member-complete") && items["/etc/kubernetes/scheduler.conf"] != nil
+    let isControlPlane = host.exists(MemberDeclaration.completeMark) && items["/etc/kubernetes/scheduler.conf"] != nil
     let unrecorded = MemberDeclaration.controlPlaneFiles.filter {
       isControlPlane && items[$0] == nil && current.items[$0] == nil && !stored.waived.contains($0)
     }

@@ -1,3 +1,5 @@
+internal import EaselHostPlan
+
 /// The paths that are the same on every host; `InstallLayout` has the others.
 /// Easel's own files are in /etc/easel, /run/easel-plans or the directories of staged files, so
 /// that a reset can remove them.
@@ -7,7 +9,7 @@ enum Paths {
   /// The cluster of the host; agents report its uid.
   static let member = "/etc/easel/member.json"
   /// Exists after kubeadm init or join has finished; contains the cluster's uid.
-  static let complete = "/etc/easel/member-complete"
+  static let complete = MemberDeclaration.completeMark
   /// The cluster's definition as last published from this host, for when the API is down or the site is lost.
   static let definition = "/etc/easel/definition.json"
   static let kubeadmConfig = "/etc/easel/kubeadm.yaml"

@@ -102,7 +102,7 @@ extension KubeadmPlan {
     for file in /var/lib/kubelet/*_state; do
       case $errors in *"$file"*) echo "moving $file aside"; mv -f "$file" "$file.damaged" || exit 1 ;; esac
     done
-    cd /var/lib/cni/networks/easel 2>/dev/null || exit 0
+    cd \#(MemberDeclaration.podAddresses) 2>/dev/null || exit 0
     live=$(ctr -n k8s.io containers ls -q) || exit 1
     for file in [0-9]*; do
       test -f "$file" || continue
