@@ -10,8 +10,13 @@ struct APIInspection {
 
   let api: APIClient
   let cluster: String
-  /// Whether the host's control plane has only just started, so that its leases and pods may lag.
-  var isStarting = false
+
+  /// Whether the row is of a defect that is normal while the host's control plane starts.
+  static func mayLag(_ row: Row) -> Bool {
+    [ClusterObservation.Defect.Kind.leaseStalled, .sandboxFails].contains {
+      row.fields.starts(with: ["defect", $0.rawValue])
+    }
+  }
 
   /// A part that fails does not hide the others. The row `inspected` says that none has failed.
   func rows(includesPods: Bool) -> [Row] {
@@ -84,7 +89,7 @@ struct APIInspection {
     let waiting = pods.filter { pod in
       pod.status.podIP == .null && pod.metadata.deletionTimestamp == .null && Self.age(pod.status.startTime) ?? 0 > 20
     }
-    guard !waiting.isEmpty, !isStarting else { return rows }
+    guard !waiting.isEmpty else { return rows }
     let events = try api.list("/api/v1/events?fieldSelector=reason%3DFailedCreatePodSandBox")
     var nodes: Set<String> = []
     return rows
@@ -149,7 +154,7 @@ struct APIInspection {
       try api.get("/apis/coordination.k8s.io/v1/namespaces/kube-system/leases/\(name)")?.spec.renewTime ?? .null
     }
     let suspects = try ["kube-scheduler", "kube-controller-manager"].map { ($0, try renewal($0)) }
-      .filter { _, time in !isStarting && Self.age(time).map { abs($0) > Self.leaseSeconds } ?? true }
+      .filter { _, time in Self.age(time).map { abs($0) > Self.leaseSeconds } ?? true }
     if !suspects.isEmpty { sleep(3) }
     return try suspects.filter { try renewal($0) == $1 }.map { name, time in
       Row(.init(.leaseStalled, name, detail: time.string.map { "it was last renewed at \($0.prefix(19))Z" }))

@@ -44,7 +44,7 @@ struct HostInspection {
   }
 
   private func networkSettings(routes: UnitStatus?) -> [ClusterObservation.Defect] {
-    guard Files.status("/etc/easel/member-complete") != nil else { return [] }
+    guard Files.status(MemberDeclaration.completeMark) != nil else { return [] }
     let off = MemberDeclaration.sysctls.filter { Files.text("/proc/sys/\($0)") != "1" }
       .map { "the kernel parameter \($0.replacing("/", with: ".")) = 1" }
     let isStopped = ["inactive", "failed"].contains(routes?.state ?? "")
@@ -58,7 +58,7 @@ struct HostInspection {
 
   /// The built-in network gives each node a /24, of which 253 addresses are for pods.
   private func addresses() -> [ClusterObservation.Defect] {
-    let directory = "/var/lib/cni/networks/easel"
+    let directory = MemberDeclaration.podAddresses
     let used = Files.names(in: directory)?.count { $0.first?.isNumber == true } ?? 0
     return used >= 253 ? [.init(.addressesExhausted, directory)] : []
   }
@@ -99,6 +99,8 @@ struct UnitStatus {
   let activeSeconds: Int64
   /// Whether it waits for another unit, as after a boot.
   let isQueued: Bool
+
+  var isStarting: Bool { state == "active" && restarts == 0 && activeSeconds < HostInspection.startSeconds }
 
   /// By name, without `.service`.
   static func read(_ names: [String]) async -> [String: UnitStatus] {

@@ -20,14 +20,13 @@ package enum MemberCommand {
     case .restore: return try await Baseline().restore()
     case .inspect: return await HostInspection(address: try argument(0)).rows().map(\.text)
     case .observe:
-      let isStarting = await UnitStatus.read(["kubelet"])["kubelet"].map {
-        $0.state == "active" && $0.restarts == 0 && $0.activeSeconds < HostInspection.startSeconds
-      }
-      return APIInspection(
-        api: APIClient(address: try argument(0)), cluster: try argument(2).percentEncoded,
-        isStarting: isStarting == true
-      )
-      .rows(includesPods: try argument(1) == "all").map(\.text)
+      let inspection = APIInspection(
+        api: APIClient(address: try argument(0)), cluster: try argument(2).percentEncoded)
+      let rows = inspection.rows(includesPods: try argument(1) == "all")
+      guard rows.contains(where: APIInspection.mayLag),
+        await UnitStatus.read(["kubelet"])["kubelet"]?.isStarting == true
+      else { return rows.map(\.text) }
+      return rows.filter { !APIInspection.mayLag($0) }.map(\.text)
     case .acceptObjects: try ObjectBaseline(APIClient(address: try argument(0))).record(acceptsChanges: true)
     case .restoreObjects:
       return try ObjectBaseline(APIClient(address: try argument(0), kubeconfig: Files.text(try argument(1)))).restore()
