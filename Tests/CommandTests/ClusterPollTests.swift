@@ -8,11 +8,8 @@ import Testing
 @testable import EaselRuntime
 
 @Suite struct ClusterPollTests {
-  /// The question to each host's API server fails as listed, then succeeds; all its other queries fail.
-  private func poll(_ listed: [HostFailure]..., hanging: Int? = nil) async -> (
-    observed: ClusterObservation, attempts: [Int]
-  ) {
-    let members = listed.indices.map {
+  private func request(planes: Int) -> PollRequest {
+    let members = (0..<planes).map {
       TaskContext.Member(
         nodeName: "h\($0)", address: "192.0.2.\($0 + 1)", podCIDR: "10.244.\($0).0/24", role: .controlPlane)
     }
@@ -22,9 +19,17 @@ import Testing
       endpoint: "api.edge.easel.internal:6443", clusterPodCIDR: "10.244.0.0/16", serviceCIDR: "10.96.0.0/12",
       member: members[0], others: [],
       endpointAddress: members[0].address)
-    let request = PollRequest(
+    return PollRequest(
       context: context, targets: members.map { .init(host: UID($0.nodeName), member: $0) }, hasAgent: false,
       includesPods: false)
+  }
+
+  /// The question to each host's API server fails as listed, then succeeds; all its other queries fail.
+  private func poll(_ listed: [HostFailure]..., hanging: Int? = nil) async -> (
+    observed: ClusterObservation, attempts: [Int]
+  ) {
+    let request = request(planes: listed.count)
+    let members = request.targets.map(\.member)
     let attempts = Mutex(listed.map { _ in 0 })
     let poll = MemberPoll(
       request: request, inventories: [:], pauses: .init(shortest: 0), timeout: .seconds(hanging == nil ? 600 : 3)
@@ -57,5 +62,34 @@ import Testing
 
   @Test func `a host that hangs does not hold up the poll`() async {
     #expect(await poll([], [], hanging: 0).observed.probe(of: "h0")?.error != nil)
+  }
+
+  /// Three agents list these members of etcd. That of `silent` does not vouch for its own.
+  private func inspectedPoll(members: ClosedRange<Int> = 0...2, silent: String? = nil) async -> (
+    observed: ClusterObservation, etcdctl: Set<String>
+  ) {
+    var request = request(planes: 3)
+    for index in request.targets.indices { request.targets[index].canInspect = true }
+    let etcdctl = Mutex(Set<String>())
+    let observed = await MemberPoll(request: request, inventories: [:]) { target, plan in
+      let (host, query) = (target.member.nodeName, plan.steps[0].name)
+      if query.hasPrefix("read-etcd") { etcdctl.withLock { _ = $0.insert(query) } }
+      guard query == "read-inspect", host != silent else { return [:] }
+      let listed = members.map { "etcd-member\t1\($0)\th\($0)\n" }.joined()
+      return ["inspect": "etcd\t7\t1\(host.dropFirst())\t11\t500\t4096\n" + listed]
+    }.run()
+    return (observed, etcdctl.withLock { $0 })
+  }
+
+  @Test func `a healthy etcd is observed without etcdctl`() async {
+    let (observed, etcdctl) = await inspectedPoll()
+    #expect(etcdctl.isEmpty && observed.hasQuorum == true)
+    #expect(observed.etcd.map(\.id) == ["a", "b", "c"] && observed.etcd.map(\.leader) == [false, true, false])
+    #expect(observed.etcd.allSatisfy { $0.healthy && $0.voting && $0.databaseBytes == 4096 })
+  }
+
+  @Test func `etcdctl is asked when any member has not shown its health`() async {
+    #expect(await inspectedPoll(silent: "h2").etcdctl == ["read-etcd-status", "read-etcd-members", "read-etcd-health"])
+    #expect(await inspectedPoll(members: 0...3).etcdctl == ["read-etcd-members", "read-etcd-health"])
   }
 }

@@ -23,7 +23,8 @@ waiting_pod_ran() { kubectl wait pod waiting --for condition=Ready --timeout 3m 
 checked() {
   easel check cluster "$CLUSTER" && condition_is Working True &&
     equal "what the check has left" "$(kubectl get pods,services -A -l easel.internal/check -o name)" "" &&
-    easel diagnose "$CLUSTER" | grep -F "pods resolve its name"
+    easel diagnose "$CLUSTER" | grep -F "pods resolve its name" &&
+    equal "the members that etcd's gateway lists" "$(on lab1 /run/easel-agent/program member inspect "$(lab_address lab1)" | grep -c ^etcd-member)" 3
 }
 forward_policy() { on lab4 iptables -P FORWARD DROP && easel check cluster "$CLUSTER" && on lab4 iptables -P FORWARD ACCEPT; }
 

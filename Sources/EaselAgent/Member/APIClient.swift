@@ -10,7 +10,7 @@ struct APIError: Error, CustomStringConvertible {
   init(_ description: String, status: Int = 0) { (self.description, self.status) = (description, status) }
 }
 
-/// One connection to the API server of a control plane. A poll makes about forty requests, and a kubectl for each would cost the host
+/// One connection to the API server or the etcd of a control plane. A poll makes about forty requests, and a kubectl for each would cost the host
 /// more than its idle control plane.
 final class APIClient {
   struct Response {
@@ -32,15 +32,23 @@ final class APIClient {
 
   let address: String
   private let port: UInt16
-  private let credentials: KubeconfigText
+  /// In PEM.
+  private let credentials: (authorities: String, certificate: String, key: String)
   private var connection: (socket: Socket, session: OpaquePointer, reader: HTTPReader)?
   /// In milliseconds of the boot clock: no request waits beyond it.
   var deadline = Int64.max
 
   /// - Parameter kubeconfig: its text; nil for the administrator's.
-  init(address: String, port: UInt16 = 6443, kubeconfig: String? = nil) {
+  convenience init(address: String, port: UInt16 = 6443, kubeconfig: String? = nil) {
+    let text = KubeconfigText(kubeconfig ?? Files.text(Self.adminConfig) ?? "")
+    self.init(
+      address: address, port: port, authorities: text["certificate-authority-data"],
+      certificate: text["client-certificate-data"], key: text["client-key-data"])
+  }
+
+  init(address: String, port: UInt16, authorities: String, certificate: String, key: String) {
     (self.address, self.port) = (address, port)
-    credentials = KubeconfigText(kubeconfig ?? Files.text(Self.adminConfig) ?? "")
+    credentials = (authorities, certificate, key)
   }
 
   deinit { disconnect() }
@@ -87,8 +95,7 @@ final class APIClient {
     var reason: UnsafePointer<CChar>?
     guard
       let session = ctls_open(
-        socket.fd, address, credentials["certificate-authority-data"], credentials["client-certificate-data"],
-        credentials["client-key-data"], &reason)
+        socket.fd, address, credentials.authorities, credentials.certificate, credentials.key, &reason)
     else { throw APIError("TLS with \(address):\(port): \(reason.map { String(cString: $0) } ?? "no response")") }
     let reader = HTTPReader {
       let bytes = [UInt8](unsafeUninitializedCapacity: 16_384) { buffer, count in

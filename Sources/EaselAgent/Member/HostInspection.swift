@@ -27,7 +27,10 @@ struct HostInspection {
       defects += networkSettings(routes: units["easel-routes"])
     }
     defects += readOnlyFilesystems() + addresses() + restorations()
-    if hasManifest("etcd") { defects += etcdData() }
+    if hasManifest("etcd") {
+      defects += etcdData()
+      rows += EtcdHealth.local.rows()
+    }
     if kubelet?.activeSeconds ?? 0 >= Self.startSeconds { defects += stoppedComponents() }
     if hasManifest("kube-apiserver"), (try? APIClient(address: address).request("GET", "/readyz"))?.status == 200 {
       rows.append(["api", "ok"])

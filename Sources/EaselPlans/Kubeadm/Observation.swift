@@ -14,18 +14,19 @@ enum KubeadmObservation {
     func etcdctl(_ arguments: [String]) -> [String] {
       plan.layout.etcdctl(arguments + ["-w", "json"], commandTimeoutSeconds: 4)
     }
+    func probe() throws -> HostPlan {
+      try query("probe", "Check services, disks, routes and certificates", HostProbe.command)
+    }
     switch part {
     case .member:
-      let probe = try query("probe", "Check services, disks, routes and certificates", HostProbe.command)
-      guard plan.isControlPlane else { return [probe] }
-      return [
-        probe, try query("api", "Check that the API server is ready", kubectl(["get", "--raw", "/readyz"])),
-        try query("etcd-status", "Read the status of the host's etcd member", etcdctl(["endpoint", "status"])),
-      ]
+      guard plan.isControlPlane else { return [try probe()] }
+      return try [probe(), query("api", "Check that the API server is ready", kubectl(["get", "--raw", "/readyz"]))]
+        + plans(.etcdStatus, plan)
+    case .etcdStatus:
+      return [try query("etcd-status", "Read the status of the host's etcd member", etcdctl(["endpoint", "status"]))]
     case .inspectedMember:
       let inspect = MemberVerb.inspect.command([plan.member.address])
-      return try plans(.member, plan).filter { $0.steps.first?.name != "read-api" }
-        + [try query("inspect", "Compare the host with its baseline, and check its API server", inspect)]
+      return try [probe(), query("inspect", "Compare the host with its baseline, and check its API server", inspect)]
     case .inspectedAPI(let hasAgent, let includesPods):
       let arguments = [plan.member.address, includesPods ? "all" : "nodes", hasAgent ? plan.context.clusterName : "-"]
       return [
@@ -69,7 +70,7 @@ enum KubeadmObservation {
     }
     guard member.role == .controlPlane else { return report }
     report.probe.apiReady = outputs["api"].map { Substring($0).trimmed() == "ok" }
-    report.status = EtcdOutput.status(outputs["etcd-status"])
+    report.status = inspection?.etcdStatus ?? EtcdOutput.status(outputs["etcd-status"])
     return report
   }
 
@@ -87,6 +88,7 @@ enum KubeadmObservation {
       if inspection?.isComplete == true { api?.isInspected = true }
     }
     return poll.observation(
-      api: api, members: EtcdOutput.members(list: outputs["etcd-members"], health: outputs["etcd-health"]))
+      api: api,
+      members: poll.healthyMembers ?? EtcdOutput.members(list: outputs["etcd-members"], health: outputs["etcd-health"]))
   }
 }

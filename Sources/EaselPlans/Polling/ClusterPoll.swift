@@ -12,6 +12,8 @@ package struct MemberReport: Sendable {
     package var databaseBytes: Int64
     /// Of all members, by member ID.
     package var alarms: [UInt64: [String]]
+    /// The names of all members by ID, if they all vote and this one has just served a linearizable read.
+    package var members: [UInt64: String] = [:]
 
     package init(
       clusterID: UInt64, memberID: UInt64, leader: UInt64, revision: Int64, databaseBytes: Int64,
@@ -58,6 +60,14 @@ package struct ClusterPoll: Sendable {
     etcdSource = newest
     apiSource = ready.first { reports[$0].probe.etcd == .serving } ?? ready.first
     self.reports = reports
+  }
+
+  /// The members of etcd if each has shown its health in the first round, so that no etcd needs to be asked in the second.
+  package var healthyMembers: [ClusterObservation.EtcdMember]? {
+    guard let members = etcdSource.flatMap({ reports[$0].status?.members }), !members.isEmpty else { return nil }
+    let healthy = reports.filter { $0.probe.etcd == .serving && $0.status?.members == members }
+    guard Set(healthy.compactMap(\.status?.memberID)) == Set(members.keys) else { return nil }
+    return members.map { .init(name: $1, id: String($0, radix: 16), voting: true, healthy: true) }
   }
 
   /// A first member that has lost its data starts an empty etcd with the same cluster ID, and leads it alone.

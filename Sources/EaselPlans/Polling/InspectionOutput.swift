@@ -25,6 +25,18 @@ struct InspectionOutput {
     return outputs
   }
 
+  /// Of a member that is in order; nil for any other.
+  var etcdStatus: MemberReport.EtcdStatus? {
+    guard let numbers = rows("etcd").first?.compactMap({ UInt64($0) }), numbers.count == 5 else { return nil }
+    var status = MemberReport.EtcdStatus(
+      clusterID: numbers[0], memberID: numbers[1], leader: numbers[2], revision: Int64(min(numbers[3], 1 << 60)),
+      databaseBytes: Int64(clamping: numbers[4]))
+    for fields in rows("etcd-member").prefix(Self.defectLimit) where fields.count == 2 {
+      status.members[UInt64(fields[0]) ?? 0] = ProbeOutput.plain(fields[1])
+    }
+    return status
+  }
+
   /// The last error of a kubelet that keeps restarting; nil if it does not.
   var kubeletError: Substring? { rows("restarting").first?.last }
 

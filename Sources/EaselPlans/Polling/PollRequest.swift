@@ -34,7 +34,9 @@ package enum PollPart: Sendable, Hashable {
   case member
   case etcd
   case api(hasAgent: Bool, includesPods: Bool)
-  /// The same as `member` and `api` on a host that can inspect.
+  /// The same as `member` on a host that can inspect, but with the status of its etcd only if that is in order.
   case inspectedMember
+  case etcdStatus
+  /// The same as `api` on a host that can inspect.
   case inspectedAPI(hasAgent: Bool, includesPods: Bool)
 }

@@ -27,8 +27,7 @@ struct MemberPoll: Sendable {
         if index >= Self.width, let (done, report) = await group.next() { reports[done] = report }
         group.addTask {
           do {
-            let outputs = try await ask(target.canInspect ? .inspectedMember : .member, target, distribution)
-            return (index, distribution.report(outputs: outputs, of: target.member, now: .wallClock()))
+            return (index, try await report(of: target, distribution))
           } catch {
             return (index, MemberReport(target.member, error: HostErrorMeaning(error).failure.message))
           }
@@ -43,10 +42,19 @@ struct MemberPoll: Sendable {
       guard let index else { return [:] }
       return (try? await ask(part, request.targets[index], distribution)) ?? [:]
     }
-    async let etcd = outputs(.etcd, from: poll.etcdSource)
+    async let etcd = outputs(.etcd, from: poll.healthyMembers == nil ? poll.etcdSource : nil)
     let part = poll.apiSource.map { request.targets[$0].canInspect } == true ? PollPart.inspectedAPI : PollPart.api
     async let api = outputs(part(request.hasAgent, request.includesPods), from: poll.apiSource)
     return await inspectingEtcd(distribution.observation(outputs: etcd.merging(api) { $1 }, completing: poll))
+  }
+
+  private func report(of target: PollRequest.Target, _ distribution: any Distribution) async throws -> MemberReport {
+    let outputs = try await ask(target.canInspect ? .inspectedMember : .member, target, distribution)
+    let report = distribution.report(outputs: outputs, of: target.member, now: .wallClock())
+    guard target.canInspect, report.role == .controlPlane, report.status == nil, report.probe.etcd != .notRunning,
+      let status = try? await ask(.etcdStatus, target, distribution)
+    else { return report }
+    return distribution.report(outputs: outputs.merging(status) { $1 }, of: target.member, now: .wallClock())
   }
 
   /// - Throws: only if all of the part's queries fail.
