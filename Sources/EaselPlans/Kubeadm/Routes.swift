@@ -77,7 +77,7 @@ extension KubeadmPlan {
 
     status=0
     if [ "$1" = watch ]; then
-      round=0
+      round=0 complete=none
       while sleep 2; do
         round=$((round + 1))
         if [ $((round % 5)) = 0 ] && restored=$(settings; true) && [ -n "$restored" ]; then
@@ -86,8 +86,10 @@ extension KubeadmPlan {
           mkdir -p -m 700 \(Paths.run)
           { tail -n 20 $log; echo "$restored" | sed "s/^/$(date -u +%FT%TZ) /"; } >$log.new 2>/dev/null && mv $log.new $log
         fi
+        table=$(cat /proc/net/route)
+        [ "$table" != "$complete" ] || continue
         lost=$(missing)
-        if [ -z "$lost" ]; then reported=; continue; fi
+        if [ -z "$lost" ]; then reported= complete=$table; continue; fi
         # While a link is down, every attempt fails in the same way.
         report=$(echo "$lost" | sed 's/^route replace/restoring the route to/'; /bin/sh "$0" 2>&1)
         [ "$report" = "$reported" ] || echo "$report"
