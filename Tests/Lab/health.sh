@@ -26,7 +26,8 @@ END
 
 # What the running engine has written, without a poll on request.
 cluster_json() { easel get cluster "$CLUSTER" -o json; }
-status_text() { cluster_json | jq -r '.status.observed.defects[]?.subject, (.status.conditions[] | select(.status != "True") | .message)'; }
+status_text() { cluster_json | jq -r '(.status.observed.defects[]? | "\(.node // "") \(.subject)"),
+    "route \(.status.observed.probes[]?.missingRoutes[]?)", (.status.conditions[] | select(.status != "True") | .message)'; }
 status_names() { [[ $(status_text) == *"$1"* ]]; }
 # noticed TEXT: the status names it within a minute, although nobody has asked.
 noticed() {

@@ -106,10 +106,10 @@ damage() {
 keyword() {
   case $1 in
     sysctl) echo "${2##*.}" ;;
-    route) echo "missing on" ;;
+    route) echo "route ${2%% *}" ;;
     rule) grep -oE 'easel-[a-z]+' <<<"$2" ;;
     unit) echo "${2%.service}" ;;
-    mark) echo "${2#* }" ;;
+    mark) echo "$2" ;;
     *) echo "$2" ;;
   esac
 }

@@ -2,7 +2,7 @@
 # sweep-test.sh: finds what a create has left by comparing the hosts and their API before and after. It deletes each item, and then
 # damages it. Within a minute Easel must name the item or have it back, and after a repair it must be as it was.
 #
-# SWEEP_BATCH items are broken at a time on each host, or in the API (default 1). One that another hides is tried again alone.
+# SWEEP_BATCH items are broken at a time on each host, or in the API (default 1). Those that others hide are tried again, at last alone.
 # SWEEP_ONLY is a pattern for the items to sweep. With LAB_CONTINUE=1, it uses the cluster that LAB_KEEP=1 has left.
 # shellcheck disable=SC2317 # phases are called by name
 set -uo pipefail
@@ -113,6 +113,10 @@ swept() {
     rounds=$((rounds + 1))
   done
   ((rounds > 0)) || fail "no item of $2" || return 1
+  while ((${#hidden[@]} > 1 && ${#hidden[@]} != ${#again[@]})); do
+    again=("${hidden[@]}") hidden=()
+    round "$1" "${again[@]}" || return 1
+  done
   again=("${hidden[@]}") hidden=()
   for item in "${again[@]}"; do round "$1" "$item" || return 1; done
   ((${#hidden[@]} == 0)) || fail "not named within a minute: $(printf '\n      %s' "${hidden[@]}")"
