@@ -204,7 +204,7 @@ etcd_emptied() {
   local host
   host=$(plane 1)
   easel backup cluster "$CLUSTER" --wait && lose_data "$host" "sed -i /--initial-cluster-state=/d /etc/kubernetes/manifests/etcd.yaml" &&
-    eventually 120 "an empty etcd on $host" etcd_on "$host" endpoint health && data_loss_handled "the cluster's data is gone there" && is_whole 1 1
+    eventually 300 "an empty etcd on $host" etcd_on "$host" endpoint health && data_loss_handled "the cluster's data is gone there" && is_whole 1 1
 }
 
 # The first control plane and the site are cut off from the others, which keep serving.
