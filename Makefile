@@ -40,7 +40,7 @@ TEST_PACKAGES := tmux openssh-server openssh-client sqlite3 procps iproute2 ncur
 # A test must not stop to be debugged, nor its output be coloured by where it runs.
 export SWIFT_BACKTRACE := enable=no
 
-.PHONY: help build package test test-units test-engine test-commands test-terminals lint format bench run soak lives texts docs clean packages test-packages bench-packages swift FORCE
+.PHONY: help build package test test-units test-engine test-commands test-more-commands test-terminals lint format bench run soak lives texts docs clean packages test-packages bench-packages swift FORCE
 .PHONY: portable release-test binary-test check check-skips test-build lint-packages
 
 help: ## Show this list
@@ -89,8 +89,9 @@ define publish
 if ! test $(2) -nt $(1); then mkdir -p bin; strip -o $(2).new $(1); mv -f $(2).new $(2); ls -l $(2) | awk '{print $$9, $$5}'; fi
 endef
 
-# Tests that drive processes and terminals mostly wait: they run one by one, in two rows. The others get the processors that these leave.
+# Tests that drive processes and terminals mostly wait: they run one by one, in three rows. The others get the processors that these leave.
 COMMANDS := CommandTests
+FIRST_COMMANDS := ^CommandTests\.[A-E]
 TERMINALS := AgentTests|TerminalTests|TerminalCycleTests
 # In one process, the unit tests leave a processor idle most of the time.
 ENGINE := ^EngineTests|^PlansTests
@@ -101,9 +102,8 @@ test-build: test-packages
 check: test-build ## Build in debug and run the unit tests (FILTER=REGEX for any other choice of tests)
 	@$(call tested,check,$(if $(FILTER),--filter '$(FILTER)',--skip 'BinaryTests|SoakTests|$(COMMANDS)|$(TERMINALS)'))
 
-test: test-packages ## Lint, and run all tests that need no lab
-	@$(MAKE) --jobs 2 --output-sync=none lint test-build
-	@$(MAKE) --jobs --keep-going --output-sync=none test-commands test-terminals test-units test-engine
+test: test-build ## Run all tests that need no lab
+	@$(MAKE) --jobs --keep-going --output-sync=none test-commands test-more-commands test-terminals test-units test-engine
 
 test-units:
 	@$(PYTHON) -m unittest discover --start-directory Tests/Runner
@@ -114,7 +114,10 @@ test-engine:
 	@$(call tested,soak,--filter SoakTests,nice)
 
 test-commands:
-	@$(call tested,commands,--no-parallel --filter '$(COMMANDS)')
+	@$(call tested,commands,--no-parallel --filter '$(FIRST_COMMANDS)')
+
+test-more-commands:
+	@$(call tested,more-commands,--no-parallel --filter '$(COMMANDS)' --skip '$(FIRST_COMMANDS)')
 
 test-terminals:
 	@$(call tested,terminals,--no-parallel --filter '$(TERMINALS)')

@@ -64,7 +64,15 @@ hosts-test: build ## Run a cluster on hosts with printing shells, lost+found, no
 	@$(LAB_DIR)/hosts-test.sh
 
 kube-test: test-build ## Test the Kubernetes client, the cluster agent and moves against real API servers
+	@$(LAB_DIR)/kube-test.sh true
+	@$(MAKE) --jobs --keep-going --output-sync=none kube-test-clusters kube-test-servers
+
+# These mostly wait, and each run has API servers of its own. The run before them installs what both need.
+.PHONY: kube-test-clusters kube-test-servers
+kube-test-clusters:
 	@$(call tested,clusters,--no-parallel --filter 'RealClusterTests|KillTests|ChartTests',$(LAB_DIR)/kube-test.sh)
+
+kube-test-servers:
 	@$(call tested,servers,--filter ServerTests --skip ControllerModeServerTests,$(LAB_DIR)/kube-test.sh)
 	@$(call tested,controller-mode,--filter ControllerModeServerTests,$(LAB_DIR)/kube-test.sh)
 	@$(call add_ons,$(SCRATCH)/debug/easel) -m unittest discover --start-directory Tests/AddOns
