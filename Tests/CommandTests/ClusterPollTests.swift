@@ -64,6 +64,22 @@ import Testing
     #expect(await poll([], [], hanging: 0).observed.probe(of: "h0")?.error != nil)
   }
 
+  /// An API server that outlives its etcd's data lists the nodes from its cache, and kubelets register again.
+  @Test func `the data of an etcd that serves is inspected when an object of the cluster is missing`() {
+    var request = request(planes: 1)
+    request.includesPods = true
+    var observed = ClusterObservation(
+      apiHealthy: true, nodes: [.init(name: "h0", ready: true, cordoned: false, kubeletVersion: "")])
+    observed.probes = [.init(node: "h0")]
+    observed.probes?[0].etcd = .serving
+    observed.defects = [
+      .init(.missing, "/etc/easel/routes", on: "h0"), .init(.changed, "ConfigMap kube-system/coredns"),
+    ]
+    #expect(EtcdInspector.targets(of: request, after: observed).isEmpty)
+    observed.defects = [.init(.missing, "ConfigMap easel-system/easel-cluster")]
+    #expect(EtcdInspector.targets(of: request, after: observed) == request.targets)
+  }
+
   /// Three agents list these members of etcd. That of `silent` does not vouch for its own.
   private func inspectedPoll(members: ClosedRange<Int> = 0...2, silent: String? = nil) async -> (
     observed: ClusterObservation, etcdctl: Set<String>

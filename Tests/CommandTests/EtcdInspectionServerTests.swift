@@ -37,5 +37,7 @@ struct EtcdInspectionServerTests {
     try plane.start(["--initial-cluster", plane.peer])
     try plane.etcdctl("put", "/registry/namespaces/default", "k8s")
     #expect(try inspect(plane).dataLoss == .empty)
+    try plane.etcdctl("put", "/registry/rolebindings/kube-system/kubeadm:kubelet-config", "k8s")
+    #expect(try inspect(plane).dataLoss == nil, "someone has only deleted the ClusterRoleBindings")
   }
 }

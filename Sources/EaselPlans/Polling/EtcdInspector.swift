@@ -5,7 +5,8 @@ package import EaselModel
 package enum EtcdInspector {
   private static let output = "etcd-inspection"
 
-  /// The control planes to ask: all that respond, if one of them does not serve or has no node, as in an etcd that was emptied.
+  /// The control planes to ask: all that respond, if one of them does not serve or has no node, or if one of the cluster's objects
+  /// is missing. An etcd that was emptied serves, and soon has the nodes again.
   package static func targets(of request: PollRequest, after observed: ClusterObservation) -> [PollRequest.Target] {
     // An operation restarts members, and polls often.
     guard request.includesPods else { return [] }
@@ -13,7 +14,8 @@ package enum EtcdInspector {
     let isHealthy = planes.map(\.member.nodeName).allSatisfy { node in
       observed.probe(of: node)?.etcd == .serving && observed.nodes.contains { $0.name == node }
     }
-    return isHealthy ? [] : planes
+    let lacksObject = (observed.defects ?? []).contains { $0.kind == .missing && $0.node == nil }
+    return isHealthy && !lacksObject ? [] : planes
   }
 
   package static func plan(context: TaskContext, peers: [TaskContext.Member], inventory: Inventory?) throws -> HostPlan

@@ -20,6 +20,7 @@ extension KubeadmPlan {
       uid=$1; prefix=$2; shift 2
       set -- "$@" get --consistency=s
       bindings=$("$@" --keys-only --prefix --limit=1 "$prefix/clusterrolebindings/kubeadm:") || exit 1
+      [ -n "$bindings" ] || bindings=$("$@" --keys-only --prefix --limit=1 "$prefix/rolebindings/kube-system/kubeadm:") || exit 1
       if [ -z "$bindings" ]; then echo Empty; exit; fi
       if "$@" --print-value-only "$prefix/configmaps/easel-system/easel-cluster" | grep -qaF -e "$uid"; then echo Own; exit; fi
       case $("$@" --print-value-only "$prefix/configmaps/kube-public/cluster-info" | tr -d '\000') in
