@@ -76,7 +76,7 @@ delete() {
 damage() {
   local node part key patch
   case $2 in
-    file) on "$1" "if [ -L '$3' ]; then ln -sfn /nonexistent '$3'; elif [ '$3' = /etc/hosts ]; then sed -i 's/^10[.]79[.]0[.]/10.79.0.1/' '$3'
+    file) on "$1" "if [ -L '$3' ]; then ln -sfn /nonexistent '$3'; elif [ '$3' = /etc/hosts ]; then sed -i '/^# BEGIN easel/,/^# END easel/s/^10[.]79[.]0[.]/10.79.0.1/' '$3'
       else { head -c \$((\$(stat -c %s '$3') / 2)) '$3'; echo damage; } >'$3.half' && chmod --reference '$3' '$3.half' && mv '$3.half' '$3'; fi" ;;
     route) [[ $3 == *" via "* ]] || return 2; on "$1" ip route replace "${3%% *}" via "$LAB_INTERNET" ;;
     link) on "$1" ip link set "$3" down ;;
