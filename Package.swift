@@ -7,6 +7,9 @@ let settings: [SwiftSetting] = [
   .treatAllWarnings(as: .error),
   .enableUpcomingFeature("ExistentialAny"),
   .enableUpcomingFeature("MemberImportVisibility"),
+  // In Swift 6.3, LLVM takes the exits of an async function for unreachable, and drops a store that only one branch overwrites
+  // (swiftlang/swift#91911). At this cost it removes dead stores only within a block. OptimizerTests fails without it.
+  .unsafeFlags(["-Xllvm", "-dse-memoryssa-otherbb-cost=1000"]),
 ]
 
 /// For targets that wait for people, hosts and disks: a release of them is made small instead of fast. What is not in the program
@@ -142,6 +145,7 @@ let package = Package(
       swiftSettings: settings),
 
     tests("PackageTests", ["easel"]),
+    .testTarget(name: "OptimizerTests", swiftSettings: hot),
     tests("ModelTests", ["EaselModel", "EaselYAML", "EaselStore", "CSys"]),
     tests("EngineTests", ["EaselModel", "EaselPlans", "EaselEngine", "EaselSimulation"], exclude: ["Goldens"]),
     tests(
