@@ -22,6 +22,12 @@ import Testing
     if kind.stopsPods || kind == .missing { #expect(try scene.cluster().status.phase == .failed) }
   }
 
+  @Test func `the status names a dead webhook before the leases that it stalls`() throws {
+    let scene = try Scene.running(1)
+    try edit(scene) { $0.objectDefects = [.init(.leaseStalled, "kube-scheduler"), .init(.deadWebhook, "Hook gate")] }
+    #expect(try scene.cluster().status.conditions["Working"]?.message == "Hook gate has no server; and 1 more")
+  }
+
   @Test func `missing files and objects are restored, and the repair ends with a check`() throws {
     let scene = try Scene.running(3, 1)
     for host in ["h1", "h2", "h4"] { try scene.damage(host, .fileMissing) }

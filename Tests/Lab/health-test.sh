@@ -112,6 +112,17 @@ END
     easel scale cluster "$CLUSTER" --workers 0 --dry-run | grep -F "ValidatingWebhookConfiguration gate" || status=1
   kubectl delete validatingwebhookconfiguration gate && kubectl delete service gate && DIAGNOSIS_TIMEOUT=360 healthy && return "$status"
 }
+# Calls to the webhook time out, as they do until kube-proxy has a rule for its Service.
+webhook_hangs() {
+  local host status=0
+  for host in $(control_plane_hosts); do
+    on "$host" 'nft add table ip lab && nft add chain ip lab hook "{ type filter hook output priority -300; }" &&
+      nft add rule ip lab hook ip daddr 10.96.0.0/12 ip daddr != 10.96.0.1 tcp dport 443 drop' || return 1
+  done
+  webhook_dead || status=1
+  for host in $(control_plane_hosts); do on "$host" nft delete table ip lab || status=1; done
+  return "$status"
+}
 api_service_dead() {
   local status=0
   kubectl apply -f - <<END || return 1
@@ -185,6 +196,7 @@ phase "the kubelet's directory is read-only" kubelet_read_only
 phase "the kubelet's checkpoint damaged" checkpoint_damaged
 phase "the schedulers hang" scheduler_hangs
 phase "a webhook without a server" webhook_dead
+phase "a webhook that times out" webhook_hangs
 phase "an APIService without a server" api_service_dead
 phase "a cordon of kubectl's ended" cordoned_by_kubectl
 phase "a disruption budget stops a reboot" budget_stops_reboot

@@ -20,7 +20,8 @@ struct APIInspection {
 
   /// A part that fails does not hide the others. The row `inspected` says that none has failed.
   func rows(includesPods: Bool) -> [Row] {
-    api.deadline = csys_boot_milliseconds() + 12_000
+    // The site ends this process after 12 s, and would lose all rows.
+    api.deadline = csys_boot_milliseconds() + 11_000
     let parts = [nodes, definition] + (includesPods ? [dns, pendingPods, objects, extensions, leases, writes] : [])
     var (rows, isComplete) = ([Row](), includesPods)
     for part in parts {
@@ -155,13 +156,13 @@ struct APIInspection {
     }
     let suspects = try ["kube-scheduler", "kube-controller-manager"].map { ($0, try renewal($0)) }
       .filter { _, time in Self.age(time).map { abs($0) > Self.leaseSeconds } ?? true }
-    if !suspects.isEmpty { sleep(3) }
+    if !suspects.isEmpty { usleep(1000 * UInt32(clamping: min(3000, api.deadline - csys_boot_milliseconds()))) }
     return try suspects.filter { try renewal($0) == $1 }.map { name, time in
       Row(.init(.leaseStalled, name, detail: time.string.map { "it was last renewed at \($0.prefix(19))Z" }))
     }
   }
 
-  /// A refusal by a policy shows that admission works. Only a server's error counts.
+  /// A refusal by a policy shows that admission works. Only a server's error or its timeout counts.
   private func writes() throws -> [Row] {
     let metadata: JSON = ["generateName": "easel-dry-run-"]
     let objects: [(String, JSON)] = [
@@ -172,9 +173,15 @@ struct APIInspection {
       ),
     ]
     for (kind, object) in objects {
-      let response = try api.request(
-        "POST", "/api/v1/namespaces/default/\(kind.lowercased())s?dryRun=All&timeout=6s", body: object)
-      if response.status >= 500 { return [Row(.init(.writeRefused, kind, detail: response.json.message.string))] }
+      let timeout = csys_boot_milliseconds() + 6000
+      do {
+        let response = try api.request(
+          "POST", "/api/v1/namespaces/default/\(kind.lowercased())s?dryRun=All&timeout=6s", body: object)
+        if response.status >= 500 { return [Row(.init(.writeRefused, kind, detail: response.json.message.string))] }
+      } catch  where csys_boot_milliseconds() >= timeout {
+        // At its timeout the server sometimes closes the connection without a response.
+        return [Row(.init(.writeRefused, kind, detail: "it did not respond within 6 s"))]
+      }
     }
     return []
   }

@@ -22,7 +22,8 @@ extension ClusterHealth {
 
     let blocking = observed.defects?.filter(\.kind.stopsPods) ?? []
     if let first = blocking.first {
-      return conditions.set(Self.working, .no, reason: first.kind.rawValue, message: message(blocking), at: state.now)
+      let causeFirst = observed.defects(.deadWebhook) + blocking
+      return conditions.set(Self.working, .no, reason: first.kind.rawValue, message: message(causeFirst), at: state.now)
     }
     guard let check = cluster.status.check else {
       return conditions.report(Self.working, problem: nil, isObserved: false, at: state.now)
