@@ -1,9 +1,12 @@
 # health.sh: what the tests of a cluster's health share; sourced after disasters.sh.
 # shellcheck shell=bash disable=SC2154 # scenario.sh sets the variables
 
-# An engine that stays, as on a site with the systemd unit.
+# An engine that stays, as on a site with the systemd unit. A crash fails the phase, although the next command would start another engine.
 keep_engine() {
-  ip netns exec "$LAB_NETNS" "$EASEL" --state "$WORK/site" engine >>"$WORK/leader.log" 2>&1 &
+  {
+    ip netns exec "$LAB_NETNS" "$EASEL" --state "$WORK/site" engine
+    case $? in 132 | 133 | 134 | 135 | 136 | 139) echo "the engine crashed" >"$WORK/crash" ;; esac
+  } >>"$WORK/leader.log" 2>&1 &
   disown
 }
 # four_nodes_created [COMMAND]: three control planes, and a worker whose pool has a label and a taint. The command runs just before.

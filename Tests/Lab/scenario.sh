@@ -128,7 +128,7 @@ phase() {
   shift
   if [[ -n $failure ]]; then phases+=("$title|not run|"); failed=$((failed + 1)); return; fi
   echo "==> $title"
-  if "$@"; then result=passed passed=$((passed + 1)); else result=FAILED failed=$((failed + 1)) failure=$title; fi
+  if "$@" && ! cat "$WORK/crash" 2>/dev/null; then result=passed passed=$((passed + 1)); else result=FAILED failed=$((failed + 1)) failure=$title; fi
   phases+=("$title|$result|$(awk -v a="$started" -v b="$EPOCHREALTIME" 'BEGIN { printf "%.1f s", b - a }')")
 }
 
