@@ -116,8 +116,8 @@ END
 webhook_hangs() {
   local host status=0
   for host in $(control_plane_hosts); do
-    on "$host" 'nft add table ip lab && nft add chain ip lab hook "{ type filter hook output priority -300; }" &&
-      nft add rule ip lab hook ip daddr 10.96.0.0/12 ip daddr != 10.96.0.1 tcp dport 443 drop' || return 1
+    on "$host" 'nft add table ip lab && nft add chain ip lab calls "{ type filter hook output priority -300; }" &&
+      nft add rule ip lab calls ip daddr 10.96.0.0/12 ip daddr != 10.96.0.1 tcp dport 443 drop' || return 1
   done
   webhook_dead || status=1
   for host in $(control_plane_hosts); do on "$host" nft delete table ip lab || status=1; done
