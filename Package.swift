@@ -24,6 +24,11 @@ func library(_ name: String, _ imports: [String] = [], _ settings: [SwiftSetting
   .target(name: name, dependencies: imports.map { .byName(name: $0) }, swiftSettings: settings)
 }
 
+/// A static program would register its unwind tables at every start, and libgcc would sort them when the main thread parks. With these
+/// calls turned into harmless ones, libgcc uses the index that the linker has written. A poll starts the agent twice.
+let staticLinkage: [String] =
+  ["-static-executable"] + ["register", "deregister"].flatMap { ["-Xlinker", "--defsym=__\($0)_frame_info=getpid"] }
+
 /// The linker puts a digest of the program into it: two builds can be told apart. In a release it packs the relocations too, which
 /// glibc 2.36 reads; GNU's linkers of Debian 12 cannot.
 func executable(_ name: String, _ imports: [String], _ settings: [SwiftSetting] = settings, isStatic: Bool = false)
@@ -35,7 +40,7 @@ func executable(_ name: String, _ imports: [String], _ settings: [SwiftSetting] 
       .unsafeFlags(["-Xlinker", "--build-id=sha1"]),
       .unsafeFlags(
         ["-use-ld=lld", "-Xlinker", "-z", "-Xlinker", "pack-relative-relocs"]
-          + (isStatic ? ["-static-executable"] : []), .when(configuration: .release)),
+          + (isStatic ? staticLinkage : []), .when(configuration: .release)),
     ])
 }
 
