@@ -1,9 +1,9 @@
 internal import EaselEngine
 internal import EaselModel
 
-/// The invariant of status: within two polls of a change in the world, a cluster's status agrees with it or says Unknown.
+/// The invariant of status: within 30 s of a change in the world, a cluster's status agrees with it or says Unknown.
 struct StatusChecker: Sendable {
-  private static let toleranceSeconds = 2 * EngineRules().idleLook
+  private static let toleranceSeconds = 30.0
 
   /// Since when each untrue statement has been made.
   private var untrue: [String: Timestamp] = [:]
@@ -13,7 +13,7 @@ struct StatusChecker: Sendable {
     let found = site.leader.state.clusters.flatMap { untrueStatements(of: $0, site) }
     untrue = Dictionary(found.map { ($0, untrue[$0] ?? site.now) }) { first, _ in first }
     for (statement, since) in untrue where site.now.seconds(since: since) > Self.toleranceSeconds {
-      site.violate("for more than two polls, \(statement)")
+      site.violate("for more than 30 s, \(statement)")
     }
   }
 

@@ -28,6 +28,15 @@ import Testing
     try scene.site.settle(seconds: 15)
   }
 
+  @Test func aDecisionBetweenTwoPollsDoesNotPostponeTheNext() throws {
+    let scene = try Scene(hosts: 1, isReal: true)
+    try scene.create(1, 0)
+    let cluster = try #require(scene.site.leader.state.clusters.first)
+    let observedAt = try #require(cluster.status.observedAt)
+    scene.site.advance(to: observedAt.adding(seconds: 10))
+    #expect(scene.site.leader.decision(about: .cluster(cluster.uid))?.lookAgain == observedAt.adding(seconds: 20))
+  }
+
   @Test func whatStandsAsItStoodIsNotWrittenAgain() throws {
     let scene = try Scene(hosts: 3, isReal: true)
     try scene.create(1, 1)

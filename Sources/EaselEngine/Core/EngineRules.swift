@@ -13,8 +13,8 @@ package struct EngineRules: Sendable {
   package var freshness = 15.0
   /// Seconds between two looks at a cluster that is not yet as it should be.
   package var recheck = 5.0
-  /// Seconds between two looks at a real cluster or host when nothing is going on.
-  package var idleLook = 15.0
+  /// Seconds between two polls of a real cluster when nothing is going on: a cause is to be on the screen within 30 s.
+  package var idleLook = 20.0
   /// Seconds after which a host that has done a task counts as seen anew: each time is a write.
   package var answerNotice = 60.0
   /// Seconds that join secrets must still be good for before a join starts.

@@ -216,12 +216,11 @@ struct ClusterHealth {
       let hostChanged = standings.values.contains { $0.since.map { $0 > at } ?? false }
       let isPolled = state.platform.pollsByItself && cluster.status.observedBy == state.watcher
       let interval = isPolled ? SiteSnapshot.staleSeconds : state.rules.idleLook
-      if done > at || hostChanged || state.now.seconds(since: at) >= interval
-        || state.platform.pollsByItself && !isPolled
-      {
+      let due = at.adding(seconds: interval)
+      if done > at || hostChanged || state.now >= due || state.platform.pollsByItself && !isPolled {
         state.lookAtCluster()
       }
-      state.lookAgain(at: max(state.now, at).adding(seconds: interval))
+      state.lookAgain(at: state.now < due ? due : state.now.adding(seconds: interval))
       return
     }
     // Idle sites stay idle: what was seen is old only when a host or a member has changed since, or an operation has done something.
