@@ -6,6 +6,13 @@ import EaselSimulation
 import Testing
 
 @Suite struct LifecycleTests {
+  @Test func `one group grows while another shrinks`() throws {
+    let scene = try Scene.running(3, 1, free: 1)
+    let change = try scene.change { ($0.controlPlane.replicas, $0.pools[0].replicas) = (1, 2) }
+    #expect(try scene.run(change).status.phase == .succeeded)
+    #expect(try scene.cluster().status.workersReady == 2)
+  }
+
   @Test func aClusterIsCreatedScaledUpgradedAndDeletedAndItsHostsAreFreeAgain() throws {
     let scene = try Scene(hosts: 6)
     var operation = try scene.create(1, 2)

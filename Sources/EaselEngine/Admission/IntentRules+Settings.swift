@@ -21,7 +21,7 @@ extension IntentRules {
       cluster.status.secrets[name] = .never
     }
     let reachesHosts = old.map { old in
-      spec.machineCount > old.machineCount || SettingsChange.between(old, spec).contains { $0.part == .logins }
+      spec.addsMachines(to: old) || SettingsChange.between(old, spec).contains { $0.part == .logins }
     }
     for (index, registry) in spec.settings.registries.enumerated()
     where reachesHosts != false && registry.login && cluster.status.secrets[registry.loginSecret] == nil {

@@ -8,20 +8,32 @@ struct MissingMachines: Sendable {
   let count: Int
 }
 
-extension DecisionState {
-  /// In the order of the definition: the control plane, then the pools.
-  var missingMachines: [MissingMachines] {
-    guard let spec = cluster?.spec else { return [] }
+extension Cluster.Spec {
+  /// In the order of the definition: the control plane, then the pools. One may grow while another shrinks, so totals say nothing.
+  ///
+  /// - Parameter present: how many machines a role has in a pool.
+  func missingMachines(present: (Machine.Role, String?) -> Int) -> [MissingMachines] {
     let wanted =
-      [MissingMachines(role: .controlPlane, pool: nil, count: spec.controlPlane.replicas)]
-      + spec.pools.map { MissingMachines(role: .worker, pool: $0.name, count: $0.replicas) }
-    return wanted.compactMap { group in
-      let present = machines.values.count {
-        $0.spec.role == group.role && $0.spec.pool == group.pool && $0.status.phase != .deleting && !isBeingReplaced($0)
-      }
-      return present < group.count
-        ? MissingMachines(role: group.role, pool: group.pool, count: group.count - present) : nil
+      [(Machine.Role.controlPlane, String?.none, controlPlane.replicas)] + pools.map { (.worker, $0.name, $0.replicas) }
+    return wanted.map { MissingMachines(role: $0, pool: $1, count: $2 - present($0, $1)) }.filter { $0.count > 0 }
+  }
+
+  func missingMachines(besides machines: some Collection<Machine>) -> [MissingMachines] {
+    missingMachines { role, pool in
+      machines.count { $0.spec.role == role && $0.spec.pool == pool && $0.status.phase != .deleting }
     }
+  }
+
+  func addsMachines(to old: Self) -> Bool {
+    !missingMachines { role, pool in
+      role == .controlPlane ? old.controlPlane.replicas : old.pools.first { $0.name == pool }?.replicas ?? 0
+    }.isEmpty
+  }
+}
+
+extension DecisionState {
+  var missingMachines: [MissingMachines] {
+    cluster?.spec.missingMachines(besides: machines.values.filter { !isBeingReplaced($0) }) ?? []
   }
 }
 

@@ -268,7 +268,7 @@ package struct SiteState: Sendable {
     if let leader = snapshot.operations.lazy.compactMap(\.spec.follows).first.flatMap(clusters.first(named:)) {
       snapshot.predecessor = (leader, (operationsByTarget[leader.uid] ?? []).compactMap { operations[$0] })
     }
-    let missing = cluster.spec.machineCount - snapshot.machines.count
+    let missing = cluster.spec.missingMachines(besides: snapshot.machines.values).reduce(0) { $0 + $1.count }
     let replacements = snapshot.operations.flatMap { $0.spec.repair?.hosts ?? [] }
     if missing > 0 || !replacements.isEmpty {
       for name in replacements + cluster.spec.controlPlane.hosts + cluster.spec.pools.flatMap(\.hosts) {
@@ -279,7 +279,7 @@ package struct SiteState: Sendable {
         if let claim = claims[uid], claim.cluster != cluster.uid { snapshot.claims.append(claim) }
       }
       // A few more than needed: some may be named by another part of the spec, or be of another architecture.
-      for free in freeHosts.prefix(max(0, missing) * 2 + 16) {
+      for free in freeHosts.prefix(missing * 2 + 16) {
         snapshot.freeHosts.append(free.uid)
         snapshot.hosts[free.uid] = free
       }

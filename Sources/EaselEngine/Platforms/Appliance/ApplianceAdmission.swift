@@ -33,7 +33,7 @@ struct ApplianceAdmission: PlatformAdmission {
 
   func requireMachines(for spec: Cluster.Spec, of cluster: Cluster?, _ rules: IntentRules) throws {
     let old = cluster?.spec
-    let grows = spec.machineCount > old?.machineCount ?? 0
+    let grows = old.map(spec.addsMachines) ?? true
     if let reference = spec.image, rules.content != nil,
       grows || reference != old?.image || spec.kubernetesVersion != old?.kubernetesVersion
     {
