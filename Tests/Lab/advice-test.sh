@@ -206,6 +206,17 @@ etcd_emptied() {
   easel backup cluster "$CLUSTER" --wait && lose_data "$host" "sed -i /--initial-cluster-state=/d /etc/kubernetes/manifests/etcd.yaml" &&
     eventually 300 "an empty etcd on $host" etcd_on "$host" endpoint health && data_loss_handled "the cluster's data is gone there" && is_whole 1 1
 }
+# The only control plane dies, and no free host can write etcd's data. A second restore takes the place of the one that has stopped.
+restored_over_stopped() {
+  local lost backup host others status=0
+  lost=$(plane 1) others=$(printf '%s\n' "${LAB_HOSTS[@]}" | grep -vx -e "$lost" -e "$(member_hosts worker)")
+  easel backup cluster "$CLUSTER" --wait && backup=$(newest_backup) && power_cut "$lost" && found HostDown "$lost" || return 1
+  for host in $others; do on "$host" mount -o remount,bind,ro /var/lib/etcd || return 1; done
+  stops restore cluster "$CLUSTER" || status=1
+  for host in $others; do on "$host" mount -o remount,bind,rw /var/lib/etcd || return 1; done
+  ((status == 0)) && easel restore cluster "$CLUSTER" --from "$backup" --yes --wait && returned "$lost" && is_whole 1 1 &&
+    equal "the number of nodes" "$(kubectl get nodes -o name | wc -l)" 2
+}
 
 # The first control plane and the site are cut off from the others, which keep serving.
 majority_cut_off() {
@@ -252,6 +263,7 @@ phase "a majority is cut off, and given up" majority_cut_off
 phase "scaled to 3 + 1" scaled 3 1
 phase "the survivor of a recovery loses its data" survivor_lost_data
 phase "etcd starts empty" etcd_emptied
+phase "a restore over one that has stopped" restored_over_stopped
 phase "encrypted secrets restored on another host" encrypted_restored
 phase "cluster deleted, hosts clean" deleted
 end_scenario
