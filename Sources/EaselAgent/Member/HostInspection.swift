@@ -96,7 +96,7 @@ struct HostInspection {
 /// What systemd says of a service.
 struct UnitStatus {
   let state: String
-  /// Automatic restarts since it was last started on request.
+  /// Automatic restarts.
   let restarts: Int
   /// 0 unless it is active.
   let activeSeconds: Int64
@@ -104,6 +104,13 @@ struct UnitStatus {
   let isQueued: Bool
 
   var isStarting: Bool { state == "active" && restarts == 0 && activeSeconds < HostInspection.startSeconds }
+
+  /// systemd keeps the count of a unit that is stopped between two automatic restarts, so a kubelet that a plan has cured would still
+  /// seem to crash.
+  static func resetRestarts(of name: String) async {
+    guard let unit = await read([name])[name], unit.state == "active", unit.restarts > 0 else { return }
+    _ = await Subprocess.output(["systemctl", "reset-failed", "\(name).service"])
+  }
 
   /// By name, without `.service`.
   static func read(_ names: [String]) async -> [String: UnitStatus] {

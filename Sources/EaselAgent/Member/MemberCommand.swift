@@ -15,7 +15,9 @@ package enum MemberCommand {
     }
     switch verb {
     case .begin: try await Baseline().begin()
-    case .end: try await Baseline().end(plan: Int64(try argument(0)) ?? 0)
+    case .end:
+      await UnitStatus.resetRestarts(of: "kubelet")
+      try await Baseline().end(plan: Int64(try argument(0)) ?? 0)
     case .accept: try await Baseline().accept()
     case .restore: return try await Baseline().restore()
     case .inspect: return await HostInspection(address: try argument(0)).rows().map(\.text)
