@@ -7,9 +7,17 @@ extension KubeadmPlan {
 
   var startContainerd: PlanStep {
     PlanStep(
-      "start-containerd", "Start containerd", .unit(name: "containerd.service", state: .enabledAndStarted),
-      timeLimitSeconds: 120)
+      "start-containerd", "Start containerd", .run(Self.startsContainerd.command()),
+      check: .idempotent(because: "a containerd that responds is left alone"), timeLimitSeconds: 180)
   }
+
+  /// systemd calls a containerd that hangs active. A restart leaves its containers running.
+  private static let startsContainerd = Script(
+    """
+    unit=containerd.service
+    systemctl is-enabled -q $unit || systemctl enable $unit || exit 1
+    systemctl is-active -q $unit && ctr --timeout 10s version >/dev/null || systemctl restart $unit
+    """)
 
   /// It is disabled too, so that a reboot does not start an etcd that must stay stopped.
   var stopKubelet: PlanStep {
