@@ -41,6 +41,7 @@ package struct SimulatedHost: Codable, Sendable, Hashable {
     case keysMissing, etcdEmptied
     /// Its etcd runs, but reaches no other member.
     case etcdIsolated
+    case apiServerHung
   }
 
   package struct Entry: Codable, Sendable, Hashable {

@@ -73,16 +73,18 @@ extension SimulatedWorld {
       clusterID: 1, memberID: id(of: member, in: cluster), leader: leader ?? 0,
       revision: Self.revision - (member.lag ?? 0),
       databaseBytes: 20 << 20, alarms: cluster.alarm.map { [leader ?? 0: [$0]] } ?? [:])
-    report.probe.apiReady = leader != nil
+    report.probe.apiReady = leader != nil && !host.defects.contains(.apiServerHung)
     return report
   }
 
   private func describe(_ cluster: SimulatedCluster, _ request: PollRequest) -> ClusterObservation {
     let nodes = cluster.nodes.sorted { $0.key < $1.key }.map { name, node in
-      ClusterObservation.Node(
+      var observed = ClusterObservation.Node(
         name: name, ready: isReady(node, of: cluster), cordoned: node.cordoned,
         kubeletVersion: node.kubelet.description,
         bootID: hosts[node.host]?.bootID)
+      if hosts[node.host]?.diskFull == true { observed.diskPressure = true }
+      return observed
     }
     var observed = ClusterObservation(
       apiHealthy: true, nodes: nodes, addOns: cluster.agent?.report(at: now, defects: cluster.defects ?? [:]))

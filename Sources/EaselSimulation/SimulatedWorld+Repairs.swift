@@ -60,7 +60,7 @@ extension SimulatedWorld {
       }
       edit(host: uid) { $0.defects.formUnion(stopped) }
     case .restartServices:
-      edit(host: uid) { $0.defects.subtract(stopped.union([.runtimeStopped])) }
+      edit(host: uid) { $0.defects.subtract(stopped.union([.runtimeStopped, .apiServerHung])) }
       pollSoon(task.cluster)
     case .restoreHost:
       edit(host: uid) { $0.defects.subtract(stopped.union([.runtimeStopped, .routesMissing, .fileMissing])) }

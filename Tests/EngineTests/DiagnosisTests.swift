@@ -42,6 +42,7 @@ import Testing
     Failure(.routesMissing, "repair cluster edge") { try $0.damage("h4", .routesMissing) },
     Failure(.kubeletStopped, "repair cluster edge") { try $0.damage("h1", .kubeletStopped) },
     Failure(.runtimeStopped, "repair cluster edge") { try $0.damage("h4", .runtimeStopped) },
+    Failure(.apiServerDown, "repair cluster edge") { try $0.damage("h2", .apiServerHung) },
   ]
 
   @Test(arguments: failures)
@@ -56,6 +57,7 @@ import Testing
       findings.map(\.cause) == [failure.cause] && findings.map(\.command) == ["easel \(failure.command)"], "\(findings)"
     )
     #expect(findings.first?.evidence.isEmpty == false && findings.allSatisfy { $0.summary.count <= 44 })
+    #expect(try scene.cluster().status.phase != .running)
     try scene.repair(findings.first?.intent)
   }
 

@@ -60,7 +60,7 @@ struct ClusterHealth {
     }
     let planesAreUnknown = isUnknown(planes, of: wantedPlanes)
     let workersAreUnknown = isUnknown(workers, of: wantedWorkers)
-    let fault = planesAreUp ? seen?.controlPlaneProblem : nil
+    let fault = planesAreUp ? seen?.controlPlaneProblem ?? unreadyAPIServers(of: planes) : nil
     conditions.set(
       "ControlPlaneReady", planesAreUp && fault == nil ? .yes : planesAreUnknown ? .unknown : .no,
       reason: planesAreUp
@@ -99,6 +99,12 @@ struct ClusterHealth {
     if phase != cluster.status.phase {
       state.event(.normal, "Phase", "cluster \(cluster.name) is \(word(phase))", about: ObjectReference(cluster))
     }
+  }
+
+  /// Their nodes stay Ready, as the kubelets talk to the other API servers.
+  private func unreadyAPIServers(of planes: [Machine]) -> String? {
+    let nodes = planes.filter { state.probe(of: $0)?.apiReady == false }.map(\.spec.nodeName)
+    return nodes.isEmpty ? nil : "the API server is not ready on \(nodes.joined(separator: ", "))"
   }
 
   func isAway(_ machine: Machine) -> Bool { standing(machine).isAway }

@@ -25,6 +25,10 @@ extension ClusterHealth {
       let causeFirst = observed.defects(.deadWebhook) + blocking
       return conditions.set(Self.working, .no, reason: first.kind.rawValue, message: message(causeFirst), at: state.now)
     }
+    if observed.apiHealthy, let full = observed.nodes.first(where: { $0.diskPressure == true }) {
+      let message = "the kubelet on \(full.name) lacks disk space and starts no pods"
+      return conditions.set(Self.working, .no, reason: "DiskPressure", message: message, at: state.now)
+    }
     guard let check = cluster.status.check else {
       return conditions.report(Self.working, problem: nil, isObserved: false, at: state.now)
     }
