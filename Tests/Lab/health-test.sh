@@ -94,6 +94,12 @@ scheduler_hangs() {
   for host in $(control_plane_hosts); do on "$host" pkill -STOP -x kube-scheduler || return 1; done
   noticed kube-scheduler && diagnosed ComponentDown kube-scheduler && repaired
 }
+# The kubelet would restart it after 80 seconds.
+api_server_hangs() {
+  on lab2 pkill -STOP -x kube-apiserver && noticed "API server is not ready on lab2" && phase_is Failed &&
+    diagnosed APIServerDown lab2 && repaired
+}
+runtime_hangs() { on lab4 pkill -STOP -x containerd && DIAGNOSIS_TIMEOUT=300 diagnosed NodeNotReady lab4 && repaired; }
 webhook_dead() {
   local status=0
   kubectl create service clusterip gate --tcp 443 && kubectl apply -f - <<END || return 1
@@ -195,6 +201,8 @@ phase "large packets lost" large_packets_lost
 phase "the kubelet's directory is read-only" kubelet_read_only
 phase "the kubelet's checkpoint damaged" checkpoint_damaged
 phase "the schedulers hang" scheduler_hangs
+phase "an API server hangs" api_server_hangs
+phase "containerd hangs" runtime_hangs
 phase "a webhook without a server" webhook_dead
 phase "a webhook that times out" webhook_hangs
 phase "an APIService without a server" api_service_dead
