@@ -76,6 +76,13 @@ large_packets_lost() {
     check_fails "with small packets, but not" && phase_is Failed && diagnosed CheckFailed "full-size packets" || status=1
   on lab4 nft delete table ip lab && healthy && return "$status"
 }
+set_mtu() { local mtu=$1 host; shift; for host in "$@"; do on "$host" ip link set eth0 mtu "$mtu" || return 1; done; }
+# Where all hosts have the smaller MTU, each tells its own pods so. One host alone loses what the others send.
+mtu_lowered() {
+  local status=0
+  set_mtu 1300 lab4 && check_fails "with small packets, but not" && set_mtu 1300 lab1 lab2 lab3 && easel check cluster "$CLUSTER" || status=1
+  set_mtu 1500 "${LAB_HOSTS[@]}" && healthy && return "$status"
+}
 
 # --- what does not work --------------------------------------------------------------------------------------------------
 
@@ -94,10 +101,11 @@ scheduler_hangs() {
   for host in $(control_plane_hosts); do on "$host" pkill -STOP -x kube-scheduler || return 1; done
   noticed kube-scheduler && diagnosed ComponentDown kube-scheduler && repaired
 }
-# The kubelet would restart it after 80 seconds.
+# The kubelet would restart it before a diagnosis has ended.
 api_server_hangs() {
-  on lab2 pkill -STOP -x kube-apiserver && noticed "API server is not ready on lab2" && phase_is Failed &&
-    diagnosed APIServerDown lab2 && repaired
+  local status=0
+  on lab2 pkill -STOP -x kube-apiserver && noticed "API server is not ready on lab2" && phase_is Failed || status=1
+  on lab2 pkill -CONT -x kube-apiserver && healthy && return "$status"
 }
 runtime_hangs() { on lab4 pkill -STOP -x containerd && DIAGNOSIS_TIMEOUT=300 diagnosed NodeNotReady lab4 && repaired; }
 webhook_dead() {
@@ -198,6 +206,7 @@ phase "packet filter flushed" rules_flushed
 phase "forwarding turned off" forwarding_off
 phase "pod addresses leaked" addresses_leaked
 phase "large packets lost" large_packets_lost
+phase "one host has a smaller MTU" mtu_lowered
 phase "the kubelet's directory is read-only" kubelet_read_only
 phase "the kubelet's checkpoint damaged" checkpoint_damaged
 phase "the schedulers hang" scheduler_hangs

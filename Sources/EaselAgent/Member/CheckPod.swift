@@ -7,6 +7,10 @@ import Glibc
 struct CheckPod {
   static let port: UInt16 = 8080
   static let lifeSeconds = 600
+  /// The last byte of a message. The echo waits for it, so that a message that has arrived in parts returns as one packet.
+  private static let terminator: UInt8 = 42
+  /// TCP sends a lost packet four more times within this time.
+  private static let retransmissionMilliseconds = 4000
 
   var port = Self.port
   /// For a Service and its name to become known on the node, and for lost packets.
@@ -21,7 +25,13 @@ struct CheckPod {
         "echo",
         { context in
           let peer = Socket(taking: Int32(Int(bitPattern: context)), timeoutMilliseconds: 10_000)
-          while let bytes = try? peer.receive(), !bytes.isEmpty, (try? peer.send(bytes)) != nil {}
+          var message: [UInt8] = []
+          while let bytes = try? peer.receive(), !bytes.isEmpty, message.count < 1 << 20 {
+            message += bytes
+            guard bytes.last == CheckPod.terminator else { continue }
+            try? peer.send(message)
+            message = []
+          }
         }, UnsafeMutableRawPointer(bitPattern: Int(fd)))
     }
   }
@@ -33,7 +43,8 @@ struct CheckPod {
     let deadline = csys_boot_milliseconds() + retryMilliseconds
     func retrying(_ attempt: () -> ClusterCheck.Failure?) -> ClusterCheck.Failure? {
       while let failure = attempt() {
-        if csys_boot_milliseconds() >= deadline { return failure }
+        // A new connection would pass with the smaller packets that the failed one has taught the kernel.
+        if failure.part == .largePackets || csys_boot_milliseconds() >= deadline { return failure }
         usleep(100_000)
       }
       return nil
@@ -50,7 +61,7 @@ struct CheckPod {
 
   private func connect(to address: String, _ what: String, _ part: ClusterCheck.Part) -> ClusterCheck.Failure? {
     func exchange(_ count: Int, on socket: Socket) throws(SystemError) {
-      try socket.send([UInt8](repeating: 42, count: count))
+      try socket.send([UInt8](repeating: 0, count: count - 1) + [Self.terminator])
       var received = 0
       while received < count {
         let bytes = try socket.receive()
@@ -68,6 +79,7 @@ struct CheckPod {
     }
     // One segment at a time: the kernel would pass a larger write through virtual links whole, whatever their MTU.
     let size = socket.segmentSize
+    socket.setTimeout(milliseconds: Self.retransmissionMilliseconds)
     guard (try? exchange(size, on: socket)) == nil else { return nil }
     return .init(.largePackets, "reaches \(what) with small packets, but not with \(size) bytes of data")
   }
