@@ -53,7 +53,10 @@ restored_from_release() {
   internet_off && easel restore cluster "$CLUSTER" --yes --wait && members_are 1 1 "$FIRST" && data_is_kept && ! has_data lost
 }
 # f52f45e gave CoreDNS the hosts' empty resolv.conf.
-dns_repaired() { diagnosed DNSDown && repaired_by repair cluster "$CLUSTER" && healthy; }
+dns_repaired() {
+  diagnosed "DNSDown AgentOutdated" && repaired_by repair cluster "$CLUSTER" && diagnosed AgentOutdated &&
+    repaired_by host upgrade --all && healthy && easel check cluster "$CLUSTER"
+}
 
 for release in 324f2b8 f52f45e; do build_release "$release" || die "cannot build $release: does this clone have the whole history?"; done
 begin_scenario

@@ -50,7 +50,8 @@ struct HostInspection {
     guard Files.status(MemberDeclaration.completeMark) != nil else { return [] }
     let off = MemberDeclaration.sysctls.filter { Files.text("/proc/sys/\($0)") != "1" }
       .map { "the kernel parameter \($0.replacing("/", with: ".")) = 1" }
-    let isStopped = ["inactive", "failed"].contains(routes?.state ?? "")
+    // The unit of f52f45e runs only at a boot, and is inactive before the first one.
+    let isStopped = routes.map { $0.state == "failed" || $0.state == "inactive" && !$0.isOneshot } ?? false
     return (off + (isStopped ? ["the unit easel-routes"] : [])).map { .init(.networkSetting, $0) }
   }
 
@@ -102,6 +103,7 @@ struct UnitStatus {
   let activeSeconds: Int64
   /// Whether it waits for another unit, as after a boot.
   let isQueued: Bool
+  let isOneshot: Bool
 
   var isStarting: Bool { state == "active" && restarts == 0 && activeSeconds < HostInspection.startSeconds }
 
@@ -114,7 +116,7 @@ struct UnitStatus {
 
   /// By name, without `.service`.
   static func read(_ names: [String]) async -> [String: UnitStatus] {
-    let properties = "--property=Id,ActiveState,NRestarts,ActiveEnterTimestampMonotonic,Job"
+    let properties = "--property=Id,ActiveState,NRestarts,ActiveEnterTimestampMonotonic,Job,Type"
     let text = await Subprocess.output(["systemctl", "show", properties] + names.map { "\($0).service" }) ?? ""
     var now = timespec()
     clock_gettime(CLOCK_MONOTONIC, &now)
@@ -128,7 +130,7 @@ struct UnitStatus {
       units[String(value("Id").dropLast(".service".count))] = UnitStatus(
         state: String(value("ActiveState")), restarts: Int(value("NRestarts")) ?? 0,
         activeSeconds: value("ActiveState") == "active" ? Int64(now.tv_sec) - started : 0,
-        isQueued: !value("Job").isEmpty)
+        isQueued: !value("Job").isEmpty, isOneshot: value("Type") == "oneshot")
     }
     return units
   }
