@@ -41,11 +41,14 @@ all_agents_upgraded() { easel host upgrade --all --yes --wait && agents_are "$(a
 # The hosts belong to the first site.
 hosts_replaced() { kill_easel engine; "$here/lab.sh" down && begin_scenario; }
 
-# f52f45e takes a backup only when one is due, so the cluster is made older. It has kept no etcdutl in the content.
-backed_up_by_release() {
+site_created() {
   easel site init --name lab && add_hosts &&
     easel create cluster "$CLUSTER" --control-plane 1 --workers 1 --version "$FIRST" --yes --wait && members_are 1 1 "$FIRST" &&
-    write_data before && eventually 120 "the exit of the old engine" no_engine_runs || return 1
+    write_data before
+}
+# f52f45e takes a backup only when one is due, so the cluster is made older. It has kept no etcdutl in the content.
+backed_up_by_release() {
+  site_created && eventually 120 "the exit of the old engine" no_engine_runs || return 1
   sqlite3 "$WORK/site/state.db" "update objects set body = json_set(body, '\$.status.initializedAt', '2020-01-01T00:00:00Z') where kind = 'Cluster'" &&
     easel engine --until-idle && backed_up && write_data lost
 }
@@ -53,12 +56,15 @@ restored_from_release() {
   internet_off && easel restore cluster "$CLUSTER" --yes --wait && members_are 1 1 "$FIRST" && data_is_kept && ! has_data lost
 }
 # f52f45e gave CoreDNS the hosts' empty resolv.conf.
-dns_repaired() {
-  diagnosed "DNSDown AgentOutdated" && repaired_by repair cluster "$CLUSTER" && diagnosed AgentOutdated &&
-    repaired_by host upgrade --all && healthy && easel check cluster "$CLUSTER"
+dns_repaired() { diagnosed "DNSDown AgentOutdated" && repaired_by repair cluster "$CLUSTER"; }
+checked_by_new_agents() { diagnosed AgentOutdated && repaired_by host upgrade --all && healthy && easel check cluster "$CLUSTER"; }
+# No plan of this build has run on the cluster, so its baselines are what the new agents have found.
+restored_from_first_baseline() {
+  on "$(plane 1)" rm /etc/kubernetes/manifests/kube-controller-manager.yaml && kubectl -n kube-system delete daemonset kube-proxy &&
+    diagnosed "Missing Missing" && repaired_by repair cluster "$CLUSTER" && healthy && data_is_kept
 }
 
-for release in 324f2b8 f52f45e; do build_release "$release" || die "cannot build $release: does this clone have the whole history?"; done
+for release in 324f2b8 f52f45e f395692d; do build_release "$release" || die "cannot build $release: does this clone have the whole history?"; done
 begin_scenario
 phase "hosts added by 324f2b8" with_release 324f2b8 hosts_added
 phase "cluster created by f52f45e" with_release f52f45e created
@@ -72,4 +78,9 @@ phase "fresh hosts" hosts_replaced
 phase "another site, backed up by f52f45e" with_release f52f45e backed_up_by_release
 phase "that backup restored" restored_from_release
 phase "its DNS repaired" dns_repaired
+phase "its agents upgraded, the check passes" checked_by_new_agents
+phase "fresh hosts again" hosts_replaced
+phase "a third site, created by f395692d" with_release f395692d site_created
+phase "its agents upgraded, the check passes" checked_by_new_agents
+phase "a manifest and kube-proxy restored" restored_from_first_baseline
 end_scenario
