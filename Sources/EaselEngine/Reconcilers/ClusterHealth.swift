@@ -101,7 +101,7 @@ struct ClusterHealth {
     }
   }
 
-  /// Their nodes stay Ready, as the kubelets talk to the other API servers.
+  /// A node can still be Ready while its API server is down.
   private func unreadyAPIServers(of planes: [Machine]) -> String? {
     let nodes = planes.filter { state.probe(of: $0)?.apiReady == false }.map(\.spec.nodeName)
     return nodes.isEmpty ? nil : "the API server is not ready on \(nodes.joined(separator: ", "))"
