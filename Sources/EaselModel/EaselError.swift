@@ -19,7 +19,7 @@ package struct EaselError: Error, Codable, Sendable, Hashable {
   }
 
   package var category: Category
-  /// A stable CamelCase code for programs, for example `HostClaimed`.
+  /// For programs: the text of an `ErrorCode`, or a reported code.
   package var code: String
   /// What failed and why: one sentence without a full stop.
   package var message: String
@@ -35,18 +35,27 @@ package struct EaselError: Error, Codable, Sendable, Hashable {
   package var also: [EaselError]?
 
   package init(
+    _ category: Category, _ code: ErrorCode, _ message: String, advice: String = "", field: String? = nil,
+    file: String? = nil, line: Int? = nil, column: Int? = nil
+  ) {
+    self.init(category, reported: code.text, message, advice: advice)
+    (self.field, self.file, self.line, self.column) = (field, file, line, column)
+  }
+
+  package init(
     _ category: Category, _ code: String, _ message: String, advice: String = "", field: String? = nil,
     file: String? = nil, line: Int? = nil, column: Int? = nil
   ) {
-    self.category = category
-    self.code = code
-    self.message = message
-    self.advice = advice
-    self.field = field
-    self.file = file
-    self.line = line
-    self.column = column
+    self.init(category, reported: code, message, advice: advice)
+    (self.field, self.file, self.line, self.column) = (field, file, line, column)
   }
+
+  /// With a code that a host's agent or an API server has reported.
+  package init(_ category: Category, reported code: String, _ message: String, advice: String = "") {
+    (self.category, self.code, self.message, self.advice) = (category, code, message, advice)
+  }
+
+  package func `is`(_ codes: ErrorCode...) -> Bool { codes.contains { $0.text == code } }
 
   /// Combines several errors into one: the first, with the others attached. Nil for an empty list.
   package static func all(_ problems: [EaselError]) -> EaselError? {
@@ -100,6 +109,6 @@ extension EaselError: CustomStringConvertible {
 extension EaselError {
   /// Keeps an `EaselError`, and reports any other error as `Unexpected`.
   package init(wrapping error: any Error) {
-    self = error as? EaselError ?? EaselError(.failed, "Unexpected", "\(error)")
+    self = error as? EaselError ?? EaselError(.failed, .unexpected, "\(error)")
   }
 }
