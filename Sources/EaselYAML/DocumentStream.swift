@@ -62,7 +62,7 @@ package struct DocumentStream {
 
   private var tooLarge: EaselError {
     EaselError(
-      .usage, "TooLarge", "a document has more than \(YAMLReader.mostBytes >> 20) MiB",
+      .usage, .tooLarge, "a document has more than \(YAMLReader.mostBytes >> 20) MiB",
       advice: "separate its objects with lines of ---", file: file, line: firstLine)
   }
 

@@ -35,7 +35,7 @@ final class EventReader {
     (self.bytes, self.file, self.dialect, self.firstLine, self.maxNodes) = (bytes, file, dialect, firstLine, maxNodes)
     guard yaml_parser_initialize(parser) == 1 else {
       parser.deallocate()
-      throw EaselError(.failed, "InvalidYAML", "reading \(file): out of memory", file: file)
+      throw EaselError(.failed, .invalidYAML, "reading \(file): out of memory", file: file)
     }
     yaml_parser_set_encoding(parser, YAML_UTF8_ENCODING)
     yaml_parser_set_input_string(parser, bytes.baseAddress, bytes.count)
@@ -65,23 +65,23 @@ final class EventReader {
 
   private func node(_ item: Item, depth: Int) throws -> YAMLNode {
     if depth > YAMLReader.mostDepth {
-      throw error("TooLarge", "it is nested deeper than \(YAMLReader.mostDepth) levels", item.mark)
+      throw error(.tooLarge, "it is nested deeper than \(YAMLReader.mostDepth) levels", item.mark)
     }
     if dialect == .strict, let tag = item.tag, YAMLTag(tag) == nil, tag != "!" {
-      throw error("InvalidYAML", "the tag \(tag) is not supported", item.mark)
+      throw error(.invalidYAML, "the tag \(tag) is not supported", item.mark)
     }
     var result = YAMLNode(content: .sequence([]), mark: item.mark, size: 1)
     switch item.event {
     case .alias(let name):
       guard let target = anchors[name] else {
-        throw error("InvalidYAML", "the alias *\(name) has no anchor before it", item.mark)
+        throw error(.invalidYAML, "the alias *\(name) has no anchor before it", item.mark)
       }
       try count(target.size, item.mark)
       return target
     case .scalar(let text, let plain):
       try count(1, item.mark)
       guard let content = item.tag.map({ YAMLTag($0) ?? .str }).map({ $0.content(text) }) ?? .scalar(text, plain: plain)
-      else { throw error("InvalidYAML", "\"\(text.prefix(40))\" does not fit its tag", item.mark) }
+      else { throw error(.invalidYAML, "\"\(text.prefix(40))\" does not fit its tag", item.mark) }
       result.content = content
     case .sequenceStart:
       try count(1, item.mark)
@@ -94,7 +94,7 @@ final class EventReader {
       result.content = .mapping(fields)
       result.size = fields.reduce(1) { $0 + $1.value.size }
     default:
-      throw error("InvalidYAML", "a value is missing", item.mark)
+      throw error(.invalidYAML, "a value is missing", item.mark)
     }
     if let anchor = item.anchor { anchors[anchor] = result }
     return result
@@ -134,9 +134,9 @@ final class EventReader {
       if let index = indices[key], merged.remove(key) == nil {
         let twice = "the field \"\(key)\" appears twice, first in line \(fields[index].mark.line)"
         guard dialect == .kubernetes else {
-          throw error("DuplicateField", twice, item.mark, advice: "remove one of them")
+          throw error(.duplicateField, twice, item.mark, advice: "remove one of them")
         }
-        warnings.append(error("DuplicateField", "\(twice); the last one counts", item.mark))
+        warnings.append(error(.duplicateField, "\(twice); the last one counts", item.mark))
       }
       set((key, item.mark, try node(try next(), depth: depth + 1)))
     }
@@ -145,7 +145,7 @@ final class EventReader {
   private func key(_ item: Item, depth: Int) throws -> String {
     let node = try node(item, depth: depth + 1)
     guard case .scalar(let text, let plain) = node.content else {
-      throw error("InvalidYAML", "a field's name must be a string", item.mark)
+      throw error(.invalidYAML, "a field's name must be a string", item.mark)
     }
     guard dialect == .kubernetes, plain else { return text }
     switch node.json {
@@ -162,7 +162,7 @@ final class EventReader {
     if case .sequence(let elements) = value.content { sources = elements.reversed() }
     return try sources.flatMap { source in
       guard case .mapping(let fields) = source.content else {
-        throw error("InvalidYAML", "a merge key (<<) needs a mapping, or a list of mappings", value.mark)
+        throw error(.invalidYAML, "a merge key (<<) needs a mapping, or a list of mappings", value.mark)
       }
       return fields
     }
@@ -172,7 +172,7 @@ final class EventReader {
     nodes += size
     if nodes > maxNodes {
       throw error(
-        "TooLarge", "it has more than \(maxNodes) values (with aliases expanded)", mark,
+        .tooLarge, "it has more than \(maxNodes) values (with aliases expanded)", mark,
         advice: "split it into several files")
     }
   }
@@ -218,7 +218,7 @@ final class EventReader {
       let before = bytes.prefix(Int(parser.pointee.problem_offset))
       let line = before.reduce(firstLine) { $0 + ($1 == 0x0a ? 1 : 0) }
       let column = before.count - (before.lastIndex(of: 0x0a).map { $0 + 1 } ?? 0) + 1
-      return error("InvalidYAML", "it is not UTF-8 text: \(problem)", Mark(line: line, column: column))
+      return error(.invalidYAML, "it is not UTF-8 text: \(problem)", Mark(line: line, column: column))
     }
     let mark = parser.pointee.problem_mark
     let position = Mark(line: Int(mark.line) + firstLine, column: Int(mark.column) + 1)
@@ -230,18 +230,18 @@ final class EventReader {
         characters[..<column].last(where: { $0 != " " }).map({ $0 == ":" || $0 == "-" }) ?? true
       else { continue }
       return error(
-        "InvalidYAML", "this is a no-break space (U+00A0), which YAML takes for text",
+        .invalidYAML, "this is a no-break space (U+00A0), which YAML takes for text",
         Mark(line: index + firstLine, column: column + 1), advice: "replace it with a space")
     }
     let line = lines.dropFirst(Int(mark.line)).first
     if line?.dropFirst(Int(mark.column)).first == 0x09 {
-      return error("InvalidYAML", "YAML allows no tab here", position, advice: "use spaces")
+      return error(.invalidYAML, "YAML allows no tab here", position, advice: "use spaces")
     }
     let context = parser.pointee.context.map { " \(String(cString: $0))" } ?? ""
-    return error("InvalidYAML", problem + context, position)
+    return error(.invalidYAML, problem + context, position)
   }
 
-  private func error(_ code: String, _ message: String, _ mark: Mark, advice: String = "") -> EaselError {
+  private func error(_ code: ErrorCode, _ message: String, _ mark: Mark, advice: String = "") -> EaselError {
     EaselError(.usage, code, message, advice: advice, file: file, line: mark.line, column: mark.column)
   }
 }

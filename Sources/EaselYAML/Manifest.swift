@@ -77,7 +77,7 @@ package enum ManifestReader {
       try refuseClusterAPI(document.root, file: file)
       guard isPaletteExport(document.root) else { continue }
       throw EaselError(
-        .usage, "PaletteExport", "this is a profile that Palette has exported",
+        .usage, .paletteExport, "this is a profile that Palette has exported",
         advice: "convert it to a folder: easel create profile NAME --from FILE", file: file)
     }
     for document in documents where problems.count < Problems.most {
@@ -100,7 +100,7 @@ package enum ManifestReader {
     }
     let name = node["metadata"]?["name"]?.text ?? "NAME"
     throw NodeDecoder(node, path: FieldPath(), file: file).error(
-      "ClusterAPIObject", "this is Cluster API's definition of \(name), not one of Easel",
+      .clusterAPIObject, "this is Cluster API's definition of \(name), not one of Easel",
       advice: "apply it with kubectl on a management cluster, then: easel adopt cluster \(name) --management NAME")
   }
 
@@ -109,7 +109,7 @@ package enum ManifestReader {
     guard case .mapping = node.content else { throw head.wrongType("an object with apiVersion and kind") }
     let missing = ["apiVersion", "kind"].filter { node[$0] == nil }.map { field in
       head.error(
-        "MissingField", "the field \"\(field)\" is missing", advice: "start with apiVersion:  \(Manifest.apiVersion)",
+        .missingField, "the field \"\(field)\" is missing", advice: "start with apiVersion:  \(Manifest.apiVersion)",
         field: path.field(field).text)
     }
     if let all = EaselError.all(missing) { throw all }
@@ -120,7 +120,7 @@ package enum ManifestReader {
     let (version, versionPlace) = try text("apiVersion")
     guard version == Manifest.apiVersion else {
       throw versionPlace.error(
-        "UnknownVersion", "unknown version \"\(version)\"", advice: "use \(Manifest.apiVersion)")
+        .unknownVersion, "unknown version \"\(version)\"", advice: "use \(Manifest.apiVersion)")
     }
     let (kindName, kindPlace) = try text("kind")
     if kindName == Manifest.listKind {
@@ -140,7 +140,7 @@ package enum ManifestReader {
     }
     guard let type = Kind(kindName).type else {
       throw kindPlace.error(
-        "UnknownKind", "unknown kind \"\(kindName)\"",
+        .unknownKind, "unknown kind \"\(kindName)\"",
         advice: "use one of \(Kind.all.map(\.rawValue).joined(separator: ", "))")
     }
     if type == Profile.self { return found.append(try profile(node, path: path, file: file)) }

@@ -57,7 +57,7 @@ extension NodeDecoder {
       if let value = I((negative ? "-" : "") + digits.dropFirst(2), radix: radix) { return value }
     }
     if digits.utf8.allSatisfy({ (48...57).contains($0) }) {
-      throw error("WrongType", "\(text) is out of range: it must be between \(I.min) and \(I.max)")
+      throw error(.wrongType, "\(text) is out of range: it must be between \(I.min) and \(I.max)")
     }
     throw wrongType("a whole number")
   }

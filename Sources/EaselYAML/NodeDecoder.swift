@@ -28,7 +28,7 @@ final class NodeDecoder: Decoder {
       problems.add(error)
     } catch is Spoilt {}
     guard let value, problems.isEmpty else {
-      throw problems.error ?? EaselError(.usage, "InvalidValue", "reading \(file) failed", file: file)
+      throw problems.error ?? EaselError(.usage, .invalidValue, "reading \(file) failed", file: file)
     }
     return value
   }
@@ -86,10 +86,10 @@ final class NodeDecoder: Decoder {
   func singleValueContainer() throws -> any SingleValueDecodingContainer { ValueContainer(decoder: self) }
 
   func wrongType(_ expected: String, advice: String = "") -> EaselError {
-    error("WrongType", "expected \(expected), found \(node.whatItIs)", advice: advice)
+    error(.wrongType, "expected \(expected), found \(node.whatItIs)", advice: advice)
   }
 
-  func error(_ code: String, _ message: String, advice: String = "", at mark: Mark? = nil, field: String? = nil)
+  func error(_ code: ErrorCode, _ message: String, advice: String = "", at mark: Mark? = nil, field: String? = nil)
     -> EaselError
   {
     let place = mark ?? node.mark
@@ -108,7 +108,7 @@ final class NodeDecoder: Decoder {
     for (key, mark, _) in fields where !known.contains(key) && !problems.areTooMany {
       problems.add(
         error(
-          "UnknownField", "unknown field \"\(key)\"",
+          .unknownField, "unknown field \"\(key)\"",
           advice: known.isEmpty ? "remove it" : "known fields: \(known.joined(separator: ", "))", at: mark,
           field: path.field(key).text))
     }
@@ -118,15 +118,15 @@ final class NodeDecoder: Decoder {
   private func translated(_ error: DecodingError, choices: [String]) -> EaselError {
     if !choices.isEmpty, case .scalar(let text, _) = node.content {
       return self.error(
-        "InvalidValue", "unknown value \"\(text)\"", advice: "use one of \(choices.joined(separator: ", "))")
+        .invalidValue, "unknown value \"\(text)\"", advice: "use one of \(choices.joined(separator: ", "))")
     }
     switch error {
     case .dataCorrupted(let context), .typeMismatch(_, let context), .valueNotFound(_, let context):
-      return self.error("InvalidValue", context.debugDescription)
+      return self.error(.invalidValue, context.debugDescription)
     case .keyNotFound(let key, _):
-      return self.error("MissingField", "the field \"\(key.stringValue)\" is missing", advice: "add it")
+      return self.error(.missingField, "the field \"\(key.stringValue)\" is missing", advice: "add it")
     @unknown default:
-      return self.error("InvalidValue", "\(error)")
+      return self.error(.invalidValue, "\(error)")
     }
   }
 }
@@ -167,7 +167,7 @@ private struct FieldsContainer<Key: CodingKey>: KeyedDecodingContainerProtocol {
     decoder.noteKnown(key.stringValue)
     guard let node = fields[key.stringValue] else {
       throw decoder.error(
-        "MissingField", "the field \"\(key.stringValue)\" is missing", advice: "add it",
+        .missingField, "the field \"\(key.stringValue)\" is missing", advice: "add it",
         field: decoder.path.field(key.stringValue).text)
     }
     return node
@@ -210,7 +210,7 @@ private struct ElementsContainer: UnkeyedDecodingContainer {
   }
 
   private mutating func nested() throws -> NodeDecoder {
-    guard !isAtEnd else { throw decoder.error("MissingField", "the list is too short") }
+    guard !isAtEnd else { throw decoder.error(.missingField, "the list is too short") }
     defer { currentIndex += 1 }
     return NodeDecoder(
       elements[currentIndex], path: decoder.path.element(currentIndex), file: decoder.file, problems: decoder.problems)

@@ -13,14 +13,14 @@ package struct ProfileDefinition: Sendable {
     let documents = try YAMLReader.documents(bytes: bytes, file: file)
     guard let first = documents.first, documents.count == 1 else {
       throw EaselError(
-        .usage, "InvalidProfile", "it contains \(documents.count) documents, not one",
+        .usage, .invalidProfile, "it contains \(documents.count) documents, not one",
         advice: "define one profile in each profile.yaml", file: file, line: documents.last?.root.mark.line ?? 1)
     }
     guard first.root["kind"].map(\.text) == Profile.kind.rawValue,
       first.root["apiVersion"].map(\.text) == Manifest.apiVersion
     else {
       throw EaselError(
-        .usage, "InvalidProfile", "it does not define a profile",
+        .usage, .invalidProfile, "it does not define a profile",
         advice: "start with apiVersion: \(Manifest.apiVersion) and kind: \(Profile.kind)", file: file,
         line: first.root.mark.line, column: first.root.mark.column)
     }
@@ -40,13 +40,13 @@ package struct ProfileDefinition: Sendable {
     ]
     where read.metadata.uid == nil && stated != nil && stated != derived {
       throw error(
-        "spec.\(field)", "InvalidValue", "this field cannot be set",
+        "spec.\(field)", .invalidValue, "this field cannot be set",
         advice: "remove it, and give a layer of the kind kubernetes a version such as v1.33-v1.35")
     }
   }
 
   /// An error of a field, or of its closest parent if it is missing, with its place.
-  package func error(_ field: String, _ code: String, _ message: String, advice: String = "") -> EaselError {
+  package func error(_ field: String, _ code: ErrorCode, _ message: String, advice: String = "") -> EaselError {
     let mark = root.mark(of: field[...])
     return EaselError(
       .usage, code, message, advice: advice, field: field, file: file, line: mark.line, column: mark.column)
@@ -72,7 +72,7 @@ extension ManifestReader {
     let form = definition.form
     guard (form.layers ?? []).isEmpty else {
       throw definition.error(
-        "spec.layers", "ProfileFolder", "the files of its layers are not here",
+        "spec.layers", .profileFolder, "the files of its layers are not here",
         advice: "apply the folder that contains profile.yaml: easel apply -f DIR")
     }
     return definition.manifest(

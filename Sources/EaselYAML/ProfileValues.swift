@@ -40,7 +40,7 @@ package struct ProfileValues: Sendable {
     try names.map { name in
       guard let value = values[name] else {
         throw EaselError(
-          .usage, "MissingValue", "the variable \"\(name)\" has no value", advice: "set it with --set \(name)=VALUE")
+          .usage, .missingValue, "the variable \"\(name)\" has no value", advice: "set it with --set \(name)=VALUE")
       }
       return "\(name) \(forms[name]?.rawValue ?? "") \(JSON.string(value).text)"
     }.joined()
@@ -100,7 +100,7 @@ package struct ProfileValues: Sendable {
       } else {
         uses.problems.append(
           EaselError(
-            .usage, forms[name] == nil ? "UnknownVariable" : "MissingValue",
+            .usage, forms[name] == nil ? .unknownVariable : .missingValue,
             forms[name] == nil
               ? "the profile defines no variable \"\(name)\"" : "the variable \"\(name)\" has no value",
             advice: forms[name] == nil

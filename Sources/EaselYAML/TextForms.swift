@@ -42,7 +42,7 @@ func blockYAML(_ json: [UInt8]) throws -> String {
   let emitter = UnsafeMutablePointer<yaml_emitter_t>.allocate(capacity: 1)
   var text: [UInt8] = []
   guard yaml_parser_initialize(parser) == 1, yaml_emitter_initialize(emitter) == 1 else {
-    throw EaselError(.failed, "OutOfMemory", "writing YAML: out of memory")
+    throw EaselError(.failed, .outOfMemory, "writing YAML: out of memory")
   }
   defer {
     yaml_parser_delete(parser)
@@ -77,7 +77,7 @@ func blockYAML(_ json: [UInt8]) throws -> String {
 }
 
 private func failure(_ problem: UnsafePointer<CChar>?) -> EaselError {
-  EaselError(.failed, "InvalidYAML", "writing YAML: \(problem.map { String(cString: $0) } ?? "unknown problem")")
+  EaselError(.failed, .invalidYAML, "writing YAML: \(problem.map { String(cString: $0) } ?? "unknown problem")")
 }
 
 private func inBlockStyle(_ event: inout yaml_event_t) {

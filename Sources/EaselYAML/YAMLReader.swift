@@ -30,7 +30,7 @@ package enum YAMLReader {
   ) throws -> [YAMLDocument] {
     guard bytes.count <= mostBytes * scale else {
       throw EaselError(
-        .usage, "TooLarge", "reading a file of \(bytes.count) bytes, at most \(mostBytes * scale) are read",
+        .usage, .tooLarge, "reading a file of \(bytes.count) bytes, at most \(mostBytes * scale) are read",
         advice: "split it into several files", file: file)
     }
     let bytes = TextEncoding.utf8(bytes)

@@ -33,7 +33,7 @@ final class ProfileReading {
     let layers = try (form.layers ?? []).enumerated().map { try layer($1, "spec.layers[\($0)]") }
     if layers.isEmpty {
       problems.append(
-        definition.error("spec.layers", "NoLayers", "the profile has no layers", advice: "list them in spec.layers"))
+        definition.error("spec.layers", .noLayers, "the profile has no layers", advice: "list them in spec.layers"))
     }
     let spec = Profile.Spec(
       version: form.version.text, distribution: form.distribution ?? "kubeadm", layers: layers, variables: variables)
@@ -45,7 +45,7 @@ final class ProfileReading {
     if sources.locks, lock.isChanged {
       do { try writeDurably(try lock.bytes(), to: lockFile) } catch {
         sources.warnings.append(
-          EaselError(.failed, "NotLocked", "the digests of its sources were not saved", file: lockFile))
+          EaselError(.failed, .notLocked, "the digests of its sources were not saved", file: lockFile))
       }
     }
     return manifest
@@ -70,7 +70,7 @@ final class ProfileReading {
     for (name, value) in chartFields where value != nil && form.chart == nil {
       problems.append(
         definition.error(
-          "\(field).\(name)", "InvalidProfile", "\(name) is only used with a chart", advice: "add chart: DIR"))
+          "\(field).\(name)", .invalidProfile, "\(name) is only used with a chart", advice: "add chart: DIR"))
     }
 
     let archive = try TarBuilder()
@@ -90,13 +90,13 @@ final class ProfileReading {
     for patch in patches?.unused ?? [] where !unread.contains(where: { $0.hasPrefix(field) }) {
       problems.append(
         definition.error(
-          "\(field).patches", "InvalidPatch", "the patch for \(patch) matches no object",
+          "\(field).patches", .invalidPatch, "the patch for \(patch) matches no object",
           advice: "patches change the manifests that the layer names by URL"))
     }
     if form.chart == nil, !layer.manifests.isEmpty, inspection.objects.isEmpty,
       !unread.contains(where: { $0.hasPrefix(field) })
     {
-      problems.append(definition.error("\(field).manifests", "NoObjects", "its files contain no object"))
+      problems.append(definition.error("\(field).manifests", .noObjects, "its files contain no object"))
     }
     if form.chart != nil {
       var values: YAMLDocument?
@@ -108,13 +108,13 @@ final class ProfileReading {
     }
     attempt(field) { try inspection.finishLayer() }
     // Whoever lists images has looked into it.
-    sources.warnings += inspection.warnings.filter { $0.code != ImageScan.gapCode || layer.images.isEmpty }.map {
+    sources.warnings += inspection.warnings.filter { !$0.is(.imagesIncomplete) || layer.images.isEmpty }.map {
       placed($0, field)
     }
     for (index, ignored) in (form.ignoreFields ?? []).enumerated() where !inspection.mayContain(ignored) {
       sources.warnings.append(
         definition.error(
-          "\(field).ignoreFields[\(index)]", "UnusedField",
+          "\(field).ignoreFields[\(index)]", .unusedField,
           "the layer has no \(ignored.kind)\(ignored.name.map { " \($0)" } ?? "")", advice: "check kind and name"))
     }
     guard !layer.manifests.isEmpty || layer.chart != nil else { return layer }
@@ -136,7 +136,8 @@ final class ProfileReading {
   /// An error without a place gets that of the field.
   private func placed(_ problem: EaselError, _ field: String) -> EaselError {
     guard problem.file == nil else { return problem }
-    var error = definition.error(field, problem.code, problem.message, advice: problem.advice)
+    var error = definition.error(field, .invalidValue, problem.message, advice: problem.advice)
+    error.code = problem.code
     if problem.category != .notFound { error.category = problem.category }
     return error
   }
@@ -188,7 +189,7 @@ final class ProfileReading {
       return first?["apiVersion"] != nil && first?["kind"] != nil
     }
     guard !manifests.isEmpty else {
-      throw EaselError(.usage, "NoObjects", "the folder \(folder) contains no .yaml, .yml or .json file")
+      throw EaselError(.usage, .noObjects, "the folder \(folder) contains no .yaml, .yml or .json file")
     }
     return manifests
   }
@@ -200,7 +201,7 @@ final class ProfileReading {
     for document in documents { try inspection.add(values: document) }
     if let wrong = documents.first(where: { $0.root.json.object == nil }) {
       throw EaselError(
-        .usage, "InvalidValues", "values are a mapping of fields", file: wrong.file, line: wrong.root.mark.line)
+        .usage, .invalidValues, "values are a mapping of fields", file: wrong.file, line: wrong.root.mark.line)
     }
     try archive.add(LayerArchive.values, Array(text.utf8))
     return (Profile.File(path: path, fingerprintOf: text), YAMLDocument(merging: documents))

@@ -250,7 +250,7 @@ extension Host {
     }
     if known.spec == spec { return nil }
     throw EaselError(
-      .refused, "HostChange", "host \(name) is already in the site, with another definition",
+      .refused, .hostChange, "host \(name) is already in the site, with another definition",
       advice: known.spec.address == spec.address
         ? "remove it and add it again" : "change its address with: easel host set \(name) --address \(spec.address)")
   }

@@ -131,7 +131,7 @@ extension EaselError {
   package static func missingImage(_ name: String, among known: [OSImage]) -> EaselError {
     let names = known.map(\.reference.description).joined(separator: ", ")
     return EaselError(
-      .refused, "ContentMissing", "the site's content does not have the image \(name)",
+      .refused, .contentMissing, "the site's content does not have the image \(name)",
       advice: "add the output of easel appliance build with: easel content add DIR"
         + (known.isEmpty ? "" : "; there is \(names)"), field: "spec.image")
   }

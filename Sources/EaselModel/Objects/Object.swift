@@ -102,7 +102,7 @@ extension Resource {
 
   package func change(in site: SiteSnapshot, generation: Int64?) throws -> Intent? {
     throw EaselError(
-      .refused, "NotApplicable", "objects of kind \(Self.kind) cannot be applied from files",
+      .refused, .notApplicable, "objects of kind \(Self.kind) cannot be applied from files",
       advice: "files may contain clusters and hosts")
   }
   package func defects(in site: SiteSnapshot) -> [EaselError] { [] }

@@ -71,37 +71,37 @@ extension Objects<Profile> {
     guard var whole = first(spec.profile)?.spec else { return [] }
     var findings = Findings()
     for (index, reference) in spec.addOnProfiles.enumerated() {
-      func add(_ code: String, _ message: String, _ advice: String) {
+      func add(_ code: ErrorCode, _ message: String, _ advice: String) {
         findings.add("spec.addOnProfiles[\(index)]", code, message, advice: advice)
       }
       guard let profile = first(reference)?.spec else {
-        add("UnknownProfile", "there is no profile \(reference.text)", "add it first: easel apply -f DIR")
+        add(.unknownProfile, "there is no profile \(reference.text)", "add it first: easel apply -f DIR")
         continue
       }
       guard !spec.profiles[...index].contains(where: { $0.name == reference.name }) else {
-        add("DuplicateProfile", "the profile \(reference.name) is listed twice", "list it once")
+        add(.duplicateProfile, "the profile \(reference.name) is listed twice", "list it once")
         continue
       }
       for layer in profile.layers where layer.kind == .os || layer.kind == .network {
         add(
-          "NotAnAddOnProfile", "\(reference.text) has the \(layer.kind.rawValue) layer \(layer.name)",
+          .notAnAddOnProfile, "\(reference.text) has the \(layer.kind.rawValue) layer \(layer.name)",
           "only the cluster's first profile can have such a layer")
       }
       for layer in profile.addOns where whole.layers.contains(where: { $0.name == layer.name }) {
         add(
-          "DuplicateLayer", "\(reference.text) and a profile before it have a layer \(layer.name)", "keep one of them")
+          .duplicateLayer, "\(reference.text) and a profile before it have a layer \(layer.name)", "keep one of them")
       }
       for var variable in profile.variables {
         guard let other = whole.variables.first(where: { $0.name == variable.name }) else { continue }
         variable.description = other.description
         guard variable != other else { continue }
         add(
-          "DuplicateVariable", "\(reference.text) and a profile before it define \(variable.name) differently",
+          .duplicateVariable, "\(reference.text) and a profile before it define \(variable.name) differently",
           "rename one of the variables, or make them equal")
       }
       if let minors = profile.minors, !minors.contains(spec.kubernetesVersion) {
         add(
-          "VersionNotAllowed", "the profile \(reference.text) does not allow \(spec.kubernetesVersion)",
+          .versionNotAllowed, "the profile \(reference.text) does not allow \(spec.kubernetesVersion)",
           "use a version of \(minors.words), or another version of the profile")
       }
       whole = whole.adding([profile])

@@ -11,7 +11,7 @@ extension ClusterValidation {
     let isAsLarge = spec.controlPlane.replicas == standing.controlPlane.replicas
     return change
       + check(name: name, spec: spec, profile: profile, masked: masked).filter { problem in
-        !(isAsLarge && problem.code == "ControlPlaneSize") && !change.contains { $0.field == problem.field }
+        !(isAsLarge && problem.is(.controlPlaneSize)) && !change.contains { $0.field == problem.field }
       }
   }
 
@@ -23,7 +23,7 @@ extension ClusterValidation {
     func permanent(_ field: String, _ before: String, _ after: String) {
       if before == after { return }
       findings.add(
-        field, "Permanent", "it cannot be changed after creation: \"\(before)\" cannot become \"\(after)\"",
+        field, .permanent, "it cannot be changed after creation: \"\(before)\" cannot become \"\(after)\"",
         advice: "restore \"\(before)\", or create another cluster with \"\(after)\"")
     }
     permanent("spec.mode", old.mode.rawValue, new.mode.rawValue)
@@ -41,7 +41,7 @@ extension ClusterValidation {
     checkVersions(from: old.kubernetesVersion, to: new.kubernetesVersion, &findings)
     if let before = old.image, let after = new.image, !before.canReach(after) {
       findings.add(
-        "spec.image", before.name == after.name ? "Downgrade" : "Permanent",
+        "spec.image", before.name == after.name ? .downgrade : .permanent,
         "boxes that run \(before) take only higher versions of \(before.name), not \(after)",
         advice: "build what you want as \(before.name)@\(before.version + 1)")
     }
@@ -56,11 +56,11 @@ extension ClusterValidation {
     if new < old {
       // Kubernetes' version skew policy: no component may be newer than the API server, so downgrades are impossible.
       findings.add(
-        field, "Downgrade", "\(new) is older than \(old), and Kubernetes cannot be downgraded",
+        field, .downgrade, "\(new) is older than \(old), and Kubernetes cannot be downgraded",
         advice: "stay at \(old), or create another cluster with \(new)")
     } else if new.major != old.major || new.minor > old.minor + 1 {
       findings.add(
-        field, "SkipsMinor", "from \(old) to \(new) skips a minor release; upgrades go one minor at a time",
+        field, .skipsMinor, "from \(old) to \(new) skips a minor release; upgrades go one minor at a time",
         advice: "upgrade to a release of v\(old.major).\(old.minor + 1) first")
     }
   }

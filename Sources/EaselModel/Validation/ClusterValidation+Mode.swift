@@ -6,7 +6,7 @@ extension ClusterValidation {
       checkController(spec, profile, &findings)
     } else if spec.infrastructure != nil {
       findings.add(
-        "spec.infrastructure", "NotApplicable",
+        "spec.infrastructure", .notApplicable,
         "a cluster in \(spec.mode.words) mode has its machines on the site's own hosts",
         advice: "set spec.mode to controller, or remove spec.infrastructure")
     }
@@ -16,16 +16,16 @@ extension ClusterValidation {
     let layer = profile?.spec.osImage
     if !spec.has(.images), spec.image != nil || layer != nil {
       findings.add(
-        spec.image == nil ? "spec.profile" : "spec.image", "NotApplicable",
+        spec.image == nil ? "spec.profile" : "spec.image", .notApplicable,
         "only a cluster in appliance mode has an operating system image",
         advice: "set spec.mode to appliance, or remove the image")
     } else if spec.has(.images), spec.image == nil {
       findings.add(
-        "spec.image", "MissingValue", "a cluster in appliance mode needs an image",
+        "spec.image", .missingValue, "a cluster in appliance mode needs an image",
         advice: "name the one that its boxes run, such as shop-os@1: easel get hosts -o wide")
     } else if let layer, let image = spec.image, layer != image {
       findings.add(
-        "spec.image", "ImageOfProfile", "profile \(spec.profile.text) has the image \(layer), not \(image)",
+        "spec.image", .imageOfProfile, "profile \(spec.profile.text) has the image \(layer), not \(image)",
         advice: "use a version of the profile whose os layer has that image")
     }
   }
@@ -33,7 +33,7 @@ extension ClusterValidation {
   private static func checkController(_ spec: Cluster.Spec, _ profile: Profile?, _ findings: inout Findings) {
     if spec.infrastructure == nil {
       findings.add(
-        "spec.infrastructure", "MissingValue", "a cluster in controller mode needs an environment and an account",
+        "spec.infrastructure", .missingValue, "a cluster in controller mode needs an environment and an account",
         advice: "use --environment NAME --account NAME")
     }
     let groups =
@@ -41,12 +41,12 @@ extension ClusterValidation {
       + spec.pools.enumerated().map { ("spec.pools[\($0)]", $1.hosts) }
     for (field, hosts) in groups where !hosts.isEmpty {
       findings.add(
-        "\(field).hosts", "NotApplicable", "Cluster API creates the machines of a cluster in controller mode",
+        "\(field).hosts", .notApplicable, "Cluster API creates the machines of a cluster in controller mode",
         advice: "list no hosts")
     }
     if spec.controlPlane.endpoint != nil {
       findings.add(
-        "spec.controlPlane.endpoint", "NotApplicable",
+        "spec.controlPlane.endpoint", .notApplicable,
         "the environment provides the endpoint of a cluster in controller mode",
         advice: "leave it out; some environments have a field controlPlaneAddress")
     }

@@ -21,7 +21,7 @@ package enum ClusterValidation {
   ) -> [EaselError] {
     var findings = Findings()
     findings.form(
-      "metadata.name", name, Syntax.labelProblem(name, limit: longestName), code: "InvalidName",
+      "metadata.name", name, Syntax.labelProblem(name, limit: longestName), code: .invalidName,
       what: "a cluster name", advice: "use up to \(longestName) lower-case letters, digits and \"-\", such as edge-1")
     checkMode(spec, profile, &findings)
     checkProfile(spec, profile, masked, &findings)
@@ -49,24 +49,24 @@ package enum ClusterValidation {
     let wanted = spec.profile
     guard let profile, profile.stack == wanted.name else {
       findings.add(
-        "spec.profile.name", "UnknownProfile", "there is no profile \"\(wanted.name)\"",
+        "spec.profile.name", .unknownProfile, "there is no profile \"\(wanted.name)\"",
         advice: "use the built-in profile kubeadm")
       return
     }
     if profile.spec.version != wanted.version {
       findings.add(
-        "spec.profile.version", "UnknownProfile",
+        "spec.profile.version", .unknownProfile,
         "the profile \(profile.stack) has no version \"\(wanted.version)\"",
         advice: "use version \(profile.spec.version)")
     }
     if !spec.kubernetesVersion.isSupported {
       findings.add(
-        "spec.kubernetesVersion", "VersionNotAllowed",
+        "spec.kubernetesVersion", .versionNotAllowed,
         "\(spec.kubernetesVersion) is not supported by this build of Easel",
         advice: "use a version from \(KubernetesMinor.range)")
     } else if let minors = profile.spec.minors, !minors.contains(spec.kubernetesVersion) {
       findings.add(
-        "spec.kubernetesVersion", "VersionNotAllowed",
+        "spec.kubernetesVersion", .versionNotAllowed,
         "the profile \(profile.reference.text) does not allow \(spec.kubernetesVersion)",
         advice: "use a version of \(minors.words), or another version of the profile")
     }
@@ -86,7 +86,7 @@ package enum ClusterValidation {
       let count = sizes.reduce(0, +)
       if room < count || room == 0 {
         findings.add(
-          "spec.network.podCIDR", "NetworkTooSmall",
+          "spec.network.podCIDR", .networkTooSmall,
           "\(pods) has room for \(room) machines with a /\(length) each, the cluster has \(count)",
           advice: "use a shorter prefix, such as \(CIDR(containing: pods.address, length: 16))")
       }
@@ -94,12 +94,12 @@ package enum ClusterValidation {
     if let services, !(12...28).contains(services.length) {
       // kube-apiserver: "specified --service-cluster-ip-range is too large" beyond 20 host bits.
       findings.add(
-        "spec.network.serviceCIDR", "InvalidCIDR", "\(services) is not between /12 and /28",
+        "spec.network.serviceCIDR", .invalidCIDR, "\(services) is not between /12 and /28",
         advice: "use a network such as 10.96.0.0/12")
     }
     if let pods, let services, pods.overlaps(services) {
       findings.add(
-        "spec.network.serviceCIDR", "Overlap", "\(services) overlaps the pod network \(pods)",
+        "spec.network.serviceCIDR", .overlap, "\(services) overlaps the pod network \(pods)",
         advice: "choose two networks that share no address")
     }
     guard let endpoint = spec.controlPlane.endpoint.flatMap(Endpoint.init),
@@ -107,7 +107,7 @@ package enum ClusterValidation {
     else { return }
     for network in [pods, services].compactMap(\.self) where network.contains(address) {
       findings.add(
-        "spec.controlPlane.endpoint", "Overlap", "\(address) is inside the cluster's own network \(network)",
+        "spec.controlPlane.endpoint", .overlap, "\(address) is inside the cluster's own network \(network)",
         advice: "use an address of the hosts' network")
     }
   }
@@ -116,23 +116,23 @@ package enum ClusterValidation {
     guard let network = CIDR(text) else {
       if let meant = CIDR.canonical(of: text) {
         findings.add(
-          field, "InvalidCIDR", "\"\(text)\" is an address inside a network, not a network", advice: "write \(meant)")
+          field, .invalidCIDR, "\"\(text)\" is an address inside a network, not a network", advice: "write \(meant)")
       } else {
         findings.add(
-          field, "InvalidCIDR", "\"\(text)\" is not a network", advice: "use a network such as 10.244.0.0/16")
+          field, .invalidCIDR, "\"\(text)\" is not a network", advice: "use a network such as 10.244.0.0/16")
       }
       return nil
     }
     if network.address.family == .v6 {
       findings.add(
-        field, "NotYet", "IPv6 networks such as \(network) are not supported yet", advice: "use an IPv4 network")
+        field, .notYet, "IPv6 networks such as \(network) are not supported yet", advice: "use an IPv4 network")
       return nil
     }
     if network.contains(IPAddress(family: .v4, bits: 127 << 24)) || network.address.isLoopback
       || network.address.isMulticast || network.address.isUnspecified
     {
       findings.add(
-        field, "InvalidCIDR", "\(network) contains addresses that pods and services cannot use",
+        field, .invalidCIDR, "\(network) contains addresses that pods and services cannot use",
         advice: "use a private network such as 10.244.0.0/16")
       return nil
     }
@@ -144,13 +144,13 @@ package enum ClusterValidation {
     if replicas < 1 || replicas > mostControlPlanes || replicas % 2 == 0 {
       let inRange = min(max(1, replicas), mostControlPlanes)
       findings.add(
-        "spec.controlPlane.replicas", "ControlPlaneSize",
+        "spec.controlPlane.replicas", .controlPlaneSize,
         "\(replicas) control-plane machines are not an odd number from 1 to \(mostControlPlanes)",
         advice: "use \(inRange + 1 - inRange % 2): an even number tolerates no more failures than one less")
     }
     if let text = spec.controlPlane.endpoint, Endpoint(text) == nil {
       findings.add(
-        "spec.controlPlane.endpoint", "InvalidEndpoint", "\"\(text)\" is not a name or address with a port",
+        "spec.controlPlane.endpoint", .invalidEndpoint, "\"\(text)\" is not a name or address with a port",
         advice: "use a form such as api.example.com:6443, 192.0.2.10:6443 or [2001:db8::10]:6443")
     }
   }
@@ -163,17 +163,17 @@ package enum ClusterValidation {
       for (index, host) in hosts.enumerated() {
         let path = "\(field).hosts[\(index)]"
         findings.form(
-          path, host, Syntax.subdomainProblem(host, limit: 63), code: "InvalidName", what: "a host name",
+          path, host, Syntax.subdomainProblem(host, limit: 63), code: .invalidName, what: "a host name",
           advice: "use the name that the host was added under")
         if let other = users.updateValue(path, forKey: host) {
           findings.add(
-            path, "DuplicateHost", "host \"\(host)\" is listed twice, first in \(other)",
+            path, .duplicateHost, "host \"\(host)\" is listed twice, first in \(other)",
             advice: "list each host once: it runs one machine")
         }
       }
       if hosts.count > max(0, replicas) {
         findings.add(
-          "\(field).hosts", "TooManyHosts",
+          "\(field).hosts", .tooManyHosts,
           "\(hosts.count) host\(hosts.count == 1 ? " is" : "s are") listed for \(replicas) "
             + "machine\(replicas == 1 ? "" : "s")",
           advice: "raise \(field).replicas or list fewer hosts")

@@ -4,12 +4,12 @@ package enum HostValidation {
   package static func check(name: String, spec: Host.Spec) -> [EaselError] {
     var findings = Findings()
     findings.form(
-      "metadata.name", name, Syntax.subdomainProblem(name, limit: 63), code: "InvalidName", what: "a host name",
+      "metadata.name", name, Syntax.subdomainProblem(name, limit: 63), code: .invalidName, what: "a host name",
       advice: "use up to 63 lower-case letters, digits, \"-\" and \".\", such as node-1")
     checkAddress(spec, &findings)
     if let port = spec.port, !(1...65_535).contains(port) {
       findings.add(
-        "spec.port", "InvalidPort", "\(port) is not a port", advice: "use a number from 1 to 65535; the default is 22")
+        "spec.port", .invalidPort, "\(port) is not a port", advice: "use a number from 1 to 65535; the default is 22")
     }
     // These become arguments of ssh, where a leading "-" would start an option.
     for (field, text) in [("sshHost", spec.sshHost), ("user", spec.user), ("sshConfig", spec.sshConfig)] {
@@ -23,21 +23,21 @@ package enum HostValidation {
           "it has white space or control characters"
         } else if text.utf8.contains(where: { $0 < 0x20 }) { "it has control characters" } else { nil }
       findings.form(
-        "spec.\(field)", text, problem, code: "InvalidSSH", what: "usable with ssh",
+        "spec.\(field)", text, problem, code: .invalidSSH, what: "usable with ssh",
         advice: "write it as on the ssh command line")
     }
     if spec.siteKey == true, spec.transport != .ssh {
       findings.add(
-        "spec.siteKey", "InvalidSSH", "a site key is used only over ssh", advice: "remove spec.siteKey")
+        "spec.siteKey", .invalidSSH, "a site key is used only over ssh", advice: "remove spec.siteKey")
     }
     if let tunnel = spec.tunnel, !isPublicKey(tunnel.key) || spec.port == nil || spec.transport != .ssh {
       findings.add(
-        "spec.tunnel", "InvalidSSH", "a tunnel needs an Ed25519 key, ssh and a port",
+        "spec.tunnel", .invalidSSH, "a tunnel needs an Ed25519 key, ssh and a port",
         advice: "let the host register itself: easel host invite")
     }
     if let key = spec.hostKey, !isFingerprint(key) {
       findings.add(
-        "spec.hostKey", "InvalidHostKey", "\"\(key)\" is not a host key's SHA-256 fingerprint",
+        "spec.hostKey", .invalidHostKey, "\"\(key)\" is not a host key's SHA-256 fingerprint",
         advice: "use what ssh-keygen -lf prints: SHA256: and 43 characters")
     }
     return findings.errors
@@ -46,13 +46,13 @@ package enum HostValidation {
   private static func checkAddress(_ spec: Host.Spec, _ findings: inout Findings) {
     guard let address = IPAddress(spec.address) else {
       findings.add(
-        "spec.address", "InvalidAddress", "\"\(spec.address)\" is not an IP address",
+        "spec.address", .invalidAddress, "\"\(spec.address)\" is not an IP address",
         advice: "use the address at which other hosts reach it; a name for ssh goes into spec.sshHost")
       return
     }
     if address.isUnspecified || address.isMulticast || (address.isLoopback && spec.transport != .simulated) {
       findings.add(
-        "spec.address", "InvalidAddress", "other hosts cannot reach \(address)",
+        "spec.address", .invalidAddress, "other hosts cannot reach \(address)",
         advice: "use the address of a network interface")
     }
   }

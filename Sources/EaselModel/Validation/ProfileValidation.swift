@@ -10,14 +10,14 @@ package enum ProfileValidation {
   package static func check(name: String, spec: Profile.Spec) -> [EaselError] {
     var findings = Findings()
     findings.form(
-      "metadata.name", name, Syntax.labelProblem(name, limit: 40), code: "InvalidName", what: "a profile name",
+      "metadata.name", name, Syntax.labelProblem(name, limit: 40), code: .invalidName, what: "a profile name",
       advice: "use up to 40 lower-case letters, digits and \"-\", such as edge-stack")
     findings.form(
-      "spec.version", spec.version, versionProblem(spec.version, limit: 20), code: "InvalidVersion",
+      "spec.version", spec.version, versionProblem(spec.version, limit: 20), code: .invalidVersion,
       what: "a version of a profile", advice: "use a version such as 1.0.0")
     if !distributions.contains(spec.distribution) {
       findings.add(
-        "spec.distribution", "UnknownDistribution", "there is no distribution \"\(spec.distribution)\"",
+        "spec.distribution", .unknownDistribution, "there is no distribution \"\(spec.distribution)\"",
         advice: "use \(distributions.joined(separator: ", "))")
     }
     checkVariables(spec.variables, &findings)
@@ -41,11 +41,11 @@ package enum ProfileValidation {
     for (index, layer) in spec.layers.enumerated() {
       let field = "spec.layers[\(index)]"
       findings.form(
-        "\(field).name", layer.name, Syntax.labelProblem(layer.name, limit: 50), code: "InvalidName",
+        "\(field).name", layer.name, Syntax.labelProblem(layer.name, limit: 50), code: .invalidName,
         what: "a layer name", advice: "use up to 50 lower-case letters, digits and \"-\", such as storage")
       if !names.insert(layer.name).inserted {
         findings.add(
-          "\(field).name", "DuplicateLayer", "there is another layer \"\(layer.name)\"",
+          "\(field).name", .duplicateLayer, "there is another layer \"\(layer.name)\"",
           advice: "give each layer a unique name")
       }
       if layer.kind == .os {
@@ -58,7 +58,7 @@ package enum ProfileValidation {
       } else {
         if layer.kind == .network, spec.layers[..<index].contains(where: { $0.kind.isAddOn && $0.kind != .network }) {
           findings.add(
-            field, "LayerOrder", "the other layers need the pod network",
+            field, .layerOrder, "the other layers need the pod network",
             advice: "move the layers of the kind network to the top, below Kubernetes")
         }
         checkAddOn(layer, field, variables, &findings)
@@ -69,12 +69,12 @@ package enum ProfileValidation {
   private static func checkSystem(_ layer: Profile.Layer, _ field: String, isFirst: Bool, _ findings: inout Findings) {
     if !isFirst {
       findings.add(
-        field, "LayerOrder", "the system is below all other layers",
+        field, .layerOrder, "the system is below all other layers",
         advice: "move the only layer of the kind os to the top")
     }
     if OSImage.Reference("\(layer.name)@\(layer.version)") == nil || !layer.manifests.isEmpty || layer.chart != nil {
       findings.add(
-        field, "InvalidLayer", "a layer of the kind os has only the name and the version of an image",
+        field, .invalidLayer, "a layer of the kind os has only the name and the version of an image",
         advice: "for shop-os@2 write: {name: shop-os, kind: os, version: 2}")
     }
   }
@@ -84,19 +84,19 @@ package enum ProfileValidation {
   ) {
     if hasAnother {
       findings.add(
-        field, "DuplicateLayer", "there is another layer of the kind kubernetes", advice: "keep one of them")
+        field, .duplicateLayer, "there is another layer of the kind kubernetes", advice: "keep one of them")
     } else if !isFirst {
       findings.add(
-        field, "LayerOrder", "Kubernetes is installed before all other layers", advice: "move this layer to the top")
+        field, .layerOrder, "Kubernetes is installed before all other layers", advice: "move this layer to the top")
     }
     if KubernetesMinors(layer.version) == nil {
       findings.add(
-        "\(field).version", "InvalidVersion", "\"\(layer.version)\" is not a range of minor releases",
+        "\(field).version", .invalidVersion, "\"\(layer.version)\" is not a range of minor releases",
         advice: "use a range such as v1.33-v1.35, or one minor such as v1.33")
     }
     if !layer.manifests.isEmpty || layer.chart != nil {
       findings.add(
-        field, "InvalidLayer", "a layer of the kind kubernetes has neither manifests nor a chart",
+        field, .invalidLayer, "a layer of the kind kubernetes has neither manifests nor a chart",
         advice: "move them to a layer of their own")
     }
   }
@@ -107,26 +107,26 @@ package enum ProfileValidation {
     // Charts have build metadata in their versions; the agent replaces the plus sign in labels.
     findings.form(
       "\(field).version", layer.version, versionProblem(layer.version.replacing("+", with: "_"), limit: 40),
-      code: "InvalidVersion",
+      code: .invalidVersion,
       what: "a version of a layer", advice: "use a version such as 1.2.3")
     if let namespace = layer.namespace {
       findings.form(
-        "\(field).namespace", namespace, Syntax.labelProblem(namespace), code: "InvalidName", what: "a namespace",
+        "\(field).namespace", namespace, Syntax.labelProblem(namespace), code: .invalidName, what: "a namespace",
         advice: "use lower-case letters, digits and \"-\"")
     }
     if layer.manifests.isEmpty, layer.chart == nil {
       findings.add(
-        field, "InvalidLayer", "the layer \"\(layer.name)\" has neither manifests nor a chart",
+        field, .invalidLayer, "the layer \"\(layer.name)\" has neither manifests nor a chart",
         advice: "give it manifests, a chart, or both")
     }
     for (index, port) in (layer.ports ?? []).enumerated() where NodePort(port) == nil {
       findings.add(
-        "\(field).ports[\(index)]", "InvalidPort", "\"\(port)\" is not a port",
+        "\(field).ports[\(index)]", .invalidPort, "\"\(port)\" is not a port",
         advice: "write 8472/udp, 4240-4244/tcp or IP protocol 4")
     }
     for (index, ignored) in (layer.ignoreFields ?? []).enumerated() where ignored.segments == nil {
       findings.add(
-        "\(field).ignoreFields[\(index)].path", "InvalidPath", "\"\(ignored.path)\" is not a field that can be ignored",
+        "\(field).ignoreFields[\(index)].path", .invalidPath, "\"\(ignored.path)\" is not a field that can be ignored",
         advice: "write /spec/replicas, /webhooks/*/failurePolicy or /metadata/annotations/NAME")
     }
     for (index, file) in layer.manifests.enumerated() {
@@ -142,26 +142,26 @@ package enum ProfileValidation {
     for (index, variable) in variables.enumerated() {
       let field = "spec.variables[\(index)]"
       findings.form(
-        "\(field).name", variable.name, nameProblem(variable.name), code: "InvalidName", what: "a variable name",
+        "\(field).name", variable.name, nameProblem(variable.name), code: .invalidName, what: "a variable name",
         advice: "use letters, digits, \"-\" and \"_\", such as gatewayPort")
       if !names.insert(variable.name).inserted {
         findings.add(
-          "\(field).name", "DuplicateVariable", "there is another variable \"\(variable.name)\"",
+          "\(field).name", .duplicateVariable, "there is another variable \"\(variable.name)\"",
           advice: "give each variable a unique name")
       }
       if (variable.type == .choice) == variable.choices.isEmpty {
         findings.add(
-          "\(field).choices", "InvalidVariable",
+          "\(field).choices", .invalidVariable,
           variable.type == .choice ? "a choice needs the values to choose from" : "only a choice has choices",
           advice: variable.type == .choice ? "list them in choices" : "remove them, or use the type choice")
       }
       guard let value = variable.default else { continue }
       if variable.masked {
         findings.add(
-          "\(field).default", "MaskedValue", "a secret cannot have a default: everybody who reads the profile sees it",
+          "\(field).default", .maskedValue, "a secret cannot have a default: everybody who reads the profile sees it",
           advice: "remove the default")
       } else if let problem = VariableValidation.problem(value, in: variable) {
-        findings.add("\(field).default", "InvalidValue", problem, advice: "use a valid default, or remove it")
+        findings.add("\(field).default", .invalidValue, problem, advice: "use a valid default, or remove it")
       }
     }
   }
@@ -182,7 +182,7 @@ package enum ProfileValidation {
     for (name, line) in file.variableUses where !variables.contains(name) {
       findings.add(
         EaselError(
-          .refused, "UnknownVariable", "the profile defines no variable \"\(name)\"",
+          .refused, .unknownVariable, "the profile defines no variable \"\(name)\"",
           advice: variables.isEmpty
             ? "add it to the profile's variables"
             : "add it to the profile's variables; there are: \(variables.sorted().joined(separator: ", "))",

@@ -38,11 +38,11 @@ extension SettingsValidation {
       findings.form(
         "\(path).name", volume.name,
         Syntax.labelProblem(volume.name) ?? (names.insert(volume.name).inserted ? nil : "another volume has it"),
-        code: "InvalidName", what: "a volume name", advice: "use lower-case letters, digits and \"-\", such as audit")
+        code: .invalidName, what: "a volume name", advice: "use lower-case letters, digits and \"-\", such as audit")
       for (name, text) in [("hostPath", volume.hostPath), ("mountPath", volume.mountPath)]
       where !text.hasPrefix("/") || text.split(separator: "/").contains("..") || !isOneLine(text) {
         findings.add(
-          "\(path).\(name)", "InvalidPath", "\"\(text)\" is not an absolute path without \"..\"",
+          "\(path).\(name)", .invalidPath, "\"\(text)\" is not an absolute path without \"..\"",
           advice: "use a path such as /var/log/kubernetes")
       }
     }
@@ -50,7 +50,7 @@ extension SettingsValidation {
       findings.form(
         "\(field).certSANs[\(index)]", name,
         Syntax.subdomainProblem(name.hasPrefix("*.") ? String(name.dropFirst(2)) : name),
-        code: "InvalidName", what: "a DNS name or an IP address",
+        code: .invalidName, what: "a DNS name or an IP address",
         advice: "use a form such as api.example.com, without a port")
     }
   }
@@ -86,7 +86,7 @@ extension SettingsValidation {
   }
 
   private static func refuse(_ field: String, _ reason: String, _ findings: inout Findings) {
-    findings.add(field, "ReservedSetting", "it cannot be set: \(reason)", advice: "remove it")
+    findings.add(field, .reservedSetting, "it cannot be set: \(reason)", advice: "remove it")
   }
 
   private static func isOneLine(_ text: String) -> Bool {
@@ -98,7 +98,7 @@ extension SettingsValidation {
   ) {
     for (name, value) in flags.sorted(by: <) {
       findings.form(
-        "\(field).\(name)", name, Syntax.labelProblem(name, limit: 100), code: "InvalidFlag",
+        "\(field).\(name)", name, Syntax.labelProblem(name, limit: 100), code: .invalidFlag,
         what: "the name of a flag",
         advice: "write it without the leading dashes, such as max-pods")
       if let reason = reserved[name] { refuse("\(field).\(name)", reason, &findings) }
@@ -109,19 +109,19 @@ extension SettingsValidation {
   /// What JSON, YAML and TOML can all express.
   private static func checkTree(_ field: String, _ value: JSON, _ findings: inout Findings) {
     switch value {
-    case .null: findings.add(field, "MissingValue", "it has no value", advice: "give it one, or remove it")
+    case .null: findings.add(field, .missingValue, "it has no value", advice: "give it one, or remove it")
     case .double(let number) where !number.isFinite:
-      findings.add(field, "InvalidValue", "\(number) is not a finite number", advice: "use a number")
+      findings.add(field, .invalidValue, "\(number) is not a finite number", advice: "use a number")
     case .string(let text) where !isOneLine(text):
       findings.add(
-        field, "InvalidValue", "it contains a line break or a control character", advice: "write it in one line")
+        field, .invalidValue, "it contains a line break or a control character", advice: "write it in one line")
     case .array(let elements):
       for (index, element) in elements.enumerated() { checkTree("\(field)[\(index)]", element, &findings) }
     case .object(let fields):
       for (key, value) in fields.sorted(by: { $0.key < $1.key }) {
         if key.isEmpty || !key.utf8.allSatisfy({ (33...126).contains($0) && !"\"'\\[]#".utf8.contains($0) }) {
           findings.add(
-            field, "InvalidName", "\"\(key)\" is not the name of a field",
+            field, .invalidName, "\"\(key)\" is not the name of a field",
             advice: "use printable ASCII without blanks, quotes, brackets, \\ or #; nest one mapping for each table")
         }
         checkTree("\(field).\(key)", value, &findings)

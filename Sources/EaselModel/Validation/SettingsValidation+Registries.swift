@@ -5,11 +5,11 @@ extension SettingsValidation {
       let field = "spec.settings.registries[\(index)]"
       if !WebAddress.isHost(registry.host) {
         findings.add(
-          "\(field).host", "InvalidRegistry", "\"\(registry.host.withoutLogin)\" is not the host of a registry",
+          "\(field).host", .invalidRegistry, "\"\(registry.host.withoutLogin)\" is not the host of a registry",
           advice: "write it as in an image's name, without https:// or a path: docker.io, registry.example.com:5443")
       } else if !hosts.insert(registry.host).inserted {
         findings.add(
-          "\(field).host", "DuplicateRegistry", "the registry \(registry.host) is listed twice",
+          "\(field).host", .duplicateRegistry, "the registry \(registry.host) is listed twice",
           advice: "merge the two entries")
       }
       for (place, mirror) in registry.mirrors.enumerated() {
@@ -18,19 +18,19 @@ extension SettingsValidation {
           login: "give the mirror's host an entry of its own, and its login with --registry-login", &findings)
         if registry.mirrors[..<place].contains(mirror) {
           findings.add(
-            "\(field).mirrors[\(place)]", "DuplicateMirror", "the mirror is listed twice", advice: "keep one of them")
+            "\(field).mirrors[\(place)]", .duplicateMirror, "the mirror is listed twice", advice: "keep one of them")
         }
       }
       // The text is not repeated: it may be a private key.
       if !registry.ca.isEmpty, PEM.certificates(in: registry.ca) == nil {
         findings.add(
-          "\(field).ca", "InvalidCertificate", "it is not one or more complete certificates in PEM",
+          "\(field).ca", .invalidCertificate, "it is not one or more complete certificates in PEM",
           advice: "give the text from -----BEGIN CERTIFICATE----- to -----END CERTIFICATE-----, with its line breaks "
             + "(in YAML: ca: |), and no key")
       }
       if !(0...1_000_000).contains(registry.loginRevision) {
         findings.add(
-          "\(field).loginRevision", "InvalidValue", "\(registry.loginRevision) is not a number from 0 to 1000000",
+          "\(field).loginRevision", .invalidValue, "\(registry.loginRevision) is not a number from 0 to 1000000",
           advice: "leave it out: --registry-login sets it")
       }
     }
@@ -46,7 +46,7 @@ extension SettingsValidation {
       let name = String(entry.dropFirst(entry.hasPrefix("*.") ? 2 : entry.hasPrefix(".") ? 1 : 0))
       guard !WebAddress.isHost(name.lowercased()), CIDR(entry) == nil, IPAddress(entry) == nil else { continue }
       findings.add(
-        "spec.settings.proxy.noProxy[\(index)]", "InvalidName", "\"\(entry)\" is not a host, a domain or a network",
+        "spec.settings.proxy.noProxy[\(index)]", .invalidName, "\"\(entry)\" is not a host, a domain or a network",
         advice: "use one of these forms in each entry: registry.example.com, .example.com, 192.0.2.0/24")
     }
   }
@@ -56,10 +56,10 @@ extension SettingsValidation {
   ) {
     if url.contains("@") {
       findings.add(
-        field, "SecretInDefinition", "the URL contains a login, and a definition is not secret", advice: advice)
+        field, .secretInDefinition, "the URL contains a login, and a definition is not secret", advice: advice)
     } else if WebAddress(url) == nil {
       findings.add(
-        field, "InvalidURL", "\"\(url)\" is not an http or https URL", advice: "use a form such as \(example)")
+        field, .invalidURL, "\"\(url)\" is not an http or https URL", advice: "use a form such as \(example)")
     }
   }
 }

@@ -13,12 +13,12 @@ package enum SettingsValidation {
     for (index, image) in values.images.enumerated()
     where !((try? ImageReference(image)).map { WebAddress.isHost($0.registry) } ?? false) {
       findings.add(
-        "spec.settings.images[\(index)]", "InvalidImage", "\"\(image)\" is not an image reference",
+        "spec.settings.images[\(index)]", .invalidImage, "\"\(image)\" is not an image reference",
         advice: "use a form such as registry.k8s.io/pause:3.10")
     }
     if let text = settings.virtualIP, !(IPAddress(text).map { $0.family == .v4 && $0.isUnicast } ?? false) {
       findings.add(
-        virtualIPField, "InvalidAddress", "\"\(text)\" is not an IPv4 address that a host can have",
+        virtualIPField, .invalidAddress, "\"\(text)\" is not an IPv4 address that a host can have",
         advice: "use a free address of the control planes' subnet, without port or prefix length")
     }
     return findings.errors
@@ -40,14 +40,14 @@ package enum SettingsValidation {
         continue
       }
       findings.add(
-        field, "Overlap", "\(address) is inside the cluster's own network \(network)",
+        field, .overlap, "\(address) is inside the cluster's own network \(network)",
         advice: "use an address outside the pod and service networks")
     }
     if spec.controlPlane.virtualIP != nil, let endpoint = spec.controlPlane.endpoint.flatMap(Endpoint.init),
       endpoint.host == spec.controlPlane.virtualIP, endpoint.port != 6443
     {
       findings.add(
-        "spec.controlPlane.endpoint", "InvalidEndpoint", "the API servers listen on port 6443 of the virtual IP",
+        "spec.controlPlane.endpoint", .invalidEndpoint, "the API servers listen on port 6443 of the virtual IP",
         advice: "use \(endpoint.host):6443, or leave the endpoint out")
     }
   }
@@ -57,12 +57,12 @@ package enum SettingsValidation {
       old.controlPlane.endpoint.flatMap(Endpoint.init)?.host == address
     {
       findings.add(
-        virtualIPField, "Permanent", "\(address) is the cluster's endpoint, which cannot be changed",
+        virtualIPField, .permanent, "\(address) is the cluster's endpoint, which cannot be changed",
         advice: "restore \"\(address)\"")
     }
     if old.settings.containerd.config["root"] != new.settings.containerd.config["root"] {
       findings.add(
-        "spec.settings.containerd.config.root", "Permanent",
+        "spec.settings.containerd.config.root", .permanent,
         "it cannot be changed after creation: containerd would lose its images and containers",
         advice: "restore the former value")
     }
@@ -78,7 +78,7 @@ package enum SettingsValidation {
   ) {
     guard version.minor < 31, !settings.kubelet.config.isEmpty else { return }
     findings.add(
-      "spec.settings.kubelet.config", "VersionTooOld", "it needs Kubernetes v1.31 or later, not \(version)",
+      "spec.settings.kubelet.config", .versionTooOld, "it needs Kubernetes v1.31 or later, not \(version)",
       advice: "use kubelet.extraArgs, or upgrade first")
   }
 
@@ -93,7 +93,7 @@ package enum SettingsValidation {
     ]
     for (field, isGiven, advice) in given where isGiven {
       findings.add(
-        field, "NotApplicable", "it works in agent mode only: in controller mode, Cluster API configures the machines",
+        field, .notApplicable, "it works in agent mode only: in controller mode, Cluster API configures the machines",
         advice: advice)
     }
   }
@@ -101,13 +101,13 @@ package enum SettingsValidation {
   private static func checkUpstreams(_ upstreams: [String], _ findings: inout Findings) {
     for (index, text) in upstreams.enumerated() where IPAddress(text)?.isUnicast != true {
       findings.add(
-        "spec.settings.dns.upstreams[\(index)]", "InvalidAddress",
+        "spec.settings.dns.upstreams[\(index)]", .invalidAddress,
         "\"\(text)\" is not an IP address that pods can reach",
         advice: "use the address of a DNS server, without a port, such as 192.0.2.53")
     }
     if upstreams.count > 3 {
       findings.add(
-        "spec.settings.dns.upstreams", "TooManyUpstreams", "the kubelet takes at most 3 name servers",
+        "spec.settings.dns.upstreams", .tooManyUpstreams, "the kubelet takes at most 3 name servers",
         advice: "list at most 3")
     }
   }

@@ -67,7 +67,7 @@ package enum LabelValidation {
 struct Findings {
   private(set) var errors: [EaselError] = []
 
-  mutating func add(_ field: String, _ code: String, _ message: String, advice: String) {
+  mutating func add(_ field: String, _ code: ErrorCode, _ message: String, advice: String) {
     errors.append(EaselError(.refused, code, message, advice: advice, field: field))
   }
 
@@ -75,7 +75,8 @@ struct Findings {
   mutating func add(_ more: [EaselError]) { errors += more }
 
   /// Adds an error if a text has invalid syntax.
-  mutating func form(_ field: String, _ text: String, _ problem: String?, code: String, what: String, advice: String) {
+  mutating func form(_ field: String, _ text: String, _ problem: String?, code: ErrorCode, what: String, advice: String)
+  {
     if let problem { add(field, code, "\"\(text)\" is not \(what): \(problem)", advice: advice) }
   }
 
@@ -83,10 +84,10 @@ struct Findings {
   mutating func labels(_ field: String, _ labels: [String: String]) {
     for (key, value) in labels.sorted(by: { $0.key < $1.key }) {
       form(
-        "\(field)[\(key)]", key, Syntax.keyProblem(key), code: "InvalidLabel", what: "a label key",
+        "\(field)[\(key)]", key, Syntax.keyProblem(key), code: .invalidLabel, what: "a label key",
         advice: "use a key such as example.com/tier")
       form(
-        "\(field)[\(key)]", value, Syntax.valueProblem(value), code: "InvalidLabel", what: "a label value",
+        "\(field)[\(key)]", value, Syntax.valueProblem(value), code: .invalidLabel, what: "a label value",
         advice: "use up to 63 letters, digits, \"-\", \"_\" and \".\"")
     }
   }

@@ -16,27 +16,27 @@ package enum VariableValidation {
       guard let variable = variables.first(where: { $0.name == name }) else {
         let known = variables.map(\.name)
         findings.add(
-          field, "UnknownVariable", "the profile \(profile.stack) has no variable \"\(name)\"",
+          field, .unknownVariable, "the profile \(profile.stack) has no variable \"\(name)\"",
           advice: known.isEmpty ? "remove it" : "use one of: \(known.joined(separator: ", "))")
         continue
       }
       if variable.masked {
         findings.add(
-          field, "MaskedValue", "\"\(name)\" is a secret and cannot be in a definition",
+          field, .maskedValue, "\"\(name)\" is a secret and cannot be in a definition",
           advice: "remove it here and set it with --set-file \(name)=FILE")
       } else if let problem = problem(value, in: variable) {
-        findings.add(field, "InvalidValue", problem, advice: "set it with --set \(name)=VALUE")
+        findings.add(field, .invalidValue, problem, advice: "set it with --set \(name)=VALUE")
       }
     }
     if values.values.reduce(0, { $0 + $1.utf8.count }) > maxBytes {
       findings.add(
-        "spec.variables", "TooLarge", "the values have more than \(maxBytes) bytes together",
+        "spec.variables", .tooLarge, "the values have more than \(maxBytes) bytes together",
         advice: "put large texts into the profile's files")
     }
     for variable in variables where variable.required && variable.default == nil && values[variable.name] == nil {
       if variable.masked, masked?.contains(variable.name) ?? true { continue }
       findings.add(
-        "spec.variables[\(variable.name)]", "MissingValue", "the variable \"\(variable.name)\" has no value",
+        "spec.variables[\(variable.name)]", .missingValue, "the variable \"\(variable.name)\" has no value",
         advice: variable.masked
           ? "set it with --set-file \(variable.name)=FILE" : "set it with --set \(variable.name)=VALUE")
     }
