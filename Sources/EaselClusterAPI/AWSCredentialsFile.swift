@@ -163,6 +163,6 @@ struct AWSCredentialsFile {
   }
 
   private static func invalid(_ message: String, _ advice: String) -> EaselError {
-    EaselError(.usage, "InvalidCredentials", message, advice: advice)
+    EaselError(.usage, .invalidCredentials, message, advice: advice)
   }
 }

@@ -35,7 +35,7 @@ extension Blueprint {
   package var controlPlaneRefusal: EaselError? {
     guard keepsControlPlanes else { return nil }
     return EaselError(
-      .refused, "EndpointWouldBeLost",
+      .refused, .endpointWouldBeLost,
       "the control planes of \(name) cannot be replaced or removed: \(environment.title)'s provider would delete the API servers' address "
         + "with the machine that has it",
       advice: "create a cluster with a load balancer or a controlPlaneAddress, and move the workloads there")
@@ -47,7 +47,7 @@ extension Blueprint {
       return [
         problem(
           "controlPlaneAddress", "without it, the cluster loses its endpoint when a control plane is replaced",
-          advice: "use a load balancer, or --set network=NAME --set controlPlaneAddress=ADDRESS", code: "MissingValue")
+          advice: "use a load balancer, or --set network=NAME --set controlPlaneAddress=ADDRESS", code: .missingValue)
       ]
     }
     return spec.controlPlane.replicas < old.controlPlane.replicas || replacedGroups(since: old).contains(nil)

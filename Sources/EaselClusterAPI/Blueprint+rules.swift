@@ -18,7 +18,7 @@ extension Blueprint {
     guard version.minor <= minors.last, old != nil || version.minor >= minors.first else {
       return [
         EaselError(
-          .refused, "VersionNotSupported",
+          .refused, .versionNotSupported,
           "Cluster API \(ProviderRelease.clusterAPIVersion) runs in the cluster, and does not support Kubernetes \(version)",
           advice: "use a version of \(minors.words)", field: "spec.kubernetesVersion"
         )
@@ -33,7 +33,7 @@ extension Blueprint {
       return problem(
         key, "\(image) contains Kubernetes \(old.kubernetesVersion), and the new machines need \(version)",
         advice: "name their image: easel upgrade cluster \(name) --version \(version) --set \(key)=IMAGE",
-        code: "ImageUnchanged")
+        code: .imageUnchanged)
     }
   }
 
@@ -45,7 +45,7 @@ extension Blueprint {
       guard let target = targets.first(where: patch.matches) else {
         let names = targets.map { "\($0.kind.string ?? "") \($0.metadata.name.string ?? "")" }
         return EaselError(
-          .refused, "InvalidPatch", "the patch for \(patch) matches no object",
+          .refused, .invalidPatch, "the patch for \(patch) matches no object",
           advice: "there are: \(names.joined(separator: ", "))", field: field)
       }
       func reserved(_ object: JSON) -> [JSON] {
@@ -57,21 +57,21 @@ extension Blueprint {
       }
       guard reserved(patch.applied(to: target)) != reserved(target) else { return nil }
       return EaselError(
-        .refused, "InvalidPatch",
+        .refused, .invalidPatch,
         "the patch for \(patch) deletes it, or changes its apiVersion, namespace, size, version or pause",
         advice: "leave that out: Easel sets it", field: field)
     }
   }
 
   /// An error about the value of a field.
-  func problem(_ field: String, _ message: String, advice: String, code: String = "InvalidValue") -> EaselError {
+  func problem(_ field: String, _ message: String, advice: String, code: ErrorCode = .invalidValue) -> EaselError {
     EaselError(.refused, code, message, advice: advice, field: "spec.infrastructure.values.\(key(of: field))")
   }
 
   /// The errors for a field that is set without those that it needs.
   func require(_ others: String..., with field: String) -> [EaselError] {
     others.filter { has(field) && !has($0) }.map {
-      problem($0, "\(field) needs \($0)", advice: "use --set \($0)=VALUE", code: "MissingValue")
+      problem($0, "\(field) needs \($0)", advice: "use --set \($0)=VALUE", code: .missingValue)
     }
   }
 }

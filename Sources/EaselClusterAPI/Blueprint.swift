@@ -24,7 +24,7 @@ package struct Blueprint: Sendable {
   package init(name: String, spec: Cluster.Spec, account: Account.Spec) throws {
     guard let infrastructure = spec.infrastructure else {
       throw EaselError(
-        .refused, "NotApplicable", "cluster \(name) is in agent mode: Cluster API has no part in it")
+        .refused, .notApplicable, "cluster \(name) is in agent mode: Cluster API has no part in it")
     }
     (self.name, self.spec, self.account) = (name, spec, account)
     environment = try Environment.named(infrastructure.environment)

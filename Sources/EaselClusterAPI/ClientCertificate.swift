@@ -13,7 +13,7 @@ package struct ClientCertificate {
     if let problem = clibcrypto_issue(
       authority.text, Int(start.milliseconds / 1000), Int(end.milliseconds / 1000), &bytes, &size)
     {
-      throw EaselError(.failed, "NotIssued", "issuing a client certificate: \(String(cString: problem))")
+      throw EaselError(.failed, .notIssued, "issuing a client certificate: \(String(cString: problem))")
     }
     let text = String(decoding: bytes.prefix(size).map { UInt8(bitPattern: $0) }, as: UTF8.self)
     let split = text.firstRange(of: "-----END CERTIFICATE-----\n")?.upperBound ?? text.endIndex

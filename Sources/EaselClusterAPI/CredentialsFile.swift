@@ -46,8 +46,7 @@ package struct CredentialsFile: Sendable {
   /// - Parameter values: of the account's fields, as far as they were given.
   /// - Throws: `InvalidCredentials` with what is missing.
   package func read(_ text: String, _ values: [String: String], from origin: Origin = Origin()) throws -> Contents {
-    do { return try parse(text, values, origin) } catch let error as EaselError where error.code == "InvalidCredentials"
-    {
+    do { return try parse(text, values, origin) } catch let error as EaselError where error.is(.invalidCredentials) {
       throw error
     } catch { throw Self.invalid("this is not \(title): \(error)") }
   }
@@ -76,7 +75,7 @@ package struct CredentialsFile: Sendable {
   }
 
   private static func invalid(_ message: String) -> EaselError {
-    EaselError(.usage, "InvalidCredentials", message, advice: "give another file with --from-file FILE")
+    EaselError(.usage, .invalidCredentials, message, advice: "give another file with --from-file FILE")
   }
 }
 
@@ -167,7 +166,7 @@ extension CredentialsFile {
     if let password = origin.password { cloud.auth.password = .string(password) }
     guard cloud.cert == .null, cloud.auth_type.string?.contains("oidc") != true else {
       throw EaselError(
-        .usage, "InvalidCredentials", "the provider logs in neither with a client certificate nor by OpenID Connect",
+        .usage, .invalidCredentials, "the provider logs in neither with a client certificate nor by OpenID Connect",
         advice: "use an application credential")
     }
     cloud.auth = try KeystoneRequest.explicit(auth: cloud.auth)

@@ -178,7 +178,7 @@ extension Environment {
   package func expiry(_ api: Inquiry) throws -> EaselError? {
     try credentials?.expiry(api).map {
       EaselError(
-        .refused, "CredentialsExpire",
+        .refused, .credentialsExpire,
         "the credentials are \($0.kind): once they expire, a cluster cannot replace its machines",
         advice: $0.alternative)
     }
@@ -199,7 +199,7 @@ extension Environment {
   package static func named(_ name: String) throws -> Environment {
     if let environment = all.first(where: { $0.name == name }) { return environment }
     throw EaselError(
-      .refused, "UnknownEnvironment", "there is no environment \"\(name)\"",
+      .refused, .unknownEnvironment, "there is no environment \"\(name)\"",
       advice: "one of: \(all.map(\.name).joined(separator: ", "))", field: "spec.infrastructure.environment")
   }
 }

@@ -102,7 +102,7 @@ package struct Field: Sendable {
   ) throws -> [String: String] {
     var values: [String: String] = [:]
     var problems: [EaselError] = []
-    func add(_ code: String, _ name: String, _ message: String, _ advice: String) {
+    func add(_ code: ErrorCode, _ name: String, _ message: String, _ advice: String) {
       problems.append(EaselError(.refused, code, message, advice: advice, field: "\(path).\(name)"))
     }
     func take(_ text: String, _ field: Field, as key: String) {
@@ -111,7 +111,7 @@ package struct Field: Sendable {
       guard !text.isEmpty, let problem = field.problem(value) else { return }
       // Those can contain a key or a password.
       let shown = [.certificates, .url].contains(field.form) ? "the value" : "\"\(text)\""
-      add("InvalidValue", key, "\(shown) does not fit: \(problem)", field.help)
+      add(.invalidValue, key, "\(shown) does not fit: \(problem)", field.help)
     }
     for field in fields where !field.isExtra || given[field.name]?.isEmpty == false {
       if let value = given[field.name], !value.isEmpty || field.standard == "" {
@@ -120,7 +120,7 @@ package struct Field: Sendable {
         values[field.name] = value
       } else {
         add(
-          "MissingValue", field.name, "\(environment.title) needs a value for \(field.name): \(field.help)",
+          .missingValue, field.name, "\(environment.title) needs a value for \(field.name): \(field.help)",
           "use --set \(field.name)=VALUE, for example --set '\(field.name)=\(field.example)'"
             + (field.choices == nil ? "" : "; easel account choices ACCOUNT \(field.name) lists the values"))
       }
@@ -129,16 +129,16 @@ package struct Field: Sendable {
       let parts = name.split(separator: ".", maxSplits: 1).map(String.init)
       guard parts.count == 2, let field = fields.first(where: { $0.name == parts[1] }) else {
         add(
-          "UnknownField", name, "\(environment.title) has no field \"\(name)\" here",
+          .unknownField, name, "\(environment.title) has no field \"\(name)\" here",
           fields.isEmpty ? "leave it out" : "its fields are: \(fields.map(\.name).joined(separator: ", "))")
         continue
       }
       if value.isEmpty { continue }
       if !field.isPerPool {
-        add("UnknownField", name, "\(field.name) is the same for all pools", "use --set \(field.name)=VALUE")
+        add(.unknownField, name, "\(field.name) is the same for all pools", "use --set \(field.name)=VALUE")
       } else if !pools.contains(parts[0]) {
         add(
-          "UnknownPool", name, "the cluster has no pool \"\(parts[0])\"",
+          .unknownPool, name, "the cluster has no pool \"\(parts[0])\"",
           "add it with --pool \(parts[0])=N, or remove the value")
       } else {
         take(value, field, as: name)

@@ -47,7 +47,7 @@ extension Blueprint {
       return pool.labels.keys.sorted().filter { LabelSetter(of: $0) == nil && stored[$0] != pool.labels[$0] }.map {
         key in
         EaselError(
-          .refused, "ReservedLabel", "Kubernetes reserves the label \(key): a worker in controller mode cannot have it",
+          .refused, .reservedLabel, "Kubernetes reserves the label \(key): a worker in controller mode cannot have it",
           advice: "use a domain of your own, such as example.com/tier, or node-restriction.kubernetes.io/NAME",
           field: "spec.pools[\(index)].labels[\(key)]")
       }

@@ -25,7 +25,7 @@ package struct ExistingCluster: Sendable {
     try Self.check(cluster, name)
     let planes = try found.require(Cluster.Adopted.controlPlaneKind, cluster.spec.controlPlaneRef.name)
     guard let version = planes.spec.version.string.flatMap(KubernetesVersion.init) else {
-      throw Self.refusal("NoVersion", "\(planes.title) has no Kubernetes version", "set its spec.version")
+      throw Self.refusal(.noVersion, "\(planes.title) has no Kubernetes version", "set its spec.version")
     }
     let deployments = found.all.filter {
       $0.kind == "MachineDeployment" && $0.spec.clusterName == .string(name) && !$0.isBeingDeleted
@@ -58,28 +58,28 @@ package struct ExistingCluster: Sendable {
 
   private static func check(_ cluster: JSON, _ name: String) throws {
     if cluster.isBeingDeleted {
-      throw refusal("BeingDeleted", "cluster \(name) is being deleted", "wait until it is gone")
+      throw refusal(.beingDeleted, "cluster \(name) is being deleted", "wait until it is gone")
     }
     if cluster.metadata.annotations["easel.dev/move"] != .null {
       throw refusal(
-        "BeingMoved", "cluster \(name) is being moved", "end the move first: easel move \(name) --to KUBECONFIG")
+        .beingMoved, "cluster \(name) is being moved", "end the move first: easel move \(name) --to KUBECONFIG")
     }
     if cluster.spec.topology != .null {
       throw refusal(
-        "ClusterClass", "cluster \(name) is made from a ClusterClass, which would undo Easel's changes",
+        .clusterClass, "cluster \(name) is made from a ClusterClass, which would undo Easel's changes",
         "change spec.topology of the Cluster with kubectl")
     }
     let kind = cluster.spec.controlPlaneRef.kind
     guard kind == .string(Cluster.Adopted.controlPlaneKind) else {
       throw refusal(
-        "NoKubeadmControlPlane",
+        .noKubeadmControlPlane,
         "cluster \(name) has \(kind.string.map { "a \($0)" } ?? "no control plane") instead of a KubeadmControlPlane",
         "Easel adopts only clusters that kubeadm has made")
     }
     let status = cluster.status
     let isUp = (status.conditions.array ?? []).contains { $0.type == "ControlPlaneInitialized" && $0.status == "True" }
     guard isUp || status.initialization.controlPlaneInitialized == true || status.controlPlaneReady == true else {
-      throw refusal("NotRunning", "cluster \(name) has no running control plane yet", "wait until it has one")
+      throw refusal(.notRunning, "cluster \(name) has no running control plane yet", "wait until it has one")
     }
   }
 
@@ -103,7 +103,7 @@ package struct ExistingCluster: Sendable {
     return network
   }
 
-  fileprivate static func refusal(_ code: String, _ message: String, _ advice: String) -> EaselError {
+  fileprivate static func refusal(_ code: ErrorCode, _ message: String, _ advice: String) -> EaselError {
     EaselError(.refused, code, message, advice: advice)
   }
 }
@@ -115,14 +115,14 @@ private struct Objects {
   @discardableResult
   func require(_ kind: String, _ name: String) throws -> JSON {
     if let object = all.first(where: { $0.kind == .string(kind) && $0.name == name }) { return object }
-    throw EaselError(.notFound, "NotFound", "there is no \(kind) \(name)")
+    throw EaselError(.notFound, .notFound, "there is no \(kind) \(name)")
   }
 
   /// Without its template a control plane or a pool makes no machine, and says so only in a condition.
   func require(_ template: JSON, of owner: JSON) throws {
     do { try require(template.kind.string ?? "", template.name) } catch {
       throw ExistingCluster.refusal(
-        "TemplateMissing", "\(owner.title) refers to \(template.title), which does not exist", "create it first")
+        .templateMissing, "\(owner.title) refers to \(template.title), which does not exist", "create it first")
     }
   }
 

@@ -53,11 +53,11 @@ extension Environment {
     do { return try credentials?.check(inquiry) } catch let refusal as Inquiry.Refusal {
       guard refusal.isMeant else {
         throw EaselError(
-          .failed, "Unreachable", "\(title) does not check the credentials (\(refusal.words))",
+          .failed, .unreachable, "\(title) does not check the credentials (\(refusal.words))",
           advice: "check the address")
       }
       throw EaselError(
-        .refused, "CredentialsRefused", "\(title) refuses the credentials (\(refusal.words))",
+        .refused, .credentialsRefused, "\(title) refuses the credentials (\(refusal.words))",
         advice: "renew them, then run: easel account add NAME --environment ENVIRONMENT")
     }
   }

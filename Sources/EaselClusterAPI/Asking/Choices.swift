@@ -59,12 +59,12 @@ extension Environment {
   package func choices(_ choices: Choices, _ inquiry: Inquiry) throws -> [Choices.Item] {
     if let missing = choices.needs.first(where: { inquiry.values[$0, default: ""].isEmpty }) {
       throw EaselError(
-        .usage, "MissingValue", "the \(choices.name) depend on \(missing)", advice: "use --set \(missing)=VALUE")
+        .usage, .missingValue, "the \(choices.name) depend on \(missing)", advice: "use --set \(missing)=VALUE")
     }
     do {
       return Set(try choices.list(inquiry)).sorted { NaturalOrder.precedes($0.value, $1.value) }
     } catch let refusal as Inquiry.Refusal {
-      throw EaselError(.refused, "NoChoices", "\(title) does not list \(choices.name) (\(refusal.words))")
+      throw EaselError(.refused, .noChoices, "\(title) does not list \(choices.name) (\(refusal.words))")
     }
   }
 }

@@ -20,7 +20,7 @@ enum KeystoneRequest {
     func require(_ name: String) throws {
       if take(name) { return }
       throw EaselError(
-        .usage, "InvalidCredentials", "the cloud has no \(name)",
+        .usage, .invalidCredentials, "the cloud has no \(name)",
         advice: "add it below auth in clouds.yaml or in secure.yaml beside it; OS_ variables are not read",
         field: "auth.\(name)")
     }

@@ -15,7 +15,7 @@ package struct Leftovers: Sendable {
   /// - Throws: `NotListed` if the environment refuses, or what sending throws.
   package func find(of cluster: Blueprint, _ api: Inquiry) throws -> [String] {
     do { return try list(api, cluster).sorted() } catch let refusal as Inquiry.Refusal {
-      throw EaselError(.refused, "NotListed", "\(cluster.environment.title) does not list them (\(refusal.words))")
+      throw EaselError(.refused, .notListed, "\(cluster.environment.title) does not list them (\(refusal.words))")
     }
   }
 }

@@ -22,7 +22,7 @@ package struct Preflight {
     case .missing(let names) where !names.isEmpty:
       add(
         EaselError(
-          .refused, "PermissionsMissing", "the account lacks permissions: \(names.joined(separator: ", "))",
+          .refused, .permissionsMissing, "the account lacks permissions: \(names.joined(separator: ", "))",
           advice: "add them to its policies"))
     case .unchecked: unchecked.append("the account's permissions")
     default: break
@@ -67,7 +67,7 @@ package struct Preflight {
         field, "the provider publishes no image with Kubernetes \(version) in \(region)",
         advice:
           "use \(others.isEmpty ? "another region" : "one of " + others), or your own image: --set \(field)=IMAGE",
-        code: "NotInEnvironment"))
+        code: .notInEnvironment))
   }
 
   mutating func missing(_ value: String, _ field: String, of group: Blueprint, among subject: String, _ names: [String])
@@ -78,7 +78,7 @@ package struct Preflight {
     add(
       group.problem(
         field, "\"\(value)\" is not among the \(subject) of \(cluster.environment.title)",
-        advice: names.isEmpty ? "the account sees none" : "there are: \(some)", code: "NotInEnvironment"))
+        advice: names.isEmpty ? "the account sees none" : "there are: \(some)", code: .notInEnvironment))
   }
 }
 

@@ -95,7 +95,7 @@ enum AWSAPI {
       guard exists == false else { continue }
       check.add(
         EaselError(
-          .refused, "NotInEnvironment", "AWS has no instance profile \(name)",
+          .refused, .notInEnvironment, "AWS has no instance profile \(name)",
           advice: "create it with: clusterawsadm bootstrap iam create-cloudformation-stack"))
     }
   }
@@ -138,7 +138,7 @@ enum AWSAPI {
     check.add(
       cluster.problem(
         "vpc", "no private subnet of \(cluster.text("vpc")) has a way out, so machines cannot reach their API servers",
-        advice: "add a NAT gateway with a default route, or leave out vpc", code: "NoNAT"))
+        advice: "add a NAT gateway with a default route, or leave out vpc", code: .noNAT))
   }
 
   static let leftovers = Leftovers("instances, NAT gateways and VPCs") { aws, cluster in

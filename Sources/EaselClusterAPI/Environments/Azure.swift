@@ -113,7 +113,7 @@ extension Environment {
   if cluster.spec.infrastructure?.networkPorts?.contains(where: { NodePort($0)?.transport == "4" }) == true {
     problems.append(
       EaselError(
-        .refused, "NetworkNotSupported", "the profile's pod network sends IP in IP, which Azure drops",
+        .refused, .networkNotSupported, "the profile's pod network sends IP in IP, which Azure drops",
         advice: "use one with VXLAN, such as the pack calico-operator or cilium", field: "spec.profile"))
   }
   return problems

@@ -67,7 +67,7 @@ enum AzureAPI {
         }
         if exists == false {
           check.add(
-            group.problem(field, "Azure has no \(id)", advice: "check the resource ID", code: "NotInEnvironment"))
+            group.problem(field, "Azure has no \(id)", advice: "check the resource ID", code: .notInEnvironment))
         }
       }
     }

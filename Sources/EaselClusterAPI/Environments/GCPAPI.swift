@@ -92,7 +92,7 @@ enum GCPAPI {
       cluster.problem(
         "network",
         "the network \(network) has no Cloud NAT in \(cluster.text("region")), so machines cannot reach their API servers",
-        advice: "add one, or name a network that does not exist yet", code: "NoNAT"))
+        advice: "add one, or name a network that does not exist yet", code: .noNAT))
   }
 
   static let leftovers = Leftovers("instances and networks") { gcp, cluster in
@@ -134,7 +134,7 @@ extension Inquiry {
     var size = signature.count
     if let problem = clibcrypto_sign(key, text, text.utf8.count, &signature, &size) {
       throw EaselError(
-        .usage, "InvalidCredentials", "signing in to Google Cloud: \(String(cString: problem))",
+        .usage, .invalidCredentials, "signing in to Google Cloud: \(String(cString: problem))",
         advice: "create a new key for the service account")
     }
     return Array(signature[..<size])

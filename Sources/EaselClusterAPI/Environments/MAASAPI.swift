@@ -56,7 +56,7 @@ enum MAASAPI {
       if ready.contains(where: fits) { continue }
       check.add(
         EaselError(
-          .refused, "NoSpareMachine",
+          .refused, .noSpareMachine,
           "MAAS has no Ready machine that fits \(pool.map { "pool \($0)" } ?? "the control plane"), and the rollout needs a spare one",
           advice: "commission or release one" + (pool == nil ? "" : ", or set the pool's rollout.maxUnavailable to 1")))
     }
@@ -70,7 +70,7 @@ extension Inquiry {
     let key = (credentials["apiKey"] ?? "").split(separator: ":", omittingEmptySubsequences: false)
     guard key.count == 3 else {
       throw EaselError(
-        .usage, "InvalidCredentials", "an API key of MAAS has three parts with \":\" between them",
+        .usage, .invalidCredentials, "an API key of MAAS has three parts with \":\" between them",
         advice: "copy it from your profile in MAAS")
     }
     var endpoint = values["endpoint", default: ""]

@@ -46,7 +46,7 @@ enum NutanixAPI {
       guard let major = numbers.first, major > 2000 || numbers.lexicographicallyPrecedes([7, 5]) else { continue }
       check.add(
         EaselError(
-          .refused, "VersionNotSupported",
+          .refused, .versionNotSupported,
           "\(cluster.status.name.string ?? "Prism") has the version \(version), and the provider needs 7.5",
           advice: "upgrade it"))
     }

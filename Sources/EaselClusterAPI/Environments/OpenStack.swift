@@ -107,7 +107,7 @@ extension Blueprint {
       cluster.problem(
         "network", "without an external network, nothing could reach the API servers",
         advice: "use --set network=VALUE",
-        code: "MissingValue"))
+        code: .missingValue))
   }
   return problems
 }

@@ -33,7 +33,7 @@ enum OpenStackAPI {
     // The provider crashes on a token without one.
     guard token == .null || token.project != .null else {
       throw EaselError(
-        .usage, "InvalidCredentials", "the cloud names no project",
+        .usage, .invalidCredentials, "the cloud names no project",
         advice: "add project_id or project_name below auth in clouds.yaml")
     }
     return .unchecked
@@ -68,7 +68,7 @@ enum OpenStackAPI {
     else { return }
     check.add(
       cluster.problem(
-        "loadBalancer", "the cloud has no Octavia", advice: "use --set loadBalancer=none", code: "NotInEnvironment"))
+        "loadBalancer", "the cloud has no Octavia", advice: "use --set loadBalancer=none", code: .notInEnvironment))
   }
 
   static let leftovers = Leftovers("servers and networks") { openstack, cluster in
@@ -126,7 +126,7 @@ extension Inquiry {
     let token = try token()
     guard let endpoint = try endpoint(service, token) else {
       throw EaselError(
-        .failed, "NoChoices", "OpenStack's catalog has no \(service) service for this account",
+        .failed, .noChoices, "OpenStack's catalog has no \(service) service for this account",
         advice: "check the project, region_name and interface in clouds.yaml")
     }
     let url = "\(address(endpoint, version: ["network": "v2.0", "image": "v2"][service]))/\(path)"

@@ -165,7 +165,7 @@ private func addressPool(_ cluster: Blueprint) -> JSON? {
 @Sendable private func storageConfiguration(_ cluster: Blueprint, _ credentials: [String: String]) throws -> [JSON] {
   guard credentials["username"]?.contains(where: { $0 == "@" || $0 == "\\" }) == true else {
     throw EaselError(
-      .refused, "InvalidCredentials", "vSphere's CSI driver refuses a user name without its domain",
+      .refused, .invalidCredentials, "vSphere's CSI driver refuses a user name without its domain",
       advice: "add the account again with a name such as easel@vsphere.local")
   }
   let (host, port) = cluster.text("server").hostAndPort(or: 443)

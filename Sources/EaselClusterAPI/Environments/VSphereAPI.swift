@@ -39,7 +39,7 @@ enum VSphereAPI {
           check.add(
             group.problem(
               field, "\(found.count) \(subject) are named \"\(value)\"", advice: "use the path: \(paths)",
-              code: "Ambiguous"))
+              code: .ambiguous))
         }
         if field == "datacenter" { return }
       }

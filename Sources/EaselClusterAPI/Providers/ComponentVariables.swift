@@ -30,7 +30,7 @@ struct ComponentVariables {
     guard missing.isEmpty else {
       let names = missing.sorted()
       throw EaselError(
-        .usage, "MissingVariables", "\(title) needs values for \(names.joined(separator: ", "))",
+        .usage, .missingVariables, "\(title) needs values for \(names.joined(separator: ", "))",
         advice: "set them as environment variables, for example: export \(names[0])=VALUE")
     }
     return result + rest
@@ -53,7 +53,7 @@ struct ComponentVariables {
     }
     guard rest.isEmpty, !name.isEmpty else {
       throw EaselError(
-        .failed, "ComponentsInvalid", "\(title) contains ${\(expression)}, which Easel cannot replace")
+        .failed, .componentsInvalid, "\(title) contains ${\(expression)}, which Easel cannot replace")
     }
     if value == nil { missing.insert(name) }
     return value ?? ""

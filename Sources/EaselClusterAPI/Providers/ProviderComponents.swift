@@ -35,7 +35,7 @@ package struct ProviderComponents: Sendable {
     let found = series?.first { $0.major.int == version?.major && $0.minor.int == version?.minor }?.contract.string
     guard let found, contracts.contains(found) else {
       throw EaselError(
-        .refused, "ContractMismatch",
+        .refused, .contractMismatch,
         "\(release.title) follows \(found.map { "the contract \($0)" } ?? "an unknown contract"), and Cluster API "
           + "\(ProviderRelease.clusterAPIVersion) supports \(contracts.joined(separator: " and "))",
         advice: "check that the source has the right files for this version")
