@@ -47,7 +47,7 @@ package struct Carry: Sendable {
     }
     if let lacking = releases.first(where: { !writer.index.missing($0).isEmpty }) {
       throw EaselError(
-        .failed, "ContentIncomplete",
+        .failed, .contentIncomplete,
         "\(writer.index.missing(lacking).count) files are still missing for \(lacking.version) on \(lacking.arch): the added content was made for "
           + "another site",
         advice: "pull the version without --for, or with the list of this site: "
@@ -64,7 +64,7 @@ package struct Carry: Sendable {
         index.items.contains(where: { $0.osImage == image && $0.name == item.name && $0.sha256 != item.sha256 })
       else { continue }
       throw EaselError(
-        .conflict, "ImageDiffers", "the content already has another image \(image)",
+        .conflict, .imageDiffers, "the content already has another image \(image)",
         advice:
           "raise the version in appliance.yaml and build again; or, if no box runs it: easel content remove \(image)")
     }

@@ -21,7 +21,7 @@ package struct ContentDirectory: Sendable {
     let file = "\(path)/\(Self.indexName)"
     guard let data = try InputFile.read(file).map({ Data($0) }) else {
       throw EaselError(
-        .notFound, "ContentUnreadable", "there is no \(Self.indexName) in \(path)",
+        .notFound, .contentUnreadable, "there is no \(Self.indexName) in \(path)",
         advice: "use a folder created with: easel content pull --to DIR")
     }
     try ContentFormat.refuseNewer(data, file: file)
@@ -29,7 +29,7 @@ package struct ContentDirectory: Sendable {
       index = try JSONDecoder().decode(ContentIndex.self, from: data)
     } catch {
       throw EaselError(
-        .failed, "ContentUnreadable", "reading \(file): it is not a content index", advice: "create the folder again",
+        .failed, .contentUnreadable, "reading \(file): it is not a content index", advice: "create the folder again",
         file: file)
     }
     if let problem = EaselError.all(Array(index.problems().prefix(100))) { throw problem }

@@ -12,7 +12,7 @@ package enum ContentFormat {
     struct Header: Decodable { var version: Int }
     guard let version = try? JSONDecoder().decode(Header.self, from: data).version, version > current else { return }
     throw EaselError(
-      .refused, "NewerContent", "the content index has version \(version), this Easel supports up to \(current)",
+      .refused, .newerContent, "the content index has version \(version), this Easel supports up to \(current)",
       advice: "use the newer Easel that wrote it", field: "version", file: file)
   }
 }

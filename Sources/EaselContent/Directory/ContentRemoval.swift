@@ -8,7 +8,7 @@ package enum ContentRemoval {
     let known = Set((try ContentDirectory(path: path)).index.knownVersions)
     guard known.contains(version) else {
       throw EaselError(
-        .notFound, "VersionNotFound", "there is no \(version) in \(path)",
+        .notFound, .versionNotFound, "there is no \(version) in \(path)",
         advice: "available: \(known.sorted().joined(separator: ", "))")
     }
     return try ContentWriter(path: path).remove(version)

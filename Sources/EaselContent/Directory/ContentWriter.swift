@@ -27,7 +27,7 @@ final class ContentWriter: Sendable {
     if csys_lock_file(lock, true, false) != 0, csys_errno() == EWOULDBLOCK {
       _ = close(lock)
       throw EaselError(
-        .conflict, "ContentBusy", "another easel is writing to \(path)", advice: "wait until it has ended")
+        .conflict, .contentBusy, "another easel is writing to \(path)", advice: "wait until it has ended")
     }
     self.lock = lock
     let isNew = access("\(path)/\(ContentDirectory.indexName)", F_OK) != 0

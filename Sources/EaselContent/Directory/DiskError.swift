@@ -7,13 +7,13 @@ func diskError(_ doing: String, _ path: String) -> EaselError {
   let number = csys_errno()
   let reason = String(cString: strerror(number))
   let again = "then repeat the command: it resumes where it stopped"
-  let (code, advice) =
+  let (code, advice): (ErrorCode, String) =
     switch number {
-    case ENOSPC, EDQUOT: ("ContentDiskFull", "free some space or take a larger medium, \(again)")
-    case EFBIG: ("ContentFileTooLarge", "the file system does not support files of this size: use exFAT or ext4")
-    case EIO, ENODEV, ENXIO, ENOENT, ESTALE: ("ContentMediumGone", "check that the medium is still connected, \(again)")
-    case EACCES, EPERM, EROFS: ("ContentNotWritable", "check its permissions, and whether it is mounted read-only")
-    default: ("ContentUnwritable", "")
+    case ENOSPC, EDQUOT: (.contentDiskFull, "free some space or take a larger medium, \(again)")
+    case EFBIG: (.contentFileTooLarge, "the file system does not support files of this size: use exFAT or ext4")
+    case EIO, ENODEV, ENXIO, ENOENT, ESTALE: (.contentMediumGone, "check that the medium is still connected, \(again)")
+    case EACCES, EPERM, EROFS: (.contentNotWritable, "check its permissions, and whether it is mounted read-only")
+    default: (.contentUnwritable, "")
     }
   return EaselError(.failed, code, "\(doing) \(path): \(reason)", advice: advice)
 }

@@ -67,7 +67,7 @@ struct PartialFile {
           length = position
           guard tries > 0 else {
             throw EaselError(
-              .failed, "ContentDigest",
+              .failed, .contentDigest,
               "\(stream.name) from \(stream.sources.map(\.withoutLogin).joined(separator: ", ")) does not match the published file: "
                 + "its SHA-256 is \(digest), expected \(stream.sha256)",
               advice: "repeat the command; if it fails again, the source or a proxy changes files")

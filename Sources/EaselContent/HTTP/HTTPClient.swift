@@ -104,10 +104,10 @@ private final class Connection: @unchecked Sendable {
   init() throws {
     if let problem = ccurl_load() {
       throw EaselError(
-        .failed, "LibcurlMissing", "loading libcurl for a download: \(String(cString: problem))",
+        .failed, .libcurlMissing, "loading libcurl for a download: \(String(cString: problem))",
         advice: CCURL_ADVICE)
     }
-    guard let handle = ccurl_open() else { throw EaselError(.failed, "OutOfMemory", "starting a download: no memory") }
+    guard let handle = ccurl_open() else { throw EaselError(.failed, .outOfMemory, "starting a download: no memory") }
     self.handle = handle
   }
 

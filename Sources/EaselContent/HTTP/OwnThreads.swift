@@ -53,7 +53,7 @@ private final class Batch<Result: Sendable>: Sendable {
       guard error != 0 else { continue }
       Unmanaged<Thread>.fromOpaque(context).release()
       state.withLock { $0.running -= 1 }
-      throw EaselError(.failed, "OutOfMemory", "starting a thread: \(String(cString: strerror(error)))")
+      throw EaselError(.failed, .outOfMemory, "starting a thread: \(String(cString: strerror(error)))")
     }
     while state.withLock({ $0.running > 0 }) {
       _ = csys_poll(ended, Int32(CSYS_READABLE), 200)
@@ -65,7 +65,7 @@ private final class Batch<Result: Sendable>: Sendable {
     let all = state.withLock { $0.results }
     let problems = all.compactMap { result -> EaselError? in
       guard case .failure(let error)? = result else { return nil }
-      return error as? EaselError ?? EaselError(.failed, "Unexpected", "\(error)")
+      return error as? EaselError ?? EaselError(.failed, .unexpected, "\(error)")
     }
     if let error = EaselError.all(problems) { throw error }
     return try all.compactMap { try $0?.get() }
@@ -82,7 +82,7 @@ private final class Batch<Result: Sendable>: Sendable {
         state.results[index] = result
         // The others would fail in the same way.
         if case .failure(let error as EaselError) = result,
-          ["ContentDiskFull", "ContentMediumGone", "TransferStopped"].contains(error.code)
+          error.is(.contentDiskFull, .contentMediumGone, .transferStopped)
         {
           state.next = count
         }

@@ -72,7 +72,7 @@ struct Patience: Sendable {
     let isNetwork = failures.allSatisfy(\.isTransient)
     let isLimited = failures.contains { host(of: $0.url) == "api.github.com" && [403, 429].contains($0.status) }
     return EaselError(
-      .failed, "DownloadFailed", "fetching \(what): " + failures.map(\.description).joined(separator: "; "),
+      .failed, .downloadFailed, "fetching \(what): " + failures.map(\.description).joined(separator: "; "),
       advice: isLimited
         ? "GitHub answers only some requests an hour: repeat the command later, set EASEL_GITHUB_TOKEN, or name a mirror in sources.yaml"
         : isNetwork

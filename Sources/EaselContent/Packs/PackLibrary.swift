@@ -19,7 +19,7 @@ package struct PackLibrary: Sendable {
       for name in names.sorted() where !name.hasPrefix(".") && (name.hasSuffix(".yaml") || name.hasSuffix(".yml")) {
         let file = "\(folder)/\(name)"
         guard let bytes = try InputFile.read(file) else {
-          throw EaselError(.failed, "FileUnreadable", "it cannot be read", advice: "check its permissions", file: file)
+          throw EaselError(.failed, .fileUnreadable, "it cannot be read", advice: "check its permissions", file: file)
         }
         if let name = try add(bytes, file: file) { files[name] = file }
       }
@@ -30,7 +30,7 @@ package struct PackLibrary: Sendable {
   package func pack(named name: String) throws -> Pack {
     if let pack = packs.first(where: { $0.name == name }) { return pack }
     throw EaselError(
-      .notFound, "NoSuchPack", "there is no pack \"\(name)\"",
+      .notFound, .noSuchPack, "there is no pack \"\(name)\"",
       advice: suggestion(name, among: packs.map(\.name)) ?? "list them with: easel get packs")
   }
 
@@ -38,7 +38,7 @@ package struct PackLibrary: Sendable {
   private mutating func add(_ bytes: [UInt8], file: String) throws -> String? {
     guard let pack = try YAMLReader.value(Pack.self, bytes: bytes, file: file) else { return nil }
     func require(_ isValid: Bool, _ field: String, _ message: String) throws {
-      if !isValid { throw EaselError(.usage, "InvalidPack", message, field: field, file: file) }
+      if !isValid { throw EaselError(.usage, .invalidPack, message, field: field, file: file) }
     }
     try require(
       Syntax.labelProblem(pack.name, limit: 50) == nil, "name", "use up to 50 lower-case letters, digits and \"-\"")

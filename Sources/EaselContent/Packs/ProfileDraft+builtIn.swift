@@ -24,8 +24,8 @@ extension ProfileDraft {
       let first = error.each[0]
       let offline = "without a network, " + ContentAdvice.carry("--profile \(name)")
       throw EaselError(
-        first.category, first.code, "preparing the profile \(name): \(first.message)",
-        advice: first.code == "DownloadFailed"
+        first.category, reported: first.code, "preparing the profile \(name): \(first.message)",
+        advice: first.is(.downloadFailed)
           ? "\(first.advice); \(offline)" : first.advice.replacing("PROFILE", with: name))
     }
   }

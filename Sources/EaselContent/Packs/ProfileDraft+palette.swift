@@ -13,7 +13,7 @@ extension ProfileDraft {
       ManifestReader.isPaletteExport(root)
     else {
       throw EaselError(
-        .usage, "NotPalette", "it has no spec.template.packs, as Palette's export of a profile has", file: file)
+        .usage, .notPalette, "it has no spec.template.packs, as Palette's export of a profile has", file: file)
     }
     let export = root.json
     self.init(
@@ -30,7 +30,7 @@ extension ProfileDraft {
     }
     guard !layers.isEmpty else {
       throw EaselError(
-        .usage, "NothingImported", "no layer can be carried over: \(omissions.joined(separator: "; "))", file: file)
+        .usage, .nothingImported, "no layer can be carried over: \(omissions.joined(separator: "; "))", file: file)
     }
     // The version that Palette ran is usually older than today's packs allow.
     if let own = ranges.firstIndex(where: { $0.name.isEmpty }), let minor = KubernetesMinors(ranges[own].range)?.first,

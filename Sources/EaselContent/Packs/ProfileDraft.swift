@@ -34,13 +34,13 @@ package struct ProfileDraft {
     let spec = Profile.Spec(version: version, distribution: "kubeadm")
     if let error = EaselError.all(ProfileValidation.check(name: name, spec: spec)) { throw error }
     guard ((try? FileManager.default.contentsOfDirectory(atPath: folder)) ?? []).isEmpty else {
-      throw EaselError(.conflict, "FolderExists", "\(folder) is not empty", advice: "choose another folder")
+      throw EaselError(.conflict, .folderExists, "\(folder) is not empty", advice: "choose another folder")
     }
     let form = ProfileForm(version: version, variables: variables, layers: layers)
     let definition = Array(try ManifestWriter.definition(ofProfile: name, form).utf8)
     for (path, bytes) in files + [(ProfileFolder.definition, definition)] {
       guard !path.split(separator: "/").contains("..") else {
-        throw EaselError(.usage, "OutsideFolder", "the path \(path) leaves the profile's folder")
+        throw EaselError(.usage, .outsideFolder, "the path \(path) leaves the profile's folder")
       }
       try makeFolder(EaselContent.folder(of: "\(folder)/\(path)"))
       try writeDurably(bytes, to: "\(folder)/\(path)")
@@ -69,7 +69,7 @@ extension ProfileDraft {
       if let other = chosen.first(where: { $0.name == pack.name || $0.provides != nil && $0.provides == pack.provides })
       {
         throw EaselError(
-          .usage, "PacksConflict",
+          .usage, .packsConflict,
           other.name == pack.name
             ? "\(pack.name) is listed twice" : "\(other.name) and \(pack.name) both provide the \(pack.provides ?? "")",
           advice: "choose one of them")
@@ -117,7 +117,7 @@ extension ProfileDraft {
     guard let first = minors.map(\.first).max(), let last = minors.map(\.last).min() else { return }
     guard first <= last else {
       throw EaselError(
-        .usage, "PacksConflict",
+        .usage, .packsConflict,
         "no Kubernetes version fits all: " + ranges.map { "\($0.name) \($0.range)" }.joined(separator: ", "),
         advice: "leave one of them out")
     }

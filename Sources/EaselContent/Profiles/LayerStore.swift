@@ -31,7 +31,7 @@ package struct LayerStore: Sendable {
       SHA256.hex(bytes) == content.sha256
     else {
       throw EaselError(
-        .failed, "LayerMissing", "\(path(of: content)), with the files of a layer, is missing or damaged",
+        .failed, .layerMissing, "\(path(of: content)), with the files of a layer, is missing or damaged",
         advice: "apply the profile's folder again: easel apply -f DIR")
     }
     return bytes

@@ -11,7 +11,7 @@ struct ManifestPatches {
     let path = "\(folder)/\(file.path)"
     if let use = file.variableUses.first {
       throw EaselError(
-        .usage, "InvalidPatch", "a patch cannot use variables", advice: "write the value", file: path, line: use.line)
+        .usage, .invalidPatch, "a patch cannot use variables", advice: "write the value", file: path, line: use.line)
     }
     patches = try YAMLReader.documents(bytes: Array(file.text.utf8), file: path).map { ObjectPatch($0.root.json) }
     (unused, self.namespace) = (patches, namespace)

@@ -36,7 +36,7 @@ struct ChartReader {
   func chart(archive: [UInt8], path: String, shown: String) throws -> PackedChart {
     guard archive.starts(with: [0x1f, 0x8b]) else {
       throw EaselError(
-        .usage, "InvalidChart", "\(path) is neither a chart's folder nor its archive (.tgz)",
+        .usage, .invalidChart, "\(path) is neither a chart's folder nor its archive (.tgz)",
         advice: path.contains("://")
           ? "for a repository write: repository: URL, chart: NAME" : "pack the chart with: helm package DIR")
     }
@@ -83,13 +83,13 @@ struct ChartReader {
     guard dependency.repository.contains("://"),
       let source = try RemoteSource.chart(
         dependency.name, repository: dependency.repository, version: dependency.version)
-    else { throw EaselError(.usage, "MissingDependency", "it has no URL of a repository") }
+    else { throw EaselError(.usage, .missingDependency, "it has no URL of a repository") }
     return try fetch(source)
   }
 
   private static func error(_ dependency: Dependency, _ reason: String) -> EaselError {
     EaselError(
-      .usage, "MissingDependency", "the dependency \(dependency.name) is not in charts/: \(reason)",
+      .usage, .missingDependency, "the dependency \(dependency.name) is not in charts/: \(reason)",
       advice: "add it with: helm dependency build", file: dependency.file, line: dependency.line)
   }
 
@@ -102,13 +102,13 @@ struct ChartReader {
     }
     guard chart["Chart.yaml"] != nil else {
       throw EaselError(
-        .usage, "InvalidChart", "\(path) is not a chart: it contains no Chart.yaml",
+        .usage, .invalidChart, "\(path) is not a chart: it contains no Chart.yaml",
         advice: "use the path of the folder with Chart.yaml")
     }
     let metadata = try root("Chart.yaml")
     for field in ["name", "version"] where metadata?[field] == nil {
       throw EaselError(
-        .usage, "InvalidChart", "the field \"\(field)\" is missing", advice: "add it", file: "\(shown)/Chart.yaml",
+        .usage, .invalidChart, "the field \"\(field)\" is missing", advice: "add it", file: "\(shown)/Chart.yaml",
         line: metadata?.mark.line ?? 1)
     }
     var present: Set<String> = []

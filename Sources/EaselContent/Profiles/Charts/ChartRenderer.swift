@@ -26,7 +26,7 @@ struct ChartRenderer {
       if status == 0 { return output }
       guard status == 1 else {
         throw EaselError(
-          .failed, "HelmFailed", "running helm: \(errors.isEmpty ? "status \(status)" : HelmOutput.error(in: errors))")
+          .failed, .helmFailed, "running helm: \(errors.isEmpty ? "status \(status)" : HelmOutput.error(in: errors))")
       }
       reason = HelmOutput.error(in: errors)
       if !reason.contains("chart requires kubeVersion") { break }
@@ -35,7 +35,7 @@ struct ChartRenderer {
   }
 
   private func failure(_ reason: String) -> EaselError {
-    var error = EaselError(.usage, "InvalidChart", "helm cannot render the chart: \(reason)")
+    var error = EaselError(.usage, .invalidChart, "helm cannot render the chart: \(reason)")
     guard
       let place = reason.split(whereSeparator: { " ()\"".contains($0) }).first(where: { $0.contains("/templates/") })
     else {
@@ -46,7 +46,7 @@ struct ChartRenderer {
     // A template that asks the cluster may work there.
     let template = (try? ChartFiles(archive: chart.archive, named: "") { $0 == parts[0] })?[String(parts[0])] ?? []
     let text = String(decoding: template, as: UTF8.self)
-    if text.contains("lookup ") || text.contains(".Capabilities.APIVersions") { error.code = "HelmFailed" }
+    if text.contains("lookup ") || text.contains(".Capabilities.APIVersions") { error.code = ErrorCode.helmFailed.text }
     return error
   }
 }

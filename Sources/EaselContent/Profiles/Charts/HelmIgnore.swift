@@ -18,7 +18,7 @@ struct HelmIgnore {
     for (index, line) in lines.map(\.trimmed).enumerated() where !line.isEmpty && !line.hasPrefix("#") {
       guard !line.contains("**") else {
         throw EaselError(
-          .usage, "InvalidChart", "Helm does not support ** here", advice: "use *", file: file, line: index + 1)
+          .usage, .invalidChart, "Helm does not support ** here", advice: "use *", file: file, line: index + 1)
       }
       let pattern = line.dropFirst(line.hasPrefix("!") ? 1 : 0).dropLast(line.hasSuffix("/") ? 1 : 0)
       rules.append(

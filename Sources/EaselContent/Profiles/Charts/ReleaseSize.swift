@@ -28,7 +28,7 @@ enum ReleaseSize {
     }
     guard size > limit else { return nil }
     return EaselError(
-      .usage, "ReleaseTooLarge",
+      .usage, .releaseTooLarge,
       "the chart's release takes about \(size / 1024) KiB, and Helm cannot store more than 1 MiB in its Secret",
       advice: "move large objects to manifests, list unused files in .helmignore, or split the chart")
   }

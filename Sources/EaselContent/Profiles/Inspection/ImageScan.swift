@@ -3,9 +3,6 @@ internal import EaselYAML
 
 /// Finds the images in an object: those of its containers, and likely ones in any other text.
 enum ImageScan {
-  /// Of the warnings about images that cannot be listed.
-  static let gapCode = "ImagesIncomplete"
-
   /// The references are as they are written.
   ///
   /// - Returns: `gaps` are warnings about images that the object needs, but does not name whole.
@@ -39,7 +36,9 @@ enum ImageScan {
     let subject = "\(object.kind.string ?? "") \(object.metadata.name.string ?? "")"
     return (
       images + others.map { Profile.Layer.Image($0, isLikely: true) },
-      gaps.map { EaselError(.usage, gapCode, "\(subject) \($0)", advice: "list what it needs in the layer's images") }
+      gaps.map {
+        EaselError(.usage, .imagesIncomplete, "\(subject) \($0)", advice: "list what it needs in the layer's images")
+      }
     )
   }
 

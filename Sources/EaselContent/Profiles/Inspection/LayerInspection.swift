@@ -98,7 +98,7 @@ struct LayerInspection {
     guard !objects.insert(key).inserted else { return }
     warn([
       EaselError(
-        .usage, "DuplicateObject", "\(name) is defined again; the last one counts", file: file,
+        .usage, .duplicateObject, "\(name) is defined again; the last one counts", file: file,
         line: object.node.mark.line)
     ])
   }
@@ -129,7 +129,7 @@ struct LayerInspection {
       let template = markers.reduce(image.reference) { $0.replacing($1.value, with: "${vars.\($1.key)}") }
       guard let parsed = try? ImageReference(image.reference) else {
         if image.isLikely == nil {
-          warn([EaselError(.usage, "InvalidImage", "\"\(template)\" is not an image reference")])
+          warn([EaselError(.usage, .invalidImage, "\"\(template)\" is not an image reference")])
         }
         continue
       }
@@ -190,7 +190,7 @@ struct LayerInspection {
       }
     } catch var error as EaselError {
       // A marker need not pass the chart's own checks, nor an empty value where clusters give one.
-      if error.category == .usage, error.code != "HelmFailed", !used.contains(where: { $0.default == nil }) {
+      if error.category == .usage, !error.is(.helmFailed), !used.contains(where: { $0.default == nil }) {
         throw error
       }
       renderProblem = error.message

@@ -25,7 +25,7 @@ struct ManifestRules {
 
   static func kustomization(file: String) -> EaselError {
     EaselError(
-      .usage, "Kustomization", "this is a file of Kustomize, which Easel does not run",
+      .usage, .kustomization, "this is a file of Kustomize, which Easel does not run",
       advice: "render it, and name the result in manifests: kubectl kustomize DIR > objects.yaml", file: file)
   }
 
@@ -70,7 +70,7 @@ struct ManifestRules {
 
     mutating func add(at mark: Mark, _ message: String, _ advice: String) {
       problems.append(
-        EaselError(.usage, "InvalidManifest", message, advice: advice, file: file, line: mark.line, column: mark.column)
+        EaselError(.usage, .invalidManifest, message, advice: advice, file: file, line: mark.line, column: mark.column)
       )
     }
 
@@ -139,7 +139,7 @@ struct ManifestRules {
           guard !names.insert(name).inserted else { continue }
           warnings.append(
             EaselError(
-              .usage, "DuplicateField", "the variable \(name) is set twice; the last one counts", file: file,
+              .usage, .duplicateField, "the variable \(name) is set twice; the last one counts", file: file,
               line: variable.mark.line))
         }
         requireUnique(container["ports"], by: "containerPort")
@@ -165,7 +165,7 @@ struct ManifestRules {
       }
       warnings += missing.map { mark, field in
         EaselError(
-          .usage, "IncompleteManifest", "Kubernetes does not create this \(json.kind.string ?? "") without \(field)",
+          .usage, .incompleteManifest, "Kubernetes does not create this \(json.kind.string ?? "") without \(field)",
           file: file, line: mark.line)
       }
     }

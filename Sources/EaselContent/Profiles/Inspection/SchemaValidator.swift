@@ -50,7 +50,7 @@ struct SchemaValidator {
 
   private func validate(_ node: YAMLNode, _ schema: Schema, at path: String, of subject: Subject) -> [EaselError] {
     func problem(_ mark: Mark, _ message: String, _ advice: String) -> [EaselError] {
-      var error = EaselError(.usage, "InvalidManifest", message, advice: advice, file: subject.file)
+      var error = EaselError(.usage, .invalidManifest, message, advice: advice, file: subject.file)
       if !subject.isRendered { (error.line, error.column) = (mark.line, mark.column) }
       return [error]
     }
