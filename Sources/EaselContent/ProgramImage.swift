@@ -22,7 +22,7 @@ package enum ProgramImage {
   package static func write(to path: String, name: String, helm: String?) throws -> Int64 {
     if let problem = ccurl_load() {
       throw EaselError(
-        .failed, "LibcurlMissing", "loading libcurl, which the agent needs: \(String(cString: problem))",
+        .failed, .libcurlMissing, "loading libcurl, which the agent needs: \(String(cString: problem))",
         advice: CCURL_ADVICE)
     }
     var files: [(path: String, source: String, mode: Int64)] = libraries.map { ($0, $0, 0o755) }
@@ -38,7 +38,7 @@ package enum ProgramImage {
     }
     for file in files.sorted(by: { $0.path < $1.path }) {
       guard let data = FileManager.default.contents(atPath: file.source) else {
-        throw EaselError(.notFound, "FileUnreadable", "reading \(file.source)", file: file.source)
+        throw EaselError(.notFound, .fileUnreadable, "reading \(file.source)", file: file.source)
       }
       layer += ImageArchive.header(String(file.path.dropFirst()), Int64(data.count), mode: file.mode)
       layer += data

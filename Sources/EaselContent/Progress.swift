@@ -60,7 +60,7 @@ package final class Progress: Sendable {
   func check() throws {
     guard state.withLock({ $0.isStopped }) else { return }
     throw EaselError(
-      .interrupted, "TransferStopped", "the transfer was stopped", advice: "repeat it to resume")
+      .interrupted, .transferStopped, "the transfer was stopped", advice: "repeat it to resume")
   }
 
   func expect(_ bytes: Int64, files: Int = 0) {

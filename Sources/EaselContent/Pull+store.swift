@@ -52,7 +52,7 @@ extension Pull {
       let text = try known ?? pull.checksum(of: file)
       guard let sha256 = file.digest(in: text) else {
         throw EaselError(
-          .failed, "DownloadFailed", "\(file.checksum) contains no SHA-256 digest of \(file.title)",
+          .failed, .downloadFailed, "\(file.checksum) contains no SHA-256 digest of \(file.title)",
           advice: "check what that address returns")
       }
       let items = file.items.map { item in
@@ -202,7 +202,7 @@ func requireSpace(_ needed: Int64, at path: String) throws {
   guard csys_space(path, &total, &free) == 0 else { throw diskError("checking free space in", path) }
   guard needed > free else { return }
   throw EaselError(
-    .refused, "ContentDiskFull", "\(path) has \(megabytes(free)) free, and \(megabytes(needed)) is needed",
+    .refused, .contentDiskFull, "\(path) has \(megabytes(free)) free, and \(megabytes(needed)) is needed",
     advice: "free some space or take a larger medium; nothing has been fetched yet")
 }
 

@@ -221,7 +221,7 @@ package struct Pull: Sendable {
     let text = try text("dl.k8s.io/release/stable-1.\(wish.minor).txt", what: "the newest release of \(wish)")
     guard let version = KubernetesVersion(text.trimmed), version.minor == wish.minor else {
       throw EaselError(
-        .failed, "DownloadFailed", "finding the newest release of \(wish): the response is not a version of it",
+        .failed, .downloadFailed, "finding the newest release of \(wish): the response is not a version of it",
         advice: "give the full version, for example \(wish).0")
     }
     return version

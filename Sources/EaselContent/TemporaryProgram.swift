@@ -27,7 +27,7 @@ package final class TemporaryProgram: Sendable {
     copy.close()
     guard hash.finishHex() == sha256 else {
       throw EaselError(
-        .failed, "ContentDigest", "\(file) does not match the published \(name), and is not run",
+        .failed, .contentDigest, "\(file) does not match the published \(name), and is not run",
         advice: "remove the file and repeat the command")
     }
   }

@@ -25,11 +25,11 @@ package struct Wanted: Codable, Sendable {
   /// Reads the output of `easel content wanted`.
   package init(file: String) throws {
     guard let data = try InputFile.read(file) else {
-      throw EaselError(.notFound, "WantedUnreadable", "it does not exist or cannot be read", file: file)
+      throw EaselError(.notFound, .wantedUnreadable, "it does not exist or cannot be read", file: file)
     }
     guard let wanted = try YAMLReader.value(Wanted.self, bytes: data, file: file) else {
       throw EaselError(
-        .usage, "WantedUnreadable", "the file is empty", advice: "create it at the site with: easel content wanted",
+        .usage, .wantedUnreadable, "the file is empty", advice: "create it at the site with: easel content wanted",
         file: file)
     }
     self = wanted

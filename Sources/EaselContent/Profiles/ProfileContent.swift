@@ -23,13 +23,13 @@ package struct ProfileContent: Sendable {
     for (image, variable) in found.unresolved.sorted(by: { $0.key < $1.key }) {
       gaps.append(
         EaselError(
-          .usage, "MissingValue", "the image \(image) of \(profile.name) needs a value for the variable \(variable)",
+          .usage, .missingValue, "the image \(image) of \(profile.name) needs a value for the variable \(variable)",
           advice: "use --set \(variable)=VALUE"))
     }
     for layer in found.incomplete {
       gaps.append(
         EaselError(
-          .failed, "ImagesUnknown",
+          .failed, .imagesUnknown,
           "the images of the chart of \(layer.name) are not known"
             + (layer.content?.renderProblem.map { ": \($0)" } ?? ""),
           advice: layer.content == nil ? "use the profile's folder" : "or list them in the layer's images"))
@@ -40,7 +40,7 @@ package struct ProfileContent: Sendable {
   package mutating func add(folder: String, values: [String: String], sources: ProfileSources) throws {
     guard ProfileFolder.isOne(folder) else {
       throw EaselError(
-        .notFound, "ProfileNotFound", "\(folder) contains no profile.yaml", advice: "use the path of a profile's folder"
+        .notFound, .profileNotFound, "\(folder) contains no profile.yaml", advice: "use the path of a profile's folder"
       )
     }
     for profile in try ProfileFolder.read(folder, sources: sources).compactMap({ $0.record.as(Profile.self) }) {

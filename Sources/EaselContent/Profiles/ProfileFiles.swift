@@ -24,10 +24,10 @@ final class ProfileFiles {
   /// A file of the folder; throws an error without a place.
   func bytes(_ path: String) throws -> [UInt8] {
     let real = try inside(path)
-    guard status(real).is_file else { throw Self.error("FileUnreadable", "\(path) is not a regular file") }
+    guard status(real).is_file else { throw Self.error(.fileUnreadable, "\(path) is not a regular file") }
     try count(bytes: status(real).size)
     guard let bytes = try InputFile.read(real, limit: Self.mostBytes) else {
-      throw Self.error("FileUnreadable", "\(path) cannot be read", advice: "check its permissions")
+      throw Self.error(.fileUnreadable, "\(path) cannot be read", advice: "check its permissions")
     }
     return bytes
   }
@@ -36,7 +36,7 @@ final class ProfileFiles {
   func count(bytes: Int64) throws {
     guard bytes <= Int64(Self.mostBytes) - size, count < Self.mostFiles else {
       throw Self.error(
-        "TooLarge", "the profile has more than \(Self.mostBytes >> 20) MiB or \(Self.mostFiles) files",
+        .tooLarge, "the profile has more than \(Self.mostBytes >> 20) MiB or \(Self.mostFiles) files",
         advice: "move layers to an add-on profile, or list what a chart does not need in its .helmignore")
     }
     (size, count) = (size + bytes, count + 1)
@@ -47,7 +47,7 @@ final class ProfileFiles {
     let bytes = TextEncoding.utf8(bytes)
     guard !bytes.contains(0), let text = String(validating: bytes, as: UTF8.self) else {
       throw error(
-        "BinaryFile", "\(path) is not text in UTF-8", advice: "save it as UTF-8, or remove it from the folder")
+        .binaryFile, "\(path) is not text in UTF-8", advice: "save it as UTF-8, or remove it from the folder")
     }
     return text
   }
@@ -65,10 +65,10 @@ final class ProfileFiles {
     // Links can lead back to a folder above.
     listed += 1
     guard depth < 32, listed < Self.mostFiles else {
-      throw Self.error("TooLarge", "\(path) has too many folders", advice: "check it for links that lead in a circle")
+      throw Self.error(.tooLarge, "\(path) has too many folders", advice: "check it for links that lead in a circle")
     }
     guard let names = try? FileManager.default.contentsOfDirectory(atPath: try inside(path)) else {
-      throw Self.error("FileUnreadable", "the folder \(path) cannot be read", advice: "check its permissions")
+      throw Self.error(.fileUnreadable, "the folder \(path) cannot be read", advice: "check its permissions")
     }
     return try names.sorted().flatMap { name -> [String] in
       let next = "\(path)/\(name)"
@@ -82,13 +82,13 @@ final class ProfileFiles {
     let parts = path.split(separator: "/")
     guard !path.hasPrefix("/"), !parts.contains(".."), parts.contains(where: { $0 != "." }) else {
       throw Self.error(
-        "OutsideFolder", "\"\(path)\" is not a path below the profile's folder",
+        .outsideFolder, "\"\(path)\" is not a path below the profile's folder",
         advice: "copy the files into \(folder) and write the path relative to it")
     }
     let real = try Self.real("\(root)/\(path)", shown: path)
     guard real == root || real.hasPrefix(root == "/" ? "/" : "\(root)/") else {
       throw Self.error(
-        "OutsideFolder", "\(path) is a link to a file outside of the profile's folder",
+        .outsideFolder, "\(path) is a link to a file outside of the profile's folder",
         advice: "replace it with a copy of the file")
     }
     return real
@@ -103,12 +103,12 @@ final class ProfileFiles {
   private static func real(_ path: String, shown: String? = nil) throws -> String {
     var buffer = [CChar](repeating: 0, count: 4096)
     guard csys_real_path(path, &buffer) == 0 else {
-      throw EaselError(.notFound, "FileUnreadable", "\(shown ?? path) does not exist")
+      throw EaselError(.notFound, .fileUnreadable, "\(shown ?? path) does not exist")
     }
     return String(decoding: buffer.prefix { $0 != 0 }.map { UInt8(bitPattern: $0) }, as: UTF8.self)
   }
 
-  private static func error(_ code: String, _ message: String, advice: String = "") -> EaselError {
+  private static func error(_ code: ErrorCode, _ message: String, advice: String = "") -> EaselError {
     EaselError(.usage, code, message, advice: advice)
   }
 }

@@ -25,7 +25,7 @@ package enum ProfileFolder {
         let manifest = try ProfileReading(read, files, sources).manifest()
         if let other = found.first(where: { $0.name == manifest.record.name }) {
           throw read.error(
-            "spec.version", "DuplicateProfile",
+            "spec.version", .duplicateProfile,
             "\(manifest.record.name) is defined a second time, first in \(other.manifest.file)",
             advice: "give each folder another version")
         }
@@ -49,14 +49,16 @@ package enum ProfileFolder {
     let draft = try ProfileDraft(paletteExport: bytes, file: file, library: library)
     let folder = try TemporaryFolder()
     try draft.write(to: folder.path)
-    sources.warnings += draft.warnings.map { EaselError(.usage, "NotCarriedOver", $0) }
+    sources.warnings += draft.warnings.map { EaselError(.usage, .notCarriedOver, $0) }
     do {
       return try withExtendedLifetime(folder) { try read(folder.path, sources: sources) }
     } catch let error as EaselError {
-      throw EaselError(
-        error.category, error.code,
+      var failure = EaselError(
+        error.category, reported: error.code,
         "importing Palette's export: \(error.description.replacing(folder.path + "/", with: ""))",
-        advice: "convert it to a folder that you can edit: easel create profile NAME --from FILE", file: file)
+        advice: "convert it to a folder that you can edit: easel create profile NAME --from FILE")
+      failure.file = file
+      throw failure
     }
   }
 

@@ -43,7 +43,7 @@ extension ContentDirectory {
       let bytes = try InputFile.read("\(path)/\(item.path)") ?? []
       guard SHA256.hex(bytes) == item.sha256 else {
         throw EaselError(
-          .failed, "ContentDigest", "\(path)/\(item.path) does not match its digest",
+          .failed, .contentDigest, "\(path)/\(item.path) does not match its digest",
           advice: "remove the file, then pull or add it again")
       }
       return bytes

@@ -43,14 +43,14 @@ package struct Push {
       do {
         if let other = sources.updateValue(image, forKey: name) {
           throw EaselError(
-            .refused, "NameTaken", "\(other) is \(name) already", advice: "remove one of them from the content")
+            .refused, .nameTaken, "\(other) is \(name) already", advice: "remove one of them from the content")
         }
         try push(try ImageReference(image), files)
         report(name)
       } catch let failure as HTTPFailure {
         let isLogin = [401, 403].contains(failure.status)
         let error = EaselError(
-          .failed, "PushFailed", "pushing \(name): \(failure.reason)",
+          .failed, .pushFailed, "pushing \(name): \(failure.reason)",
           advice: isLogin
             ? "log in with podman, docker or helm registry login; credential helpers are not asked"
             : "check the address, with http:// for a registry without TLS and --ca for a private authority, and repeat the command"
@@ -80,7 +80,7 @@ package struct Push {
     }
     guard let bytes = documents[top.digest.string ?? ""] else {
       throw EaselError(
-        .failed, "ImageInvalid", "its archive is no OCI layout",
+        .failed, .imageInvalid, "its archive is no OCI layout",
         advice: "get it with: easel content pull --image \(image)")
     }
     var index = try JSON(parsing: bytes)
@@ -106,7 +106,7 @@ package struct Push {
     do { try put(bytes, top, as: image.version) } catch let failure as HTTPFailure where failure.status != nil {
       guard !image.isDigest else {
         throw EaselError(
-          .refused, "IndexIncomplete",
+          .refused, .indexIncomplete,
           "the digest is that of all its platforms, and the registry does not take a part of them",
           advice: "name the image by its tag")
       }

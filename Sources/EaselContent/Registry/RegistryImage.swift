@@ -23,7 +23,7 @@ struct RegistryImage: Sendable {
     belongsTo release: String
   ) throws {
     func wrong(_ why: String, advice: String) -> EaselError {
-      EaselError(.failed, "ImageInvalid", "\(reference): \(why)", advice: advice)
+      EaselError(.failed, .imageInvalid, "\(reference): \(why)", advice: advice)
     }
     func manifest(_ version: String) throws -> (bytes: [UInt8], manifest: ImageManifest, type: String) {
       var bytes: [UInt8] = []
@@ -41,7 +41,7 @@ struct RegistryImage: Sendable {
       let found = "sha256:" + SHA256.hex(bytes)
       if version.contains(":"), found != version {
         throw EaselError(
-          .failed, "ContentDigest",
+          .failed, .contentDigest,
           "\(reference) from \(addresses.map(\.withoutLogin).joined(separator: ", ")): the manifest's digest is "
             + "\(found), expected \(version)", advice: "the registry or a proxy changes files")
       }

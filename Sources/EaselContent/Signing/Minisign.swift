@@ -20,7 +20,7 @@ package enum Minisign {
       let bytes = Data(base64Encoded: line).map(Array.init) ?? []
       guard bytes.count == 42, bytes.starts(with: "Ed".utf8) else {
         throw EaselError(
-          .usage, "InvalidKey", "this is not a public key of minisign or Easel",
+          .usage, .invalidKey, "this is not a public key of minisign or Easel",
           advice: "use the .pub file, or its line that starts with RW")
       }
       (number, key) = (Array(bytes[2..<10]), Array(bytes[10...]))
@@ -69,7 +69,7 @@ package enum Minisign {
 
   fileprivate static func invalid(_ why: String) -> EaselError {
     EaselError(
-      .refused, "SignatureInvalid", "checking the signature: \(why)",
+      .refused, .signatureInvalid, "checking the signature: \(why)",
       advice: "copy the content again from where it was signed, or trust the other key: easel content trust add FILE")
   }
 

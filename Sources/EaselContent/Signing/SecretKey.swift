@@ -24,7 +24,7 @@ extension Minisign {
     /// - Throws: `InvalidKey` (usage), also for a wrong password.
     package init(file: String, password: () throws -> String) throws {
       func invalid(_ why: String) -> EaselError {
-        EaselError(.usage, "InvalidKey", why, advice: "create one with: easel content keygen FILE")
+        EaselError(.usage, .invalidKey, why, advice: "create one with: easel content keygen FILE")
       }
       let line = file.split(whereSeparator: \.isNewline).last { !$0.trimmed.isEmpty }.map(\.trimmed) ?? ""
       let bytes = Data(base64Encoded: line).map(Array.init) ?? []
@@ -70,7 +70,7 @@ extension Minisign {
     /// Writes the secret key to a new file with mode 0600, and the public key to `FILE.pub`.
     package func write(to path: String, password: String) throws {
       guard !FileManager.default.fileExists(atPath: path) else {
-        throw EaselError(.conflict, "KeyExists", "the file \(path) already exists", advice: "choose another name")
+        throw EaselError(.conflict, .keyExists, "the file \(path) already exists", advice: "choose another name")
       }
       try writeDurably(Array(try file(password: password).utf8), to: path, mode: 0o600)
       try writeDurably(Array(publicKey.file.utf8), to: path + ".pub")
@@ -103,7 +103,7 @@ extension Minisign {
       }
       guard result == 0 else {
         throw EaselError(
-          .failed, "OutOfMemory", "decrypting the key needs \(memory >> 20) MB of memory",
+          .failed, .outOfMemory, "decrypting the key needs \(memory >> 20) MB of memory",
           advice: "sign on a machine with more memory, or use a key without a password")
       }
       return stream

@@ -25,7 +25,7 @@ package struct TrustList: Codable, Sendable, Hashable {
     let file = Self.file(state)
     guard FileManager.default.fileExists(atPath: file) else { return }
     guard let data = try InputFile.read(file) else {
-      throw EaselError(.failed, "TrustUnreadable", "the list of trusted keys cannot be read", file: file)
+      throw EaselError(.failed, .trustUnreadable, "the list of trusted keys cannot be read", file: file)
     }
     self = try YAMLReader.value(TrustList.self, bytes: data, file: file) ?? self
   }
@@ -43,7 +43,7 @@ package struct TrustList: Codable, Sendable, Hashable {
     guard let first = keys.first else { return nil }
     guard let signature = directory.signature else {
       throw EaselError(
-        .refused, "ContentUnsigned", "\(directory.path) is not signed, and this site accepts only signed content",
+        .refused, .contentUnsigned, "\(directory.path) is not signed, and this site accepts only signed content",
         advice: "sign it where it was made: easel content sign --key FILE DIR")
     }
     let number = Minisign.signer(of: signature)
@@ -62,7 +62,7 @@ package struct TrustList: Codable, Sendable, Hashable {
     let refused = Set(hosts).subtracting(sources ?? []).sorted()
     guard !keys.isEmpty, !refused.isEmpty else { return }
     throw EaselError(
-      .refused, "SourceNotTrusted",
+      .refused, .sourceNotTrusted,
       "this site accepts only signed content, and may not fetch from \(refused.joined(separator: ", "))",
       advice: "pull to a folder elsewhere and sign it, or allow the source: easel content trust allow \(refused[0])")
   }

@@ -12,7 +12,7 @@ struct DownloadedArchive {
     defer { archive_read_free(archive) }
     func broken(_ why: String) -> EaselError {
       EaselError(
-        .failed, "ArchiveInvalid", "extracting \(name) from \(path): \(why)", advice: "remove the file and pull again")
+        .failed, .archiveInvalid, "extracting \(name) from \(path): \(why)", advice: "remove the file and pull again")
     }
     func words() -> String { archive_error_string(archive).map { String(cString: $0) } ?? "it cannot be read" }
     archive_read_support_filter_gzip(archive)

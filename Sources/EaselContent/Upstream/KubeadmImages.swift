@@ -16,7 +16,7 @@ struct KubeadmImages {
       .filter { !$0.isEmpty }
     guard status == 0, !images.isEmpty else {
       throw EaselError(
-        .failed, "KubeadmFailed",
+        .failed, .kubeadmFailed,
         "listing the images of kubeadm \(version): "
           + (errors.split(whereSeparator: \.isNewline).last.map(String.init) ?? "it exited with status \(status)"),
         advice: "check that this machine can run it; TMPDIR (\(program.folder.path)) must not be mounted noexec")

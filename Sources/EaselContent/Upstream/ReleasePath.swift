@@ -14,7 +14,7 @@ package struct VersionWish: Sendable, Hashable, CustomStringConvertible {
     }
     guard let version = KubernetesVersion(text + ".0"), text.split(separator: ".").count == 2 else {
       throw EaselError(
-        .usage, "InvalidVersion", "\"\(text)\" is not a Kubernetes version",
+        .usage, .invalidVersion, "\"\(text)\" is not a Kubernetes version",
         advice: "use a version such as v1.35 or v1.35.6")
     }
     minor = version.minor
@@ -29,7 +29,7 @@ package struct VersionWish: Sendable, Hashable, CustomStringConvertible {
   package static func path(from: VersionWish, to: VersionWish) throws -> [VersionWish] {
     guard from.minor <= to.minor else {
       throw EaselError(
-        .usage, "InvalidVersion", "\(from) cannot be downgraded to \(to)", advice: "give the older version first")
+        .usage, .invalidVersion, "\(from) cannot be downgraded to \(to)", advice: "give the older version first")
     }
     return (from.minor..<to.minor).map { VersionWish(minor: $0) } + [to]
   }

@@ -28,20 +28,20 @@ package struct Sources: Sendable {
     let usual = ["\(config)/easel/sources.yaml", "/etc/easel/sources.yaml"]
     guard let file = given ?? usual.first(where: FileManager.default.fileExists) else { return }
     guard let data = try InputFile.read(file) else {
-      throw EaselError(.notFound, "SourcesUnreadable", "it does not exist or cannot be read", file: file)
+      throw EaselError(.notFound, .sourcesUnreadable, "it does not exist or cannot be read", file: file)
     }
     guard let read = try YAMLReader.value(File.self, bytes: data, file: file) else { return }
     (mirrors, tools, certificates) = (read.mirrors ?? [:], read.tools ?? [:], read.certificates)
     for (name, version) in tools where !Toolset.names.contains(name) || KubernetesVersion(version) == nil {
       throw EaselError(
-        .usage, "InvalidValue", "\(name): \(version) is not a known tool with a version such as v1.2.3",
+        .usage, .invalidValue, "\(name): \(version) is not a known tool with a version such as v1.2.3",
         advice: "known tools: \(Toolset.names.joined(separator: ", "))", field: "tools.\(name)", file: file)
     }
     for (name, addresses) in mirrors {
       let isWrong = addresses.isEmpty || !addresses.allSatisfy { $0.hasPrefix("https://") || $0.hasPrefix("http://") }
       guard isWrong || name.contains("://") else { continue }
       throw EaselError(
-        .usage, "InvalidValue", "a mirror is a host (and path) with a list of addresses",
+        .usage, .invalidValue, "a mirror is a host (and path) with a list of addresses",
         advice: "for example: dl.k8s.io: [https://mirror.example/dl.k8s.io]", field: "mirrors.\(name)",
         file: file)
     }

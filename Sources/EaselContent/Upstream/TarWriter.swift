@@ -12,7 +12,7 @@ package enum TarWriter {
     let partial = "\(path).\(getpid()).partial"
     let descriptor = open(partial, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0o600)
     func failure(_ why: String) -> EaselError {
-      EaselError(.failed, "FileNotWritten", "writing \(path): \(why)", advice: "choose another file")
+      EaselError(.failed, .fileNotWritten, "writing \(path): \(why)", advice: "choose another file")
     }
     guard descriptor >= 0 else { throw failure(String(cString: strerror(errno))) }
     let archive = archive_write_new()

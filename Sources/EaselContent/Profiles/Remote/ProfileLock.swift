@@ -23,7 +23,7 @@ struct ProfileLock {
     for entry in try YAMLReader.value(File.self, bytes: bytes, file: file)?.sources ?? [] {
       guard entry.sha256.text.utf8.count == 64, entry.sha256.text.allSatisfy(\.isHexDigit) else {
         throw EaselError(
-          .usage, "InvalidLock", "the digest of \(entry.source) is not 64 hexadecimal digits",
+          .usage, .invalidLock, "the digest of \(entry.source) is not 64 hexadecimal digits",
           advice: "restore the file, or remove the entry", file: file)
       }
       locked[entry.source] = entry.sha256.text.lowercased()

@@ -28,7 +28,7 @@ package final class ProfileSources {
   /// False on a simulated site, where no pod runs.
   package var needsImages = true
   package internal(set) var warnings: [EaselError] = [] {
-    didSet { if !needsImages { warnings.removeAll { $0.code == "HelmMissing" } } }
+    didSet { if !needsImages { warnings.removeAll { $0.is(.helmMissing) } } }
   }
   let environment: [String: String]
   private var foundHelm: Result<TemporaryProgram, EaselError>?
@@ -47,7 +47,7 @@ package final class ProfileSources {
     let sha256 = SHA256.hex(bytes)
     guard locked ?? sha256 == sha256 else {
       throw EaselError(
-        .failed, "LockMismatch",
+        .failed, .lockMismatch,
         "\(source.key) has changed: its digest is \(sha256), not the one in \(ProfileLock.fileName)",
         advice: "if you trust the new file, remove its entry there")
     }
@@ -83,7 +83,7 @@ package final class ProfileSources {
     let carry = ContentAdvice.carry("--profile PROFILE")
     guard let pull = pull() else {
       throw EaselError(
-        .refused, "ContentMissing", "\(source.key) is not in the content, and downloads are forbidden", advice: carry)
+        .refused, .contentMissing, "\(source.key) is not in the content, and downloads are forbidden", advice: carry)
     }
     log("fetching \(source.key)")
     do {
@@ -91,7 +91,7 @@ package final class ProfileSources {
       let bytes = try SourceDownloader(pull: pull, repositories: repositories, trust: trust).download(source)
       cache(bytes)
       return bytes
-    } catch var error as EaselError where error.code == "DownloadFailed" {
+    } catch var error as EaselError where error.is(.downloadFailed) {
       error.advice =
         error.message.contains("(login required)")
         ? "log in with: helm repo add --username, or helm registry login"
@@ -139,7 +139,7 @@ package final class ProfileSources {
     }
     guard let helm = try downloaded() else {
       throw EaselError(
-        .refused, "HelmMissing", "the content has no helm", advice: ContentAdvice.carry("--profile PROFILE"))
+        .refused, .helmMissing, "the content has no helm", advice: ContentAdvice.carry("--profile PROFILE"))
     }
     return helm
   }

@@ -37,12 +37,12 @@ enum RemoteSource: Hashable, Sendable {
       !address.unicodeScalars.contains(where: { $0.value <= 32 })
     else {
       throw EaselError(
-        .usage, "InvalidAddress", "\(address.withoutLogin) is not an address that Easel can fetch",
+        .usage, .invalidAddress, "\(address.withoutLogin) is not an address that Easel can fetch",
         advice: "it must start with \(schemes.map { "\($0)://" }.joined(separator: " or "))")
     }
     guard address == address.withoutLogin else {
       throw EaselError(
-        .usage, "InvalidAddress",
+        .usage, .invalidAddress,
         "\(address.withoutLogin) contains a login, which everybody who reads the profile would see",
         advice: "remove it, and log in with: helm repo add --username, or helm registry login")
     }

@@ -29,7 +29,7 @@ struct SourceDownloader {
       let location = entries[chosen]["urls"]?.elements.first?.writtenText
     else {
       throw EaselError(
-        .notFound, "ChartNotFound",
+        .notFound, .chartNotFound,
         "\(url) has no chart \(chart)" + (entries.isEmpty ? "" : " of the version \(version)"),
         advice: entries.isEmpty
           ? "check the name" : "its first versions are: \(versions.prefix(5).joined(separator: ", "))")
@@ -68,7 +68,7 @@ struct SourceDownloader {
     guard let digest = layers.first(where: { Self.chartTypes.contains($0.mediaType.string ?? "") })?.digest.string
     else {
       throw EaselError(
-        .usage, "InvalidChart", "oci://\(repository) \(tag) is not a Helm chart", advice: "check the address")
+        .usage, .invalidChart, "oci://\(repository) \(tag) is not a Helm chart", advice: "check the address")
     }
     let bytes = try part("blobs/\(digest)")
     try verify(bytes, digest, of: repository)
@@ -81,7 +81,7 @@ struct SourceDownloader {
       return
     }
     throw EaselError(
-      .failed, "ContentDigest", "\(name) has the digest \(found), but \(expected) is published",
+      .failed, .contentDigest, "\(name) has the digest \(found), but \(expected) is published",
       advice: "a mirror or a proxy changes files")
   }
 
@@ -113,7 +113,7 @@ struct SourceDownloader {
       name, from: addresses,
       sink: { part in
         guard bytes.count + part.count <= ProfileFiles.mostBytes else {
-          throw EaselError(.usage, "TooLarge", "\(name) has more than \(ProfileFiles.mostBytes >> 20) MiB")
+          throw EaselError(.usage, .tooLarge, "\(name) has more than \(ProfileFiles.mostBytes >> 20) MiB")
         }
         bytes += part
       }, read: request)
