@@ -133,14 +133,14 @@ struct IntentRules {
   func cluster(_ name: String) throws -> Cluster {
     if let cluster = site.clusters.first(named: name) { return cluster }
     throw EaselError(
-      .notFound, "UnknownCluster", "there is no cluster \"\(name)\"",
+      .notFound, .unknownCluster, "there is no cluster \"\(name)\"",
       advice: site.clusters.isEmpty ? "create one first" : "there are: \(list(site.clusters.names))")
   }
 
   func host(_ name: String) throws -> Host {
     if let host = site.hosts.first(named: name) { return host }
     throw EaselError(
-      .notFound, "UnknownHost", "there is no host \"\(name)\"",
+      .notFound, .unknownHost, "there is no host \"\(name)\"",
       advice: site.hosts.isEmpty ? "add one first" : "there are: \(list(site.hosts.names))")
   }
 
@@ -148,13 +148,13 @@ struct IntentRules {
     let own = site.machines.filter { $0.spec.cluster.uid == cluster.uid }
     if let machine = own.first(where: { $0.name == name || $0.spec.nodeName == name }) { return machine }
     throw EaselError(
-      .notFound, "UnknownMachine", "cluster \(cluster.name) has no machine \"\(name)\"",
+      .notFound, .unknownMachine, "cluster \(cluster.name) has no machine \"\(name)\"",
       advice: "there are: \(list(own.map(\.name)))")
   }
 
   func operation(_ name: String) throws -> Operation {
     if let operation = site.operations.first(where: { $0.name == name }) { return operation }
-    throw EaselError(.notFound, "UnknownOperation", "there is no operation \"\(name)\"")
+    throw EaselError(.notFound, .unknownOperation, "there is no operation \"\(name)\"")
   }
 
   func list(_ names: [String]) -> String {
@@ -175,12 +175,12 @@ struct IntentRules {
   func busy(_ target: String, _ operation: Operation) -> EaselError {
     if operation.abortedAt != nil {
       return EaselError(
-        .refused, "OperationRunning", "operation \(operation.name) is being aborted",
+        .refused, .operationRunning, "operation \(operation.name) is being aborted",
         advice: operation.status.phase == .stopped ? operation.stoppedAdvice : "wait until it has ended")
     }
     let hasStopped = operation.status.phase == .stopped
     return EaselError(
-      .refused, "OperationRunning",
+      .refused, .operationRunning,
       hasStopped
         ? "operation \(operation.name) has stopped and still holds \(target)"
         : "operation \(operation.name) is still changing \(target)",

@@ -27,7 +27,7 @@ extension Admission {
   ) throws -> Admitted {
     guard var cluster = site.clusters.first(change.cluster), cluster.metadata.generation == change.generation,
       !site.operations.contains(where: { $0.spec.target.uid == cluster.uid && !$0.status.phase.isFinal })
-    else { throw EaselError(.conflict, "Conflict", "the cluster was changed since its definition was read") }
+    else { throw EaselError(.conflict, .conflict, "the cluster was changed since its definition was read") }
     let spec = change.applied(to: cluster, in: site)
     let intent = Intent.changeCluster(name: cluster.name, spec: spec, expecting: change.generation)
     var admitted: Admitted

@@ -15,12 +15,12 @@ extension IntentRules {
         + site.profiles.compositionProblems(of: spec) + LabelValidation.check(labels))
     if site.clusters.first(named: name) != nil {
       throw EaselError(
-        .conflict, "ClusterExists", "cluster \"\(name)\" already exists",
+        .conflict, .clusterExists, "cluster \"\(name)\" already exists",
         advice: "choose another name, or change the existing cluster")
     }
     guard profile != nil else {
       throw EaselError(
-        .refused, "UnknownProfile", "there is no profile \"\(spec.profile.name)\"", field: "spec.profile.name")
+        .refused, .unknownProfile, "there is no profile \"\(spec.profile.name)\"", field: "spec.profile.name")
     }
     try platform.requireMachines(for: spec, of: nil, self)
     let fetches = try platform.fetches(for: spec, insteadOf: nil, nil, profile, self)
@@ -55,7 +55,7 @@ extension IntentRules {
     // Before anything else: what was meant for another definition must not be judged by this one.
     if let expecting, expecting != cluster.metadata.generation {
       throw EaselError(
-        .conflict, "Conflict", "cluster \(name) was changed since it was read",
+        .conflict, .conflict, "cluster \(name) was changed since it was read",
         advice: "reload it and repeat the change")
     }
     let old = cluster.spec
@@ -108,7 +108,7 @@ extension IntentRules {
     }
     guard cluster.status.initializedAt != nil else {
       throw EaselError(
-        .refused, "NotRunning", "cluster \(name) was never created completely, so it cannot be changed",
+        .refused, .notRunning, "cluster \(name) was never created completely, so it cannot be changed",
         advice: "delete it and create it again")
     }
     try platform.requireMachines(for: spec, of: cluster, self)
@@ -239,7 +239,7 @@ extension IntentRules {
       let standing = site.machines.filter { $0.spec.cluster.uid == cluster.uid && $0.isControlPlane }
       if standing.count <= 1 {
         throw EaselError(
-          .refused, "LastControlPlane", "\(machine.name) is the last control plane of \(name)",
+          .refused, .lastControlPlane, "\(machine.name) is the last control plane of \(name)",
           advice: "delete the cluster, or scale its control plane to 3 first")
       }
       // Removing leaves an even number, as while a member is replaced: the next scale brings it to an odd one again.

@@ -7,7 +7,7 @@ extension IntentRules {
     operationUID: UID
   ) throws -> Admitted {
     guard let command = WorkflowCommand.of(verb), (command.subject == .cluster) == (machineName == nil) else {
-      throw EaselError(.usage, "UnknownWorkflow", "this build cannot \(verb.words)")
+      throw EaselError(.usage, .unknownWorkflow, "this build cannot \(verb.words)")
     }
     let known = try cluster(name)
     try requireOwned(known)
@@ -17,17 +17,17 @@ extension IntentRules {
     if superseded.isEmpty { try requireIdle(ObjectReference(known)) }
     if let machine, command.subject == .node, machine.status.joinedAt == nil {
       throw EaselError(
-        .refused, "NotJoined", "machine \(machine.name) has not joined cluster \(name), so it has no node")
+        .refused, .notJoined, "machine \(machine.name) has not joined cluster \(name), so it has no node")
     }
     if machine == nil, known.status.initializedAt == nil {
       throw EaselError(
-        .refused, "NotRunning", "cluster \(name) was never created completely", advice: "delete it and create it again")
+        .refused, .notRunning, "cluster \(name) was never created completely", advice: "delete it and create it again")
     }
     var cluster = try Platforms.of(known).admission.prepare(verb, on: known, about: machine, self)
     let workflow = Platforms.of(known).workflow(verb)
     if let workflow, workflow.command == nil, let key = arguments.keys.min() {
       throw EaselError(
-        .refused, "NotApplicable", "--\(key) does not apply in \(known.spec.mode.words) mode", advice: "leave it out")
+        .refused, .notApplicable, "--\(key) does not apply in \(known.spec.mode.words) mode", advice: "leave it out")
     }
     var resolved: [String: ObjectReference] = [:]
     for (key, value) in arguments.sorted(by: { $0.key < $1.key }) {
@@ -58,7 +58,7 @@ extension IntentRules {
     -> ObjectReference
   {
     guard let argument = command.arguments.first(where: { $0.name == key }) else {
-      throw EaselError(.usage, "UnknownArgument", "\(command.verb.words) has no option --\(key)")
+      throw EaselError(.usage, .unknownArgument, "\(command.verb.words) has no option --\(key)")
     }
     if acceptsAny {
       if let object = site.objects.objects(of: argument.kind).first(where: { $0.name == value }) {
@@ -66,13 +66,13 @@ extension IntentRules {
       }
       let word = argument.kind.rawValue.lowercased()
       throw EaselError(
-        .notFound, "Unknown\(argument.kind)", "there is no \(word) \"\(value)\"",
+        .notFound, reported: "Unknown\(argument.kind)", "there is no \(word) \"\(value)\"",
         advice: "list them with: easel get \(word)s")
     }
     let choices = argument.choices(cluster, site)
     if let choice = choices.first(where: { $0.name == value }) { return choice }
     throw EaselError(
-      .refused, "InvalidArgument", "--\(key) cannot be \"\(value)\" for cluster \(cluster.name)",
+      .refused, .invalidArgument, "--\(key) cannot be \"\(value)\" for cluster \(cluster.name)",
       advice: choices.isEmpty ? "leave it out" : "choose one of: \(list(choices.map(\.name)))")
   }
 }

@@ -8,7 +8,7 @@ extension IntentRules {
     let reference = ObjectReference(site)
     guard history.operations >= 0, history.days >= 0 else {
       throw EaselError(
-        .usage, "NegativeNumber", "the number of operations and days must not be negative", field: "spec.history")
+        .usage, .negativeNumber, "the number of operations and days must not be negative", field: "spec.history")
     }
     let words = "at most \(count(history.operations, "ended operation")), for \(count(history.days, "day"))"
     if site.spec.history == history {

@@ -13,7 +13,7 @@ extension IntentRules {
     }
     guard operation.status.phase == .stopped, !waiting.isEmpty else {
       throw EaselError(
-        .refused, "NotStopped", "operation \(name) has no stopped step to retry",
+        .refused, .notStopped, "operation \(name) has no stopped step to retry",
         advice: "it is \(operation.status.phase.words): \(operation.status.message)")
     }
     operation.spec.controls.append(.retry(step: step, item: item, at: now))
@@ -26,15 +26,15 @@ extension IntentRules {
     guard let index = operation.status.steps.lastIndex(where: { $0.name == step }),
       let known = operation.status.steps[index].items.first(where: { $0.name == item })
     else {
-      throw EaselError(.notFound, "UnknownStep", "operation \(name) has no step \"\(step)\" of \"\(item)\"")
+      throw EaselError(.notFound, .unknownStep, "operation \(name) has no step \"\(step)\" of \"\(item)\"")
     }
     guard known.state == .stopped, let stage = known.stage else {
       throw EaselError(
-        .refused, "NotStopped", "step \(step) of \(item) has not stopped, so there is nothing to skip")
+        .refused, .notStopped, "step \(step) of \(item) has not stopped, so there is nothing to skip")
     }
     guard let skip = WorkflowIndex.skip(step, stage: stage, of: operation.spec.verb) else {
       throw EaselError(
-        .refused, "NotSkippable", "\(stage) of \(item) cannot be skipped: later steps depend on it",
+        .refused, .notSkippable, "\(stage) of \(item) cannot be skipped: later steps depend on it",
         advice: operation.stoppedAdvice)
     }
     operation.spec.controls.append(.skip(step: "\(step)/\(stage)", item: item, at: now))
@@ -75,7 +75,7 @@ extension IntentRules {
     let operation = try self.operation(name)
     if operation.status.phase.isFinal {
       throw EaselError(
-        .refused, "OperationEnded",
+        .refused, .operationEnded,
         "operation \(name) has ended (\(operation.status.phase.words)) and cannot be \(what)")
     }
     return operation

@@ -9,7 +9,7 @@ extension IntentRules {
     let title = "profile \(reference.text)"
     guard !site.profiles.contains(where: { $0.name == name }) else {
       throw EaselError(
-        .refused, "BuiltInProfile", "\"\(name)\" is the name of a built-in profile", advice: "choose another name",
+        .refused, .builtInProfile, "\"\(name)\" is the name of a built-in profile", advice: "choose another name",
         field: "metadata.name")
     }
     let known = site.profiles.first(reference)
@@ -21,7 +21,7 @@ extension IntentRules {
     // The same files, of which more images are known now, change nothing in a cluster.
     guard users.isEmpty || known?.spec.hasSameDefinition(as: spec) == true else {
       throw EaselError(
-        .refused, "ProfileInUse", "\(title) is in use by \(list(users)) and cannot get another content",
+        .refused, .profileInUse, "\(title) is in use by \(list(users)) and cannot get another content",
         advice: "raise its version, then change the clusters to that one", field: "spec.version")
     }
     if known != nil { profile.metadata.generation += 1 }
@@ -35,16 +35,16 @@ extension IntentRules {
   func deleteProfile(_ name: String) throws -> Admitted {
     guard let profile = site.profiles.first(named: name) else {
       throw EaselError(
-        .notFound, "UnknownProfile", "there is no profile \"\(name)\"",
+        .notFound, .unknownProfile, "there is no profile \"\(name)\"",
         advice: "there are: \(list(site.profiles.map(\.name)))")
     }
     guard profile.name != profile.stack else {
-      throw EaselError(.refused, "BuiltInProfile", "the built-in profile \(name) cannot be deleted")
+      throw EaselError(.refused, .builtInProfile, "the built-in profile \(name) cannot be deleted")
     }
     let users = clusters(with: profile.reference)
     guard users.isEmpty else {
       throw EaselError(
-        .refused, "ProfileInUse", "profile \(name) is in use by \(list(users))",
+        .refused, .profileInUse, "profile \(name) is in use by \(list(users))",
         advice: "change them to another version, or delete them first")
     }
     var admitted = nothing(ObjectReference(profile), "delete", "profile \(name) was deleted")
@@ -92,7 +92,7 @@ extension IntentRules {
     for name in (sealed ?? []).sorted() {
       guard profile?.spec.variables.contains(where: { $0.name == name && $0.masked }) == true else {
         throw EaselError(
-          .refused, "UnknownVariable", "the profile \(cluster.spec.profile.name) has no masked variable \"\(name)\"",
+          .refused, .unknownVariable, "the profile \(cluster.spec.profile.name) has no masked variable \"\(name)\"",
           field: "spec.variables[\(name)]")
       }
       cluster.status.secrets[Cluster.variableSecret + name] = .never
@@ -111,7 +111,7 @@ extension IntentRules {
     // A further layer can be added, such as a cloud's controller.
     guard let new, before.isEmpty != after.isEmpty || !Set(before).isSubset(of: after) else { return }
     throw EaselError(
-      .refused, "NetworkFixed",
+      .refused, .networkFixed,
       "the pods are connected by \(words(before)), with \(new.reference.text) by \(words(after))",
       advice: "create a new cluster: the pod network of an existing one cannot be replaced", field: "spec.profile")
   }
@@ -121,7 +121,7 @@ extension IntentRules {
     let leaving = LayerChange.leaving(site.profiles.composed(for: old), new)
     for name in names where !leaving.contains(name) {
       throw EaselError(
-        .refused, "NotLeaving", "the layer \"\(name)\" does not leave the profile with this change, so its data stays",
+        .refused, .notLeaving, "the layer \"\(name)\" does not leave the profile with this change, so its data stays",
         advice: leaving.isEmpty ? "no layer leaves it" : "these leave it: \(leaving.joined(separator: ", "))")
     }
   }

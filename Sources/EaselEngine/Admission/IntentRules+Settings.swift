@@ -15,7 +15,7 @@ extension IntentRules {
     for name in sealedLogins.sorted() {
       guard used.contains(name) else {
         throw EaselError(
-          .refused, "UnknownRegistry", "a login is given for a registry that has no \"login: true\": \(name)",
+          .refused, .unknownRegistry, "a login is given for a registry that has no \"login: true\": \(name)",
           field: "spec.settings.registries")
       }
       cluster.status.secrets[name] = .never
@@ -26,7 +26,7 @@ extension IntentRules {
     for (index, registry) in spec.settings.registries.enumerated()
     where reachesHosts != false && registry.login && cluster.status.secrets[registry.loginSecret] == nil {
       throw EaselError(
-        .refused, "LoginMissing", "this site has no login for the registry \(registry.host)",
+        .refused, .loginMissing, "this site has no login for the registry \(registry.host)",
         advice: "give it with: easel apply -f FILE --registry-login \(registry.host)=LOGIN-FILE",
         field: "spec.settings.registries[\(index)].login")
     }
@@ -50,7 +50,7 @@ extension IntentRules {
     guard let first = missing.first else { return nil }
     guard site.site.spec.downloads != .forbid else {
       throw EaselError(
-        .refused, "ContentMissing",
+        .refused, .contentMissing,
         "the site's content lacks \(missing.joined(separator: ", ")), and downloads are forbidden",
         advice: ContentAdvice.carry(missing.map { "--image \($0)" }.joined(separator: " ")),
         field: first == NodeSettings.kubeVIPImage ? SettingsValidation.virtualIPField : "spec.settings.images")
@@ -70,7 +70,7 @@ extension IntentRules {
     let other = site.clusters.first { $0.spec.controlPlane.virtualIP == address }
     guard let owner = host.map({ "host \($0.name)" }) ?? other.map({ "cluster \($0.name)" }) else { return }
     throw EaselError(
-      .refused, "AddressInUse", "\(address) is the address of \(owner)",
+      .refused, .addressInUse, "\(address) is the address of \(owner)",
       advice: "use a free address of the control planes' subnet", field: SettingsValidation.virtualIPField)
   }
 }

@@ -8,12 +8,12 @@ extension IntentRules {
     let reference = ObjectReference(site)
     guard site.spec.simulation == nil else {
       throw EaselError(
-        .refused, "SimulatedSite", "a simulated site needs no content folder",
+        .refused, .simulatedSite, "a simulated site needs no content folder",
         field: "spec.contentDirectory")
     }
     guard folder.hasPrefix("/") else {
       throw EaselError(
-        .usage, "NotAbsolute", "the content folder must be an absolute path, not \"\(folder)\"",
+        .usage, .notAbsolute, "the content folder must be an absolute path, not \"\(folder)\"",
         field: "spec.contentDirectory")
     }
     let before = site.spec.contentDirectory
@@ -49,7 +49,7 @@ extension IntentRules {
     let reference = ObjectReference(site)
     guard (0...8760).contains(hours) else {
       throw EaselError(
-        .usage, "BadInterval", "backups are made every 1 to 8760 hours, or never with 0", field: "spec.backupHours")
+        .usage, .badInterval, "backups are made every 1 to 8760 hours, or never with 0", field: "spec.backupHours")
     }
     let words =
       hours == 0 ? "scheduled backups are off" : "each cluster is backed up every \(count(hours, "hour"))"
@@ -88,7 +88,7 @@ extension IntentRules {
     guard let content, let profile, profile.spec.hasCharts, content.helm(arch: arch) == nil else { return false }
     guard site.site.spec.downloads == .forbid else { return true }
     throw EaselError(
-      .refused, "ContentMissing",
+      .refused, .contentMissing,
       "the site has no helm, which the charts of profile \(profile.name) need, and downloads are forbidden",
       advice: ContentAdvice.carry("--profile PROFILE"), field: "spec.profile.name")
   }
@@ -97,7 +97,7 @@ extension IntentRules {
     guard site.site.spec.downloads == .forbid else { return }
     let there = content.kubernetesVersions
     throw EaselError(
-      .refused, "ContentMissing",
+      .refused, .contentMissing,
       (there.contains(version.description)
         ? "the site's content is missing files for Kubernetes \(version): \(missing.joined(separator: ", "))"
         : "the site has no content for Kubernetes \(version)") + ", and downloads are forbidden",

@@ -177,7 +177,7 @@ package final class EngineLoop {
     let written: [[Record]]
     do {
       written = try commit()
-    } catch let error as EaselError where error.category == .conflict && error.code != "LeadershipLost" {
+    } catch let error as EaselError where error.category == .conflict && !error.is(.leadershipLost) {
       // Somebody edited what was read: nothing was written, so look and decide again.
       statistics.conflicts += 1
       queue.add(batch.scopes)

@@ -24,7 +24,7 @@ struct ApplianceAdmission: PlatformAdmission {
     for host in rules.site.hosts where host.status.cluster == cluster.name {
       guard let running = host.appliance?.image, !running.canReach(image) else { continue }
       throw EaselError(
-        .refused, "Downgrade", "\(host.name) already runs \(running), and takes only higher versions",
+        .refused, .downgrade, "\(host.name) already runs \(running), and takes only higher versions",
         advice: "upgrade to \(running) or later", field: "spec.image")
     }
     guard rules.content?.files(of: image) == nil, rules.content != nil else { return }
@@ -40,7 +40,7 @@ struct ApplianceAdmission: PlatformAdmission {
       let image = try rules.osImage(reference)
       guard image.kubernetesVersion == spec.kubernetesVersion else {
         throw EaselError(
-          .refused, "VersionOfImage",
+          .refused, .versionOfImage,
           "the image \(reference) contains Kubernetes \(image.kubernetesVersion), not \(spec.kubernetesVersion)",
           advice: "boxes get Kubernetes with their image: build one with that version, and name it with --image",
           field: "spec.kubernetesVersion")

@@ -50,7 +50,7 @@ struct ClusterAPIAdmission: PlatformAdmission {
     if verb == .renewCertificates { return withNewControlPlanes(cluster, at: rules.now) }
     guard let observed = cluster.status.observed, observed.machines != nil else {
       throw EaselError(
-        .refused, "NotSeen", "cluster \(cluster.name) has not been seen yet", advice: "try again in a moment")
+        .refused, .notSeen, "cluster \(cluster.name) has not been seen yet", advice: "try again in a moment")
     }
     if let machine, let objection = observed.objection(toReplacing: machine.name) { throw objection }
     return cluster

@@ -74,7 +74,7 @@ extension DecisionState {
 
   func blueprint() throws -> Blueprint {
     guard let cluster, let account = before.account else {
-      throw EaselError(.refused, "UnknownAccount", "the cluster's account does not exist any more")
+      throw EaselError(.refused, .unknownAccount, "the cluster's account does not exist any more")
     }
     return try Blueprint(name: cluster.name, spec: cluster.spec, account: account.spec)
   }

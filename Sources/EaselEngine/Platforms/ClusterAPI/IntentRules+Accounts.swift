@@ -13,14 +13,14 @@ extension IntentRules {
       try throwAll(
         (environment.credentials?.keys ?? []).filter { !sealed.contains($0) }.map { key in
           EaselError(
-            .refused, "MissingCredentials", "an account in \(environment.title) needs \(key)",
+            .refused, .missingCredentials, "an account in \(environment.title) needs \(key)",
             advice: "give the environment's own file with --from-file FILE")
         })
     }
     let known = site.accounts.first(named: name)
     if let known, known.spec.environment != spec.environment {
       throw EaselError(
-        .conflict, "AccountExists", "account \"\(name)\" already exists, in \(known.spec.environment)",
+        .conflict, .accountExists, "account \"\(name)\" already exists, in \(known.spec.environment)",
         advice: "choose another name")
     }
     var spec = spec
@@ -51,7 +51,7 @@ extension IntentRules {
     let users = site.clusters(with: account)
     guard users.isEmpty else {
       throw EaselError(
-        .refused, "AccountInUse", "account \(name) is in use by \(list(users.map(\.name)))",
+        .refused, .accountInUse, "account \(name) is in use by \(list(users.map(\.name)))",
         advice: "delete the clusters first")
     }
     var admitted = nothing(ObjectReference(account), "remove", "account \(name) was removed")
@@ -63,7 +63,7 @@ extension IntentRules {
   private func requireLabel(_ name: String, _ what: String) throws {
     guard let problem = Syntax.labelProblem(name) else { return }
     throw EaselError(
-      .refused, "InvalidName", "\"\(name)\" is not the name of \(what): \(problem)",
+      .refused, .invalidName, "\"\(name)\" is not the name of \(what): \(problem)",
       advice: "use lower-case letters, digits and \"-\"", field: "metadata.name")
   }
 
@@ -73,7 +73,7 @@ extension IntentRules {
   func addManagement(_ name: String, _ spec: Management.Spec, uid: UID) throws -> Admitted {
     guard !isSimulated else {
       throw EaselError(
-        .refused, "Simulated", "a simulated site has no management clusters",
+        .refused, .simulated, "a simulated site has no management clusters",
         advice: "create clusters in controller mode without one")
     }
     try requireLabel(name, "a management cluster")
@@ -92,7 +92,7 @@ extension IntentRules {
     let clusters = site.clusters(on: management)
     guard clusters.isEmpty else {
       throw EaselError(
-        .refused, "ManagementInUse", "\(name) still manages the machines of \(list(clusters.map(\.name)))",
+        .refused, .managementInUse, "\(name) still manages the machines of \(list(clusters.map(\.name)))",
         advice: clusters.contains { $0.status.adopted != nil }
           ? "delete them, or forget those that were adopted: easel forget cluster NAME" : "delete these clusters first")
     }
@@ -105,7 +105,7 @@ extension IntentRules {
   private func management(_ name: String) throws -> Management {
     if let management = site.managements.first(named: name) { return management }
     throw EaselError(
-      .notFound, "UnknownManagement", "there is no management cluster \"\(name)\"",
+      .notFound, .unknownManagement, "there is no management cluster \"\(name)\"",
       advice: site.managements.isEmpty
         ? "add one with: easel management init NAME --kubeconfig FILE" : "there are: \(list(site.managements.names))",
       field: "spec.infrastructure.management")
@@ -122,7 +122,7 @@ extension IntentRules {
       "make one on a free host: \(command) --host \($0.name); or use --kubeconfig FILE"
     }
     throw EaselError(
-      .refused, "MissingValue", "a cluster in controller mode needs a management cluster",
+      .refused, .missingValue, "a cluster in controller mode needs a management cluster",
       advice: all.isEmpty
         ? adding ?? "add one with: \(command) --kubeconfig FILE"
         : "name one of \(list(all)) with --management", field: "spec.infrastructure.management")
@@ -131,7 +131,7 @@ extension IntentRules {
   func account(_ name: String) throws -> Account {
     if let account = site.accounts.first(named: name) { return account }
     throw EaselError(
-      .notFound, "UnknownAccount", "there is no account \"\(name)\"",
+      .notFound, .unknownAccount, "there is no account \"\(name)\"",
       advice: site.accounts.isEmpty
         ? "add one with: easel account add NAME --environment ENVIRONMENT" : "there are: \(list(site.accounts.names))")
   }

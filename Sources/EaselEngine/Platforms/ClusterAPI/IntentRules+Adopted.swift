@@ -6,7 +6,7 @@ extension IntentRules {
     let name = adoption.name
     if let known = site.clusters.first(named: name) {
       throw EaselError(
-        .conflict, "ClusterExists", "this site already has a cluster \"\(name)\"",
+        .conflict, .clusterExists, "this site already has a cluster \"\(name)\"",
         advice: known.status.adopted == nil
           ? "adopt this one into another site: choose another --state" : "it already follows its Cluster API objects")
     }
@@ -14,7 +14,7 @@ extension IntentRules {
     let profile = site.profiles.settle(&spec.profile)
     // What stands is taken as it stands.
     try throwAll(
-      ClusterValidation.check(name: name, spec: spec, profile: profile).filter { $0.code != "ControlPlaneSize" })
+      ClusterValidation.check(name: name, spec: spec, profile: profile).filter { !$0.is(.controlPlaneSize) })
     var cluster = Cluster(metadata: Metadata(name: name, uid: clusterUID, createdAt: now), spec: spec)
     cluster.status.adopted = adoption.objects
     cluster.status.initializedAt = now
@@ -34,7 +34,7 @@ extension IntentRules {
     guard cluster.status.adopted != nil else { return }
     func refuse(_ field: String, _ what: String, _ advice: String) -> EaselError {
       EaselError(
-        .refused, "Adopted", "Easel did not create \(cluster.name), so it cannot change \(what)", advice: advice,
+        .refused, .adopted, "Easel did not create \(cluster.name), so it cannot change \(what)", advice: advice,
         field: field)
     }
     var allowed = cluster.spec
@@ -54,7 +54,7 @@ extension IntentRules {
   func requireNoDowngrade(_ new: Cluster.Spec, of cluster: Cluster) throws {
     guard let version = cluster.status.observed?.wanted?.version, new.kubernetesVersion < version else { return }
     throw EaselError(
-      .refused, "Downgrade",
+      .refused, .downgrade,
       "\(cluster.name) was upgraded to \(version) outside Easel, and Kubernetes cannot be downgraded to \(new.kubernetesVersion)",
       advice: "upgrade it here too: easel upgrade cluster \(cluster.name) --version \(version)",
       field: "spec.kubernetesVersion")
@@ -68,7 +68,7 @@ extension IntentRules {
     let all = site.managements.names
     guard all.count == 1 else {
       throw EaselError(
-        .refused, "NoManagement", "cluster \(cluster.name) manages itself, and cannot delete its own machines",
+        .refused, .noManagement, "cluster \(cluster.name) manages itself, and cannot delete its own machines",
         advice: all.isEmpty
           ? "add a management cluster with the same provider: easel management init NAME --kubeconfig FILE"
           : "forget it, and adopt it again with --kubeconfig FILE --management NAME, one of \(list(all))")
