@@ -28,7 +28,7 @@ extension IntentRules {
         !WorkflowIndex.has(operation.spec.verb, for: cluster)
       else { continue }
       throw EaselError(
-        .refused, "NotYet",
+        .refused, .notYet,
         "a cluster in \(cluster.spec.mode.words) mode cannot do this yet: \(operation.spec.verb.words)",
         advice: Platforms.of(cluster).admission.fallbackAdvice)
     }

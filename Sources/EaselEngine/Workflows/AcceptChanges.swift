@@ -31,7 +31,7 @@ extension RepairRequest {
     let defects = observed.defects(.missing, .changed, .lost, .foreignManifest)
     guard !defects.isEmpty else {
       throw EaselError(
-        .refused, "NothingToAccept", "no file or object of cluster \(name) was changed by hand",
+        .refused, .nothingToAccept, "no file or object of cluster \(name) was changed by hand",
         advice: "see: easel diagnose \(name)")
     }
     let speaker = controlPlanes.first { observed.probe(of: $0.spec.nodeName)?.isServing == true }

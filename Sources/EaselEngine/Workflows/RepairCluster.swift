@@ -119,7 +119,7 @@ extension RepairRequest {
     markRepaired(restarted + repair[.rejoinEtcd])
     guard repair.fixes.isEmpty else { return }
     throw EaselError(
-      .refused, "NothingToRepair",
+      .refused, .nothingToRepair,
       findings.first.map { "this command does not repair the problem of \(name): \($0.summary)" }
         ?? "cluster \(name) has no known problem",
       advice: "see: easel diagnose \(name)")

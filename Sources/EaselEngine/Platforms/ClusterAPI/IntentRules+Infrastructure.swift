@@ -12,7 +12,7 @@ extension IntentRules {
     let account = try account(infrastructure.account)
     guard account.spec.environment == environment.name else {
       throw EaselError(
-        .refused, "WrongEnvironment",
+        .refused, .wrongEnvironment,
         "account \(account.name) is in \(account.spec.environment), not in \(environment.name)",
         advice: "use an account in \(environment.name)", field: "spec.infrastructure.account")
     }
@@ -32,7 +32,7 @@ extension IntentRules {
       // Cluster API connects no pods, and the built-in network needs the site's own hosts.
       if old == nil, networks.isEmpty, !isSimulated {
         throw EaselError(
-          .refused, "NoNetworkLayer", "the profile \(profile.name) has no layer that connects pods in controller mode",
+          .refused, .noNetworkLayer, "the profile \(profile.name) has no layer that connects pods in controller mode",
           advice: "choose a profile with a layer of the kind network", field: "spec.profile")
       }
     }
@@ -55,7 +55,7 @@ extension IntentRules {
     try throwAll(
       permanent.filter { known != nil && known?[$0] != values[$0] }.map { name in
         EaselError(
-          .refused, "Permanent", "\(name) cannot be changed after creation",
+          .refused, .permanent, "\(name) cannot be changed after creation",
           advice: "restore \"\(known?[name] ?? "")\"", field: "\(Self.valuesPath).\(name)")
       })
     return values
@@ -71,7 +71,7 @@ extension IntentRules {
     let host = site.hosts.first { $0.spec.address == address }
     guard let owner = cluster.map({ "cluster \($0.name)" }) ?? host.map({ "host \($0.name)" }) else { return }
     throw EaselError(
-      .refused, "AddressInUse", "\(address) is the address of \(owner)", advice: "choose a free one",
+      .refused, .addressInUse, "\(address) is the address of \(owner)", advice: "choose a free one",
       field: "\(Self.valuesPath).\(field)")
   }
 }

@@ -6,7 +6,7 @@ extension IntentRules {
     var cluster = try cluster(name)
     guard cluster.spec.has(.clusterAPI), !isSimulated else {
       throw EaselError(
-        .refused, "NotApplicable", "only a real cluster in controller mode takes a kubeconfig",
+        .refused, .notApplicable, "only a real cluster in controller mode takes a kubeconfig",
         advice: "for a cluster on hosts, use: easel renew certificates \(name)")
     }
     cluster.status.pollRequestedAt = now

@@ -5,7 +5,7 @@ extension IntentRules {
   func requireNotPaused(_ cluster: Cluster) throws {
     guard cluster.isPaused else { return }
     throw EaselError(
-      .refused, "Paused", "cluster \(cluster.name) is paused: its machines do not change",
+      .refused, .paused, "cluster \(cluster.name) is paused: its machines do not change",
       advice: "resume it first: easel resume cluster \(cluster.name)")
   }
 
@@ -16,7 +16,7 @@ extension IntentRules {
     if new == paused { return }
     try requireNotPaused(cluster)
     throw EaselError(
-      .refused, "Paused", "a paused cluster does not change: only the pause itself can be set",
+      .refused, .paused, "a paused cluster does not change: only the pause itself can be set",
       advice: "make the other changes first", field: "spec.infrastructure.paused")
   }
 }

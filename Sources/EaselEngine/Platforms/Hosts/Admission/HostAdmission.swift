@@ -18,7 +18,7 @@ struct HostAdmission: PlatformAdmission {
       let duplicate = cluster.status.observed?.defects(.duplicateManifest).first
     else { return }
     throw EaselError(
-      .refused, "DuplicateManifest", "\(duplicate.sentence); the kubelet would keep its old version",
+      .refused, .duplicateManifest, "\(duplicate.sentence); the kubelet would keep its old version",
       advice: "move the file away: easel repair cluster \(cluster.name)")
   }
 
@@ -53,14 +53,14 @@ extension IntentRules {
     let check = AddOnImageCheck(profile, for: spec, content: content, arch: architecture(for: spec, cluster))
     if let layer = check.unrendered.first {
       throw EaselError(
-        .refused, "ImagesUnknown",
+        .refused, .imagesUnknown,
         "the images of the layer \(layer.name) are not known (\(layer.content?.renderProblem ?? "")), and downloads are forbidden",
         advice: "apply the profile's folder again now that the site has helm, or list them in the layer's images",
         field: "spec.profile")
     }
     guard !check.missing.isEmpty else { return }
     throw EaselError(
-      .refused, "ContentMissing",
+      .refused, .contentMissing,
       "the site's content lacks \(check.missing.joined(separator: ", ")), and downloads are forbidden",
       advice: ContentAdvice.carry("--profile PROFILE")
         + "; or name a registry that hosts reach in spec.settings.registries",

@@ -6,7 +6,7 @@ extension IntentRules {
   func requireOwned(_ cluster: Cluster) throws {
     guard let condition = cluster.status.conditions[Host.owned], condition.status == .no else { return }
     throw EaselError(
-      .refused, "AdoptedByAnotherSite", "cluster \(cluster.name) has another owner: \(condition.message)",
+      .refused, .adoptedByAnotherSite, "cluster \(cluster.name) has another owner: \(condition.message)",
       advice: "change it there, adopt it with: easel adopt cluster \(cluster.name) --via HOST, or forget it with: "
         + "easel forget cluster \(cluster.name)")
   }
@@ -26,7 +26,7 @@ extension IntentRules {
           + "easel host remove \(host.name) --force"
       }
     throw EaselError(
-      .refused, "AdoptedByAnotherSite", "host \(host.name) has another owner: \(condition.message)",
+      .refused, .adoptedByAnotherSite, "host \(host.name) has another owner: \(condition.message)",
       advice: advice)
   }
 
@@ -138,7 +138,7 @@ extension IntentRules {
     if isAdopted { try requireIdle(ObjectReference(cluster)) }
     guard isAdopted || hasLeftItsHosts(cluster.uid) || cluster.status.conditions[Host.owned]?.status == .no else {
       throw EaselError(
-        .refused, "StillOwned", "cluster \(name) is owned by this site and cannot be forgotten",
+        .refused, .stillOwned, "cluster \(name) is owned by this site and cannot be forgotten",
         advice:
           "delete it with: easel delete cluster \(name); to move it to another site, run there: easel adopt cluster \(name) --via HOST"
       )
@@ -185,7 +185,7 @@ extension IntentRules {
   private func requireReachable(_ epoch: Int64) throws {
     guard !(0...Self.highest).contains(epoch) else { return }
     throw EaselError(
-      .refused, "UnbelievableEpoch", "a host reports the invalid epoch \(epoch)",
+      .refused, .unbelievableEpoch, "a host reports the invalid epoch \(epoch)",
       advice: "its agent's owner record is damaged or forged: reinstall that host, then adopt again")
   }
 
@@ -194,19 +194,19 @@ extension IntentRules {
     try requireReachable(adoption.ownerEpoch)
     guard (0...Self.highest).contains(wanted.generation) else {
       throw EaselError(
-        .refused, "DefinitionDamaged",
+        .refused, .definitionDamaged,
         "the definition in cluster \(wanted.name) has the invalid generation \(wanted.generation)",
         advice: "it was changed in the cluster: check who can write to its namespace")
     }
     let profile = site.profiles.composed(for: wanted.spec)
     // What stands is taken as it stands: an even control plane is no reason to leave it to nobody.
     let problems = ClusterValidation.check(name: wanted.name, spec: wanted.spec, profile: profile).filter {
-      $0.code != "ControlPlaneSize"
+      !$0.is(.controlPlaneSize)
     }
     try throwAll(problems)
     if let other = site.clusters.first(named: wanted.name), other.uid != wanted.uid {
       throw EaselError(
-        .conflict, "ClusterExists", "this site already has another cluster \"\(wanted.name)\"",
+        .conflict, .clusterExists, "this site already has another cluster \"\(wanted.name)\"",
         advice: hasLeftItsHosts(other.uid)
           ? "no host runs that one any more: easel forget cluster \(other.name)"
           : "adopt it into a new site: choose another --state")
@@ -215,13 +215,13 @@ extension IntentRules {
     let present = planes.filter { !adoption.absent.contains($0.host.name) }
     guard present.count > planes.count / 2 else {
       throw EaselError(
-        .refused, "NoMajority", "\(present.count) of \(planes.count) control-plane hosts of \(wanted.name) respond",
+        .refused, .noMajority, "\(present.count) of \(planes.count) control-plane hosts of \(wanted.name) respond",
         advice: "a majority must accept this site as owner before the first change: bring them back first")
     }
     for operation in site.operations where operation.spec.target.uid == wanted.uid {
       if operation.status.phase == .running || operation.status.phase == .pending {
         throw EaselError(
-          .refused, "OperationRunning", "operation \(operation.name) is still changing \(wanted.name)",
+          .refused, .operationRunning, "operation \(operation.name) is still changing \(wanted.name)",
           advice: "abort it: easel abort \(operation.name)")
       }
     }
@@ -241,7 +241,7 @@ extension IntentRules {
       host = known
       if let claim = claims[host.uid], claim.cluster != cluster.uid {
         throw EaselError(
-          .refused, "HostClaimed",
+          .refused, .hostClaimed,
           "host \(host.name) is in use by cluster \(host.status.cluster ?? claim.cluster.text)",
           advice: hasLeftItsHosts(claim.cluster)
             ? "no host runs that one any more: easel forget cluster \(host.status.cluster ?? "NAME")"

@@ -7,7 +7,7 @@ extension IntentRules {
     var seen: Set<String> = []
     let hosts = try names.filter { seen.insert($0).inserted }.map { try host($0) }
     guard let first = hosts.first else {
-      throw EaselError(.usage, "NoHost", "no host was given", advice: "give one or more hosts")
+      throw EaselError(.usage, .noHost, "no host was given", advice: "give one or more hosts")
     }
     let standing = site.claims
     let claims = hosts.map { standing[$0.uid] }
@@ -25,7 +25,7 @@ extension IntentRules {
     if let index = claims.firstIndex(where: { $0?.cluster != claim.cluster }) {
       let other = hosts[index].status.cluster.map { "a member of \($0)" } ?? "free"
       throw EaselError(
-        .refused, "DifferentClusters",
+        .refused, .differentClusters,
         "\(first.name) is a member of \(first.status.cluster ?? "?") and \(hosts[index].name) is \(other)",
         advice: "choose hosts of one cluster at a time")
     }
@@ -41,25 +41,25 @@ extension IntentRules {
   private func requireSuitable(_ host: Host, for action: HostAction) throws {
     if action == .upgrade, host.appliance != nil {
       throw EaselError(
-        .refused, "AgentOfImage", "the agent of box \(host.name) is part of its image",
+        .refused, .agentOfImage, "the agent of box \(host.name) is part of its image",
         advice: "build a new image, then: easel upgrade cluster CLUSTER --image NAME@VERSION")
     }
     guard action == .factoryReset else { return }
     if host.appliance == nil {
       throw EaselError(
-        .refused, "NotABox", "host \(host.name) is not a box",
+        .refused, .notABox, "host \(host.name) is not a box",
         advice: "to remove what a cluster left: easel host reset \(host.name)")
     }
     if host.spec.transport == .local {
       throw EaselError(
-        .refused, "SiteOnBox", "this site runs on \(host.name)", advice: "choose Factory reset in the box's own menu")
+        .refused, .siteOnBox, "this site runs on \(host.name)", advice: "choose Factory reset in the box's own menu")
     }
   }
 
   private func inUse(_ host: Host) -> EaselError {
     let machine = host.status.machine ?? "?"
     return EaselError(
-      .refused, "HostInUse",
+      .refused, .hostInUse,
       "host \(host.name) runs machine \(machine) of cluster \(host.status.cluster ?? "?"), so it cannot be reset",
       advice: releaseAdvice(for: host))
   }
@@ -89,7 +89,7 @@ extension IntentRules {
     for host in hosts {
       guard let machine = own.first(where: { $0.host?.uid == host.uid }), machine.status.joinedAt != nil else {
         throw EaselError(
-          .refused, "NotJoined", "host \(host.name) has not joined cluster \(cluster.name), so it has no node")
+          .refused, .notJoined, "host \(host.name) has not joined cluster \(cluster.name), so it has no node")
       }
       if action == .reboot || action == .shutDown { try requireAnswer(host, action) }
       machines.append(machine)
@@ -127,7 +127,7 @@ extension IntentRules {
     if standing >= planes.count / 2 + 1 { return }
     let others = off.filter { !gone.contains($0.uid) }.compactMap(\.host?.name)
     throw EaselError(
-      .refused, "QuorumAtRisk",
+      .refused, .quorumAtRisk,
       "without \(list(off.map(\.name))), only \(standing) of \(planes.count) etcd members of \(cluster.name) would be healthy, "
         + "\(planes.count / 2 + 1) are needed",
       advice: others.isEmpty
@@ -139,7 +139,7 @@ extension IntentRules {
     let host = hosts[0]
     if hosts.count > 1 {
       throw EaselError(
-        .refused, "SeveralFreeHosts", "\(host.name) is free, and free hosts are handled one at a time",
+        .refused, .severalFreeHosts, "\(host.name) is free, and free hosts are handled one at a time",
         advice: "give one host")
     }
     let verb: Operation.Verb
@@ -153,7 +153,7 @@ extension IntentRules {
     case .powerOff: verb = .powerOffHost
     case .cordon, .uncordon, .drain:
       throw EaselError(
-        .refused, "HostFree", "host \(host.name) is in no cluster, so it has no node",
+        .refused, .hostFree, "host \(host.name) is in no cluster, so it has no node",
         advice: "to keep new machines off it: easel host maintenance \(host.name) on")
     }
     let reference = ObjectReference(host)
@@ -175,18 +175,18 @@ extension IntentRules {
     for host in hosts {
       if host.spec.transport != .simulated, action == .powerOff {
         throw EaselError(
-          .refused, "NoPowerButton", "Easel cuts the power only of simulated hosts, and \(host.name) is real",
+          .refused, .noPowerButton, "Easel cuts the power only of simulated hosts, and \(host.name) is real",
           advice: "to turn it off in order: easel host shutdown \(host.name)")
       }
       if host.spec.transport != .simulated {
         throw EaselError(
-          .refused, "NoPowerButton", "Easel cannot power on \(host.name)",
+          .refused, .noPowerButton, "Easel cannot power on \(host.name)",
           advice: "use its power button or management controller; the site detects when it is back")
       }
       if action == .powerOn, host.status.absence?.isOff != true,
         host.status.phase != .notReady || host.status.absence != nil
       {
-        throw EaselError(.refused, "NotOff", "host \(host.name) is not off, so there is nothing to power on")
+        throw EaselError(.refused, .notOff, "host \(host.name) is not off, so there is nothing to power on")
       }
     }
   }
@@ -195,7 +195,7 @@ extension IntentRules {
     guard host.status.phase != .ready else { return }
     let why = (host.status.conditions["Reachable"]?.message).map { ": \($0)" } ?? ""
     throw EaselError(
-      .refused, "HostUnreachable",
+      .refused, .hostUnreachable,
       "host \(host.name) does not respond, so Easel cannot \(Self.words(action)) it\(why)",
       advice: host.status.absence?.isOff ?? false ? "power it on" : "check its console")
   }

@@ -15,7 +15,7 @@ extension IntentRules {
   func checkNew(host name: String, _ spec: Host.Spec, _ labels: [String: String] = [:]) throws {
     try throwAll(HostValidation.check(name: name, spec: spec) + LabelValidation.check(labels))
     if site.hosts.first(named: name) != nil {
-      throw EaselError(.conflict, "HostExists", "host \"\(name)\" already exists")
+      throw EaselError(.conflict, .hostExists, "host \"\(name)\" already exists")
     }
     let taken = site.hosts.first { other in
       let known = other.spec
@@ -23,11 +23,11 @@ extension IntentRules {
     }
     if let other = taken {
       throw EaselError(
-        .conflict, "AddressTaken", "host \(other.name) already has the address \(spec.address)", field: "spec.address")
+        .conflict, .addressTaken, "host \(other.name) already has the address \(spec.address)", field: "spec.address")
     }
     if (spec.transport == .simulated) != (site.site.spec.simulation != nil) {
       throw EaselError(
-        .refused, "WrongTransport",
+        .refused, .wrongTransport,
         site.site.spec.simulation == nil
           ? "a simulated host cannot be added to a real site" : "a real host cannot be added to a simulated site",
         field: "spec.transport")
@@ -38,14 +38,14 @@ extension IntentRules {
     var host = try self.host(name)
     if site.claims[host.uid] != nil {
       throw EaselError(
-        .refused, "HostInUse",
+        .refused, .hostInUse,
         "host \(name) runs machine \(host.status.machine ?? "?") of cluster "
           + "\(host.status.cluster ?? "?")", advice: releaseAdvice(for: host))
     }
     try requireIdle(ObjectReference(host))
     if host.status.phase != .ready, !force {
       throw EaselError(
-        .refused, "HostUnreachable", "host \(name) does not respond, so the agent cannot be uninstalled",
+        .refused, .hostUnreachable, "host \(name) does not respond, so the agent cannot be uninstalled",
         advice: "repeat it with --force to remove the host and leave the agent installed")
     }
     if force { host.metadata.annotations["easel.dev/force-removal"] = "true" }
@@ -73,7 +73,7 @@ extension IntentRules {
     var host = try self.host(name)
     let reference = ObjectReference(host)
     guard host.spec.transport == .ssh else {
-      throw EaselError(.refused, "NoHostKey", "host \(name) is not reached over ssh: it has no key to confirm")
+      throw EaselError(.refused, .noHostKey, "host \(name) is not reached over ssh: it has no key to confirm")
     }
     let before = host.spec.hostKey
     if before == key { return nothing(reference, "host-trust", "host \(name) already has that key") }

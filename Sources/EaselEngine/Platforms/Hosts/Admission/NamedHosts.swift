@@ -28,25 +28,25 @@ extension IntentRules {
     for (path, name) in paths {
       guard let host = site.hosts.first(named: name) else {
         throw EaselError(
-          .refused, "UnknownHost", "there is no host \"\(name)\"", advice: "add it first: easel host add \(name)",
+          .refused, .unknownHost, "there is no host \"\(name)\"", advice: "add it first: easel host add \(name)",
           field: path)
       }
       if let claim = claims[host.uid], claim.cluster != cluster?.uid {
         let owner = site.clusters.first(claim.cluster)?.name ?? host.status.cluster ?? claim.cluster.text
         throw EaselError(
-          .refused, "HostClaimed", "host \(name) is in use by cluster \(owner)",
+          .refused, .hostClaimed, "host \(name) is in use by cluster \(owner)",
           advice: "choose another host, or remove it from \(owner) first", field: path)
       }
       if claims[host.uid] == nil, let message = host.systemMismatch(with: spec) {
-        throw EaselError(.refused, "SystemDiffers", message, advice: "choose another host", field: path)
+        throw EaselError(.refused, .systemDiffers, message, advice: "choose another host", field: path)
       }
       if let far = host.farness(from: neighbour, layer) {
-        throw EaselError(.refused, "SubnetDiffers", far, advice: "name hosts of one subnet", field: path)
+        throw EaselError(.refused, .subnetDiffers, far, advice: "name hosts of one subnet", field: path)
       }
       if neighbour == nil, host.subnet != nil { neighbour = host }
       if cluster == nil, let (field, network) = ClusterValidation.ownNetwork(of: spec, holding: host) {
         throw EaselError(
-          .refused, "Overlap", "\(network) contains the address \(host.spec.address) of host \(name)",
+          .refused, .overlap, "\(network) contains the address \(host.spec.address) of host \(name)",
           advice: "choose a network without hosts with \(networkOption(field)): it cannot be changed later",
           field: field)
       }

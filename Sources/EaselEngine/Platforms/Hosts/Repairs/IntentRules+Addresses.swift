@@ -24,18 +24,18 @@ extension IntentRules {
       hosts.append(host)
       changed.hosts.put(host)
     }
-    guard let first = hosts.first else { throw EaselError(.usage, "NoHost", "no host was given") }
+    guard let first = hosts.first else { throw EaselError(.usage, .noHost, "no host was given") }
     for host in hosts {
       if let other = changed.hosts.first(where: { $0.uid != host.uid && $0.spec.address == host.spec.address }) {
         throw EaselError(
-          .conflict, "AddressTaken", "host \(other.name) already has the address \(host.spec.address)",
+          .conflict, .addressTaken, "host \(other.name) already has the address \(host.spec.address)",
           field: "spec.address")
       }
     }
     let clusters = Set(hosts.compactMap(\.status.cluster))
     guard clusters.count <= 1 else {
       throw EaselError(
-        .refused, "DifferentClusters", "the hosts are members of \(list(Array(clusters)))",
+        .refused, .differentClusters, "the hosts are members of \(list(Array(clusters)))",
         advice: "give those of one cluster at a time")
     }
     let words = hosts.map { "\($0.name) to \($0.spec.address)" }.joined(separator: ", ")
@@ -80,7 +80,7 @@ extension IntentRules {
       request.repair.rebuildsEtcd = moved.contains(where: \.isControlPlane)
     } else if let other = failed.first, moved.contains(where: \.isControlPlane) {
       throw EaselError(
-        .refused, "MemberUnhealthy",
+        .refused, .memberUnhealthy,
         "no control plane can join etcd again while the member of \(other.name) is not healthy",
         advice: "give its new address too, or remove it first: easel remove machine \(other.name)")
     }
@@ -98,15 +98,15 @@ extension IntentRules {
     let cluster = request.cluster
     if let (_, network) = ClusterValidation.ownNetwork(of: cluster.spec, holding: host) {
       throw EaselError(
-        .refused, "Overlap", "\(host.spec.address) is inside the network \(network) of cluster \(cluster.name)",
+        .refused, .overlap, "\(host.spec.address) is inside the network \(network) of cluster \(cluster.name)",
         advice: "choose another address")
     }
     guard IPAddress(host.spec.address)?.family == IPAddress(machine.address)?.family else {
-      throw EaselError(.refused, "InvalidAddress", "a member needs an IPv4 address, not \(host.spec.address)")
+      throw EaselError(.refused, .invalidAddress, "a member needs an IPv4 address, not \(host.spec.address)")
     }
     guard cluster.endpointHost == machine.address, host.spec.address != machine.address else { return }
     throw EaselError(
-      .refused, "EndpointFixed",
+      .refused, .endpointFixed,
       "\(machine.address) is the endpoint of cluster \(cluster.name), which cannot be changed",
       advice: "give \(host.name) its old address again")
   }

@@ -34,13 +34,13 @@ extension RepairRequest {
     let observed = try observation()
     if observed.hasQuorum == true {
       throw EaselError(
-        .refused, "HasQuorum", "etcd of cluster \(name) has its quorum, so there is nothing to recover",
+        .refused, .hasQuorum, "etcd of cluster \(name) has its quorum, so there is nothing to recover",
         advice: "find the cause and its repair: easel diagnose \(name)")
     }
     guard controlPlanes.contains(where: { !isGone($0) }), !observed.hasLostData else {
       let hasBackup = (try? chooseBackup()) != nil
       throw EaselError(
-        .refused, "NoSurvivor", "no control plane of cluster \(name) is left with data to recover from",
+        .refused, .noSurvivor, "no control plane of cluster \(name) is left with data to recover from",
         advice: hasBackup
           ? "restore a backup: easel restore cluster \(name)"
           : "bring one of its hosts back: the site has no backup to restore")
@@ -70,7 +70,7 @@ extension RepairRequest {
     if staying == 0, count == 0 { count = hosts.count.isMultiple(of: 2) ? max(0, hosts.count - 1) : hosts.count }
     guard staying + count > 0 else {
       throw EaselError(
-        .refused, "NoHost", "no control plane of cluster \(name) responds, and no host is free to take their place",
+        .refused, .noHost, "no control plane of cluster \(name) responds, and no host is free to take their place",
         advice: "add a host first: easel host add NAME")
     }
     repair.hosts = hosts.prefix(count).map(\.name)
@@ -116,7 +116,7 @@ extension RepairRequest {
       try rules.requireOwned(host)
       guard host.status.phase != .ready, !host.isDown || isHealthyMember(machine) else { continue }
       throw EaselError(
-        .refused, "HostUnreachable", "\(host.silence); but its control plane may still run",
+        .refused, .hostUnreachable, "\(host.silence); but its control plane may still run",
         advice: "restore the connection to it, or switch it off")
     }
   }
@@ -130,7 +130,7 @@ extension RepairRequest {
     let own = backups.filter { $0.belongs(to: cluster) }.sorted { $0.spec.takenAt > $1.spec.takenAt }
     guard let newest = own.first(where: { !$0.lacksQuorum }) ?? own.first else {
       throw EaselError(
-        .refused, "NoBackup", "the site has no backup of cluster \(name)",
+        .refused, .noBackup, "the site has no backup of cluster \(name)",
         advice: "see what else can be done: easel diagnose \(name)")
     }
     try newest.requireSuitable(for: cluster, in: rules.site)
@@ -145,7 +145,7 @@ extension Backup {
     guard belongs(to: cluster) else {
       let other = spec.cluster == cluster.name ? "an earlier cluster named \(spec.cluster)" : "cluster \(spec.cluster)"
       throw EaselError(
-        .refused, "BackupOfAnotherCluster", "backup \(name) is of \(other), not of this \(cluster.name)", advice: advice
+        .refused, .backupOfAnotherCluster, "backup \(name) is of \(other), not of this \(cluster.name)", advice: advice
       )
     }
     let running = site.machines.filter { $0.spec.cluster.uid == cluster.uid && $0.isControlPlane }.compactMap(
@@ -153,7 +153,7 @@ extension Backup {
     let versions = running.isEmpty ? [cluster.spec.kubernetesVersion] : running
     guard let version = spec.kubernetesVersion, !versions.contains(where: { $0.minor == version.minor }) else { return }
     throw EaselError(
-      .refused, "BackupVersionDiffers",
+      .refused, .backupVersionDiffers,
       "backup \(name) is of Kubernetes \(version), and \(cluster.name) runs \(versions[0]): only the same minor version can be restored",
       advice: advice)
   }

@@ -13,7 +13,7 @@ extension RepairRequest {
     if isInPlace || hasFailed {
       guard !machine.isControlPlane || controlPlanes.contains(where: { $0.uid != machine.uid }) else {
         throw EaselError(
-          .refused, "LastControlPlane",
+          .refused, .lastControlPlane,
           "\(machine.name) is the only control plane of \(name), so its successor needs another host",
           advice: "add a host first: easel host add NAME")
       }
@@ -34,7 +34,7 @@ extension RepairRequest {
         observed.hasQuorum == false
         ? "etcd has lost its quorum" : observed.apiHealthy ? "etcd refuses writes" : "its API does not respond"
       throw EaselError(
-        .refused, observed.hasQuorum == false ? "QuorumLost" : "APINotAnswering",
+        .refused, observed.hasQuorum == false ? .quorumLost : .apiNotAnswering,
         "no machine of \(name) can be replaced: \(why)",
         advice: "find the repair that comes first: easel diagnose \(name)")
     }
@@ -43,7 +43,7 @@ extension RepairRequest {
       let other = controlPlanes.first(where: { $0.uid != machine.uid && !isHealthyMember($0) })
     else { return }
     throw EaselError(
-      .refused, "MemberUnhealthy", "no control plane can join while the etcd member of \(other.name) is not healthy",
+      .refused, .memberUnhealthy, "no control plane can join while the etcd member of \(other.name) is not healthy",
       advice: isHealthyMember(machine)
         ? "replace that one first: easel replace machine \(other.name)"
         : "remove that one first: easel remove machine \(other.name)")
@@ -55,7 +55,7 @@ extension RepairRequest {
       let isEmpty = machine.status.conditions["HostOwned"]?.status == .no && own.takesChanges
       if let host = isEmpty ? own : freeHosts.first ?? (own.takesChanges ? own : nil) { return host }
       throw EaselError(
-        .refused, "NoHost", "no host is free to replace \(machine.name)",
+        .refused, .noHost, "no host is free to replace \(machine.name)",
         advice: "add one: easel host add NAME; or continue without it: easel remove machine \(machine.name)")
     }
     try rules.requireOwned(named)
@@ -74,6 +74,6 @@ extension RepairRequest {
     guard let problem else { return named }
     let free = freeHosts.map(\.name)
     throw EaselError(
-      .refused, "HostNotEligible", problem, advice: free.isEmpty ? "" : "these are free: \(rules.list(free))")
+      .refused, .hostNotEligible, problem, advice: free.isEmpty ? "" : "these are free: \(rules.list(free))")
   }
 }

@@ -43,7 +43,7 @@ struct RepairRequest {
   func observation() throws -> ClusterObservation {
     if let observed = cluster.status.observed, !rules.site.isStale(rules.site.observedAt(cluster)) { return observed }
     throw EaselError(
-      .refused, "NotObserved", "the current state of cluster \(name) is unknown",
+      .refused, .notObserved, "the current state of cluster \(name) is unknown",
       advice: "observe it first: easel diagnose \(name)")
   }
 
