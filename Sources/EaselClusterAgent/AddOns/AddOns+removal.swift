@@ -26,7 +26,7 @@ extension AddOns {
             if hasLeft(layer) { try await uninstall(layer, ownership) }
             try await prune(layer, ownership)
             removals[layer] = nil
-          } catch let error as EaselError where error.code != "Unreachable" { noteFailedRemoval(in: layer, error) }
+          } catch let error as EaselError where !error.is(.unreachable) { noteFailedRemoval(in: layer, error) }
         }
         if let attempt = removals[layer], let message = attempt.error {
           report.lookAgain(in: max(1, attempt.rest))
@@ -44,7 +44,7 @@ extension AddOns {
     do {
       let ownership = try await self.ownership(spec, secret)
       try await prune(layer, ownership)
-    } catch let error as EaselError where error.code != "Unreachable" { noteFailedRemoval(in: layer, error) }
+    } catch let error as EaselError where !error.is(.unreachable) { noteFailedRemoval(in: layer, error) }
   }
 
   private mutating func noteFailedRemoval(in layer: String, _ error: EaselError) {
@@ -98,13 +98,13 @@ extension AddOns {
       do {
         if try await removal.deleteOrKeep(place) { inventory.kept.insert(place) }
         inventory.leaving.remove(place)
-      } catch let error as EaselError where error.code != "Unreachable" { errors.append(error) }
+      } catch let error as EaselError where !error.is(.unreachable) { errors.append(error) }
     }
     for place in inventory.kept.sorted(by: Removal.precedes) where ownership.mayDeleteData(place, leaving: layer) {
       do {
         try await removal.delete(place)
         inventory.kept.remove(place)
-      } catch let error as EaselError where error.code != "Unreachable" { errors.append(error) }
+      } catch let error as EaselError where !error.is(.unreachable) { errors.append(error) }
     }
     if hasLeft(layer), inventory.leaving.isEmpty, inventory.kept.isEmpty {
       try await cluster.delete(.secret, Inventory.name(layer), in: ClusterResource.namespace)

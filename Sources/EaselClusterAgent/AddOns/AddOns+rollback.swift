@@ -33,7 +33,7 @@ extension AddOns {
     let good = inventories[layer.name]?.good
     if inventories[layer.name]?.digest == nil, let good, isDue(layer.name, &report) {
       do { try await install(layer.name, spec, secret, from: good.profiles, insteadOf: refusal) } catch let error
-        as EaselError where error.code != "Unreachable"
+        as EaselError where !error.is(.unreachable)
       {
         noteFailure(of: layer.name, error, &report)
       }

@@ -81,7 +81,7 @@ struct AddOns {
         try await ProfilePruning.prune(
           in: cluster, keeping: Set(spec.profiles + inventories.values.flatMap { $0.good?.profiles ?? [] }))
       }
-    } catch let error as EaselError where error.code != "Unreachable" {
+    } catch let error as EaselError where !error.is(.unreachable) {
       log(message(of: error))
       report.problem = error
       report.lookAgain(in: 30)
@@ -114,7 +114,7 @@ struct AddOns {
       report.awaitingLaterLayers.remove(layer.name)
       let outcome = try await rollBack(layer, refusal, spec, secret, &report)
       return state(.failed, outcome)
-    } catch let error as EaselError where error.code != "Unreachable" {
+    } catch let error as EaselError where !error.is(.unreachable) {
       noteFailure(of: layer.name, error, &report)
       return state(.failed, message(of: error))
     }
@@ -127,7 +127,7 @@ struct AddOns {
     if !isInstalled(layer) {
       if isDue(layer.name, &report) {
         do { try await install(layer.name, spec, secret) } catch let error as EaselError
-          where error.code != "Unreachable" && inventories[layer.name]?.digest == nil
+          where !error.is(.unreachable) && inventories[layer.name]?.digest == nil
         {
           guard error.isFaultOfLayer || isLate(layer.name), try await refuse(layer, spec, because: message(of: error))
           else { throw error }

@@ -118,7 +118,7 @@ package struct Applying: Sendable {
     let object = live.map { ignored.merging($0, into: desired) } ?? desired
     do { return try await send(object) } catch let error as EaselError {
       // A job cannot be changed: the new version runs as a new job.
-      guard object.kind.name == "Job", error.code == "Invalid", error.description.contains("immutable") else {
+      guard object.kind.name == "Job", error.is(.invalid), error.description.contains("immutable") else {
         throw error
       }
       try await cluster.delete(object.kind, object.name, in: object.namespace)
@@ -133,13 +133,13 @@ package struct Applying: Sendable {
   private func establish(_ kind: KubeKind) async throws {
     for _ in 0..<600 {
       do { return _ = try await cluster.isNamespaced(kind) } catch let error as EaselError
-        where error.code == "UnknownKind"
+        where error.is(.unknownKind)
       {
         try await Task.sleep(for: .milliseconds(100))
       }
     }
     throw EaselError(
-      .failed, "NotEstablished",
+      .failed, .notEstablished,
       "the definition of \(kind.name) in \(kind.apiVersion) is not established after a minute")
   }
 }

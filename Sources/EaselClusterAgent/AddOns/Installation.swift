@@ -182,17 +182,16 @@ struct Installation {
           }
         object.place.namespace = isNamespaced ? object.place.namespace ?? layer.namespace ?? "default" : nil
         if places.insert(object.place).inserted { found.append(object) }
-      } catch let error as EaselError where error.code == "UnknownKind" { unknown.append(kind) }
+      } catch let error as EaselError where error.is(.unknownKind) { unknown.append(kind) }
     }
     return (found.reversed(), unknown.reversed())
   }
 
   private func createNamespace(of rendered: Rendered) async throws {
     let namespace = rendered.layer.namespace ?? "default"
-    do { _ = try await cluster.get(.namespace, namespace) } catch let error as EaselError where error.code == "NotFound"
-    {
+    do { _ = try await cluster.get(.namespace, namespace) } catch let error as EaselError where error.is(.notFound) {
       do { try await cluster.create(KubeObject(.namespace, namespace)) } catch let error as EaselError
-        where error.code == "AlreadyExists"
+        where error.is(.alreadyExists)
       {}
     }
   }

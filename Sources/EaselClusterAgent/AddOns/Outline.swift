@@ -48,7 +48,7 @@ struct Outline: Sendable {
           do { return try Rendered.digest(of: layer, definition.values) } catch let error as EaselError {
             throw error
           } catch {
-            throw EaselError(.usage, "InvalidProfile", "\(error)")
+            throw EaselError(.usage, .invalidProfile, "\(error)")
           }
         })
     }

@@ -15,7 +15,7 @@ struct Removal {
 
   func delete(_ place: Place) async throws {
     do { try await cluster.delete(place.kind, place.name, in: place.namespace) } catch let error as EaselError
-      where error.code == "UnknownKind"
+      where error.is(.unknownKind)
     {
       // Its definition is gone, and with it all of its objects.
     }

@@ -81,7 +81,7 @@ package struct ClusterAgent: Sendable {
           var report: AddOns.Report?
           var problem: EaselError?
           do { report = try await addOns.pass(spec, secret: secret) } catch let error as EaselError
-            where error.code != "Unreachable"
+            where !error.is(.unreachable)
           {
             problem = error
             log(error.description)
@@ -117,6 +117,6 @@ package struct ClusterAgent: Sendable {
       return try JSONWriter.encode(resource.spec).withUnsafeBytes {
         try JSONReader(texts: 64).decode(ClusterResource.Spec.self, from: $0)
       }
-    } catch { throw EaselError(.usage, "InvalidDefinition", "reading the cluster's definition: \(error)") }
+    } catch { throw EaselError(.usage, .invalidDefinition, "reading the cluster's definition: \(error)") }
   }
 }

@@ -102,7 +102,7 @@ struct Leadership: Sendable {
         }
       }
       guard let answer else {
-        throw EaselError(.conflict, "LeaseLost", "the lease was not renewed in time")
+        throw EaselError(.conflict, .leaseLost, "the lease was not renewed in time")
       }
       (lease, renewedAt) = (answer, start)
     }

@@ -13,7 +13,7 @@ extension Helm {
       output = try await run(
         command + ["--dry-run=server", "--skip-crds", "--take-ownership", "--disable-openapi-validation"],
         rendered.folder)
-    } catch let error as EaselError where error.code == "HelmFailed" {
+    } catch let error as EaselError where error.is(.helmFailed) {
       // With a cluster, Helm refuses the kinds that an earlier layer has yet to define.
       output = try await run(command, rendered.folder)
     }

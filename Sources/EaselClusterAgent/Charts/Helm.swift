@@ -89,7 +89,7 @@ struct Helm: Sendable {
   ) async throws -> [UInt8] {
     guard let program else {
       throw EaselError(
-        .failed, "HelmMissing", "the agent's image does not contain helm, which charts need",
+        .failed, .helmMissing, "the agent's image does not contain helm, which charts need",
         advice: "build the image with `easel image --helm PATH`")
     }
     var launch = ChildProcess.Launch([program] + arguments)
@@ -102,7 +102,7 @@ struct Helm: Sendable {
     (launch.environment, launch.output, launch.errors) = (variables, .pipe, .pipe)
     let child: ChildProcess
     do { child = try ChildProcess(launch) } catch {
-      throw EaselError(.failed, "HelmFailed", "starting helm: \(error.reason)")
+      throw EaselError(.failed, .helmFailed, "starting helm: \(error.reason)")
     }
     return try await withTaskCancellationHandler {
       async let errors = child.errors?.text() ?? ""
@@ -112,7 +112,7 @@ struct Helm: Sendable {
       try Task.checkCancellation()
       guard status == .exited(0) else {
         let reason = HelmOutput.error(in: complaint)
-        throw EaselError(.failed, "HelmFailed", "helm \(arguments[0]): \(reason.isEmpty ? "\(status)" : reason)")
+        throw EaselError(.failed, .helmFailed, "helm \(arguments[0]): \(reason.isEmpty ? "\(status)" : reason)")
       }
       return output
     } onCancel: {

@@ -49,7 +49,7 @@ struct Definition: Sendable {
     }
     guard let first = maps.first, maps.count == number(first, ClusterResource.partsAnnotation) else {
       throw EaselError(
-        .notFound, "ProfileMissing",
+        .notFound, .profileMissing,
         "the profile \(reference.name)@\(reference.version) is not in the cluster",
         advice: "the site brings it with `easel upgrade cluster NAME`")
     }
@@ -58,7 +58,7 @@ struct Definition: Sendable {
     do {
       return try Array(text.utf8).withUnsafeBytes { try JSONReader(texts: 256).decode(Profile.Spec.self, from: $0) }
     } catch {
-      throw EaselError(.usage, "InvalidProfile", "reading the profile \(reference.name)@\(reference.version): \(error)")
+      throw EaselError(.usage, .invalidProfile, "reading the profile \(reference.name)@\(reference.version): \(error)")
     }
   }
 }

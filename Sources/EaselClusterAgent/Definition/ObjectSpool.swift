@@ -64,6 +64,6 @@ final class ObjectSpool: Sendable {
   }
 
   private static func failure(_ call: String) -> EaselError {
-    EaselError(.failed, "UnwritableFolder", "keeping a layer in the temporary folder: \(SystemError(call).description)")
+    EaselError(.failed, .unwritableFolder, "keeping a layer in the temporary folder: \(SystemError(call).description)")
   }
 }

@@ -73,7 +73,7 @@ struct Rendered: Sendable {
       guard item.json.apiVersion.string != nil, item.json.kind.string != nil, item.json.metadata.name.string != nil
       else {
         throw EaselError(
-          .usage, "InvalidManifest", "an object has no apiVersion, kind or metadata.name", file: document.file,
+          .usage, .invalidManifest, "an object has no apiVersion, kind or metadata.name", file: document.file,
           line: item.node.mark.line, column: item.node.mark.column)
       }
       var object = KubeObject(item.json)
@@ -105,7 +105,7 @@ struct Rendered: Sendable {
   private func writeInline(_ chart: Profile.Chart) throws -> String {
     if let archive = chart.archive {
       guard let data = Data(base64Encoded: archive) else {
-        throw EaselError(.usage, "InvalidProfile", "the chart \(chart.path) is not valid Base64")
+        throw EaselError(.usage, .invalidProfile, "the chart \(chart.path) is not valid Base64")
       }
       return try folder.write(LayerArchive.chart, Array(data))
     }
@@ -125,11 +125,11 @@ struct Rendered: Sendable {
         let bytes = Array(Data(base64Encoded: part.binaryData.part.string ?? "") ?? Data())
         hash.update(bytes)
         _ = try file.append(bytes)
-      } catch let error as EaselError where error.code == "NotFound" { break }
+      } catch let error as EaselError where error.is(.notFound) { break }
     }
     guard hash.finishHex() == content.sha256 else {
       throw EaselError(
-        .failed, "LayerMissing", "the files of \(layer) are missing or damaged in the cluster",
+        .failed, .layerMissing, "the files of \(layer) are missing or damaged in the cluster",
         advice: "the site brings them with `easel upgrade agent CLUSTER`")
     }
     return file.path

@@ -46,7 +46,7 @@ final class Followed<Value: Sendable>: Sendable {
           if Task.isCancelled { return }
           log("\(error)")
           // A kind that is not defined any more has no objects.
-          if (error as? EaselError)?.code == "UnknownKind" {
+          if (error as? EaselError)?.is(.unknownKind) == true {
             shared.state.withLock { $0 = State(isCurrent: true) }
             bell.ring()
           }

@@ -167,7 +167,7 @@ extension ConsoleApp {
   private func submit(_ changes: ChangeSet, from number: Int) -> [ConsoleEffect] {
     guard let site = environment.site, !environment.isReadOnly else {
       let error = EaselError(
-        .refused, "ReadOnly", tr("this console is read-only"), advice: tr("start it without --read-only"))
+        .refused, .readOnly, tr("this console is read-only"), advice: tr("start it without --read-only"))
       return [.perform { .submitted(.failure(error), command: "", from: number) }]
     }
     let command = CommandText.text(

@@ -85,7 +85,7 @@ extension Result where Failure == EaselError {
     } catch let error as EaselError {
       self = .failure(error)
     } catch {
-      self = .failure(EaselError(.failed, "Unexpected", "\(gerund): \(error)"))
+      self = .failure(EaselError(.failed, .unexpected, "\(gerund): \(error)"))
     }
   }
 
@@ -95,7 +95,7 @@ extension Result where Failure == EaselError {
     } catch let error as EaselError {
       self = .failure(error)
     } catch {
-      self = .failure(EaselError(.failed, "Unexpected", "\(gerund): \(error)"))
+      self = .failure(EaselError(.failed, .unexpected, "\(gerund): \(error)"))
     }
   }
 }

@@ -88,7 +88,7 @@ struct AccountScreen: FormScreen {
     var doubt = ""
     switch reply {
     case .account(.success(let answer)): if !answer.isComplete { doubt = answer.text }
-    case .account(.failure(let error)) where error.code == "Unreachable": doubt = error.message
+    case .account(.failure(let error)) where error.is(.unreachable): doubt = error.message
     case .account(.failure(let error)), .refused(let error):
       (problem, asked) = (error, nil)
       return []

@@ -112,7 +112,7 @@ struct ApplyScreen: ConsoleScreen {
       } catch let error as EaselError {
         problems += object.placed(error).each
       } catch {
-        problems.append(EaselError(.failed, "Unexpected", "\(error)", file: path))
+        problems.append(EaselError(.failed, .unexpected, "\(error)", file: path))
       }
     }
     let wanted = asked.filter { $0.change.intent != nil }

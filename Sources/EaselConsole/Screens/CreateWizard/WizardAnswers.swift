@@ -42,7 +42,7 @@ struct WizardAnswers {
     case .success(let items):
       known[question] = items.map { Option($0.value, $0.value, detail: $0.detail) }
       return []
-    case .failure(let error) where error.code == "Unreachable":
+    case .failure(let error) where error.is(.unreachable):
       silent.insert(question.environment)
       let title = (try? Environment.named(question.environment).title) ?? question.environment
       return [.say(tr("\(title) does not respond: type the values"), isProblem: false)]

@@ -90,12 +90,12 @@ struct WizardEnvironment: Codable, Sendable, Hashable {
         return CredentialsFile.Contents(credentials: typed)
       }
       throw EaselError(
-        .usage, "NoCredentials", tr("enter it too, or use a file"), field: "spec.infrastructure.credentials.\(missing)")
+        .usage, .noCredentials, tr("enter it too, or use a file"), field: "spec.infrastructure.credentials.\(missing)")
     }
     guard let path = file.path else {
-      throw EaselError(.usage, "NoCredentials", tr("enter the path of \(needed.file.title)"))
+      throw EaselError(.usage, .noCredentials, tr("enter the path of \(needed.file.title)"))
     }
-    guard let text = file.text else { throw EaselError(.usage, "FileUnreadable", tr("\(path) cannot be read")) }
+    guard let text = file.text else { throw EaselError(.usage, .fileUnreadable, tr("\(path) cannot be read")) }
     return try needed.file.read(text, values, from: .init(path: path))
   }
 

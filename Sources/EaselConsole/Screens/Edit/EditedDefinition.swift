@@ -19,7 +19,7 @@ enum EditedDefinition {
       return .failure(
         DefinitionProblems(errors: [
           EaselError(
-            .usage, "NotOneCluster", tr("the text must contain cluster \(cluster.name) and nothing else"),
+            .usage, .notOneCluster, tr("the text must contain cluster \(cluster.name) and nothing else"),
             advice: tr("restore it, or start over"))
         ]))
     }
@@ -27,7 +27,7 @@ enum EditedDefinition {
     if edited.name != cluster.name {
       problems.append(
         EaselError(
-          .refused, "Permanent", tr("a cluster's name cannot be changed"), advice: tr("restore \(cluster.name)"),
+          .refused, .permanent, tr("a cluster's name cannot be changed"), advice: tr("restore \(cluster.name)"),
           field: "metadata.name"))
     }
     let spec = edited.spec.keepingDefaults(of: cluster.spec)

@@ -163,7 +163,7 @@ struct PlanScreen: ConsoleScreen {
       basis = nil
       focus = typed == nil ? .cancel : .name
       refresh(surroundings)
-    case .refused(let error) where error.code == "Conflict" && changes.file == nil:
+    case .refused(let error) where error.is(.conflict) && changes.file == nil:
       // Another change was stored before the news of it arrived.
       let name = premises.lazy.compactMap(\.clusterName).first ?? ""
       stale = Premise.Change(words: tr("the definition of \(name) was changed by someone else"))
