@@ -35,7 +35,7 @@ package enum InputFile {
 
   private static func tooLarge(_ name: String, _ limit: Int) -> EaselError {
     EaselError(
-      .usage, "TooLarge", "it is too large: at most \(limit) bytes are read",
+      .usage, .tooLarge, "it is too large: at most \(limit) bytes are read",
       advice: "check that this is the right file",
       file: name)
   }

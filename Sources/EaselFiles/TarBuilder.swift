@@ -51,6 +51,6 @@ package final class TarBuilder {
   private func check(_ result: Int32) throws {
     guard result < ARCHIVE_WARN else { return }
     let reason = archive_error_string(archive).map { String(cString: $0) } ?? "it failed"
-    throw EaselError(.failed, "FileNotWritten", "creating an archive: \(reason)")
+    throw EaselError(.failed, .fileNotWritten, "creating an archive: \(reason)")
   }
 }

@@ -80,11 +80,11 @@ package struct TarReader {
   }
 
   private var tooLarge: EaselError {
-    EaselError(.usage, "TooLarge", "\(name) unpacks to more than \(limit >> 20) MiB")
+    EaselError(.usage, .tooLarge, "\(name) unpacks to more than \(limit >> 20) MiB")
   }
 
   private var failure: EaselError {
     let reason = archive_error_string(archive).map { String(cString: $0) } ?? "it cannot be read"
-    return EaselError(.usage, "ArchiveInvalid", "\(name) is damaged, or no gzipped tar archive: \(reason)")
+    return EaselError(.usage, .archiveInvalid, "\(name) is damaged, or no gzipped tar archive: \(reason)")
   }
 }

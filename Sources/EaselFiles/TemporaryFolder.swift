@@ -10,7 +10,7 @@ package final class TemporaryFolder: Sendable {
     var template = Array("\(FileManager.default.temporaryDirectory.path)/easel-XXXXXX".utf8CString)
     guard mkdtemp(&template) != nil else {
       throw EaselError(
-        .failed, "UnwritableFolder", "creating a temporary folder: \(String(cString: strerror(errno)))",
+        .failed, .unwritableFolder, "creating a temporary folder: \(String(cString: strerror(errno)))",
         advice: "set TMPDIR to a folder that you can write to")
     }
     path = String(decoding: template.dropLast().map { UInt8(bitPattern: $0) }, as: UTF8.self)
@@ -22,7 +22,7 @@ package final class TemporaryFolder: Sendable {
   package func write(_ name: String, _ bytes: [UInt8]) throws -> String {
     let file = "\(path)/\(name)"
     guard !name.split(separator: "/").contains("..") else {
-      throw EaselError(.usage, "InvalidProfile", "the path \(name) leaves its folder")
+      throw EaselError(.usage, .invalidProfile, "the path \(name) leaves its folder")
     }
     try FileManager.default.createDirectory(
       atPath: String(file[..<(file.lastIndex(of: "/") ?? file.endIndex)]), withIntermediateDirectories: true)

@@ -34,7 +34,7 @@ package struct HostConnection: Sendable {
       }
       return SSHTransport(target, settings, agent: agent, password: password)
     case .simulated:
-      throw EaselError(.refused, "HostSimulated", "\(host.metadata.name) is simulated and cannot be connected to")
+      throw EaselError(.refused, .hostSimulated, "\(host.metadata.name) is simulated and cannot be connected to")
     }
   }
 }

@@ -38,54 +38,57 @@ package enum HostFailure: String, Sendable, Hashable, CaseIterable {
     switch self {
     case .hostUnreachable:
       return EaselError(
-        .failed, rawValue, "\(host) cannot be reached\(why)", advice: "check that it is running and reachable with ssh")
+        .failed, .hostUnreachable, "\(host) cannot be reached\(why)",
+        advice: "check that it is running and reachable with ssh")
     case .hostKeyUnknown:
       return EaselError(
-        .refused, rawValue, "the host key of \(host) is not known\(why)",
+        .refused, .hostKeyUnknown, "the host key of \(host) is not known\(why)",
         advice: "compare the key on the host itself, then confirm it with: easel host trust \(host)")
     case .hostKeyChanged:
       return EaselError(
-        .refused, rawValue, "\(host) presents another host key than the confirmed one\(why)",
+        .refused, .hostKeyChanged, "\(host) presents another host key than the confirmed one\(why)",
         advice:
           "if it was reinstalled, confirm its new key with: easel host trust \(host); otherwise the connection may be intercepted"
       )
     case .authenticationFailed:
       return EaselError(
-        .failed, rawValue, "\(host) refused the login\(why)",
+        .failed, .authenticationFailed, "\(host) refused the login\(why)",
         advice: "make sure that your own ssh logs in without prompting, for example with ssh-add")
     case .agentMissing:
       return EaselError(
-        .failed, rawValue, "there is no easel-agent on \(host)\(why)",
+        .failed, .agentMissing, "there is no easel-agent on \(host)\(why)",
         advice: "remove the host with: easel host remove \(host) --force, then: easel host add \(host)")
     case .agentOutdated:
       return EaselError(
-        .failed, rawValue, "the agent on \(host) is too old or too new\(why)",
+        .failed, .agentOutdated, "the agent on \(host) is too old or too new\(why)",
         advice: "upgrade it with: easel host upgrade \(host); if it is newer, upgrade Easel here")
     case .agentNotRunning:
       return EaselError(
-        .failed, rawValue, "the agent's runner does not respond on \(host)\(why)",
+        .failed, .runnerNotRunning, "the agent's runner does not respond on \(host)\(why)",
         advice: "see `systemctl status easel-agent` there")
     case .wrongArchitecture:
       return EaselError(
-        .refused, rawValue, "the agent does not support the architecture of \(host)\(why)",
+        .refused, .wrongArchitecture, "the agent does not support the architecture of \(host)\(why)",
         advice: "only x86_64 hosts are supported")
     case .sudoPasswordNeeded:
       return EaselError(
-        .failed, rawValue, "sudo on \(host) asks for a password\(why)",
+        .failed, .sudoPasswordNeeded, "sudo on \(host) asks for a password\(why)",
         advice: "enter the credentials for \(host) in a terminal")
-    case .sudoPasswordWrong: return EaselError(.failed, rawValue, "sudo on \(host) did not accept the password\(why)")
+    case .sudoPasswordWrong:
+      return EaselError(.failed, .sudoPasswordWrong, "sudo on \(host) did not accept the password\(why)")
     case .sudoNotAllowed:
-      return EaselError(.failed, rawValue, "the login user may not use sudo on \(host)\(why)", advice: "log in as root")
+      return EaselError(
+        .failed, .sudoNotAllowed, "the login user may not use sudo on \(host)\(why)", advice: "log in as root")
     case .diskFull:
-      return EaselError(.failed, rawValue, "a disk of \(host) is full\(why)", advice: "free some space there")
-    case .timeout: return EaselError(.timedOut, rawValue, "\(host) did not respond in time\(why)")
+      return EaselError(.failed, .diskFull, "a disk of \(host) is full\(why)", advice: "free some space there")
+    case .timeout: return EaselError(.timedOut, .timeout, "\(host) did not respond in time\(why)")
     case .connectionLost:
       return EaselError(
-        .failed, rawValue, "the connection to \(host) was lost\(why)", advice: "what runs there continues")
+        .failed, .connectionLost, "the connection to \(host) was lost\(why)", advice: "what runs there continues")
     case .sshMissing:
-      return EaselError(.failed, rawValue, "ssh cannot be started\(why)", advice: "install openssh-client")
-    case .contentRefused: return EaselError(.failed, rawValue, "\(host) did not accept a file\(why)")
-    case .agentError: return EaselError(.failed, rawValue, "the agent on \(host) failed\(why)")
+      return EaselError(.failed, .sshMissing, "ssh cannot be started\(why)", advice: "install openssh-client")
+    case .contentRefused: return EaselError(.failed, .contentRefused, "\(host) did not accept a file\(why)")
+    case .agentError: return EaselError(.failed, .agentError, "the agent on \(host) failed\(why)")
     }
   }
 

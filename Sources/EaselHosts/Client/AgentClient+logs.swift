@@ -23,7 +23,7 @@ extension AgentClient {
       let known = try await hostUnits()
       guard known.contains(where: { $0.name == name || $0.shortName == name }) else {
         throw EaselError(
-          .notFound, "NoSuchLog", "\(host) has no log of \(name)",
+          .notFound, .noSuchLog, "\(host) has no log of \(name)",
           advice: "it has: \(known.map(\.shortName).joined(separator: ", "))")
       }
     }

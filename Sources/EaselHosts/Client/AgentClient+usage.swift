@@ -12,7 +12,7 @@ extension AgentClient {
         cpu: reply.cpu.map { min(max(0, $0), 1) },
         memory: total > 0 ? HostUsage.Amount(usedBytes: used, totalBytes: total) : nil,
         disks: reply.disks.prefix(UntrustedHostText.most).map(\.bounded))
-    } catch let error as EaselError where error.code == "NoSuchMethod" {
+    } catch let error as EaselError where error.is(.noSuchMethod) {
       return HostUsage(cpu: nil, memory: nil, disks: try await inventory().inventory.disks)
     }
   }

@@ -58,12 +58,12 @@ package actor AgentClient {
       return try await persisting(patience) { connection in
         try await connection.follow(.run, key: request.key, request, progress: progress)
       }
-    } catch let error as EaselError where error.code == "KeyReused" && !sent.isEmpty {
+    } catch let error as EaselError where error.is(.keyReused) && !sent.isEmpty {
       let report = try await attach(
         request.key, fence: request.fence, sent: sent, patience: patience, progress: progress)
       guard report.state == .needsSecrets else { return report }
       throw EaselError(
-        .failed, "PlanSuperseded",
+        .failed, .planSuperseded,
         "\(host): the plan \(request.key) of an earlier Easel build is waiting there for its secrets",
         advice: "retry: a new attempt replaces it")
     }
@@ -179,7 +179,7 @@ package actor AgentClient {
       do {
         return try await attempt(connected())
       } catch let error as EaselError {
-        let passes = HostFailure(error)?.passes ?? (error.code == "AgentRestarting")
+        let passes = HostFailure(error)?.passes ?? error.is(.agentRestarting)
         guard passes, let pause = pauses.popFirst() else { throw error }
         connection = nil
         try await Task.sleep(for: .seconds(pause))
@@ -197,7 +197,7 @@ package actor AgentClient {
           transport.host, "it supports protocol version \(reply.protocolVersion), this is \(AgentProtocol.version)"
         )
       }
-    } catch let error as EaselError where error.code == "ProtocolDiffers" {
+    } catch let error as EaselError where error.is(.protocolDiffers) {
       new.close()
       throw HostFailure.agentOutdated.error(transport.host, error.message)
     }

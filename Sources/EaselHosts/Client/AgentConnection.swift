@@ -108,7 +108,7 @@ package final class AgentConnection: Sendable {
     let category: EaselError.Category =
       refused.contains(failure.word) ? .refused : failure.word == "PlanRunning" ? .conflict : .failed
     return EaselError(
-      category, UntrustedHostText.plain(failure.word, 64),
+      category, reported: UntrustedHostText.plain(failure.word, 64),
       "\(host): \(UntrustedHostText.plain(failure.message, UntrustedHostText.message))",
       advice: UntrustedHostText.plain(failure.data?.advice ?? "", UntrustedHostText.message))
   }

@@ -71,7 +71,7 @@ package struct ContentPush: Sendable {
         return sent
       } catch let error as EaselError {
         left -= 1
-        guard left > 0, HostFailure(error)?.passes ?? ["Truncated", "ContentBusy"].contains(error.code) else {
+        guard left > 0, HostFailure(error)?.passes ?? error.is(.truncated, .contentBusy) else {
           throw error
         }
         try await Task.sleep(for: .milliseconds(500))
@@ -109,7 +109,7 @@ package struct ContentPush: Sendable {
           let piece = try await source.read(at: offset, min(256 << 10, Int(reference.size - offset)))
           guard !piece.isEmpty else {
             throw EaselError(
-              .failed, "ContentChanged", "\(file.path) is shorter than the \(reference.size) bytes in the index",
+              .failed, .contentChanged, "\(file.path) is shorter than the \(reference.size) bytes in the index",
               advice: Self.mend)
           }
           try await process.input.write(piece)
@@ -145,12 +145,12 @@ package struct ContentPush: Sendable {
     let (code, message) = words.count == 3 ? (words[1], words[2]) : ("ContentRefused", line)
     if let file, code == "DigestDiffers" {
       return EaselError(
-        .failed, code,
+        .failed, reported: code,
         "\(file.path) is not the file that content.json describes: \(UntrustedHostText.plain(message, UntrustedHostText.message))",
         advice: Self.mend)
     }
     return EaselError(
-      .failed, UntrustedHostText.plain(code, 64),
+      .failed, reported: UntrustedHostText.plain(code, 64),
       "\(client.host): \(UntrustedHostText.plain(message, UntrustedHostText.message))")
   }
 }
@@ -168,20 +168,20 @@ private actor SourceFile {
     path = file.path
     var status = csys_status()
     guard csys_status_of(path, true, &status) == 0 else {
-      throw EaselError(.failed, "ContentMissing", "sending a file to \(host): \(SystemError("open \(path)"))")
+      throw EaselError(.failed, .contentMissing, "sending a file to \(host): \(SystemError("open \(path)"))")
     }
     // Opening other file types could block.
     guard status.is_file else {
-      throw EaselError(.failed, "ContentUnreadable", "sending a file to \(host): \(path) is not a regular file")
+      throw EaselError(.failed, .contentUnreadable, "sending a file to \(host): \(path) is not a regular file")
     }
     guard status.size == file.reference.size else {
       throw EaselError(
-        .failed, "ContentChanged",
+        .failed, .contentChanged,
         "\(path) has \(status.size) bytes, but \(file.reference.size) in content.json", advice: ContentPush.mend)
     }
     fd = csys_open_read(path, true)
     guard fd >= 0 else {
-      throw EaselError(.failed, "ContentMissing", "sending a file to \(host): \(SystemError("open \(path)"))")
+      throw EaselError(.failed, .contentMissing, "sending a file to \(host): \(SystemError("open \(path)"))")
     }
   }
 
@@ -195,7 +195,7 @@ private actor SourceFile {
       count = max(0, got)
     }
     if failed != 0 {
-      throw EaselError(.failed, "ContentUnreadable", SystemError("read \(path)", number: failed).description)
+      throw EaselError(.failed, .contentUnreadable, SystemError("read \(path)", number: failed).description)
     }
     return bytes
   }

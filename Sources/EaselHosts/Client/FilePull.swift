@@ -35,11 +35,11 @@ package struct FilePull: Sendable {
       } catch let error as EaselError {
         left -= 1
         guard left > 0 else { throw error }
-        if error.code == "DigestDiffers" && mayBeOther {
+        if error.is(.digestDiffers) && mayBeOther {
           mayBeOther = false
           continue
         }
-        guard HostFailure(error)?.passes ?? (error.code == "Truncated") else { throw error }
+        guard HostFailure(error)?.passes ?? error.is(.truncated) else { throw error }
         try await Task.sleep(for: .milliseconds(500))
       }
     }
@@ -91,7 +91,7 @@ package struct FilePull: Sendable {
   private func ended(_ process: HostProcess) async -> EaselError {
     let (status, said) = await process.finish()
     guard status != .exited(0) else {
-      return EaselError(.failed, "Truncated", "\(client.host) sent less of the file than announced")
+      return EaselError(.failed, .truncated, "\(client.host) sent less of the file than announced")
     }
     return HostFailure.classify(status, said).error(client.host, HostFailure.summary(said))
   }
@@ -101,7 +101,7 @@ package struct FilePull: Sendable {
     let words = line.split(separator: " ", maxSplits: 2).map(String.init)
     if words.count == 3, words[0] == "error" {
       throw EaselError(
-        .failed, UntrustedHostText.plain(words[1], 64),
+        .failed, reported: UntrustedHostText.plain(words[1], 64),
         "\(client.host): \(UntrustedHostText.plain(words[2], UntrustedHostText.message))")
     }
     guard words.count == 3, words[0] == "file", let size = Int64(words[1]),
@@ -128,7 +128,7 @@ private actor TargetFile {
     fd = csys_open_update(partial, 0o600)
     guard fd >= 0 else { throw TargetFile.failed("open \(partial)") }
     guard csys_lock_file(fd, true, false) == 0 else {
-      throw EaselError(.conflict, "FileBusy", "\(partial) is being written by another process")
+      throw EaselError(.conflict, .fileBusy, "\(partial) is being written by another process")
     }
     var piece = [UInt8](repeating: 0, count: 1 << 20)
     while true {
@@ -143,7 +143,7 @@ private actor TargetFile {
   deinit { _ = close(fd) }
 
   private static func failed(_ doing: String) -> EaselError {
-    EaselError(.failed, "FileNotWritten", SystemError(doing).description)
+    EaselError(.failed, .fileNotWritten, SystemError(doing).description)
   }
 
   /// Checks the free space.
@@ -152,7 +152,7 @@ private actor TargetFile {
     guard csys_space(partial, &total, &free) == 0 else { throw TargetFile.failed("check \(partial)") }
     guard whole - size <= free else {
       throw EaselError(
-        .failed, "FileNotWritten", "\(path) needs \(whole - size) more bytes, and its disk has \(free) free",
+        .failed, .fileNotWritten, "\(path) needs \(whole - size) more bytes, and its disk has \(free) free",
         advice: "free some space on this machine")
     }
   }
@@ -178,7 +178,7 @@ private actor TargetFile {
       (size, hash) = (0, SHA256())
       guard ftruncate(fd, 0) == 0, lseek(fd, 0, SEEK_SET) == 0 else { throw TargetFile.failed("empty \(partial)") }
       throw EaselError(
-        .failed, "DigestDiffers",
+        .failed, .digestDiffers,
         "\(host): \(file.name) arrived with \(got) bytes and the digest \(found), not \(file.size) and \(file.sha256)",
         advice: "the data was discarded; copy the file again")
     }

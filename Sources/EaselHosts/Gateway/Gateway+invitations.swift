@@ -12,7 +12,7 @@ extension Gateway {
   {
     guard InvitationCode.isWord(address), InvitationCode.isWord(Self.user) else {
       throw EaselError(
-        .usage, "InvalidAddress", "hosts cannot dial \"\(Self.user)@\(address)\"",
+        .usage, .invalidAddress, "hosts cannot dial \"\(Self.user)@\(address)\"",
         advice: "give an IPv4 address or a name of this machine with --address")
     }
     let siteKey = try await hostKey().publicKey
@@ -20,7 +20,7 @@ extension Gateway {
       if let port, port != records.port {
         guard listener == nil, LocalFile.text(folder + "/hosts.keys").isEmpty else {
           throw EaselError(
-            .refused, "GatewayInUse", "hosts already dial port \(records.port)", advice: "leave out --port")
+            .refused, .gatewayInUse, "hosts already dial port \(records.port)", advice: "leave out --port")
         }
         records.port = port
       }
@@ -66,13 +66,13 @@ extension Gateway {
   ) throws -> String {
     guard HostValidation.isPublicKey(key), let parsed = HostKey(knownHostsLine: "host ssh-ed25519 \(key)"),
       let address = IPAddress(address)?.description
-    else { throw EaselError(.usage, "BadRegistration", "the host has sent no valid key and address") }
+    else { throw EaselError(.usage, .badRegistration, "the host has sent no valid key and address") }
     return try change { records in
       let index = try records.index(of: id)
       if let known = records.invitations[index].registrations.firstIndex(where: { $0.key == key }) {
         guard records.invitations[index].registrations[known].state != .rejected else {
           throw EaselError(
-            .refused, "HostRejected", "the site has rejected this host", advice: "ask for a new invitation")
+            .refused, .hostRejected, "the site has rejected this host", advice: "ask for a new invitation")
         }
         records.invitations[index].registrations[known].address = address
         return records.invitations[index].registrations[known].name
@@ -108,7 +108,7 @@ extension Gateway {
   package func spec(for registration: Registration, among hosts: [Host]) throws -> Host.Spec {
     let used = Set(hosts.compactMap { $0.spec.tunnel == nil ? nil : $0.spec.port })
     guard let port = Self.tunnelPorts.shuffled().first(where: { !used.contains($0) && Self.isFree($0) }) else {
-      throw EaselError(.refused, "NoTunnelPort", "all \(Self.tunnelPorts.count) ports for tunnels are in use")
+      throw EaselError(.refused, .noTunnelPort, "all \(Self.tunnelPorts.count) ports for tunnels are in use")
     }
     var spec = Host.Spec(
       transport: .ssh, address: registration.address, sshHost: "127.0.0.1", port: port, user: "root",
@@ -136,7 +136,7 @@ extension Gateway.Records {
   fileprivate func index(of id: String) throws -> Int {
     guard let index = invitations.firstIndex(where: { $0.id == id }) else {
       throw EaselError(
-        .notFound, "InvitationNotFound", "there is no invitation \"\(id)\"", advice: "see: easel host invitations")
+        .notFound, .invitationNotFound, "there is no invitation \"\(id)\"", advice: "see: easel host invitations")
     }
     return index
   }
@@ -146,6 +146,6 @@ extension Gateway.Records {
     guard state != .open else { return }
     let why = state == .used ? "the invitation was already used" : "the invitation is \(state.rawValue)"
     invitations[index].refusal = "\(host) was refused: \(why)"
-    throw EaselError(.refused, "InvitationClosed", why, advice: "ask for a new one")
+    throw EaselError(.refused, .invitationClosed, why, advice: "ask for a new one")
   }
 }

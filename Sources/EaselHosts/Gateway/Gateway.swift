@@ -30,7 +30,7 @@ package struct Gateway: Sendable {
     guard !text.isEmpty else { return Records() }
     do { return try JSONDecoder().decode(Records.self, from: Data(text.utf8)) } catch {
       throw EaselError(
-        .failed, "GatewayUnreadable", "\(folder)/invitations.json is damaged",
+        .failed, .gatewayUnreadable, "\(folder)/invitations.json is damaged",
         advice: "delete it, and invite pending hosts again")
     }
   }
@@ -104,7 +104,7 @@ package struct Gateway: Sendable {
   private func start(port: Int) async throws {
     guard let sshd = findProgram("sshd") ?? findProgram("sshd", in: "/usr/sbin:/sbin") else {
       throw EaselError(
-        .failed, "SSHMissing", "hosts dial the site through sshd, which is not installed here",
+        .failed, .sshMissing, "hosts dial the site through sshd, which is not installed here",
         advice: "install the OpenSSH server (Debian: openssh-server); its own service may stay off")
     }
     // Without PAM, sshd refuses the keys of a locked account.
@@ -144,7 +144,7 @@ package struct Gateway: Sendable {
     }
     guard listener == nil else { return }
     throw EaselError(
-      .failed, "GatewayFailed",
+      .failed, .gatewayFailed,
       "sshd did not start on port \(port): \(HostFailure.summary(LocalFile.text(folder + "/sshd.log")))",
       advice: "if another program or site has that port, use: easel host invite --port PORT")
   }
@@ -162,7 +162,7 @@ package struct Gateway: Sendable {
     _ = mkdir(folder, 0o700)
     let file = csys_open_append("\(folder)/\(name).lock", 0o600)
     guard file >= 0, csys_lock_file(file, true, true) == 0 else {
-      throw EaselError(.failed, "FileNotWritten", SystemError("lock \(folder)").description)
+      throw EaselError(.failed, .fileNotWritten, SystemError("lock \(folder)").description)
     }
     return file
   }

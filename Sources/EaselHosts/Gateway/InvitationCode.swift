@@ -25,7 +25,7 @@ package struct InvitationCode: Sendable, Hashable, CustomStringConvertible {
   /// - Throws: `InvalidCode` (usage).
   package init(_ text: String) throws {
     func invalid(_ why: String) -> EaselError {
-      EaselError(.usage, "InvalidCode", why, advice: "type the whole code that easel host invite shows")
+      EaselError(.usage, .invalidCode, why, advice: "type the whole code that easel host invite shows")
     }
     let halves = text.split(separator: "/", maxSplits: 1, omittingEmptySubsequences: false)
     guard halves.count == 2 else { throw invalid("the code starts with the site's address and a /") }

@@ -21,7 +21,7 @@ package struct AgentUpgrade: Sendable {
     let fields = String(decoding: output, as: UTF8.self).split(separator: " ")
     guard await child.wait() == .exited(0), fields.count > 1, fields[1].hasPrefix(AgentProtocol.release + "+") else {
       throw EaselError(
-        .failed, "AgentBinaryMismatch", "\(binary) is not the agent of Easel \(AgentProtocol.release)",
+        .failed, .agentBinaryMismatch, "\(binary) is not the agent of Easel \(AgentProtocol.release)",
         advice: "install easel and easel-agent of the same release")
     }
     let bytes = try Data(contentsOf: URL(filePath: binary), options: .mappedIfSafe)
@@ -55,7 +55,7 @@ package struct AgentUpgrade: Sendable {
       if (try? await client.hello())?.build == build.description { return }
     }
     throw EaselError(
-      .failed, "AgentNotRestarted", "the agent on \(client.host) has not restarted as \(build) within a minute",
+      .failed, .agentNotRestarted, "the agent on \(client.host) has not restarted as \(build) within a minute",
       advice: "see `systemctl status easel-agent` there, then retry")
   }
 }

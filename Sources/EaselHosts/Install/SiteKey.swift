@@ -37,13 +37,13 @@ package struct SiteKey: Sendable, Hashable {
       status.mode & 0o077 == 0
     else {
       throw EaselError(
-        .refused, "SiteKeyOpen", "the site's key \(file) is accessible to other users",
+        .refused, .siteKeyOpen, "the site's key \(file) is accessible to other users",
         advice: "remove it if others may have read it, and install a new one on each host: easel host key install HOST")
     }
     let said = try await keygen(["-y", "-P", "", "-f", file])
     let words = said.split(separator: "\n").first?.split(separator: " ").map(String.init) ?? []
     guard words.count >= 2, let key = HostKey(knownHostsLine: "site \(words[0]) \(words[1])") else {
-      throw EaselError(.failed, "SiteKeyUnreadable", "reading the site's key \(file): ssh-keygen printed no key")
+      throw EaselError(.failed, .siteKeyUnreadable, "reading the site's key \(file): ssh-keygen printed no key")
     }
     return SiteKey(file: file, publicHalf: "\(words[0]) \(words[1])", fingerprint: key.fingerprint)
   }
@@ -54,7 +54,7 @@ package struct SiteKey: Sendable, Hashable {
     defer { folder.remove() }
     _ = try await keygen(["-q", "-t", "ed25519", "-N", "", "-C", "easel", "-f", "\(folder.path)/key"])
     guard link("\(folder.path)/key", file) == 0 || csys_errno() == EEXIST else {
-      throw EaselError(.failed, "FileNotWritten", SystemError("write \(file)").description)
+      throw EaselError(.failed, .fileNotWritten, SystemError("write \(file)").description)
     }
   }
 
@@ -68,7 +68,7 @@ package struct SiteKey: Sendable, Hashable {
     let (status, complaints) = await process.finish(graceSeconds: 20)
     guard status == .exited(0) else {
       throw EaselError(
-        .failed, "SiteKeyFailed", "ssh-keygen \(arguments.first ?? "") failed: \(HostFailure.summary(complaints))")
+        .failed, .siteKeyFailed, "ssh-keygen \(arguments.first ?? "") failed: \(HostFailure.summary(complaints))")
     }
     return String(decoding: said, as: UTF8.self)
   }
@@ -141,7 +141,7 @@ package struct SiteKeyInstaller: Sendable {
       printed.contains("untied")
       ? "another key is accepted first, or the line does not restrict this one" : HostFailure.summary(said)
     throw EaselError(
-      .failed, "SiteKeyRefused", "\(target.host) does not accept the site's key as installed: \(why)",
+      .failed, .siteKeyRefused, "\(target.host) does not accept the site's key as installed: \(why)",
       advice: "check AuthorizedKeysFile and PubkeyAuthentication in its sshd_config; the key was removed again")
   }
 

@@ -26,7 +26,7 @@ enum LocalFile {
   }
 
   private static func failed(_ doing: String) -> EaselError {
-    EaselError(.failed, "FileNotWritten", SystemError(doing).description)
+    EaselError(.failed, .fileNotWritten, SystemError(doing).description)
   }
 }
 
@@ -39,7 +39,7 @@ struct TemporaryFolder {
     _ = csys_random(&random, 8)
     path = "\(parent)/easel-\(String(random, radix: 36))"
     guard mkdir(path, 0o700) == 0 else {
-      throw EaselError(.failed, "FileNotWritten", SystemError("create \(path)").description)
+      throw EaselError(.failed, .fileNotWritten, SystemError("create \(path)").description)
     }
   }
 

@@ -70,7 +70,7 @@ package struct SSHSettings: Sendable, Hashable {
       return folder
     }
     throw EaselError(
-      .failed, "NoControlFolder", "found no directory of mode 0700 with a short path for ssh's control sockets",
+      .failed, .noControlFolder, "found no directory of mode 0700 with a short path for ssh's control sockets",
       advice: "set XDG_RUNTIME_DIR")
   }
 }

@@ -49,7 +49,7 @@ package struct SSHTarget: Sendable, Hashable {
   func check() throws {
     for value in [destination, user ?? "x"] where value.isEmpty || value.hasPrefix("-") {
       throw EaselError(
-        .usage, "BadHostName", "\"\(value)\" is not a valid host or user for ssh", field: "spec.sshHost")
+        .usage, .badHostName, "\"\(value)\" is not a valid host or user for ssh", field: "spec.sshHost")
     }
   }
 
