@@ -16,7 +16,7 @@ package struct Access: Sendable {
     while server.hasSuffix("/") { server.removeLast() }
     guard server.hasPrefix("https://") || server.hasPrefix("http://"), URL(string: server)?.host != nil else {
       throw EaselError(
-        .usage, "InvalidServer", "\"\(server)\" is no address of an API server", advice: "write https://HOST:PORT")
+        .usage, .invalidServer, "\"\(server)\" is no address of an API server", advice: "write https://HOST:PORT")
     }
     route = Route(server: server)
   }
@@ -25,34 +25,34 @@ package struct Access: Sendable {
   package init(_ config: Kubeconfig, context name: String? = nil) throws {
     guard !config.files.isEmpty else {
       throw EaselError(
-        .notFound, "NoKubeconfig", "there is no kubeconfig at \(config.places.joined(separator: ", "))",
+        .notFound, .noKubeconfig, "there is no kubeconfig at \(config.places.joined(separator: ", "))",
         advice: "name another file, or set KUBECONFIG")
     }
     let files = config.files.joined(separator: ", ")
     guard let name = name ?? config.currentContext, !name.isEmpty else {
       throw EaselError(
-        .usage, "NoContext", "no context is chosen in \(files)",
+        .usage, .noContext, "no context is chosen in \(files)",
         advice: "name one of \(config.contexts.keys.sorted().joined(separator: ", "))")
     }
     guard let context = config.contexts[name] else {
-      throw EaselError(.notFound, "UnknownContext", "there is no context \"\(name)\" in \(files)")
+      throw EaselError(.notFound, .unknownContext, "there is no context \"\(name)\" in \(files)")
     }
     guard let cluster = config.clusters[context.cluster] else {
       throw EaselError(
-        .notFound, "UnknownCluster", "the context \"\(name)\" names the cluster \"\(context.cluster)\", not in \(files)"
+        .notFound, .unknownCluster, "the context \"\(name)\" names the cluster \"\(context.cluster)\", not in \(files)"
       )
     }
     var user = Kubeconfig.User()
     if let userName = context.user, !userName.isEmpty {
       guard let named = config.users[userName] else {
         throw EaselError(
-          .notFound, "UnknownUser", "the context \"\(name)\" names the user \"\(userName)\", not in \(files)")
+          .notFound, .unknownUser, "the context \"\(name)\" names the user \"\(userName)\", not in \(files)")
       }
       user = named
     }
     if let provider = user.provider {
       throw EaselError(
-        .usage, "UnknownAuthProvider", "the context \"\(name)\" logs in by the auth-provider \"\(provider.name)\"",
+        .usage, .unknownAuthProvider, "the context \"\(name)\" logs in by the auth-provider \"\(provider.name)\"",
         advice: "Kubernetes has replaced these by exec plugins: get a new kubeconfig")
     }
     try self.init(server: cluster.server)
@@ -96,7 +96,7 @@ extension PEM {
   init?(_ data: String?, or file: String?, _ field: String) throws {
     if let data, !data.isEmpty {
       guard let bytes = Data(base64Encoded: data.filter { !$0.isWhitespace }) else {
-        throw EaselError(.usage, "InvalidValue", "\(field)-data in the kubeconfig is no Base64")
+        throw EaselError(.usage, .invalidValue, "\(field)-data in the kubeconfig is no Base64")
       }
       try self.init(Array(bytes))
     } else if let file, !file.isEmpty {
@@ -108,7 +108,7 @@ extension PEM {
 
   init(_ bytes: [UInt8]) throws {
     guard let file = MemoryFile(bytes) else {
-      throw EaselError(.failed, "OutOfMemory", "keeping a certificate in memory: there is none")
+      throw EaselError(.failed, .outOfMemory, "keeping a certificate in memory: there is none")
     }
     self = .memory(file)
   }

@@ -61,6 +61,6 @@ struct ExecPlugin: Decodable {
   }
 
   private func failure(_ reason: String, advice: String = "run it by hand to see more") -> EaselError {
-    EaselError(.failed, "LoginFailed", "getting credentials by \(command): \(reason)", advice: advice)
+    EaselError(.failed, .loginFailed, "getting credentials by \(command): \(reason)", advice: advice)
   }
 }

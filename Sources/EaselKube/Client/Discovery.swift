@@ -42,7 +42,7 @@ final class Discovery: Sendable {
       // It may have been defined since that request began.
       guard isNew else { continue }
       throw EaselError(
-        .notFound, "UnknownKind", "the cluster knows no \(kind.name) of \(kind.apiVersion)",
+        .notFound, .unknownKind, "the cluster knows no \(kind.name) of \(kind.apiVersion)",
         advice: "check apiVersion and kind, or install what defines it first")
     }
   }
@@ -51,8 +51,7 @@ final class Discovery: Sendable {
     var found: [Resource] = []
     defer { state.withLock { ($0.known[version], $0.requests[version]) = (found, nil) } }
     // NotFound: there is no such version.
-    do { found = try await Self.resources(version, read) } catch let error as EaselError where error.code == "NotFound"
-    {}
+    do { found = try await Self.resources(version, read) } catch let error as EaselError where error.is(.notFound) {}
     return found
   }
 

@@ -90,7 +90,7 @@ extension KubeClient {
           method: "DELETE", path: path, headers: ["Content-Type: application/json"], body: Array(options.text.utf8)),
         "deleting \(KubeObject.description(kind, name, namespace))")
       return true
-    } catch let error as EaselError where error.code == "NotFound" {
+    } catch let error as EaselError where error.is(.notFound) {
       return false
     }
   }

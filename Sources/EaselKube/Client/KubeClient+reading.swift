@@ -30,10 +30,10 @@ extension KubeClient {
       for version in try await json(Request(path: "/apis/\(group)"), "looking up \(name)").versions.array ?? [] {
         do { return try await resource(KubeKind(version.groupVersion.string ?? "", name)).kind } catch let error
           as EaselError
-          where error.code == "UnknownKind"
+          where error.is(.unknownKind)
         {}
       }
-    } catch let error as EaselError where error.code == "NotFound" {}
+    } catch let error as EaselError where error.is(.notFound) {}
     return nil
   }
 

@@ -51,7 +51,7 @@ package final class KubeClient: Sendable {
         error = failure.wrapped(doing)
       }
       failures += 1
-      let isUnknown = !isRepeatable && error.code != "TooManyRequests"
+      let isUnknown = !isRepeatable && !error.is(.tooManyRequests)
       guard error.isPassing, !isUnknown, failures < backoff.attempts else { throw error }
       try await backoff.pause(failures: failures, least: wait)
     }
@@ -60,7 +60,7 @@ package final class KubeClient: Sendable {
   func json(_ request: Request, _ doing: String, isRepeatable: Bool = true) async throws -> JSON {
     let body = try await send(request, doing, isRepeatable: isRepeatable).body()
     do { return try JSON(parsing: body) } catch {
-      throw EaselError(.failed, "InvalidAnswer", "\(doing): the server's answer is \(error)")
+      throw EaselError(.failed, .invalidAnswer, "\(doing): the server's answer is \(error)")
     }
   }
 

@@ -30,7 +30,7 @@ package struct Lines: AsyncSequence, Sendable {
         endsInLine = bytes.last != 10
         do { lines = try splitter.add(bytes).reversed() } catch {
           throw EaselError(
-            .failed, "InvalidAnswer", "a line of the server's answer is longer than \(error.limit) bytes")
+            .failed, .invalidAnswer, "a line of the server's answer is longer than \(error.limit) bytes")
         }
       }
       return lines.popLast()

@@ -37,12 +37,14 @@ struct Refusal {
       case Self.ownedField: causes.count == 1 ? "a field belongs to another manager" : "fields belong to others"
       default: status.message.string ?? "the server answers \(code)"
       }
-    var error = EaselError(category, reason, "\(doing): \(message)", advice: advice)
+    var error = EaselError(category, reported: reason, "\(doing): \(message)", advice: advice)
     let details = causes.compactMap { cause -> EaselError? in
       guard let field = cause.field.string, reason != "DisruptionBudget" else { return nil }
       let words = cause.message.string ?? ""
       let path = field.hasPrefix(".") ? String(field.dropFirst()) : field
-      return EaselError(category, reason, owner(in: words).map { "\($0) owns it" } ?? words, field: path)
+      var detail = EaselError(category, reported: reason, owner(in: words).map { "\($0) owns it" } ?? words)
+      detail.field = path
+      return detail
     }
     error.also = details.isEmpty ? nil : details
     return error

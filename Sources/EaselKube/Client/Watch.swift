@@ -102,7 +102,7 @@ package struct Watch: AsyncSequence, Sendable {
     private mutating func readLine() async throws {
       guard let line = try await lines?.nextBytes() else { return noteEnd() }
       guard let event = try? JSON(parsing: line), let type = event.type.string else {
-        throw EaselError(.failed, "InvalidAnswer", "watching \(selection.kind)s: the server sends no event")
+        throw EaselError(.failed, .invalidAnswer, "watching \(selection.kind)s: the server sends no event")
       }
       let object =
         selection.metadataOnly && type != "ERROR" ? selection.object(event["object"]) : KubeObject(event["object"])
@@ -129,7 +129,7 @@ package struct Watch: AsyncSequence, Sendable {
     }
 
     private mutating func recover(from error: EaselError) throws {
-      let isExpired = error.code == "Expired"
+      let isExpired = error.is(.expired)
       guard isExpired || error.isPassing else { throw error }
       noteEnd()
       if isExpired { (list, listed) = (ObjectList.Iterator(client: client, selection: selection), []) }

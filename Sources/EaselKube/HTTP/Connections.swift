@@ -12,11 +12,11 @@ final class Connections: Sendable {
   init(_ route: Route) throws {
     if let problem = ccurl_load() {
       throw EaselError(
-        .failed, "LibcurlMissing", "loading libcurl for the Kubernetes API: \(String(cString: problem))",
+        .failed, .libcurlMissing, "loading libcurl for the Kubernetes API: \(String(cString: problem))",
         advice: CCURL_ADVICE)
     }
     guard let thread = CurlThread(route) else {
-      throw EaselError(.failed, "OutOfMemory", "connecting to \(route.server): no memory")
+      throw EaselError(.failed, .outOfMemory, "connecting to \(route.server): no memory")
     }
     self.thread = thread
   }
@@ -133,16 +133,16 @@ private final class CurlThread: Sendable {
   private func failure(_ outcome: ccurl_outcome, _ words: String) -> EaselError {
     outcome == CCURL_PERMANENT
       ? EaselError(
-        .failed, "Untrusted", "\(route.server) cannot be used: \(words)",
+        .failed, .untrusted, "\(route.server) cannot be used: \(words)",
         advice: "check the address and the certificates in the kubeconfig")
       : EaselError(
-        .failed, "Unreachable", "\(route.server) does not respond: \(words)",
+        .failed, .unreachable, "\(route.server) does not respond: \(words)",
         advice: "check that the API server is running and reachable")
   }
 
   private func start(_ exchange: Exchange) {
     guard let handle = ccurl_open() else {
-      return exchange.end(.failure(EaselError(.failed, "OutOfMemory", "asking \(route.server): no memory")))
+      return exchange.end(.failure(EaselError(.failed, .outOfMemory, "asking \(route.server): no memory")))
     }
     exchange.handle = handle
     let request = exchange.request

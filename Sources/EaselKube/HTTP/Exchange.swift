@@ -82,7 +82,7 @@ final class Exchange: Sendable {
       if let head { return head }
       if let end {
         try end.get()
-        throw EaselError(.failed, "Unreachable", "the server's answer is empty")
+        throw EaselError(.failed, .unreachable, "the server's answer is empty")
       }
       try await bell.wait()
     }
