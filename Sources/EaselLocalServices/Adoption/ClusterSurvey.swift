@@ -43,7 +43,7 @@ package struct ClusterSurvey {
         reasons.append(error)
       }
     }
-    guard let read else { throw EaselError.all(reasons) ?? EaselError(.usage, "NoAddress", "--via gives no host") }
+    guard let read else { throw EaselError.all(reasons) ?? EaselError(.usage, .noAddress, "--via gives no host") }
     var cluster = read.cluster
     var addresses = request.addresses
     for (name, address) in request.via.reversed() where addresses[name] == nil { addresses[name] = address }
@@ -71,7 +71,7 @@ package struct ClusterSurvey {
     result.strangers = read.nodes.filter { node in !cluster.members.contains { $0.nodeName == node } }
     guard cluster.name == request.cluster else {
       throw EaselError(
-        .notFound, "OtherCluster",
+        .notFound, .otherCluster,
         "the hosts given with --via belong to cluster \(cluster.name), not \(request.cluster)",
         advice: "use: easel adopt cluster \(cluster.name)")
     }
@@ -85,7 +85,7 @@ package struct ClusterSurvey {
     let whose =
       look.member.map { "a member of another cluster (uid \($0))" } ?? "no member of it, and another site's host"
     throw EaselError(
-      .refused, "NotAMember",
+      .refused, .notAMember,
       "the definition of cluster \(cluster.name) names \(name), which reports that it is \(whose)",
       advice:
         "check who can write to the cluster's namespace easel-system, or remove that machine from the cluster first"
@@ -99,7 +99,7 @@ package struct ClusterSurvey {
   private func host(_ name: String, _ address: String?) throws -> Host {
     if let known = site.hosts.first(named: name), address == nil { return known }
     guard let address else {
-      throw EaselError(.usage, "NoAddress", "this site knows no host \"\(name)\": give --via \(name)=ADDRESS")
+      throw EaselError(.usage, .noAddress, "this site knows no host \"\(name)\": give --via \(name)=ADDRESS")
     }
     let target = HostAddress(
       name: name, address: address, user: request.users[name] ?? request.user, port: request.port)
@@ -137,7 +137,7 @@ package struct ClusterSurvey {
       let facts = try await client.inventory()
       guard facts.ownerCluster != nil else {
         throw EaselError(
-          .refused, "NotAMember", "\(host.name) is a member of no cluster",
+          .refused, .notAMember, "\(host.name) is a member of no cluster",
           advice: "give a control-plane host with --via")
       }
       var last: EaselError?
@@ -150,7 +150,7 @@ package struct ClusterSurvey {
         } catch let error as EaselError { last = error }
       }
       await client.close()
-      throw last ?? EaselError(.failed, "DefinitionUnreadable", "no supported distribution can read it", advice: "")
+      throw last ?? EaselError(.failed, .definitionUnreadable, "no supported distribution can read it", advice: "")
     }
   }
 }

@@ -26,7 +26,7 @@ package struct ObjectSurvey {
       let name = management.name
       guard let secret = try site.store.read({ try $0.secrets(of: ObjectReference(management)) })["kubeconfig"] else {
         throw EaselError(
-          .notFound, "NoKubeconfig", "the site has no kubeconfig of \(name)",
+          .notFound, .noKubeconfig, "the site has no kubeconfig of \(name)",
           advice: "give it again: easel management init \(name) --kubeconfig FILE")
       }
       (self.name, kubeconfig, self.management, isClusterItself) = (name, secret.text, name, false)
@@ -50,13 +50,13 @@ package struct ObjectSurvey {
       let cluster = try ExistingCluster(name, in: found.namespace, among: found.all.map(\.json))
       guard let own = try await management.cluster(name, in: found.namespace).kubeconfig() else {
         throw EaselError(
-          .refused, "NoKubeconfig", "the Secret \(found.namespace)/\(name)-kubeconfig does not exist on \(source.name)",
+          .refused, .noKubeconfig, "the Secret \(found.namespace)/\(name)-kubeconfig does not exist on \(source.name)",
           advice: "wait until Cluster API has created it")
       }
       let managesItself = try await management.isItself(own)
       guard managesItself || !source.isClusterItself else {
         throw EaselError(
-          .refused, "NotItsOwnManager",
+          .refused, .notItsOwnManager,
           "cluster \(name) does not manage itself: \(source.name) is for its management cluster",
           advice:
             "use: easel management init NAME --kubeconfig FILE, then easel adopt cluster \(name) --management NAME")

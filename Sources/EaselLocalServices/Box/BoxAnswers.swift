@@ -30,12 +30,12 @@ package struct BoxAnswers: Decodable, Sendable, Equatable {
   /// - Throws: all that is wrong with the file, as one error.
   package static func read(_ path: String, named file: String = "box.yaml") throws -> BoxAnswers {
     guard let data = try InputFile.read(path) else {
-      throw EaselError(.notFound, "AnswersNotFound", "it does not exist or cannot be read", file: file)
+      throw EaselError(.notFound, .answersNotFound, "it does not exist or cannot be read", file: file)
     }
     let answers = try YAMLReader.value(Self.self, bytes: data, file: file) ?? BoxAnswers()
     var problems = answers.settings.problems
     func add(_ field: String, _ message: String?) {
-      if let message { problems.append(EaselError(.usage, "InvalidSetting", message, field: field)) }
+      if let message { problems.append(EaselError(.usage, .invalidSetting, message, field: field)) }
     }
     add("password", BoxSettings.passwordProblem(answers.secret))
     add("disk", answers.disk.flatMap(diskProblem))
@@ -86,12 +86,12 @@ package struct BoxAnswers: Decodable, Sendable, Equatable {
         disk == "auto"
         ? "\(found.count) empty disks of 18 GiB or more"
         : found.count > 1 ? "\(found.count) disks \(disk)" : "no disk \(disk) of 18 GiB or more"
-      throw EaselError(.refused, "NoDisk", "box.yaml: the box has \(what)", advice: "choose one here")
+      throw EaselError(.refused, .noDisk, "box.yaml: the box has \(what)", advice: "choose one here")
     }
     let candidates = disks.count { Self.family(of: $0.path) == Self.family(of: target.path) }
     if disk == target.path, target.contents != .empty, candidates > 1 {
       throw EaselError(
-        .refused, "AmbiguousDisk", "box.yaml: \(disk) has data, and any of \(candidates) disks can get that name",
+        .refused, .ambiguousDisk, "box.yaml: \(disk) has data, and any of \(candidates) disks can get that name",
         advice: "choose one here, or use a name in /dev/disk/by-id or by-path")
     }
     return target.uniqueName(among: disks) ?? target.path

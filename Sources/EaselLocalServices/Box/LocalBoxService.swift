@@ -23,7 +23,7 @@ package final class LocalBoxService: BoxService {
   /// - Throws: `NotABox` (refused) on any other machine.
   package init() throws {
     guard TextFile.exists(Self.scripts + "/update") else {
-      throw EaselError(.refused, "NotABox", "this command runs only on a box", advice: "see: easel appliance --help")
+      throw EaselError(.refused, .notABox, "this command runs only on a box", advice: "see: easel appliance --help")
     }
   }
 
@@ -38,7 +38,7 @@ package final class LocalBoxService: BoxService {
       // The screen, the serial line and SSH each have a console.
       guard let lock = try TextFile.lock(Self.runtime + "/change.lock") else {
         throw EaselError(
-          .conflict, "BoxBusy", "another console is changing this box", advice: "wait until it has finished")
+          .conflict, .boxBusy, "another console is changing this box", advice: "wait until it has finished")
       }
       defer { _ = close(lock) }
       _ = unlink(Self.runtime + "/failure")
@@ -75,7 +75,7 @@ package final class LocalBoxService: BoxService {
     var hash = [CChar](repeating: 0, count: Int(crypto_pwhash_STRBYTES))
     // Argon2id with OWASP's limits: 19 MiB, two passes.
     guard sodium_init() >= 0, crypto_pwhash_str(&hash, password, UInt64(password.utf8.count), 2, 19 << 20) == 0 else {
-      throw EaselError(.failed, "OutOfMemory", "there is not enough memory to store the password")
+      throw EaselError(.failed, .outOfMemory, "there is not enough memory to store the password")
     }
     let text = String(decoding: hash.prefix { $0 != 0 }.map { UInt8(bitPattern: $0) }, as: UTF8.self)
     try TextFile.write(text, to: Self.state + "/password", mode: 0o600)
@@ -85,7 +85,7 @@ package final class LocalBoxService: BoxService {
     let hash = TextFile.read(Self.state + "/password") ?? ""
     guard sodium_init() >= 0, crypto_pwhash_str_verify(hash, password, UInt64(password.utf8.count)) == 0 else {
       sleep(2)
-      throw EaselError(.refused, "WrongPassword", "the password is wrong")
+      throw EaselError(.refused, .wrongPassword, "the password is wrong")
     }
   }
 
@@ -98,7 +98,7 @@ package final class LocalBoxService: BoxService {
     if let problem = EaselError.all(settings.problems) { throw problem }
     if let name = settings.interface, !interfaces.contains(name) {
       throw EaselError(
-        .usage, "InvalidSetting", "the box has no interface \(name)",
+        .usage, .invalidSetting, "the box has no interface \(name)",
         advice: "it has: \(interfaces.joined(separator: ", "))")
     }
     let old = storedSettings
@@ -138,7 +138,7 @@ package final class LocalBoxService: BoxService {
     for _ in 0..<30 where Installation.address() == nil { sleep(1) }
     guard Installation.address() != nil else {
       throw EaselError(
-        .refused, "NoAddress", "the box has no address", advice: "connect it to a network, or give it a static address")
+        .refused, .noAddress, "the box has no address", advice: "connect it to a network, or give it a static address")
     }
     try leave()
     let (name, shared) = (Installation.hostName(), "/usr/share/easel")
@@ -171,7 +171,7 @@ package final class LocalBoxService: BoxService {
   private func leave() throws {
     guard !TextFile.exists("/etc/easel/member.json") else {
       throw EaselError(
-        .refused, "HostInUse", "this box is a member of a cluster",
+        .refused, .hostInUse, "this box is a member of a cluster",
         advice: "remove its machine at the site, or choose Factory reset")
     }
     if TextFile.exists("/etc/easel-join/site") { try Program.run([Self.scripts + "/join", "leave"]) }
@@ -194,7 +194,7 @@ package final class LocalBoxService: BoxService {
     guard !found.isEmpty else {
       _ = try folders.first.map { try ContentDirectory(path: $0) }
       throw EaselError(
-        .notFound, "ContentUnreadable", "found no stick with content",
+        .notFound, .contentUnreadable, "found no stick with content",
         advice: "copy the output of easel appliance build to a USB stick or SD card with FAT, exFAT, NTFS or ext4")
     }
     return (found, folders.filter { folder in !found.contains { $0.path == folder } })

@@ -26,7 +26,7 @@ struct LocalContentService: ContentService {
     let digest = try OperatorFile.digest("\(directory.contentFolder(of: site.site))/\(item.path)")
     guard digest == item.sha256 else {
       throw EaselError(
-        .failed, "WrongDigest", "has another digest: sha256 \(digest.prefix(12))...",
+        .failed, .wrongDigest, "has another digest: sha256 \(digest.prefix(12))...",
         advice: "replace the file with the one in the index, or correct the index")
     }
   }

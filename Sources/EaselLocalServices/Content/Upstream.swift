@@ -23,7 +23,7 @@ struct Upstream: Sendable {
     if site.spec.simulation != nil { return VersionCatalog.simulatedPatch(of: wish.minor) }
     guard site.spec.downloads != .forbid else {
       throw EaselError(
-        .refused, "ContentMissing", "there is no Kubernetes \(wish) here, and downloads are forbidden in this site",
+        .refused, .contentMissing, "there is no Kubernetes \(wish) here, and downloads are forbidden in this site",
         advice: ContentAdvice.carry("\(wish)"))
     }
     let pull = try pull(wish, [])
@@ -97,7 +97,7 @@ struct Upstream: Sendable {
 
   /// Where the sources cannot be reached, the content can be carried.
   private func carrying<T>(_ what: String, _ work: () throws -> T) throws -> T {
-    do { return try work() } catch var error as EaselError where error.code == "DownloadFailed" {
+    do { return try work() } catch var error as EaselError where error.is(.downloadFailed) {
       error.advice += "; or, " + ContentAdvice.carry(what)
       throw error
     }

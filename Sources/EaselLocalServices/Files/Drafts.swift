@@ -35,7 +35,7 @@ struct Drafts: DraftStore {
     guard
       FileManager.default.createFile(
         atPath: path, contents: Data(text.utf8), attributes: [.posixPermissions: 0o600])
-    else { throw EaselError(.failed, "FileNotWritten", "writing \(path) failed") }
+    else { throw EaselError(.failed, .fileNotWritten, "writing \(path) failed") }
   }
 
   private func path(_ name: String) -> String {

@@ -11,7 +11,7 @@ struct LocalFileService: FileService {
     if ProfileFolder.isOne(OperatorFile.absolute(path)) { return "" }
     guard let data = try InputFile.read(OperatorFile.absolute(path)) else {
       throw EaselError(
-        .notFound, "FileUnreadable", "reading \(path): it does not exist or cannot be read",
+        .notFound, .fileUnreadable, "reading \(path): it does not exist or cannot be read",
         advice: "check its name and permissions")
     }
     return String(decoding: TextEncoding.utf8(data), as: UTF8.self)
@@ -29,18 +29,18 @@ struct LocalFileService: FileService {
       let file = open(path, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0o600)
       if file < 0 {
         if errno == EEXIST { continue }
-        throw EaselError(.failed, "NotSaved", "saving \(path): \(String(cString: strerror(errno)))")
+        throw EaselError(.failed, .notSaved, "saving \(path): \(String(cString: strerror(errno)))")
       }
       defer { close(file) }
       let bytes = Array(text.utf8)
       var written = 0
       while written < bytes.count {
         let count = bytes[written...].withUnsafeBytes { Glibc.write(file, $0.baseAddress, $0.count) }
-        if count <= 0 { throw EaselError(.failed, "NotSaved", "saving \(path): \(String(cString: strerror(errno)))") }
+        if count <= 0 { throw EaselError(.failed, .notSaved, "saving \(path): \(String(cString: strerror(errno)))") }
         written += count
       }
       return path
     }
-    throw EaselError(.failed, "NotSaved", "saving \(plain): 999 numbered copies already exist")
+    throw EaselError(.failed, .notSaved, "saving \(plain): 999 numbered copies already exist")
   }
 }

@@ -33,7 +33,7 @@ package enum OperatorFile {
     guard file >= 0 else {
       let code = csys_errno()
       throw EaselError(
-        .failed, "FileNotWritten", "writing \(path): \(String(cString: strerror(code)))",
+        .failed, .fileNotWritten, "writing \(path): \(String(cString: strerror(code)))",
         advice: code == EEXIST ? "choose another name" : "choose a folder that you can write to")
     }
     defer { close(file) }
@@ -42,7 +42,7 @@ package enum OperatorFile {
       let count = bytes.withUnsafeBytes { Glibc.write(file, $0.baseAddress, $0.count) }
       if count < 0, csys_errno() == EINTR { continue }
       guard count > 0 else {
-        throw EaselError(.failed, "FileNotWritten", "writing \(path): \(String(cString: strerror(csys_errno())))")
+        throw EaselError(.failed, .fileNotWritten, "writing \(path): \(String(cString: strerror(csys_errno())))")
       }
       bytes = bytes.dropFirst(count)
     }
@@ -52,7 +52,7 @@ package enum OperatorFile {
   static func digest(_ path: String) throws -> String {
     let file = open(path, O_RDONLY | O_CLOEXEC)
     guard file >= 0 else {
-      throw EaselError(.failed, "FileUnreadable", "cannot be read: \(String(cString: strerror(csys_errno())))")
+      throw EaselError(.failed, .fileUnreadable, "cannot be read: \(String(cString: strerror(csys_errno())))")
     }
     defer { close(file) }
     var sum = SHA256()
@@ -61,7 +61,7 @@ package enum OperatorFile {
       let count = read(file, &buffer, buffer.count)
       if count < 0, csys_errno() == EINTR { continue }
       guard count >= 0 else {
-        throw EaselError(.failed, "FileUnreadable", "cannot be read: \(String(cString: strerror(csys_errno())))")
+        throw EaselError(.failed, .fileUnreadable, "cannot be read: \(String(cString: strerror(csys_errno())))")
       }
       if count == 0 { return sum.finishHex() }
       sum.update(buffer[..<count])

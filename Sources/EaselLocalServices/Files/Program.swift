@@ -33,7 +33,7 @@ enum Program {
       let status = await child.wait()
       guard status == .exited(0) else {
         let reason = complaints.suffix(4).map { $0.prefix(300) }.joined(separator: "; ")
-        throw EaselError(.failed, "ProgramFailed", reason.isEmpty ? "\(arguments[0]): \(status)" : reason)
+        throw EaselError(.failed, .programFailed, reason.isEmpty ? "\(arguments[0]): \(status)" : reason)
       }
       return output.joined(separator: "\n")
     }
@@ -59,7 +59,7 @@ enum TextFile {
   /// Opens and locks a file; closing the result unlocks it. Nil while another process has it.
   static func lock(_ path: String) throws -> Int32? {
     let file = csys_open_append(path, 0o600)
-    guard file >= 0 else { throw EaselError(.failed, "FileNotWritten", SystemError("open \(path)").description) }
+    guard file >= 0 else { throw EaselError(.failed, .fileNotWritten, SystemError("open \(path)").description) }
     if csys_lock_file(file, true, false) == 0 { return file }
     _ = close(file)
     return nil

@@ -28,7 +28,7 @@ struct YAMLManifestService: ManifestService {
     } catch let error as EaselError {
       return DefinitionReading(problems: error.each)
     } catch {
-      return DefinitionReading(problems: [EaselError(.failed, "Unreadable", "\(error)", file: file)])
+      return DefinitionReading(problems: [EaselError(.failed, .unreadable, "\(error)", file: file)])
     }
   }
 
@@ -38,7 +38,7 @@ struct YAMLManifestService: ManifestService {
       return (try ProfileFolder.read(folder, sources: sources), sources.warnings)
     }
     do { return (try ManifestReader.read(text: text, file: file), []) } catch let error as EaselError
-      where error.code == "PaletteExport"
+      where error.is(.paletteExport)
     {
       let sources = try sources()
       let manifests = try ProfileFolder.read(

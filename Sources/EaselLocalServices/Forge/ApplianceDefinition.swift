@@ -35,11 +35,11 @@ package struct ApplianceDefinition: Decodable, Sendable, Equatable {
     let file = "\(folder)/\(fileName)"
     guard let data = try InputFile.read(file) else {
       throw EaselError(
-        .notFound, "DefinitionNotFound", "there is no \(fileName) in \(folder)",
+        .notFound, .definitionNotFound, "there is no \(fileName) in \(folder)",
         advice: "create one with: easel appliance init NAME")
     }
     guard var definition = try YAMLReader.value(Self.self, bytes: data, file: file) else {
-      throw EaselError(.usage, "InvalidDefinition", "the file is empty", file: file)
+      throw EaselError(.usage, .invalidDefinition, "the file is empty", file: file)
     }
     if let problem = EaselError.all(definition.problems(file: file)) { throw problem }
     func absolute(_ path: String) -> String {
@@ -54,7 +54,7 @@ package struct ApplianceDefinition: Decodable, Sendable, Equatable {
   private func problems(file: String) -> [EaselError] {
     var found: [EaselError] = []
     func check(_ isValid: Bool, _ field: String, _ message: @autoclosure () -> String) {
-      if !isValid { found.append(EaselError(.usage, "InvalidDefinition", message(), field: field, file: file)) }
+      if !isValid { found.append(EaselError(.usage, .invalidDefinition, message(), field: field, file: file)) }
     }
     func isWord(_ text: String, with signs: String) -> Bool {
       !text.isEmpty && !text.hasPrefix("-")
@@ -105,12 +105,12 @@ package struct ApplianceDefinition: Decodable, Sendable, Equatable {
     let name = String(folder.split(separator: "/").last ?? "")
     if let problem = OSImage.Reference.nameProblem(name) {
       throw EaselError(
-        .usage, "InvalidName", "\"\(name)\" is not an image's name: \(problem)",
+        .usage, .invalidName, "\"\(name)\" is not an image's name: \(problem)",
         advice: "use up to 40 lower-case letters, digits and \"-\", such as shop-os")
     }
     guard !TextFile.exists("\(folder)/\(fileName)") else {
       throw EaselError(
-        .conflict, "DefinitionExists", "\(folder)/\(fileName) already exists", advice: "edit it, or choose another name"
+        .conflict, .definitionExists, "\(folder)/\(fileName) already exists", advice: "edit it, or choose another name"
       )
     }
     let isNew = try ApplianceKeys(folder: keys).ensure(name: name, outside: folder)

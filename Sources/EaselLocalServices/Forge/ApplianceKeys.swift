@@ -15,7 +15,7 @@ struct ApplianceKeys {
   func ensure(name: String, outside definition: String) throws -> Bool {
     guard !(folder + "/").hasPrefix(definition + "/") else {
       throw EaselError(
-        .usage, "KeysInDefinition", "the keys would be inside the definition, and be shared with it",
+        .usage, .keysInDefinition, "the keys would be inside the definition, and be shared with it",
         advice: "give --keys a folder outside \(definition)")
     }
     if all.contains(where: TextFile.exists) {
@@ -23,7 +23,7 @@ struct ApplianceKeys {
       return false
     }
     guard findProgram("openssl") != nil else {
-      throw EaselError(.failed, "ToolMissing", "creating the keys needs openssl", advice: "install the package openssl")
+      throw EaselError(.failed, .toolMissing, "creating the keys needs openssl", advice: "install the package openssl")
     }
     try makeFolder(folder)
     _ = chmod(folder, 0o700)
@@ -39,7 +39,7 @@ struct ApplianceKeys {
   func requireComplete() throws {
     guard let missing = all.first(where: { access($0, R_OK) != 0 }) else { return }
     throw EaselError(
-      .notFound, "KeyNotFound", "\(missing) does not exist or cannot be read",
+      .notFound, .keyNotFound, "\(missing) does not exist or cannot be read",
       advice: "restore the folder of the keys: installed boxes take no image that is signed with others")
   }
 }

@@ -66,7 +66,7 @@ extension Forge {
     try makeFolder(tree + "/usr/bin")
     for name in ["kubeadm", "kubelet", "kubectl", "crictl", "etcdctl"] {
       guard let item = content.index.binary(name, for: version, arch: "amd64") else {
-        throw EaselError(.failed, "ContentMissing", "the content of \(version) has no \(name)")
+        throw EaselError(.failed, .contentMissing, "the content of \(version) has no \(name)")
       }
       _ = chmod("\(folder)/\(item.path)", 0o755)
       try OSImageContent.linkOrCopy("\(folder)/\(item.path)", to: "\(tree)/usr/bin/\(name)")

@@ -43,7 +43,7 @@ package struct Forge: Sendable {
     try keys.requireComplete()
     let key = try Minisign.SecretKey(file: TextFile.read(keys.contentKey) ?? "") {
       throw EaselError(
-        .usage, "InvalidKey", "\(keys.contentKey) has a password", advice: "the forge needs a key without one")
+        .usage, .invalidKey, "\(keys.contentKey) has a password", advice: "the forge needs a key without one")
     }
     try makeFolder(output)
     let tools = try ForgeTools(cache: cache, mirror: definition.mirror ?? ForgeTools.defaultMirror, progress: progress)
@@ -91,7 +91,7 @@ package struct Forge: Sendable {
     try TextFile.write(TextFile.read(keys.certificate) ?? "", to: extra + "/usr/share/easel/secure-boot.crt")
     try TextFile.write(contentKey + "\n", to: extra + "/usr/share/easel/content.pub")
     guard let agent = AgentBinary.path() else {
-      throw EaselError(.failed, "AgentBinaryMissing", "found no easel-agent beside \(EngineStarter.thisProgram())")
+      throw EaselError(.failed, .agentBinaryMissing, "found no easel-agent beside \(EngineStarter.thisProgram())")
     }
     try Program.run(["install", "-m", "0755", EngineStarter.thisProgram(), extra + "/usr/bin/easel"])
     try Program.run(["install", "-m", "0755", agent, extra + "/usr/lib/easel/easel-agent"])
@@ -110,7 +110,7 @@ package struct Forge: Sendable {
       let size = try FileManager.default.attributesOfItem(atPath: file)[.size] as? UInt64 ?? 0
       guard size > mebibytes << 20 else { continue }
       throw EaselError(
-        .refused, "ImageTooLarge", "the \(name) has \(size >> 20) MiB, and a box has room for \(mebibytes)",
+        .refused, .imageTooLarge, "the \(name) has \(size >> 20) MiB, and a box has room for \(mebibytes)",
         advice: "preload less: a site also takes content from a stick")
     }
   }

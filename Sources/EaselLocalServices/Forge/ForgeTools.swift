@@ -20,7 +20,7 @@ final class ForgeTools: Sendable {
   init(cache: String, mirror: String, progress: @escaping @Sendable (String) -> Void) throws {
     guard geteuid() == 0, Pull.ownArchitecture == "amd64" else {
       throw EaselError(
-        .refused, "NeedsRoot", "the forge runs as root, on x86-64", advice: "repeat the command with sudo")
+        .refused, .needsRoot, "the forge runs as root, on x86-64", advice: "repeat the command with sudo")
     }
     // The image's files must be readable whatever the user's mask is.
     umask(0o022)
@@ -28,7 +28,7 @@ final class ForgeTools: Sendable {
     _ = chmod(cache, 0o700)
     guard let lock = try TextFile.lock(cache + "/lock") else {
       throw EaselError(
-        .conflict, "ForgeBusy", "another build uses \(cache)", advice: "wait until it has ended, or give --cache DIR")
+        .conflict, .forgeBusy, "another build uses \(cache)", advice: "wait until it has ended, or give --cache DIR")
     }
     let text = ApplianceAssets.text("forge/tools.sh")
     (self.cache, self.lock, script) = (cache, lock, cache + "/tools.sh")
@@ -39,7 +39,7 @@ final class ForgeTools: Sendable {
     guard !TextFile.exists(tree) else { return }
     guard findProgram("mmdebstrap") != nil else {
       throw EaselError(
-        .failed, "ToolMissing", "setting up the build tools needs mmdebstrap", advice: "install the package mmdebstrap")
+        .failed, .toolMissing, "setting up the build tools needs mmdebstrap", advice: "install the package mmdebstrap")
     }
     progress("Setting up the build tools from \(mirror), once")
     try logged(["bash", script, "setup", tree, mirror]) { _ in }
@@ -71,7 +71,7 @@ final class ForgeTools: Sendable {
     } catch let error as EaselError {
       let cause = causes.withLock { $0.prefix(4).joined(separator: "; ") }
       throw EaselError(
-        .failed, "BuildFailed", cause.isEmpty ? error.message : cause, advice: "the whole log is \(cache)/build.log")
+        .failed, .buildFailed, cause.isEmpty ? error.message : cause, advice: "the whole log is \(cache)/build.log")
     }
   }
 }

@@ -56,7 +56,7 @@ package struct ImageCheck: Codable, Sendable {
       let items = index?.files(of: newest.reference)
     else {
       throw EaselError(
-        .notFound, "ImageNotFound", "there is no \(missing)",
+        .notFound, .imageNotFound, "there is no \(missing)",
         advice: "give a folder with boot.efi, root.raw and verity.raw, or the output of easel appliance build")
     }
     return items.map { "\(folder)/\($0.path)" }

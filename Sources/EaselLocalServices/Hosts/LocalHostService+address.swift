@@ -33,7 +33,7 @@ extension LocalHostService {
       do {
         try requireSameHost(moved)
         return moved.spec
-      } catch let error as EaselError where error.code != "AddressNotOnHost" {
+      } catch let error as EaselError where !error.is(.addressNotOnHost) {
         moved.spec.sshHost = nil
       }
     }
@@ -54,14 +54,14 @@ extension LocalHostService {
     let address = host.spec.address
     if let known = host.status.inventory, !known.isOfSameHost(as: found) {
       throw EaselError(
-        .refused, "AnotherHost", "the host at \(host.spec.sshHost ?? address) is \(found.hostname), not \(host.name)",
+        .refused, .anotherHost, "the host at \(host.spec.sshHost ?? address) is \(found.hostname), not \(host.name)",
         advice: "check the address")
     }
     let addresses = found.addresses
     // A free host may be behind NAT. Kubernetes listens on the address of a member.
     guard host.status.cluster != nil, !addresses.contains(address) else { return }
     throw EaselError(
-      .refused, "AddressNotOnHost", "\(host.name) has \(addresses.joined(separator: ", ")), but not \(address)",
+      .refused, .addressNotOnHost, "\(host.name) has \(addresses.joined(separator: ", ")), but not \(address)",
       advice: "configure the address on the host first: Easel does not change its network")
   }
 }

@@ -31,12 +31,12 @@ extension LocalHostService {
     let keys = try withAccess { try await $0.keys(of: host) }
     guard let prompt, prompt.isInteractive else {
       throw EaselError(
-        .refused, "HostKeyUnknown",
+        .refused, .hostKeyUnknown,
         "the key of \(host.name) is not known: \(keys.map(\.fingerprint).joined(separator: ", "))",
         advice: "compare it on the host itself, then give it with --host-key")
     }
     guard prompt.confirms(keys.map { "\($0.type) \($0.fingerprint)" }, of: host) else {
-      throw EaselError(.refused, "HostKeyUnknown", "the key of \(host.name) was not confirmed; nothing was changed")
+      throw EaselError(.refused, .hostKeyUnknown, "the key of \(host.name) was not confirmed; nothing was changed")
     }
     var confirmed = host
     confirmed.spec.hostKey = keys.first?.fingerprint

@@ -60,7 +60,7 @@ package struct LocalHostService: HostService {
           }
         }
         specs.append(host.spec)
-      } catch let error as EaselError where error.code != "HostKeyUnknown" || prompt?.isInteractive != true {
+      } catch let error as EaselError where !error.is(.hostKeyUnknown) || prompt?.isInteractive != true {
         errors.append(error)
       }
     }

@@ -20,12 +20,12 @@ package struct LocalInvitationService: InvitationService {
   package func invite(address: String?, port: Int?, uses: Int, seconds: Double) throws -> IssuedInvitation {
     guard try site().site.spec.simulation == nil else {
       throw EaselError(
-        .refused, "SimulatedSite", "real hosts cannot join a simulated site",
+        .refused, .simulatedSite, "real hosts cannot join a simulated site",
         advice: "add a simulated one: easel host add NAME")
     }
     guard let address = address ?? Installation.address() else {
       throw EaselError(
-        .refused, "NoAddress", "this machine has no address that hosts could dial", advice: "connect it to a network")
+        .refused, .noAddress, "this machine has no address that hosts could dial", advice: "connect it to a network")
     }
     let now = Timestamp.wallClock()
     return try blocking {
@@ -70,13 +70,13 @@ package struct LocalInvitationService: InvitationService {
     case ("host", "report", 2...):
       try gateway.report(words.dropFirst().joined(separator: " "), of: try tunnel(of: name).tunnel.key)
       return []
-    default: throw EaselError(.refused, "NotAllowed", "this key may only connect its host to the site")
+    default: throw EaselError(.refused, .notAllowed, "this key may only connect its host to the site")
     }
   }
 
   private func tunnel(of name: String) throws -> (tunnel: Host.Tunnel, port: Int) {
     guard let spec = try site().hosts.first(named: name)?.spec, let tunnel = spec.tunnel, let port = spec.port else {
-      throw EaselError(.refused, "HostRemoved", "the site has removed this host")
+      throw EaselError(.refused, .hostRemoved, "the site has removed this host")
     }
     return (tunnel, port)
   }

@@ -36,7 +36,7 @@ package struct ProviderInstallation {
     let named = name.flatMap { snapshot.accounts.first(named: $0) }
     if let name, named?.spec.environment != environment.name {
       throw EaselError(
-        .notFound, "UnknownAccount", "there is no account \"\(name)\" in \(environment.title)",
+        .notFound, .unknownAccount, "there is no account \"\(name)\" in \(environment.title)",
         advice: "see: easel get accounts")
     }
     if let account = named ?? (try? ClusterDefaults.account(in: environment.name, of: snapshot)) {
@@ -47,7 +47,7 @@ package struct ProviderInstallation {
       let variable = environment.accountVariables.first(where: { value($0) == nil })
     {
       throw EaselError(
-        .usage, "MissingVariables",
+        .usage, .missingVariables,
         "the provider for \(environment.title) has one account for all clusters, and needs \(variable)",
         advice:
           "first: easel account add NAME --environment \(environment.name); with several accounts, add --account NAME here"
