@@ -29,7 +29,7 @@ package struct ManagementCluster: Sendable {
     self.kinds = kinds
     guard kinds.contains(where: \.isCluster) else {
       throw EaselError(
-        .notFound, "NoClusterAPI", "there is no Cluster API on \(name)",
+        .notFound, .noClusterAPI, "there is no Cluster API on \(name)",
         advice: "install it with: easel management init NAME --kubeconfig FILE --environment ENVIRONMENT")
     }
   }
@@ -39,7 +39,7 @@ package struct ManagementCluster: Sendable {
     let kind = environment.clusterKind
     if kinds.contains(where: { $0.serves(kind) }) { return }
     throw EaselError(
-      .notFound, "ProviderMissing", "\(name) has no provider for \(kind) of \(kind.apiVersion)",
+      .notFound, .providerMissing, "\(name) has no provider for \(kind) of \(kind.apiVersion)",
       advice:
         "install it with: easel management init NAME --kubeconfig FILE --environment ENVIRONMENT; upgrade an older one "
         + "with clusterctl")
@@ -53,7 +53,7 @@ package struct ManagementCluster: Sendable {
       let isDown = deployment.status.observedGeneration != .null && deployment.status.availableReplicas.int ?? 0 == 0
       guard isDown || deployment.spec.replicas == 0 else { continue }
       throw EaselError(
-        .failed, "ProvidersNotReady", "\(deployment) has no working pod on \(name)",
+        .failed, .providersNotReady, "\(deployment) has no working pod on \(name)",
         advice: "see why: kubectl get pods -n \(deployment.namespace ?? "")")
     }
   }
@@ -96,7 +96,7 @@ package struct ManagementCluster: Sendable {
       // A definition without the label can belong to any provider.
       let namespaces = Set(entries.filter { !providers.isDisjoint(with: [$0.name, nil]) }.compactMap(\.namespace))
       return try await inParallel(namespaces.sorted()) { try await client.list(.secret, in: $0).objects }.flatMap { $0 }
-    } catch let error as EaselError where error.code == "UnknownKind" {
+    } catch let error as EaselError where error.is(.unknownKind) {
       return []
     }
   }

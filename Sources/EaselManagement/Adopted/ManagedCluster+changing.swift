@@ -38,7 +38,7 @@ extension ManagedCluster {
       return template
     }
     throw EaselError(
-      .refused, "TemplateMissing", "\(owner) refers to \(reference.kind.string ?? "") \(name), which does not exist",
+      .refused, .templateMissing, "\(owner) refers to \(reference.kind.string ?? "") \(name), which does not exist",
       advice: "create it, or change the reference with kubectl")
   }
 
@@ -59,12 +59,12 @@ extension ManagedCluster {
 
   /// Templates cannot be changed. One of that name is there when this was interrupted, or when several pools use it.
   private func create(_ template: KubeObject) async throws {
-    do { try await client.create(template) } catch let error as EaselError where error.code == "AlreadyExists" {
+    do { try await client.create(template) } catch let error as EaselError where error.is(.alreadyExists) {
       guard let known = try await client.find(template.kind, template.name, in: namespace),
         known.spec.template.spec != template.spec.template.spec
       else { return }
       throw EaselError(
-        .conflict, "TemplateExists", "there is another \(template) with other contents",
+        .conflict, .templateExists, "there is another \(template) with other contents",
         advice: "delete it if nothing uses it")
     }
   }

@@ -15,12 +15,12 @@ extension ManagementCluster {
     guard let first = found.first else {
       let others = clusters.map { "\($0.namespace ?? "")/\($0.name)" }.sorted()
       throw EaselError(
-        .notFound, "NotFound", "there is no Cluster \(name) on \(self.name)",
+        .notFound, .notFound, "there is no Cluster \(name) on \(self.name)",
         advice: others.isEmpty ? "there are none" : "there are: \(others.joined(separator: ", "))")
     }
     guard found.count == 1 else {
       throw EaselError(
-        .usage, "SeveralClusters", "there is a Cluster \(name) in the namespaces \(found.joined(separator: ", "))",
+        .usage, .severalClusters, "there is a Cluster \(name) in the namespaces \(found.joined(separator: ", "))",
         advice: "choose one with --namespace NAME")
     }
     guard let objects = ClusterObjects(of: name, in: try await objects(in: first)) else { return (first, []) }

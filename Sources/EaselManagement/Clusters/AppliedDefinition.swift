@@ -25,7 +25,7 @@ package struct AppliedDefinition: Codable, Sendable, Hashable {
     guard let text = resource.metadata.annotations[Self.annotation].string else { return nil }
     do { self = try Array(text.utf8).withUnsafeBytes { try JSONReader(texts: 64).decode(Self.self, from: $0) } } catch {
       throw EaselError(
-        .failed, "InvalidDefinition", "reading the annotation \(Self.annotation): \(error)",
+        .failed, .invalidDefinition, "reading the annotation \(Self.annotation): \(error)",
         advice: "remove it; the site writes it again with its next change")
     }
   }
@@ -33,7 +33,7 @@ package struct AppliedDefinition: Codable, Sendable, Hashable {
   /// The cluster's EaselCluster; nil if it has none.
   package static func resource(of name: String, in client: KubeClient) async throws -> KubeObject? {
     do { return try await client.find(kind, name, in: ClusterResource.namespace) } catch let error as EaselError
-      where error.code == "UnknownKind"
+      where error.is(.unknownKind)
     { return nil }
   }
 

@@ -44,7 +44,7 @@ package struct ComponentHealth: Sendable {
       group.addTask { try await client.apply(object, as: "easel", isDryRun: true) }
       group.addTask {
         try await Task.sleep(for: .seconds(15))
-        throw EaselError(.failed, "Timeout", "the API server has not responded in 15 s")
+        throw EaselError(.failed, .timeout, "the API server has not responded in 15 s")
       }
       defer { group.cancelAll() }
       return try await group.next() ?? object

@@ -12,7 +12,7 @@ extension KubeObject {
     guard let old = version(json.spec), let new = version(fields), old != new else { return nil }
     guard old < new else {
       throw EaselError(
-        .refused, "Downgrade", "\(self) already has \(old), and Kubernetes cannot be downgraded to \(new)",
+        .refused, .downgrade, "\(self) already has \(old), and Kubernetes cannot be downgraded to \(new)",
         advice: "use \(old) or a newer version")
     }
     return (old, new)

@@ -14,7 +14,7 @@ package enum MachineReconciler {
     let cluster = ManagedCluster(resource.name, in: Blueprint.namespace, on: client)
     // Applying would create the objects on both sides.
     guard let object = try await cluster.object(), try Journal(of: object) == nil, !object.isBeingDeleted else {
-      throw EaselError(.refused, "BeingMoved", "the cluster's Cluster API objects are being moved, or are elsewhere")
+      throw EaselError(.refused, .beingMoved, "the cluster's Cluster API objects are being moved, or are elsewhere")
     }
     if blueprint.lacksThumbprint, let known = try await cluster.thumbprint(in: blueprint.environment) {
       blueprint.pin(thumbprint: known)
@@ -32,7 +32,7 @@ package enum MachineReconciler {
     applied.hasPendingPools = holdsPools ? true : nil
     try await applied.write(to: resource, withSpec: false, in: client)
     if holdsPools {
-      throw EaselError(.failed, "WaitingForControlPlane", "the pools change once every control plane has \(version)")
+      throw EaselError(.failed, .waitingForControlPlane, "the pools change once every control plane has \(version)")
     }
     return true
   }
@@ -47,7 +47,7 @@ package enum MachineReconciler {
     try desired.requireHarmless(replacing: ClusterResource.Spec(old), of: name, old)
     let blueprint = try Blueprint(name: name, spec: spec, account: applied.account)
     let problems = ClusterValidation.check(name: name, spec: spec, insteadOf: old, profile: nil).filter {
-      $0.code != "UnknownProfile"
+      !$0.is(.unknownProfile)
     }
     if let error = EaselError.all(problems + blueprint.problems(replacing: old)) { throw error }
     return blueprint

@@ -9,7 +9,7 @@ extension ManagedCluster {
   /// Its Cluster API objects, without templates and Secrets, each below the one that owns it.
   package func tree() async throws -> [ManagedObject] {
     guard let cluster = try await object() else {
-      throw EaselError(.notFound, "NotFound", "the Cluster \(name) does not exist on its API server")
+      throw EaselError(.notFound, .notFound, "the Cluster \(name) does not exist on its API server")
     }
     let kinds = [
       Self.controlPlane, Self.machineDeployment, Self.machineSet, Self.machine, Self.config, Self.healthCheck,

@@ -30,7 +30,7 @@ package struct ManagedCluster: Sendable {
 
   /// A kind of Cluster API in the version that the server has: before release 1.11 that is v1beta1.
   func served(_ kind: KubeKind) async throws -> KubeKind {
-    do { _ = try await client.isNamespaced(kind) } catch let error as EaselError where error.code == "UnknownKind" {
+    do { _ = try await client.isNamespaced(kind) } catch let error as EaselError where error.is(.unknownKind) {
       let older = KubeKind(kind.apiVersion.replacing("v1beta2", with: "v1beta1"), kind.name)
       _ = try await client.isNamespaced(older)
       return older
@@ -170,8 +170,9 @@ package struct ManagedCluster: Sendable {
 extension KubeClient {
   /// - Returns: nil when there is none.
   func find(_ kind: KubeKind, _ name: String, in namespace: String? = nil) async throws -> KubeObject? {
-    do { return try await get(kind, name, in: namespace) } catch let error as EaselError where error.code == "NotFound"
-    { return nil }
+    do { return try await get(kind, name, in: namespace) } catch let error as EaselError where error.is(.notFound) {
+      return nil
+    }
   }
 }
 

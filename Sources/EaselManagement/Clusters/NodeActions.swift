@@ -23,8 +23,8 @@ package struct NodeActions: Sendable {
       var message = "\(pods.count) pods left, such as \(first)"
       for pod in pods where !pod.isBeingDeleted {
         do { try await cluster.evict(pod: pod.name, in: pod.namespace) } catch let error as EaselError {
-          guard error.code == "DisruptionBudget" || error.code == "TooManyRequests" else {
-            if error.code == "NotFound" { continue }
+          guard error.is(.disruptionBudget, .tooManyRequests) else {
+            if error.is(.notFound) { continue }
             throw error
           }
           message = error.message

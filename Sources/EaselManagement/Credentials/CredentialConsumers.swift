@@ -49,7 +49,7 @@ package struct CredentialConsumers: Sendable {
     guard let object = stale.first else { return }
     // A condition shows only the message.
     throw EaselError(
-      .conflict, "NotManaged",
+      .conflict, .notManaged,
       "Easel did not create \(object); label it \(Self.label)=true to have it overwritten, or =false once you have updated it"
     )
   }

@@ -8,7 +8,7 @@ extension ClusterMove {
   func copy(_ objects: ClusterObjects) async throws -> [String: String] {
     do {
       try await target.client.create(KubeObject(.namespace, namespace), isRepeatable: true)
-    } catch let error as EaselError where error.code == "AlreadyExists" {}
+    } catch let error as EaselError where error.is(.alreadyExists) {}
     var uids: [String: String] = [:]
     // Owners first: what they own names their UIDs.
     for wave in objects.shared {
@@ -30,13 +30,13 @@ extension ClusterMove {
   /// - Returns: the object of that name that others use there, if there is one. Its controller writes its status.
   private func share(_ copy: KubeObject) async throws -> KubeObject {
     do { return try await target.client.create(copy, isRepeatable: true) } catch let error as EaselError
-      where error.code == "AlreadyExists"
+      where error.is(.alreadyExists)
     { return try await target.client.get(copy.kind, copy.name, in: copy.namespace) }
   }
 
   private func create(_ copy: KubeObject) async throws -> KubeObject {
     do { return try await target.client.create(copy, isRepeatable: true) } catch let error as EaselError
-      where error.code == "AlreadyExists"
+      where error.is(.alreadyExists)
     {
       // It must be this very copy, whose answer was lost.
       let found = try await target.client.get(copy.kind, copy.name, in: copy.namespace)
@@ -76,7 +76,7 @@ extension ClusterMove {
 
   func copiesLost(_ what: String) -> EaselError {
     EaselError(
-      .failed, "CopiesLost", "someone has deleted \(what) of \(name) on \(target.name) during the move",
+      .failed, .copiesLost, "someone has deleted \(what) of \(name) on \(target.name) during the move",
       advice: "nothing more is deleted on \(source.name)")
   }
 }

@@ -20,7 +20,7 @@ extension ClusterMove {
       try await delete(objects.own.count == 1 ? paused : Array(paused.dropFirst()), on: source)
     }
     throw EaselError(
-      .failed, "NotDeleted", "objects of \(name) on \(source.name) cannot be deleted",
+      .failed, .notDeleted, "objects of \(name) on \(source.name) cannot be deleted",
       advice: "see what holds them, and run this command again")
   }
 
@@ -30,7 +30,7 @@ extension ClusterMove {
     let copied = Set(journal.objects)
     if let new = objects.own.first(where: { !copied.contains($0.uid) }) {
       throw EaselError(
-        .refused, "NotCopied", "\(new) was created on \(source.name) after the cluster was copied",
+        .refused, .notCopied, "\(new) was created on \(source.name) after the cluster was copied",
         advice: "create it on \(target.name) if it is needed, delete it on \(source.name), and run this command again")
     }
     let copies = Set(try await existing(objects.own).map(\.uid))
@@ -91,6 +91,6 @@ extension ClusterMove {
 
   /// An object that has gone needs no change, and another one of its name is not meant.
   private func ifPresent(_ work: () async throws -> Void) async throws {
-    do { try await work() } catch let error as EaselError where error.code == "NotFound" || error.code == "Conflict" {}
+    do { try await work() } catch let error as EaselError where error.is(.notFound, .conflict) {}
   }
 }

@@ -11,7 +11,7 @@ extension ClusterMove {
         report: report
       ).wait {
         try await objects(on: source).problems(on: source.name)
-          .first { ["NotInitialized", "BeingDeleted"].contains($0.code) }.map {
+          .first { $0.is(.notInitialized, .beingDeleted) }.map {
             "waiting for Cluster API: \($0.message)"
           }
       }

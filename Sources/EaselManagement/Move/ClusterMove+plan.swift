@@ -48,7 +48,7 @@ extension ClusterMove {
     for kind in missing.sorted(by: { $0.name < $1.name }) {
       problems.append(
         EaselError(
-          .refused, "KindMissing", "\(target.name) has no \(kind) of \(kind.apiVersion)",
+          .refused, .kindMissing, "\(target.name) has no \(kind) of \(kind.apiVersion)",
           advice: "install the same provider there, at least in the same version"))
     }
     problems += try await taken(objects.own, except: missing)
@@ -59,7 +59,7 @@ extension ClusterMove {
   private func taken(_ objects: [KubeObject], except missing: Set<KubeKind>) async throws -> [EaselError] {
     func problem(_ object: KubeObject) -> EaselError {
       EaselError(
-        .refused, "NameTaken", "\(target.name) has another \(object)",
+        .refused, .nameTaken, "\(target.name) has another \(object)",
         advice: "a move overwrites nothing: delete or rename it")
     }
     if let copy = try await cluster(on: target) {
@@ -84,7 +84,7 @@ extension ClusterObjects {
   /// What the objects themselves say against a move.
   func problems(on side: String) throws -> [EaselError] {
     var problems: [EaselError] = []
-    func refuse(_ code: String, _ message: String, _ advice: String) {
+    func refuse(_ code: ErrorCode, _ message: String, _ advice: String) {
       problems.append(EaselError(.refused, code, message, advice: advice))
     }
     let status = cluster.status
@@ -92,30 +92,30 @@ extension ClusterObjects {
       status.initialization.controlPlaneInitialized == true
       || status.conditions.array?.contains { $0.type == "ControlPlaneInitialized" && $0.status == "True" } == true
     if !isInitialized {
-      refuse("NotInitialized", "\(cluster) has no control plane yet", "wait until its first control plane runs")
+      refuse(.notInitialized, "\(cluster) has no control plane yet", "wait until its first control plane runs")
     } else if cluster.pausedCondition == nil {
       refuse(
-        "NoAcknowledgement", "the controllers of \(side) do not tell when they have paused",
+        .noAcknowledgement, "the controllers of \(side) do not tell when they have paused",
         "upgrade Cluster API there to 1.9 or later")
     }
     if cluster.spec.paused == true, try Journal(of: cluster) == nil {
       refuse(
-        "Paused", "\(cluster) was paused by someone else",
+        .paused, "\(cluster) was paused by someone else",
         "after an interrupted clusterctl move, find out first which side has all objects; then set spec.paused to false"
       )
     }
     if own.count > Journal.mostObjects {
-      refuse("TooManyObjects", "\(cluster) has \(own.count) objects", "at most \(Journal.mostObjects) can be moved")
+      refuse(.tooManyObjects, "\(cluster) has \(own.count) objects", "at most \(Journal.mostObjects) can be moved")
     }
     let known = uids.union(shared.joined().map(\.uid))
     for object in own {
       if object.isBeingDeleted {
-        refuse("BeingDeleted", "\(object) is being deleted on \(side)", "wait until it is gone")
+        refuse(.beingDeleted, "\(object) is being deleted on \(side)", "wait until it is gone")
       }
       for owner in object.owners where !known.contains(owner.uid.string ?? "") {
         let owner = "\(owner.kind.string ?? "") \(owner.name.string ?? "")"
         refuse(
-          "ForeignOwner", "\(object) belongs to \(owner), which cannot be moved",
+          .foreignOwner, "\(object) belongs to \(owner), which cannot be moved",
           "remove the owner reference, or label the owner's definition for clusterctl")
       }
     }

@@ -17,13 +17,13 @@ extension ClusterMove {
     let (here, there) = (try await cluster(on: source), try await cluster(on: target))
     guard let here else {
       guard let there else {
-        throw EaselError(.notFound, "NotFound", "there is no cluster \(namespace)/\(name) on \(source.name)")
+        throw EaselError(.notFound, .notFound, "there is no cluster \(namespace)/\(name) on \(source.name)")
       }
       guard let journal = try Journal(of: there) else { return .moved }
       guard journal.isBetween(source, target) else { throw otherMove(there) }
       guard journal.phase == .deleting else {
         throw EaselError(
-          .failed, "SourceLost", "the Cluster was deleted on \(source.name) while it was being copied",
+          .failed, .sourceLost, "the Cluster was deleted on \(source.name) while it was being copied",
           advice: "\(target.name) has only a part of its objects, all paused: restore the source from a backup")
       }
       return .deleted(journal)
@@ -35,12 +35,12 @@ extension ClusterMove {
 
   private func otherMove(_ cluster: KubeObject) -> EaselError {
     EaselError(
-      .conflict, "OtherMove", "another move of \(name), between other management clusters, was interrupted",
+      .conflict, .otherMove, "another move of \(name), between other management clusters, was interrupted",
       advice: "repeat that move to continue it, or add --abort to end it")
   }
 
   var takenOver: EaselError {
-    EaselError(.conflict, "TakenOver", "another run of this command moves \(name) now", advice: "let it finish")
+    EaselError(.conflict, .takenOver, "another run of this command moves \(name) now", advice: "let it finish")
   }
 
   /// Writes the journal, and in the same change whether the cluster is paused: it is exactly while there is a journal.
@@ -49,7 +49,7 @@ extension ClusterMove {
   func write(_ new: Journal?, over old: Journal?, on side: ManagementCluster) async throws {
     while true {
       guard let cluster = try await cluster(on: side) else {
-        throw EaselError(.failed, "ClusterLost", "the Cluster \(name) was deleted on \(side.name) during its move")
+        throw EaselError(.failed, .clusterLost, "the Cluster \(name) was deleted on \(side.name) during its move")
       }
       let found = try Journal(of: cluster)
       // An earlier attempt may have succeeded without an answer.
@@ -58,7 +58,7 @@ extension ClusterMove {
       do {
         try await side.client.patch(cluster.kind, name, in: namespace, try Journal.patch(new, of: cluster))
         return
-      } catch let error as EaselError where error.code == "Conflict" {
+      } catch let error as EaselError where error.is(.conflict) {
         continue
       }
     }
@@ -73,7 +73,7 @@ extension ClusterMove {
     let always = Set(side.kinds.filter(\.isAlwaysCopied).map(\.kind))
     func select(_ objects: [KubeObject]) throws -> ClusterObjects {
       guard let found = ClusterObjects(of: name, in: objects, alwaysCopied: always) else {
-        throw EaselError(.notFound, "ClusterLost", "the Cluster \(namespace)/\(name) was deleted on \(side.name)")
+        throw EaselError(.notFound, .clusterLost, "the Cluster \(namespace)/\(name) was deleted on \(side.name)")
       }
       return found
     }

@@ -41,7 +41,7 @@ extension ClusterMove {
     }
     guard !left.isEmpty else { return }
     throw EaselError(
-      .failed, "NotAcknowledged",
+      .failed, .notAcknowledged,
       "the controllers of \(side.name) have not acknowledged in \(Int(patience)) s that \(name) is "
         + "\(paused ? "paused" : "active"): \(left.sorted().joined(separator: ", "))",
       advice: "check that the providers run on \(side.name)")

@@ -32,7 +32,7 @@ package struct ClusterMove: Sendable {
   ) throws {
     guard source.uid != target.uid else {
       throw EaselError(
-        .usage, "SameCluster", "\(source.name) and \(target.name) are the same management cluster",
+        .usage, .sameCluster, "\(source.name) and \(target.name) are the same management cluster",
         advice: "name another target")
     }
     (self.name, self.namespace, self.source, self.target) = (name, namespace, source, target)
@@ -62,10 +62,10 @@ package struct ClusterMove: Sendable {
   package func abort() async throws {
     guard case .whole(let old) = try await stage() else {
       throw EaselError(
-        .refused, "NotAbortable", "\(source.name) no longer has all objects of \(name), so the move can only continue",
+        .refused, .notAbortable, "\(source.name) no longer has all objects of \(name), so the move can only continue",
         advice: "continue it without --abort")
     }
-    guard let old else { throw EaselError(.notFound, "NotMoving", "no move of \(name) was interrupted") }
+    guard let old else { throw EaselError(.notFound, .notMoving, "no move of \(name) was interrupted") }
     let journal = Journal(source: source.uid, target: target.uid)
     try await write(journal, over: old, on: source)
     try await giveBack(journal)

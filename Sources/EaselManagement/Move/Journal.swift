@@ -31,7 +31,7 @@ struct Journal: Codable, Hashable, Sendable {
       self = try Array(text.utf8).withUnsafeBytes { try JSONReader(texts: 8).decode(Journal.self, from: $0) }
     } catch {
       throw EaselError(
-        .failed, "InvalidJournal", "reading the annotation \(Self.annotation) of \(cluster): \(error)",
+        .failed, .invalidJournal, "reading the annotation \(Self.annotation) of \(cluster): \(error)",
         advice: "restore it from a backup; without it nobody knows how far the move is")
     }
   }

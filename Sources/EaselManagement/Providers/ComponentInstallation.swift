@@ -37,7 +37,7 @@ struct ComponentInstallation: Sendable {
       try await Task.sleep(for: .seconds(2))
     } while ContinuousClock.now < end
     throw EaselError(
-      .failed, "ProvidersNotReady", "\(title) does not work after \(Int(patience)) s: \(left[0])",
+      .failed, .providersNotReady, "\(title) does not work after \(Int(patience)) s: \(left[0])",
       advice: "see whether its pods are scheduled and get their images: kubectl get pods -A")
   }
 }

@@ -43,7 +43,7 @@ package struct ProviderCopy: Sendable {
 
   private static func missing(_ release: ProviderRelease) -> EaselError {
     EaselError(
-      .notFound, "ProviderMissing", "the management cluster has no provider \(release.name)",
+      .notFound, .providerMissing, "the management cluster has no provider \(release.name)",
       advice: "install it there: easel management init NAME --kubeconfig FILE --environment ENVIRONMENT"
         + (release == .ipam ? " --ipam" : ""))
   }
@@ -93,7 +93,7 @@ package struct ProviderCopy: Sendable {
     }
     guard known == nil else { return }
     throw EaselError(
-      .failed, release.name == "cert-manager" ? "NoCertManager" : "ProviderMissing",
+      .failed, release.name == "cert-manager" ? .noCertManager : .providerMissing,
       "the cluster needs \(release.name), and the management cluster's own cannot be copied",
       advice: "install it there first, or leave out --from")
   }
@@ -101,7 +101,7 @@ package struct ProviderCopy: Sendable {
   private func objects(_ labels: String) async throws -> [KubeObject] {
     try await inParallel(Self.kinds) { kind in
       do { return try await source.list(kind, labels: labels).objects } catch let error as EaselError
-        where error.code == "UnknownKind"
+        where error.is(.unknownKind)
       { return [] }
     }.flatMap { $0 }.filter { !$0.isBeingDeleted }
   }

@@ -32,7 +32,7 @@ package struct ProviderSetup: Sendable {
     let versions = core?.spec.versions.array?.compactMap(\.name.string) ?? []
     guard core == nil || versions.contains("v1beta2") || missing.contains(where: { $0.name == "cluster-api" }) else {
       throw EaselError(
-        .refused, "ContractMismatch",
+        .refused, .contractMismatch,
         "the cluster has an old Cluster API with \(versions.joined(separator: ", ")), and Easel needs v1beta2",
         advice: "upgrade it first: clusterctl upgrade apply --contract v1beta2")
     }
@@ -47,7 +47,7 @@ package struct ProviderSetup: Sendable {
     do {
       let entries = try await client.list(Self.inventory).objects
       return !deployments.isEmpty && entries.contains { $0.name == release.name }
-    } catch let error as EaselError where error.code == "UnknownKind" { return false }
+    } catch let error as EaselError where error.is(.unknownKind) { return false }
   }
 
   /// Whether something that providers need is there. An installation of the same release can be incomplete; any other is left alone.
