@@ -18,7 +18,7 @@ final class EngineLock: Sendable {
       // A site in memory has no directory, and nobody else who could lead it.
       if errno == ENOENT { return }
       throw EaselError(
-        .failed, errno == ENOSPC || errno == EDQUOT ? "DiskFull" : "EngineLockFailed",
+        .failed, errno == ENOSPC || errno == EDQUOT ? .diskFull : .engineLockFailed,
         "creating \(Self.path(directory)): \(String(cString: strerror(errno)))",
         advice: "free some space, or check the permissions of the state directory")
     }

@@ -33,7 +33,7 @@ package final class EngineProcess {
     }
     guard isReplaced else { return }
     throw EaselError(
-      .failed, "SiteReplaced", "the state directory \(directory.path) was removed or replaced while its engine ran",
+      .failed, .siteReplaced, "the state directory \(directory.path) was removed or replaced while its engine ran",
       advice: "start another engine with: easel engine")
   }
 
@@ -48,11 +48,11 @@ package final class EngineProcess {
           seen = nil
           continue
         }
-      } catch let error as EaselError where error.code == "StoreBusy" {
+      } catch let error as EaselError where error.is(.storeBusy) {
         // Somebody sits on the write lock, perhaps a leader that was stopped inside a transaction: it cannot be overtaken.
         log.write("waiting: \(error.message)")
         continue
-      } catch let error as EaselError where error.code == "DiskFull" {
+      } catch let error as EaselError where error.is(.diskFull) {
         waitForSpace(error, until: stop)
         continue
       }
@@ -84,7 +84,7 @@ package final class EngineProcess {
       try loop.run(until: stop)
       log.write("exiting: \(stop() ? "requested" : "nothing is left to do")")
       return true
-    } catch let error as EaselError where error.code == "LeadershipLost" {
+    } catch let error as EaselError where error.is(.leadershipLost) {
       leadership.forget()
       log.write("no longer leads: \(error.message)")
       return options.untilIdle
@@ -101,7 +101,7 @@ package final class EngineProcess {
       do {
         try leadership.renew()
         return log.write("continuing: there is disk space again")
-      } catch let error as EaselError where error.code == "DiskFull" || error.code == "StoreBusy" {
+      } catch let error as EaselError where error.is(.diskFull, .storeBusy) {
         continue
       } catch {
         // Told by whoever tries next.

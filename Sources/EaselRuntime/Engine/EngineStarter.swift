@@ -41,7 +41,7 @@ package struct EngineStarter: Sendable {
       _ = try ChildProcess(launch)
     } catch {
       throw EaselError(
-        .failed, "EngineNotStarted", "starting the engine: \(error)",
+        .failed, .engineNotStarted, "starting the engine: \(error)",
         advice: "the change is stored; start one with: easel --state \(directory.path.shellWord) engine")
     }
   }

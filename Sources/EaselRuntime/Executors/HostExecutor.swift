@@ -79,12 +79,12 @@ final class HostExecutor {
   /// - Throws: what keeps the task from being sent.
   func run(_ task: DurableTask, on reference: ObjectReference) throws -> Task<Void, Never> {
     guard let host = hosts[reference.uid] ?? load(reference) else {
-      throw EaselError(.failed, "NoSuchHost", "the task's host is no longer in the site")
+      throw EaselError(.failed, .noSuchHost, "the task's host is no longer in the site")
     }
     var secrets: [String: Secret] = [:]
     for name in task.spec.secrets {
       guard let value = try store.read({ try $0.secret(name) }) else {
-        throw EaselError(.failed, "SecretsLost", "the secret \(name) is no longer in the store")
+        throw EaselError(.failed, .secretsLost, "the secret \(name) is no longer in the store")
       }
       secrets[name] = value
     }
@@ -137,10 +137,10 @@ final class HostExecutor {
     }
     return MemberPoll(request: request, inventories: inventories) { [asked, fence] target, plan in
       guard let session = asked[target.host] else {
-        throw EaselError(.failed, "NoSuchHost", "the host is no longer in the site")
+        throw EaselError(.failed, .noSuchHost, "the host is no longer in the site")
       }
       let report = try await session.client().query(plan, fence: fence)
-      if let failure = report.failure { throw EaselError(.failed, failure.code, failure.message) }
+      if let failure = report.failure { throw EaselError(.failed, reported: failure.code, failure.message) }
       return report.outputs
     }
   }

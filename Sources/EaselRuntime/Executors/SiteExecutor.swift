@@ -61,7 +61,7 @@ struct SiteExecutor {
   /// - Throws: `UnknownTask` for a verb that this build does not know.
   func run(_ task: DurableTask) throws -> Task<Void, Never> {
     guard let kind = tasks.first(where: { $0.verb == task.spec.verb }) else {
-      throw EaselError(.failed, "UnknownTask", "this build does not know how to \(task.spec.verb.rawValue) here")
+      throw EaselError(.failed, .unknownTask, "this build does not know how to \(task.spec.verb.rawValue) here")
     }
     let run = SiteTaskRun(task: task, directory: directory, content: content, store: store, inbox: inbox)
     return Task {

@@ -68,7 +68,7 @@ extension SiteTask {
 
   static func helm(_ run: SiteTaskRun) async throws -> TemporaryProgram {
     guard let site = try run.store.read({ try $0.objects(Site.self).first }) else {
-      throw EaselError(.failed, "SiteMissing", "the store contains no site")
+      throw EaselError(.failed, .siteMissing, "the store contains no site")
     }
     do {
       return try await onOwnThread {
@@ -76,7 +76,7 @@ extension SiteTask {
         sources.log = { run.log($0) }
         return try sources.helm()
       }
-    } catch let error as EaselError where ["DownloadFailed", "ContentBusy"].contains(error.code) {
+    } catch let error as EaselError where error.is(.downloadFailed, .contentBusy) {
       throw DurableTask.Failure(code: error.code, message: error.description, retryable: true)
     }
   }
@@ -130,7 +130,7 @@ extension SiteTask {
       last = message
       guard ContinuousClock.now < end else {
         throw EaselError(
-          .failed, "NotHealthy", message,
+          .failed, .notHealthy, message,
           advice: "see the pods with: easel kubeconfig \(cluster.name), then kubectl get pods -A")
       }
       try await Task.sleep(for: .seconds(2))

@@ -45,7 +45,7 @@ extension SiteTask {
   ) -> SiteTask {
     SiteTask(task) { run, input in
       guard case .kubernetes(let target) = run.task.spec.target else {
-        throw EaselError(.failed, "TaskInputInvalid", "the task names no cluster")
+        throw EaselError(.failed, .taskInputInvalid, "the task names no cluster")
       }
       let end = ContinuousClock.now + .seconds(run.task.spec.timeLimitSeconds)
       while true {
@@ -102,7 +102,7 @@ extension SiteTask {
     {
       if operation?.abortedAt != nil { return false }
       throw EaselError(
-        .conflict, "ChangedInCluster",
+        .conflict, .changedInCluster,
         "its sizes or its version were changed in the cluster itself, which this would undo",
         advice: "abort this operation, wait until the site shows them, and repeat the change")
     }

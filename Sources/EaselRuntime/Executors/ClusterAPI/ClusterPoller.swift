@@ -49,7 +49,7 @@ actor ClusterPoller {
         group.addTask { try await self.observe(schedule) }
         group.addTask {
           try await Task.sleep(for: .seconds(timeout))
-          throw EaselError(.failed, "Unreachable", "the API server has not answered in \(Int(timeout.rounded(.up))) s")
+          throw EaselError(.failed, .unreachable, "the API server has not answered in \(Int(timeout.rounded(.up))) s")
         }
         defer { group.cancelAll() }
         return try await group.next()

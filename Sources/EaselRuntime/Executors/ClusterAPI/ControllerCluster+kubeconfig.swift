@@ -32,11 +32,11 @@ extension ControllerCluster {
         let observed = try await objects.observe(own: nil)
         isSame =
           observed.machines != nil && (hasSameAuthority || observed.endpoint == cluster.status.observed?.endpoint)
-      } catch let error as EaselError where error.code == "UnknownKind" { isSame = false }
+      } catch let error as EaselError where error.is(.unknownKind) { isSame = false }
     }
     guard isSame else {
       throw EaselError(
-        .refused, "OtherCluster", "\(file) is the kubeconfig of another cluster than \(cluster.name)",
+        .refused, .otherCluster, "\(file) is the kubeconfig of another cluster than \(cluster.name)",
         advice: "use /etc/kubernetes/admin.conf of one of its control planes")
     }
     return given.secret

@@ -30,7 +30,7 @@ package struct ControllerCluster: Sendable {
   init(_ uid: UID, in store: any SiteStore) throws {
     self = try store.read { reader in
       guard let cluster = try reader.record(.cluster, uid: uid)?.as(Cluster.self) else {
-        throw EaselError(.notFound, "UnknownCluster", "the site no longer has the task's cluster")
+        throw EaselError(.notFound, .unknownCluster, "the site no longer has the task's cluster")
       }
       return try ControllerCluster(cluster, in: reader)
     }
@@ -91,7 +91,7 @@ package struct ControllerCluster: Sendable {
   func management() throws -> Access {
     try access(managementKubeconfig, "management cluster \(managementName)") {
       EaselError(
-        .notFound, "UnknownManagement", "the site has no management cluster \"\(managementName)\"",
+        .notFound, .unknownManagement, "the site has no management cluster \"\(managementName)\"",
         advice: "add it with: easel management init \(managementName) --kubeconfig FILE")
     }
   }
@@ -101,7 +101,7 @@ package struct ControllerCluster: Sendable {
   /// - Throws: `NoKubeconfig` before its first control plane runs.
   func own() throws -> Access {
     try access(ownKubeconfig, "cluster \(cluster.name)") {
-      EaselError(.notFound, "NoKubeconfig", "cluster \(cluster.name) has no kubeconfig yet")
+      EaselError(.notFound, .noKubeconfig, "cluster \(cluster.name) has no kubeconfig yet")
     }
   }
 
@@ -138,7 +138,7 @@ package struct ControllerCluster: Sendable {
 
   func blueprint() throws -> Blueprint {
     guard let account else {
-      throw EaselError(.notFound, "UnknownAccount", "the cluster's account does not exist any more")
+      throw EaselError(.notFound, .unknownAccount, "the cluster's account does not exist any more")
     }
     return try Blueprint(name: cluster.name, spec: cluster.spec, account: account.spec)
   }

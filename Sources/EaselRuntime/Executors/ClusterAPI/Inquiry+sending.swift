@@ -36,7 +36,7 @@ extension Environment {
           body += bytes
         }
         return Inquiry.Answer(status: answer?.status ?? 0, headers: answer?.headers ?? [:], body: body)
-      } catch let error as EaselError where error.code == "WrongThumbprint" { throw error } catch {
+      } catch let error as EaselError where error.is(.wrongThumbprint) { throw error } catch {
         throw unreachable(error)
       }
     }
@@ -56,7 +56,7 @@ extension Environment {
   private func unreachable(_ error: any Error) -> EaselError {
     let source = accountFields.contains { $0.name == "ca" } ? "--set-file ca=FILE" : "SSL_CERT_FILE"
     return EaselError(
-      .failed, "Unreachable", "\(title) does not respond: \(error)",
+      .failed, .unreachable, "\(title) does not respond: \(error)",
       advice: "check the address and the network; a private authority's certificate is named by \(source)")
   }
 
@@ -76,7 +76,7 @@ extension Environment {
     let found = wanted.count > both.sha1.count ? both.sha256 : both.sha1
     guard found == wanted, let file = MemoryFile(Array(certificate.utf8)) else {
       throw EaselError(
-        .refused, "WrongThumbprint", "the certificate of \(title) has the thumbprint \(found), not \(wanted)",
+        .refused, .wrongThumbprint, "the certificate of \(title) has the thumbprint \(found), not \(wanted)",
         advice: "check that this is your server's certificate; then add the account with its thumbprint")
     }
     return (file, true)

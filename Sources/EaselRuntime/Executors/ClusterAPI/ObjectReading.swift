@@ -7,10 +7,10 @@ extension LocalSiteAccess {
   package func objects(ofCluster name: String) throws -> [ManagedObject] {
     let site = try snapshot()
     guard let cluster = site.clusters.first(named: name) else {
-      throw EaselError(.notFound, "UnknownCluster", "there is no cluster \"\(name)\"")
+      throw EaselError(.notFound, .unknownCluster, "there is no cluster \"\(name)\"")
     }
     guard cluster.spec.has(.clusterAPI) else {
-      throw EaselError(.refused, "NotApplicable", "cluster \(name) is in agent mode: it has no Cluster API objects")
+      throw EaselError(.refused, .notApplicable, "cluster \(name) is in agent mode: it has no Cluster API objects")
     }
     if site.site.spec.simulation != nil { return ManagedObject.simulated(of: cluster, in: site) }
     var backoff = Backoff()

@@ -72,7 +72,7 @@ extension ControllerCluster {
     guard let found = try await provider.providerVariables(own.keys, of: environment), found != own else { return }
     func refusal(_ reason: String) -> EaselError {
       EaselError(
-        .refused, "OtherAccount",
+        .refused, .otherAccount,
         "the provider on the management cluster has one account for all clusters, and \(reason)",
         advice:
           "give it this one: easel management init \(managementName) --kubeconfig FILE --environment \(environment.name) --account \(account?.name ?? "")"

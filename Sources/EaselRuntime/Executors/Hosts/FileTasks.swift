@@ -79,7 +79,7 @@ extension TaskRun {
     let needed = size + disk.totalBytes * 15 / 100
     guard disk.freeBytes < needed else { return }
     throw EaselError(
-      .failed, "NoSpaceForImage",
+      .failed, .noSpaceForImage,
       "\(name) needs \(megabytes(needed)) free on \(host.name), with the kubelet's reserve, and \(megabytes(disk.freeBytes)) are",
       advice: "delete data of its pods, then retry")
   }

@@ -53,7 +53,7 @@ extension SiteTask {
         progress.stop()
       }
       return FetchResult(fetchedBytes: Quoted(result.size))
-    } catch let error as EaselError where ["DownloadFailed", "ContentDigest", "ContentBusy"].contains(error.code) {
+    } catch let error as EaselError where error.is(.downloadFailed, .contentDigest, .contentBusy) {
       throw DurableTask.Failure(
         code: error.code, message: "\(error.message) (\(error.advice); without a network: easel content add DIR)",
         retryable: true)

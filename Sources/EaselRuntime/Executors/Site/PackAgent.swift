@@ -17,7 +17,7 @@ extension SiteTask {
       let size = try await onOwnThread { try ProgramImage.add(to: folder, name: image, helm: helm) }
       run.log("\(image) has \(size >> 20) MiB")
       return result
-    } catch let error as EaselError where error.code == "ContentBusy" {
+    } catch let error as EaselError where error.is(.contentBusy) {
       throw DurableTask.Failure(code: error.code, message: error.message, retryable: true)
     }
   }
