@@ -59,7 +59,7 @@ struct TaskRun: Sendable {
     do {
       return try Distributions.named(context.distribution).plan(
         for: verb, context: context, input: input, inventory: host.status.inventory, content: content.index)
-    } catch let error as EaselError where error.code == "ContentMissing" {
+    } catch let error as EaselError where error.is(.contentMissing) {
       // That the index cannot be read is why it seems to list nothing.
       if let failure = content.failure { throw failure }
       throw error
@@ -126,7 +126,7 @@ struct TaskRun: Sendable {
       return
     }
     throw EaselError(
-      .refused, "HostInOtherCluster", "\(host.name) is a member of another cluster (uid \(actual)) and was not changed",
+      .refused, .hostInOtherCluster, "\(host.name) is a member of another cluster (uid \(actual)) and was not changed",
       advice: "skip this host, or abort")
   }
 
@@ -145,7 +145,7 @@ struct TaskRun: Sendable {
       if let file = others.first(where: { $0.reference == reference }) { return file }
       guard let path = try content.file(sha256: reference.sha256) else {
         throw EaselError(
-          .failed, "ContentMissing", "the content folder does not list \(reference.name)",
+          .failed, .contentMissing, "the content folder does not list \(reference.name)",
           advice: "add it to content.json, with its digest")
       }
       return ContentPush.File(reference, path: path)
@@ -183,7 +183,7 @@ struct TaskRun: Sendable {
         retryable: report.failure?.retryable ?? false)
     case .needsSecrets, .neverSeen, .running:
       // The agent was restarted in between: the same request again, with the secrets.
-      throw EaselError(.failed, "ConnectionLost", "the agent of \(task.spec.item) was restarted")
+      throw EaselError(.failed, .connectionLost, "the agent of \(task.spec.item) was restarted")
     }
   }
 

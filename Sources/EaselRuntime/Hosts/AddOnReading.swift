@@ -9,12 +9,12 @@ extension LocalSiteAccess {
   ) throws -> HostLogPage {
     let site = try snapshot()
     guard let cluster = site.clusters.first(named: clusterName) else {
-      throw EaselError(.notFound, "UnknownCluster", "there is no cluster \"\(clusterName)\"")
+      throw EaselError(.notFound, .unknownCluster, "there is no cluster \"\(clusterName)\"")
     }
     let addOns = AddOn.of(cluster, profile: site.profiles.composed(for: cluster.spec))
     guard let addOn = addOns.first(where: { $0.name == name }) else {
       throw EaselError(
-        .notFound, "UnknownAddOn", "cluster \(clusterName) has no add-on \"\(name)\"",
+        .notFound, .unknownAddOn, "cluster \(clusterName) has no add-on \"\(name)\"",
         advice: addOns.isEmpty ? "" : "it has \(addOns.map(\.name).joined(separator: ", "))")
     }
     if site.site.spec.simulation != nil { return Self.simulatedLog(of: addOn, at: site.now, after: cursor) }
@@ -23,13 +23,13 @@ extension LocalSiteAccess {
     let hosts = planes.compactMap { $0.host.flatMap { site.hosts.first($0.uid) } }
     let fence = Fence(site: site.site.uid.text, epoch: site.lease.epoch)
     var problem: any Error = EaselError(
-      .failed, "HostUnreachable", "cluster \(clusterName) has no control-plane host to read its logs through")
+      .failed, .hostUnreachable, "cluster \(clusterName) has no control-plane host to read its logs through")
     // One that responded last is asked first.
     for host in hosts.filter(\.takesChanges) + hosts.filter({ !$0.takesChanges }) {
       do {
         let plan = try AddOnLog.plan(of: name, since: cursor, lines: lines, inventory: host.status.inventory)
         let report = try reading.ask(host) { try await $0.query(plan, fence: fence) }
-        if let failure = report.failure { throw EaselError(.failed, failure.code, failure.message) }
+        if let failure = report.failure { throw EaselError(.failed, reported: failure.code, failure.message) }
         let new = AddOnLog.lines(report.outputs, since: cursor)
         return HostLogPage(lines: new, cursor: new.last.map { String($0.prefix { $0 != " " }) } ?? cursor ?? "")
       } catch {

@@ -31,7 +31,7 @@ package struct ContentFolder: Sendable {
   private static func read(_ file: String) throws -> ContentIndex {
     func unreadable(_ why: String, field: String? = nil) -> EaselError {
       EaselError(
-        .failed, "ContentUnreadable", "reading the content index: \(why)",
+        .failed, .contentUnreadable, "reading the content index: \(why)",
         advice:
           "the folder must contain content.json with items of path, sha256, size, role, name, version, arch and images",
         field: field, file: file)
@@ -102,7 +102,7 @@ package struct ContentFolder: Sendable {
     guard let root = Self.real(path), let target = Self.real(file) else { return file }
     guard target.hasPrefix(root == "/" ? "/" : root + "/") else {
       throw EaselError(
-        .refused, "ContentOutside", "\(file) links to \(target), outside the content folder",
+        .refused, .contentOutside, "\(file) links to \(target), outside the content folder",
         advice: "replace the link with the file, or use the folder that contains it as the content folder")
     }
     return file

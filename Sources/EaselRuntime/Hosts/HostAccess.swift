@@ -13,7 +13,7 @@ package struct HostAccess: Sendable {
   package init(_ directory: StateDirectory) throws {
     guard let binary = AgentBinary.path() else {
       throw EaselError(
-        .failed, "AgentBinaryMissing", "found no easel-agent beside \(EngineStarter.thisProgram())",
+        .failed, .agentBinaryMissing, "found no easel-agent beside \(EngineStarter.thisProgram())",
         advice: "build it with: make build")
     }
     self.directory = directory
@@ -45,7 +45,7 @@ package struct HostAccess: Sendable {
     let keys = try await keys(of: host)
     guard keys.contains(where: { $0.fingerprint == wanted }) else {
       throw EaselError(
-        .refused, "HostKeyDiffers",
+        .refused, .hostKeyDiffers,
         "\(host.name) presents the key \(keys.map(\.fingerprint).joined(separator: ", ")), not \(wanted)",
         advice: "compare with `ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub` on the host itself")
     }
@@ -82,7 +82,7 @@ package struct HostAccess: Sendable {
     guard await child.wait() == .exited(0) else {
       let why = String(decoding: said, as: UTF8.self).split(separator: "\n").joined(separator: " | ")
       throw EaselError(
-        .failed, "AgentError", "\(gerund) this machine: \(why)",
+        .failed, .agentError, "\(gerund) this machine: \(why)",
         advice: geteuid() == 0 ? "see: journalctl -u easel-agent" : "it needs root: run easel with sudo")
     }
   }
@@ -125,7 +125,7 @@ package struct HostAccess: Sendable {
   package func removeSiteKey(from host: Host) async throws {
     guard host.spec.tunnel == nil else {
       throw EaselError(
-        .refused, "KeyOfTunnel", "\(host.name) has registered itself, and admits only the site's key",
+        .refused, .keyOfTunnel, "\(host.name) has registered itself, and admits only the site's key",
         advice: "to end the site's access: easel host remove \(host.name)")
     }
     guard let key = try await SiteKey.existing(in: directory.path) else { return }
@@ -141,7 +141,7 @@ package struct HostAccess: Sendable {
       await client.close()
       if let owner, owner.site.text != site {
         throw EaselError(
-          .refused, "OwnedByAnotherSite", "\(host.name) has another owner: \(owner.adoptionText)",
+          .refused, .ownedByAnotherSite, "\(host.name) has another owner: \(owner.adoptionText)",
           advice: "skip this step: the host is removed from this site and stays unchanged")
       }
       if host.spec.siteKey == true { try await removeSiteKey(from: host) }

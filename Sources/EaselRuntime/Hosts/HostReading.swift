@@ -98,7 +98,7 @@ extension LocalSiteAccess {
 
   private func host(named name: String) throws -> Host {
     if let host = try store.read({ try $0.object(Host.self, name: name) }) { return host }
-    throw EaselError(.notFound, "UnknownHost", "there is no host \"\(name)\"")
+    throw EaselError(.notFound, .unknownHost, "there is no host \"\(name)\"")
   }
 
   /// The host as the simulated world has it on disk.
@@ -115,7 +115,7 @@ extension LocalSiteAccess {
       }
       return simulated
     } catch {
-      throw EaselError(.failed, "BadWorld", "reading host \(host.name) of the simulated world: \(error)")
+      throw EaselError(.failed, .badWorld, "reading host \(host.name) of the simulated world: \(error)")
     }
   }
 }

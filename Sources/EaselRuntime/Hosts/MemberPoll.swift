@@ -82,7 +82,7 @@ struct MemberPoll: Sendable {
       do {
         return try await attempt()
       } catch let error as EaselError
-        where [.agentNotRunning, .connectionLost].contains(HostFailure(error)) || error.code == "TooManyQueries"
+        where [.agentNotRunning, .connectionLost].contains(HostFailure(error)) || error.is(.tooManyQueries)
       {
         try await Task.sleep(for: .seconds(pauses.after(failures: failures)))
       }

@@ -74,7 +74,7 @@ extension BackupFolder {
 
   private static func incomplete(_ name: String, _ why: String) -> EaselError {
     EaselError(
-      .refused, "BackupIncomplete", "backup \(name) is incomplete: \(why)",
+      .refused, .backupIncomplete, "backup \(name) is incomplete: \(why)",
       advice: "name another one with --from; one that lacks only keys can be named while a control plane has them")
   }
 }

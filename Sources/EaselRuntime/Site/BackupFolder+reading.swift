@@ -54,20 +54,20 @@ extension BackupFolder {
     guard access(path, F_OK) == 0 else { throw Self.damaged(name, "\(path) is missing") }
     do {
       try SealedCopy.open(path, in: directory.path, take)
-    } catch let error as EaselError where error.code != "FileNotWritten" {
+    } catch let error as EaselError where !error.is(.fileNotWritten) {
       throw Self.damaged(name, "\(path) cannot be decrypted with the site's key")
     }
   }
 
   static func damaged(_ name: String, _ why: String) -> EaselError {
     EaselError(
-      .refused, "BackupDamaged", "backup \(name) is damaged: \(why)",
+      .refused, .backupDamaged, "backup \(name) is damaged: \(why)",
       advice: "use another one; list them with: easel get backups")
   }
 
   private static func notWritten(_ path: String) -> EaselError {
     EaselError(
-      .failed, "FileNotWritten", "writing \(path): \(String(cString: strerror(errno)))",
+      .failed, .fileNotWritten, "writing \(path): \(String(cString: strerror(errno)))",
       advice: "choose an empty directory with enough space")
   }
 }

@@ -7,10 +7,10 @@ extension LocalSiteAccess {
     let site = try snapshot()
     guard let backup = site.objects[Backup.self].first(named: name) else {
       throw EaselError(
-        .notFound, "NoSuchBackup", "there is no backup \"\(name)\"", advice: "list them with: easel get backups")
+        .notFound, .noSuchBackup, "there is no backup \"\(name)\"", advice: "list them with: easel get backups")
     }
     guard site.site.spec.simulation == nil else {
-      throw EaselError(.refused, "SimulatedSite", "backup \(name) is simulated: it has no files")
+      throw EaselError(.refused, .simulatedSite, "backup \(name) is simulated: it has no files")
     }
     // Before the keys leave the site.
     try record(
@@ -48,7 +48,7 @@ extension StateDirectory {
       do {
         try BackupFolder(directory: self).verify(
           backup, for: cluster, kubeconfig: kubeconfig, needsKeys: isDefault || !hasSurvivor, in: site)
-      } catch let error as EaselError where isDefault && error.code == "BackupIncomplete" {
+      } catch let error as EaselError where isDefault && error.is(.backupIncomplete) {
         skipped.append(error)
         site.objects[Backup.self].remove(backup.uid)
         continue

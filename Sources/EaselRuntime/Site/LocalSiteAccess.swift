@@ -91,12 +91,12 @@ package final class LocalSiteAccess: SiteAccess {
     let (before, lease) = (Timestamp.wallClock(), try store.read { try $0.lease() })
     guard try ensureEngine(lease) else {
       guard let hindrance = lease.hindrance(in: directory) else { return }
-      throw EaselError(.failed, "EngineHindered", hindrance.reason)
+      throw EaselError(.failed, .engineHindered, hindrance.reason)
     }
     for _ in 0..<15 {
       Wakeup().wait(milliseconds: 100)
       if let end = EngineEnd.last(in: directory), end.at >= before {
-        throw EaselError(.failed, "EngineEnded", "the engine ended at once: \(end.cause)")
+        throw EaselError(.failed, .engineEnded, "the engine ended at once: \(end.cause)")
       }
       if try store.read({ try $0.lease() }).isLed(in: directory) { return }
     }
@@ -106,7 +106,7 @@ package final class LocalSiteAccess: SiteAccess {
   private func requireSite() throws {
     guard isOnDisk, !directory.holdsSite else { return }
     throw EaselError(
-      .failed, "SiteGone", "the state directory \(directory.path) no longer contains a site",
+      .failed, .siteGone, "the state directory \(directory.path) no longer contains a site",
       advice: "restore it, or quit the console")
   }
 
@@ -227,7 +227,7 @@ package final class LocalSiteAccess: SiteAccess {
   package func ensuringEngineIfRefused<T>(_ work: () throws -> T) throws -> T {
     do {
       return try work()
-    } catch let error as EaselError where error.code == "OperationRunning" {
+    } catch let error as EaselError where error.is(.operationRunning) {
       _ = try? ensureEngine()
       throw error
     }
@@ -264,7 +264,7 @@ package final class LocalSiteAccess: SiteAccess {
     if let lines = TaskLogs(directory).lines(ofTask: name, from: line) { return lines }
     guard let task = try store.read({ try $0.object(DurableTask.self, name: name) }) else {
       throw EaselError(
-        .notFound, "NoSuchTask", "there is no task \"\(name)\"", advice: "list them with: easel get tasks")
+        .notFound, .noSuchTask, "there is no task \"\(name)\"", advice: "list them with: easel get tasks")
     }
     return Array(task.summaryLines.dropFirst(line))
   }

@@ -74,7 +74,7 @@ package enum SiteBackup {
   private static func unreadable(_ path: String) -> EaselError {
     let reason = String(cString: strerror(errno))
     return EaselError(
-      .failed, "StoreFailed", "reading \(path): \(reason)",
+      .failed, .storeFailed, "reading \(path): \(reason)",
       advice: "check its permissions, or move it out of the state directory")
   }
 }

@@ -23,7 +23,7 @@ struct SiteCache {
     version = latest
     guard let site = objects[Site.self].first else {
       throw EaselError(
-        .failed, "SiteMissing", "the database contains no site: its creation was interrupted",
+        .failed, .siteMissing, "the database contains no site: its creation was interrupted",
         advice: "remove the state directory and run: easel site init")
     }
     return SiteSnapshot(

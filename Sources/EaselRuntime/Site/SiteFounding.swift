@@ -16,7 +16,7 @@ package enum SiteFounding {
     try store.write(epoch: nil) { writer in
       guard try writer.records(.site, scope: nil).isEmpty else {
         throw EaselError(
-          .conflict, "SiteExists", "creating a site in \(directory.path): it already contains one",
+          .conflict, .siteExists, "creating a site in \(directory.path): it already contains one",
           advice: "use it, or choose another directory with --state")
       }
       try writer.put(site, expecting: 0)

@@ -99,7 +99,7 @@ private struct Pattern {
       let free = grown.hosts.first(where: { $0.status.cluster == nil })
     else {
       throw EaselError(
-        .failed, "PatternFailed", "the sample cluster of \(machines) machines did not reach Running",
+        .failed, .patternFailed, "the sample cluster of \(machines) machines did not reach Running",
         advice: "check that create cluster works on a simulated site")
     }
     return try store.read { try Pattern(grown, free: free, reader: $0) }

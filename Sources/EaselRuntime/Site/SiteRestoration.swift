@@ -58,7 +58,7 @@ package enum SiteRestoration {
     let now = Timestamp.wallClock()
     let site = try store.write(epoch: nil) { writer in
       guard var site = try writer.objects(Site.self).first else {
-        throw EaselError(.failed, "SiteMissing", "reading \(file): its database contains no site")
+        throw EaselError(.failed, .siteMissing, "reading \(file): its database contains no site")
       }
       site.restoredFrom = madeAt
       try writer.put(site, expecting: nil)
@@ -103,13 +103,13 @@ package enum SiteRestoration {
   private static func requireFree(_ directory: StateDirectory) throws {
     if directory.heldSite {
       throw EaselError(
-        .conflict, "SiteExists", "restoring a site into \(directory.path): it already contains one",
+        .conflict, .siteExists, "restoring a site into \(directory.path): it already contains one",
         advice: "choose another directory with --state")
     }
     let found = (try? FileManager.default.contentsOfDirectory(atPath: directory.path)) ?? []
     if let first = found.first {
       throw EaselError(
-        .conflict, "DirectoryNotEmpty",
+        .conflict, .directoryNotEmpty,
         "restoring a site into \(directory.path): it contains other files, such as \(first)",
         advice: "move them, or choose another directory with --state")
     }
@@ -128,7 +128,7 @@ package enum SiteRestoration {
   private static func failure(_ path: String) -> EaselError {
     let number = errno
     return EaselError(
-      .failed, number == ENOSPC || number == EDQUOT ? "DiskFull" : "StoreFailed",
+      .failed, number == ENOSPC || number == EDQUOT ? .diskFull : .storeFailed,
       "making \(path): \(String(cString: strerror(number)))",
       advice: number == EBUSY || number == EXDEV
         ? "it is a mount point: choose a folder inside it with --state" : "check the path and its permissions")

@@ -13,7 +13,7 @@ extension StateDirectory {
     if absent.isEmpty { return nil }
     guard site.spec.downloads != .forbid else {
       throw EaselError(
-        .refused, "ContentMissing",
+        .refused, .contentMissing,
         "the site's content lacks \(absent.map(\.title).joined(separator: ", ")), and downloads are forbidden",
         advice: ContentAdvice.carry("--provider \(environment)" + (absent.contains(.ipam) ? " --ipam" : "")))
     }

@@ -47,7 +47,7 @@ package struct StateDirectory: Sendable, Hashable {
   package func requireSite() throws {
     guard !heldSite else { return }
     throw EaselError(
-      .notFound, "NoSite", "there is no site in \(path)",
+      .notFound, .noSite, "there is no site in \(path)",
       advice: "create one with: easel --state \(path.shellWord) site init, or: site init --simulated 6")
   }
 }
