@@ -40,7 +40,7 @@ package struct ImageReference: Sendable, Hashable, CustomStringConvertible {
       version.allSatisfy({ $0.isASCII && ($0.isLetter || $0.isNumber || "._-:".contains($0)) })
     else {
       throw EaselError(
-        .usage, "InvalidImage", "\"\(text)\" is not an image reference",
+        .usage, .invalidImage, "\"\(text)\" is not an image reference",
         advice: "write it like registry.k8s.io/pause:3.10")
     }
     repository = parts.joined(separator: "/")

@@ -15,20 +15,20 @@ extension ContentIndex {
     func report(_ index: Int, _ field: String, _ message: String) {
       problems.append(
         EaselError(
-          .refused, "ContentInvalid", "content.json: \(message)", advice: "create the content directory again",
+          .refused, .contentInvalid, "content.json: \(message)", advice: "create the content directory again",
           field: "items[\(index)].\(field)"))
     }
     if !(1...2).contains(version) {
       problems.append(
         EaselError(
-          .refused, "ContentInvalid", "content.json has version \(version); this build supports versions 1 and 2",
+          .refused, .contentInvalid, "content.json has version \(version); this build supports versions 1 and 2",
           advice: "use a content directory created for this build", field: "version"))
     }
     for (index, release) in (releases ?? []).enumerated()
     where KubernetesVersion(release.version) == nil || !release.files.allSatisfy(Self.isDigest) {
       problems.append(
         EaselError(
-          .refused, "ContentInvalid",
+          .refused, .contentInvalid,
           "content.json: \"\(release.version)\" is not a release with SHA-256 digests as its files",
           advice: "create the content directory again", field: "releases[\(index)]"))
     }

@@ -10,7 +10,7 @@ package enum Distributions {
   package static func named(_ name: String) throws(EaselError) -> any Distribution {
     guard let found = all.first(where: { $0.name == name }) else {
       throw EaselError(
-        .refused, "DistributionUnknown", "there is no distribution \"\(name)\" in this build",
+        .refused, .distributionUnknown, "there is no distribution \"\(name)\" in this build",
         advice: "use one of: \(all.map(\.name).joined(separator: ", "))", field: "spec.profile")
     }
     return found

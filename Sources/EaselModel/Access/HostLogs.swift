@@ -44,12 +44,12 @@ extension SiteAccess {
 
   package func log(
     ofAddOn name: String, inCluster cluster: String, after cursor: String?, lines: Int
-  ) throws -> HostLogPage { throw EaselError(.refused, "NoAddOnLogs", "this site cannot read the logs of add-ons") }
+  ) throws -> HostLogPage { throw EaselError(.refused, .noAddOnLogs, "this site cannot read the logs of add-ons") }
 }
 
 extension EaselError {
   /// The default for sites that cannot reach their hosts.
   package static func noHostLogs(_ host: String) -> EaselError {
-    EaselError(.refused, "NoHostLogs", "this site cannot read the unit logs of \(host)")
+    EaselError(.refused, .noHostLogs, "this site cannot read the unit logs of \(host)")
   }
 }

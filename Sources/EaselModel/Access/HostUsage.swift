@@ -31,6 +31,6 @@ extension Inventory.Disk {
 
 extension SiteAccess {
   package func usage(ofHost name: String) throws -> HostUsage {
-    throw EaselError(.refused, "NoHostUsage", "this site cannot read the resource use of \(name)")
+    throw EaselError(.refused, .noHostUsage, "this site cannot read the resource use of \(name)")
   }
 }

@@ -20,6 +20,6 @@ package struct ManagedObject: Codable, Sendable, Hashable {
 
 extension SiteAccess {
   package func objects(ofCluster name: String) throws -> [ManagedObject] {
-    throw EaselError(.refused, "NoObjects", "this site cannot read the Cluster API objects of \(name)")
+    throw EaselError(.refused, .noObjects, "this site cannot read the Cluster API objects of \(name)")
   }
 }

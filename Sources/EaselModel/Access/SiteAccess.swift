@@ -43,7 +43,7 @@ package protocol SiteAccess: AnyObject, Sendable {
 
 extension SiteAccess {
   package func export(backup name: String, to directory: String, as actor: Actor) throws -> [String] {
-    throw EaselError(.refused, "NoBackupFiles", "this site has no files of backup \(name)")
+    throw EaselError(.refused, .noBackupFiles, "this site has no files of backup \(name)")
   }
 
   package func tellOfChange(_ told: @escaping @Sendable () -> Void) -> Bool { false }
@@ -55,7 +55,7 @@ extension SiteAccess {
     _ intents: [Intent], sealing values: [String: [String: Secret]], as actor: Actor,
     placing: (Int, EaselError) -> EaselError
   ) throws -> [Submission] {
-    guard values.isEmpty else { throw EaselError(.refused, "NoSecrets", "this site cannot store secrets") }
+    guard values.isEmpty else { throw EaselError(.refused, .noSecrets, "this site cannot store secrets") }
     return try submit(intents, as: actor, placing: placing)
   }
 

@@ -23,7 +23,7 @@ extension EaselError {
   /// The error for a commit of an engine that no longer leads.
   package static func leadershipLost(claimed: Int64, current: Lease) -> EaselError {
     EaselError(
-      .conflict, "LeadershipLost",
+      .conflict, .leadershipLost,
       "committing under epoch \(claimed): another engine leads under epoch \(current.epoch)"
         + (current.holder.isEmpty ? "" : " by \(current.holder)"),
       advice: "stop this engine; the new one continues its work")

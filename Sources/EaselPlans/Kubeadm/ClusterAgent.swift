@@ -6,7 +6,7 @@ extension KubeadmPlan {
   private func requireAgent(_ input: AgentInput) throws(EaselError) -> ClusterAgentSpec {
     guard let agent = input.agent, Argument.isImageReference(agent.image) else {
       throw EaselError(
-        .refused, "PlanInputInvalid", "making a plan: the task names no image of the cluster's agent",
+        .refused, .planInputInvalid, "making a plan: the task names no image of the cluster's agent",
         field: "agent.image")
     }
     return agent
@@ -23,7 +23,7 @@ extension KubeadmPlan {
       guard let item = content.items.first(where: { $0.images.contains(image) && $0.arch == architecture }) else {
         guard image == agent.image else { continue }
         throw EaselError(
-          .refused, "ContentMissing", "the content directory is missing the agent's image \(image) for \(architecture)",
+          .refused, .contentMissing, "the content directory is missing the agent's image \(image) for \(architecture)",
           advice: "retry: the site packs it again; hosts of another architecture than the site's are not supported yet")
       }
       steps += importAddOnImage(image, from: item, "\(index + 1)")
@@ -78,7 +78,7 @@ extension KubeadmPlan {
     let agent = try requireAgent(input)
     guard let definition = agent.definition else {
       throw EaselError(
-        .refused, "PlanInputInvalid", "making a plan: the task has no definition", field: "agent.definition")
+        .refused, .planInputInvalid, "making a plan: the task has no definition", field: "agent.definition")
     }
     let cluster = Cluster(
       metadata: Metadata(name: context.clusterName, uid: context.clusterUID, createdAt: .zero), spec: definition.cluster

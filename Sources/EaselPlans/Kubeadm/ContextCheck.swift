@@ -21,7 +21,7 @@ enum ContextCheck {
   static func check(_ version: KubernetesVersion) throws(EaselError) {
     guard version.isSupported else {
       throw EaselError(
-        .refused, "VersionUnsupported", "this build knows kubeadm from \(KubernetesMinor.range), not \(version)",
+        .refused, .versionUnsupported, "this build knows kubeadm from \(KubernetesMinor.range), not \(version)",
         advice: "choose a version in that range", field: "version")
     }
     try check(Argument.isFileName(version.description), version.description, "a Kubernetes version", "version")
@@ -50,7 +50,7 @@ enum ContextCheck {
   static func check(_ good: Bool, _ text: String, _ what: String, _ field: String) throws(EaselError) {
     if good { return }
     throw EaselError(
-      .refused, "PlanInputInvalid", "making a plan: \"\(text)\" is not \(what)",
+      .refused, .planInputInvalid, "making a plan: \"\(text)\" is not \(what)",
       advice: "correct the object that it comes from", field: field)
   }
 }

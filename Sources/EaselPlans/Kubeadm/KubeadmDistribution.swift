@@ -13,7 +13,7 @@ package struct KubeadmDistribution: Distribution {
     let type = verb.type
     guard let own = type.plan else {
       throw EaselError(
-        .usage, "VerbWithoutPlan", "\(verb.rawValue) is done by the transport and has no plan",
+        .usage, .verbWithoutPlan, "\(verb.rawValue) is done by the transport and has no plan",
         advice: "ask the host's transport for it")
     }
     let plan = try KubeadmPlan(context: context, inventory: inventory, content: content)

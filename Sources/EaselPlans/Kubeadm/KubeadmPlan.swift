@@ -75,7 +75,7 @@ struct KubeadmPlan: Sendable {
     let missing = content.missing(for: context.version, role: member.role, arch: architecture)
     guard missing.isEmpty else {
       throw EaselError(
-        .refused, "ContentMissing",
+        .refused, .contentMissing,
         "the content directory is missing files for Kubernetes \(context.version) on \(architecture): "
           + missing.joined(separator: ", "),
         advice: "add them to the content directory and its content.json, or choose an available version: "
@@ -86,7 +86,7 @@ struct KubeadmPlan: Sendable {
   func binary(_ name: String) throws(EaselError) -> ContentIndex.Item {
     guard let found = content.binary(name, for: context.version, arch: architecture) else {
       throw EaselError(
-        .refused, "ContentMissing", "the content directory is missing the binary \(name) of \(context.version)",
+        .refused, .contentMissing, "the content directory is missing the binary \(name) of \(context.version)",
         advice: "add it to the content directory and its content.json")
     }
     return found

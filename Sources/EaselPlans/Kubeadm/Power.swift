@@ -29,7 +29,7 @@ extension KubeadmPlan {
   private func bootID(_ input: PowerInput) throws(EaselError) -> String {
     if let boot = input.bootID { return boot }
     throw EaselError(
-      .refused, "PlanInputInvalid", "making a plan: the boot ID of \(member.nodeName) is not known yet",
+      .refused, .planInputInvalid, "making a plan: the boot ID of \(member.nodeName) is not known yet",
       advice: "wait until the host has been seen", field: "bootID")
   }
 

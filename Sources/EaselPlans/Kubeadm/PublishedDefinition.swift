@@ -40,19 +40,19 @@ enum PublishedDefinition {
     let text = published.isEmpty ? kept(outputs["kept"] ?? "") : published
     guard !text.isEmpty else {
       throw EaselError(
-        .failed, "DefinitionUnreadable",
+        .failed, .definitionUnreadable,
         "reading the cluster's definition through \(host): its API does not respond or has none, and the host has no copy",
         advice: "add other control-plane hosts with --via: one whose API server responds or that has a copy")
     }
     let cluster: PublishedCluster
     do { cluster = try JSONDecoder().decode(PublishedCluster.self, from: Data(text.utf8)) } catch {
       throw EaselError(
-        .failed, "DefinitionUnreadable", "reading the cluster's definition through \(host): \(error)",
+        .failed, .definitionUnreadable, "reading the cluster's definition through \(host): \(error)",
         advice: "it was written by another version of Easel, or edited; any change by its owner writes it again")
     }
     guard cluster.apiVersion == PublishedCluster.apiVersion else {
       throw EaselError(
-        .refused, "UnknownVersion", "the cluster's definition has the version \"\(cluster.apiVersion.prefix(40))\"",
+        .refused, .unknownVersion, "the cluster's definition has the version \"\(cluster.apiVersion.prefix(40))\"",
         advice: "this Easel reads \(PublishedCluster.apiVersion); use the one that wrote it")
     }
     let nodes = (outputs["nodes"] ?? "").split(separator: "\n").map { line in

@@ -55,7 +55,7 @@ struct TaskOutput {
 
   func unreadable(_ what: String) -> EaselError {
     EaselError(
-      .failed, "OutputUnreadable",
+      .failed, .outputUnreadable,
       "reading the output of \(what) on \(context.member.nodeName): it is missing or has an unexpected format",
       advice: "retry; if it fails again, run the command on the host")
   }

@@ -9,7 +9,7 @@ extension KubeadmPlan {
   func requireSupportedLayout() throws(EaselError) {
     guard layout != .standard, !rules.hasKubeletPatch else { return }
     throw EaselError(
-      .refused, "ReadOnlyUsr",
+      .refused, .readOnlyUsr,
       "/usr on \(member.nodeName) is read-only, which Easel does not support with Kubernetes \(context.version)",
       advice: "choose Kubernetes 1.31 or later, or another host")
   }

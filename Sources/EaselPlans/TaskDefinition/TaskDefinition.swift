@@ -59,7 +59,7 @@ package struct TaskDefinition<Input: TaskInput, Output: TaskData>: Sendable {
   private static func input(_ stored: TaskValue, of verb: TaskVerb) throws -> Input {
     do { return try stored.decode(Input.self) } catch {
       throw EaselError(
-        .failed, "TaskInputInvalid", "reading the input of \(verb.rawValue): \(error)",
+        .failed, .taskInputInvalid, "reading the input of \(verb.rawValue): \(error)",
         advice: "retry: the next attempt gets a new input")
     }
   }

@@ -17,7 +17,7 @@ package struct DrainInput: SubjectInput {
     try ContextCheck.check(subject, "subject")
     guard (1...86_400).contains(drainTimeoutSeconds) else {
       throw EaselError(
-        .refused, "PlanInputInvalid", "a drain timeout must be 1 to 86400 seconds, not \(drainTimeoutSeconds)",
+        .refused, .planInputInvalid, "a drain timeout must be 1 to 86400 seconds, not \(drainTimeoutSeconds)",
         advice: "set the pool's drain timeout to a value in that range", field: "drainTimeoutSeconds")
     }
   }

@@ -19,7 +19,7 @@ package struct BoxSettings: Codable, Sendable, Hashable {
     var found: [EaselError] = []
     func check(_ field: String, _ values: [String?]?, _ what: String, _ isValid: (String) -> Bool) {
       for case let value? in values ?? [] where !isValid(value) {
-        found.append(EaselError(.usage, "InvalidSetting", "\"\(value)\" is not \(what)", field: field))
+        found.append(EaselError(.usage, .invalidSetting, "\"\(value)\" is not \(what)", field: field))
       }
     }
     func has(_ text: String, only signs: String) -> Bool {

@@ -15,7 +15,7 @@ package enum ClusterDefaults {
     if accounts.count == 1 { return accounts[0] }
     let names = accounts.map(\.name).sorted().joined(separator: ", ")
     throw EaselError(
-      .usage, "NoAccount", "--environment \(environment) needs --account NAME",
+      .usage, .noAccount, "--environment \(environment) needs --account NAME",
       advice: accounts.isEmpty
         ? "add one with: easel account add NAME --environment \(environment)" : "there are: \(names)")
   }

@@ -12,7 +12,7 @@ extension KubeadmPlan {
     for (index, image) in images.enumerated() {
       guard let item = content.item(withImage: image, arch: architecture) else {
         throw EaselError(
-          .refused, "ContentMissing", "the content directory is missing the image \(image) for \(architecture)",
+          .refused, .contentMissing, "the content directory is missing the image \(image) for \(architecture)",
           advice: "bring it with: easel content pull --image \(image) --arch \(architecture), then retry")
       }
       let archive = "\(Paths.archives)/\(item.name)-\(item.sha256.prefix(12)).tar"
