@@ -45,7 +45,7 @@ struct ArgumentParser {
     } else {
       let names = invocation.command.subcommands.filter { !$0.hidden }.map(\.name)
       throw EaselError(
-        .usage, "UnknownVerb", "\(invocation.path) has no verb \"\(word)\"",
+        .usage, .unknownVerb, "\(invocation.path) has no verb \"\(word)\"",
         advice: suggestion(word, among: names) ?? "one of: \(names.joined(separator: ", "))")
     }
   }
@@ -57,7 +57,7 @@ struct ArgumentParser {
     guard let option = option(in: invocation, where: { $0.name == name }) else {
       let names = (invocation.command.options + globalOptions).map(\.name)
       throw EaselError(
-        .usage, "UnknownOption", "\(invocation.path) has no option --\(name)",
+        .usage, .unknownOption, "\(invocation.path) has no option --\(name)",
         advice: suggestion(name, among: names).map { "\($0.replacing("mean ", with: "mean --"))" }
           ?? "see: \(invocation.path) --help")
     }
@@ -68,7 +68,7 @@ struct ArgumentParser {
     let letter = word[word.index(after: word.startIndex)]
     guard let option = option(in: invocation, where: { $0.short == letter }) else {
       throw EaselError(
-        .usage, "UnknownOption", "\(invocation.path) has no option -\(letter)", advice: "see: \(invocation.path) --help"
+        .usage, .unknownOption, "\(invocation.path) has no option -\(letter)", advice: "see: \(invocation.path) --help"
       )
     }
     let rest = String(word.dropFirst(2))

@@ -119,6 +119,6 @@ struct Invocation: Sendable {
 
   /// A usage error of this command.
   func usage(_ message: String) -> EaselError {
-    EaselError(.usage, "Usage", message, advice: "see: \(path) --help")
+    EaselError(.usage, .usage, message, advice: "see: \(path) --help")
   }
 }

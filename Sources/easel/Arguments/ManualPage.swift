@@ -64,7 +64,7 @@ let manualCommand = CommandDefinition(
   for (path, command) in [("easel", rootCommand)] + verbs.map({ ("easel \($0.name)", $0) }) {
     let file = "\(OperatorFile.absolute(invocation.arguments[0]))/\(path.replacing(" ", with: "-")).1"
     guard FileManager.default.createFile(atPath: file, contents: Data(ManualPage.text(command, path: path).utf8)) else {
-      throw EaselError(.failed, "FileNotWritten", "writing \(file) failed")
+      throw EaselError(.failed, .fileNotWritten, "writing \(file) failed")
     }
   }
 }

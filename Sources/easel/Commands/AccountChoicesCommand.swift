@@ -30,7 +30,7 @@ let accountChoicesCommand = CommandDefinition(
   }
   guard let choices = fields.first(where: { $0.name == name })?.choices else {
     throw EaselError(
-      .notFound, "NoChoices", "\(environment.title) has no field \"\(name)\" with choices",
+      .notFound, .noChoices, "\(environment.title) has no field \"\(name)\" with choices",
       advice: fields.isEmpty ? "type its value" : "those fields are: \(fields.map(\.name).joined(separator: ", "))")
   }
   if isSimulated {

@@ -39,9 +39,9 @@ let accountCommand = CommandDefinition(
         spec.values = found.values.merging(spec.values) { $1 }
         let secrets = found.credentials.mapValues { Secret($0) }
         let account = Account(metadata: Metadata(name: name, uid: "new", createdAt: .zero), spec: spec)
-        do { try check(account, secrets, invocation) } catch let error as EaselError where error.code == "Unreachable" {
+        do { try check(account, secrets, invocation) } catch let error as EaselError where error.is(.unreachable) {
           Terminal.err("warning: the credentials were not checked: \(error.message)")
-        } catch let error as EaselError where error.code == "PermissionsMissing" {
+        } catch let error as EaselError where error.is(.permissionsMissing) {
           Terminal.err("warning: \(error.message); \(error.advice)")
         }
         change.secrets = ["account/\(name)": secrets]
@@ -84,7 +84,7 @@ private func check(_ account: Account, _ secrets: [String: Secret]?, _ invocatio
   let answer = try LocalAccountService(SiteOpening.directory(invocation)).check(account, credentials: secrets)
   guard answer.isComplete else {
     throw EaselError(
-      .refused, "PermissionsMissing", answer.text, advice: answer.advice)
+      .refused, .permissionsMissing, answer.text, advice: answer.advice)
   }
   Terminal.err(answer.text)
 }
@@ -117,7 +117,7 @@ private func contents(
   }
   guard Terminal.canAsk, file.canBeTyped else {
     throw EaselError(
-      .usage, "NoCredentials", "\(invocation.path) needs the account's credentials",
+      .usage, .noCredentials, "\(invocation.path) needs the account's credentials",
       advice: "use --from-file FILE, with \(file.title)")
   }
   var typed: [String: String] = [:]

@@ -62,7 +62,7 @@ private func adoptCluster(_ invocation: Invocation) throws {
   let site = try change.gate.snapshot()
   guard site.site.spec.simulation == nil else {
     throw EaselError(
-      .refused, "SimulatedSite",
+      .refused, .simulatedSite,
       "the hosts of a simulated site exist only in its own database and cannot be adopted",
       advice: "to adopt clusters of real hosts, use a site that is not simulated")
   }

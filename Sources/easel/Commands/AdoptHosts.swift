@@ -6,7 +6,7 @@ func adoptThroughHosts(_ invocation: Invocation, _ change: Change, in site: Site
   let survey: ClusterSurvey.Result
   do {
     survey = try ClusterSurvey(adoptionRequest(invocation), site: site, hosts: hostService(invocation)).run()
-  } catch let error as EaselError where error.code == "NoAddress" {
+  } catch let error as EaselError where error.is(.noAddress) {
     throw invocation.usage(error.message)
   }
   Terminal.write(survey.text(ourSite: site.site) + "\n", to: OutputFormat(invocation).isForPrograms ? 2 : 1)

@@ -50,7 +50,7 @@ let restoreCommand = CommandDefinition(
 }
 
 private func endIfInterrupted() throws {
-  if Interrupts.pending { throw EaselError(.interrupted, "Interrupted", "stopped; nothing was written") }
+  if Interrupts.pending { throw EaselError(.interrupted, .interrupted, "stopped; nothing was written") }
 }
 
 /// - Parameter isNew: nobody would notice a slip of the finger before it is too late: it is asked for twice.
@@ -58,21 +58,21 @@ private func passphrase(_ invocation: Invocation, isNew: Bool) throws -> Secret 
   var text: String?
   if let file = invocation.value("passphrase-file") {
     guard let data = try InputFile.read(file) else {
-      throw EaselError(.usage, "NoPassphrase", "the passphrase file \(file) cannot be read")
+      throw EaselError(.usage, .noPassphrase, "the passphrase file \(file) cannot be read")
     }
     text = String(decoding: data, as: UTF8.self).split(omittingEmptySubsequences: false, whereSeparator: \.isNewline)
       .first.map(String.init)
   } else {
     guard Terminal.canAsk else {
       throw EaselError(
-        .usage, "NoPassphrase", "there is no terminal to ask for the passphrase",
+        .usage, .noPassphrase, "there is no terminal to ask for the passphrase",
         advice: "give --passphrase-file FILE")
     }
     text = Terminal.askSecret("Passphrase: ")
     if isNew, let first = text, !first.isEmpty, Terminal.askSecret("Repeat it: ") != first {
-      throw EaselError(.usage, "PassphrasesDiffer", "the passphrases do not match; nothing was written")
+      throw EaselError(.usage, .passphrasesDiffer, "the passphrases do not match; nothing was written")
     }
   }
-  guard let text, !text.isEmpty else { throw EaselError(.usage, "NoPassphrase", "the passphrase is empty") }
+  guard let text, !text.isEmpty else { throw EaselError(.usage, .noPassphrase, "the passphrase is empty") }
   return Secret(text)
 }

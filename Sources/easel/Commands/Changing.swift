@@ -155,12 +155,12 @@ func confirm(_ question: String, typing names: [String] = []) throws {
     names.isEmpty
     ? ["y", "yes"].contains(Terminal.ask("\n\(question) [y/N] ")?.lowercased())
     : names.allSatisfy { Terminal.ask("\nType \($0) to confirm: ") == $0 }
-  if !isConfirmed { throw EaselError(.interrupted, "NotConfirmed", "not confirmed; nothing was changed") }
+  if !isConfirmed { throw EaselError(.interrupted, .notConfirmed, "not confirmed; nothing was changed") }
 }
 
 private func requireTerminal() throws {
   guard !Terminal.canAsk else { return }
   throw EaselError(
-    .usage, "NotConfirmed", "there is no terminal to ask for confirmation",
+    .usage, .notConfirmed, "there is no terminal to ask for confirmation",
     advice: "read the plan with --dry-run, then give --yes")
 }

@@ -177,7 +177,7 @@ private func pausing(
     var spec = cluster.spec
     guard spec.has(.clusterAPI) else {
       throw EaselError(
-        .refused, "NotApplicable",
+        .refused, .notApplicable,
         "cluster \(cluster.name) is in \(spec.mode.words) mode: only clusters in controller mode can be paused")
     }
     spec.infrastructure?.paused = isPaused ? true : nil
@@ -227,7 +227,7 @@ private func upgrade(_ invocation: Invocation) throws {
   if let name = invocation.value("image") {
     guard spec.has(.images) else {
       throw EaselError(
-        .refused, "NotApplicable", "cluster \(cluster.name) is in \(spec.mode.words) mode, and has no system image",
+        .refused, .notApplicable, "cluster \(cluster.name) is in \(spec.mode.words) mode, and has no system image",
         advice: "use --version")
     }
     spec.use(try osImage(named: name, invocation, in: change.gate))

@@ -81,7 +81,7 @@ private func consoleEnvironment(
     blocking: { onOwnThread($0) })
   if let error = opened?.writeError {
     environment.isReadOnly = true
-    environment.copyReason = error.code == "DiskFull" ? .diskIsFull : .fileSystemIsReadOnly
+    environment.copyReason = error.is(.diskFull) ? .diskIsFull : .fileSystemIsReadOnly
   }
   environment.statePath = process.directory.path
   environment.pager = words(variables["PAGER"] ?? "less")

@@ -41,7 +41,7 @@ private func profileContent(_ invocation: Invocation, sources: ProfileSources) t
       try content.add(folder: folder, values: values, sources: sources)
     }
   }
-  if let error = EaselError.all(content.gaps.filter { $0.code == "MissingValue" }) { throw error }
+  if let error = EaselError.all(content.gaps.filter { $0.is(.missingValue) }) { throw error }
   return content
 }
 

@@ -63,7 +63,7 @@ private func subject(_ invocation: Invocation, in site: SiteSnapshot) throws -> 
   }
   guard kinds.count > 1 else { throw notFound(kinds[0], name, in: site) }
   throw EaselError(
-    .notFound, "NoSuchObject", "there is no cluster, host or machine \"\(name)\"",
+    .notFound, .noSuchObject, "there is no cluster, host or machine \"\(name)\"",
     advice: suggestion(name, among: site.clusters.map(\.name) + site.hosts.names)
       ?? "list them with: easel get clusters")
 }

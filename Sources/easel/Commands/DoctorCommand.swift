@@ -55,7 +55,7 @@ struct Checkup {
         .map { Finding(name: "hosts", result: .note, message: $0) }
     } catch {
       let failure = EaselError(wrapping: error)
-      let result: Finding.Result = failure.code == "NoSite" ? .note : .wrong
+      let result: Finding.Result = failure.is(.noSite) ? .note : .wrong
       findings.append(Finding(name: "state", result: result, message: failure.description))
     }
     return findings

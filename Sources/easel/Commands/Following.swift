@@ -53,7 +53,7 @@ struct OperationFollower {
       if Interrupts.pending {
         clearLive()
         throw EaselError(
-          .interrupted, "Interrupted", "stopped waiting for \(reference.name); the operation continues",
+          .interrupted, .interrupted, "stopped waiting for \(reference.name); the operation continues",
           advice: "follow it with: easel logs \(reference.name) -f, stop it with: easel abort \(reference.name)")
       }
       let latest = try gate.store.latestVersion()
@@ -68,7 +68,7 @@ struct OperationFollower {
       if let timeoutSeconds, now - start > Int64(timeoutSeconds) * 1000 {
         clearLive()
         throw EaselError(
-          .timedOut, "TimedOut", "\(reference.name) has not ended within \(timeoutSeconds) s; it continues",
+          .timedOut, .timedOut, "\(reference.name) has not ended within \(timeoutSeconds) s; it continues",
           advice: "see its progress with: easel describe operation \(reference.name)")
       }
       try ensureEngine(now)
@@ -86,7 +86,7 @@ struct OperationFollower {
       guard failedEngines < 5 else {
         clearLive()
         throw EaselError(
-          .failed, "EngineEnded", "the engine keeps ending: \(end.cause)",
+          .failed, .engineEnded, "the engine keeps ending: \(end.cause)",
           advice: "remove the cause; the operation continues with the next engine")
       }
     }
@@ -102,7 +102,7 @@ struct OperationFollower {
     let snapshot = try gate.snapshot()
     guard let operation = snapshot.operations.first(where: { $0.uid == reference.uid }) else {
       clearLive()
-      throw EaselError(.notFound, "NoSuchOperation", "operation \(reference.name) no longer exists")
+      throw EaselError(.notFound, .noSuchOperation, "operation \(reference.name) no longer exists")
     }
     let status = operation.status
     // What it stopped at is what it was just told to go on from.
@@ -121,13 +121,13 @@ struct OperationFollower {
     case .stopped:
       clearLive()
       throw EaselError(
-        .failed, "OperationStopped", "\(operation.name) has stopped: \(status.message)",
+        .failed, .operationStopped, "\(operation.name) has stopped: \(status.message)",
         advice: operation.stoppedAdvice)
     case .failed, .aborted:
       clearLive()
       let word = status.phase == .failed ? "failed" : "was aborted"
       throw EaselError(
-        .failed, status.phase == .failed ? "OperationFailed" : "OperationAborted",
+        .failed, status.phase == .failed ? .operationFailed : .operationAborted,
         "\(operation.name) \(word): \(status.message)")
     case .pending, .running, .blocked: return nil
     }

@@ -30,7 +30,7 @@ private func generate(_ invocation: Invocation) throws {
     let cluster = try cluster(named: name, in: snapshot)
     if let adopted = cluster.status.adopted {
       throw EaselError(
-        .refused, "Adopted", "Easel did not create \(name), so it does not generate its objects",
+        .refused, .adopted, "Easel did not create \(name), so it does not generate its objects",
         advice: "read them with kubectl, in the namespace \(adopted.namespace)")
     }
     let account = cluster.spec.infrastructure.flatMap { snapshot.accounts.first(named: $0.account) }

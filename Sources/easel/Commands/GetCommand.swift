@@ -68,7 +68,7 @@ extension LocalSiteAccess {
 /// `NoSuchCluster` and the like (not found), with the nearest name.
 func notFound(_ type: Kind, _ name: String, in snapshot: SiteSnapshot) -> EaselError {
   EaselError(
-    .notFound, "NoSuch\(type)", "there is no \(type.singular) \"\(name)\"",
+    .notFound, reported: "NoSuch\(type)", "there is no \(type.singular) \"\(name)\"",
     advice: suggestion(name, among: type.objects(in: snapshot).map { ($0 as? Profile)?.stack ?? $0.name })
       ?? "list them with: easel get \(type.singular)s")
 }
