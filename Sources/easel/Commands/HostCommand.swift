@@ -182,7 +182,7 @@ private func addHosts(_ invocation: Invocation) throws {
   if let all = EaselError.all(problems + LabelValidation.check(labels)) { throw all }
   if let name = names.first(where: { snapshot?.hosts.first(named: $0) != nil }) {
     throw EaselError(
-      .conflict, "HostExists", "host \(name) already exists", advice: "choose another name, or remove it first")
+      .conflict, .hostExists, "host \(name) already exists", advice: "choose another name, or remove it first")
   }
   let change = try Change(invocation, gate: gate ?? SiteOpening.openOrMake(invocation))
   if specs[0].transport == .ssh, !invocation.has("dry-run") {

@@ -61,7 +61,7 @@ private func sshHost(_ invocation: Invocation) throws -> (LocalSiteAccess, Host)
   let gate = try SiteOpening.open(invocation, startsEngine: false)
   let host = try host(named: invocation.arguments[0], in: gate.snapshot())
   guard host.spec.transport == .ssh else {
-    throw EaselError(.refused, "NotOverSSH", "\(host.name) is not reached over ssh, so it needs no key")
+    throw EaselError(.refused, .notOverSSH, "\(host.name) is not reached over ssh, so it needs no key")
   }
   return (gate, host)
 }
@@ -70,10 +70,10 @@ private func confirm(_ question: String, _ invocation: Invocation) throws {
   if invocation.has("yes") { return }
   guard Terminal.canAsk else {
     throw EaselError(
-      .usage, "NotConfirmed", "there is no terminal to ask for confirmation", advice: "give --yes")
+      .usage, .notConfirmed, "there is no terminal to ask for confirmation", advice: "give --yes")
   }
   guard isYes(Terminal.ask(question)) else {
-    throw EaselError(.interrupted, "NotConfirmed", "not confirmed; nothing was changed")
+    throw EaselError(.interrupted, .notConfirmed, "not confirmed; nothing was changed")
   }
 }
 

@@ -27,13 +27,13 @@ func installWithPassword(_ name: String, _ spec: Host.Spec, _ invocation: Invoca
   } else {
     guard Terminal.canAsk else {
       throw EaselError(
-        .usage, "NoTerminal", "there is no terminal to ask for the sudo password",
+        .usage, .noTerminal, "there is no terminal to ask for the sudo password",
         advice: "give it on standard input with --sudo-password-stdin")
     }
     typed = Terminal.askSecret("sudo password on \(name): ")
   }
   guard let typed, !typed.isEmpty else {
-    throw EaselError(.usage, "NoPassword", "no sudo password was given for \(name)")
+    throw EaselError(.usage, .noPassword, "no sudo password was given for \(name)")
   }
   try hostService(invocation).installAgent(on: Host(candidate: name, spec: spec), sudoPassword: Secret(typed))
   Terminal.err(

@@ -29,7 +29,7 @@ let hostUpgradeCommand = CommandDefinition(
   }
   guard omitted.isEmpty else {
     throw EaselError(
-      .failed, "HostsOmitted", "left out as unreachable, busy or another site's: \(omitted.joined(separator: ", "))",
+      .failed, .hostsOmitted, "left out as unreachable, busy or another site's: \(omitted.joined(separator: ", "))",
       advice: "check them with: easel get hosts, then repeat the command")
   }
 }

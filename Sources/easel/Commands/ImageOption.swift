@@ -25,7 +25,7 @@ func applianceImage(_ invocation: Invocation, for profile: Profile, in site: Loc
   guard let image = snapshot.installedImage(on: hosts) else {
     let hasBoxes = snapshot.freeHosts.contains { $0.appliance != nil }
     throw EaselError(
-      .refused, "NoImage", hasBoxes ? "the boxes do not share an image" : "the site has no free box",
+      .refused, .noImage, hasBoxes ? "the boxes do not share an image" : "the site has no free box",
       advice: hasBoxes
         ? "choose one with --image NAME@NUMBER; see: easel get hosts -o wide" : "invite one: easel host invite")
   }

@@ -35,7 +35,7 @@ func readManifests(_ invocation: Invocation, stores: Bool) throws -> [Manifest] 
   guard !manifests.isEmpty else {
     let names = files.map { $0 == "-" ? "standard input" : $0 }.joined(separator: ", ")
     throw EaselError(
-      .usage, "NoObjects", "no objects passed to \(invocation.command.name): \(names) contains none",
+      .usage, .noObjects, "no objects passed to \(invocation.command.name): \(names) contains none",
       advice: "for an example, see: easel get clusters -o yaml")
   }
   return manifests
@@ -44,7 +44,7 @@ func readManifests(_ invocation: Invocation, stores: Bool) throws -> [Manifest] 
 private func readManifests(_ file: String, sources: () throws -> ProfileSources) throws -> [Manifest] {
   func parse(_ bytes: [UInt8], _ name: String) throws -> [Manifest] {
     do { return try ManifestReader.read(bytes: bytes, file: name) } catch let error as EaselError
-      where error.code == "PaletteExport"
+      where error.is(.paletteExport)
     {
       return try ProfileFolder.read(paletteExport: bytes, file: name, library: .installed(), sources: sources())
     }
@@ -52,7 +52,7 @@ private func readManifests(_ file: String, sources: () throws -> ProfileSources)
   if file == "-" { return try parse(readFile(file), "standard input") }
   if ProfileFolder.isOne(file) { return try ProfileFolder.read(file, sources: sources()) }
   func failure(_ why: String, _ category: EaselError.Category = .notFound) -> EaselError {
-    EaselError(category, "FileUnreadable", "reading \(file): \(why)", advice: "check -f")
+    EaselError(category, .fileUnreadable, "reading \(file): \(why)", advice: "check -f")
   }
   let descriptor = open(file, O_RDONLY | O_CLOEXEC)
   guard descriptor >= 0 else {
@@ -67,7 +67,7 @@ private func readManifests(_ file: String, sources: () throws -> ProfileSources)
   case S_IFCHR where isatty(descriptor) == 0, S_IFBLK: throw failure("it is a device", .usage)
   default:
     do { return try parse(readAll(descriptor, file), file) } catch let error as EaselError
-      where error.code == "ProfileFolder" && file.hasSuffix("profile.yaml")
+      where error.is(.profileFolder) && file.hasSuffix("profile.yaml")
     {
       // The files that it names are beside it.
       return try ProfileFolder.read(
@@ -81,7 +81,7 @@ func readFile(_ file: String) throws -> [UInt8] {
   if file == "-" { return try readAll(0, "standard input") }
   let descriptor = open(file, O_RDONLY | O_CLOEXEC)
   guard descriptor >= 0 else {
-    throw EaselError(.notFound, "FileUnreadable", "reading \(file): \(String(cString: strerror(errno)))")
+    throw EaselError(.notFound, .fileUnreadable, "reading \(file): \(String(cString: strerror(errno)))")
   }
   defer { close(descriptor) }
   return try readAll(descriptor, file)
@@ -91,14 +91,14 @@ func readFile(_ file: String) throws -> [UInt8] {
 func readText(_ file: String) throws -> String {
   guard let text = TextEncoding.text(try readFile(file)) else {
     throw EaselError(
-      .usage, "NotText", "\(file) is not UTF-8 text", advice: "save it as UTF-8; encode binary data with base64")
+      .usage, .notText, "\(file) is not UTF-8 text", advice: "save it as UTF-8; encode binary data with base64")
   }
   return text
 }
 
 func readAll(_ descriptor: Int32, _ name: String, limit: Int = InputFile.maxBytes) throws -> [UInt8] {
   guard let bytes = try InputFile.read(descriptor: descriptor, named: name, limit: limit) else {
-    throw EaselError(.failed, "FileUnreadable", "reading \(name): \(String(cString: strerror(errno)))")
+    throw EaselError(.failed, .fileUnreadable, "reading \(name): \(String(cString: strerror(errno)))")
   }
   return bytes
 }

@@ -100,7 +100,7 @@ private func pending(_ invocation: Invocation) throws -> Registration {
   let waiting = try service(invocation).invitations().pending(in: site)
   guard let registration = waiting.first(where: { $0.name == invocation.arguments[0] }) else {
     throw EaselError(
-      .notFound, "NotPending", "no host \"\(invocation.arguments[0])\" is waiting",
+      .notFound, .notPending, "no host \"\(invocation.arguments[0])\" is waiting",
       advice: waiting.isEmpty
         ? "invite it: easel host invite" : "waiting are: \(waiting.map(\.name).joined(separator: ", "))")
   }
@@ -114,7 +114,7 @@ private func accept(_ registration: Registration, _ invocation: Invocation) thro
   if let given = invocation.value("fingerprint") {
     guard given == registration.fingerprint else {
       throw EaselError(
-        .refused, "HostKeyDiffers",
+        .refused, .hostKeyDiffers,
         "\(registration.name) has the fingerprint \(registration.fingerprint), not \(given)",
         advice: "if another host has used the invitation: easel host reject \(registration.name)")
     }
@@ -125,7 +125,7 @@ private func accept(_ registration: Registration, _ invocation: Invocation) thro
     Terminal.err("\(registration.name) at \(registration.address) has the fingerprint\n  \(registration.fingerprint)")
     guard isYes(Terminal.ask("Does the host show the same? [y/N] ")) else {
       throw EaselError(
-        .refused, "NotConfirmed", "\(registration.name) was not accepted",
+        .refused, .notConfirmed, "\(registration.name) was not accepted",
         advice: "to refuse it: easel host reject \(registration.name)")
     }
   }

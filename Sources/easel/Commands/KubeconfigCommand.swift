@@ -23,7 +23,7 @@ let kubeconfigCommand = CommandDefinition(
   let text = try kubeconfig(of: invocation.arguments[0], in: gate, invocation)
   guard let file = invocation.value("file") else { return Terminal.outFile(text) }
   guard FileManager.default.createFile(atPath: file, contents: Data(text.utf8), attributes: [.posixPermissions: 0o600])
-  else { throw EaselError(.failed, "FileNotWritten", "writing \(file) failed", advice: "choose another --file") }
+  else { throw EaselError(.failed, .fileNotWritten, "writing \(file) failed", advice: "choose another --file") }
   Terminal.out("written to \(file)")
 }
 
@@ -49,7 +49,7 @@ func kubeconfig(of name: String, in gate: LocalSiteAccess, _ invocation: Invocat
   let cluster = try cluster(named: name, in: snapshot)
   if snapshot.site.spec.simulation != nil {
     throw EaselError(
-      .notFound, "NoKubeconfig", "cluster \(cluster.name) is simulated: it has no API and no kubeconfig",
+      .notFound, .noKubeconfig, "cluster \(cluster.name) is simulated: it has no API and no kubeconfig",
       advice: "see its state with: easel describe cluster \(cluster.name)")
   }
   let stored =
@@ -58,7 +58,7 @@ func kubeconfig(of name: String, in gate: LocalSiteAccess, _ invocation: Invocat
     : gate.store.read { try $0.secret("cluster/\(cluster.uid)/kubeconfig") }
   guard let secret = stored else {
     throw EaselError(
-      .notFound, "NoKubeconfig", "cluster \(cluster.name) has no kubeconfig yet",
+      .notFound, .noKubeconfig, "cluster \(cluster.name) has no kubeconfig yet",
       advice: "it is created with the first control-plane machine:  easel describe cluster \(cluster.name)")
   }
   try gate.record(

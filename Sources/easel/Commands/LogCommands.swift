@@ -95,11 +95,11 @@ let logsCommand = CommandDefinition(
   }
   if snapshot.hosts.first(named: name) != nil {
     throw EaselError(
-      .usage, "NoUnit", "\(name) is a host; each of its units has its own log",
+      .usage, .noUnit, "\(name) is a host; each of its units has its own log",
       advice: "choose one: easel logs \(name)/UNIT; list them with: easel host units \(name)")
   }
   throw EaselError(
-    .notFound, "NoSuchLog", "there is no operation, task, HOST/UNIT or CLUSTER/ADDON \"\(name)\"",
+    .notFound, .noSuchLog, "there is no operation, task, HOST/UNIT or CLUSTER/ADDON \"\(name)\"",
     advice: suggestion(name, among: snapshot.operations.map(\.name)) ?? "list operations with: easel get operations")
 }
 
@@ -158,7 +158,7 @@ func printLog(
     pause(milliseconds: interval)
     guard page.cursor != nil else {
       throw EaselError(
-        .failed, "NotFollowed", "the agent on \(host) is too old to follow the log of \(unit)",
+        .failed, .notFollowed, "the agent on \(host) is too old to follow the log of \(unit)",
         advice: "upgrade the agent with: easel host upgrade \(host)")
     }
     do {

@@ -15,7 +15,7 @@ func managementTarget(
   let snapshot = try gate.snapshot()
   guard snapshot.site.spec.simulation == nil else {
     throw EaselError(
-      .refused, "Simulated", "a simulated site has no management clusters",
+      .refused, .simulated, "a simulated site has no management clusters",
       advice: "create clusters in controller mode without one")
   }
   if snapshot.clusters.first(named: name)?.spec.controlPlane.hosts != [host] {

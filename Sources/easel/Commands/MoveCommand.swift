@@ -43,11 +43,11 @@ let moveCommand = CommandDefinition(
     if invocation.has("dry-run") { return }
     guard Terminal.canAsk else {
       throw EaselError(
-        .usage, "NotConfirmed", "there is no terminal to ask for confirmation",
+        .usage, .notConfirmed, "there is no terminal to ask for confirmation",
         advice: "read the plan with --dry-run, then give --yes")
     }
     guard isYes(Terminal.ask("\nContinue? [y/N] ")) else {
-      throw EaselError(.interrupted, "NotConfirmed", "not confirmed; nothing was changed")
+      throw EaselError(.interrupted, .notConfirmed, "not confirmed; nothing was changed")
     }
   }
   try blocking { try await move.run() }

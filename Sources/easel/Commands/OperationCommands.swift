@@ -35,12 +35,12 @@ let skipCommand = CommandDefinition(
   let skippable = candidates.filter(\.isSkippable)
   guard let chosen = skippable.first ?? candidates.first, !operation.status.phase.isFinal else {
     throw EaselError(
-      .refused, "NotStopped", "operation \(name) has no stopped step to skip",
+      .refused, .notStopped, "operation \(name) has no stopped step to skip",
       advice: "it is \(operation.status.phase.words.lowercased())")
   }
   guard skippable.count <= 1 else {
     throw EaselError(
-      .usage, "Usage", "\(name) has stopped at \(candidates.count) items",
+      .usage, .usage, "\(name) has stopped at \(candidates.count) items",
       advice: "choose one: " + skippable.map(operation.skipCommand).joined(separator: "; "))
   }
   try change.perform(.skip(operation: name, step: chosen.step, item: chosen.item))
@@ -72,7 +72,7 @@ private func stoppedStep(_ invocation: Invocation, in snapshot: SiteSnapshot) th
     wanted = steps.first { $0.name == word } ?? steps.first { $0.title.lowercased() == word.lowercased() }
     guard wanted != nil else {
       throw EaselError(
-        .notFound, "NoSuchStep", "\(name) has no step \"\(word)\"",
+        .notFound, .noSuchStep, "\(name) has no step \"\(word)\"",
         advice: steps.isEmpty ? "it has not chosen its steps yet" : "it has: \(listed(steps))")
     }
   }
@@ -89,7 +89,7 @@ private func stoppedStep(_ invocation: Invocation, in snapshot: SiteSnapshot) th
       return "\(step.name) (\(step.title))" + (items.isEmpty ? "" : " of \(items)")
     }
     throw EaselError(
-      .refused, "NotStopped", "\(what) has not stopped in \(name)",
+      .refused, .notStopped, "\(what) has not stopped in \(name)",
       advice: "what has: \(there.joined(separator: "; "))")
   }
   return wanted?.name

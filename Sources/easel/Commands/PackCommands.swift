@@ -10,7 +10,7 @@ let packsOption = OptionDefinition.value(
 private func library(_ invocation: Invocation) throws -> PackLibrary {
   let folders = invocation.all("packs").map(OperatorFile.absolute)
   for folder in folders where access(folder + "/.", R_OK) != 0 {
-    throw EaselError(.notFound, "FileUnreadable", "\(folder) is not a folder with packs", advice: "check --packs")
+    throw EaselError(.notFound, .fileUnreadable, "\(folder) is not a folder with packs", advice: "check --packs")
   }
   return try .installed(adding: folders)
 }

@@ -43,7 +43,7 @@ struct GivenValues {
     plain = try pairs(invocation, "set")
     for variable in secrets where plain[variable.name] != nil {
       throw EaselError(
-        .usage, "MaskedValue", "\(variable.name) is a secret, and other users of this machine can read arguments",
+        .usage, .maskedValue, "\(variable.name) is a secret, and other users of this machine can read arguments",
         advice: "use --set-file \(variable.name)=FILE, or --set-file \(variable.name)=- to type it")
     }
     for (name, file) in try pairs(invocation, "set-file") {
@@ -55,7 +55,7 @@ struct GivenValues {
       if invocation.has("dry-run") { continue }
       guard Terminal.canAsk, let value = Terminal.askSecret("\(Self.title(variable)): "), !value.isEmpty else {
         throw EaselError(
-          .usage, "MissingValue", "the variable \(variable.name) of the profile \(profile.stack) has no value",
+          .usage, .missingValue, "the variable \(variable.name) of the profile \(profile.stack) has no value",
           advice: "use --set-file \(variable.name)=FILE")
       }
       masked[variable.name] = Secret(value)
@@ -71,7 +71,7 @@ struct GivenValues {
     let text = try readText(file)
     guard text.utf8.count <= VariableValidation.maxBytes else {
       throw EaselError(
-        .usage, "TooLarge", "\(file) is too large for \(name): a value has at most \(VariableValidation.maxBytes) bytes"
+        .usage, .tooLarge, "\(file) is too large for \(name): a value has at most \(VariableValidation.maxBytes) bytes"
       )
     }
     // Editors end a file with a line break, which is no part of a password.
@@ -91,7 +91,7 @@ extension Cluster.Spec {
     for name in invocation.all("remove-addon-profile") {
       guard let index = addOnProfiles.firstIndex(where: { $0.name == name || $0.text == name }) else {
         throw EaselError(
-          .notFound, "NoSuchProfile", "the cluster has no add-on profile \(name)",
+          .notFound, .noSuchProfile, "the cluster has no add-on profile \(name)",
           advice: "see: easel describe cluster NAME")
       }
       addOnProfiles.remove(at: index)

@@ -36,7 +36,7 @@ struct ServerDryRun {
   private func cluster(of intent: Intent, in site: SiteSnapshot, since snapshot: SiteSnapshot) throws -> Cluster {
     func notApplicable(_ what: String) -> EaselError {
       EaselError(
-        .usage, "NotApplicable", "--dry-run=server asks Cluster API, which has no part in \(what)",
+        .usage, .notApplicable, "--dry-run=server asks Cluster API, which has no part in \(what)",
         advice: "use --dry-run")
     }
     if snapshot.site.spec.simulation != nil { throw notApplicable("a simulated site") }
@@ -46,7 +46,7 @@ struct ServerDryRun {
     if !cluster.spec.has(.clusterAPI) { throw notApplicable("cluster \(name): it is in agent mode") }
     if cluster.status.adopted != nil {
       throw EaselError(
-        .usage, "NotApplicable", "--dry-run=server cannot check cluster \(name), which Easel did not create",
+        .usage, .notApplicable, "--dry-run=server cannot check cluster \(name), which Easel did not create",
         advice: "use --dry-run")
     }
     // The rehearsal went further than the cluster is.

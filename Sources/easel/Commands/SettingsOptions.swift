@@ -50,7 +50,7 @@ extension Cluster.Spec {
       let text = String(decoding: try readFile(file), as: UTF8.self).withoutByteOrderMark
       guard let certificates = PEM.certificates(in: text) else {
         throw EaselError(
-          .usage, "InvalidCertificate", "--registry-ca: \(file) is not one or more complete certificates in PEM",
+          .usage, .invalidCertificate, "--registry-ca: \(file) is not one or more complete certificates in PEM",
           advice: "give a file without a key; convert DER with: openssl x509 -inform der -in FILE")
       }
       settings[registry: host].ca = PEM.text(of: certificates)
@@ -79,7 +79,7 @@ struct RegistryLoginFiles {
       guard let text = typed ?? (try? readFile(file)).map({ String(decoding: $0, as: UTF8.self).withoutByteOrderMark })
       else {
         throw EaselError(
-          .notFound, "FileUnreadable", "the file of --registry-login for \(host) cannot be read",
+          .notFound, .fileUnreadable, "the file of --registry-login for \(host) cannot be read",
           advice: "give a file that contains USER:PASSWORD, or - to type it")
       }
       let login = text.split(whereSeparator: \.isNewline).filter { !$0.allSatisfy(\.isWhitespace) }.joined(
@@ -87,7 +87,7 @@ struct RegistryLoginFiles {
       guard login.split(separator: ":", maxSplits: 1).count == 2, !login.hasPrefix(":"),
         !login.unicodeScalars.contains(where: \.drivesTerminals)
       else {
-        throw EaselError(.usage, "InvalidLogin", "the login for \(host) is not one line of the form USER:PASSWORD")
+        throw EaselError(.usage, .invalidLogin, "the login for \(host) is not one line of the form USER:PASSWORD")
       }
       byHost[host] = Secret(login)
     }
@@ -126,7 +126,7 @@ struct RegistryLoginFiles {
     }
     guard let host = unused.min() else { return sealed }
     throw EaselError(
-      .usage, "UnknownRegistry", "--registry-login names \(host), for which no cluster in the files has a login",
+      .usage, .unknownRegistry, "--registry-login names \(host), for which no cluster in the files has a login",
       advice: "add to its spec.settings.registries: {host: \"\(host)\", login: true}")
   }
 }

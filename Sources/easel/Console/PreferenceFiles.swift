@@ -33,7 +33,7 @@ struct PreferenceFiles: Preferences {
       try Data(settings.file(over: text).utf8).write(to: URL(filePath: path), options: .atomic)
     } catch {
       throw EaselError(
-        .failed, "SettingsNotKept", "saving the settings in \(path): \(error)",
+        .failed, .settingsNotKept, "saving the settings in \(path): \(error)",
         advice: "they apply until you quit the console")
     }
   }

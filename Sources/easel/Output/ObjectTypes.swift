@@ -8,7 +8,7 @@ extension Kind {
   init(word: String) throws {
     guard let type = Kind.registered.first(where: { $0.words.contains(word.lowercased()) }) else {
       throw EaselError(
-        .usage, "UnknownType", "there are no objects of type \"\(word)\"",
+        .usage, .unknownType, "there are no objects of type \"\(word)\"",
         advice: suggestion(word, among: Kind.registered.flatMap { $0.words })
           ?? "one of: \(Kind.plurals.joined(separator: ", "))")
     }
