@@ -178,7 +178,7 @@ package enum Preview {
         do {
           try copy.submit(.skip(operation: operation.name, step: step.name, item: item.name))
           hasSkipped = true
-        } catch let error as EaselError where error.code == "NotSkippable" { continue }
+        } catch let error as EaselError where error.is(.notSkippable) { continue }
       }
     }
     return hasSkipped

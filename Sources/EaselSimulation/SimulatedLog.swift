@@ -61,7 +61,7 @@ extension SimulatedHost {
     let all = log(of: unit)
     if all.isEmpty, !units.contains(where: { $0.name == unit }) {
       throw EaselError(
-        .notFound, "NoJournal", "the simulated host \(name) has no unit \(unit)",
+        .notFound, .noJournal, "the simulated host \(name) has no unit \(unit)",
         advice: "it has \(units.map(\.name).joined(separator: ", "))")
     }
     let known = cursor.flatMap { Int64($0) } ?? -1
@@ -76,7 +76,7 @@ extension SimulatedHost {
   func requireAnswer() throws {
     if answers { return }
     throw EaselError(
-      .failed, "HostUnreachable", "no response from \(name): it is \(alive ? "cut off from the site" : "down")",
+      .failed, .hostUnreachable, "no response from \(name): it is \(alive ? "cut off from the site" : "down")",
       advice: "it continues when the host responds again")
   }
 

@@ -201,7 +201,7 @@ package final class SimulatedSite {
       let more = try step()
       if !more || now > end {
         guard let last = try store.read({ try $0.object(Operation.self, name: operation) }) else {
-          throw EaselError(.notFound, "UnknownOperation", "there is no operation \(operation)")
+          throw EaselError(.notFound, .unknownOperation, "there is no operation \(operation)")
         }
         return last
       }

@@ -55,7 +55,7 @@ package struct SimulatedWorld: Sendable {
           providers[provider.uid] = provider
         }
       } catch {
-        throw EaselError(.failed, "BadWorld", "reading part \(key) of the simulated world: \(error)")
+        throw EaselError(.failed, .badWorld, "reading part \(key) of the simulated world: \(error)")
       }
     }
     for host in hosts.values.sorted(by: { $0.name < $1.name }) {

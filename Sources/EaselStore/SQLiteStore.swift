@@ -75,7 +75,7 @@ package final class SQLiteStore: SiteStore {
   ) throws -> SQLiteStore {
     do {
       return try open(directory: path, create: false, memory: memory, readsHistory: readsHistory)
-    } catch let error as EaselError where error.code == "DiskFull" || error.code == "ReadOnly" {
+    } catch let error as EaselError where error.is(.diskFull, .readOnly) {
       let directory = try StoreFolder(path, create: false)
       guard let copy = try? StoreCopy(of: directory, in: places ?? StoreCopy.placesInMemory) else { throw error }
       let opening = Opening(

@@ -39,7 +39,7 @@ enum SealedFile {
     }
     guard status == 0 else {
       throw EaselError(
-        .failed, "MemoryMissing", "deriving the key from the passphrase: this needs \(cost.bytes >> 20) MiB of memory",
+        .failed, .memoryMissing, "deriving the key from the passphrase: this needs \(cost.bytes >> 20) MiB of memory",
         advice: "stop other programs, or use a machine with more memory")
     }
     return key
@@ -132,13 +132,13 @@ final class SealedFileReader {
     let start = salt + SealedFile.saltSize
     header = try Self.read(start + SealedFile.startSize, path, descriptor)
     guard header.starts(with: SealedFile.mark) else {
-      throw EaselError(.failed, "NoBackup", "reading \(path): it is not a site backup")
+      throw EaselError(.failed, .noBackup, "reading \(path): it is not a site backup")
     }
     guard header.count == start + SealedFile.startSize else { throw Self.damaged(path, "it is truncated") }
     let numbers = (0..<4).map { UInt64(header[(8 + 8 * $0)..<(16 + 8 * $0)]) }
     guard numbers[0] <= SealedFile.format else {
       throw EaselError(
-        .refused, "NewerBackup",
+        .refused, .newerBackup,
         "reading \(path): it has format \(numbers[0]), this Easel supports up to \(SealedFile.format)",
         advice: "use the newer Easel that wrote it")
     }
@@ -184,7 +184,7 @@ final class SealedFileReader {
     guard status == 0 else {
       guard isFirst else { throw Self.damaged(path, "it was changed or truncated") }
       throw EaselError(
-        .refused, "WrongPassphrase",
+        .refused, .wrongPassphrase,
         "opening \(path): the passphrase is wrong, or the file's header was changed",
         advice: "try again; nothing was restored")
     }
@@ -211,7 +211,7 @@ final class SealedFileReader {
 
   static func damaged(_ path: String, _ why: String) -> EaselError {
     EaselError(
-      .failed, "BackupDamaged", "reading \(path): \(why)", advice: "use another copy of it; nothing was restored")
+      .failed, .backupDamaged, "reading \(path): \(why)", advice: "use another copy of it; nothing was restored")
   }
 }
 

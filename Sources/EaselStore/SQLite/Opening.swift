@@ -68,7 +68,7 @@ struct Opening {
     if connection.isReadOnly { throw StoreFailure.readOnly(directory.database, doing: "opening") }
     guard try connection.row("PRAGMA journal_mode = WAL", map: { $0.text(0) }) == "wal" else {
       throw EaselError(
-        .failed, "StoreFailed",
+        .failed, .storeFailed,
         "opening the state in \(directory.database): its file system does not support a write-ahead log",
         advice: "put the state directory on a local file system")
     }

@@ -25,7 +25,7 @@ enum StoreFailure {
     default:
       let why = systemError == 0 ? text : "\(text): \(String(cString: strerror(systemError)))"
       return EaselError(
-        .failed, "StoreFailed", "\(doing) the state in \(path): \(why) (SQLite \(status))",
+        .failed, .storeFailed, "\(doing) the state in \(path): \(why) (SQLite \(status))",
         advice: "check the disk and the permissions of the state directory, then try again")
     }
   }
@@ -33,52 +33,52 @@ enum StoreFailure {
   /// - Parameter holder: the process that holds the lock, if known.
   static func busy(_ path: String, doing: String, _ holder: String?) -> EaselError {
     EaselError(
-      .failed, "StoreBusy",
+      .failed, .storeBusy,
       "\(doing) the state in \(path): \(holder ?? "another process") has locked it for too long",
       advice: "try again; if it fails again, resume that process (kill -CONT) or stop it")
   }
 
   static func corrupt(_ path: String, _ why: String, doing: String = "reading") -> EaselError {
     EaselError(
-      .failed, "Corrupt", "\(doing) the state in \(path): the file is damaged (\(why))",
+      .failed, .corrupt, "\(doing) the state in \(path): the file is damaged (\(why))",
       advice: "restore the newest backup into another directory: easel --state DIR site restore FILE")
   }
 
   static func diskFull(_ path: String, doing: String) -> EaselError {
     let isChange = doing != "opening" && doing != "reading"
     return EaselError(
-      .failed, "DiskFull",
+      .failed, .diskFull,
       "\(doing) the state in \(path): the disk or quota is full\(isChange ? "; the change was not made" : "")",
       advice: "free some space on that file system, then try again")
   }
 
   static func readOnly(_ path: String, doing: String) -> EaselError {
     EaselError(
-      .failed, "ReadOnly", "\(doing) the state in \(path): the file or its file system is read-only",
+      .failed, .readOnly, "\(doing) the state in \(path): the file or its file system is read-only",
       advice: "make the state directory writable, or choose another with --state")
   }
 
   static func missing(_ directory: String) -> EaselError {
     EaselError(
-      .notFound, "NoSite", "opening the site in \(directory): it does not exist",
+      .notFound, .noSite, "opening the site in \(directory): it does not exist",
       advice: "create one with: easel site init, or choose another directory with --state")
   }
 
   static func notOwner(_ path: String) -> EaselError {
     EaselError(
-      .refused, "NotOwner", "opening the site in \(path): it belongs to another user",
+      .refused, .notOwner, "opening the site in \(path): it belongs to another user",
       advice: "run as the owner of that directory, or choose another with --state")
   }
 
   static func openToOthers(_ path: String) -> EaselError {
     EaselError(
-      .refused, "UnsafeDirectory", "opening the site in \(path): other users may write there",
+      .refused, .unsafeDirectory, "opening the site in \(path): other users may write there",
       advice: "check its contents, then: chmod 700 \(path.shellWord)")
   }
 
   static func newerSchema(_ path: String, found: Int64, known: Int64) -> EaselError {
     EaselError(
-      .refused, "NewerSchema",
+      .refused, .newerSchema,
       "opening the state in \(path): it has schema \(found), this Easel supports up to \(known); nothing was changed",
       advice: "use the newer Easel that wrote it")
   }
@@ -86,7 +86,7 @@ enum StoreFailure {
   /// Well-formed state that uses a kind or value which this build does not have.
   static func newerState(_ path: String, _ unknown: String) -> EaselError {
     EaselError(
-      .refused, "NewerState", "reading the state in \(path): a newer Easel has stored \(unknown)",
+      .refused, .newerState, "reading the state in \(path): a newer Easel has stored \(unknown)",
       advice: "use the newer Easel that wrote it")
   }
 
@@ -101,7 +101,7 @@ enum StoreFailure {
     case EROFS: readOnly(path, doing: doing)
     default:
       EaselError(
-        .failed, "StoreFailed", "\(doing) \(path): \(String(cString: strerror(number)))",
+        .failed, .storeFailed, "\(doing) \(path): \(String(cString: strerror(number)))",
         advice: "check the path and its permissions, then try again")
     }
   }

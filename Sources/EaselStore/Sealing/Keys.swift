@@ -27,7 +27,7 @@ struct Keys {
     try refuseExposed(file)
     guard let key = try directory.contents(of: file), key.count == Self.size else {
       throw EaselError(
-        .failed, "KeyMissing", "reading \(file): the site's key is missing or damaged, \(without)",
+        .failed, .keyMissing, "reading \(file): the site's key is missing or damaged, \(without)",
         advice: "restore the key file from a backup of the state directory")
     }
     return key
@@ -41,13 +41,13 @@ struct Keys {
     guard status.st_uid == geteuid() else { throw StoreFailure.notOwner(file) }
     guard status.st_mode & 0o077 != 0 else { return }
     throw EaselError(
-      .refused, "KeyExposed", "reading \(file): other users may read or change the site's key",
+      .refused, .keyExposed, "reading \(file): other users may read or change the site's key",
       advice: "check who could read it, then: chmod 600 \(file.shellWord)")
   }
 
   static func startSodium() throws {
     if sodium_init() < 0 {
-      throw EaselError(.failed, "StoreFailed", "starting libsodium: found no source of random numbers")
+      throw EaselError(.failed, .storeFailed, "starting libsodium: found no source of random numbers")
     }
   }
 }

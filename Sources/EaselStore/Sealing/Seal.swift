@@ -39,7 +39,7 @@ struct Seal {
 
   private func damaged(_ name: String) -> EaselError {
     EaselError(
-      .failed, "SecretDamaged", "decrypting the secret \(name): it was changed, or the key is wrong",
+      .failed, .secretDamaged, "decrypting the secret \(name): it was changed, or the key is wrong",
       advice: "restore seal.key from a backup; a cluster's own secrets are created again by its next operation")
   }
 }
