@@ -9,7 +9,7 @@ import Testing
     let site = try await TestSite.simulated(hosts: 1)
     let directory = StateDirectory(given: site.path)
     #expect(EngineEnd.last(in: directory) == nil)
-    EngineEnd.note(EaselError(.failed, "DiskFull", "writing the state: the disk is full"), in: directory)
+    EngineEnd.note(EaselError(.failed, reported: "DiskFull", "writing the state: the disk is full"), in: directory)
     let end = try #require(EngineEnd.last(in: directory))
     #expect(end.reason == "the last one ended: writing the state: the disk is full")
     #expect(end.cause == "writing the state: the disk is full")

@@ -42,7 +42,7 @@ private final class FaultyStore: SiteStore {
       Wakeup().wait(milliseconds: 1)
     }
     if try base.read({ try $0.lease() }).expiresAt == start.expiresAt {
-      throw EaselError(.failed, "LeaseNotRenewed", "nobody renewed the lease while the site was read")
+      throw EaselError(.failed, reported: "LeaseNotRenewed", "nobody renewed the lease while the site was read")
     }
   }
 
@@ -57,7 +57,7 @@ private final class FaultyStore: SiteStore {
       left.full -= 1
       return left.full >= 0
     }
-    if isFull { throw EaselError(.failed, "DiskFull", "writing the state: the disk or quota is full") }
+    if isFull { throw EaselError(.failed, reported: "DiskFull", "writing the state: the disk or quota is full") }
     return try base.write(epoch: epoch, body)
   }
 }

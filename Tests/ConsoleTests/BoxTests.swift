@@ -27,7 +27,7 @@ private final class FakeBox: BoxService {
     try state.withLock { box in
       switch action {
       case .logIn(let password) where password != box.password:
-        throw EaselError(.refused, "WrongPassword", "the password is wrong")
+        throw EaselError(.refused, reported: "WrongPassword", "the password is wrong")
       case .logIn, .stay: return ""
       case .showRecoveryKey: return "recovery-key"
       case .setPassword(let password): (box.password, box.status.hasPassword) = (password, true)

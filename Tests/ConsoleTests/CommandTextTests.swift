@@ -18,7 +18,7 @@ struct CommandTextTests {
     let body = lines.dropFirst().dropLast().joined(separator: "\n")
     let read = try ManifestReader.read(text: body, file: "standard input")
     guard let cluster = try #require(read.first).record.as(Cluster.self) else {
-      throw EaselError(.failed, "NoCluster", "no cluster in it")
+      throw EaselError(.failed, reported: "NoCluster", "no cluster in it")
     }
     return cluster
   }

@@ -34,7 +34,7 @@ struct ConsoleTests {
 
   @Test func `a site that stops answering is announced within two seconds and recovers`() async {
     let (player, site) = await player()
-    site.fail(EaselError(.failed, "Locked", "the state file is locked"))
+    site.fail(EaselError(.failed, reported: "Locked", "the state file is locked"))
     await player.look()
     #expect(player.shows("UTC: the state file is locked"))
     #expect(player.shows("upgrade-lab-2"), "what was known stays")

@@ -11,7 +11,7 @@ import FoundationEssentials
 /// The console's dependencies in memory. Plans come from the real engine; a test replaces the responses that it is about.
 struct FakeServices: Sendable {
   var storedInvitations: [Invitation] = []
-  private static let unavailable = EaselError(.failed, "Unavailable", "this test does not provide it")
+  private static let unavailable = EaselError(.failed, reported: "Unavailable", "this test does not provide it")
 
   var createSite: @Sendable (SiteChoice) async throws -> any SiteAccess = { _ in throw unavailable }
   var startEngine: @Sendable () throws -> Void = {}

@@ -63,7 +63,7 @@ private final class TellingSite: SiteAccess {
 
   func submit(
     _ intents: [Intent], as actor: Actor, placing: (Int, EaselError) -> EaselError
-  ) throws -> [Submission] { throw EaselError(.refused, "No", "no") }
+  ) throws -> [Submission] { throw EaselError(.refused, reported: "No", "no") }
   func events(after sequence: Int64, object: UID?, limit: Int) throws -> [EaselModel.Event] { [] }
   func auditRecords(after sequence: Int64, limit: Int) throws -> [AuditRecord] { [] }
   func log(ofTask name: String, from line: Int) throws -> [String] { [] }
@@ -261,7 +261,7 @@ struct FollowingTests {
     let player = player(site)
     await player.user.settle()
     await pass(1500, player)
-    site.fail(EaselError(.failed, "Locked", "the state file is locked"))
+    site.fail(EaselError(.failed, reported: "Locked", "the state file is locked"))
     site.change()
     await pass(100, player)
     #expect(player.shows("stale data since"))

@@ -293,7 +293,7 @@ struct FormTests {
   @Test func `a host that does not respond is told, and the form stays`() async {
     let player = Player(PlaySite(hosts: 0, isSimulated: false)) { environment in
       environment.fake.fetchHostKey = { _ in
-        throw EaselError(.failed, "HostUnreachable", "10.1.2.3 does not respond on port 22")
+        throw EaselError(.failed, reported: "HostUnreachable", "10.1.2.3 does not respond on port 22")
       }
     }
     await player.user.settle()

@@ -34,7 +34,7 @@ final class FrozenSite: SiteAccess {
     _ intents: [Intent], as actor: Actor, placing: (Int, EaselError) -> EaselError
   ) throws -> [Submission] {
     asked.withLock { $0 += intents }
-    throw EaselError(.refused, "Frozen", "this site changes nothing", advice: "try another one")
+    throw EaselError(.refused, reported: "Frozen", "this site changes nothing", advice: "try another one")
   }
   func events(after sequence: Int64, object: UID?, limit: Int) throws -> [Event] {
     try answer { view in view.events.reversed().filter { $0.sequence > sequence } }

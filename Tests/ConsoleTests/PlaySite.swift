@@ -93,7 +93,7 @@ final class PlaySite: SiteAccess {
   /// Only while the lock is held.
   private func simulated(_ name: String) throws -> SimulatedHost {
     if let host = site.world.hosts.values.first(where: { $0.name == name }) { return host }
-    throw EaselError(.notFound, "UnknownHost", "there is no host \(name)")
+    throw EaselError(.notFound, reported: "UnknownHost", "there is no host \(name)")
   }
 
   /// Cuts a host off, or joins it again.

@@ -55,7 +55,7 @@ import Testing
 
   @Test func `images are refused before they are fetched`() throws {
     var pull = try pull()
-    pull.admitsImages = { hosts in throw EaselError(.refused, "Asked", hosts.joined(separator: " ")) }
+    pull.admitsImages = { hosts in throw EaselError(.refused, reported: "Asked", hosts.joined(separator: " ")) }
     let error = #expect(throws: EaselError.self) { try pull.run(to: stick) }
     #expect(error?.code == "Asked" && error?.message == host(of: upstream.server.address))
     #expect(!upstream.server.requests.contains { $0.path.hasPrefix("/v2/") })

@@ -71,21 +71,21 @@ struct Scene {
 
   func cluster(_ name: String = "edge") throws -> Cluster {
     guard let cluster = try site.store.read({ try $0.object(Cluster.self, name: name) }) else {
-      throw EaselError(.notFound, "UnknownCluster", name)
+      throw EaselError(.notFound, reported: "UnknownCluster", name)
     }
     return cluster
   }
 
   func operation(_ name: String) throws -> Operation {
     guard let operation = try site.store.read({ try $0.object(Operation.self, name: name) }) else {
-      throw EaselError(.notFound, "UnknownOperation", name)
+      throw EaselError(.notFound, reported: "UnknownOperation", name)
     }
     return operation
   }
 
   func host(_ name: String) throws -> Host {
     guard let host = try site.store.read({ try $0.object(Host.self, name: name) }) else {
-      throw EaselError(.notFound, "UnknownHost", name)
+      throw EaselError(.notFound, reported: "UnknownHost", name)
     }
     return host
   }

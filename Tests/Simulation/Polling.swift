@@ -10,7 +10,7 @@ package func waitUntil(
   let deadline = ContinuousClock.now + .seconds(600)
   while try await !condition() {
     guard ContinuousClock.now < deadline else {
-      throw EaselError(.timedOut, "TestTimedOut", "timed out waiting until \(description)")
+      throw EaselError(.timedOut, reported: "TestTimedOut", "timed out waiting until \(description)")
     }
     try await Task.sleep(for: .milliseconds(50))
   }

@@ -32,7 +32,7 @@ final class AgentHost: Sendable {
     for key in ["login", "host_key", "other_key"] {
       let made = try await TestSite.end(
         of: try Loopback.start(["ssh-keygen", "-q", "-t", "ed25519", "-N", "", "-f", "\(folder)/\(key)"]))
-      guard made.status == 0 else { throw EaselError(.failed, "TestFailed", made.errors) }
+      guard made.status == 0 else { throw EaselError(.failed, reported: "TestFailed", made.errors) }
     }
     let agent = TestSite.program + "-agent"
     try write(

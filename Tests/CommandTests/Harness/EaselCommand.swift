@@ -118,6 +118,6 @@ final class TestSite: Sendable {
       if try await condition() { return }
       try await Task.sleep(for: .milliseconds(20))
     }
-    throw EaselError(.timedOut, "TestTimedOut", "never came about: \(what)")
+    throw EaselError(.timedOut, reported: "TestTimedOut", "never came about: \(what)")
   }
 }

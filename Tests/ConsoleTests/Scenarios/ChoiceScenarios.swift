@@ -73,7 +73,7 @@ struct ChoiceScenarios {
     let player = await page(try realSite()) { environment in
       environment.fake.choices = { _ in
         asked.withLock { $0 += 1 }
-        throw EaselError(.failed, "Unreachable", "AWS does not respond: no route")
+        throw EaselError(.failed, reported: "Unreachable", "AWS does not respond: no route")
       }
     }
     #expect(player.shows("AWS does not respond: type the values"), "\(player.screen)")

@@ -19,7 +19,7 @@ struct TroubleScenarios {
       await player.user.settle()
       guard let place = GoldenTests.places.first(where: { $0.name == name }) else { continue }
       await place.go(player)
-      site.fail(EaselError(.failed, code, why))
+      site.fail(EaselError(.failed, reported: code, why))
       await player.look()
       await player.look()
       #expect(player.user.status == nil)
@@ -44,7 +44,7 @@ struct TroubleScenarios {
 
   @Test func `a console that is opened on a site that does not respond says so, and gets there`() async {
     let site = FrozenSite(Fixture.site)
-    site.fail(EaselError(.failed, "Locked", "the state file is locked"))
+    site.fail(EaselError(.failed, reported: "Locked", "the state file is locked"))
     let player = Player(site)
     await player.user.settle()
     #expect(player.shows("has not responded yet") && player.shows("locked"))
@@ -89,7 +89,9 @@ struct TroubleScenarios {
     snapshot.engineRuns = false
     snapshot.operations[1].status.phase = .running
     let player = Player(FrozenSite(SiteView(snapshot))) { environment in
-      environment.fake.startEngine = { throw EaselError(.failed, "NoEngine", "the state directory is read-only") }
+      environment.fake.startEngine = {
+        throw EaselError(.failed, reported: "NoEngine", "the state directory is read-only")
+      }
     }
     await player.user.settle()
     #expect(player.shows("NONE"))
@@ -156,7 +158,8 @@ struct TroubleScenarios {
   @Test func `a site of another kind cannot be made and the start page stays`() async {
     let player = Player(nil) { environment in
       environment.fake.createSite = { _ in
-        throw EaselError(.failed, "ReadOnlyDisk", "/var/lib/easel cannot be written", advice: "use --state DIR")
+        throw EaselError(
+          .failed, reported: "ReadOnlyDisk", "/var/lib/easel cannot be written", advice: "use --state DIR")
       }
     }
     await player.act("open", "form.next")
@@ -169,7 +172,7 @@ struct TroubleScenarios {
   @Test func `a preview that fails is shown with its reason and cannot be confirmed`() async throws {
     let site = PlaySite(hosts: 3)
     let player = Player(site) { environment in
-      environment.fake.preview = { _ in throw EaselError(.failed, "NoPlan", "the plan could not be made") }
+      environment.fake.preview = { _ in throw EaselError(.failed, reported: "NoPlan", "the plan could not be made") }
     }
     await player.user.settle()
     await player.planCluster()

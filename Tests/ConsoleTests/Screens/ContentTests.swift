@@ -29,7 +29,7 @@ struct ContentTests {
       environment.fake.content = { _ in content }
       environment.fake.versions = { _ in versions }
       environment.fake.verify = { item, _ in
-        if item.name == "kubelet" { throw EaselError(.failed, "WrongDigest", "has another digest") }
+        if item.name == "kubelet" { throw EaselError(.failed, reported: "WrongDigest", "has another digest") }
       }
       furnish(&environment)
     }
@@ -73,7 +73,7 @@ struct ContentTests {
     let (player, _) = await player(Size(width: 80, height: 24), []) { _ in
     } _: { environment in
       environment.fake.size = { version, _ in
-        if version != "v1.36" { throw EaselError(.usage, "InvalidVersion", "\(version) is no version") }
+        if version != "v1.36" { throw EaselError(.usage, reported: "InvalidVersion", "\(version) is no version") }
         return ("v1.36.1", "Kubernetes v1.36.1 for amd64: about 430 MB from dl.k8s.io, registry.k8s.io")
       }
       environment.fake.startTransfer = { source, _ in
@@ -83,7 +83,9 @@ struct ContentTests {
       }
       environment.fake.transfer = { transfer.value.withLock { $0 } }
       environment.fake.stopTransfer = {
-        transfer.value.withLock { $0?.end = .failure(EaselError(.interrupted, "TransferStopped", "was stopped")) }
+        transfer.value.withLock {
+          $0?.end = .failure(EaselError(.interrupted, reported: "TransferStopped", "was stopped"))
+        }
       }
     }
     await player.press(.c("9"))
@@ -110,7 +112,9 @@ struct ContentTests {
     let (player, frozen) = await player(Size(width: 80, height: 24), []) { _ in
     } _: { environment in
       environment.fake.readContent = { path in
-        if path != "/media/stick" { throw EaselError(.failed, "ContentUnreadable", "there is no content.json in it") }
+        if path != "/media/stick" {
+          throw EaselError(.failed, reported: "ContentUnreadable", "there is no content.json in it")
+        }
         return (path, index)
       }
       environment.fake.startTransfer = { source, _ in

@@ -32,7 +32,9 @@ final class Desk: Sendable {
       return name
     }
     environment.fake.readFile = { path in
-      guard let text = self.file(path) else { throw EaselError(.notFound, "FileUnreadable", "there is no \(path)") }
+      guard let text = self.file(path) else {
+        throw EaselError(.notFound, reported: "FileUnreadable", "there is no \(path)")
+      }
       return text
     }
     environment.fake.filesNamed = { text in

@@ -23,9 +23,13 @@ struct DamagedStoreTests {
     failure {
       let store = try open(path)
       let picture = try Picture(store)
-      if picture.records.count != 300 { throw EaselError(.failed, "Lost", "\(picture.records.count) are left") }
+      if picture.records.count != 300 {
+        throw EaselError(.failed, reported: "Lost", "\(picture.records.count) are left")
+      }
       let problems = try store.checkIntegrity()
-      if !problems.isEmpty { throw EaselError(.failed, "Corrupt", problems.joined(separator: "; "), advice: "-") }
+      if !problems.isEmpty {
+        throw EaselError(.failed, reported: "Corrupt", problems.joined(separator: "; "), advice: "-")
+      }
     }
   }
 

@@ -106,7 +106,7 @@ func failure(_ body: () throws -> Void) -> EaselError? {
   } catch let error as EaselError {
     return error
   } catch {
-    return EaselError(.failed, "Untyped", "\(error)")
+    return EaselError(.failed, reported: "Untyped", "\(error)")
   }
 }
 
