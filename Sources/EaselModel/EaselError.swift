@@ -42,14 +42,6 @@ package struct EaselError: Error, Codable, Sendable, Hashable {
     (self.field, self.file, self.line, self.column) = (field, file, line, column)
   }
 
-  package init(
-    _ category: Category, _ code: String, _ message: String, advice: String = "", field: String? = nil,
-    file: String? = nil, line: Int? = nil, column: Int? = nil
-  ) {
-    self.init(category, reported: code, message, advice: advice)
-    (self.field, self.file, self.line, self.column) = (field, file, line, column)
-  }
-
   /// With a code that a host's agent or an API server has reported.
   package init(_ category: Category, reported code: String, _ message: String, advice: String = "") {
     (self.category, self.code, self.message, self.advice) = (category, code, message, advice)
