@@ -24,7 +24,9 @@ package struct EaselError: Error, Codable, Sendable, Hashable {
   /// What failed and why: one sentence without a full stop.
   package var message: String
   /// What the user can do next; may be empty.
-  package var advice: String
+  package internal(set) var advice: String
+  /// The commands in the advice that are for this site; nil if there are none.
+  package var commands: [String]?
   /// The path of the invalid field, from the object's root: `spec.network.podCIDR`.
   package var field: String?
   /// The position in a file, from 1; nil if the error has no file.
@@ -35,16 +37,23 @@ package struct EaselError: Error, Codable, Sendable, Hashable {
   package var also: [EaselError]?
 
   package init(
-    _ category: Category, _ code: ErrorCode, _ message: String, advice: String = "", field: String? = nil,
+    _ category: Category, _ code: ErrorCode, _ message: String, advice: Advice = "", field: String? = nil,
     file: String? = nil, line: Int? = nil, column: Int? = nil
   ) {
     self.init(category, reported: code.text, message, advice: advice)
     (self.field, self.file, self.line, self.column) = (field, file, line, column)
   }
 
+  @_disfavoredOverload
+  package init(
+    _ category: Category, _ code: ErrorCode, _ message: String, advice: String, field: String? = nil,
+    file: String? = nil, line: Int? = nil, column: Int? = nil
+  ) { self.init(category, code, message, advice: Advice(advice), field: field, file: file, line: line, column: column) }
+
   /// With a code that a host's agent or an API server has reported.
-  package init(_ category: Category, reported code: String, _ message: String, advice: String = "") {
-    (self.category, self.code, self.message, self.advice) = (category, code, message, advice)
+  package init(_ category: Category, reported code: String, _ message: String, advice: Advice = "") {
+    (self.category, self.code, self.message, self.advice) = (category, code, message, "")
+    remedy = advice
   }
 
   package func `is`(_ codes: ErrorCode...) -> Bool { codes.contains { $0.text == code } }

@@ -241,7 +241,7 @@ final class EventReader {
     return error(.invalidYAML, problem + context, position)
   }
 
-  private func error(_ code: ErrorCode, _ message: String, _ mark: Mark, advice: String = "") -> EaselError {
+  private func error(_ code: ErrorCode, _ message: String, _ mark: Mark, advice: Advice = "") -> EaselError {
     EaselError(.usage, code, message, advice: advice, file: file, line: mark.line, column: mark.column)
   }
 }

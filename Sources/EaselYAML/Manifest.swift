@@ -101,7 +101,8 @@ package enum ManifestReader {
     let name = node["metadata"]?["name"]?.text ?? "NAME"
     throw NodeDecoder(node, path: FieldPath(), file: file).error(
       .clusterAPIObject, "this is Cluster API's definition of \(name), not one of Easel",
-      advice: "apply it with kubectl on a management cluster, then: easel adopt cluster \(name) --management NAME")
+      advice: "apply it with kubectl on a management cluster, then: \(easel: "adopt cluster \(name) --management NAME")"
+    )
   }
 
   private static func read(_ node: YAMLNode, path: FieldPath, file: String, into found: inout [Manifest]) throws {

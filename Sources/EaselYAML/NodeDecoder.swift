@@ -85,11 +85,11 @@ final class NodeDecoder: Decoder {
 
   func singleValueContainer() throws -> any SingleValueDecodingContainer { ValueContainer(decoder: self) }
 
-  func wrongType(_ expected: String, advice: String = "") -> EaselError {
+  func wrongType(_ expected: String, advice: Advice = "") -> EaselError {
     error(.wrongType, "expected \(expected), found \(node.whatItIs)", advice: advice)
   }
 
-  func error(_ code: ErrorCode, _ message: String, advice: String = "", at mark: Mark? = nil, field: String? = nil)
+  func error(_ code: ErrorCode, _ message: String, advice: Advice = "", at mark: Mark? = nil, field: String? = nil)
     -> EaselError
   {
     let place = mark ?? node.mark

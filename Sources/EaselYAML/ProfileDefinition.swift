@@ -46,7 +46,7 @@ package struct ProfileDefinition: Sendable {
   }
 
   /// An error of a field, or of its closest parent if it is missing, with its place.
-  package func error(_ field: String, _ code: ErrorCode, _ message: String, advice: String = "") -> EaselError {
+  package func error(_ field: String, _ code: ErrorCode, _ message: String, advice: Advice = "") -> EaselError {
     let mark = root.mark(of: field[...])
     return EaselError(
       .usage, code, message, advice: advice, field: field, file: file, line: mark.line, column: mark.column)
@@ -73,7 +73,7 @@ extension ManifestReader {
     guard (form.layers ?? []).isEmpty else {
       throw definition.error(
         "spec.layers", .profileFolder, "the files of its layers are not here",
-        advice: "apply the folder that contains profile.yaml: easel apply -f DIR")
+        advice: "apply the folder that contains profile.yaml: \(easel: "apply -f DIR")")
     }
     return definition.manifest(
       Profile.Spec(

@@ -252,7 +252,8 @@ extension Host {
     throw EaselError(
       .refused, .hostChange, "host \(name) is already in the site, with another definition",
       advice: known.spec.address == spec.address
-        ? "remove it and add it again" : "change its address with: easel host set \(name) --address \(spec.address)")
+        ? "remove it and add it again"
+        : "change its address with: \(easel: "host set \(name) --address \(spec.address)")")
   }
 
   package func defects(in site: SiteSnapshot) -> [EaselError] { HostValidation.check(name: name, spec: spec) }

@@ -132,7 +132,8 @@ extension EaselError {
     let names = known.map(\.reference.description).joined(separator: ", ")
     return EaselError(
       .refused, .contentMissing, "the site's content does not have the image \(name)",
-      advice: "add the output of easel appliance build with: easel content add DIR"
-        + (known.isEmpty ? "" : "; there is \(names)"), field: "spec.image")
+      advice:
+        "add the output of easel appliance build with: \(easel: "content add DIR")\(known.isEmpty ? "" : "; there is \(names)")",
+      field: "spec.image")
   }
 }

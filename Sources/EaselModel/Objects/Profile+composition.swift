@@ -71,11 +71,11 @@ extension Objects<Profile> {
     guard var whole = first(spec.profile)?.spec else { return [] }
     var findings = Findings()
     for (index, reference) in spec.addOnProfiles.enumerated() {
-      func add(_ code: ErrorCode, _ message: String, _ advice: String) {
+      func add(_ code: ErrorCode, _ message: String, _ advice: Advice) {
         findings.add("spec.addOnProfiles[\(index)]", code, message, advice: advice)
       }
       guard let profile = first(reference)?.spec else {
-        add(.unknownProfile, "there is no profile \(reference.text)", "add it first: easel apply -f DIR")
+        add(.unknownProfile, "there is no profile \(reference.text)", "add it first: \(easel: "apply -f DIR")")
         continue
       }
       guard !spec.profiles[...index].contains(where: { $0.name == reference.name }) else {

@@ -4,7 +4,7 @@ extension ClusterResource.Spec {
     func refuse(_ code: ErrorCode, _ problem: String, _ options: String) -> EaselError {
       EaselError(
         .refused, code, problem,
-        advice: "to see the plan and confirm it: easel scale cluster \(name) \(options)")
+        advice: "to see the plan and confirm it: \(easel: "scale cluster \(name) \(options)")")
     }
     if controlPlane != known.controlPlane, controlPlane.replicas < spec.controlPlane.replicas {
       throw refuse(

@@ -22,7 +22,7 @@ extension ClusterValidation {
     } else if spec.has(.images), spec.image == nil {
       findings.add(
         "spec.image", .missingValue, "a cluster in appliance mode needs an image",
-        advice: "name the one that its boxes run, such as shop-os@1: easel get hosts -o wide")
+        advice: "name the one that its boxes run, such as shop-os@1: \(easel: "get hosts -o wide")")
     } else if let layer, let image = spec.image, layer != image {
       findings.add(
         "spec.image", .imageOfProfile, "profile \(spec.profile.text) has the image \(layer), not \(image)",

@@ -33,7 +33,7 @@ package enum HostValidation {
     if let tunnel = spec.tunnel, !isPublicKey(tunnel.key) || spec.port == nil || spec.transport != .ssh {
       findings.add(
         "spec.tunnel", .invalidSSH, "a tunnel needs an Ed25519 key, ssh and a port",
-        advice: "let the host register itself: easel host invite")
+        advice: "let the host register itself: \(easel: "host invite")")
     }
     if let key = spec.hostKey, !isFingerprint(key) {
       findings.add(

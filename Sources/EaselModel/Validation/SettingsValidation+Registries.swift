@@ -25,8 +25,9 @@ extension SettingsValidation {
       if !registry.ca.isEmpty, PEM.certificates(in: registry.ca) == nil {
         findings.add(
           "\(field).ca", .invalidCertificate, "it is not one or more complete certificates in PEM",
-          advice: "give the text from -----BEGIN CERTIFICATE----- to -----END CERTIFICATE-----, with its line breaks "
-            + "(in YAML: ca: |), and no key")
+          advice:
+            "give the text from -----BEGIN CERTIFICATE----- to -----END CERTIFICATE-----, with its line breaks (in YAML: ca: |), and no key"
+        )
       }
       if !(0...1_000_000).contains(registry.loginRevision) {
         findings.add(
@@ -52,7 +53,7 @@ extension SettingsValidation {
   }
 
   private static func checkURL(
-    _ field: String, _ url: String, example: String, login advice: String, _ findings: inout Findings
+    _ field: String, _ url: String, example: String, login advice: Advice, _ findings: inout Findings
   ) {
     if url.contains("@") {
       findings.add(

@@ -94,7 +94,7 @@ package enum SettingsValidation {
     for (field, isGiven, advice) in given where isGiven {
       findings.add(
         field, .notApplicable, "it works in agent mode only: in controller mode, Cluster API configures the machines",
-        advice: advice)
+        advice: Advice(advice))
     }
   }
 

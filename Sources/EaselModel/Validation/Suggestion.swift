@@ -1,5 +1,5 @@
 /// `did you mean NAME?` if a name is within two edits.
-package func suggestion(_ word: String, among names: [String]) -> String? {
+package func suggestion(_ word: String, among names: [String]) -> Advice? {
   let best = names.map { (name: $0, distance: editDistance(word, $0)) }.min { $0.distance < $1.distance }
   guard let best, best.distance <= 2, best.distance < best.name.count else { return nil }
   return "did you mean \(best.name)?"

@@ -67,7 +67,7 @@ package enum LabelValidation {
 struct Findings {
   private(set) var errors: [EaselError] = []
 
-  mutating func add(_ field: String, _ code: ErrorCode, _ message: String, advice: String) {
+  mutating func add(_ field: String, _ code: ErrorCode, _ message: String, advice: Advice) {
     errors.append(EaselError(.refused, code, message, advice: advice, field: field))
   }
 
@@ -75,7 +75,7 @@ struct Findings {
   mutating func add(_ more: [EaselError]) { errors += more }
 
   /// Adds an error if a text has invalid syntax.
-  mutating func form(_ field: String, _ text: String, _ problem: String?, code: ErrorCode, what: String, advice: String)
+  mutating func form(_ field: String, _ text: String, _ problem: String?, code: ErrorCode, what: String, advice: Advice)
   {
     if let problem { add(field, code, "\"\(text)\" is not \(what): \(problem)", advice: advice) }
   }

@@ -78,8 +78,9 @@ struct KubeadmPlan: Sendable {
         .refused, .contentMissing,
         "the content directory is missing files for Kubernetes \(context.version) on \(architecture): "
           + missing.joined(separator: ", "),
-        advice: "add them to the content directory and its content.json, or choose an available version: "
-          + content.kubernetesVersions.joined(separator: ", "))
+        advice:
+          "add them to the content directory and its content.json, or choose an available version: \(content.kubernetesVersions.joined(separator: ", "))"
+      )
     }
   }
 

@@ -13,7 +13,7 @@ extension KubeadmPlan {
       guard let item = content.item(withImage: image, arch: architecture) else {
         throw EaselError(
           .refused, .contentMissing, "the content directory is missing the image \(image) for \(architecture)",
-          advice: "bring it with: easel content pull --image \(image) --arch \(architecture), then retry")
+          advice: "bring it with: \(easel: "content pull --image \(image) --arch \(architecture)"), then retry")
       }
       let archive = "\(Paths.archives)/\(item.name)-\(item.sha256.prefix(12)).tar"
       let isThere = Script.printsSomething.check([
