@@ -43,12 +43,12 @@ package enum HostFailure: String, Sendable, Hashable, CaseIterable {
     case .hostKeyUnknown:
       return EaselError(
         .refused, .hostKeyUnknown, "the host key of \(host) is not known\(why)",
-        advice: "compare the key on the host itself, then confirm it with: easel host trust \(host)")
+        advice: "compare the key on the host itself, then confirm it with: \(easel: "host trust \(host)")")
     case .hostKeyChanged:
       return EaselError(
         .refused, .hostKeyChanged, "\(host) presents another host key than the confirmed one\(why)",
         advice:
-          "if it was reinstalled, confirm its new key with: easel host trust \(host); otherwise the connection may be intercepted"
+          "if it was reinstalled, confirm its new key with: \(easel: "host trust \(host)"); otherwise the connection may be intercepted"
       )
     case .authenticationFailed:
       return EaselError(
@@ -57,11 +57,11 @@ package enum HostFailure: String, Sendable, Hashable, CaseIterable {
     case .agentMissing:
       return EaselError(
         .failed, .agentMissing, "there is no easel-agent on \(host)\(why)",
-        advice: "remove the host with: easel host remove \(host) --force, then: easel host add \(host)")
+        advice: "remove the host with: \(easel: "host remove \(host) --force"), then: \(easel: "host add \(host)")")
     case .agentOutdated:
       return EaselError(
         .failed, .agentOutdated, "the agent on \(host) is too old or too new\(why)",
-        advice: "upgrade it with: easel host upgrade \(host); if it is newer, upgrade Easel here")
+        advice: "upgrade it with: \(easel: "host upgrade \(host)"); if it is newer, upgrade Easel here")
     case .agentNotRunning:
       return EaselError(
         .failed, .runnerNotRunning, "the agent's runner does not respond on \(host)\(why)",

@@ -110,7 +110,7 @@ package final class AgentConnection: Sendable {
     return EaselError(
       category, reported: UntrustedHostText.plain(failure.word, 64),
       "\(host): \(UntrustedHostText.plain(failure.message, UntrustedHostText.message))",
-      advice: UntrustedHostText.plain(failure.data?.advice ?? "", UntrustedHostText.message))
+      advice: Advice(UntrustedHostText.plain(failure.data?.advice ?? "", UntrustedHostText.message)))
   }
 
   private func read(hasLoginShell: Bool) async {

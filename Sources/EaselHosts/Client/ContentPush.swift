@@ -137,8 +137,8 @@ package struct ContentPush: Sendable {
     throw HostFailure.classify(status, said).error(client.host, HostFailure.summary(said))
   }
 
-  fileprivate static let mend =
-    "check with: easel doctor; then replace it with the file that content.json describes"
+  fileprivate static let mend: Advice =
+    "check with: \(easel: "doctor"); then replace it with the file that content.json describes"
 
   private func refusal(_ line: String, of file: File? = nil) -> EaselError {
     let words = line.split(separator: " ", maxSplits: 2).map(String.init)

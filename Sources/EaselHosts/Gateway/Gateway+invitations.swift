@@ -136,7 +136,7 @@ extension Gateway.Records {
   fileprivate func index(of id: String) throws -> Int {
     guard let index = invitations.firstIndex(where: { $0.id == id }) else {
       throw EaselError(
-        .notFound, .invitationNotFound, "there is no invitation \"\(id)\"", advice: "see: easel host invitations")
+        .notFound, .invitationNotFound, "there is no invitation \"\(id)\"", advice: "see: \(easel: "host invitations")")
     }
     return index
   }

@@ -146,7 +146,7 @@ package struct Gateway: Sendable {
     throw EaselError(
       .failed, .gatewayFailed,
       "sshd did not start on port \(port): \(HostFailure.summary(LocalFile.text(folder + "/sshd.log")))",
-      advice: "if another program or site has that port, use: easel host invite --port PORT")
+      advice: "if another program or site has that port, use: \(easel: "host invite --port PORT")")
   }
 
   private func line(role: String, _ name: String, key: String, options: String = "") -> String {

@@ -38,7 +38,8 @@ package struct SiteKey: Sendable, Hashable {
     else {
       throw EaselError(
         .refused, .siteKeyOpen, "the site's key \(file) is accessible to other users",
-        advice: "remove it if others may have read it, and install a new one on each host: easel host key install HOST")
+        advice:
+          "remove it if others may have read it, and install a new one on each host: \(easel: "host key install HOST")")
     }
     let said = try await keygen(["-y", "-P", "", "-f", file])
     let words = said.split(separator: "\n").first?.split(separator: " ").map(String.init) ?? []

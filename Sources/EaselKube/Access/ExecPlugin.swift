@@ -30,7 +30,7 @@ struct ExecPlugin: Decodable {
     (launch.environment, launch.output, launch.errors) = (environment, .pipe, .pipe)
     let child: ChildProcess
     do { child = try ChildProcess(launch) } catch {
-      throw failure(error.reason, advice: installHint ?? "install it, or choose another user in the kubeconfig")
+      throw failure(error.reason, advice: Advice(installHint ?? "install it, or choose another user in the kubeconfig"))
     }
     async let complaint = child.errors?.all()
     let output = try await child.output?.all() ?? []
@@ -60,7 +60,7 @@ struct ExecPlugin: Decodable {
     return ["apiVersion": .string(apiVersion), "kind": "ExecCredential", "spec": spec]
   }
 
-  private func failure(_ reason: String, advice: String = "run it by hand to see more") -> EaselError {
+  private func failure(_ reason: String, advice: Advice = "run it by hand to see more") -> EaselError {
     EaselError(.failed, .loginFailed, "getting credentials by \(command): \(reason)", advice: advice)
   }
 }

@@ -66,7 +66,7 @@ struct Refusal {
     }
   }
 
-  private var advice: String {
+  private var advice: Advice {
     switch reason {
     case Self.ownedField: "leave these fields out, or take them over"
     case "DisruptionBudget": "try again when more pods are ready"

@@ -13,7 +13,7 @@ final class Connections: Sendable {
     if let problem = ccurl_load() {
       throw EaselError(
         .failed, .libcurlMissing, "loading libcurl for the Kubernetes API: \(String(cString: problem))",
-        advice: CCURL_ADVICE)
+        advice: Advice(CCURL_ADVICE))
     }
     guard let thread = CurlThread(route) else {
       throw EaselError(.failed, .outOfMemory, "connecting to \(route.server): no memory")

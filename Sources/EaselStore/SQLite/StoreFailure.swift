@@ -61,7 +61,7 @@ enum StoreFailure {
   static func missing(_ directory: String) -> EaselError {
     EaselError(
       .notFound, .noSite, "opening the site in \(directory): it does not exist",
-      advice: "create one with: easel site init, or choose another directory with --state")
+      advice: "create one with: \(easel: "site init"), or choose another directory with --state")
   }
 
   static func notOwner(_ path: String) -> EaselError {
