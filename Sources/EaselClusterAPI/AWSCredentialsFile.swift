@@ -115,7 +115,7 @@ struct AWSCredentialsFile {
     guard let source = section["source_profile"]?.value, section["mfa_serial"] == nil else {
       throw Self.invalid(
         "the role in line \(role.line) of the section [\(profile)] has no source_profile, or needs MFA: a cluster cannot assume it",
-        Self.alternative)
+        Advice(Self.alternative))
     }
     guard sections[source]?["role_arn"] == nil || sections[source]?["aws_access_key_id"] != nil else {
       throw Self.invalid(
@@ -140,7 +140,8 @@ struct AWSCredentialsFile {
     let temporary = ["sso_session", "sso_start_url", "login_session", "credential_process"].first { section[$0] != nil }
     if let temporary, section["aws_access_key_id"] == nil {
       throw Self.invalid(
-        "the section [\(profile)] gets its keys by \(temporary), which a cluster cannot renew", Self.alternative)
+        "the section [\(profile)] gets its keys by \(temporary), which a cluster cannot renew", Advice(Self.alternative)
+      )
     }
     var found: [String: Property] = [:]
     for property in section.properties where !property.value.isEmpty {
@@ -162,7 +163,7 @@ struct AWSCredentialsFile {
     return found.mapValues(\.value)
   }
 
-  private static func invalid(_ message: String, _ advice: String) -> EaselError {
+  private static func invalid(_ message: String, _ advice: Advice) -> EaselError {
     EaselError(.usage, .invalidCredentials, message, advice: advice)
   }
 }

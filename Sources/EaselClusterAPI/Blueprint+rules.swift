@@ -32,7 +32,7 @@ extension Blueprint {
       guard !image.isEmpty, !image.contains("{version}"), image == old.infrastructure?.values[key] else { return nil }
       return problem(
         key, "\(image) contains Kubernetes \(old.kubernetesVersion), and the new machines need \(version)",
-        advice: "name their image: easel upgrade cluster \(name) --version \(version) --set \(key)=IMAGE",
+        advice: "name their image: \(easel: "upgrade cluster \(name) --version \(version) --set \(key)=IMAGE")",
         code: .imageUnchanged)
     }
   }
@@ -64,7 +64,7 @@ extension Blueprint {
   }
 
   /// An error about the value of a field.
-  func problem(_ field: String, _ message: String, advice: String, code: ErrorCode = .invalidValue) -> EaselError {
+  func problem(_ field: String, _ message: String, advice: Advice, code: ErrorCode = .invalidValue) -> EaselError {
     EaselError(.refused, code, message, advice: advice, field: "spec.infrastructure.values.\(key(of: field))")
   }
 

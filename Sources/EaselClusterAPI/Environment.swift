@@ -180,7 +180,7 @@ extension Environment {
       EaselError(
         .refused, .credentialsExpire,
         "the credentials are \($0.kind): once they expire, a cluster cannot replace its machines",
-        advice: $0.alternative)
+        advice: Advice($0.alternative))
     }
   }
 

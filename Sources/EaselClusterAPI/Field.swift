@@ -102,7 +102,7 @@ package struct Field: Sendable {
   ) throws -> [String: String] {
     var values: [String: String] = [:]
     var problems: [EaselError] = []
-    func add(_ code: ErrorCode, _ name: String, _ message: String, _ advice: String) {
+    func add(_ code: ErrorCode, _ name: String, _ message: String, _ advice: Advice) {
       problems.append(EaselError(.refused, code, message, advice: advice, field: "\(path).\(name)"))
     }
     func take(_ text: String, _ field: Field, as key: String) {
@@ -111,7 +111,7 @@ package struct Field: Sendable {
       guard !text.isEmpty, let problem = field.problem(value) else { return }
       // Those can contain a key or a password.
       let shown = [.certificates, .url].contains(field.form) ? "the value" : "\"\(text)\""
-      add(.invalidValue, key, "\(shown) does not fit: \(problem)", field.help)
+      add(.invalidValue, key, "\(shown) does not fit: \(problem)", Advice(field.help))
     }
     for field in fields where !field.isExtra || given[field.name]?.isEmpty == false {
       if let value = given[field.name], !value.isEmpty || field.standard == "" {
@@ -119,10 +119,11 @@ package struct Field: Sendable {
       } else if let value = field.standard ?? (isSimulated ? field.example : nil) {
         values[field.name] = value
       } else {
+        let choices: Advice =
+          field.choices == nil ? "" : "; \(easel: "account choices ACCOUNT \(field.name)") lists the values"
         add(
           .missingValue, field.name, "\(environment.title) needs a value for \(field.name): \(field.help)",
-          "use --set \(field.name)=VALUE, for example --set '\(field.name)=\(field.example)'"
-            + (field.choices == nil ? "" : "; easel account choices ACCOUNT \(field.name) lists the values"))
+          "use --set \(field.name)=VALUE, for example --set '\(field.name)=\(field.example)'\(choices)")
       }
     }
     for (name, value) in given.sorted(by: { $0.key < $1.key }) where !fields.contains(where: { $0.name == name }) {

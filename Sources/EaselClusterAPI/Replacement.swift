@@ -8,12 +8,12 @@ extension ClusterObservation {
 
   /// Why a machine cannot be replaced now; nil if it can. Cluster API itself would delete any machine.
   package func objection(toReplacing name: String) -> EaselError? {
-    func refusal(_ code: ErrorCode, _ message: String, _ advice: String) -> EaselError {
+    func refusal(_ code: ErrorCode, _ message: String, _ advice: Advice) -> EaselError {
       EaselError(.refused, code, message, advice: advice)
     }
     let all = machines ?? []
     guard let machine = all.first(where: { $0.name == name }) else {
-      return refusal(.unknownMachine, "Cluster API has no machine \"\(name)\"", "look again: easel get machines")
+      return refusal(.unknownMachine, "Cluster API has no machine \"\(name)\"", "look again: \(easel: "get machines")")
     }
     let planes = all.filter { $0.role == .controlPlane && $0.phase != .deleting }
     if machine.role == .controlPlane, planes.count <= 1 {
@@ -34,7 +34,7 @@ extension ClusterObservation {
 
   /// etcd must agree to the removal, and go on after it.
   private func quorumObjection(
-    _ machine: Machine, _ planes: [Machine], _ refusal: (ErrorCode, String, String) -> EaselError
+    _ machine: Machine, _ planes: [Machine], _ refusal: (ErrorCode, String, Advice) -> EaselError
   ) -> EaselError? {
     let ready = Set(nodes.lazy.filter(\.ready).map(\.name))
     let healthy = planes.filter { $0.phase == .running && $0.nodeName.map(ready.contains) ?? false }

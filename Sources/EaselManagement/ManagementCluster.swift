@@ -30,7 +30,7 @@ package struct ManagementCluster: Sendable {
     guard kinds.contains(where: \.isCluster) else {
       throw EaselError(
         .notFound, .noClusterAPI, "there is no Cluster API on \(name)",
-        advice: "install it with: easel management init NAME --kubeconfig FILE --environment ENVIRONMENT")
+        advice: "install it with: \(easel: "management init NAME --kubeconfig FILE --environment ENVIRONMENT")")
     }
   }
 
@@ -41,8 +41,8 @@ package struct ManagementCluster: Sendable {
     throw EaselError(
       .notFound, .providerMissing, "\(name) has no provider for \(kind) of \(kind.apiVersion)",
       advice:
-        "install it with: easel management init NAME --kubeconfig FILE --environment ENVIRONMENT; upgrade an older one "
-        + "with clusterctl")
+        "install it with: \(easel: "management init NAME --kubeconfig FILE --environment ENVIRONMENT"); upgrade an older one with clusterctl"
+    )
   }
 
   /// - Parameter providers: nil for all that it has.

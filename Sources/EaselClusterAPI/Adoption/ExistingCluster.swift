@@ -62,7 +62,7 @@ package struct ExistingCluster: Sendable {
     }
     if cluster.metadata.annotations["easel.dev/move"] != .null {
       throw refusal(
-        .beingMoved, "cluster \(name) is being moved", "end the move first: easel move \(name) --to KUBECONFIG")
+        .beingMoved, "cluster \(name) is being moved", "end the move first: \(easel: "move \(name) --to KUBECONFIG")")
     }
     if cluster.spec.topology != .null {
       throw refusal(
@@ -103,7 +103,7 @@ package struct ExistingCluster: Sendable {
     return network
   }
 
-  fileprivate static func refusal(_ code: ErrorCode, _ message: String, _ advice: String) -> EaselError {
+  fileprivate static func refusal(_ code: ErrorCode, _ message: String, _ advice: Advice) -> EaselError {
     EaselError(.refused, code, message, advice: advice)
   }
 }

@@ -58,7 +58,7 @@ extension Environment {
       }
       throw EaselError(
         .refused, .credentialsRefused, "\(title) refuses the credentials (\(refusal.words))",
-        advice: "renew them, then run: easel account add NAME --environment ENVIRONMENT")
+        advice: "renew them, then run: \(easel: "account add NAME --environment ENVIRONMENT")")
     }
   }
 }

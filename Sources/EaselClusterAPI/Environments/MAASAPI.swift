@@ -58,7 +58,7 @@ enum MAASAPI {
         EaselError(
           .refused, .noSpareMachine,
           "MAAS has no Ready machine that fits \(pool.map { "pool \($0)" } ?? "the control plane"), and the rollout needs a spare one",
-          advice: "commission or release one" + (pool == nil ? "" : ", or set the pool's rollout.maxUnavailable to 1")))
+          advice: "commission or release one\(pool == nil ? "" : ", or set the pool's rollout.maxUnavailable to 1")"))
     }
   }
 }

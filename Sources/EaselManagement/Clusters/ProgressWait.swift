@@ -21,7 +21,7 @@ struct ProgressWait {
       }
       guard ContinuousClock.now < min(start + .seconds(limit), changedAt + .seconds(stallLimit ?? limit)) else {
         let minutes = start.duration(to: .now).components.seconds / 60
-        throw EaselError(.failed, .timedOut, "not done after \(minutes) min: \(message)", advice: advice)
+        throw EaselError(.failed, .timedOut, "not done after \(minutes) min: \(message)", advice: Advice(advice))
       }
       try await Task.sleep(for: .seconds(2))
     }

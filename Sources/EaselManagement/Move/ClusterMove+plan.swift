@@ -84,7 +84,7 @@ extension ClusterObjects {
   /// What the objects themselves say against a move.
   func problems(on side: String) throws -> [EaselError] {
     var problems: [EaselError] = []
-    func refuse(_ code: ErrorCode, _ message: String, _ advice: String) {
+    func refuse(_ code: ErrorCode, _ message: String, _ advice: Advice) {
       problems.append(EaselError(.refused, code, message, advice: advice))
     }
     let status = cluster.status

@@ -144,7 +144,7 @@ package struct ClusterMove: Sendable {
     } catch {
       outcome = "\(name) may still be paused: repeat the move to continue it, or add --abort to end it"
     }
-    error.advice += (error.advice.isEmpty ? "" : "; ") + outcome
+    error.remedy = "\(error.remedy)\(error.advice.isEmpty ? "" : "; ")\(outcome)"
     return error
   }
 }

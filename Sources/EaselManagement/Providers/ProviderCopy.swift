@@ -44,8 +44,9 @@ package struct ProviderCopy: Sendable {
   private static func missing(_ release: ProviderRelease) -> EaselError {
     EaselError(
       .notFound, .providerMissing, "the management cluster has no provider \(release.name)",
-      advice: "install it there: easel management init NAME --kubeconfig FILE --environment ENVIRONMENT"
-        + (release == .ipam ? " --ipam" : ""))
+      advice:
+        "install it there: \(easel: "management init NAME --kubeconfig FILE --environment ENVIRONMENT")\(release == .ipam ? " --ipam" : "")"
+    )
   }
 
   package init(from source: KubeClient, to target: KubeClient) {
