@@ -184,7 +184,7 @@ struct IntentRules {
       hasStopped
         ? "operation \(operation.name) has stopped and still holds \(target)"
         : "operation \(operation.name) is still changing \(target)",
-      advice: hasStopped ? operation.stoppedAdvice : "wait for it, or abort it: easel abort \(operation.name)")
+      advice: hasStopped ? operation.stoppedAdvice : "wait for it, or abort it: \(easel: "abort \(operation.name)")")
   }
 
   /// `create-edge-1`: what, whom, and a number that grows with each change of the same target.

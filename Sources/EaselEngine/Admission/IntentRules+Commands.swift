@@ -67,7 +67,7 @@ extension IntentRules {
       let word = argument.kind.rawValue.lowercased()
       throw EaselError(
         .notFound, reported: "Unknown\(argument.kind)", "there is no \(word) \"\(value)\"",
-        advice: "list them with: easel get \(word)s")
+        advice: "list them with: \(easel: "get \(word)s")")
     }
     let choices = argument.choices(cluster, site)
     if let choice = choices.first(where: { $0.name == value }) { return choice }

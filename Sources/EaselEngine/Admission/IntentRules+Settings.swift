@@ -27,7 +27,7 @@ extension IntentRules {
     where reachesHosts != false && registry.login && cluster.status.secrets[registry.loginSecret] == nil {
       throw EaselError(
         .refused, .loginMissing, "this site has no login for the registry \(registry.host)",
-        advice: "give it with: easel apply -f FILE --registry-login \(registry.host)=LOGIN-FILE",
+        advice: "give it with: \(easel: "apply -f FILE --registry-login \(registry.host)=LOGIN-FILE")",
         field: "spec.settings.registries[\(index)].login")
     }
     // An abort returns to the former definition.
@@ -52,7 +52,7 @@ extension IntentRules {
       throw EaselError(
         .refused, .contentMissing,
         "the site's content lacks \(missing.joined(separator: ", ")), and downloads are forbidden",
-        advice: ContentAdvice.carry(missing.map { "--image \($0)" }.joined(separator: " ")),
+        advice: .carry(missing.map { "--image \($0)" }.joined(separator: " ")),
         field: first == NodeSettings.kubeVIPImage ? SettingsValidation.virtualIPField : "spec.settings.images")
     }
     return FetchItem.images(arch: arch).description

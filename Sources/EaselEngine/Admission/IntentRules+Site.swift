@@ -90,7 +90,7 @@ extension IntentRules {
     throw EaselError(
       .refused, .contentMissing,
       "the site has no helm, which the charts of profile \(profile.name) need, and downloads are forbidden",
-      advice: ContentAdvice.carry("--profile PROFILE"), field: "spec.profile.name")
+      advice: .carry("--profile PROFILE"), field: "spec.profile.name")
   }
 
   private func requireDownloads(_ missing: [String], of version: KubernetesVersion, in content: ContentIndex) throws {
@@ -101,8 +101,7 @@ extension IntentRules {
       (there.contains(version.description)
         ? "the site's content is missing files for Kubernetes \(version): \(missing.joined(separator: ", "))"
         : "the site has no content for Kubernetes \(version)") + ", and downloads are forbidden",
-      advice: ContentAdvice.carry("\(version)")
-        + (there.isEmpty ? "" : "; there is \(there.joined(separator: ", "))"),
+      advice: .carry("\(version)").appending(there.isEmpty ? "" : "; there is \(there.joined(separator: ", "))"),
       field: "spec.kubernetesVersion")
   }
 }

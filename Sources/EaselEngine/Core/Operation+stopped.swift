@@ -18,18 +18,18 @@ extension Operation {
   }
 
   /// The command that skips an item, with options only where several have stopped.
-  package func skipCommand(for stopped: StoppedItem) -> String {
-    stoppedItems.count == 1 ? "easel skip \(name)" : "easel skip \(name) --step \(stopped.step) --item \(stopped.item)"
+  package func skipCommand(for stopped: StoppedItem) -> Advice {
+    "\(easel: "skip \(name)" + (stoppedItems.count == 1 ? "" : " --step \(stopped.step) --item \(stopped.item)"))"
   }
 
   /// The commands that continue or end a stopped operation.
-  package var stoppedAdvice: String {
-    var choices = ["retry it with: easel retry \(name)"]
+  package var stoppedAdvice: Advice {
+    var choices: [Advice] = ["retry it with: \(easel: "retry \(name)")"]
     if let stopped = stoppedItems.first(where: \.isSkippable) {
       choices.append("skip the step with: \(skipCommand(for: stopped))")
     }
-    if abortedAt == nil { choices.append("abort it with: easel abort \(name)") }
+    if abortedAt == nil { choices.append("abort it with: \(easel: "abort \(name)")") }
     guard choices.count > 1, let last = choices.popLast() else { return choices[0] }
-    return choices.joined(separator: ", ") + ", or " + last
+    return "\(choices.dropFirst().reduce(choices[0]) { "\($0), \($1)" } as Advice), or \(last)"
   }
 }

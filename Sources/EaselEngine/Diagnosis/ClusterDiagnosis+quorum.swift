@@ -45,8 +45,8 @@ extension ClusterDiagnosis {
       let partition = planes.flatMap(\.partitionEvidence)
       finding.evidence = partition + finding.evidence
       if !partition.isEmpty { finding.summary = "quorum is lost: the network is split" }
-      let advice =
-        "shows why; enough members are intact, so check the network between them, port 2380. Only if that cannot help: easel recover cluster \(name)"
+      let advice: Advice =
+        "shows why; enough members are intact, so check the network between them, port 2380. Only if that cannot help: \(easel: "recover cluster \(name)")"
       let first = leaderless.first ?? planes.map(\.host.name).first { !names.contains($0) } ?? ""
       finding.remedies = down.prefix(1).map(Remedy.powerOn) + [Remedy("easel logs \(first)/etcd", advice)]
       return finding

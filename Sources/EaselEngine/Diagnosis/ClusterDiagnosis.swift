@@ -95,7 +95,7 @@ struct ClusterDiagnosis {
       isFull ? $0.probe?.etcd == .serving : raised.map(\.name).contains($0.machine.spec.nodeName)
     }.map(\.machine.name)
     let canRepair = isFull || raised.count <= (observed.etcd.count - 1) / 2
-    let advice =
+    let advice: Advice =
       isFull ? "compacts and defragments etcd, then clears the alarm" : "replaces the member's data from the others"
     return Finding(
       cause: isFull ? .etcdNoSpace : .etcdCorrupt, severity: .critical,
@@ -159,7 +159,7 @@ struct ClusterDiagnosis {
       remedies: [
         Remedy(
           "easel content pull --image \(pull.image.shellWord)",
-          "if the name is right: fetches it; then list it in spec.settings.images, and the nodes get it with: easel apply -f FILE"
+          "if the name is right: fetches it; then list it in spec.settings.images, and the nodes get it with: \(easel: "apply -f FILE")"
         )
       ])
   }

@@ -98,7 +98,7 @@ struct DefectDiagnosis {
         .readOnlyFilesystem, "a file system of \(host) is read-only", defects(.readOnly),
         Remedy(
           "easel host reboot \(host)",
-          "mounts it again; the kernel does this after disk errors, so first read: easel logs \(host)/kubelet, and dmesg on the host",
+          "mounts it again; the kernel does this after disk errors, so first read: \(easel: "logs \(host)/kubelet"), and dmesg on the host",
           intent: .host(.reboot, names: [host]))),
       restore,
       isDamaged
@@ -111,7 +111,7 @@ struct DefectDiagnosis {
             ? repair("replaces the member's data from the others")
             : Remedy(
               .backupCluster, on: cluster.name,
-              "saves what etcd still holds; then restore that backup: easel restore cluster \(cluster.name)"),
+              "saves what etcd still holds; then restore that backup: \(easel: "restore cluster \(cluster.name)")"),
           rejoin ? .rejoinEtcd : nil),
       finding(
         .addressesExhausted, "\(host) has no address for new pods", defects(.addressesExhausted),
@@ -176,7 +176,9 @@ struct DefectDiagnosis {
         Finding(
           cause: .componentDown, severity: .critical, summary: "no \(first.subject) is working",
           evidence: stalled.map(\.text),
-          remedies: [repair("restarts it; if it fails again, its log says why: easel logs HOST/\(first.subject)")],
+          remedies: [
+            repair("restarts it; if it fails again, its log says why: \(easel: "logs HOST/\(first.subject)")")
+          ],
           fixes: [(.restoreHost, planes.map(\.name))],
           defects: planes.flatMap { plane in stalled.map { Defect($0.kind, $0.subject, on: plane.spec.nodeName) } }
             + stalled))
@@ -193,7 +195,8 @@ struct DefectDiagnosis {
           summary: isPod ? "pods do not start on \(host)" : "\(defect.subject) does not run on \(host)",
           evidence: [defect.text], hosts: [host],
           remedies: [
-            repair("restarts it; if that does not help, see: easel logs \(host)/\(isPod ? "kubelet" : defect.subject)")
+            repair(
+              "restarts it; if that does not help, see: \(easel: "logs \(host)/\(isPod ? "kubelet" : defect.subject)")")
           ],
           fixes: [(.restoreHost, [machine.name])], defects: [defect]))
     }
@@ -297,7 +300,7 @@ struct DefectDiagnosis {
     machine.host.flatMap { site.hosts.first($0.uid) }?.status.phase == .ready
   }
 
-  private func repair(_ advice: String) -> Remedy { Remedy(.repairCluster, on: cluster.name, advice) }
+  private func repair(_ advice: Advice) -> Remedy { Remedy(.repairCluster, on: cluster.name, advice) }
 
   private func restoring(_ defects: [Defect]) -> Remedy {
     guard defects.contains(where: { $0.kind == .missing || $0.kind == .changed }) else {
@@ -306,7 +309,7 @@ struct DefectDiagnosis {
           ? "applies the network settings again" : "moves the file to \(HandEdits.directory)")
     }
     return repair(
-      "restores what Easel made, and saves what it replaces; to keep the changes instead: easel accept changes \(cluster.name)"
+      "restores what Easel made, and saves what it replaces; to keep the changes instead: \(easel: "accept changes \(cluster.name)")"
     )
   }
 

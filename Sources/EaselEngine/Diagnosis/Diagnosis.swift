@@ -11,10 +11,14 @@ package struct Diagnosis: Encodable, Sendable {
     package let evidence: [String]
     package let command: String
     package let advice: String
+    /// The commands in the advice that are for this site; nil if there are none.
+    package let commands: [String]?
     /// What the command submits; nil if it is not a single change of Easel's.
     package let intent: Intent?
 
-    private enum CodingKeys: CodingKey { case cause, severity, summary, hosts, since, evidence, command, advice }
+    private enum CodingKeys: CodingKey {
+      case cause, severity, summary, hosts, since, evidence, command, advice, commands
+    }
   }
 
   package let kind = "Diagnosis"
@@ -66,7 +70,8 @@ package struct Diagnosis: Encodable, Sendable {
       return Entry(
         cause: finding.cause, severity: finding.severity, summary: finding.summary, hosts: finding.hosts,
         since: finding.since,
-        evidence: finding.evidence, command: remedy.command, advice: remedy.advice, intent: remedy.intent)
+        evidence: finding.evidence, command: remedy.command, advice: remedy.advice.text,
+        commands: remedy.advice.commands.isEmpty ? nil : remedy.advice.commands, intent: remedy.intent)
     }
   }
 
@@ -96,7 +101,10 @@ package struct Diagnosis: Encodable, Sendable {
       guard let open, isAdmitted(intent, idle) else { continue }
       return open.status.phase.isMoving
         ? Remedy(
-          "easel logs \(open.name) -f", "wait for this operation; if the problem remains after it: \(remedy.command)")
+          "easel logs \(open.name) -f",
+          Advice(
+            "wait for this operation; if the problem remains after it: \(remedy.command)",
+            commands: remedy.command.hasPrefix("easel ") ? [remedy.command] : nil))
         : Remedy("easel abort \(open.name) --wait && \(remedy.command)", remedy.advice)
     }
     return Remedy("easel events", "no command repairs this now: repair the other findings first")

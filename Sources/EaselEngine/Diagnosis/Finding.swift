@@ -80,15 +80,15 @@ package struct Finding: Sendable {
 package struct Remedy: Sendable {
   package var command: String
   /// What the command does, or when to use it.
-  package var advice: String
+  package var advice: Advice
   /// Nil if the command is not a change of Easel's.
   package var intent: Intent?
 
-  init(_ command: String, _ advice: String, intent: Intent? = nil) {
+  init(_ command: String, _ advice: Advice, intent: Intent? = nil) {
     (self.command, self.advice, self.intent) = (command, advice, intent)
   }
 
-  init(_ verb: Operation.Verb, on cluster: String, machine: String? = nil, _ advice: String) {
+  init(_ verb: Operation.Verb, on cluster: String, machine: String? = nil, _ advice: Advice) {
     let path = WorkflowCommand.of(verb)?.path.joined(separator: " ") ?? verb.words
     self.init("easel \(path) \(machine ?? cluster)", advice, intent: .run(verb, cluster: cluster, machine: machine))
   }
@@ -98,8 +98,8 @@ package struct Remedy: Sendable {
     guard let first = hosts.first else { return self }
     let names = hosts.joined(separator: ", ")
     var remedy = self
-    remedy.advice +=
-      "; not needed if \(names) can be switched on, or \(hosts.count == 1 ? "has" : "have") only moved: easel host set \(first) --address IP"
+    remedy.advice =
+      "\(remedy.advice); not needed if \(names) can be switched on, or \(hosts.count == 1 ? "has" : "have") only moved: \(easel: "host set \(first) --address IP")"
     return remedy
   }
 
@@ -107,8 +107,8 @@ package struct Remedy: Sendable {
   func givingUp(_ hosts: [String]) -> Remedy {
     guard !hosts.isEmpty else { return self }
     var remedy = unlessAlive(hosts)
-    remedy.advice +=
-      ". Easel cannot tell a dead host from one that is cut off: \(hosts.joined(separator: ", ")) may still be running the cluster, so check that first"
+    remedy.advice =
+      "\(remedy.advice). Easel cannot tell a dead host from one that is cut off: \(hosts.joined(separator: ", ")) may still be running the cluster, so check that first"
     return remedy
   }
 

@@ -160,7 +160,7 @@ struct HostDiagnosis {
   }
 
   /// A box has a menu instead of a shell.
-  private func onHost(_ command: String, _ advice: String, onBox choice: String) -> Remedy {
+  private func onHost(_ command: String, _ advice: Advice, onBox choice: String) -> Remedy {
     guard host.appliance == nil else {
       return Remedy("easel diagnose \(host.name)", "on the console of \(host.name), \(choice); then check again")
     }

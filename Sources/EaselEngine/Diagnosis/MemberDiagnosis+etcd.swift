@@ -48,13 +48,13 @@ extension MemberDiagnosis {
   private func isolated(_ symptom: String) -> Finding {
     let evidence = partitionEvidence + [symptom, "nothing shows that its data is damaged"] + symptoms.suffix(1)
     guard let peer = unreachablePeers.first else {
-      let advice =
-        "shows why; check the network between the members, port 2380. Only if the log shows damage: easel replace machine \(machine.name)"
+      let advice: Advice =
+        "shows why; check the network between the members, port 2380. Only if the log shows damage: \(easel: "replace machine \(machine.name)")"
       return finding(
         .memberIsolated, "etcd on \(host.name) is out of the quorum", evidence,
         [Remedy("easel logs \(host.name)/etcd", advice)])
     }
-    let advice =
+    let advice: Advice =
       "repair the network or firewall between \(host.name) and \(unreachablePeers.joined(separator: ", ")), then check again; the member catches up automatically"
     return finding(
       .memberIsolated, "etcd on \(host.name) cannot reach \(peer)", evidence, [Remedy(again.command, advice)])

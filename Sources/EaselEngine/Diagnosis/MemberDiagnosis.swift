@@ -172,7 +172,8 @@ struct MemberDiagnosis {
     var finding = repairable(
       .apiServerDown, "the API server on \(host.name) is down",
       ["it is not ready, although its etcd is"] + log(of: "kube-apiserver"),
-      [.restartServices], "restarts it; if it fails again, its log says why: easel logs \(host.name)/kube-apiserver")
+      [.restartServices],
+      "restarts it; if it fails again, its log says why: \(easel: "logs \(host.name)/kube-apiserver")")
     if !observed.apiHealthy { finding.severity = .critical }
     return finding
   }
@@ -184,7 +185,7 @@ struct MemberDiagnosis {
       .nodeNotReady, "node \(machine.spec.nodeName) is \(node == nil ? "missing" : "not Ready")",
       ["its kubelet and containerd run"],
       [.restartServices],
-      "restarts the kubelet; if that does not help, its log says why: easel logs \(host.name)/kubelet")
+      "restarts the kubelet; if that does not help, its log says why: \(easel: "logs \(host.name)/kubelet")")
   }
 
   func log(of name: String) -> [String] { probe?.logs?[name].map { ["its log: \($0)"] } ?? [] }
@@ -194,7 +195,7 @@ struct MemberDiagnosis {
   }
 
   private func repairable(
-    _ cause: Finding.Cause, _ summary: String, _ evidence: [String], _ fixes: [Operation.Repair.Fix], _ advice: String
+    _ cause: Finding.Cause, _ summary: String, _ evidence: [String], _ fixes: [Operation.Repair.Fix], _ advice: Advice
   ) -> Finding {
     var finding = finding(cause, summary, evidence, [Remedy(.repairCluster, on: cluster.name, advice)])
     finding.fixes = fixes.map { ($0, [machine.name]) }

@@ -20,14 +20,14 @@ struct OperationDiagnosis {
     let since = times.max() ?? operation.spec.requestedAt
     var evidence = items.prefix(5).map { "\($0.step.title), \($0.item.name): \($0.item.message)" }
     if evidence.isEmpty, !operation.status.message.isEmpty { evidence = [operation.status.message] }
-    func finding(_ cause: Finding.Cause, _ state: String, _ command: String, _ advice: String, intent: Intent? = nil)
+    func finding(_ cause: Finding.Cause, _ state: String, _ command: String, _ advice: Advice, intent: Intent? = nil)
       -> Finding
     {
       Finding(
         cause: cause, summary: "operation \(name) \(state)", evidence: evidence, since: since,
         remedies: [Remedy(command, advice, intent: intent), Remedy("easel logs \(name)", advice)])
     }
-    let abort = operation.abortedAt == nil ? "; or abort it with: easel abort \(name)" : ""
+    let abort: Advice = operation.abortedAt == nil ? "; or abort it with: \(easel: "abort \(name)")" : ""
     switch operation.status.phase {
     case .stopped:
       return finding(

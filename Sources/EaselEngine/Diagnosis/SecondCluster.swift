@@ -8,9 +8,8 @@ extension Finding {
     }
     guard let first = serving.first, let fence = first.status.fence else { return nil }
     let names = serving.map(\.name)
-    let advice =
-      "deletes its part of that cluster, and the changes that were made only there. First copy what you need, with kubectl and "
-      + "/etc/kubernetes/admin.conf on \(first.name)"
+    let advice: Advice =
+      "deletes its part of that cluster, and the changes that were made only there. First copy what you need, with kubectl and /etc/kubernetes/admin.conf on \(first.name)"
     return Finding(
       cause: .secondCluster, severity: .critical, summary: "a second cluster runs on \(names.joined(separator: ", "))",
       evidence: [

@@ -20,9 +20,8 @@ extension ClusterDiagnosis {
       down.count + away == members.count,
       site.reachesNoHost || down.allSatisfy(\.0.host.lacksRoute)
     else { return nil }
-    let advice =
-      "check the network of this machine first, as the cluster may still be running; then whether the hosts are on, or have moved: "
-      + "easel host set \(first.name) --address IP. Only if they are lost, add a host and restore: easel restore cluster \(name)"
+    let advice: Advice =
+      "check the network of this machine first, as the cluster may still be running; then whether the hosts are on, or have moved: \(easel: "host set \(first.name) --address IP"). Only if they are lost, add a host and restore: \(easel: "restore cluster \(name)")"
     return Finding(
       cause: .hostDown, severity: .critical,
       summary: members.count == 1 ? "\(first.name) does not respond" : "the site reaches no host of the cluster",

@@ -61,7 +61,7 @@ struct ApplianceAdmission: PlatformAdmission {
     try hosts.prepare(verb, on: cluster, about: machine, rules)
   }
 
-  var fallbackAdvice: String { hosts.fallbackAdvice }
+  var fallbackAdvice: Advice { hosts.fallbackAdvice }
 }
 
 extension IntentRules {
