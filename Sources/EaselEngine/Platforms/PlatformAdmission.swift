@@ -17,7 +17,7 @@ protocol PlatformAdmission: Sendable {
   func prepare(_ verb: Operation.Verb, on cluster: Cluster, about machine: Machine?, _ rules: IntentRules) throws
     -> Cluster
   /// Advice for a workflow that the platform does not have.
-  var fallbackAdvice: String { get }
+  var fallbackAdvice: Advice { get }
 }
 
 extension IntentRules {

@@ -32,7 +32,7 @@ extension RepairRequest {
     guard !defects.isEmpty else {
       throw EaselError(
         .refused, .nothingToAccept, "no file or object of cluster \(name) was changed by hand",
-        advice: "see: easel diagnose \(name)")
+        advice: "see: \(easel: "diagnose \(name)")")
     }
     let speaker = controlPlanes.first { observed.probe(of: $0.spec.nodeName)?.isServing == true }
     repair[.acceptChanges] = machines.filter { machine in

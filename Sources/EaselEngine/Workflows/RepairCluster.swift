@@ -122,6 +122,6 @@ extension RepairRequest {
       .refused, .nothingToRepair,
       findings.first.map { "this command does not repair the problem of \(name): \($0.summary)" }
         ?? "cluster \(name) has no known problem",
-      advice: "see: easel diagnose \(name)")
+      advice: "see: \(easel: "diagnose \(name)")")
   }
 }

@@ -56,7 +56,7 @@ struct ClusterAPIAdmission: PlatformAdmission {
     return cluster
   }
 
-  var fallbackAdvice: String { "use kubectl, or the Cluster API objects in the cluster" }
+  var fallbackAdvice: Advice { "use kubectl, or the Cluster API objects in the cluster" }
 
   /// The definition by which Cluster API replaces all control planes.
   private func withNewControlPlanes(_ cluster: Cluster, at now: Timestamp) -> Cluster {

@@ -94,7 +94,8 @@ extension IntentRules {
       throw EaselError(
         .refused, .managementInUse, "\(name) still manages the machines of \(list(clusters.map(\.name)))",
         advice: clusters.contains { $0.status.adopted != nil }
-          ? "delete them, or forget those that were adopted: easel forget cluster NAME" : "delete these clusters first")
+          ? "delete them, or forget those that were adopted: \(easel: "forget cluster NAME")"
+          : "delete these clusters first")
     }
     var admitted = nothing(ObjectReference(management), "remove", "management cluster \(name) was removed")
     admitted.deletes = [(.management, management.uid)]
@@ -107,7 +108,8 @@ extension IntentRules {
     throw EaselError(
       .notFound, .unknownManagement, "there is no management cluster \"\(name)\"",
       advice: site.managements.isEmpty
-        ? "add one with: easel management init NAME --kubeconfig FILE" : "there are: \(list(site.managements.names))",
+        ? "add one with: \(easel: "management init NAME --kubeconfig FILE")"
+        : "there are: \(list(site.managements.names))",
       field: "spec.infrastructure.management")
   }
 
@@ -117,14 +119,14 @@ extension IntentRules {
     if let name { return try management(name).name }
     let all = site.managements.names
     if all.count == 1 { return all[0] }
-    let command = "easel management init NAME --environment \(environment.name)"
-    let adding = site.freeHosts.first.map {
-      "make one on a free host: \(command) --host \($0.name); or use --kubeconfig FILE"
+    let command = "management init NAME --environment \(environment.name)"
+    let adding: Advice? = site.freeHosts.first.map {
+      "make one on a free host: \(easel: "\(command) --host \($0.name)"); or use --kubeconfig FILE"
     }
     throw EaselError(
       .refused, .missingValue, "a cluster in controller mode needs a management cluster",
       advice: all.isEmpty
-        ? adding ?? "add one with: \(command) --kubeconfig FILE"
+        ? adding ?? "add one with: \(easel: "\(command) --kubeconfig FILE")"
         : "name one of \(list(all)) with --management", field: "spec.infrastructure.management")
   }
 
@@ -133,6 +135,7 @@ extension IntentRules {
     throw EaselError(
       .notFound, .unknownAccount, "there is no account \"\(name)\"",
       advice: site.accounts.isEmpty
-        ? "add one with: easel account add NAME --environment ENVIRONMENT" : "there are: \(list(site.accounts.names))")
+        ? "add one with: \(easel: "account add NAME --environment ENVIRONMENT")"
+        : "there are: \(list(site.accounts.names))")
   }
 }

@@ -32,7 +32,7 @@ extension IntentRules {
   /// What Easel does not set in Cluster API objects that others have written.
   func requireAdoptable(_ new: Cluster.Spec, insteadOf cluster: Cluster) throws {
     guard cluster.status.adopted != nil else { return }
-    func refuse(_ field: String, _ what: String, _ advice: String) -> EaselError {
+    func refuse(_ field: String, _ what: String, _ advice: Advice) -> EaselError {
       EaselError(
         .refused, .adopted, "Easel did not create \(cluster.name), so it cannot change \(what)", advice: advice,
         field: field)
@@ -56,7 +56,7 @@ extension IntentRules {
     throw EaselError(
       .refused, .downgrade,
       "\(cluster.name) was upgraded to \(version) outside Easel, and Kubernetes cannot be downgraded to \(new.kubernetesVersion)",
-      advice: "upgrade it here too: easel upgrade cluster \(cluster.name) --version \(version)",
+      advice: "upgrade it here too: \(easel: "upgrade cluster \(cluster.name) --version \(version)")",
       field: "spec.kubernetesVersion")
   }
 
@@ -70,7 +70,7 @@ extension IntentRules {
       throw EaselError(
         .refused, .noManagement, "cluster \(cluster.name) manages itself, and cannot delete its own machines",
         advice: all.isEmpty
-          ? "add a management cluster with the same provider: easel management init NAME --kubeconfig FILE"
+          ? "add a management cluster with the same provider: \(easel: "management init NAME --kubeconfig FILE")"
           : "forget it, and adopt it again with --kubeconfig FILE --management NAME, one of \(list(all))")
     }
     var cluster = cluster

@@ -7,7 +7,7 @@ extension IntentRules {
     guard cluster.spec.has(.clusterAPI), !isSimulated else {
       throw EaselError(
         .refused, .notApplicable, "only a real cluster in controller mode takes a kubeconfig",
-        advice: "for a cluster on hosts, use: easel renew certificates \(name)")
+        advice: "for a cluster on hosts, use: \(easel: "renew certificates \(name)")")
     }
     cluster.status.pollRequestedAt = now
     var admitted = nothing(ObjectReference(cluster), "set-kubeconfig", "the kubeconfig of cluster \(name) was replaced")

@@ -6,7 +6,7 @@ extension IntentRules {
     guard cluster.isPaused else { return }
     throw EaselError(
       .refused, .paused, "cluster \(cluster.name) is paused: its machines do not change",
-      advice: "resume it first: easel resume cluster \(cluster.name)")
+      advice: "resume it first: \(easel: "resume cluster \(cluster.name)")")
   }
 
   /// Nothing else can change together with the pause, or during it.

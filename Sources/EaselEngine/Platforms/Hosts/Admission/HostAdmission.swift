@@ -19,7 +19,7 @@ struct HostAdmission: PlatformAdmission {
     else { return }
     throw EaselError(
       .refused, .duplicateManifest, "\(duplicate.sentence); the kubelet would keep its old version",
-      advice: "move the file away: easel repair cluster \(cluster.name)")
+      advice: "move the file away: \(easel: "repair cluster \(cluster.name)")")
   }
 
   func requireMachines(for spec: Cluster.Spec, of cluster: Cluster?, _ rules: IntentRules) throws {
@@ -43,7 +43,7 @@ struct HostAdmission: PlatformAdmission {
     cluster
   }
 
-  var fallbackAdvice: String { "use kubectl" }
+  var fallbackAdvice: Advice { "use kubectl" }
 }
 
 extension IntentRules {
@@ -62,8 +62,8 @@ extension IntentRules {
     throw EaselError(
       .refused, .contentMissing,
       "the site's content lacks \(check.missing.joined(separator: ", ")), and downloads are forbidden",
-      advice: ContentAdvice.carry("--profile PROFILE")
-        + "; or name a registry that hosts reach in spec.settings.registries",
+      advice: .carry("--profile PROFILE").appending(
+        "; or name a registry that hosts reach in spec.settings.registries"),
       field: "spec.profile")
   }
 }

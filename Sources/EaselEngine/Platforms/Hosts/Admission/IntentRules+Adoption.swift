@@ -7,8 +7,9 @@ extension IntentRules {
     guard let condition = cluster.status.conditions[Host.owned], condition.status == .no else { return }
     throw EaselError(
       .refused, .adoptedByAnotherSite, "cluster \(cluster.name) has another owner: \(condition.message)",
-      advice: "change it there, adopt it with: easel adopt cluster \(cluster.name) --via HOST, or forget it with: "
-        + "easel forget cluster \(cluster.name)")
+      advice:
+        "change it there, adopt it with: \(easel: "adopt cluster \(cluster.name) --via HOST"), or forget it with: \(easel: "forget cluster \(cluster.name)")"
+    )
   }
 
   func requireOwned(_ machine: Machine) throws {
@@ -18,12 +19,11 @@ extension IntentRules {
   /// A host that another site has adopted takes nothing from us.
   func requireOwned(_ host: Host) throws {
     guard let condition = host.status.conditions[Host.owned], condition.status == .no else { return }
-    let advice =
+    let advice: Advice =
       if let cluster = host.status.cluster {
-        "change it there, or adopt it with its cluster: easel adopt cluster \(cluster) --via HOST"
+        "change it there, or adopt it with its cluster: \(easel: "adopt cluster \(cluster) --via HOST")"
       } else {
-        "change it there, adopt it with: easel adopt host \(host.name), or forget it with: "
-          + "easel host remove \(host.name) --force"
+        "change it there, adopt it with: \(easel: "adopt host \(host.name)"), or forget it with: \(easel: "host remove \(host.name) --force")"
       }
     throw EaselError(
       .refused, .adoptedByAnotherSite, "host \(host.name) has another owner: \(condition.message)",
@@ -140,7 +140,7 @@ extension IntentRules {
       throw EaselError(
         .refused, .stillOwned, "cluster \(name) is owned by this site and cannot be forgotten",
         advice:
-          "delete it with: easel delete cluster \(name); to move it to another site, run there: easel adopt cluster \(name) --via HOST"
+          "delete it with: \(easel: "delete cluster \(name)"); to move it to another site, run there: easel adopt cluster \(name) --via HOST"
       )
     }
     let machines = site.machines.filter { $0.spec.cluster.uid == cluster.uid }
@@ -208,7 +208,7 @@ extension IntentRules {
       throw EaselError(
         .conflict, .clusterExists, "this site already has another cluster \"\(wanted.name)\"",
         advice: hasLeftItsHosts(other.uid)
-          ? "no host runs that one any more: easel forget cluster \(other.name)"
+          ? "no host runs that one any more: \(easel: "forget cluster \(other.name)")"
           : "adopt it into a new site: choose another --state")
     }
     let planes = wanted.members.filter { $0.role == .controlPlane }
@@ -222,7 +222,7 @@ extension IntentRules {
       if operation.status.phase == .running || operation.status.phase == .pending {
         throw EaselError(
           .refused, .operationRunning, "operation \(operation.name) is still changing \(wanted.name)",
-          advice: "abort it: easel abort \(operation.name)")
+          advice: "abort it: \(easel: "abort \(operation.name)")")
       }
     }
   }
@@ -244,7 +244,7 @@ extension IntentRules {
           .refused, .hostClaimed,
           "host \(host.name) is in use by cluster \(host.status.cluster ?? claim.cluster.text)",
           advice: hasLeftItsHosts(claim.cluster)
-            ? "no host runs that one any more: easel forget cluster \(host.status.cluster ?? "NAME")"
+            ? "no host runs that one any more: \(easel: "forget cluster \(host.status.cluster ?? "NAME")")"
             : "remove it from there first")
       }
       try requireIdle(ObjectReference(host), orWith: .adoptHost)

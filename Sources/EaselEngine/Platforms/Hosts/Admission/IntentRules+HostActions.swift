@@ -42,13 +42,13 @@ extension IntentRules {
     if action == .upgrade, host.appliance != nil {
       throw EaselError(
         .refused, .agentOfImage, "the agent of box \(host.name) is part of its image",
-        advice: "build a new image, then: easel upgrade cluster CLUSTER --image NAME@VERSION")
+        advice: "build a new image, then: \(easel: "upgrade cluster CLUSTER --image NAME@VERSION")")
     }
     guard action == .factoryReset else { return }
     if host.appliance == nil {
       throw EaselError(
         .refused, .notABox, "host \(host.name) is not a box",
-        advice: "to remove what a cluster left: easel host reset \(host.name)")
+        advice: "to remove what a cluster left: \(easel: "host reset \(host.name)")")
     }
     if host.spec.transport == .local {
       throw EaselError(
@@ -65,19 +65,19 @@ extension IntentRules {
   }
 
   /// How a host that a cluster has claimed becomes free.
-  func releaseAdvice(for host: Host) -> String {
+  func releaseAdvice(for host: Host) -> Advice {
     guard let claim = site.claims[host.uid], let machine = site.machines.first(claim.machine) else {
       return "remove its machine first"
     }
     if let operation = running(on: claim.cluster) {
       let holds = "operation \(operation.name) holds it"
-      if operation.abortedAt == nil { return "\(holds); end that first: easel abort \(operation.name) --wait" }
+      if operation.abortedAt == nil { return "\(holds); end that first: \(easel: "abort \(operation.name) --wait")" }
       return "\(holds): \(operation.status.phase == .stopped ? operation.stoppedAdvice : "wait until it has ended")"
     }
     let planes = site.machines.count { $0.spec.cluster.uid == claim.cluster && $0.isControlPlane }
     return machine.isControlPlane && planes == 1
-      ? "remove the machine first; the only control plane goes with its whole cluster: easel delete cluster \(machine.spec.cluster.name)"
-      : "remove the machine first, which resets its host: easel remove machine \(machine.name)"
+      ? "remove the machine first; the only control plane goes with its whole cluster: \(easel: "delete cluster \(machine.spec.cluster.name)")"
+      : "remove the machine first, which resets its host: \(easel: "remove machine \(machine.name)")"
   }
 
   private func members(
@@ -154,7 +154,7 @@ extension IntentRules {
     case .cordon, .uncordon, .drain:
       throw EaselError(
         .refused, .hostFree, "host \(host.name) is in no cluster, so it has no node",
-        advice: "to keep new machines off it: easel host maintenance \(host.name) on")
+        advice: "to keep new machines off it: \(easel: "host maintenance \(host.name) on")")
     }
     let reference = ObjectReference(host)
     try requireIdle(reference)
@@ -176,7 +176,7 @@ extension IntentRules {
       if host.spec.transport != .simulated, action == .powerOff {
         throw EaselError(
           .refused, .noPowerButton, "Easel cuts the power only of simulated hosts, and \(host.name) is real",
-          advice: "to turn it off in order: easel host shutdown \(host.name)")
+          advice: "to turn it off in order: \(easel: "host shutdown \(host.name)")")
       }
       if host.spec.transport != .simulated {
         throw EaselError(

@@ -28,7 +28,7 @@ extension IntentRules {
     for (path, name) in paths {
       guard let host = site.hosts.first(named: name) else {
         throw EaselError(
-          .refused, .unknownHost, "there is no host \"\(name)\"", advice: "add it first: easel host add \(name)",
+          .refused, .unknownHost, "there is no host \"\(name)\"", advice: "add it first: \(easel: "host add \(name)")",
           field: path)
       }
       if let claim = claims[host.uid], claim.cluster != cluster?.uid {

@@ -82,7 +82,7 @@ extension IntentRules {
       throw EaselError(
         .refused, .memberUnhealthy,
         "no control plane can join etcd again while the member of \(other.name) is not healthy",
-        advice: "give its new address too, or remove it first: easel remove machine \(other.name)")
+        advice: "give its new address too, or remove it first: \(easel: "remove machine \(other.name)")")
     }
     request.markRepaired((moved + (request.repair.rebuildsEtcd ? others : [])).map(\.name))
     var operation = makeOperation(

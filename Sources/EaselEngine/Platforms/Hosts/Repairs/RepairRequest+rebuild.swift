@@ -35,14 +35,14 @@ extension RepairRequest {
     if observed.hasQuorum == true {
       throw EaselError(
         .refused, .hasQuorum, "etcd of cluster \(name) has its quorum, so there is nothing to recover",
-        advice: "find the cause and its repair: easel diagnose \(name)")
+        advice: "find the cause and its repair: \(easel: "diagnose \(name)")")
     }
     guard controlPlanes.contains(where: { !isGone($0) }), !observed.hasLostData else {
       let hasBackup = (try? chooseBackup()) != nil
       throw EaselError(
         .refused, .noSurvivor, "no control plane of cluster \(name) is left with data to recover from",
         advice: hasBackup
-          ? "restore a backup: easel restore cluster \(name)"
+          ? "restore a backup: \(easel: "restore cluster \(name)")"
           : "bring one of its hosts back: the site has no backup to restore")
     }
     repair.consequences.append("changes that only the lost members have received are lost")
@@ -71,7 +71,7 @@ extension RepairRequest {
     guard staying + count > 0 else {
       throw EaselError(
         .refused, .noHost, "no control plane of cluster \(name) responds, and no host is free to take their place",
-        advice: "add a host first: easel host add NAME")
+        advice: "add a host first: \(easel: "host add NAME")")
     }
     repair.hosts = hosts.prefix(count).map(\.name)
     cluster.spec.controlPlane.replicas = staying + count
@@ -131,7 +131,7 @@ extension RepairRequest {
     guard let newest = own.first(where: { !$0.lacksQuorum }) ?? own.first else {
       throw EaselError(
         .refused, .noBackup, "the site has no backup of cluster \(name)",
-        advice: "see what else can be done: easel diagnose \(name)")
+        advice: "see what else can be done: \(easel: "diagnose \(name)")")
     }
     try newest.requireSuitable(for: cluster, in: rules.site)
     return newest
@@ -141,7 +141,7 @@ extension RepairRequest {
 extension Backup {
   /// - Throws: `BackupOfAnotherCluster`, or `BackupVersionDiffers` unless a control plane runs the backup's minor version.
   package func requireSuitable(for cluster: Cluster, in site: SiteSnapshot) throws {
-    let advice = "choose another one with --from; list them with: easel get backups -o wide"
+    let advice: Advice = "choose another one with --from; list them with: \(easel: "get backups -o wide")"
     guard belongs(to: cluster) else {
       let other = spec.cluster == cluster.name ? "an earlier cluster named \(spec.cluster)" : "cluster \(spec.cluster)"
       throw EaselError(

@@ -15,7 +15,7 @@ extension RepairRequest {
         throw EaselError(
           .refused, .lastControlPlane,
           "\(machine.name) is the only control plane of \(name), so its successor needs another host",
-          advice: "add a host first: easel host add NAME")
+          advice: "add a host first: \(easel: "host add NAME")")
       }
       retire(machine)
     }
@@ -36,7 +36,7 @@ extension RepairRequest {
       throw EaselError(
         .refused, observed.hasQuorum == false ? .quorumLost : .apiNotAnswering,
         "no machine of \(name) can be replaced: \(why)",
-        advice: "find the repair that comes first: easel diagnose \(name)")
+        advice: "find the repair that comes first: \(easel: "diagnose \(name)")")
     }
     // kubeadm joins a control plane only to an etcd whose members are all healthy.
     guard machine.isControlPlane,
@@ -45,8 +45,8 @@ extension RepairRequest {
     throw EaselError(
       .refused, .memberUnhealthy, "no control plane can join while the etcd member of \(other.name) is not healthy",
       advice: isHealthyMember(machine)
-        ? "replace that one first: easel replace machine \(other.name)"
-        : "remove that one first: easel remove machine \(other.name)")
+        ? "replace that one first: \(easel: "replace machine \(other.name)")"
+        : "remove that one first: \(easel: "remove machine \(other.name)")")
   }
 
   /// Without a free host, one that responds is reset and used again.
@@ -56,7 +56,8 @@ extension RepairRequest {
       if let host = isEmpty ? own : freeHosts.first ?? (own.takesChanges ? own : nil) { return host }
       throw EaselError(
         .refused, .noHost, "no host is free to replace \(machine.name)",
-        advice: "add one: easel host add NAME; or continue without it: easel remove machine \(machine.name)")
+        advice: "add one: \(easel: "host add NAME"); or continue without it: \(easel: "remove machine \(machine.name)")"
+      )
     }
     try rules.requireOwned(named)
     let problem: String? =

@@ -44,7 +44,7 @@ struct RepairRequest {
     if let observed = cluster.status.observed, !rules.site.isStale(rules.site.observedAt(cluster)) { return observed }
     throw EaselError(
       .refused, .notObserved, "the current state of cluster \(name) is unknown",
-      advice: "observe it first: easel diagnose \(name)")
+      advice: "observe it first: \(easel: "diagnose \(name)")")
   }
 
   func hasFailed(_ machine: Machine) -> Bool { repair.stillFailing?.contains(machine.name) ?? false }
