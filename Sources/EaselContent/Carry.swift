@@ -50,8 +50,9 @@ package struct Carry: Sendable {
         .failed, .contentIncomplete,
         "\(writer.index.missing(lacking).count) files are still missing for \(lacking.version) on \(lacking.arch): the added content was made for "
           + "another site",
-        advice: "pull the version without --for, or with the list of this site: "
-          + "easel content wanted --version \(lacking.version)")
+        advice:
+          "pull the version without --for, or with the list of this site: \(easel: "content wanted --version \(lacking.version)")"
+      )
     }
     return Result(
       releases: complete.map { "\($0.version) \($0.arch)" }.sorted(), added: missing.map(\.title).sorted(), size: size)
@@ -66,7 +67,8 @@ package struct Carry: Sendable {
       throw EaselError(
         .conflict, .imageDiffers, "the content already has another image \(image)",
         advice:
-          "raise the version in appliance.yaml and build again; or, if no box runs it: easel content remove \(image)")
+          "raise the version in appliance.yaml and build again; or, if no box runs it: \(easel: "content remove \(image)")"
+      )
     }
   }
 }

@@ -23,7 +23,7 @@ package enum ProgramImage {
     if let problem = ccurl_load() {
       throw EaselError(
         .failed, .libcurlMissing, "loading libcurl, which the agent needs: \(String(cString: problem))",
-        advice: CCURL_ADVICE)
+        advice: Advice(CCURL_ADVICE))
     }
     var files: [(path: String, source: String, mode: Int64)] = libraries.map { ($0, $0, 0o755) }
     files.append(("/usr/bin/easel", "/proc/self/exe", 0o755))

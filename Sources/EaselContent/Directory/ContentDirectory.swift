@@ -22,7 +22,7 @@ package struct ContentDirectory: Sendable {
     guard let data = try InputFile.read(file).map({ Data($0) }) else {
       throw EaselError(
         .notFound, .contentUnreadable, "there is no \(Self.indexName) in \(path)",
-        advice: "use a folder created with: easel content pull --to DIR")
+        advice: "use a folder created with: \(easel: "content pull --to DIR")")
     }
     try ContentFormat.refuseNewer(data, file: file)
     do {

@@ -7,7 +7,7 @@ func diskError(_ doing: String, _ path: String) -> EaselError {
   let number = csys_errno()
   let reason = String(cString: strerror(number))
   let again = "then repeat the command: it resumes where it stopped"
-  let (code, advice): (ErrorCode, String) =
+  let (code, advice): (ErrorCode, Advice) =
     switch number {
     case ENOSPC, EDQUOT: (.contentDiskFull, "free some space or take a larger medium, \(again)")
     case EFBIG: (.contentFileTooLarge, "the file system does not support files of this size: use exFAT or ext4")

@@ -105,7 +105,7 @@ private final class Connection: @unchecked Sendable {
     if let problem = ccurl_load() {
       throw EaselError(
         .failed, .libcurlMissing, "loading libcurl for a download: \(String(cString: problem))",
-        advice: CCURL_ADVICE)
+        advice: Advice(CCURL_ADVICE))
     }
     guard let handle = ccurl_open() else { throw EaselError(.failed, .outOfMemory, "starting a download: no memory") }
     self.handle = handle

@@ -31,7 +31,7 @@ package struct PackLibrary: Sendable {
     if let pack = packs.first(where: { $0.name == name }) { return pack }
     throw EaselError(
       .notFound, .noSuchPack, "there is no pack \"\(name)\"",
-      advice: suggestion(name, among: packs.map(\.name)) ?? "list them with: easel get packs")
+      advice: suggestion(name, among: packs.map(\.name)) ?? "list them with: \(easel: "get packs")")
   }
 
   @discardableResult

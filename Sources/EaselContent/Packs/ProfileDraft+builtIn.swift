@@ -22,11 +22,12 @@ extension ProfileDraft {
     try write(to: folder.path)
     do { return try body(folder.path) } catch let error as EaselError {
       let first = error.each[0]
-      let offline = "without a network, " + ContentAdvice.carry("--profile \(name)")
+      let offline: Advice = "without a network, \(Advice.carry("--profile \(name)"))"
       throw EaselError(
         first.category, reported: first.code, "preparing the profile \(name): \(first.message)",
         advice: first.is(.downloadFailed)
-          ? "\(first.advice); \(offline)" : first.advice.replacing("PROFILE", with: name))
+          ? "\(first.remedy); \(offline)"
+          : Advice(first.advice.replacing("PROFILE", with: name), commands: first.commands))
     }
   }
 

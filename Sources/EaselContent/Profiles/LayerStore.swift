@@ -32,7 +32,7 @@ package struct LayerStore: Sendable {
     else {
       throw EaselError(
         .failed, .layerMissing, "\(path(of: content)), with the files of a layer, is missing or damaged",
-        advice: "apply the profile's folder again: easel apply -f DIR")
+        advice: "apply the profile's folder again: \(easel: "apply -f DIR")")
     }
     return bytes
   }

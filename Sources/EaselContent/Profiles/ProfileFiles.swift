@@ -108,7 +108,7 @@ final class ProfileFiles {
     return String(decoding: buffer.prefix { $0 != 0 }.map { UInt8(bitPattern: $0) }, as: UTF8.self)
   }
 
-  private static func error(_ code: ErrorCode, _ message: String, advice: String = "") -> EaselError {
+  private static func error(_ code: ErrorCode, _ message: String, advice: Advice = "") -> EaselError {
     EaselError(.usage, code, message, advice: advice)
   }
 }

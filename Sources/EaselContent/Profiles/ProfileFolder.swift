@@ -56,7 +56,7 @@ package enum ProfileFolder {
       var failure = EaselError(
         error.category, reported: error.code,
         "importing Palette's export: \(error.description.replacing(folder.path + "/", with: ""))",
-        advice: "convert it to a folder that you can edit: easel create profile NAME --from FILE")
+        advice: "convert it to a folder that you can edit: \(easel: "create profile NAME --from FILE")")
       failure.file = file
       throw failure
     }

@@ -136,7 +136,7 @@ final class ProfileReading {
   /// An error without a place gets that of the field.
   private func placed(_ problem: EaselError, _ field: String) -> EaselError {
     guard problem.file == nil else { return problem }
-    var error = definition.error(field, .invalidValue, problem.message, advice: problem.advice)
+    var error = definition.error(field, .invalidValue, problem.message, advice: problem.remedy)
     error.code = problem.code
     if problem.category != .notFound { error.category = problem.category }
     return error

@@ -81,7 +81,7 @@ package struct Push {
     guard let bytes = documents[top.digest.string ?? ""] else {
       throw EaselError(
         .failed, .imageInvalid, "its archive is no OCI layout",
-        advice: "get it with: easel content pull --image \(image)")
+        advice: "get it with: \(easel: "content pull --image \(image)")")
     }
     var index = try JSON(parsing: bytes)
     let platforms = (index.manifests.array ?? [top]).compactMap { descriptor in

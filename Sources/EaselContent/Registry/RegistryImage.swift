@@ -22,7 +22,7 @@ struct RegistryImage: Sendable {
     _ reference: ImageReference, arch: String, addresses: [String], registry: RegistryClient, patience: Patience,
     belongsTo release: String
   ) throws {
-    func wrong(_ why: String, advice: String) -> EaselError {
+    func wrong(_ why: String, advice: Advice) -> EaselError {
       EaselError(.failed, .imageInvalid, "\(reference): \(why)", advice: advice)
     }
     func manifest(_ version: String) throws -> (bytes: [UInt8], manifest: ImageManifest, type: String) {

@@ -70,7 +70,8 @@ package enum Minisign {
   fileprivate static func invalid(_ why: String) -> EaselError {
     EaselError(
       .refused, .signatureInvalid, "checking the signature: \(why)",
-      advice: "copy the content again from where it was signed, or trust the other key: easel content trust add FILE")
+      advice:
+        "copy the content again from where it was signed, or trust the other key: \(easel: "content trust add FILE")")
   }
 
   /// The four lines of a signature file.

@@ -24,7 +24,7 @@ extension Minisign {
     /// - Throws: `InvalidKey` (usage), also for a wrong password.
     package init(file: String, password: () throws -> String) throws {
       func invalid(_ why: String) -> EaselError {
-        EaselError(.usage, .invalidKey, why, advice: "create one with: easel content keygen FILE")
+        EaselError(.usage, .invalidKey, why, advice: "create one with: \(easel: "content keygen FILE")")
       }
       let line = file.split(whereSeparator: \.isNewline).last { !$0.trimmed.isEmpty }.map(\.trimmed) ?? ""
       let bytes = Data(base64Encoded: line).map(Array.init) ?? []

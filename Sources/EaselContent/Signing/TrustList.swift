@@ -64,7 +64,8 @@ package struct TrustList: Codable, Sendable, Hashable {
     throw EaselError(
       .refused, .sourceNotTrusted,
       "this site accepts only signed content, and may not fetch from \(refused.joined(separator: ", "))",
-      advice: "pull to a folder elsewhere and sign it, or allow the source: easel content trust allow \(refused[0])")
+      advice:
+        "pull to a folder elsewhere and sign it, or allow the source: \(easel: "content trust allow \(refused[0])")")
   }
 }
 

@@ -195,7 +195,7 @@ struct LayerInspection {
       }
       renderProblem = error.message
       error.message = "the chart's images are not known: \(error.message)"
-      if error.advice.isEmpty { error.advice = "list them in the layer's images" }
+      if error.advice.isEmpty { error.remedy = "list them in the layer's images" }
       warnings += error.each.prefix(1)
     }
   }

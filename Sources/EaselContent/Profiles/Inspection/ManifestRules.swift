@@ -68,13 +68,13 @@ struct ManifestRules {
     var problems: [EaselError] = []
     var warnings: [EaselError] = []
 
-    mutating func add(at mark: Mark, _ message: String, _ advice: String) {
+    mutating func add(at mark: Mark, _ message: String, _ advice: Advice) {
       problems.append(
         EaselError(.usage, .invalidManifest, message, advice: advice, file: file, line: mark.line, column: mark.column)
       )
     }
 
-    mutating func add(_ path: String, _ message: String, _ advice: String) {
+    mutating func add(_ path: String, _ message: String, _ advice: Advice) {
       add(at: object.node.mark(of: path[...]), message, advice)
     }
 

@@ -49,7 +49,7 @@ struct SchemaValidator {
   }
 
   private func validate(_ node: YAMLNode, _ schema: Schema, at path: String, of subject: Subject) -> [EaselError] {
-    func problem(_ mark: Mark, _ message: String, _ advice: String) -> [EaselError] {
+    func problem(_ mark: Mark, _ message: String, _ advice: Advice) -> [EaselError] {
       var error = EaselError(.usage, .invalidManifest, message, advice: advice, file: subject.file)
       if !subject.isRendered { (error.line, error.column) = (mark.line, mark.column) }
       return [error]
@@ -70,7 +70,7 @@ struct SchemaValidator {
           suggestion(key, among: known.keys.sorted()) ?? "check its name and its indentation")
       }
     case (_, .scalar) where accepts(node.json, schema): return []
-    default: return problem(node.mark, "\(path) must be \(schema.expectation)", advice(for: node, schema))
+    default: return problem(node.mark, "\(path) must be \(schema.expectation)", Advice(advice(for: node, schema)))
     }
   }
 

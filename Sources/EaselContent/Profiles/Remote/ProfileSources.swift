@@ -80,7 +80,7 @@ package final class ProfileSources {
   private var directories: [ContentDirectory] { contentFolders.compactMap { try? ContentDirectory(path: $0) } }
 
   private func download(_ source: RemoteSource) throws -> [UInt8] {
-    let carry = ContentAdvice.carry("--profile PROFILE")
+    let carry = Advice.carry("--profile PROFILE")
     guard let pull = pull() else {
       throw EaselError(
         .refused, .contentMissing, "\(source.key) is not in the content, and downloads are forbidden", advice: carry)
@@ -92,7 +92,7 @@ package final class ProfileSources {
       cache(bytes)
       return bytes
     } catch var error as EaselError where error.is(.downloadFailed) {
-      error.advice =
+      error.remedy =
         error.message.contains("(login required)")
         ? "log in with: helm repo add --username, or helm registry login"
         : "check the address and the network; or copy it into the folder, a chart with helm pull; or, \(carry)"
@@ -139,7 +139,7 @@ package final class ProfileSources {
     }
     guard let helm = try downloaded() else {
       throw EaselError(
-        .refused, .helmMissing, "the content has no helm", advice: ContentAdvice.carry("--profile PROFILE"))
+        .refused, .helmMissing, "the content has no helm", advice: .carry("--profile PROFILE"))
     }
     return helm
   }
