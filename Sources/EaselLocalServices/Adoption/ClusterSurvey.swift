@@ -73,7 +73,7 @@ package struct ClusterSurvey {
       throw EaselError(
         .notFound, .otherCluster,
         "the hosts given with --via belong to cluster \(cluster.name), not \(request.cluster)",
-        advice: "use: easel adopt cluster \(cluster.name)")
+        advice: "use: \(easel: "adopt cluster \(cluster.name)")")
     }
     return result
   }

@@ -28,12 +28,12 @@ extension LocalHostService {
     let (name, ownership) = (host.name, try ownership(of: host))
     guard let owner = ownership.owner, owner.site != site.uid else {
       throw EaselError(
-        .refused, .notOwned, "\(name) has no other owner", advice: "add it with: easel host add \(name)")
+        .refused, .notOwned, "\(name) has no other owner", advice: "add it with: \(easel: "host add \(name)")")
     }
     if let member = ownership.member {
       throw EaselError(
         .refused, .hostInUse, "\(name) is a member of a cluster (uid \(member)) of another site",
-        advice: "adopt the cluster with its hosts: easel adopt cluster NAME --via \(name)=\(host.spec.address)")
+        advice: "adopt the cluster with its hosts: \(easel: "adopt cluster NAME --via \(name)=\(host.spec.address)")")
     }
     return owner
   }

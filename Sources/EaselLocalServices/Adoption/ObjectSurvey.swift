@@ -27,7 +27,7 @@ package struct ObjectSurvey {
       guard let secret = try site.store.read({ try $0.secrets(of: ObjectReference(management)) })["kubeconfig"] else {
         throw EaselError(
           .notFound, .noKubeconfig, "the site has no kubeconfig of \(name)",
-          advice: "give it again: easel management init \(name) --kubeconfig FILE")
+          advice: "give it again: \(easel: "management init \(name) --kubeconfig FILE")")
       }
       (self.name, kubeconfig, self.management, isClusterItself) = (name, secret.text, name, false)
     }
@@ -59,7 +59,8 @@ package struct ObjectSurvey {
           .refused, .notItsOwnManager,
           "cluster \(name) does not manage itself: \(source.name) is for its management cluster",
           advice:
-            "use: easel management init NAME --kubeconfig FILE, then easel adopt cluster \(name) --management NAME")
+            "use: \(easel: "management init NAME --kubeconfig FILE"), then \(easel: "adopt cluster \(name) --management NAME")"
+        )
       }
       return (cluster, managesItself ? own : nil)
     }

@@ -23,7 +23,8 @@ package final class LocalBoxService: BoxService {
   /// - Throws: `NotABox` (refused) on any other machine.
   package init() throws {
     guard TextFile.exists(Self.scripts + "/update") else {
-      throw EaselError(.refused, .notABox, "this command runs only on a box", advice: "see: easel appliance --help")
+      throw EaselError(
+        .refused, .notABox, "this command runs only on a box", advice: "see: \(easel: "appliance --help")")
     }
   }
 

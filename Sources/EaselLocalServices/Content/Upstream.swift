@@ -24,7 +24,7 @@ struct Upstream: Sendable {
     guard site.spec.downloads != .forbid else {
       throw EaselError(
         .refused, .contentMissing, "there is no Kubernetes \(wish) here, and downloads are forbidden in this site",
-        advice: ContentAdvice.carry("\(wish)"))
+        advice: .carry("\(wish)"))
     }
     let pull = try pull(wish, [])
     tell("asking \(pull.hosts[0]) for the newest Kubernetes \(wish)")
@@ -98,7 +98,7 @@ struct Upstream: Sendable {
   /// Where the sources cannot be reached, the content can be carried.
   private func carrying<T>(_ what: String, _ work: () throws -> T) throws -> T {
     do { return try work() } catch var error as EaselError where error.is(.downloadFailed) {
-      error.advice += "; or, " + ContentAdvice.carry(what)
+      error.remedy = "\(error.remedy); or, \(Advice.carry(what))"
       throw error
     }
   }

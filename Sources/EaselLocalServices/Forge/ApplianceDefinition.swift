@@ -36,7 +36,7 @@ package struct ApplianceDefinition: Decodable, Sendable, Equatable {
     guard let data = try InputFile.read(file) else {
       throw EaselError(
         .notFound, .definitionNotFound, "there is no \(fileName) in \(folder)",
-        advice: "create one with: easel appliance init NAME")
+        advice: "create one with: \(easel: "appliance init NAME")")
     }
     guard var definition = try YAMLReader.value(Self.self, bytes: data, file: file) else {
       throw EaselError(.usage, .invalidDefinition, "the file is empty", file: file)

@@ -17,7 +17,7 @@ extension LocalHostService {
       // The values are not from a file: there is no field to name.
       var problem = problem
       if problem.field == "spec.address" {
-        problem.advice = "give the IP address that the host has now, such as 10.0.0.5"
+        problem.remedy = "give the IP address that the host has now, such as 10.0.0.5"
       }
       problem.field = nil
       return problem
@@ -41,7 +41,7 @@ extension LocalHostService {
       do {
         moved.spec.hostKey = try verifyKey(of: moved)
       } catch var error as EaselError where error.category == .failed {
-        error.advice = "configure \(address) on the host first; if ssh needs another name for it, give --ssh-host"
+        error.remedy = "configure \(address) on the host first; if ssh needs another name for it, give --ssh-host"
         throw error
       }
     }

@@ -55,7 +55,8 @@ package struct LocalHostService: HostService {
           host.spec.apply(login)
           for var error in HostValidation.check(name: host.name, spec: host.spec) {
             error.message = "\(host.name): \(error.message)"
-            error.advice = "give the address at which other hosts reach it: easel host add \(host.name) --address IP"
+            error.remedy =
+              "give the address at which other hosts reach it: \(easel: "host add \(host.name) --address IP")"
             errors.append(error)
           }
         }

@@ -21,7 +21,7 @@ package struct LocalInvitationService: InvitationService {
     guard try site().site.spec.simulation == nil else {
       throw EaselError(
         .refused, .simulatedSite, "real hosts cannot join a simulated site",
-        advice: "add a simulated one: easel host add NAME")
+        advice: "add a simulated one: \(easel: "host add NAME")")
     }
     guard let address = address ?? Installation.address() else {
       throw EaselError(

@@ -37,7 +37,7 @@ package struct ProviderInstallation {
     if let name, named?.spec.environment != environment.name {
       throw EaselError(
         .notFound, .unknownAccount, "there is no account \"\(name)\" in \(environment.title)",
-        advice: "see: easel get accounts")
+        advice: "see: \(easel: "get accounts")")
     }
     if let account = named ?? (try? ClusterDefaults.account(in: environment.name, of: snapshot)) {
       let secrets = try client.store.read { try $0.secrets(of: ObjectReference(account)) }
@@ -50,7 +50,7 @@ package struct ProviderInstallation {
         .usage, .missingVariables,
         "the provider for \(environment.title) has one account for all clusters, and needs \(variable)",
         advice:
-          "first: easel account add NAME --environment \(environment.name); with several accounts, add --account NAME here"
+          "first: \(easel: "account add NAME --environment \(environment.name)"); with several accounts, add --account NAME here"
       )
     }
     download = try directory.download(of: missing, for: site, environment: environment.name)

@@ -34,7 +34,7 @@ package final class EngineProcess {
     guard isReplaced else { return }
     throw EaselError(
       .failed, .siteReplaced, "the state directory \(directory.path) was removed or replaced while its engine ran",
-      advice: "start another engine with: easel engine")
+      advice: "start another engine with: \(easel: "engine")")
   }
 
   private var isReplaced: Bool { database != nil && FileIdentity(directory.database) != database }

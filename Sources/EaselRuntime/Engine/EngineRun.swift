@@ -31,7 +31,7 @@ final class EngineRun {
     (self.store, self.leadership, self.options, self.directory) = (store, leadership, options, directory)
     let epoch = leadership.epoch ?? 0
     guard let site = try store.read({ try $0.objects(Site.self) }).first else {
-      throw EaselError(.failed, .siteMissing, "the database holds no site", advice: "run: easel site init")
+      throw EaselError(.failed, .siteMissing, "the database holds no site", advice: "run: \(easel: "site init")")
     }
     executor = try leadership.renewing {
       try Executors.make(for: site, directory: directory, store: store, epoch: epoch, options: options, log: log)

@@ -97,7 +97,7 @@ package struct HostAccess: Sendable {
   ) async throws -> HostObservation {
     do { try await trust(host) } catch var error as EaselError {
       if let tunnel = host.spec.tunnel {
-        error.advice =
+        error.remedy =
           gateway.lastError(of: tunnel.key).map { "the host reports: \($0)" } ?? "it has not opened its tunnel yet"
       }
       throw error
@@ -126,7 +126,7 @@ package struct HostAccess: Sendable {
     guard host.spec.tunnel == nil else {
       throw EaselError(
         .refused, .keyOfTunnel, "\(host.name) has registered itself, and admits only the site's key",
-        advice: "to end the site's access: easel host remove \(host.name)")
+        advice: "to end the site's access: \(easel: "host remove \(host.name)")")
     }
     guard let key = try await SiteKey.existing(in: directory.path) else { return }
     try await SiteKeyInstaller(SSHTarget(host), connection.settings, key: key).remove()

@@ -62,7 +62,7 @@ extension BackupFolder {
   static func damaged(_ name: String, _ why: String) -> EaselError {
     EaselError(
       .refused, .backupDamaged, "backup \(name) is damaged: \(why)",
-      advice: "use another one; list them with: easel get backups")
+      advice: "use another one; list them with: \(easel: "get backups")")
   }
 
   private static func notWritten(_ path: String) -> EaselError {

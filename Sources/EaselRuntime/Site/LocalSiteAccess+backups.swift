@@ -7,7 +7,7 @@ extension LocalSiteAccess {
     let site = try snapshot()
     guard let backup = site.objects[Backup.self].first(named: name) else {
       throw EaselError(
-        .notFound, .noSuchBackup, "there is no backup \"\(name)\"", advice: "list them with: easel get backups")
+        .notFound, .noSuchBackup, "there is no backup \"\(name)\"", advice: "list them with: \(easel: "get backups")")
     }
     guard site.site.spec.simulation == nil else {
       throw EaselError(.refused, .simulatedSite, "backup \(name) is simulated: it has no files")

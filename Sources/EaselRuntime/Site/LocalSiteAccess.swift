@@ -264,7 +264,7 @@ package final class LocalSiteAccess: SiteAccess {
     if let lines = TaskLogs(directory).lines(ofTask: name, from: line) { return lines }
     guard let task = try store.read({ try $0.object(DurableTask.self, name: name) }) else {
       throw EaselError(
-        .notFound, .noSuchTask, "there is no task \"\(name)\"", advice: "list them with: easel get tasks")
+        .notFound, .noSuchTask, "there is no task \"\(name)\"", advice: "list them with: \(easel: "get tasks")")
     }
     return Array(task.summaryLines.dropFirst(line))
   }

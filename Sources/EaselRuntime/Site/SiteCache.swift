@@ -24,7 +24,7 @@ struct SiteCache {
     guard let site = objects[Site.self].first else {
       throw EaselError(
         .failed, .siteMissing, "the database contains no site: its creation was interrupted",
-        advice: "remove the state directory and run: easel site init")
+        advice: "remove the state directory and run: \(easel: "site init")")
     }
     return SiteSnapshot(
       version: version, site: site, now: .zero, objects: objects, lease: try reader.lease(), engineRuns: true

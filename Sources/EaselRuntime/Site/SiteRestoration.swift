@@ -18,12 +18,11 @@ package enum SiteRestoration {
     /// What is wrong with the audit log, as it was in the original.
     package var audit: AuditVerification
     /// What the backup lacks, and what to do about it.
-    package var warning: String?
+    package var warning: Advice?
   }
 
-  private static let missingTrust =
-    "the backup is from an earlier build, which left out the list of trusted keys: this site accepts unsigned content until you "
-    + "add them again with: easel content trust add KEY"
+  private static let missingTrust: Advice =
+    "the backup is from an earlier build, which left out the list of trusted keys: this site accepts unsigned content until you add them again with: \(easel: "content trust add KEY")"
 
   /// - Parameter pulse: called again and again; what it throws ends the work.
   /// - Throws: `SiteExists`, `DirectoryNotEmpty` (conflict), and what `SiteArchive.unpack` throws; nothing is left then.
@@ -51,7 +50,7 @@ package enum SiteRestoration {
 
   /// Writes into the copy what tells it from the original. The store is closed when this returns.
   private static func note(
-    _ path: String, _ madeAt: Timestamp, warning: String?, from file: String, as actor: Actor
+    _ path: String, _ madeAt: Timestamp, warning: Advice?, from file: String, as actor: Actor
   ) throws -> Result {
     let store = try SQLiteStore.open(directory: path, create: false)
     try store.checkKeys()
@@ -76,7 +75,8 @@ package enum SiteRestoration {
       if let warning {
         try writer.append(
           Event(
-            at: now, severity: .warning, reason: "TrustNotRestored", message: warning, object: ObjectReference(site)))
+            at: now, severity: .warning, reason: "TrustNotRestored", message: warning.text,
+            object: ObjectReference(site)))
       }
       return site
     }

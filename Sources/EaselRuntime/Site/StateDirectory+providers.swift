@@ -15,7 +15,7 @@ extension StateDirectory {
       throw EaselError(
         .refused, .contentMissing,
         "the site's content lacks \(absent.map(\.title).joined(separator: ", ")), and downloads are forbidden",
-        advice: ContentAdvice.carry("--provider \(environment)" + (absent.contains(.ipam) ? " --ipam" : "")))
+        advice: .carry("--provider \(environment)" + (absent.contains(.ipam) ? " --ipam" : "")))
     }
     let variables = ProcessEnvironment.current()
     var pull = Pull(

@@ -17,6 +17,6 @@ package enum ClusterDefaults {
     throw EaselError(
       .usage, .noAccount, "--environment \(environment) needs --account NAME",
       advice: accounts.isEmpty
-        ? "add one with: easel account add NAME --environment \(environment)" : "there are: \(names)")
+        ? "add one with: \(easel: "account add NAME --environment \(environment)")" : "there are: \(names)")
   }
 }

@@ -131,7 +131,7 @@ extension SiteTask {
       guard ContinuousClock.now < end else {
         throw EaselError(
           .failed, .notHealthy, message,
-          advice: "see the pods with: easel kubeconfig \(cluster.name), then kubectl get pods -A")
+          advice: "see the pods with: \(easel: "kubeconfig \(cluster.name)"), then kubectl get pods -A")
       }
       try await Task.sleep(for: .seconds(2))
     }

@@ -92,7 +92,7 @@ package struct ControllerCluster: Sendable {
     try access(managementKubeconfig, "management cluster \(managementName)") {
       EaselError(
         .notFound, .unknownManagement, "the site has no management cluster \"\(managementName)\"",
-        advice: "add it with: easel management init \(managementName) --kubeconfig FILE")
+        advice: "add it with: \(easel: "management init \(managementName) --kubeconfig FILE")")
     }
   }
 

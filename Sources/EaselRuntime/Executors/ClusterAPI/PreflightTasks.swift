@@ -75,7 +75,7 @@ extension ControllerCluster {
         .refused, .otherAccount,
         "the provider on the management cluster has one account for all clusters, and \(reason)",
         advice:
-          "give it this one: easel management init \(managementName) --kubeconfig FILE --environment \(environment.name) --account \(account?.name ?? "")"
+          "give it this one: \(easel: "management init \(managementName) --kubeconfig FILE --environment \(environment.name) --account \(account?.name ?? "")")"
       )
     }
     let other = environment.account(ofProviderVariables: found)
