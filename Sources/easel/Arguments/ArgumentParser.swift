@@ -58,7 +58,7 @@ struct ArgumentParser {
       let names = (invocation.command.options + globalOptions).map(\.name)
       throw EaselError(
         .usage, .unknownOption, "\(invocation.path) has no option --\(name)",
-        advice: suggestion(name, among: names).map { "\($0.replacing("mean ", with: "mean --"))" }
+        advice: suggestion(name, among: names).map { Advice($0.text.replacing("mean ", with: "mean --")) }
           ?? "see: \(invocation.path) --help")
     }
     try take(option, shown: "--\(name)", attached, words, &index, &invocation)

@@ -84,7 +84,7 @@ private func check(_ account: Account, _ secrets: [String: Secret]?, _ invocatio
   let answer = try LocalAccountService(SiteOpening.directory(invocation)).check(account, credentials: secrets)
   guard answer.isComplete else {
     throw EaselError(
-      .refused, .permissionsMissing, answer.text, advice: answer.advice)
+      .refused, .permissionsMissing, answer.text, advice: Advice(answer.advice))
   }
   Terminal.err(answer.text)
 }

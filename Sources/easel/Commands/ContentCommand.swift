@@ -121,7 +121,7 @@ private let trustCommand = CommandDefinition(
       try changeTrust(invocation) { trust in
         guard trust.keys.contains(where: { $0.name == name }) else {
           throw EaselError(
-            .notFound, .keyNotFound, "there is no trusted key \(name)", advice: "see: easel content trust list")
+            .notFound, .keyNotFound, "there is no trusted key \(name)", advice: "see: \(easel: "content trust list")")
         }
         trust.keys.removeAll { $0.name == name }
       }
@@ -230,7 +230,7 @@ private func verify(_ invocation: Invocation) throws {
     guard let signature = directory.signature else {
       throw EaselError(
         .refused, .contentUnsigned, "\(directory.path) is not signed",
-        advice: "sign it: easel content sign --key FILE DIR")
+        advice: "sign it: \(easel: "content sign --key FILE DIR")")
     }
     _ = try Minisign.verify(directory.bytes, signature: signature, key: key)
     signer = key.id
@@ -292,7 +292,7 @@ private func sign(_ invocation: Invocation) throws {
   let directory = try ContentDirectory(path: contentFolder(invocation, invocation.argument(0)))
   guard let data = try InputFile.read(OperatorFile.absolute(file)) else {
     throw EaselError(
-      .notFound, .keyNotFound, "\(file) contains no key", advice: "create one with: easel content keygen FILE")
+      .notFound, .keyNotFound, "\(file) contains no key", advice: "create one with: \(easel: "content keygen FILE")")
   }
   let key = try Minisign.SecretKey(file: String(decoding: data, as: UTF8.self)) {
     guard Terminal.canAsk, let password = Terminal.askSecret("Password of the secret key: ") else {

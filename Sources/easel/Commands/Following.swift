@@ -54,7 +54,8 @@ struct OperationFollower {
         clearLive()
         throw EaselError(
           .interrupted, .interrupted, "stopped waiting for \(reference.name); the operation continues",
-          advice: "follow it with: easel logs \(reference.name) -f, stop it with: easel abort \(reference.name)")
+          advice:
+            "follow it with: \(easel: "logs \(reference.name) -f"), stop it with: \(easel: "abort \(reference.name)")")
       }
       let latest = try gate.store.latestVersion()
       if latest != version {
@@ -69,7 +70,7 @@ struct OperationFollower {
         clearLive()
         throw EaselError(
           .timedOut, .timedOut, "\(reference.name) has not ended within \(timeoutSeconds) s; it continues",
-          advice: "see its progress with: easel describe operation \(reference.name)")
+          advice: "see its progress with: \(easel: "describe operation \(reference.name)")")
       }
       try ensureEngine(now)
       pause(milliseconds: 50)

@@ -70,5 +70,5 @@ func notFound(_ type: Kind, _ name: String, in snapshot: SiteSnapshot) -> EaselE
   EaselError(
     .notFound, reported: "NoSuch\(type)", "there is no \(type.singular) \"\(name)\"",
     advice: suggestion(name, among: type.objects(in: snapshot).map { ($0 as? Profile)?.stack ?? $0.name })
-      ?? "list them with: easel get \(type.singular)s")
+      ?? "list them with: \(easel: "get \(type.singular)s")")
 }

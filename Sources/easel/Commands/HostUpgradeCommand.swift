@@ -30,6 +30,6 @@ let hostUpgradeCommand = CommandDefinition(
   guard omitted.isEmpty else {
     throw EaselError(
       .failed, .hostsOmitted, "left out as unreachable, busy or another site's: \(omitted.joined(separator: ", "))",
-      advice: "check them with: easel get hosts, then repeat the command")
+      advice: "check them with: \(easel: "get hosts"), then repeat the command")
   }
 }

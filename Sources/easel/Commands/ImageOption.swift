@@ -27,7 +27,8 @@ func applianceImage(_ invocation: Invocation, for profile: Profile, in site: Loc
     throw EaselError(
       .refused, .noImage, hasBoxes ? "the boxes do not share an image" : "the site has no free box",
       advice: hasBoxes
-        ? "choose one with --image NAME@NUMBER; see: easel get hosts -o wide" : "invite one: easel host invite")
+        ? "choose one with --image NAME@NUMBER; see: \(easel: "get hosts -o wide")"
+        : "invite one: \(easel: "host invite")")
   }
   return try osImage(named: image.reference.description, invocation, in: site)
 }

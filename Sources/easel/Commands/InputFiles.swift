@@ -36,7 +36,7 @@ func readManifests(_ invocation: Invocation, stores: Bool) throws -> [Manifest] 
     let names = files.map { $0 == "-" ? "standard input" : $0 }.joined(separator: ", ")
     throw EaselError(
       .usage, .noObjects, "no objects passed to \(invocation.command.name): \(names) contains none",
-      advice: "for an example, see: easel get clusters -o yaml")
+      advice: "for an example, see: \(easel: "get clusters -o yaml")")
   }
   return manifests
 }

@@ -102,7 +102,7 @@ private func pending(_ invocation: Invocation) throws -> Registration {
     throw EaselError(
       .notFound, .notPending, "no host \"\(invocation.arguments[0])\" is waiting",
       advice: waiting.isEmpty
-        ? "invite it: easel host invite" : "waiting are: \(waiting.map(\.name).joined(separator: ", "))")
+        ? "invite it: \(easel: "host invite")" : "waiting are: \(waiting.map(\.name).joined(separator: ", "))")
   }
   return registration
 }
@@ -116,7 +116,7 @@ private func accept(_ registration: Registration, _ invocation: Invocation) thro
       throw EaselError(
         .refused, .hostKeyDiffers,
         "\(registration.name) has the fingerprint \(registration.fingerprint), not \(given)",
-        advice: "if another host has used the invitation: easel host reject \(registration.name)")
+        advice: "if another host has used the invitation: \(easel: "host reject \(registration.name)")")
     }
   } else if !invocation.has("yes"), !invocation.has("dry-run") {
     guard Terminal.canAsk else {
@@ -126,7 +126,7 @@ private func accept(_ registration: Registration, _ invocation: Invocation) thro
     guard isYes(Terminal.ask("Does the host show the same? [y/N] ")) else {
       throw EaselError(
         .refused, .notConfirmed, "\(registration.name) was not accepted",
-        advice: "to refuse it: easel host reject \(registration.name)")
+        advice: "to refuse it: \(easel: "host reject \(registration.name)")")
     }
   }
   let change = try Change(invocation)

@@ -50,7 +50,7 @@ func kubeconfig(of name: String, in gate: LocalSiteAccess, _ invocation: Invocat
   if snapshot.site.spec.simulation != nil {
     throw EaselError(
       .notFound, .noKubeconfig, "cluster \(cluster.name) is simulated: it has no API and no kubeconfig",
-      advice: "see its state with: easel describe cluster \(cluster.name)")
+      advice: "see its state with: \(easel: "describe cluster \(cluster.name)")")
   }
   let stored =
     try cluster.spec.has(.clusterAPI)
@@ -59,7 +59,7 @@ func kubeconfig(of name: String, in gate: LocalSiteAccess, _ invocation: Invocat
   guard let secret = stored else {
     throw EaselError(
       .notFound, .noKubeconfig, "cluster \(cluster.name) has no kubeconfig yet",
-      advice: "it is created with the first control-plane machine:  easel describe cluster \(cluster.name)")
+      advice: "it is created with the first control-plane machine:  \(easel: "describe cluster \(cluster.name)")")
   }
   try gate.record(
     "read-kubeconfig", of: ObjectReference(cluster), as: Actor.current(), detail: "administrator's kubeconfig")

@@ -96,11 +96,12 @@ let logsCommand = CommandDefinition(
   if snapshot.hosts.first(named: name) != nil {
     throw EaselError(
       .usage, .noUnit, "\(name) is a host; each of its units has its own log",
-      advice: "choose one: easel logs \(name)/UNIT; list them with: easel host units \(name)")
+      advice: "choose one: \(easel: "logs \(name)/UNIT"); list them with: \(easel: "host units \(name)")")
   }
   throw EaselError(
     .notFound, .noSuchLog, "there is no operation, task, HOST/UNIT or CLUSTER/ADDON \"\(name)\"",
-    advice: suggestion(name, among: snapshot.operations.map(\.name)) ?? "list operations with: easel get operations")
+    advice: suggestion(name, among: snapshot.operations.map(\.name))
+      ?? "list operations with: \(easel: "get operations")")
 }
 
 private func printLog(of operation: Operation, in gate: LocalSiteAccess, _ invocation: Invocation) throws {
@@ -159,7 +160,7 @@ func printLog(
     guard page.cursor != nil else {
       throw EaselError(
         .failed, .notFollowed, "the agent on \(host) is too old to follow the log of \(unit)",
-        advice: "upgrade the agent with: easel host upgrade \(host)")
+        advice: "upgrade the agent with: \(easel: "host upgrade \(host)")")
     }
     do {
       let more = try read(page.cursor, 5000)

@@ -41,7 +41,9 @@ let skipCommand = CommandDefinition(
   guard skippable.count <= 1 else {
     throw EaselError(
       .usage, .usage, "\(name) has stopped at \(candidates.count) items",
-      advice: "choose one: " + skippable.map(operation.skipCommand).joined(separator: "; "))
+      advice: skippable.dropFirst().reduce("choose one: \(operation.skipCommand(for: chosen))") {
+        "\($0); \(operation.skipCommand(for: $1))"
+      })
   }
   try change.perform(.skip(operation: name, step: chosen.step, item: chosen.item))
 }

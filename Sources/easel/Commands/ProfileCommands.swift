@@ -28,7 +28,7 @@ func profile(meaning text: String, in snapshot: SiteSnapshot) throws -> Profile 
   if let profile = snapshot.profiles.first(meaning: text) { return profile }
   var error = notFound(.profile, text, in: snapshot)
   let versions = snapshot.profiles.versions(of: String(text.prefix { $0 != "@" })).map(\.spec.version)
-  if !versions.isEmpty { error.advice = "its versions are: \(versions.joined(separator: ", "))" }
+  if !versions.isEmpty { error.remedy = "its versions are: \(versions.joined(separator: ", "))" }
   throw error
 }
 
@@ -92,7 +92,7 @@ extension Cluster.Spec {
       guard let index = addOnProfiles.firstIndex(where: { $0.name == name || $0.text == name }) else {
         throw EaselError(
           .notFound, .noSuchProfile, "the cluster has no add-on profile \(name)",
-          advice: "see: easel describe cluster NAME")
+          advice: "see: \(easel: "describe cluster NAME")")
       }
       addOnProfiles.remove(at: index)
     }

@@ -20,14 +20,14 @@ enum EditedDefinition {
         DefinitionProblems(errors: [
           EaselError(
             .usage, .notOneCluster, tr("the text must contain cluster \(cluster.name) and nothing else"),
-            advice: tr("restore it, or start over"))
+            advice: Advice(tr("restore it, or start over")))
         ]))
     }
     var problems: [EaselError] = []
     if edited.name != cluster.name {
       problems.append(
         EaselError(
-          .refused, .permanent, tr("a cluster's name cannot be changed"), advice: tr("restore \(cluster.name)"),
+          .refused, .permanent, tr("a cluster's name cannot be changed"), advice: Advice(tr("restore \(cluster.name)")),
           field: "metadata.name"))
     }
     let spec = edited.spec.keepingDefaults(of: cluster.spec)

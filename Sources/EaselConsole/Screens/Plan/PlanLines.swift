@@ -107,7 +107,7 @@ enum PlanLines {
   /// An error with its position, advice and code.
   static func problem(_ problem: EaselError) -> [[Span]] {
     var what = problem
-    what.advice = ""
+    what.remedy = ""
     var lines = [[Span("  "), Span(what.description, .warning)]]
     if !problem.advice.isEmpty { lines.append([Span("  "), Span(problem.advice)]) }
     lines.append([Span("  "), Span(tr("code \(problem.code)"), .muted)])
