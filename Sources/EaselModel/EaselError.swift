@@ -44,12 +44,6 @@ package struct EaselError: Error, Codable, Sendable, Hashable {
     (self.field, self.file, self.line, self.column) = (field, file, line, column)
   }
 
-  @_disfavoredOverload
-  package init(
-    _ category: Category, _ code: ErrorCode, _ message: String, advice: String, field: String? = nil,
-    file: String? = nil, line: Int? = nil, column: Int? = nil
-  ) { self.init(category, code, message, advice: Advice(advice), field: field, file: file, line: line, column: column) }
-
   /// With a code that a host's agent or an API server has reported.
   package init(_ category: Category, reported code: String, _ message: String, advice: Advice = "") {
     (self.category, self.code, self.message, self.advice) = (category, code, message, "")

@@ -24,30 +24,3 @@ extension String {
     return text
   }
 }
-
-extension String {
-  /// Replaces `easel` in the commands of the text, each after a colon or comma, with the given program name.
-  /// Commands for another machine or site stay as they are.
-  package func naming(_ program: String) -> String {
-    guard program != "easel" else { return self }
-    var text = self
-    for mark in [": ", ", then "] {
-      let parts = text.split(separator: "\(mark)easel ", omittingEmptySubsequences: false)
-      text = parts.dropFirst().reduce(String(parts[0])) { text, part in
-        let isRemote = text.hasSuffix(ContentAdvice.onConnectedMachine) || text.hasSuffix("run there")
-        return text + mark + (isRemote || part.hasPrefix("--state") ? "easel " : program + " ") + part
-      }
-    }
-    return text
-  }
-}
-
-extension EaselError {
-  /// The error with `easel` replaced in its advice.
-  package func naming(_ program: String) -> EaselError {
-    var copy = self
-    (copy.message, copy.advice) = (message.naming(program), advice.naming(program))
-    copy.also = also?.map { $0.naming(program) }
-    return copy
-  }
-}

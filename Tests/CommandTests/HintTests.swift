@@ -3,24 +3,21 @@ import Testing
 
 /// A command in a message can be pasted into a shell.
 @Suite struct HintTests {
-  @Test func `hints name the site where that is not the usual one`() {
-    let hint = "retry it with: easel retry a, or abort it with: easel abort a"
-    #expect(hint.naming("easel") == hint)
+  @Test func `advice names the site in its commands`() {
+    let hint: Advice = "retry it with: \(easel: "retry a"), or abort it with: \(easel: "abort a")"
+    #expect(hint.addressed(to: "easel") == hint && hint.commands == ["easel retry a", "easel abort a"])
     #expect(
-      hint.naming("easel --state /s")
+      hint.addressed(to: "easel --state /s").text
         == "retry it with: easel --state /s retry a, or abort it with: easel --state /s abort a")
-    let named = "start one with: easel --state /s engine"
-    #expect(named.naming("easel --state /s") == named)
   }
 
-  @Test func `a command for another machine or site does not name this site`() {
+  @Test func `a command for another machine, and a user's text, stay as they are`() {
     #expect(
-      ContentAdvice.carry("v1.35").naming("easel --state /s")
+      Advice.carry("v1.35").addressed(to: "easel --state /s").text
         == "on a machine with a network: easel content pull v1.35 --to DIR; then here: easel --state /s content add DIR"
     )
-    #expect(
-      "delete it with: easel delete cluster a; to move it, run there: easel adopt cluster a".naming("easel --state /s")
-        == "delete it with: easel --state /s delete cluster a; to move it, run there: easel adopt cluster a")
+    let file = "notes: easel x"
+    #expect(("check \(file)" as Advice).addressed(to: "easel --state /s").text == "check notes: easel x")
   }
 
   @Test func `a state directory is one word of the shell`() async throws {

@@ -121,7 +121,7 @@ extension ControllerModeServerTests {
     let kubeconfig = try write("management", try TestManagement.config.standalone(context: "admin"))
     try await easel("management", "init", "lab", "--kubeconfig", kubeconfig)
     let file = try write("template.yaml", Self.template)
-    #expect(try await easel("apply", "-f", file, "--yes", status: 2).contains("easel adopt cluster hill --management"))
+    #expect(try await easel("apply", "-f", file, "--yes", status: 2).contains(" adopt cluster hill --management"))
     let missing = try await easel("adopt", "cluster", "dale", "--management", "lab", "--yes", status: 4)
     #expect(missing.contains("default/hill"))
     let wrong = try await easel("adopt", "cluster", "hill", "--kubeconfig", kubeconfig, "--yes", status: 3)

@@ -24,6 +24,7 @@ import Testing
 
   /// Why the parser refuses a command; nil if it does not. `{1}` and capitals stand for any value.
   static func problem(_ words: [String]) -> String? {
+    if words.first?.hasPrefix("{") == true { return nil }
     let command = words.reduce(rootCommand) { $0.subcommand($1) ?? $0 }
     var filled = words
     for (index, word) in words.enumerated().dropFirst() where word.hasPrefix("{") || word.allSatisfy(\.isUppercase) {
@@ -45,9 +46,9 @@ import Testing
     for file in Checkout.files(below: "Sources", ending: ".swift")
     where !file.hasPrefix("Sources/easel-bench") && !Self.generators.contains(where: file.hasSuffix) {
       let source = try Checkout.text(file)
-      guard source.contains("easel ") else { continue }
+      guard source.contains("easel ") || source.contains("easel:") else { continue }
       for literal in SwiftTexts(source).literals where !["discussion", "summary"].contains(literal.label) {
-        for words in Self.commands(in: literal.text) {
+        for words in Self.commands(in: literal.label == "easel" ? ": easel " + literal.text : literal.text) {
           count += 1
           #expect(Self.problem(words) == nil, "\(file):\(literal.line): easel \(words.joined(separator: " "))")
         }

@@ -167,7 +167,7 @@ extension ConsoleApp {
   private func submit(_ changes: ChangeSet, from number: Int) -> [ConsoleEffect] {
     guard let site = environment.site, !environment.isReadOnly else {
       let error = EaselError(
-        .refused, .readOnly, tr("this console is read-only"), advice: tr("start it without --read-only"))
+        .refused, .readOnly, tr("this console is read-only"), advice: Advice(tr("start it without --read-only")))
       return [.perform { .submitted(.failure(error), command: "", from: number) }]
     }
     let command = CommandText.text(
@@ -192,7 +192,7 @@ extension ConsoleApp {
     let at = feed?.view.now ?? .zero
     switch result {
     case .failure(let refused):
-      let error = refused.naming(environment.program)
+      let error = refused.addressed(to: environment.program)
       commands.append(CommandLogEntry(at: at, command: command, result: "\(error.code): \(error.message)"))
       note = (error.message + error.advice.prefixed("; "), true)
       guard let index = stack.firstIndex(where: { $0.number == number }) else { return [] }

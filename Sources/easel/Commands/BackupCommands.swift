@@ -42,7 +42,7 @@ let restoreCommand = CommandDefinition(
   Interrupts.catchThem()
   let result = try SiteRestoration.restore(
     file, into: directory, passphrase: passphrase, as: Actor.current(), pulse: endIfInterrupted)
-  if let warning = result.warning { Terminal.err("warning: \(warning.naming(Hints.program))") }
+  if let warning = result.warning { Terminal.err("warning: \(warning.addressed(to: Hints.program))") }
   for finding in result.audit.findings { Terminal.err("warning: the audit log was restored as it was: \(finding)") }
   Terminal.out(
     "restored the site \(result.site.name) of \(result.madeAt) into \(directory.path); it changes nothing on its hosts until you "

@@ -65,7 +65,7 @@ private func subject(_ invocation: Invocation, in site: SiteSnapshot) throws -> 
   throw EaselError(
     .notFound, .noSuchObject, "there is no cluster, host or machine \"\(name)\"",
     advice: suggestion(name, among: site.clusters.map(\.name) + site.hosts.names)
-      ?? "list them with: easel get clusters")
+      ?? "list them with: \(easel: "get clusters")")
 }
 
 extension Diagnosis {
@@ -81,7 +81,10 @@ extension Diagnosis {
     for finding in findings {
       lines += ["", "\(finding.severity.rawValue): \(finding.summary) [\(finding.cause.rawValue)]"]
       lines += finding.evidence.map { $0.hasPrefix(" ") ? "    \($0)" : "  - \($0)" }
-      lines += ["  run: \(finding.commandLine)", "       \(finding.advice.naming(Hints.program))"]
+      lines += [
+        "  run: \(finding.commandLine)",
+        "       \(Advice(finding.advice, commands: finding.commands).addressed(to: Hints.program))",
+      ]
     }
     if !verified.isEmpty, findings.allSatisfy({ $0.severity == .notice }) {
       lines += ["", "shown to work:"] + verified.map { "  - \($0)" }

@@ -9,11 +9,11 @@ func report(_ error: any Error, asJSON: Bool) -> Int32 {
   if asJSON, let text = try? jsonText(ErrorObject(failure)) {
     Terminal.err(text)
   } else {
-    for problem in failure.each {
+    for problem in failure.addressed(to: Hints.program).each {
       var plain = problem
-      plain.advice = ""
-      Terminal.err("error: \(plain)".naming(Hints.program))
-      if !problem.advice.isEmpty { Terminal.err("  \(problem.advice.naming(Hints.program))") }
+      plain.remedy = ""
+      Terminal.err("error: \(plain)")
+      if !problem.advice.isEmpty { Terminal.err("  \(problem.advice)") }
     }
   }
   return failure.exitStatus
