@@ -59,16 +59,15 @@ let package = Package(
     executable(
       "easel",
       [
-        "EaselConsole", "EaselTerminal", "EaselRuntime", "EaselSimulation", "EaselEngine", "EaselPlans",
-        "EaselStore", "EaselYAML", "EaselModel", "EaselHostPlan", "EaselProcess", "CSys",
-        "EaselContent", "EaselKube", "EaselClusterAgent", "EaselClusterAPI", "EaselManagement", "EaselServices",
-        "EaselLocalServices", "EaselFiles",
+        "EaselConsole", "EaselTerminal", "EaselRuntime", "EaselSimulation", "EaselEngine", "EaselPlans", "EaselStore",
+        "EaselYAML", "EaselModel", "EaselProcess", "CSys", "EaselContent", "EaselKube", "EaselClusterAgent",
+        "EaselClusterAPI", "EaselManagement", "EaselServices", "EaselLocalServices", "EaselFiles", "EaselAgentProtocol",
       ], small),
     executable(
       "easel-bench",
       [
-        "EaselRuntime", "EaselSimulation", "EaselEngine", "EaselPlans", "EaselStore", "EaselModel", "EaselProcess",
-        "CSys", "EaselClusterAgent", "EaselKube", "EaselYAML", "EaselHosts", "EaselHostPlan", "EaselManagement",
+        "EaselRuntime", "EaselEngine", "EaselPlans", "EaselStore", "EaselModel", "EaselProcess", "CSys",
+        "EaselClusterAgent", "EaselKube", "EaselYAML", "EaselHosts", "EaselHostPlan", "EaselManagement",
         "SimulatedClusterAPI",
       ]),
     executable(
@@ -122,7 +121,7 @@ let package = Package(
     library("EaselYAML", ["EaselModel", "CYAML"], small),
     library("EaselModel", [], hot),
     library("EaselHostPlan", ["COpenSSL"], small),
-    library("EaselAgentProtocol", ["EaselHostPlan"], small),
+    library("EaselAgentProtocol", ["EaselHostPlan", "EaselProcess"], small),
     library(
       "EaselAgent", ["EaselHostPlan", "EaselAgentProtocol", "EaselModel", "EaselProcess", "CSys", "CTLS"], small),
     library("EaselProcess", ["CSys"]),
@@ -152,7 +151,9 @@ let package = Package(
     tests("PackageTests", ["easel"]),
     .testTarget(name: "OptimizerTests", swiftSettings: hot),
     tests("ModelTests", ["EaselModel", "EaselYAML", "EaselStore", "CSys"]),
-    tests("EngineTests", ["EaselModel", "EaselPlans", "EaselEngine", "EaselSimulation"], exclude: ["Goldens"]),
+    tests(
+      "EngineTests", ["EaselModel", "EaselPlans", "EaselEngine", "EaselSimulation", "EaselClusterAPI"],
+      exclude: ["Goldens"]),
     tests(
       "PlansTests", ["EaselModel", "EaselPlans", "EaselHostPlan", "EaselSimulation", "TestFiles"], exclude: ["Goldens"]),
     tests(
@@ -179,23 +180,25 @@ let package = Package(
       "ManagementTests",
       [
         "SimulatedClusterAPI", "EaselManagement", "EaselClusterAPI", "EaselClusterAgent", "EaselRuntime",
-        "EaselSimulation", "EaselKube", "EaselYAML", "EaselModel", "EaselProcess", "CSys", "easel",
+        "EaselSimulation", "EaselKube", "EaselYAML", "EaselModel", "EaselProcess", "CSys", "easel", "EaselEngine",
       ]),
     tests("ClusterAPITests", ["EaselClusterAPI", "EaselYAML", "EaselModel", "EaselSimulation"], exclude: ["Goldens"]),
-    tests("ServicesTests", ["EaselServices", "EaselLocalServices", "EaselRuntime", "EaselModel", "EaselSimulation"]),
+    tests(
+      "ServicesTests",
+      ["EaselServices", "EaselLocalServices", "EaselRuntime", "EaselModel", "EaselSimulation", "EaselContent"]),
     tests("TerminalTests", ["EaselTerminal", "CSys"]),
     tests(
       "ConsoleTests",
       [
         "EaselConsole", "EaselTerminal", "EaselModel", "EaselPlans", "EaselEngine", "EaselSimulation", "EaselYAML",
-        "EaselServices", "EaselLocalServices", "CSys", "CVterm", "easel",
+        "EaselServices", "EaselLocalServices", "CSys", "CVterm", "easel", "EaselClusterAPI",
       ],
       exclude: ["Goldens"]),
     tests(
       "CommandTests",
       [
         "EaselModel", "EaselPlans", "EaselEngine", "EaselHosts", "EaselAgentProtocol", "EaselRuntime", "EaselStore",
-        "EaselProcess", "CSys", "TestServers", "easel",
+        "EaselProcess", "CSys", "TestServers", "easel", "EaselHostPlan", "EaselSimulation", "EaselYAML",
       ]),
   ]
 )

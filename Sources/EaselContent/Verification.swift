@@ -24,20 +24,23 @@ package struct Verification: Codable, Sendable {
       progress.begin(item.title)
       defer { progress.end(item.title) }
       func fault(_ reason: String) -> Fault { Fault(path: item.path, source: item.source, reason: reason) }
-      var hash = SHA256()
-      var size: Int64 = 0
       do {
-        try OpenFile(reading: "\(directory.path)/\(item.path)").read(from: 0) { bytes in
-          hash.update(bytes)
-          size += Int64(bytes.count)
-          progress.add(Int64(bytes.count))
-        }
-      } catch let error as EaselError {
-        return fault(error.message)
-      }
-      if size != item.size { return fault("it has \(size) bytes, expected \(item.size)") }
-      let digest = hash.finishHex()
-      return digest == item.sha256 ? nil : fault("its SHA-256 is \(digest), expected \(item.sha256)")
+        let (digest, size) = try Self.digest(of: "\(directory.path)/\(item.path)") { progress.add($0) }
+        if size != item.size { return fault("it has \(size) bytes, expected \(item.size)") }
+        return digest == item.sha256 ? nil : fault("its SHA-256 is \(digest), expected \(item.sha256)")
+      } catch let error as EaselError { return fault(error.message) }
     }.compactMap { $0 }
+  }
+
+  package static func digest(of path: String, onRead: (Int64) -> Void = { _ in }) throws -> (
+    sha256: String, size: Int64
+  ) {
+    var (hash, size) = (SHA256(), Int64(0))
+    try OpenFile(reading: path).read(from: 0) { bytes in
+      hash.update(bytes)
+      size += Int64(bytes.count)
+      onRead(Int64(bytes.count))
+    }
+    return (hash.finishHex(), size)
   }
 }

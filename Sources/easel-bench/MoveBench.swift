@@ -1,6 +1,7 @@
 import EaselKube
 import EaselManagement
 import EaselModel
+import EaselProcess
 import EaselRuntime
 import FoundationEssentials
 import SimulatedClusterAPI

@@ -1,4 +1,5 @@
 import EaselModel
+import EaselProcess
 import EaselRuntime
 import EaselStore
 import FoundationEssentials

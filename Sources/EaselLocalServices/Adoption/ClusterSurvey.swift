@@ -2,6 +2,7 @@ import EaselAgentProtocol
 import EaselHosts
 import EaselModel
 import EaselPlans
+import EaselProcess
 import EaselRuntime
 import EaselServices
 
@@ -118,7 +119,7 @@ package struct ClusterSurvey {
       return
     }
     // What was its own machine to the former owner is this one only if it has that address.
-    if entry.spec.transport == .local, !Installation.addresses().contains(entry.spec.address) {
+    if entry.spec.transport == .local, !ThisMachine.addresses().contains(entry.spec.address) {
       entry.spec.transport = .ssh
     }
     // A file of the former owner's machine says nothing here.

@@ -2,6 +2,7 @@ import EaselClusterAPI
 import EaselKube
 import EaselManagement
 import EaselModel
+import EaselProcess
 import EaselRuntime
 
 /// Reads the Cluster API objects of a cluster that Easel did not create, and prepares its adoption.

@@ -1,4 +1,5 @@
 import EaselModel
+import EaselProcess
 import EaselRuntime
 import EaselServices
 import EaselStore
@@ -9,7 +10,7 @@ extension LocalBoxService {
   package func status() -> BoxStatus {
     var status = BoxStatus()
     let release = (TextFile.read("/usr/lib/os-release") ?? "").split(separator: "\n")
-    (status.hostname, status.now) = (Installation.hostName(), .wallClock())
+    (status.hostname, status.now) = (ThisMachine.hostName(), .wallClock())
     (status.activity, status.failure) = (
       TextFile.read(Self.runtime + "/activity"), TextFile.read(Self.runtime + "/failure")
     )
@@ -23,7 +24,7 @@ extension LocalBoxService {
       return status
     }
     status.system = TextFile.read(Self.runtime + "/status").flatMap(ApplianceStatus.init(lines:))
-    status.addresses = Installation.addresses(except: "cni0")
+    status.addresses = ThisMachine.addresses(except: "cni0")
     (status.interfaces, status.settings, status.role) = (wiredInterfaces, storedSettings, role)
     status.hasPassword = TextFile.exists(Self.state + "/password")
     status.hasShell = release.contains("EASEL_SHELL=yes")

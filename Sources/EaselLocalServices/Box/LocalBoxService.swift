@@ -3,6 +3,7 @@ import EaselContent
 import EaselHosts
 import EaselModel
 import EaselPlans
+import EaselProcess
 import EaselRuntime
 import EaselServices
 import FoundationEssentials
@@ -130,19 +131,19 @@ package final class LocalBoxService: BoxService {
 
   @discardableResult
   private func easel(_ arguments: String...) throws -> String {
-    try Program.run([EngineStarter.thisProgram(), "--state", Self.sitePath] + arguments)
+    try Program.run([ThisMachine.program(), "--state", Self.sitePath] + arguments)
   }
 
   /// Each step can be repeated after a failure.
   private func startSite(progress: @Sendable (String) -> Void) throws {
     progress("waiting for an address")
-    for _ in 0..<30 where Installation.address() == nil { sleep(1) }
-    guard Installation.address() != nil else {
+    for _ in 0..<30 where ThisMachine.address() == nil { sleep(1) }
+    guard ThisMachine.address() != nil else {
       throw EaselError(
         .refused, .noAddress, "the box has no address", advice: "connect it to a network, or give it a static address")
     }
     try leave()
-    let (name, shared) = (Installation.hostName(), "/usr/share/easel")
+    let (name, shared) = (ThisMachine.hostName(), "/usr/share/easel")
     if !StateDirectory(given: Self.sitePath).holdsSite { try easel("site", "init", "--name", name) }
     progress("adding the preloaded content")
     try easel("content", "trust", "add", shared + "/content.pub", "--name", "image")

@@ -1,4 +1,5 @@
 import EaselContent
+import EaselFiles
 import EaselModel
 import EaselPlans
 import EaselRuntime
@@ -23,7 +24,7 @@ struct LocalContentService: ContentService {
   }
 
   func verify(_ item: ContentIndex.Item, in site: SiteSnapshot) throws {
-    let digest = try OperatorFile.digest("\(directory.contentFolder(of: site.site))/\(item.path)")
+    let digest = try Verification.digest(of: "\(directory.contentFolder(of: site.site))/\(item.path)").sha256
     guard digest == item.sha256 else {
       throw EaselError(
         .failed, .wrongDigest, "has another digest: sha256 \(digest.prefix(12))...",

@@ -91,9 +91,9 @@ package struct Forge: Sendable {
     try TextFile.write(TextFile.read(keys.certificate) ?? "", to: extra + "/usr/share/easel/secure-boot.crt")
     try TextFile.write(contentKey + "\n", to: extra + "/usr/share/easel/content.pub")
     guard let agent = AgentBinary.path() else {
-      throw EaselError(.failed, .agentBinaryMissing, "found no easel-agent beside \(EngineStarter.thisProgram())")
+      throw EaselError(.failed, .agentBinaryMissing, "found no easel-agent beside \(ThisMachine.program())")
     }
-    try Program.run(["install", "-m", "0755", EngineStarter.thisProgram(), extra + "/usr/bin/easel"])
+    try Program.run(["install", "-m", "0755", ThisMachine.program(), extra + "/usr/bin/easel"])
     try Program.run(["install", "-m", "0755", agent, extra + "/usr/lib/easel/easel-agent"])
     for (source, target) in [
       (definition.profile, extra + "/usr/share/easel/profile"), (folder + "/files", work + "/files"),

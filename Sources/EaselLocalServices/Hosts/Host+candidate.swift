@@ -1,4 +1,5 @@
 import EaselModel
+import EaselProcess
 
 extension Host {
   /// A host that is not in the site yet.
@@ -10,6 +11,6 @@ extension Host {
 extension Host.Spec {
   /// This machine, by default at its first address that other machines may reach.
   package static func thisMachine(address: String? = nil) -> Host.Spec {
-    Host.Spec(transport: .local, address: address ?? Installation.address() ?? "127.0.0.1")
+    Host.Spec(transport: .local, address: address ?? ThisMachine.address() ?? "127.0.0.1")
   }
 }

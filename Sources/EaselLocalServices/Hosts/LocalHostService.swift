@@ -1,5 +1,6 @@
 import EaselHosts
 import EaselModel
+import EaselProcess
 import EaselRuntime
 import EaselServices
 

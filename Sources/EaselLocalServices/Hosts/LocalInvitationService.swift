@@ -1,5 +1,6 @@
 import EaselHosts
 import EaselModel
+import EaselProcess
 import EaselRuntime
 import EaselServices
 import FoundationEssentials
@@ -23,7 +24,7 @@ package struct LocalInvitationService: InvitationService {
         .refused, .simulatedSite, "real hosts cannot join a simulated site",
         advice: "add a simulated one: \(easel: "host add NAME")")
     }
-    guard let address = address ?? Installation.address() else {
+    guard let address = address ?? ThisMachine.address() else {
       throw EaselError(
         .refused, .noAddress, "this machine has no address that hosts could dial", advice: "connect it to a network")
     }

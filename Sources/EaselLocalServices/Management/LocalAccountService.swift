@@ -1,6 +1,7 @@
 import EaselClusterAPI
 import EaselFiles
 import EaselModel
+import EaselProcess
 import EaselRuntime
 import EaselServices
 import EaselStore

@@ -2,6 +2,7 @@ import EaselClusterAPI
 import EaselKube
 import EaselManagement
 import EaselModel
+import EaselProcess
 import EaselRuntime
 
 /// A cluster that is to become a management cluster of the site. Its methods block.

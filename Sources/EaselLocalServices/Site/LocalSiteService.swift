@@ -1,4 +1,6 @@
+import EaselAgentProtocol
 import EaselModel
+import EaselProcess
 import EaselRuntime
 import EaselServices
 import EaselStore
@@ -57,7 +59,7 @@ package final class LocalSiteService: SiteService {
     switch choice {
     case .simulated(let count): try Self.addSimulatedHosts(count, to: store, in: directory, as: actor, wait: wait)
     case .thisMachine:
-      _ = try site.submit(.addHost(name: Installation.hostName(), spec: .thisMachine(), labels: [:]), as: actor)
+      _ = try site.submit(.addHost(name: ThisMachine.hostName(), spec: .thisMachine(), labels: [:]), as: actor)
     case .overSSH: break
     }
     return site

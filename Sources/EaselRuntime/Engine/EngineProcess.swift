@@ -1,6 +1,7 @@
 import CSys
 import EaselEngine
 import EaselModel
+import EaselProcess
 
 /// An engine process: waits for the lease, leads while it has it, and ends or follows when it has not.
 package final class EngineProcess {

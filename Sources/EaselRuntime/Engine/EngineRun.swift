@@ -1,5 +1,6 @@
 import EaselEngine
 import EaselModel
+import EaselProcess
 
 /// A process's time as leader: it runs the loop, keeps the lease, forgets old history, and knows when it is no longer needed.
 final class EngineRun {

@@ -30,7 +30,7 @@ package struct EngineStarter: Sendable {
   }
 
   private func start() throws {
-    let program = self.program ?? Self.thisProgram()
+    let program = self.program ?? ThisMachine.program()
     let log = csys_open_append(directory.engineLog, 0o600)
     defer { if log >= 0 { close(log) } }
     var launch = ChildProcess.Launch([program, "--state", directory.path, "engine", "--until-idle"] + options)
@@ -46,12 +46,4 @@ package struct EngineStarter: Sendable {
     }
   }
 
-  /// The running program's own file, or the script that started it with a C library of its own (`packaging/start.sh`).
-  package static func thisProgram() -> String {
-    var buffer = [CChar](repeating: 0, count: 4096)
-    let count = readlink("/proc/self/exe", &buffer, buffer.count - 1)
-    let path = String(decoding: buffer[..<max(0, count)].map { UInt8(bitPattern: $0) }, as: UTF8.self)
-    // The kernel has started that library's loader, which was told to call itself like the script.
-    return path.isEmpty || path.contains("/ld-linux") ? CommandLine.arguments.first ?? "easel" : path
-  }
 }

@@ -1,4 +1,5 @@
 import EaselModel
+import EaselProcess
 
 /// Removes operations that ended long ago, with their tasks and logs, and old backups, while the engine has nothing else to do.
 struct HistoryPruning {

@@ -1,4 +1,5 @@
 import EaselModel
+import EaselProcess
 
 /// Holds the store's lease, or waits for it.
 ///

@@ -1,4 +1,5 @@
 import CSys
+import EaselProcess
 import Glibc
 
 /// Does something again and again on a thread of its own: renews a lease while its holder is busy with something long.

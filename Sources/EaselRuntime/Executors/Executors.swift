@@ -1,6 +1,7 @@
 import EaselAgentProtocol
 import EaselEngine
 import EaselModel
+import EaselProcess
 import EaselSimulation
 
 /// Which executor a site's tasks go to.

@@ -4,6 +4,7 @@ import EaselEngine
 import EaselHosts
 import EaselModel
 import EaselPlans
+import EaselProcess
 
 /// Carries tasks to the agents of real hosts, and looks at hosts and clusters through them.
 final class HostExecutor {

@@ -1,5 +1,6 @@
 import EaselEngine
 import EaselModel
+import EaselProcess
 import Synchronization
 
 /// What executors have seen and the engine has not taken yet. Any thread puts in; the engine's thread takes out.

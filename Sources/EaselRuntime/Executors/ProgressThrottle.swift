@@ -1,4 +1,5 @@
 import EaselAgentProtocol
+import EaselProcess
 import Synchronization
 
 /// Lets through at most two notes a second, but each step's first.

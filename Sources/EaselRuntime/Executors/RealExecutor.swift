@@ -1,5 +1,6 @@
 import EaselEngine
 import EaselModel
+import EaselProcess
 
 /// Carries out the tasks of a real site: each goes to the executor of its target. The engine's thread calls it and never waits; the
 /// work is done by Swift tasks, which suspend while hosts are slow.

@@ -1,5 +1,5 @@
-import EaselPlans
 import EaselModel
+import EaselPlans
 
 /// How the engine's own machine does one kind of task, such as fetching content or asking an API server. Each is in `Executors/Site` or
 /// `Executors/ClusterAPI`, with a line in a list. When the engine was killed, the next one does the task again from its beginning: what was done must not be in its way.

@@ -5,6 +5,7 @@ import EaselHostPlan
 import EaselHosts
 import EaselModel
 import EaselPlans
+import EaselProcess
 import Synchronization
 
 /// One task on its way: compiled to a plan, sent under its key, followed to its end. A broken connection is mended and the same key

@@ -1,5 +1,6 @@
 import EaselHosts
 import EaselModel
+import EaselProcess
 
 /// Keeps the gateway running for the site's registered hosts while the engine does, also after a reboot or a restore.
 final class GatewaySupervisor {
@@ -34,5 +35,5 @@ final class GatewaySupervisor {
 }
 
 extension StateDirectory {
-  package var gateway: Gateway { Gateway(state: path, program: EngineStarter.thisProgram()) }
+  package var gateway: Gateway { Gateway(state: path, program: ThisMachine.program()) }
 }

@@ -3,6 +3,7 @@ import EaselHostPlan
 import EaselHosts
 import EaselModel
 import EaselPlans
+import EaselProcess
 import EaselSimulation
 
 /// Asks the hosts of a plan which of the files that it overwrites were edited by hand. Changes nothing.

@@ -13,7 +13,7 @@ package struct HostAccess: Sendable {
   package init(_ directory: StateDirectory) throws {
     guard let binary = AgentBinary.path() else {
       throw EaselError(
-        .failed, .agentBinaryMissing, "found no easel-agent beside \(EngineStarter.thisProgram())",
+        .failed, .agentBinaryMissing, "found no easel-agent beside \(ThisMachine.program())",
         advice: "build it with: make build")
     }
     self.directory = directory

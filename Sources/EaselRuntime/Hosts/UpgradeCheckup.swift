@@ -4,6 +4,7 @@ import EaselHostPlan
 import EaselHosts
 import EaselModel
 import EaselPlans
+import EaselProcess
 
 /// Whether an upgrade will work, found out without changing anything and without a network beyond the hosts'.
 package struct UpgradeCheckup: Codable, Sendable {

@@ -2,6 +2,7 @@ import EaselEngine
 import EaselHosts
 import EaselModel
 import EaselPlans
+import EaselProcess
 
 /// Observations on request, for a user who is about to diagnose or repair.
 extension LocalSiteAccess {

@@ -3,6 +3,7 @@ import EaselEngine
 import EaselHosts
 import EaselModel
 import EaselPlans
+import EaselProcess
 import FoundationEssentials
 import Synchronization
 

@@ -1,3 +1,5 @@
+import EaselAgentProtocol
+import EaselFiles
 import EaselLocalServices
 import EaselModel
 import EaselRuntime

@@ -1,4 +1,5 @@
 import EaselContent
+import EaselFiles
 import EaselLocalServices
 import EaselModel
 import EaselProcess

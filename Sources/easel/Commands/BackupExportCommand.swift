@@ -1,3 +1,4 @@
+import EaselFiles
 import EaselLocalServices
 import EaselModel
 import EaselRuntime

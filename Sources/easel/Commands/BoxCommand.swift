@@ -16,7 +16,7 @@ let boxCommand = CommandDefinition(
       (options.canSuspend, options.mouse) = (false, false)
       let status = try Console.run(
         box: try LocalBoxService(),
-        siteConsole: [EngineStarter.thisProgram(), "--state", LocalBoxService.sitePath, "box", "site"],
+        siteConsole: [ThisMachine.program(), "--state", LocalBoxService.sitePath, "box", "site"],
         isRemote: invocation.has("logged-in"), options: options, blocking: { onOwnThread($0) })
       if status != 0 { throw Ending(status: status) }
     },

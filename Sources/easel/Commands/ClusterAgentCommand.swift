@@ -23,7 +23,7 @@ let clusterAgentCommand = CommandDefinition(
       let signals = csys_signalfd([SIGTERM, SIGINT], 2)
       let environment = ProcessEnvironment.current()
       // The name of a pod is its own; elsewhere several can run on one host.
-      let identity = environment["POD_NAME"] ?? "\(Installation.hostName())-\(getpid())"
+      let identity = environment["POD_NAME"] ?? "\(ThisMachine.hostName())-\(getpid())"
       var agent = ClusterAgent(
         try KubeClient(.standard(environment: environment)), name: invocation.arguments[0], identity: identity
       ) { Terminal.err("\(Timestamp.wallClock()) \($0)") }

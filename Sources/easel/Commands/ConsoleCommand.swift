@@ -1,6 +1,8 @@
+import EaselAgentProtocol
 import EaselConsole
 import EaselLocalServices
 import EaselModel
+import EaselProcess
 import EaselRuntime
 import EaselServices
 import EaselTerminal
@@ -15,8 +17,8 @@ func openConsole(_ invocation: Invocation, isOnBox: Bool = false) throws {
   let variables = ProcessInfo.processInfo.environment
   var options = TerminalOptions(environment: variables)
   options.noColour = invocation.has("no-color")
-  options.terminfoDirectories = Installation.shared("terminfo")
-  Language.open(Installation.shared("locale"))
+  options.terminfoDirectories = ThisMachine.shared("terminfo")
+  Language.open(ThisMachine.shared("locale"))
   let inLines = wantsLines(invocation, term: options.term)
   let directory = SiteOpening.directory(invocation)
   if invocation.has("read-only") { try directory.requireSite() }

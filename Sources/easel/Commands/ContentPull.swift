@@ -1,5 +1,6 @@
 import EaselClusterAPI
 import EaselContent
+import EaselFiles
 import EaselLocalServices
 import EaselModel
 import EaselPlans

@@ -1,3 +1,4 @@
+import EaselAgentProtocol
 import EaselContent
 import EaselLocalServices
 import EaselModel

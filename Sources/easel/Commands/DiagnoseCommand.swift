@@ -1,4 +1,6 @@
+import EaselAgentProtocol
 import EaselEngine
+import EaselFiles
 import EaselLocalServices
 import EaselModel
 import EaselRuntime

@@ -1,6 +1,7 @@
 import EaselLocalServices
 import EaselModel
 import EaselPlans
+import EaselProcess
 import EaselRuntime
 import EaselStore
 import FoundationEssentials
@@ -145,7 +146,7 @@ struct Checkup {
       return Finding(
         name: "agent", result: .wrong,
         message:
-          "easel-agent was not found beside \(EngineStarter.thisProgram()) or in ../lib/easel/agents: hosts cannot be added"
+          "easel-agent was not found beside \(ThisMachine.program()) or in ../lib/easel/agents: hosts cannot be added"
       )
     }
     return Finding(name: "agent", result: .fine, message: path)

@@ -1,3 +1,4 @@
+import EaselAgentProtocol
 import EaselLocalServices
 import EaselModel
 import EaselRuntime

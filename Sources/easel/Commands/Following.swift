@@ -1,6 +1,7 @@
 import EaselEngine
 import EaselModel
 import EaselPlans
+import EaselProcess
 import EaselRuntime
 
 /// Follows an operation until it ends, printing what changes: lines in a pipe, lines and one live line on a terminal.

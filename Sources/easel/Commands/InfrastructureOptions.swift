@@ -1,5 +1,6 @@
 import EaselClusterAPI
 import EaselModel
+import EaselProcess
 import EaselRuntime
 import EaselServices
 import EaselYAML

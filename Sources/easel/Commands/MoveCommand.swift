@@ -1,6 +1,7 @@
 import EaselKube
-import EaselModel
 import EaselManagement
+import EaselModel
+import EaselProcess
 import EaselRuntime
 
 let moveCommand = CommandDefinition(

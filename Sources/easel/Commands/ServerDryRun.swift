@@ -1,5 +1,6 @@
 import EaselKube
 import EaselModel
+import EaselProcess
 import EaselRuntime
 import EaselSimulation
 

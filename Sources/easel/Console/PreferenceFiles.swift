@@ -1,6 +1,7 @@
 import EaselConsole
 import EaselFiles
 import EaselModel
+import EaselProcess
 import EaselRuntime
 import EaselTerminal
 import FoundationEssentials
@@ -14,7 +15,7 @@ struct PreferenceFiles: Preferences {
 
   init(_ variables: [String: String]) {
     folder = KeyFile.folder(variables)
-    themes = ThemeLibrary(environment: variables, executable: EngineStarter.thisProgram())
+    themes = ThemeLibrary(environment: variables, executable: ThisMachine.program())
     themeNames = themes.names
   }
 

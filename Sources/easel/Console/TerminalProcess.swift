@@ -1,5 +1,7 @@
 import CSys
+import EaselAgentProtocol
 import EaselConsole
+import EaselProcess
 import EaselRuntime
 import EaselServices
 import Glibc
@@ -30,7 +32,7 @@ struct TerminalProcess: ConsoleProcess {
 
   /// Its output stays on the terminal until Enter.
   func addHostCommand(for address: HostAddress) -> [String] {
-    var command = [EngineStarter.thisProgram(), "--state", directory.path, "host", "add", address.name]
+    var command = [ThisMachine.program(), "--state", directory.path, "host", "add", address.name]
     command += (address.address.isEmpty ? [] : ["--address", address.address]) + ["--ask-sudo-password"]
     if let user = address.user { command += ["--user", user] }
     if let port = address.port { command += ["--port", "\(port)"] }

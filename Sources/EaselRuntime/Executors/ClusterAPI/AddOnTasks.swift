@@ -5,6 +5,7 @@ import EaselKube
 import EaselManagement
 import EaselModel
 import EaselPlans
+import EaselProcess
 import EaselYAML
 
 /// The layers of a cluster's profile in controller mode.

@@ -3,6 +3,7 @@ import EaselKube
 import EaselManagement
 import EaselModel
 import EaselPlans
+import EaselProcess
 
 /// The checks before anything is created or destroyed.
 extension SiteTask {

@@ -4,6 +4,7 @@ import EaselHostPlan
 import EaselHosts
 import EaselModel
 import EaselPlans
+import EaselProcess
 
 /// The tasks that copy or prune a host's files after their plan.
 extension HostTask {

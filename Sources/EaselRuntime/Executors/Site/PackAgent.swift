@@ -1,3 +1,4 @@
+import EaselAgentProtocol
 import EaselContent
 import EaselModel
 import EaselPlans

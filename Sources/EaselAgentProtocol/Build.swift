@@ -1,8 +1,7 @@
 import EaselProcess
-import EaselAgentProtocol
 
 /// What a program calls itself, so that an engine of another build can be told from this one.
-package struct Build: Sendable, Hashable, CustomStringConvertible {
+package struct Build: Codable, Sendable, Hashable, CustomStringConvertible {
   package var version: String
   /// The first digits of the digest that the linker has put into the program; `unknown` where it has put none.
   package var digest: String

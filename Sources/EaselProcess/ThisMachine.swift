@@ -1,11 +1,19 @@
-import EaselRuntime
 import Glibc
 
-/// Where this program was put, and on what.
-package enum Installation {
+/// The machine that this program runs on.
+package enum ThisMachine {
+  /// The running program's own file, or the script that started it with a C library of its own (`packaging/start.sh`).
+  package static func program() -> String {
+    var buffer = [CChar](repeating: 0, count: 4096)
+    let count = readlink("/proc/self/exe", &buffer, buffer.count - 1)
+    let path = String(decoding: buffer[..<max(0, count)].map { UInt8(bitPattern: $0) }, as: UTF8.self)
+    // The kernel has started that library's loader, which was told to call itself like the script.
+    return path.isEmpty || path.contains("/ld-linux") ? CommandLine.arguments.first ?? "easel" : path
+  }
+
   /// Folders of read-only files that come with the program: beside it, then the system's.
   package static func shared(_ name: String) -> [String] {
-    let folder = EngineStarter.thisProgram().split(separator: "/").dropLast().reduce("") { "\($0)/\($1)" }
+    let folder = ThisMachine.program().split(separator: "/").dropLast().reduce("") { "\($0)/\($1)" }
     return ["\(folder)/../share/easel/\(name)", "/usr/share/easel/\(name)"]
   }
 
@@ -19,9 +27,7 @@ package enum Installation {
     }
     return plain.isEmpty ? "this-machine" : plain
   }
-}
 
-extension Installation {
   /// The first IPv4 address of this machine that other machines may reach: of an interface that is up and no loopback.
   package static func address() -> String? { addresses().first }
 

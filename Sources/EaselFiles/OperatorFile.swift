@@ -1,8 +1,6 @@
-import CSys
-import EaselHostPlan
-import EaselModel
-import FoundationEssentials
-import Glibc
+internal import EaselModel
+internal import FoundationEssentials
+internal import Glibc
 
 /// Files that an operator names.
 package enum OperatorFile {
@@ -14,7 +12,7 @@ package enum OperatorFile {
   }
 
   /// What a shell would complete a path to: hidden files only where a dot was typed.
-  static func completions(of text: String) -> [String] {
+  package static func completions(of text: String) -> [String] {
     if text == "~" { return ["~/"] }
     let start = text.lastIndex(of: "/").map { text.index(after: $0) } ?? text.startIndex
     let (folder, beginning) = (String(text[..<start]), text[start...])
@@ -28,10 +26,10 @@ package enum OperatorFile {
   }
 
   /// Writes a new file; one that is there already is left alone.
-  package static func write(_ text: String, to path: String) throws {
-    let file = open(absolute(path), O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0o644)
+  package static func write(_ text: String, to path: String, mode: UInt32 = 0o644) throws {
+    let file = open(absolute(path), O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, mode)
     guard file >= 0 else {
-      let code = csys_errno()
+      let code = errno
       throw EaselError(
         .failed, .fileNotWritten, "writing \(path): \(String(cString: strerror(code)))",
         advice: code == EEXIST ? "choose another name" : "choose a folder that you can write to")
@@ -40,31 +38,12 @@ package enum OperatorFile {
     var bytes = Array(text.utf8)[...]
     while !bytes.isEmpty {
       let count = bytes.withUnsafeBytes { Glibc.write(file, $0.baseAddress, $0.count) }
-      if count < 0, csys_errno() == EINTR { continue }
+      if count < 0, errno == EINTR { continue }
       guard count > 0 else {
-        throw EaselError(.failed, .fileNotWritten, "writing \(path): \(String(cString: strerror(csys_errno())))")
+        throw EaselError(.failed, .fileNotWritten, "writing \(path): \(String(cString: strerror(errno)))")
       }
       bytes = bytes.dropFirst(count)
     }
   }
 
-  /// The SHA-256 of a file, in lower-case hexadecimal.
-  static func digest(_ path: String) throws -> String {
-    let file = open(path, O_RDONLY | O_CLOEXEC)
-    guard file >= 0 else {
-      throw EaselError(.failed, .fileUnreadable, "cannot be read: \(String(cString: strerror(csys_errno())))")
-    }
-    defer { close(file) }
-    var sum = SHA256()
-    var buffer = [UInt8](repeating: 0, count: 1 << 20)
-    while true {
-      let count = read(file, &buffer, buffer.count)
-      if count < 0, csys_errno() == EINTR { continue }
-      guard count >= 0 else {
-        throw EaselError(.failed, .fileUnreadable, "cannot be read: \(String(cString: strerror(csys_errno())))")
-      }
-      if count == 0 { return sum.finishHex() }
-      sum.update(buffer[..<count])
-    }
-  }
 }

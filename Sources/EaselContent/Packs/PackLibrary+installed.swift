@@ -1,6 +1,5 @@
-import CAssets
-import EaselContent
-import EaselProcess
+internal import CAssets
+internal import EaselProcess
 
 extension PackLibrary {
   /// The built-in packs, then those in /etc/easel/packs, in the user's folder, and in the given folders.
