@@ -62,6 +62,7 @@ let package = Package(
         "EaselConsole", "EaselTerminal", "EaselRuntime", "EaselSimulation", "EaselEngine", "EaselPlans", "EaselStore",
         "EaselYAML", "EaselModel", "EaselProcess", "CSys", "EaselContent", "EaselKube", "EaselClusterAgent",
         "EaselClusterAPI", "EaselManagement", "EaselServices", "EaselLocalServices", "EaselFiles", "EaselAgentProtocol",
+        "EaselAppliance",
       ], small),
     executable(
       "easel-bench",
@@ -77,15 +78,21 @@ let package = Package(
       "EaselConsole",
       [
         "EaselServices", "EaselTerminal", "EaselModel", "EaselPlans", "EaselEngine", "EaselSimulation",
-        "EaselClusterAPI",
+        "EaselClusterAPI", "EaselAppliance",
       ], small),
     library("EaselServices", ["EaselModel", "EaselPlans", "EaselSimulation", "EaselClusterAPI"], small),
     library(
       "EaselLocalServices",
       [
         "EaselServices", "EaselRuntime", "EaselModel", "EaselPlans", "EaselSimulation", "EaselStore", "EaselHosts",
-        "EaselHostPlan", "EaselAgentProtocol", "EaselProcess", "EaselContent", "EaselYAML", "EaselKube",
-        "EaselClusterAPI", "EaselManagement", "EaselFiles", "CSys", "CAssets", "CSodium",
+        "EaselAgentProtocol", "EaselProcess", "EaselContent", "EaselYAML", "EaselKube", "EaselClusterAPI",
+        "EaselManagement", "EaselFiles", "CSys", "CAssets", "CSodium", "EaselAppliance",
+      ], small),
+    library(
+      "EaselAppliance",
+      [
+        "CSodium", "CAssets", "CSys", "EaselContent", "EaselFiles", "EaselHostPlan", "EaselHosts", "EaselModel",
+        "EaselPlans", "EaselProcess", "EaselRuntime", "EaselYAML",
       ], small),
     library("EaselTerminal", ["CNcurses", "CSys", "CAssets"], hot),
     library(
@@ -185,13 +192,16 @@ let package = Package(
     tests("ClusterAPITests", ["EaselClusterAPI", "EaselYAML", "EaselModel", "EaselSimulation"], exclude: ["Goldens"]),
     tests(
       "ServicesTests",
-      ["EaselServices", "EaselLocalServices", "EaselRuntime", "EaselModel", "EaselSimulation", "EaselContent"]),
+      [
+        "EaselServices", "EaselLocalServices", "EaselRuntime", "EaselModel", "EaselSimulation", "EaselContent",
+        "EaselAppliance",
+      ]),
     tests("TerminalTests", ["EaselTerminal", "CSys"]),
     tests(
       "ConsoleTests",
       [
         "EaselConsole", "EaselTerminal", "EaselModel", "EaselPlans", "EaselEngine", "EaselSimulation", "EaselYAML",
-        "EaselServices", "EaselLocalServices", "CSys", "CVterm", "easel", "EaselClusterAPI",
+        "EaselServices", "EaselLocalServices", "CSys", "CVterm", "easel", "EaselClusterAPI", "EaselAppliance",
       ],
       exclude: ["Goldens"]),
     tests(

@@ -1,5 +1,5 @@
+package import EaselAppliance
 internal import EaselModel
-package import EaselServices
 package import EaselTerminal
 
 /// The entry point of the console.

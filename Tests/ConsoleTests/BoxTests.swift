@@ -1,5 +1,5 @@
+import EaselAppliance
 import EaselModel
-import EaselServices
 import EaselTerminal
 import Synchronization
 import Testing

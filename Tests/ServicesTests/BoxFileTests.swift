@@ -1,7 +1,6 @@
+import EaselAppliance
 import EaselContent
-import EaselLocalServices
 import EaselModel
-import EaselServices
 import FoundationEssentials
 import Testing
 

@@ -1,5 +1,5 @@
+internal import EaselAppliance
 internal import EaselModel
-internal import EaselServices
 package import EaselTerminal
 
 extension BoxApp {

@@ -1,5 +1,5 @@
+internal import EaselAppliance
 internal import EaselModel
-internal import EaselServices
 internal import EaselTerminal
 
 /// What a box offers after a login, and in its installer.

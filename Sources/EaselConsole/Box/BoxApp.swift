@@ -1,5 +1,5 @@
+package import EaselAppliance
 package import EaselModel
-package import EaselServices
 package import EaselTerminal
 
 /// The console on a box's screen and serial line: its installer, its status without a login, and its menu after one.

@@ -1,5 +1,5 @@
+internal import EaselAppliance
 internal import EaselModel
-internal import EaselServices
 internal import EaselTerminal
 
 /// A form of a box's console.

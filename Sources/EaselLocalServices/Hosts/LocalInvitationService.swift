@@ -1,3 +1,4 @@
+import EaselAppliance
 import EaselHosts
 import EaselModel
 import EaselProcess

@@ -1,6 +1,6 @@
+import EaselAppliance
 import EaselContent
 import EaselFiles
-import EaselLocalServices
 import EaselModel
 import EaselProcess
 

@@ -1,8 +1,11 @@
+import EaselAppliance
 import EaselConsole
 import EaselLocalServices
 import EaselProcess
 import EaselRuntime
+import EaselStore
 import EaselTerminal
+import Synchronization
 
 /// What the units of an appliance image start.
 let boxCommand = CommandDefinition(
@@ -15,7 +18,7 @@ let boxCommand = CommandDefinition(
       var options = TerminalOptions(environment: ProcessEnvironment.current())
       (options.canSuspend, options.mouse) = (false, false)
       let status = try Console.run(
-        box: try LocalBoxService(),
+        box: try boxService(invocation),
         siteConsole: [ThisMachine.program(), "--state", LocalBoxService.sitePath, "box", "site"],
         isRemote: invocation.has("logged-in"), options: options, blocking: { onOwnThread($0) })
       if status != 0 { throw Ending(status: status) }
@@ -23,10 +26,23 @@ let boxCommand = CommandDefinition(
     CommandDefinition(name: "site", summary: "Open the site's console, without a way to a shell") {
       try openConsole($0, isOnBox: true)
     },
-    CommandDefinition(name: "install", summary: "Install as box.yaml on the stick says") { _ in
-      try LocalBoxService().installUnattended()
+    CommandDefinition(name: "install", summary: "Install as box.yaml on the stick says") {
+      try boxService($0).installUnattended()
     },
-    CommandDefinition(name: "setup", summary: "Apply box.yaml at the first boot") { _ in
-      try LocalBoxService().applyAnswers()
+    CommandDefinition(name: "setup", summary: "Apply box.yaml at the first boot") {
+      try boxService($0).applyAnswers()
     },
   ], hidden: true)
+
+private func boxService(_ invocation: Invocation) throws -> LocalBoxService {
+  let site = Mutex<LocalSiteAccess?>(nil)
+  return try LocalBoxService {
+    site.withLock { site in
+      let directory = StateDirectory(given: LocalBoxService.sitePath)
+      if site == nil, let store = try? directory.openStoreToRead(memory: .follower) {
+        site = LocalSiteAccess(directory: directory, store: store, starter: nil)
+      }
+      return try? site?.snapshot()
+    }
+  }
+}

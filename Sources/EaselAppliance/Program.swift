@@ -3,7 +3,6 @@ import EaselContent
 import EaselFiles
 import EaselModel
 import EaselProcess
-import EaselRuntime
 import Glibc
 
 /// Runs a program of this machine to its end. Blocks.

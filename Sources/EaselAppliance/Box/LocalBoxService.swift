@@ -4,8 +4,6 @@ import EaselHosts
 import EaselModel
 import EaselPlans
 import EaselProcess
-import EaselRuntime
-import EaselServices
 import FoundationEssentials
 import Glibc
 import Synchronization
@@ -17,12 +15,14 @@ package final class LocalBoxService: BoxService {
   static let runtime = "/run/easel-box"
   static let scripts = "/usr/lib/easel"
 
-  let site = Mutex<LocalSiteAccess?>(nil)
+  let snapshot: @Sendable () -> SiteSnapshot?
   /// The disks are probed again only when the kernel's list has changed.
   let knownDisks = Mutex<(partitions: String?, disks: [BoxStatus.Disk])>((nil, []))
 
+  /// - Parameter snapshot: reads the site at `sitePath`; nil if there is none.
   /// - Throws: `NotABox` (refused) on any other machine.
-  package init() throws {
+  package init(snapshot: @escaping @Sendable () -> SiteSnapshot?) throws {
+    self.snapshot = snapshot
     guard TextFile.exists(Self.scripts + "/update") else {
       throw EaselError(
         .refused, .notABox, "this command runs only on a box", advice: "see: \(easel: "appliance --help")")
@@ -144,7 +144,7 @@ package final class LocalBoxService: BoxService {
     }
     try leave()
     let (name, shared) = (ThisMachine.hostName(), "/usr/share/easel")
-    if !StateDirectory(given: Self.sitePath).holdsSite { try easel("site", "init", "--name", name) }
+    if snapshot() == nil { try easel("site", "init", "--name", name) }
     progress("adding the preloaded content")
     try easel("content", "trust", "add", shared + "/content.pub", "--name", "image")
     try easel("content", "add", shared + "/content")
@@ -182,7 +182,7 @@ package final class LocalBoxService: BoxService {
   /// Nobody has a shell here to remove them, and each takes a gigabyte.
   private func removeOldImages() throws {
     guard let oldest = snapshot()?.clusters.compactMap({ $0.spec.image?.version }).min() else { return }
-    let stored = (try? ContentDirectory(path: StateDirectory(given: Self.sitePath).ownContent))?.index.osImages ?? []
+    let stored = (try? ContentDirectory(path: Self.sitePath + "/content"))?.index.osImages ?? []
     for image in stored where image.reference.version < oldest {
       try easel("content", "remove", image.reference.description)
     }

@@ -1,5 +1,4 @@
 import EaselModel
-import EaselServices
 import Glibc
 
 /// What a box does without a person. The consoles show its progress and its failure.

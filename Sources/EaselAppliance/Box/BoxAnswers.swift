@@ -1,7 +1,6 @@
 import EaselFiles
 import EaselHosts
 import EaselModel
-import EaselServices
 import EaselYAML
 import FoundationEssentials
 

@@ -1,8 +1,5 @@
 import EaselModel
 import EaselProcess
-import EaselRuntime
-import EaselServices
-import EaselStore
 import FoundationEssentials
 import Synchronization
 
@@ -54,16 +51,6 @@ extension LocalBoxService {
     }
     let connected = names.filter { TextFile.read("/sys/class/net/\($0)/carrier")?.trimmed == "1" }
     return connected + names.filter { !connected.contains($0) }
-  }
-
-  func snapshot() -> SiteSnapshot? {
-    site.withLock { access in
-      let directory = StateDirectory(given: Self.sitePath)
-      if access == nil, let store = try? directory.openStoreToRead(memory: .follower) {
-        access = LocalSiteAccess(directory: directory, store: store, starter: nil)
-      }
-      return try? access?.snapshot()
-    }
   }
 
   private var role: BoxStatus.Role {

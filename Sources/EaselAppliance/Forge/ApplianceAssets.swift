@@ -14,7 +14,7 @@ package enum ApplianceAssets {
       })
   }()
 
-  static func text(_ name: String) -> String { all[name] ?? "" }
+  package static func text(_ name: String) -> String { all[name] ?? "" }
 
   /// The files in files.txt, by their paths below mkosi's directory.
   static var configuration: [String: String] {
