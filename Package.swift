@@ -61,7 +61,7 @@ let package = Package(
       [
         "EaselConsole", "EaselTerminal", "EaselRuntime", "EaselSimulation", "EaselEngine", "EaselPlans", "EaselStore",
         "EaselYAML", "EaselModel", "EaselProcess", "CSys", "EaselContent", "EaselKube", "EaselClusterAgent",
-        "EaselClusterAPI", "EaselManagement", "EaselServices", "EaselLocalServices", "EaselFiles", "EaselAgentProtocol",
+        "EaselClusterAPI", "EaselManagement", "EaselSiteAPI", "EaselLocalServices", "EaselFiles", "EaselAgentProtocol",
         "EaselAppliance",
       ], small),
     executable(
@@ -77,14 +77,14 @@ let package = Package(
     library(
       "EaselConsole",
       [
-        "EaselServices", "EaselTerminal", "EaselModel", "EaselPlans", "EaselEngine", "EaselSimulation",
+        "EaselSiteAPI", "EaselTerminal", "EaselModel", "EaselPlans", "EaselEngine", "EaselSimulation",
         "EaselClusterAPI", "EaselAppliance",
       ], small),
-    library("EaselServices", ["EaselModel", "EaselPlans", "EaselSimulation", "EaselClusterAPI"], small),
+    library("EaselSiteAPI", ["EaselModel", "EaselPlans", "EaselSimulation", "EaselClusterAPI"], small),
     library(
       "EaselLocalServices",
       [
-        "EaselServices", "EaselRuntime", "EaselModel", "EaselPlans", "EaselSimulation", "EaselStore", "EaselHosts",
+        "EaselSiteAPI", "EaselRuntime", "EaselModel", "EaselPlans", "EaselSimulation", "EaselStore", "EaselHosts",
         "EaselAgentProtocol", "EaselProcess", "EaselContent", "EaselYAML", "EaselKube", "EaselClusterAPI",
         "EaselManagement", "EaselFiles", "CSys", "CAssets", "CSodium", "EaselAppliance",
       ], small),
@@ -193,7 +193,7 @@ let package = Package(
     tests(
       "ServicesTests",
       [
-        "EaselServices", "EaselLocalServices", "EaselRuntime", "EaselModel", "EaselSimulation", "EaselContent",
+        "EaselSiteAPI", "EaselLocalServices", "EaselRuntime", "EaselModel", "EaselSimulation", "EaselContent",
         "EaselAppliance",
       ]),
     tests("TerminalTests", ["EaselTerminal", "CSys"]),
@@ -201,7 +201,7 @@ let package = Package(
       "ConsoleTests",
       [
         "EaselConsole", "EaselTerminal", "EaselModel", "EaselPlans", "EaselEngine", "EaselSimulation", "EaselYAML",
-        "EaselServices", "EaselLocalServices", "CSys", "CVterm", "easel", "EaselClusterAPI", "EaselAppliance",
+        "EaselSiteAPI", "EaselLocalServices", "CSys", "CVterm", "easel", "EaselClusterAPI", "EaselAppliance",
       ],
       exclude: ["Goldens"]),
     tests(

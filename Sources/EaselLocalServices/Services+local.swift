@@ -1,4 +1,4 @@
-import EaselServices
+import EaselSiteAPI
 
 extension Services {
   /// The services of a site on this machine.

@@ -1,7 +1,7 @@
 import EaselClusterAPI
 import EaselModel
 import EaselPlans
-import EaselServices
+import EaselSiteAPI
 import EaselSimulation
 import EaselTerminal
 import FoundationEssentials

@@ -1,7 +1,7 @@
 import EaselEngine
 import EaselModel
 import EaselPlans
-import EaselServices
+import EaselSiteAPI
 import EaselTerminal
 import Testing
 

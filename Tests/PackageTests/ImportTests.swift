@@ -4,11 +4,11 @@ import Testing
 /// The target table of the architecture: what each target may import of the package, beyond what all may.
 private let table: [String: Set<String>] = [
   "EaselConsole": [
-    "EaselServices", "EaselTerminal", "EaselModel", "EaselPlans", "EaselEngine", "EaselSimulation", "EaselClusterAPI",
+    "EaselSiteAPI", "EaselTerminal", "EaselModel", "EaselPlans", "EaselEngine", "EaselSimulation", "EaselClusterAPI",
   ],
-  "EaselServices": ["EaselModel", "EaselPlans", "EaselSimulation", "EaselClusterAPI"],
+  "EaselSiteAPI": ["EaselModel", "EaselPlans", "EaselSimulation", "EaselClusterAPI"],
   "EaselLocalServices": [
-    "EaselServices", "EaselRuntime", "EaselModel", "EaselPlans", "EaselSimulation", "EaselStore", "EaselHosts",
+    "EaselSiteAPI", "EaselRuntime", "EaselModel", "EaselPlans", "EaselSimulation", "EaselStore", "EaselHosts",
     "EaselHostPlan", "EaselAgentProtocol", "EaselProcess", "EaselContent", "EaselYAML", "EaselKube",
     "EaselClusterAPI", "EaselManagement", "EaselFiles", "CSys", "CAssets", "CSodium",
   ],
@@ -48,7 +48,7 @@ private let table: [String: Set<String>] = [
   "easel": [
     "EaselConsole", "EaselTerminal", "EaselRuntime", "EaselSimulation", "EaselEngine", "EaselPlans",
     "EaselStore", "EaselYAML", "EaselModel", "EaselHostPlan", "EaselProcess", "CSys",
-    "EaselContent", "EaselKube", "EaselClusterAgent", "EaselClusterAPI", "EaselManagement", "EaselServices",
+    "EaselContent", "EaselKube", "EaselClusterAgent", "EaselClusterAPI", "EaselManagement", "EaselSiteAPI",
     "EaselLocalServices", "EaselFiles",
   ],
 ]
@@ -65,7 +65,7 @@ private let fileAPIs = [
 /// APIs that a target must not use, although it may import their module.
 private let forbidden: [String: [String]] = [
   "EaselConsole": fileAPIs,
-  "EaselServices": fileAPIs,
+  "EaselSiteAPI": fileAPIs,
   "easel": ["HostAccess", "HostReading", "OpenPort", "UpgradeCheckup("],
 ]
 

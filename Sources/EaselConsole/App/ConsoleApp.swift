@@ -1,5 +1,5 @@
 internal import EaselModel
-internal import EaselServices
+internal import EaselSiteAPI
 internal import EaselSimulation
 package import EaselTerminal
 internal import Synchronization

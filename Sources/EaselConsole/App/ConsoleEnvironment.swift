@@ -1,5 +1,5 @@
 package import EaselModel
-package import EaselServices
+package import EaselSiteAPI
 internal import EaselSimulation
 internal import EaselTerminal
 

@@ -1,7 +1,7 @@
 package import EaselClusterAPI
 package import EaselModel
 package import EaselPlans
-package import EaselServices
+package import EaselSiteAPI
 package import EaselSimulation
 package import EaselTerminal
 

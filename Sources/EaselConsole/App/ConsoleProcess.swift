@@ -1,4 +1,4 @@
-package import EaselServices
+package import EaselSiteAPI
 
 /// The process and the terminal in which the console runs.
 package protocol ConsoleProcess: Sendable {

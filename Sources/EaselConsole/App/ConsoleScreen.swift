@@ -1,5 +1,5 @@
 package import EaselModel
-internal import EaselServices
+internal import EaselSiteAPI
 internal import EaselSimulation
 internal import EaselTerminal
 

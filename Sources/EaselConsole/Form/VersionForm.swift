@@ -1,5 +1,5 @@
 internal import EaselModel
-internal import EaselServices
+internal import EaselSiteAPI
 internal import EaselTerminal
 
 /// The Kubernetes versions that can be chosen: those that are here, and those that are published once somebody has looked.

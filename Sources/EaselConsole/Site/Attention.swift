@@ -1,6 +1,6 @@
 internal import EaselEngine
 internal import EaselModel
-internal import EaselServices
+internal import EaselSiteAPI
 internal import EaselTerminal
 
 /// A problem that needs the user: reason, time, and the page to act on it.

@@ -4,7 +4,7 @@ import EaselModel
 import EaselPlans
 import EaselProcess
 import EaselRuntime
-import EaselServices
+import EaselSiteAPI
 
 /// Looks at a cluster that this site does not own, through its hosts; changes nothing.
 package struct ClusterSurvey {

@@ -3,7 +3,7 @@ import EaselFiles
 import EaselModel
 import EaselPlans
 import EaselRuntime
-import EaselServices
+import EaselSiteAPI
 
 /// Reads content folders on this machine.
 struct LocalContentService: ContentService {

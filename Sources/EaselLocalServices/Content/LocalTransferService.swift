@@ -3,7 +3,7 @@ import EaselModel
 import EaselPlans
 import EaselProcess
 import EaselRuntime
-import EaselServices
+import EaselSiteAPI
 import Synchronization
 
 /// Brings content into a site's store while the console goes on: on a thread of its own, one transfer at a time.

@@ -2,7 +2,7 @@ import EaselContent
 import EaselModel
 import EaselPlans
 import EaselRuntime
-import EaselServices
+import EaselSiteAPI
 
 /// Reads Kubernetes versions from the site's content folder and from upstream.
 package struct LocalVersionService: VersionService {

@@ -3,7 +3,7 @@ import EaselModel
 import EaselPlans
 import EaselProcess
 import EaselRuntime
-import EaselServices
+import EaselSiteAPI
 import Synchronization
 
 /// What a site can have from upstream: asked of the sources when somebody wants to know, and remembered for a while.

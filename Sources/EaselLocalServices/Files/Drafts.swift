@@ -1,6 +1,6 @@
 import EaselModel
 import EaselRuntime
-import EaselServices
+import EaselSiteAPI
 import FoundationEssentials
 import Glibc
 

@@ -1,7 +1,7 @@
 import EaselContent
 import EaselFiles
 import EaselModel
-import EaselServices
+import EaselSiteAPI
 import FoundationEssentials
 import Glibc
 

@@ -2,7 +2,7 @@ import EaselContent
 import EaselFiles
 import EaselModel
 import EaselRuntime
-import EaselServices
+import EaselSiteAPI
 import EaselStore
 import EaselYAML
 

@@ -1,7 +1,7 @@
 import EaselHosts
 import EaselModel
 import EaselRuntime
-import EaselServices
+import EaselSiteAPI
 
 extension LocalHostService {
   package func relocate(_ host: Host, to address: String) throws -> Host.Spec {

@@ -2,7 +2,7 @@ import EaselHosts
 import EaselModel
 import EaselProcess
 import EaselRuntime
-import EaselServices
+import EaselSiteAPI
 
 /// Connects to hosts on behalf of the front ends. Methods that are not `async` block and must not be called from a task.
 package struct LocalHostService: HostService {

@@ -3,7 +3,7 @@ import EaselHosts
 import EaselModel
 import EaselProcess
 import EaselRuntime
-import EaselServices
+import EaselSiteAPI
 import FoundationEssentials
 
 /// The gateway of a site on this machine: for the front ends, and for the hosts that dial it.

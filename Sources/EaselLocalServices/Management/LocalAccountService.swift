@@ -3,7 +3,7 @@ import EaselFiles
 import EaselModel
 import EaselProcess
 import EaselRuntime
-import EaselServices
+import EaselSiteAPI
 import EaselStore
 import FoundationEssentials
 import Glibc

@@ -5,7 +5,7 @@ import EaselManagement
 import EaselModel
 import EaselProcess
 import EaselRuntime
-import EaselServices
+import EaselSiteAPI
 
 /// Installs cert-manager, Cluster API and an environment's provider in a cluster that lacks them, from the site's content.
 package struct ProviderInstallation {

@@ -2,7 +2,7 @@ import EaselContent
 import EaselFiles
 import EaselModel
 import EaselRuntime
-import EaselServices
+import EaselSiteAPI
 
 struct LocalProfileService: ProfileService {
   let directory: StateDirectory

@@ -2,7 +2,7 @@ import EaselClusterAPI
 import EaselContent
 import EaselModel
 import EaselRuntime
-import EaselServices
+import EaselSiteAPI
 import EaselSimulation
 
 /// Plans changes against the site's content, with an estimate of the downloads that they need and the hand edits that they overwrite.

@@ -2,7 +2,7 @@ import EaselAgentProtocol
 import EaselModel
 import EaselProcess
 import EaselRuntime
-import EaselServices
+import EaselSiteAPI
 import EaselStore
 import Synchronization
 

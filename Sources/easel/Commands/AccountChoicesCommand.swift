@@ -2,7 +2,7 @@ import EaselClusterAPI
 import EaselLocalServices
 import EaselModel
 import EaselRuntime
-import EaselServices
+import EaselSiteAPI
 
 let accountChoicesCommand = CommandDefinition(
   name: "choices", summary: "List what a field of a new cluster can be, as the environment says",

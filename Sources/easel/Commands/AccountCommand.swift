@@ -2,7 +2,7 @@ import EaselClusterAPI
 import EaselLocalServices
 import EaselModel
 import EaselRuntime
-import EaselServices
+import EaselSiteAPI
 
 let environmentOption = OptionDefinition.value(
   "environment", "NAME", "The environment: \(Environment.all.map(\.name).joined(separator: ", "))",

@@ -2,7 +2,7 @@ import EaselClusterAPI
 import EaselEngine
 import EaselModel
 import EaselRuntime
-import EaselServices
+import EaselSiteAPI
 
 private let clusterName = ArgumentDefinition(name: "NAME", help: "The cluster's name", completes: .clusters)
 

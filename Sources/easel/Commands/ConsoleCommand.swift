@@ -4,7 +4,7 @@ import EaselLocalServices
 import EaselModel
 import EaselProcess
 import EaselRuntime
-import EaselServices
+import EaselSiteAPI
 import EaselTerminal
 import FoundationEssentials
 

@@ -1,7 +1,7 @@
 import EaselClusterAPI
 import EaselModel
 import EaselRuntime
-import EaselServices
+import EaselSiteAPI
 import EaselYAML
 
 let generateCommand = CommandDefinition(

@@ -2,7 +2,7 @@ import EaselFiles
 import EaselLocalServices
 import EaselModel
 import EaselRuntime
-import EaselServices
+import EaselSiteAPI
 
 private let hostName = ArgumentDefinition(name: "NAME", help: "The host's name", completes: .hosts)
 

@@ -2,7 +2,7 @@ import EaselClusterAPI
 import EaselModel
 import EaselProcess
 import EaselRuntime
-import EaselServices
+import EaselSiteAPI
 import EaselYAML
 
 let patchOption = OptionDefinition.value(

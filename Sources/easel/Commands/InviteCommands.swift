@@ -2,7 +2,7 @@ import EaselLocalServices
 import EaselModel
 import EaselProcess
 import EaselRuntime
-import EaselServices
+import EaselSiteAPI
 import Glibc
 
 private let pendingName = ArgumentDefinition(name: "NAME", help: "The pending host's name, from easel host invitations")

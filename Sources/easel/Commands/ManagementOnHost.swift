@@ -4,7 +4,7 @@ import EaselLocalServices
 import EaselModel
 import EaselPlans
 import EaselRuntime
-import EaselServices
+import EaselSiteAPI
 
 /// Creates a cluster on one free host, to become a management cluster; or continues with the one that an earlier run has created there.
 ///

@@ -3,7 +3,7 @@ import EaselAgentProtocol
 import EaselConsole
 import EaselProcess
 import EaselRuntime
-import EaselServices
+import EaselSiteAPI
 import Glibc
 
 /// This process and its terminal, for the console.

@@ -1,6 +1,6 @@
 import EaselClusterAPI
 import EaselModel
-import EaselServices
+import EaselSiteAPI
 import EaselTerminal
 import Foundation
 import Synchronization

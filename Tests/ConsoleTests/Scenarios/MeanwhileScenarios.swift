@@ -1,6 +1,6 @@
 import EaselEngine
 import EaselModel
-import EaselServices
+import EaselSiteAPI
 import EaselTerminal
 import Testing
 

@@ -1,4 +1,4 @@
-import EaselServices
+import EaselSiteAPI
 import EaselSimulation
 import EaselTerminal
 import Synchronization

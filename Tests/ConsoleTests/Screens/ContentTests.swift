@@ -1,6 +1,6 @@
 import EaselModel
 import EaselPlans
-import EaselServices
+import EaselSiteAPI
 import EaselTerminal
 import Synchronization
 import Testing

@@ -1,5 +1,5 @@
 import EaselModel
-import EaselServices
+import EaselSiteAPI
 import EaselTerminal
 import Synchronization
 

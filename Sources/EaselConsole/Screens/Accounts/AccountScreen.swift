@@ -1,6 +1,6 @@
 internal import EaselClusterAPI
 internal import EaselModel
-internal import EaselServices
+internal import EaselSiteAPI
 internal import EaselTerminal
 
 /// Adds an account in an environment, or gives one other credentials.

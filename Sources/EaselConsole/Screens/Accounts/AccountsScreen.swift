@@ -1,6 +1,6 @@
 internal import EaselClusterAPI
 internal import EaselModel
-internal import EaselServices
+internal import EaselSiteAPI
 internal import EaselTerminal
 
 /// An account or a management cluster, with the clusters that use it.

@@ -1,5 +1,5 @@
 internal import EaselModel
-internal import EaselServices
+internal import EaselSiteAPI
 internal import EaselTerminal
 
 /// Adds a host over SSH: first its address, then its host key, which is stored only after confirmation.

@@ -1,5 +1,5 @@
 internal import EaselModel
-internal import EaselServices
+internal import EaselSiteAPI
 internal import EaselTerminal
 
 /// Writes a backup of a cluster into a directory, for etcd's own tools.

@@ -1,6 +1,6 @@
 internal import EaselEngine
 internal import EaselModel
-internal import EaselServices
+internal import EaselSiteAPI
 internal import EaselTerminal
 
 /// One cluster: overview, nodes, etcd, current operation, events, certificates and definition.

@@ -1,5 +1,5 @@
 internal import EaselModel
-internal import EaselServices
+internal import EaselSiteAPI
 internal import EaselTerminal
 
 /// Which Kubernetes version is to be downloaded into the site's content store; how much it is and where it comes from is said before.

@@ -1,6 +1,6 @@
 internal import EaselModel
 internal import EaselPlans
-internal import EaselServices
+internal import EaselSiteAPI
 internal import EaselTerminal
 
 /// The files of the site's content, and whether they are what the index says.

@@ -1,6 +1,6 @@
 internal import EaselModel
 internal import EaselPlans
-internal import EaselServices
+internal import EaselSiteAPI
 internal import EaselTerminal
 
 /// A folder with content; its index is read before anything is changed.

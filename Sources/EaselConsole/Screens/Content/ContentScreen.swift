@@ -1,6 +1,6 @@
 internal import EaselModel
 internal import EaselPlans
-internal import EaselServices
+internal import EaselSiteAPI
 internal import EaselTerminal
 
 /// What the site's hosts are supplied from: the Kubernetes versions that are here, whose signature they bear, and what is on its way.

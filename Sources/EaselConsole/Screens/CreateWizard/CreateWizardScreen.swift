@@ -1,5 +1,5 @@
 internal import EaselModel
-internal import EaselServices
+internal import EaselSiteAPI
 internal import EaselTerminal
 
 /// Creates a cluster step by step, with a page for each pool, then the plan. Input is validated immediately and kept as

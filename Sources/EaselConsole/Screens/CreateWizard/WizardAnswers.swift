@@ -1,6 +1,6 @@
 internal import EaselClusterAPI
 internal import EaselModel
-internal import EaselServices
+internal import EaselSiteAPI
 internal import EaselTerminal
 
 /// What environments have answered about the choices of their fields. They are asked once, and only for the field with the focus.

@@ -1,6 +1,6 @@
 internal import EaselClusterAPI
 internal import EaselModel
-internal import EaselServices
+internal import EaselSiteAPI
 internal import EaselTerminal
 
 /// Where Cluster API creates the machines of a new cluster, as typed.

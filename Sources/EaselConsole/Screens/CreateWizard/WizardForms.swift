@@ -1,5 +1,5 @@
 internal import EaselModel
-internal import EaselServices
+internal import EaselSiteAPI
 internal import EaselTerminal
 
 /// Converts between the wizard's draft and its forms.

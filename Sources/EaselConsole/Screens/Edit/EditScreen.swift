@@ -1,5 +1,5 @@
 internal import EaselModel
-internal import EaselServices
+internal import EaselSiteAPI
 internal import EaselTerminal
 
 /// Edits a cluster's definition in the user's editor, then shows its errors by line, or the comparison and the plan.

@@ -1,6 +1,6 @@
 internal import EaselModel
 internal import EaselPlans
-internal import EaselServices
+internal import EaselSiteAPI
 internal import EaselTerminal
 
 /// One host: live usage, conditions, inventory, units with live logs, tasks and definition.

@@ -1,5 +1,5 @@
 internal import EaselModel
-internal import EaselServices
+internal import EaselSiteAPI
 internal import EaselTerminal
 
 /// Asks for the address that a host has now, verifies it, and opens the plan.

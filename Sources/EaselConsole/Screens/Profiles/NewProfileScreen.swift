@@ -1,5 +1,5 @@
 internal import EaselModel
-internal import EaselServices
+internal import EaselSiteAPI
 internal import EaselTerminal
 
 /// Creates the folder of a profile: from packs that the user picks and orders, or as the next version of one of the site's.

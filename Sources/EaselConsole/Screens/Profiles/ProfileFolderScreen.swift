@@ -1,5 +1,5 @@
 internal import EaselModel
-internal import EaselServices
+internal import EaselSiteAPI
 internal import EaselTerminal
 
 /// The files of a profile's folder: each opens in the user's editor, and the folder is then added to the site.

@@ -1,6 +1,6 @@
 internal import EaselEngine
 internal import EaselModel
-internal import EaselServices
+internal import EaselSiteAPI
 internal import EaselTerminal
 
 /// Scales a cluster by role and pool. Unsafe numbers are refused immediately.
