@@ -61,7 +61,7 @@ let package = Package(
       [
         "EaselConsole", "EaselTerminal", "EaselRuntime", "EaselSimulation", "EaselEngine", "EaselPlans", "EaselStore",
         "EaselYAML", "EaselModel", "EaselProcess", "CSys", "EaselContent", "EaselKube", "EaselClusterAgent",
-        "EaselClusterAPI", "EaselManagement", "EaselSiteAPI", "EaselLocalServices", "EaselFiles", "EaselAgentProtocol",
+        "EaselClusterAPI", "EaselManagement", "EaselSiteAPI", "EaselSite", "EaselFiles", "EaselAgentProtocol",
         "EaselAppliance",
       ], small),
     executable(
@@ -82,7 +82,7 @@ let package = Package(
       ], small),
     library("EaselSiteAPI", ["EaselModel", "EaselPlans", "EaselSimulation", "EaselClusterAPI"], small),
     library(
-      "EaselLocalServices",
+      "EaselSite",
       [
         "EaselSiteAPI", "EaselRuntime", "EaselModel", "EaselPlans", "EaselSimulation", "EaselStore", "EaselHosts",
         "EaselAgentProtocol", "EaselProcess", "EaselContent", "EaselYAML", "EaselKube", "EaselClusterAPI",
@@ -174,7 +174,7 @@ let package = Package(
       "ContentTests",
       [
         "EaselContent", "EaselClusterAPI", "EaselModel", "EaselPlans", "EaselHostPlan", "EaselProcess", "CSys",
-        "EaselFiles", "EaselYAML", "EaselLocalServices", "TestServers", "easel",
+        "EaselFiles", "EaselYAML", "EaselSite", "TestServers", "easel",
       ]),
     tests("KubeTests", ["EaselKube", "EaselModel", "EaselProcess", "CSys", "TestServers", "TestFiles"]),
     tests(
@@ -191,9 +191,9 @@ let package = Package(
       ]),
     tests("ClusterAPITests", ["EaselClusterAPI", "EaselYAML", "EaselModel", "EaselSimulation"], exclude: ["Goldens"]),
     tests(
-      "ServicesTests",
+      "SiteTests",
       [
-        "EaselSiteAPI", "EaselLocalServices", "EaselRuntime", "EaselModel", "EaselSimulation", "EaselContent",
+        "EaselSiteAPI", "EaselSite", "EaselRuntime", "EaselModel", "EaselSimulation", "EaselContent",
         "EaselAppliance",
       ]),
     tests("TerminalTests", ["EaselTerminal", "CSys"]),
@@ -201,7 +201,7 @@ let package = Package(
       "ConsoleTests",
       [
         "EaselConsole", "EaselTerminal", "EaselModel", "EaselPlans", "EaselEngine", "EaselSimulation", "EaselYAML",
-        "EaselSiteAPI", "EaselLocalServices", "CSys", "CVterm", "easel", "EaselClusterAPI", "EaselAppliance",
+        "EaselSiteAPI", "EaselSite", "CSys", "CVterm", "easel", "EaselClusterAPI", "EaselAppliance",
       ],
       exclude: ["Goldens"]),
     tests(

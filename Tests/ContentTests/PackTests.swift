@@ -1,5 +1,5 @@
 import EaselClusterAPI
-import EaselLocalServices
+import EaselSite
 import EaselModel
 import EaselYAML
 import FoundationEssentials

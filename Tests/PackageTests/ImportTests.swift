@@ -7,7 +7,7 @@ private let table: [String: Set<String>] = [
     "EaselSiteAPI", "EaselTerminal", "EaselModel", "EaselPlans", "EaselEngine", "EaselSimulation", "EaselClusterAPI",
   ],
   "EaselSiteAPI": ["EaselModel", "EaselPlans", "EaselSimulation", "EaselClusterAPI"],
-  "EaselLocalServices": [
+  "EaselSite": [
     "EaselSiteAPI", "EaselRuntime", "EaselModel", "EaselPlans", "EaselSimulation", "EaselStore", "EaselHosts",
     "EaselHostPlan", "EaselAgentProtocol", "EaselProcess", "EaselContent", "EaselYAML", "EaselKube",
     "EaselClusterAPI", "EaselManagement", "EaselFiles", "CSys", "CAssets", "CSodium",
@@ -49,7 +49,7 @@ private let table: [String: Set<String>] = [
     "EaselConsole", "EaselTerminal", "EaselRuntime", "EaselSimulation", "EaselEngine", "EaselPlans",
     "EaselStore", "EaselYAML", "EaselModel", "EaselHostPlan", "EaselProcess", "CSys",
     "EaselContent", "EaselKube", "EaselClusterAgent", "EaselClusterAPI", "EaselManagement", "EaselSiteAPI",
-    "EaselLocalServices", "EaselFiles",
+    "EaselSite", "EaselFiles",
   ],
 ]
 
@@ -97,7 +97,7 @@ private func allowed(_ target: String) -> Set<String> {
     for file in Checkout.files(below: "Sources/\(target)", ending: ".swift") {
       let text = try Checkout.text(file)
       for name in forbidden[target, default: []] where text.contains(name) {
-        Issue.record("\(file) uses \(name), which belongs in EaselLocalServices")
+        Issue.record("\(file) uses \(name), which belongs in EaselSite")
       }
     }
   }

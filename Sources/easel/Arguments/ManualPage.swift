@@ -1,6 +1,6 @@
 import EaselAgentProtocol
 import EaselFiles
-import EaselLocalServices
+import EaselSite
 import EaselModel
 import EaselRuntime
 import FoundationEssentials

@@ -1,5 +1,5 @@
 import EaselFiles
-import EaselLocalServices
+import EaselSite
 import EaselModel
 import EaselRuntime
 

@@ -1,6 +1,6 @@
 import EaselAppliance
 import EaselConsole
-import EaselLocalServices
+import EaselSite
 import EaselProcess
 import EaselRuntime
 import EaselStore

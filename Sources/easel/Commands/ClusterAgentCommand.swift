@@ -2,7 +2,7 @@ import CSys
 import EaselClusterAgent
 import EaselFiles
 import EaselKube
-import EaselLocalServices
+import EaselSite
 import EaselManagement
 import EaselModel
 import EaselPlans

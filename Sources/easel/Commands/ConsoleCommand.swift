@@ -1,6 +1,6 @@
 import EaselAgentProtocol
 import EaselConsole
-import EaselLocalServices
+import EaselSite
 import EaselModel
 import EaselProcess
 import EaselRuntime

@@ -1,7 +1,7 @@
 import EaselClusterAPI
 import EaselContent
 import EaselFiles
-import EaselLocalServices
+import EaselSite
 import EaselModel
 import EaselPlans
 import EaselProcess

@@ -1,6 +1,6 @@
 import EaselContent
 import EaselFiles
-import EaselLocalServices
+import EaselSite
 import EaselModel
 import EaselPlans
 import EaselRuntime

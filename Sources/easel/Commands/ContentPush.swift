@@ -1,6 +1,6 @@
 import EaselAgentProtocol
 import EaselContent
-import EaselLocalServices
+import EaselSite
 import EaselModel
 import EaselPlans
 import EaselProcess

@@ -1,7 +1,7 @@
 import EaselAgentProtocol
 import EaselEngine
 import EaselFiles
-import EaselLocalServices
+import EaselSite
 import EaselModel
 import EaselRuntime
 import EaselStore

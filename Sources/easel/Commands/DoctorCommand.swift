@@ -1,4 +1,4 @@
-import EaselLocalServices
+import EaselSite
 import EaselModel
 import EaselPlans
 import EaselProcess

@@ -1,5 +1,5 @@
 import EaselAgentProtocol
-import EaselLocalServices
+import EaselSite
 import EaselModel
 import EaselRuntime
 import Glibc

@@ -1,4 +1,4 @@
-import EaselLocalServices
+import EaselSite
 import EaselModel
 
 /// Asks on the terminal whether an unknown host key is correct.

@@ -1,5 +1,5 @@
 import EaselContent
-import EaselLocalServices
+import EaselSite
 import EaselModel
 import EaselRuntime
 

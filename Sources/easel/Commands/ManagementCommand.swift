@@ -1,7 +1,7 @@
 import EaselClusterAPI
 import EaselContent
 import EaselKube
-import EaselLocalServices
+import EaselSite
 import EaselModel
 import EaselRuntime
 

@@ -1,6 +1,6 @@
 import EaselClusterAPI
 import EaselContent
-import EaselLocalServices
+import EaselSite
 import EaselModel
 import EaselPlans
 import EaselRuntime

@@ -4,7 +4,7 @@ import EaselTerminal
 import Synchronization
 
 @testable import EaselConsole
-@testable import EaselLocalServices
+@testable import EaselSite
 
 /// What lies round a console in a test: an editor that types a prepared text, files, and settings that are kept.
 final class Desk: Sendable {

@@ -1,4 +1,4 @@
-import EaselLocalServices
+import EaselSite
 import EaselSimulation
 import FoundationEssentials
 import Testing

@@ -1,4 +1,4 @@
-import EaselLocalServices
+import EaselSite
 import EaselRuntime
 import FoundationEssentials
 import Glibc
