@@ -69,7 +69,7 @@ let package = Package(
       [
         "EaselRuntime", "EaselEngine", "EaselPlans", "EaselStore", "EaselModel", "EaselProcess", "CSys",
         "EaselClusterAgent", "EaselKube", "EaselYAML", "EaselHosts", "EaselHostPlan", "EaselManagement",
-        "SimulatedClusterAPI",
+        "SimulatedClusterAPI", "EaselSite",
       ]),
     executable(
       "easel-agent", ["EaselAgent", "EaselHostPlan", "EaselAgentProtocol", "EaselProcess", "CSys"], isStatic: true),
@@ -86,7 +86,7 @@ let package = Package(
       [
         "EaselSiteAPI", "EaselRuntime", "EaselModel", "EaselPlans", "EaselSimulation", "EaselStore", "EaselHosts",
         "EaselAgentProtocol", "EaselProcess", "EaselContent", "EaselYAML", "EaselKube", "EaselClusterAPI",
-        "EaselManagement", "EaselFiles", "CSys", "CAssets", "CSodium", "EaselAppliance",
+        "EaselManagement", "EaselFiles", "CSys", "CAssets", "CSodium", "EaselAppliance", "EaselEngine", "EaselHostPlan",
       ], small),
     library(
       "EaselAppliance",
@@ -188,6 +188,7 @@ let package = Package(
       [
         "SimulatedClusterAPI", "EaselManagement", "EaselClusterAPI", "EaselClusterAgent", "EaselRuntime",
         "EaselSimulation", "EaselKube", "EaselYAML", "EaselModel", "EaselProcess", "CSys", "easel", "EaselEngine",
+        "EaselSite",
       ]),
     tests("ClusterAPITests", ["EaselClusterAPI", "EaselYAML", "EaselModel", "EaselSimulation"], exclude: ["Goldens"]),
     tests(
@@ -208,7 +209,7 @@ let package = Package(
       "CommandTests",
       [
         "EaselModel", "EaselPlans", "EaselEngine", "EaselHosts", "EaselAgentProtocol", "EaselRuntime", "EaselStore",
-        "EaselProcess", "CSys", "TestServers", "easel", "EaselHostPlan", "EaselSimulation", "EaselYAML",
+        "EaselProcess", "CSys", "TestServers", "easel", "EaselHostPlan", "EaselSimulation", "EaselYAML", "EaselSite",
       ]),
   ]
 )

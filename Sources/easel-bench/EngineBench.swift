@@ -1,6 +1,7 @@
 import EaselEngine
 import EaselModel
 import EaselRuntime
+import EaselSite
 import EaselStore
 import Glibc
 
@@ -65,7 +66,7 @@ enum EngineBench {
       in: directory, name: "bench", simulation: Site.Simulation(), contentDirectory: nil, as: actor)
     try addHosts(to: real)
     let store = MeasuredStore(real)
-    let gate = LocalSiteAccess(directory: directory, store: store, starter: nil)
+    let gate = LocalSite(directory: directory, store: store, starter: nil)
     var options = EngineOptions()
     options.untilIdle = true
     options.tellsProgress = false

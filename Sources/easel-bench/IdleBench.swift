@@ -2,6 +2,7 @@ import EaselEngine
 import EaselModel
 import EaselPlans
 import EaselRuntime
+import EaselSite
 import EaselStore
 
 /// A real site at rest: the engine's own loop and a real database, with hosts and clusters that answer each look as before.

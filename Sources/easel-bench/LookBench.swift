@@ -3,6 +3,7 @@ import EaselModel
 import EaselPlans
 import EaselProcess
 import EaselRuntime
+import EaselSite
 import EaselStore
 import EaselYAML
 import FoundationEssentials
@@ -59,7 +60,7 @@ enum LookBench {
   }
 
   /// The node of all clusters fails at once.
-  private static func measureFailure(_ client: KubeClient, _ gate: LocalSiteAccess, _ report: inout Report) throws {
+  private static func measureFailure(_ client: KubeClient, _ gate: LocalSite, _ report: inout Report) throws {
     let viewer = ViewerLock(gate.directory, cluster: UID("c0"))
     defer { withExtendedLifetime(viewer) {} }
     sleep(5)
@@ -141,11 +142,11 @@ enum LookBench {
   }
 
   /// A site that knows of the clusters, and has not looked at them.
-  private static func site(in folder: String, _ kubeconfig: String) throws -> LocalSiteAccess {
+  private static func site(in folder: String, _ kubeconfig: String) throws -> LocalSite {
     let directory = StateDirectory(given: folder)
     let store = try SiteFounding.found(
       in: directory, name: "bench", simulation: nil, contentDirectory: nil, as: user)
-    let gate = LocalSiteAccess(directory: directory, store: store, starter: nil)
+    let gate = LocalSite(directory: directory, store: store, starter: nil)
     _ = try gate.submit(
       [
         .addManagement(name: "lab", spec: Management.Spec(server: "lab")),

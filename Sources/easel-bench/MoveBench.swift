@@ -67,6 +67,6 @@ enum MoveBench {
     guard let file = ProcessInfo.processInfo.environment["EASEL_TEST_KUBECONFIG"] else {
       throw BenchError("there is no API server to measure with: use make kube-bench")
     }
-    return try EaselKube.Kubeconfig(files: [file])
+    return try Kubeconfig(files: [file])
   }
 }

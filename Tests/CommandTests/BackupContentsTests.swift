@@ -1,4 +1,5 @@
 import EaselRuntime
+import EaselSite
 import FoundationEssentials
 import Glibc
 import Testing

@@ -1,5 +1,6 @@
 import EaselModel
 import EaselRuntime
+import EaselSite
 import EaselStore
 import FoundationEssentials
 import Glibc
@@ -64,7 +65,7 @@ import Testing
     let site = try await site()
     let directory = StateDirectory(given: site.path)
     let store = try SQLiteStore.open(directory: site.path, create: false)
-    let gate = LocalSiteAccess(directory: directory, store: store, starter: nil)
+    let gate = LocalSite(directory: directory, store: store, starter: nil)
     _ = try gate.snapshot()
     rename(site.path + "/state.db", site.path + "/elsewhere.db")
     #expect {

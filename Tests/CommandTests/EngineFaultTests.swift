@@ -1,6 +1,7 @@
 import EaselModel
 import EaselProcess
 import EaselRuntime
+import EaselSite
 import EaselStore
 import FoundationEssentials
 import Glibc
@@ -67,7 +68,7 @@ private final class FaultyStore: SiteStore {
 @Suite struct EngineFaultTests {
   private let directory: StateDirectory
   private let store: SQLiteStore
-  private let gate: LocalSiteAccess
+  private let gate: LocalSite
   private let folder: TestSite
 
   init() throws {
@@ -75,7 +76,7 @@ private final class FaultyStore: SiteStore {
     directory = StateDirectory(given: folder.path)
     store = try SiteFounding.found(
       in: directory, name: "site", simulation: Site.Simulation(), contentDirectory: nil, as: Actor(name: "alice"))
-    gate = LocalSiteAccess(directory: directory, store: store, starter: nil)
+    gate = LocalSite(directory: directory, store: store, starter: nil)
     try submit(
       (1...3).map { number in
         let host = SiteFounding.simulatedHost(number)

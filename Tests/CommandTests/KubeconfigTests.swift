@@ -3,6 +3,7 @@ import Glibc
 import Testing
 
 @testable import EaselRuntime
+@testable import EaselSite
 
 @Suite struct KubeconfigTests {
   @Test func `an API server whose etcd has failed comes last`() {
@@ -13,8 +14,8 @@ import Testing
       return probe
     }
     let planes = [("a", "192.0.2.1"), ("b", "192.0.2.2"), ("c", "192.0.2.3")]
-    #expect(Kubeconfig.servers(among: planes, observed: observed) == (["192.0.2.2"], ["192.0.2.1", "192.0.2.3"]))
-    #expect(Kubeconfig.servers(among: planes, observed: nil).others == planes.map(\.1))
+    #expect(KubeconfigText.servers(among: planes, observed: observed) == (["192.0.2.2"], ["192.0.2.1", "192.0.2.3"]))
+    #expect(KubeconfigText.servers(among: planes, observed: nil).others == planes.map(\.1))
   }
 
   @Test func `credentials go by way of an address, and the certificate is checked against the endpoint's name`() {
@@ -27,7 +28,7 @@ import Testing
 
       """
     #expect(
-      Kubeconfig.text(text, through: "192.0.2.1") == """
+      KubeconfigText.text(text, through: "192.0.2.1") == """
         clusters:
         - cluster:
             certificate-authority-data: QQ==

@@ -1,5 +1,6 @@
 import EaselModel
 import EaselRuntime
+import EaselSite
 import EaselYAML
 import FoundationEssentials
 import Testing
@@ -46,7 +47,8 @@ import Testing
       contexts: [{name: admin@edge, context: {cluster: edge, user: admin}}]
       current-context: admin@edge
       """
-    let text = try Kubeconfig.text(stored, addingContextsFor: [("edge-cp-1", "192.0.2.1"), ("edge-cp-2", "192.0.2.2")])
+    let text = try KubeconfigText.text(
+      stored, addingContextsFor: [("edge-cp-1", "192.0.2.1"), ("edge-cp-2", "192.0.2.2")])
     let config = try #require(try YAMLReader.documents(bytes: Array(text.utf8), file: "t").first).root.json
     #expect(config["current-context"] == "admin@edge" && config.contexts.array?.count == 3)
     #expect(

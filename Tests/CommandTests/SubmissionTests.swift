@@ -1,5 +1,6 @@
 import EaselModel
 import EaselRuntime
+import EaselSite
 import EaselStore
 import FoundationEssentials
 import Testing
@@ -9,12 +10,12 @@ import Testing
   private let actor = Actor(name: "alice")
   private let site = try? TestSite()
 
-  private func gate(inMemory: Bool) throws -> LocalSiteAccess {
+  private func gate(inMemory: Bool) throws -> LocalSite {
     let directory = StateDirectory(given: inMemory ? "/nonexistent" : try #require(site).path)
     guard inMemory else {
       let store = try SiteFounding.found(
         in: directory, name: "site", simulation: Site.Simulation(), contentDirectory: nil, as: actor)
-      return LocalSiteAccess(directory: directory, store: store, starter: nil)
+      return LocalSite(directory: directory, store: store, starter: nil)
     }
     let store = MemoryStore()
     try store.write(epoch: nil) { writer in
@@ -26,7 +27,7 @@ import Testing
           at: .wallClock(), actor: "alice", verb: "create-site",
           object: ObjectReference(kind: .site, name: "site", uid: "site"), detail: ""))
     }
-    return LocalSiteAccess(directory: directory, store: store, starter: nil)
+    return LocalSite(directory: directory, store: store, starter: nil)
   }
 
   private func add(_ number: Int) -> Intent {

@@ -1,6 +1,7 @@
 import EaselModel
 import EaselProcess
 import EaselRuntime
+import EaselSite
 import EaselStore
 import Glibc
 import Testing
@@ -48,10 +49,10 @@ import Testing
     }
     #expect(lease.isLed(in: directory))
     #expect(
-      LocalSiteAccess.engineEnd(lease, in: directory)?.reason.contains("process \(getpid()) of the engine cannot write")
+      LocalSite.engineEnd(lease, in: directory)?.reason.contains("process \(getpid()) of the engine cannot write")
         == true)
     #expect(try leadership.release(ifStillAt: nil))
-    #expect(LocalSiteAccess.engineEnd(lease, in: directory) == nil)
+    #expect(LocalSite.engineEnd(lease, in: directory) == nil)
   }
 
   @Test func `while something takes longer than the lease it is renewed`() throws {
@@ -71,7 +72,7 @@ import Testing
   @Test func `an engine that was started is expected until it has led or has ended`() async throws {
     let directory = StateDirectory(given: site.path)
     // It takes no lease and says nothing.
-    let gate = LocalSiteAccess(
+    let gate = LocalSite(
       directory: directory, store: store, starter: EngineStarter(directory: directory, program: "/bin/true"),
       startSeconds: 3600)
     let alice = Actor(name: "alice")

@@ -1,6 +1,7 @@
 import EaselModel
 import EaselProcess
 import EaselRuntime
+import EaselSite
 import EaselStore
 import Glibc
 import Testing
@@ -116,12 +117,12 @@ import Testing
   func `who follows a site is told once of what others write, and of its end`() async throws {
     let site = try TestSite()
     let directory = StateDirectory(given: site.path)
-    let others = LocalSiteAccess(
+    let others = LocalSite(
       directory: directory,
       store: try SiteFounding.found(
         in: directory, name: "site", simulation: Site.Simulation(), contentDirectory: nil, as: Actor(name: "bob")),
       starter: nil)
-    let gate = LocalSiteAccess(
+    let gate = LocalSite(
       directory: directory, store: try SQLiteStore.open(directory: site.path, create: false), starter: nil)
     let told = AsyncStream<Int>.makeStream()
     var words = told.stream.makeAsyncIterator()

@@ -163,7 +163,7 @@ package struct HostAccess: Sendable {
   }
 
   /// One look at a host through its agent.
-  static func observe(_ client: AgentClient) async throws -> HostObservation {
+  package static func observe(_ client: AgentClient) async throws -> HostObservation {
     let hello = try await client.hello()
     let facts = try await client.inventory()
     return HostObservation(

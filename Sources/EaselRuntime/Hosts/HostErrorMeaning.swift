@@ -2,15 +2,15 @@ import EaselHosts
 import EaselModel
 
 /// What an error on the way to a host, or on it, means for a task.
-struct HostErrorMeaning {
-  var failure: DurableTask.Failure
+package struct HostErrorMeaning {
+  package var failure: DurableTask.Failure
   /// Nobody knows what became of the request, or it was not taken yet: the same key is asked for again later.
   var isToBeAskedAgain: Bool
 
   /// Words of the agent that say "not now".
   private static let notNow: Set<String> = ["PlanRunning", "TooManyQueries", "AgentRestarting"]
 
-  init(_ error: any Error) {
+  package init(_ error: any Error) {
     switch error {
     case let error as EaselError:
       let kind = HostFailure(error)

@@ -3,13 +3,13 @@ import FoundationEssentials
 import Glibc
 
 /// The log lines of tasks, one file each, copied while they run: they are here when the host that wrote them is gone.
-struct TaskLogs: Sendable {
+package struct TaskLogs: Sendable {
   /// Bytes of one task's log; what comes after is dropped, and the log says so.
   static let limit = 4 << 20
 
   var folder: String
 
-  init(_ directory: StateDirectory) { folder = directory.taskLogs }
+  package init(_ directory: StateDirectory) { folder = directory.taskLogs }
 
   /// Adds lines to a task's log. A log that cannot be written stops no task.
   func append(_ lines: [String], toTask name: String) {
@@ -31,7 +31,7 @@ struct TaskLogs: Sendable {
   }
 
   /// The lines from a number on, counted from 0; nil when there is no log.
-  func lines(ofTask name: String, from line: Int) -> [String]? {
+  package func lines(ofTask name: String, from line: Int) -> [String]? {
     guard let bytes = try? Data(contentsOf: URL(filePath: path(name))) else { return nil }
     let lines = String(decoding: bytes, as: UTF8.self).split(separator: "\n", omittingEmptySubsequences: false)
     return lines.dropLast().dropFirst(line).map(String.init)

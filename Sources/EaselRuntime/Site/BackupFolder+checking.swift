@@ -53,7 +53,7 @@ extension BackupFolder {
   /// Checks a backup, and compares what is in it with the cluster.
   ///
   /// - Throws: those of `check`, `BackupOfAnotherCluster` or `BackupVersionDiffers` (refused).
-  func verify(
+  package func verify(
     _ backup: Backup, for cluster: Cluster, kubeconfig: Secret?, needsKeys: Bool = true, in site: SiteSnapshot
   )
     throws

@@ -18,7 +18,7 @@ extension BackupFolder {
   func removeDecrypted(_ name: String) { try? FileManager.default.removeItem(atPath: decrypted(name)) }
 
   /// Creates the directory if necessary. Nothing is overwritten, and nothing is left after a failure.
-  func write(_ name: String, to target: String) throws -> [ContentPush.File] {
+  package func write(_ name: String, to target: String) throws -> [ContentPush.File] {
     try? FileManager.default.createDirectory(
       atPath: target, withIntermediateDirectories: true, attributes: [.posixPermissions: 0o700])
     var created: [String] = []

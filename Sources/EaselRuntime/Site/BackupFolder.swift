@@ -7,12 +7,14 @@ import FoundationEssentials
 import Glibc
 
 /// Where the backups of clusters lie once they have left their hosts: a folder for each, its files sealed with the site's key.
-struct BackupFolder: Sendable {
+package struct BackupFolder: Sendable {
   /// Below the state directory.
   static let name = "backups"
   static let files = ["etcd.db", "pki.tar"]
 
   let directory: StateDirectory
+
+  package init(directory: StateDirectory) { self.directory = directory }
 
   var folder: String { "\(directory.path)/\(Self.name)" }
 

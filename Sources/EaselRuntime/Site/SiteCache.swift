@@ -1,15 +1,17 @@
 import EaselModel
 
 /// A site in memory, brought up to date by the store's change feed: a reader that polls pays for what changed only.
-struct SiteCache {
+package struct SiteCache {
   /// Tasks of ended operations that are kept at hand: those of the newest operations.
   private static let rememberedOperations = 20
 
   private var version: Int64 = -1
   private var objects = SiteIndex()
 
+  package init() {}
+
   /// Brings the cache up to a transaction's state and returns it whole.
-  mutating func snapshot(from reader: any StoreReader) throws -> SiteSnapshot {
+  package mutating func snapshot(from reader: any StoreReader) throws -> SiteSnapshot {
     let latest = try reader.latestVersion()
     if latest != version {
       let changes = version < 0 ? nil : try reader.changes(since: version)
@@ -52,5 +54,13 @@ struct SiteCache {
     let operations = objects[Operation.self]
     let newest = operations.filter(\.status.phase.isFinal).sorted { $0.spec.requestedAt > $1.spec.requestedAt }
     return operations.filter { !$0.status.phase.isFinal } + newest.prefix(Self.rememberedOperations)
+  }
+}
+
+extension UID {
+  /// An identity that was never given before: 128 random bits.
+  package static func fresh() -> UID {
+    var generator = SystemRandomNumberGenerator()
+    return UID(generator.next(), generator.next())
   }
 }

@@ -23,7 +23,7 @@ package struct ObjectSurvey {
     }
 
     /// A management cluster of the site.
-    package init(_ management: Management, in site: LocalSiteAccess) throws {
+    package init(_ management: Management, in site: LocalSite) throws {
       let name = management.name
       guard let secret = try site.store.read({ try $0.secrets(of: ObjectReference(management)) })["kubeconfig"] else {
         throw EaselError(

@@ -11,14 +11,14 @@ extension LocalHostService {
   }
 
   /// Authorizes the site's key on a host, records that, and returns the key's fingerprint.
-  package func installSiteKey(on host: Host, in site: LocalSiteAccess, as actor: Actor) throws -> String {
+  package func installSiteKey(on host: Host, in site: LocalSite, as actor: Actor) throws -> String {
     let fingerprint = try withAccess { try await $0.installSiteKey(on: host) }
     _ = try site.submit(.setSiteKey(host: host.name, on: true), as: actor)
     return fingerprint
   }
 
   /// Removes the key before recording that: a host that still accepts it must not be shown as one that does not.
-  package func revokeSiteKey(on host: Host, in site: LocalSiteAccess, as actor: Actor) throws {
+  package func revokeSiteKey(on host: Host, in site: LocalSite, as actor: Actor) throws {
     try withAccess { try await $0.removeSiteKey(from: host) }
     _ = try site.submit(.setSiteKey(host: host.name, on: false), as: actor)
   }

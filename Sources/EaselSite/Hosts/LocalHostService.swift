@@ -77,7 +77,7 @@ package struct LocalHostService: HostService {
 
   /// Checks the rules, the content and each host of a cluster for an upgrade.
   package func checkUpgrade(
-    of cluster: Cluster, to version: KubernetesVersion, in site: LocalSiteAccess, as actor: Actor
+    of cluster: Cluster, to version: KubernetesVersion, in site: LocalSite, as actor: Actor
   ) throws -> UpgradeCheckup {
     let lease = try site.store.read { try $0.lease() }
     return try UpgradeCheckup(cluster, to: version, in: site.snapshot(), as: actor, lease: lease, directory: directory)

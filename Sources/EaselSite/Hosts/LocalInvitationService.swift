@@ -84,7 +84,7 @@ package struct LocalInvitationService: InvitationService {
   }
 
   private func site() throws -> SiteSnapshot {
-    try LocalSiteAccess(directory: directory, store: directory.openStoreToRead(readsHistory: false), starter: nil)
+    try LocalSite(directory: directory, store: directory.openStoreToRead(readsHistory: false), starter: nil)
       .snapshot()
   }
 }

@@ -25,7 +25,7 @@ package struct ProviderInstallation {
   /// Plans the installation and changes nothing. Blocks.
   package init(
     _ environment: Environment, releases: [ProviderRelease], account name: String?, on target: ManagementTarget,
-    from client: LocalSiteAccess,
+    from client: LocalSite,
     log: @escaping @Sendable (String) -> Void
   ) throws {
     let snapshot = try client.snapshot()

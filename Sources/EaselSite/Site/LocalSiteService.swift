@@ -9,7 +9,7 @@ import Synchronization
 /// The site of an interactive front end. While it exists, it holds the viewer lock, so the engine keeps polling hosts.
 package final class LocalSiteService: SiteService {
   /// Blocks until an operation has ended; throws unless it succeeded.
-  package typealias Waiter = @Sendable (ObjectReference, LocalSiteAccess) throws -> Void
+  package typealias Waiter = @Sendable (ObjectReference, LocalSite) throws -> Void
 
   let directory: StateDirectory
   private let contentFolder: String?
@@ -38,10 +38,10 @@ package final class LocalSiteService: SiteService {
   }
 
   /// Opens the site; nil if there is none. With a `writeError`, it is a read-only copy.
-  package func open() throws -> (site: LocalSiteAccess, writeError: EaselError?)? {
+  package func open() throws -> (site: LocalSite, writeError: EaselError?)? {
     guard directory.heldSite else { return nil }
     let store = try directory.openStoreToRead(memory: .follower)
-    return (LocalSiteAccess(directory: directory, store: store, starter: starter), store.refusal)
+    return (LocalSite(directory: directory, store: store, starter: starter), store.refusal)
   }
 
   package func create(_ choice: SiteChoice, as actor: Actor) async throws -> any SiteAccess {
@@ -55,7 +55,7 @@ package final class LocalSiteService: SiteService {
     let store = try SiteFounding.found(
       in: directory, name: "site", simulation: simulation, contentDirectory: simulation == nil ? contentFolder : nil,
       as: actor)
-    let site = LocalSiteAccess(directory: directory, store: store, starter: starter)
+    let site = LocalSite(directory: directory, store: store, starter: starter)
     switch choice {
     case .simulated(let count): try Self.addSimulatedHosts(count, to: store, in: directory, as: actor, wait: wait)
     case .thisMachine:
@@ -69,7 +69,7 @@ package final class LocalSiteService: SiteService {
   package static func addSimulatedHosts(
     _ count: Int, to store: any SiteStore, in directory: StateDirectory, as actor: Actor, wait: Waiter
   ) throws {
-    let site = LocalSiteAccess(directory: directory, store: store, starter: EngineStarter(directory: directory))
+    let site = LocalSite(directory: directory, store: store, starter: EngineStarter(directory: directory))
     let intents = (1...count).map { number in
       let host = SiteFounding.simulatedHost(number)
       return Intent.addHost(name: host.name, spec: host.spec, labels: [:])
@@ -79,7 +79,7 @@ package final class LocalSiteService: SiteService {
 
   package func ensureEngine() throws {
     viewer.begin()
-    try LocalSiteAccess(directory: directory, store: directory.openStore(), starter: starter).startEngine()
+    try LocalSite(directory: directory, store: directory.openStore(), starter: starter).startEngine()
   }
 
   package func leader(holder: String) -> (process: Int, startedAt: Timestamp)? {

@@ -8,14 +8,14 @@ import EaselYAML
 package struct SupportBundle {
   private static let limits = (hosts: 12, operations: 5, events: 2000, logLines: 1000)
 
-  private let access: LocalSiteAccess
+  private let access: LocalSite
   private let site: SiteSnapshot
   private let cluster: Cluster?
   private let hosts: [Host]
   private var files: [(path: String, text: String)] = []
 
   /// - Parameter suspects: the hosts whose logs come first; those of a cluster's control planes follow.
-  package init(of cluster: Cluster?, suspects: [String], in access: LocalSiteAccess) throws {
+  package init(of cluster: Cluster?, suspects: [String], in access: LocalSite) throws {
     let site = try access.snapshot()
     (self.access, self.site, self.cluster) = (access, site, cluster)
     let members = site.machines.filter { $0.spec.cluster.uid == cluster?.uid }

@@ -23,7 +23,7 @@ func adoptObjects(_ invocation: Invocation, _ change: Change) throws {
   try change.perform(.adoptObjects(survey.adoption))
 }
 
-private func source(_ invocation: Invocation, in gate: LocalSiteAccess) throws -> ObjectSurvey.Source {
+private func source(_ invocation: Invocation, in gate: LocalSite) throws -> ObjectSurvey.Source {
   if let file = invocation.value("kubeconfig") {
     return try .init(kubeconfig: file, context: invocation.value("context"), management: invocation.value("management"))
   }

@@ -1,6 +1,7 @@
 import EaselContent
 import EaselModel
 import EaselRuntime
+import EaselSite
 import EaselYAML
 
 let applyCommand = CommandDefinition(

@@ -35,12 +35,12 @@ let boxCommand = CommandDefinition(
   ], hidden: true)
 
 private func boxService(_ invocation: Invocation) throws -> LocalBoxService {
-  let site = Mutex<LocalSiteAccess?>(nil)
+  let site = Mutex<LocalSite?>(nil)
   return try LocalBoxService {
     site.withLock { site in
       let directory = StateDirectory(given: LocalBoxService.sitePath)
       if site == nil, let store = try? directory.openStoreToRead(memory: .follower) {
-        site = LocalSiteAccess(directory: directory, store: store, starter: nil)
+        site = LocalSite(directory: directory, store: store, starter: nil)
       }
       return try? site?.snapshot()
     }

@@ -22,14 +22,14 @@ let clusterChangeOptions =
 /// One change from the command line: plan, question, submission, wait.
 struct Change {
   var invocation: Invocation
-  var gate: LocalSiteAccess
+  var gate: LocalSite
   var actor = Actor.current()
   /// What the operator must type to go on, beside what the plans say that is lost; where there is neither, yes or no is asked.
   var typedName: String?
   /// The values of masked variables, credentials and kubeconfigs, by object and name.
   var secrets: [String: [String: Secret]] = [:]
 
-  init(_ invocation: Invocation, gate: LocalSiteAccess? = nil, typedName: String? = nil) throws {
+  init(_ invocation: Invocation, gate: LocalSite? = nil, typedName: String? = nil) throws {
     self.invocation = invocation
     self.gate = try gate ?? SiteOpening.open(invocation)
     self.typedName = typedName
@@ -141,7 +141,7 @@ struct Change {
   }
 }
 
-func withBuiltInProfiles(_ intents: [Intent], in gate: LocalSiteAccess) throws -> [Intent] {
+func withBuiltInProfiles(_ intents: [Intent], in gate: LocalSite) throws -> [Intent] {
   try LocalPlanService(gate.directory) { Terminal.err($0) }.withBuiltInProfiles(intents, in: gate.snapshot())
 }
 

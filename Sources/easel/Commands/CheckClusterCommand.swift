@@ -1,6 +1,7 @@
 import EaselEngine
 import EaselModel
 import EaselRuntime
+import EaselSite
 
 let checkClusterCommand = CommandDefinition(
   name: "cluster", aliases: ["clusters", "cl"],

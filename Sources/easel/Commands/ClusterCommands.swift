@@ -2,6 +2,7 @@ import EaselClusterAPI
 import EaselEngine
 import EaselModel
 import EaselRuntime
+import EaselSite
 import EaselSiteAPI
 
 private let clusterName = ArgumentDefinition(name: "NAME", help: "The cluster's name", completes: .clusters)
@@ -95,7 +96,7 @@ let createCommand = CommandDefinition(
 
 func clusterRequest(
   _ invocation: Invocation, of profile: Profile, addOns: [Cluster.ProfileReference] = [], image: OSImage? = nil,
-  within limit: KubernetesMinors? = nil, in gate: LocalSiteAccess
+  within limit: KubernetesMinors? = nil, in gate: LocalSite
 )
   throws -> ClusterRequest
 {
@@ -338,7 +339,7 @@ func pairs(_ invocation: Invocation, _ option: String) throws -> [String: String
 func commaList(_ text: String?) -> [String] { text?.split(separator: ",").map(String.init) ?? [] }
 
 /// Waits for hosts that are just being added, where a cluster needs them: a plan without them would say nothing.
-func waitForHosts(_ count: Int, in gate: LocalSiteAccess) throws {
+func waitForHosts(_ count: Int, in gate: LocalSite) throws {
   let snapshot = try gate.snapshot()
   guard snapshot.freeHosts.count < count else { return }
   for operation in snapshot.operations where operation.spec.verb == .addHost && operation.status.phase.isMoving {

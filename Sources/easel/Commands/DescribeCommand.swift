@@ -1,5 +1,6 @@
 import EaselModel
 import EaselRuntime
+import EaselSite
 
 let describeCommand = CommandDefinition(
   name: "describe", summary: "Show the details of one object, with its conditions and latest events",

@@ -85,7 +85,7 @@ struct Checkup {
         let open = try store.read { try $0.records(.operation, scope: nil) }.of(Operation.self)
           .filter(\.status.phase.isMoving)
         if open.isEmpty { return (.fine, "none is running, and nothing is waiting for one") }
-        guard let end = LocalSiteAccess.engineEnd(lease, in: directory) else { return (.note, standstill(open)) }
+        guard let end = LocalSite.engineEnd(lease, in: directory) else { return (.note, standstill(open)) }
         return (.wrong, "\(standstill(open)); \(end.reason) (\(end.at))")
       },
       check("content") {

@@ -3,10 +3,11 @@ import EaselModel
 import EaselPlans
 import EaselProcess
 import EaselRuntime
+import EaselSite
 
 /// Follows an operation until it ends, printing what changes: lines in a pipe, lines and one live line on a terminal.
 struct OperationFollower {
-  var gate: LocalSiteAccess
+  var gate: LocalSite
   /// Nil waits without end.
   var timeoutSeconds: Int?
   /// The stream that progress goes to: standard error when standard output holds an object.
@@ -39,7 +40,7 @@ struct OperationFollower {
   private var isBlocked = false
 
   /// - Parameter isNew: the operation was submitted a moment ago, so an engine is just being started for it.
-  init(gate: LocalSiteAccess, timeoutSeconds: Int?, stream: Int32, aborts: Bool = false, isNew: Bool) {
+  init(gate: LocalSite, timeoutSeconds: Int?, stream: Int32, aborts: Bool = false, isNew: Bool) {
     (self.gate, self.timeoutSeconds, self.stream, self.aborts) = (gate, timeoutSeconds, stream, aborts)
     engineCheckedAt = isNew ? start : 0
     live = stream == 1 && Terminal.outputIsTerminal
@@ -252,7 +253,7 @@ extension DurableTask {
 }
 
 /// Waits for an operation that was just submitted, without printing its progress.
-func waitSilently(for operation: ObjectReference, in site: LocalSiteAccess) throws {
+func waitSilently(for operation: ObjectReference, in site: LocalSite) throws {
   var follower = OperationFollower(gate: site, timeoutSeconds: nil, stream: -1, isNew: true)
   _ = try follower.follow(operation)
 }

@@ -1,6 +1,7 @@
 import EaselClusterAPI
 import EaselModel
 import EaselRuntime
+import EaselSite
 import EaselSiteAPI
 import EaselYAML
 
@@ -44,7 +45,7 @@ private func generate(_ invocation: Invocation) throws {
 
 /// Without an account: its fields are given with the cluster's.
 private func newBlueprint(
-  _ name: String, _ environment: Environment, _ invocation: Invocation, in gate: LocalSiteAccess
+  _ name: String, _ environment: Environment, _ invocation: Invocation, in gate: LocalSite
 ) throws -> Blueprint {
   let profile = try profile(meaning: Profile.builtInName, in: gate.snapshot())
   var request = try clusterRequest(invocation, of: profile, in: gate)

@@ -1,6 +1,7 @@
 import EaselContent
 import EaselModel
 import EaselRuntime
+import EaselSite
 
 let getCommand = CommandDefinition(
   name: "get", summary: "List objects, or show one",
@@ -53,7 +54,7 @@ let getCommand = CommandDefinition(
   try warnOfStandstill(of: objects, in: snapshot, gate)
 }
 
-extension LocalSiteAccess {
+extension LocalSite {
   /// A snapshot has only the tasks that the console shows.
   func snapshot(toShow type: Kind) throws -> SiteSnapshot {
     var snapshot = try snapshot()

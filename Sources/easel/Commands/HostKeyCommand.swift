@@ -57,7 +57,7 @@ func siteKeyQuestion(_ names: [String], user: String?) -> String {
 
 func isYes(_ answer: String?) -> Bool { ["y", "yes"].contains(answer?.lowercased() ?? "") }
 
-private func sshHost(_ invocation: Invocation) throws -> (LocalSiteAccess, Host) {
+private func sshHost(_ invocation: Invocation) throws -> (LocalSite, Host) {
   let gate = try SiteOpening.open(invocation, startsEngine: false)
   let host = try host(named: invocation.arguments[0], in: gate.snapshot())
   guard host.spec.transport == .ssh else {

@@ -1,5 +1,6 @@
 import EaselModel
 import EaselRuntime
+import EaselSite
 
 let hostUpgradeCommand = CommandDefinition(
   name: "upgrade", summary: "Upgrade the agent on hosts to this build",

@@ -4,7 +4,7 @@ import EaselModel
 import EaselRuntime
 
 /// The system of a new cluster's boxes; nil unless it is in appliance mode.
-func applianceImage(_ invocation: Invocation, for profile: Profile, in site: LocalSiteAccess) throws -> OSImage? {
+func applianceImage(_ invocation: Invocation, for profile: Profile, in site: LocalSite) throws -> OSImage? {
   let mode = invocation.value("mode")
   if let mode, (mode == "controller") != invocation.has("environment") {
     throw invocation.usage(
@@ -34,7 +34,7 @@ func applianceImage(_ invocation: Invocation, for profile: Profile, in site: Loc
 }
 
 /// `NAME@NUMBER`, or the newest of a name. `--version` must agree with it.
-func osImage(named name: String, _ invocation: Invocation, in site: LocalSiteAccess) throws -> OSImage {
+func osImage(named name: String, _ invocation: Invocation, in site: LocalSite) throws -> OSImage {
   let snapshot = try site.snapshot()
   let known = snapshot.osImages(with: LocalVersionService(site.directory).osImages(in: snapshot))
   guard let image = known.last(where: { $0.reference.description == name || $0.reference.name == name }) else {

@@ -2,6 +2,7 @@ import EaselClusterAPI
 import EaselModel
 import EaselProcess
 import EaselRuntime
+import EaselSite
 import EaselSiteAPI
 import EaselYAML
 
@@ -28,7 +29,7 @@ func fieldValues(_ invocation: Invocation) throws -> [String: String] {
 
 extension Cluster.Spec {
   /// Checks the fields of a new cluster, and asks its environment for what the machines need. Needs no management cluster.
-  func preflight(as name: String, in gate: LocalSiteAccess) throws {
+  func preflight(as name: String, in gate: LocalSite) throws {
     guard var settled = infrastructure else { return }
     let environment = try Environment.named(settled.environment)
     settled.values = try Field.settle(

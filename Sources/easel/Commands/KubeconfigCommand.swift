@@ -44,7 +44,7 @@ private func importKubeconfig(_ file: String, _ invocation: Invocation) throws {
 }
 
 /// The administrator's kubeconfig, with an address that answers from here. The audit log records that it was read.
-func kubeconfig(of name: String, in gate: LocalSiteAccess, _ invocation: Invocation) throws -> String {
+func kubeconfig(of name: String, in gate: LocalSite, _ invocation: Invocation) throws -> String {
   let snapshot = try gate.snapshot()
   let cluster = try cluster(named: name, in: snapshot)
   if snapshot.site.spec.simulation != nil {
@@ -69,19 +69,19 @@ func kubeconfig(of name: String, in gate: LocalSiteAccess, _ invocation: Invocat
   }
   let isServed = planes.contains { !$0.missingParts(of: NodeSettings(cluster.spec)).contains(.virtualIP) }
   if cluster.endpointIsMembersOwn, let address = cluster.spec.controlPlane.virtualIP, isServed {
-    text = Kubeconfig.text(text, through: address)
+    text = KubeconfigText.text(text, through: address)
   } else if cluster.endpointIsMembersOwn {
-    let (serving, others) = Kubeconfig.servers(
+    let (serving, others) = KubeconfigText.servers(
       among: planes.map { ($0.spec.nodeName, $0.address) }, observed: cluster.status.observed)
     let (addresses, hosts) = (serving + others, hostService(invocation))
     let open = hosts.reachableAPIServer(among: serving) ?? hosts.reachableAPIServer(among: others)
-    if let address = open ?? addresses.first { text = Kubeconfig.text(text, through: address) }
+    if let address = open ?? addresses.first { text = KubeconfigText.text(text, through: address) }
     if open == nil {
       Terminal.err(
         "no control plane of \(cluster.name) answers from here at port 6443 (\(addresses.joined(separator: ", "))): open the way, "
           + "or make one, for example ssh -L 6443:127.0.0.1:6443 HOST, and put https://127.0.0.1:6443 in as the server")
     }
   }
-  if !planes.isEmpty { text = try Kubeconfig.text(text, addingContextsFor: planes.map { ($0.name, $0.address) }) }
+  if !planes.isEmpty { text = try KubeconfigText.text(text, addingContextsFor: planes.map { ($0.name, $0.address) }) }
   return text
 }

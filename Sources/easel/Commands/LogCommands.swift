@@ -1,5 +1,6 @@
 import EaselModel
 import EaselRuntime
+import EaselSite
 
 let eventsCommand = CommandDefinition(
   name: "events", aliases: ["ev"], summary: "Show events",
@@ -104,7 +105,7 @@ let logsCommand = CommandDefinition(
       ?? "list operations with: \(easel: "get operations")")
 }
 
-private func printLog(of operation: Operation, in gate: LocalSiteAccess, _ invocation: Invocation) throws {
+private func printLog(of operation: Operation, in gate: LocalSite, _ invocation: Invocation) throws {
   if !invocation.has("follow") {
     var lines: [String] = []
     for task in try gate.tasks(of: operation) {
@@ -123,7 +124,7 @@ private func printLog(of operation: Operation, in gate: LocalSiteAccess, _ invoc
   _ = try follower.follow(ObjectReference(operation))
 }
 
-private func followLog(ofTask name: String, in gate: LocalSiteAccess, _ invocation: Invocation) throws {
+private func followLog(ofTask name: String, in gate: LocalSite, _ invocation: Invocation) throws {
   var logs = TaskLogFollower()
   var tail = try invocation.integer("tail") ?? .max
   Interrupts.catchThem()
@@ -138,7 +139,7 @@ private func followLog(ofTask name: String, in gate: LocalSiteAccess, _ invocati
 }
 
 /// Prints what a unit on a host has logged, as its agent reads it.
-func printUnitLog(host: String, unit: String, in gate: LocalSiteAccess, _ invocation: Invocation) throws {
+func printUnitLog(host: String, unit: String, in gate: LocalSite, _ invocation: Invocation) throws {
   try printLog(of: unit, on: host, invocation) { cursor, lines in
     try gate.log(ofUnit: unit, onHost: host, after: cursor, lines: lines)
   }

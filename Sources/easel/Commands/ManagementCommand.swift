@@ -75,7 +75,7 @@ private func initialize(_ invocation: Invocation) throws {
 
 func addManagement(
   _ name: String, _ target: ManagementTarget, for environment: Environment?, with releases: [ProviderRelease],
-  _ invocation: Invocation, _ gate: LocalSiteAccess
+  _ invocation: Invocation, _ gate: LocalSite
 ) throws {
   // What is only planned cannot be checked.
   if let environment, try !provide(releases, for: environment, in: target, invocation, gate) { return }
@@ -90,7 +90,7 @@ func addManagement(
 /// - Returns: false for a dry run in which something would have been installed.
 private func provide(
   _ releases: [ProviderRelease], for environment: Environment, in target: ManagementTarget, _ invocation: Invocation,
-  _ gate: LocalSiteAccess
+  _ gate: LocalSite
 ) throws -> Bool {
   guard let file = invocation.value("from") else {
     let installation = try ProviderInstallation(

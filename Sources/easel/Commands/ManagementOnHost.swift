@@ -10,7 +10,7 @@ import EaselSiteAPI
 ///
 /// - Returns: nil after a dry run.
 func managementTarget(
-  _ name: String, on host: String, with releases: [ProviderRelease], _ invocation: Invocation, _ gate: LocalSiteAccess
+  _ name: String, on host: String, with releases: [ProviderRelease], _ invocation: Invocation, _ gate: LocalSite
 ) throws -> ManagementTarget? {
   let snapshot = try gate.snapshot()
   guard snapshot.site.spec.simulation == nil else {
@@ -45,7 +45,7 @@ func managementTarget(
 }
 
 /// Asks at the terminal whether a site without a management cluster shall get one on a free host. `--yes` does not take a host.
-func offerManagement(for spec: Cluster.Spec, named cluster: String, _ invocation: Invocation, _ gate: LocalSiteAccess)
+func offerManagement(for spec: Cluster.Spec, named cluster: String, _ invocation: Invocation, _ gate: LocalSite)
   throws
 {
   let site = try gate.snapshot()

@@ -1,6 +1,7 @@
 import EaselEngine
 import EaselModel
 import EaselRuntime
+import EaselSite
 
 private let operationName = ArgumentDefinition(name: "OPERATION", help: "The operation's name", completes: .operations)
 private let waitOptions = changeOptions.filter { $0.name != "dry-run" }

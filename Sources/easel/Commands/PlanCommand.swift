@@ -42,7 +42,7 @@ let planCommand = CommandDefinition(
 /// - Throws: what submitting the intents would throw.
 @discardableResult
 func printPlans(
-  of intents: [Intent], in gate: LocalSiteAccess, actor: Actor, format: OutputFormat,
+  of intents: [Intent], in gate: LocalSite, actor: Actor, format: OutputFormat,
   placing: (Int, EaselError) -> EaselError
 ) throws -> [PlanPreview] {
   let planner = LocalPlanService(gate.directory) { Terminal.err($0) }

@@ -3,11 +3,12 @@ import EaselModel
 import EaselProcess
 import EaselRuntime
 import EaselSimulation
+import EaselSite
 
 /// `--dry-run=server`: sends the Cluster API objects of clusters to the API server that has them, which checks them with its webhooks and
 /// changes nothing.
 struct ServerDryRun {
-  var gate: LocalSiteAccess
+  var gate: LocalSite
   var actor: Actor
   var format: OutputFormat
 

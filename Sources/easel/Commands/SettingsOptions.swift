@@ -1,5 +1,6 @@
 import EaselModel
 import EaselRuntime
+import EaselSite
 import EaselYAML
 import FoundationEssentials
 
@@ -104,7 +105,7 @@ struct RegistryLoginFiles {
   /// Raises the revision of each login that an existing cluster does not have with this value, so that applying it is a change.
   ///
   /// - Returns: the secrets to submit, by cluster and name.
-  func attach(to manifests: inout [Manifest], in snapshot: SiteSnapshot, of site: LocalSiteAccess) throws -> [String:
+  func attach(to manifests: inout [Manifest], in snapshot: SiteSnapshot, of site: LocalSite) throws -> [String:
     [String: Secret]]
   {
     var sealed: [String: [String: Secret]] = [:]

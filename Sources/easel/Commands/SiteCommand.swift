@@ -100,7 +100,7 @@ private func initialiseSite(_ invocation: Invocation) throws {
   if let count {
     try LocalSiteService.addSimulatedHosts(count, to: store, in: directory, as: actor, wait: waitSilently)
   }
-  let snapshot = try LocalSiteAccess(directory: directory, store: store, starter: nil).snapshot()
+  let snapshot = try LocalSite(directory: directory, store: store, starter: nil).snapshot()
   let format = OutputFormat(invocation)
   if format.isStructured { return try printObject(snapshot.site, format: format) }
   Terminal.out(

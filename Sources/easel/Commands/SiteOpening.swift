@@ -18,18 +18,18 @@ enum SiteOpening {
   /// - Parameter readsHistory: whether operations that have ended are looked at, with their tasks.
   static func open(
     _ invocation: Invocation, startsEngine: Bool = true, readsHistory: Bool = true
-  ) throws -> LocalSiteAccess {
+  ) throws -> LocalSite {
     let directory = directory(invocation)
     let store = startsEngine ? try directory.openStore() : try directory.openStoreToRead(readsHistory: readsHistory)
     if let refusal = store.refusal {
       Terminal.err("warning: this is a read-only copy:  \(refusal.message)")
     }
-    return LocalSiteAccess(
+    return LocalSite(
       directory: directory, store: store, starter: startsEngine ? EngineStarter(directory: directory) : nil)
   }
 
   /// The site, which is made where there is none: whoever adds a first host wants one.
-  static func openOrMake(_ invocation: Invocation) throws -> LocalSiteAccess {
+  static func openOrMake(_ invocation: Invocation) throws -> LocalSite {
     let directory = directory(invocation)
     if !directory.heldSite, !invocation.has("dry-run") {
       _ = try SiteFounding.found(in: directory, name: "site", simulation: nil, contentDirectory: nil, as: .current())

@@ -1,5 +1,6 @@
 import EaselModel
 import EaselRuntime
+import EaselSite
 
 /// Reads the logs of an operation's tasks as they grow, each line once.
 struct TaskLogFollower {
@@ -10,7 +11,7 @@ struct TaskLogFollower {
   private var lastTask: String?
 
   /// The new lines, under the name of their task whenever that changes.
-  mutating func newLines(of operation: Operation, in site: LocalSiteAccess) throws -> [String] {
+  mutating func newLines(of operation: Operation, in site: LocalSite) throws -> [String] {
     var lines: [String] = []
     for task in try site.tasks(of: operation) {
       let new = try newLines(of: task, in: site)
@@ -22,7 +23,7 @@ struct TaskLogFollower {
     return lines
   }
 
-  mutating func newLines(of task: DurableTask, in site: LocalSiteAccess) throws -> [String] {
+  mutating func newLines(of task: DurableTask, in site: LocalSite) throws -> [String] {
     guard !complete.contains(task.name) else { return [] }
     let all: [String]
     do {
@@ -38,7 +39,7 @@ struct TaskLogFollower {
   }
 }
 
-extension LocalSiteAccess {
+extension LocalSite {
   /// All tasks of an operation, in the order of their start.
   func tasks(of operation: Operation) throws -> [DurableTask] {
     try store.read { try $0.records(.task, scope: operation.scope) }.of(DurableTask.self)

@@ -6,7 +6,7 @@ import EaselRuntime
 /// The version that `--version` names; without the option, the proposal for the profiles.
 func kubernetesVersion(
   _ invocation: Invocation, for profiles: [Cluster.ProfileReference], within limit: KubernetesMinors? = nil,
-  in site: LocalSiteAccess
+  in site: LocalSite
 ) throws -> KubernetesVersion {
   let requested = try invocation.value("version").map { text in
     do { return try VersionWish(text) } catch {

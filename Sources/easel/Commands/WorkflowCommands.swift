@@ -1,6 +1,7 @@
 import EaselEngine
 import EaselModel
 import EaselRuntime
+import EaselSite
 
 extension [CommandDefinition] {
   /// Adds the command of each workflow that declares one: below a verb of the same name, or else as a new verb. A command that is

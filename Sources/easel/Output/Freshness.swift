@@ -1,5 +1,6 @@
 import EaselModel
 import EaselRuntime
+import EaselSite
 
 /// Without an engine nobody looks at a real site: what is shown is as old as the last look, and the reader is told, with the command
 /// that looks again. A simulated site does not change by itself.
@@ -26,7 +27,7 @@ func warnOfAge(of objects: [any Resource], in snapshot: SiteSnapshot) {
 /// Polls a cluster now, and tells the reader what takes so long, or why it is not polled.
 ///
 /// - Parameter resumes: false for a command that changes nothing, as a new engine would continue interrupted operations.
-func poll(cluster: String, in gate: LocalSiteAccess, resumes: Bool, alsoSimulated: Bool = false) throws {
+func poll(cluster: String, in gate: LocalSite, resumes: Bool, alsoSimulated: Bool = false) throws {
   try gate.poll(cluster: cluster, resumes: resumes, alsoSimulated: alsoSimulated) {
     Terminal.err("waiting for the hosts of \(cluster) to respond, or for its test pods ...")
   }
@@ -36,7 +37,7 @@ func poll(cluster: String, in gate: LocalSiteAccess, resumes: Bool, alsoSimulate
 }
 
 /// Tells the reader of operations, or of what they change, that nothing moves them: no engine runs.
-func warnOfStandstill(of objects: [any Resource], in snapshot: SiteSnapshot, _ gate: LocalSiteAccess) throws {
+func warnOfStandstill(of objects: [any Resource], in snapshot: SiteSnapshot, _ gate: LocalSite) throws {
   let shown = Set(objects.map(\.metadata.uid))
   let standing = snapshot.operations.filter {
     $0.status.phase.isMoving && (shown.contains($0.uid) || shown.contains($0.spec.target.uid))

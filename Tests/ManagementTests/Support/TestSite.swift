@@ -1,6 +1,7 @@
 import EaselModel
 import EaselProcess
 import EaselRuntime
+import EaselSite
 import FoundationEssentials
 import Glibc
 import Synchronization
@@ -11,7 +12,7 @@ final class TestSite: Sendable {
   private static let user = Actor(name: "test")
 
   let folder: String
-  let gate: LocalSiteAccess
+  let gate: LocalSite
   private let engine = Mutex<ChildProcess?>(nil)
 
   init(in folder: String) throws {
@@ -19,7 +20,7 @@ final class TestSite: Sendable {
     let directory = StateDirectory(given: folder)
     let store = try SiteFounding.found(
       in: directory, name: "test", simulation: nil, contentDirectory: nil, as: Self.user)
-    gate = LocalSiteAccess(directory: directory, store: store, starter: nil)
+    gate = LocalSite(directory: directory, store: store, starter: nil)
   }
 
   /// Until the task is cancelled.

@@ -17,7 +17,7 @@ extension ControllerCluster {
   )
     async throws -> Secret
   {
-    let given = SiteKubeconfig(Secret(try EaselKube.Kubeconfig(files: [file]).standalone(context: context)))
+    let given = SiteKubeconfig(Secret(try Kubeconfig(files: [file]).standalone(context: context)))
     let known = try store.read { try ControllerCluster(cluster, in: $0) }
     var backoff = Backoff()
     backoff.attempts = 2

@@ -27,7 +27,7 @@ package struct ControllerCluster: Sendable {
   static let kubeconfig = "kubeconfig"
 
   /// - Throws: `UnknownCluster` when the site no longer has it.
-  init(_ uid: UID, in store: any SiteStore) throws {
+  package init(_ uid: UID, in store: any SiteStore) throws {
     self = try store.read { reader in
       guard let cluster = try reader.record(.cluster, uid: uid)?.as(Cluster.self) else {
         throw EaselError(.notFound, .unknownCluster, "the site no longer has the task's cluster")
@@ -114,7 +114,7 @@ package struct ControllerCluster: Sendable {
   var namespace: String { cluster.status.adopted?.namespace ?? Blueprint.namespace }
 
   /// The Cluster API objects, where they are now.
-  func objects(_ backoff: Backoff = Backoff()) throws -> ManagedCluster {
+  package func objects(_ backoff: Backoff = Backoff()) throws -> ManagedCluster {
     try objects(cluster.status.pivotedAt == nil ? management() : own(), backoff)
   }
 

@@ -1,4 +1,5 @@
 import CSys
+import EaselRuntime
 import Glibc
 import Synchronization
 

@@ -4,11 +4,12 @@ import EaselHosts
 import EaselModel
 import EaselPlans
 import EaselProcess
+import EaselRuntime
 import FoundationEssentials
 import Synchronization
 
 /// The door to a site on this machine: snapshots out, intents in, each list of intents with its audit records in one transaction.
-package final class LocalSiteAccess: SiteAccess {
+package final class LocalSite: SiteAccess {
   package let directory: StateDirectory
   package let store: any SiteStore
   private let starter: EngineStarter?
@@ -283,13 +284,5 @@ extension DurableTask {
     if let failure = status.failure { lines.append("\(failure.code): \(failure.message)") }
     if let finished = status.finishedAt { lines.append("\(finished) \(status.state.words.lowercased())") }
     return lines
-  }
-}
-
-extension UID {
-  /// An identity that was never given before: 128 random bits.
-  package static func fresh() -> UID {
-    var generator = SystemRandomNumberGenerator()
-    return UID(generator.next(), generator.next())
   }
 }

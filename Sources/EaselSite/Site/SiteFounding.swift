@@ -1,4 +1,5 @@
 import EaselModel
+import EaselRuntime
 import EaselStore
 
 /// Makes a site: the database, the site's own object and the built-in profile, in one transaction with its audit record.

@@ -3,9 +3,10 @@ import EaselHosts
 import EaselModel
 import EaselPlans
 import EaselProcess
+import EaselRuntime
 
 /// Observations on request, for a user who is about to diagnose or repair.
-extension LocalSiteAccess {
+extension LocalSite {
   private static let pollTimeoutSeconds = 45.0
   /// A check whose pods do not start takes this long.
   private static let checkTimeoutSeconds = 180.0

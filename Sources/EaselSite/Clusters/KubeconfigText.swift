@@ -1,5 +1,5 @@
 /// Credentials for kubectl.
-package enum Kubeconfig {
+package enum KubeconfigText {
   /// The same credentials by way of another address. The certificate is still checked against the name that stood there.
   package static func text(_ text: String, through address: String) -> String {
     text.split(separator: "\n", omittingEmptySubsequences: false).map { line in

@@ -1,4 +1,5 @@
 import EaselModel
+import EaselRuntime
 import EaselStore
 import FoundationEssentials
 import Glibc

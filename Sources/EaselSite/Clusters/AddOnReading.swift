@@ -2,8 +2,9 @@ import EaselAgentProtocol
 import EaselHosts
 import EaselModel
 import EaselPlans
+import EaselRuntime
 
-extension LocalSiteAccess {
+extension LocalSite {
   package func log(
     ofAddOn name: String, inCluster clusterName: String, after cursor: String?, lines: Int
   ) throws -> HostLogPage {

@@ -4,6 +4,7 @@ import EaselHosts
 import EaselModel
 import EaselPlans
 import EaselProcess
+import EaselRuntime
 import EaselSimulation
 
 /// Asks the hosts of a plan which of the files that it overwrites were edited by hand. Changes nothing.

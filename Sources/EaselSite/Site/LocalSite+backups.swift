@@ -1,8 +1,9 @@
 import EaselEngine
 import EaselHosts
 import EaselModel
+import EaselRuntime
 
-extension LocalSiteAccess {
+extension LocalSite {
   package func export(backup name: String, to target: String, as actor: Actor) throws -> [String] {
     let site = try snapshot()
     guard let backup = site.objects[Backup.self].first(named: name) else {

@@ -5,6 +5,7 @@ import EaselHosts
 import EaselModel
 import EaselPlans
 import EaselProcess
+import EaselRuntime
 
 /// Whether an upgrade will work, found out without changing anything and without a network beyond the hosts'.
 package struct UpgradeCheckup: Codable, Sendable {

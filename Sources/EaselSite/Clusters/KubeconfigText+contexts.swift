@@ -1,7 +1,7 @@
 import EaselModel
 import EaselYAML
 
-extension Kubeconfig {
+extension KubeconfigText {
   /// The addresses of the control planes that served at the last poll, and those of the others.
   package static func servers(
     among planes: [(node: String, address: String)], observed: ClusterObservation?

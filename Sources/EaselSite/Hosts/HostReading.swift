@@ -1,6 +1,7 @@
 import EaselHosts
 import EaselModel
 import EaselProcess
+import EaselRuntime
 import EaselSimulation
 import FoundationEssentials
 import Synchronization
@@ -74,7 +75,7 @@ final class HostReading: Sendable {
   }
 }
 
-extension LocalSiteAccess {
+extension LocalSite {
   package func units(ofHost name: String) throws -> [HostUnit] {
     let host = try host(named: name)
     guard host.spec.transport == .simulated else { return try reading.ask(host) { try await $0.hostUnits() } }

@@ -2,9 +2,10 @@ import EaselKube
 import EaselManagement
 import EaselModel
 import EaselProcess
+import EaselRuntime
 import EaselSimulation
 
-extension LocalSiteAccess {
+extension LocalSite {
   package func objects(ofCluster name: String) throws -> [ManagedObject] {
     let site = try snapshot()
     guard let cluster = site.clusters.first(named: name) else {

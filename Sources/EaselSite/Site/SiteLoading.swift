@@ -1,4 +1,5 @@
 import EaselModel
+import EaselRuntime
 import EaselStore
 import FoundationEssentials
 
@@ -73,7 +74,7 @@ private struct Pattern {
       try writer.put(site, expecting: 0)
       try writer.put(Profile.builtIn(at: now), expecting: 0)
     }
-    let gate = LocalSiteAccess(directory: nowhere, store: store, starter: nil)
+    let gate = LocalSite(directory: nowhere, store: store, starter: nil)
     func run() throws {
       var options = EngineOptions()
       options.untilIdle = true
