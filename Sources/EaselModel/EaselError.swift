@@ -35,6 +35,8 @@ package struct EaselError: Error, Codable, Sendable, Hashable {
   package var column: Int?
   /// Further errors of the same object or file, so that all can be fixed together; nil if there are none.
   package var also: [EaselError]?
+  /// Which of the intents of a request was refused, from 0. The client turns it into a position in a file.
+  package var intentIndex: Int?
 
   package init(
     _ category: Category, _ code: ErrorCode, _ message: String, advice: Advice = "", field: String? = nil,

@@ -1,7 +1,7 @@
 package import EaselModel
 
 /// A cluster that Easel did not create, read from its Cluster API objects. Their versions v1beta1 and v1beta2 differ little.
-package struct ExistingCluster: Sendable {
+package struct ExistingCluster: Codable, Sendable {
   package let name: String
   package let spec: Cluster.Spec
   package let objects: Cluster.Adopted
@@ -10,7 +10,7 @@ package struct ExistingCluster: Sendable {
   /// What to know before Easel changes it.
   package let remarks: [String]
 
-  package struct Rest: Sendable, Hashable {
+  package struct Rest: Codable, Sendable, Hashable {
     /// `KubeadmControlPlane edge-control-plane`.
     package let object: String
     /// Empty for an object that Easel does not change at all.

@@ -9,7 +9,7 @@ package enum Permissions: Sendable, Hashable {
 }
 
 /// The same for people.
-package struct AccountAnswer: Sendable {
+package struct AccountAnswer: Codable, Sendable {
   package var text: String
   /// False if clusters cannot be created with them.
   package var isComplete: Bool

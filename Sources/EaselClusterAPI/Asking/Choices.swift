@@ -2,7 +2,7 @@ internal import EaselModel
 
 /// What a field can be, as the environment itself says. Other values can be typed.
 package struct Choices: Sendable {
-  package struct Item: Sendable, Hashable {
+  package struct Item: Codable, Sendable, Hashable {
     package var value: String
     /// A few words about it; may be empty.
     package var detail: String

@@ -1,7 +1,7 @@
 /// One sample of what a host uses now. It is read on request and never stored.
-package struct HostUsage: Sendable, Hashable {
+package struct HostUsage: Codable, Sendable, Hashable {
   /// A used part of a capacity, in bytes.
-  package struct Amount: Sendable, Hashable {
+  package struct Amount: Codable, Sendable, Hashable {
     package var usedBytes: Int64
     package var totalBytes: Int64
 

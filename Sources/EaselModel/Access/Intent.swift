@@ -1,5 +1,5 @@
 /// A change requested by a user. Every change of a spec is an intent, from the console, the command line or a file.
-package enum Intent: Sendable, Hashable {
+package enum Intent: Codable, Sendable, Hashable {
   case createCluster(name: String, spec: Cluster.Spec, labels: [String: String])
   /// Replaces a cluster's spec (`apply`, `scale`, `upgrade`, the editor). `expecting` is the edited generation, if
   /// known: unlike the resource version, it changes only with the spec. `deleteData` names layers that leave the profile and whose

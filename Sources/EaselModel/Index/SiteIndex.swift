@@ -49,6 +49,36 @@ package struct SiteIndex: Sendable {
   }
 }
 
+/// A list of records. Kinds that this build does not know are left out.
+extension SiteIndex: Codable {
+  private struct Entry: Codable {
+    enum CodingKeys: CodingKey { case kind, object }
+    var object: (any Resource)?
+
+    init(_ object: any Resource) { self.object = object }
+
+    init(from decoder: any Decoder) throws {
+      let fields = try decoder.container(keyedBy: CodingKeys.self)
+      object = try fields.decode(Kind.self, forKey: .kind).type?.init(from: fields.superDecoder(forKey: .object))
+    }
+
+    func encode(to encoder: any Encoder) throws {
+      var fields = encoder.container(keyedBy: CodingKeys.self)
+      guard let object else { return }
+      try fields.encode(type(of: object).kind, forKey: .kind)
+      try fields.encode(object, forKey: .object)
+    }
+  }
+
+  package init(from decoder: any Decoder) throws {
+    for case let object? in try [Entry](from: decoder).map(\.object) { put(Record(object)) }
+  }
+
+  package func encode(to encoder: any Encoder) throws {
+    try Kind.all.flatMap(objects).map(Entry.init).encode(to: encoder)
+  }
+}
+
 /// The objects of a kind known only at run time.
 private protocol ObjectTable: Sendable {
   var all: [any Resource] { get }

@@ -1,5 +1,5 @@
 /// A version of an appliance's operating system, with the Kubernetes that it contains.
-package struct OSImage: Sendable, Hashable {
+package struct OSImage: Codable, Sendable, Hashable {
   /// `shop-os@2`.
   package struct Reference: Sendable, Hashable, TextCodable {
     package var name: String

@@ -125,7 +125,7 @@ extension Profile {
 }
 
 /// A range of Kubernetes minors: `v1.33-v1.35`, or one as `v1.33`.
-package struct KubernetesMinors: Sendable, Hashable {
+package struct KubernetesMinors: Codable, Sendable, Hashable {
   package let first: Int
   package let last: Int
 
