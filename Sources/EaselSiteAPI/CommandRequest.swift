@@ -1,0 +1,53 @@
+internal import EaselModel
+
+/// A request that declares its verb, its console action and the command that the console shows. Its reply is a sentence.
+package protocol CommandRequest: SiteRequest where Reply == String {
+  static var command: RequestCommand { get }
+}
+
+package struct RequestCommand: Sendable {
+  /// What follows `easel`. The verb before the last word must exist.
+  package let path: [String]
+  package let summary: String
+  package let arguments: [RequestArgument]
+  /// The name of a screen's key map, and the key that opens the form there.
+  package let screen: String
+  package let key: Character
+}
+
+/// A property of a request, which is a text or a list of texts.
+package struct RequestArgument: Sendable {
+  package enum Form: Sendable { case required, optional, repeated, option }
+  /// A path is made absolute; the text of a file replaces its name.
+  package enum Value: Sendable { case text, path, textOrFile }
+
+  /// The name of the property, and of the option.
+  package let name: String
+  package let placeholder: String
+  package let label: String
+  package let help: String
+  package var form = Form.required
+  package var value = Value.text
+}
+
+extension CommandRequest {
+  /// - Parameter values: by the names of the arguments.
+  package init(values: [String: [String]]) throws {
+    var fields: JSON = [:]
+    for argument in Self.command.arguments {
+      let given = (values[argument.name] ?? []).map(JSON.string)
+      fields[argument.name] = argument.form == .repeated ? .array(given) : given.first ?? .null
+    }
+    self = try Array(fields.text.utf8).withUnsafeBytes { try JSONReader(texts: 1).decode(Self.self, from: $0) }
+  }
+
+  package var commandText: String {
+    let fields = (try? JSON(parsing: JSONWriter.encode(self))) ?? [:]
+    let words = Self.command.arguments.flatMap { argument in
+      (fields[argument.name].array ?? [fields[argument.name]]).compactMap(\.string).map {
+        (argument.form == .option ? "--\(argument.name) " : "") + $0.shellWord
+      }
+    }
+    return (["easel"] + Self.command.path + words).joined(separator: " ")
+  }
+}
