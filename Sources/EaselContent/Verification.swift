@@ -1,6 +1,6 @@
 internal import EaselHostPlan
 internal import EaselModel
-internal import EaselPlans
+package import EaselPlans
 
 /// Verifies every file of a content directory against its digest.
 package struct Verification: Codable, Sendable {
@@ -42,5 +42,15 @@ package struct Verification: Codable, Sendable {
       onRead(Int64(bytes.count))
     }
     return (hash.finishHex(), size)
+  }
+}
+
+extension ContentIndex {
+  /// Whether all its files are in a folder with the right size, and a summary.
+  package func checkSizes(in folder: String) -> (isWhole: Bool, summary: String) {
+    let missing = items.filter { !$0.isThere(in: folder) }.prefix(5).map(\.path)
+    return missing.isEmpty
+      ? (true, "\(folder): \(items.count) files, Kubernetes \(kubernetesVersions.joined(separator: ", "))")
+      : (false, "\(folder): missing or of another size: \(missing.joined(separator: ", "))")
   }
 }

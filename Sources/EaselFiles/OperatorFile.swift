@@ -11,6 +11,11 @@ package enum OperatorFile {
     return path.hasPrefix("/") ? path : FileManager.default.currentDirectoryPath + "/" + path
   }
 
+  /// Absolute, and without a slash at its end, which completion adds.
+  package static func normalized(_ path: String) -> String {
+    "/" + absolute(path).split(separator: "/").joined(separator: "/")
+  }
+
   /// What a shell would complete a path to: hidden files only where a dot was typed.
   package static func completions(of text: String) -> [String] {
     if text == "~" { return ["~/"] }

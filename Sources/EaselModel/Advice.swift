@@ -1,7 +1,7 @@
 /// What a user can do next, with the commands that it names for this site: `"list them with: \(easel: "get hosts")"`.
 ///
 /// A command for another machine or site is plain text.
-package struct Advice: Sendable, Hashable, CustomStringConvertible, ExpressibleByStringInterpolation,
+package struct Advice: Codable, Sendable, Hashable, CustomStringConvertible, ExpressibleByStringInterpolation,
   StringInterpolationProtocol
 {
   package private(set) var text: String

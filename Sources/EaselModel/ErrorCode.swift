@@ -58,12 +58,12 @@ package enum ErrorCode: String, Sendable, CaseIterable {
   case transferStopped, truncated, trustUnreadable, unbelievableEpoch, unexpected, unknownAccount, unknownAddOn
   case unknownArgument, unknownAuthProvider, unknownCluster, unknownContext, unknownDistribution, unknownEnvironment
   case unknownField, unknownHost, unknownKind, unknownMachine, unknownManagement, unknownOperation, unknownOption
-  case unknownPool, unknownProfile, unknownRegistry, unknownStep, unknownTask, unknownType, unknownUser
-  case unknownVariable, unknownVerb, unknownVersion, unknownWorkflow, unreachable, unreadable, unreadableFile
-  case unsafeDirectory, untrusted, unusedField, unwritableFolder, usage, verbWithoutPlan, versionNotAllowed
-  case versionNotFound, versionNotSupported, versionOfImage, versionTooOld, versionUnsupported, waitingForControlPlane
-  case wantedUnreadable, wrongArchitecture, wrongDigest, wrongEnvironment, wrongPassphrase, wrongPassword
-  case wrongThumbprint, wrongTransport, wrongType
+  case unknownPool, unknownProfile, unknownRegistry, unknownRequest, unknownStep, unknownTask, unknownType
+  case unknownUser, unknownVariable, unknownVerb, unknownVersion, unknownWorkflow, unreachable, unreadable
+  case unreadableFile, unsafeDirectory, untrusted, unusedField, unwritableFolder, usage, verbWithoutPlan
+  case versionNotAllowed, versionNotFound, versionNotSupported, versionOfImage, versionTooOld, versionUnsupported
+  case waitingForControlPlane, wantedUnreadable, wrongArchitecture, wrongDigest, wrongEnvironment, wrongPassphrase
+  case wrongPassword, wrongThumbprint, wrongTransport, wrongType
   case apiDown = "APIDown"
   case apiNotAnswering = "APINotAnswering"
   case sshMissing = "SSHMissing"

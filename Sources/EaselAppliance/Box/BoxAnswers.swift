@@ -2,7 +2,6 @@ import EaselFiles
 import EaselHosts
 import EaselModel
 import EaselYAML
-import FoundationEssentials
 
 /// box.yaml on a stick: the answers to all that the installer and the first boot would ask.
 package struct BoxAnswers: Decodable, Sendable, Equatable {

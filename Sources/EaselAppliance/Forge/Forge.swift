@@ -1,6 +1,5 @@
 import EaselContent
 import EaselModel
-import EaselPlans
 import EaselProcess
 import EaselRuntime
 import FoundationEssentials

@@ -8,7 +8,7 @@ extension ProfileDraft {
   /// A profile of a site as a folder again, under another version. The comments of its `profile.yaml` are not stored.
   ///
   /// - Parameter sources: its cache gets what the profile names by address, so that the folder can be read without a network.
-  package init(_ profile: Profile, version: String, store: LayerStore, sources: ProfileSources) throws {
+  package init(_ profile: Profile, version: String, sources: ProfileSources) throws {
     self.init(name: profile.stack, version: version)
     variables = profile.spec.variables
     var lock = ProfileLock()
@@ -16,7 +16,7 @@ extension ProfileDraft {
       var form = ProfileForm.Layer(layer)
       var stored: [String: [UInt8]] = [:]
       if let content = layer.content {
-        try TarReader.read(try store.bytes(of: content), named: layer.name) { stored[$0.path] = try $0.bytes() }
+        try TarReader.read(content.bytes ?? [], named: layer.name) { stored[$0.path] = try $0.bytes() }
       }
       func keep(_ source: RemoteSource, _ bytes: [UInt8]) {
         sources.cache(bytes)

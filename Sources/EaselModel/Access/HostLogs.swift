@@ -34,22 +34,3 @@ package struct HostLogPage: Codable, Sendable, Hashable {
 
   package init(lines: [String], cursor: String?) { (self.lines, self.cursor) = (lines, cursor) }
 }
-
-extension SiteAccess {
-  package func units(ofHost name: String) throws -> [HostUnit] { throw EaselError.noHostLogs(name) }
-
-  package func log(
-    ofUnit unit: String, onHost name: String, after cursor: String?, lines: Int
-  ) throws -> HostLogPage { throw EaselError.noHostLogs(name) }
-
-  package func log(
-    ofAddOn name: String, inCluster cluster: String, after cursor: String?, lines: Int
-  ) throws -> HostLogPage { throw EaselError(.refused, .noAddOnLogs, "this site cannot read the logs of add-ons") }
-}
-
-extension EaselError {
-  /// The default for sites that cannot reach their hosts.
-  package static func noHostLogs(_ host: String) -> EaselError {
-    EaselError(.refused, .noHostLogs, "this site cannot read the unit logs of \(host)")
-  }
-}

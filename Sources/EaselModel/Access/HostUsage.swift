@@ -28,9 +28,3 @@ package struct HostUsage: Codable, Sendable, Hashable {
 extension Inventory.Disk {
   package var usage: HostUsage.Amount { HostUsage.Amount(usedBytes: totalBytes - freeBytes, totalBytes: totalBytes) }
 }
-
-extension SiteAccess {
-  package func usage(ofHost name: String) throws -> HostUsage {
-    throw EaselError(.refused, .noHostUsage, "this site cannot read the resource use of \(name)")
-  }
-}

@@ -17,9 +17,3 @@ package struct ManagedObject: Codable, Sendable, Hashable {
     (self.isReady, self.summary, self.conditions) = (isReady, summary, conditions)
   }
 }
-
-extension SiteAccess {
-  package func objects(ofCluster name: String) throws -> [ManagedObject] {
-    throw EaselError(.refused, .noObjects, "this site cannot read the Cluster API objects of \(name)")
-  }
-}

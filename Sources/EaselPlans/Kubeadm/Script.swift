@@ -21,6 +21,4 @@ struct Script: Sendable {
   static let printsNothing = Script(#"out=$("$@") && test -z "$out""#)
   /// The command of `$1...` works and prints something.
   static let printsSomething = Script(#"out=$("$@") && test -n "$out""#)
-  /// One of the lines that the command of `$2...` prints is exactly `$1`.
-  static let printsLine = Script(#"want=$1; shift; "$@" | grep -qxF -e "$want""#)
 }

@@ -35,9 +35,6 @@ package struct LeaseHolder: Sendable, Hashable, CustomStringConvertible {
     (self.pid, self.startTicks, self.boot, self.build) = (pid, startTicks, boot, build)
   }
 
-  /// Whether the process is of another build than this one, as far as both say.
-  package var isOfAnotherBuild: Bool { build != .current }
-
   /// When the process started, to the second; nil when this machine has been booted since.
   package var startedAt: Timestamp? {
     guard boot == LeaseHolder.bootID(), let ticks = Int64(startTicks), let stat = LeaseHolder.read("/proc/stat"),

@@ -45,18 +45,3 @@ package final class ViewerLock: Sendable {
       0o600)
   }
 }
-
-/// A watch that is taken once there is a site to look at.
-package final class ViewerLockHolder: Sendable {
-  private let directory: StateDirectory
-  private let watch = Mutex<ViewerLock?>(nil)
-
-  package init(_ directory: StateDirectory) { self.directory = directory }
-
-  /// Watches from now on until this value goes away.
-  package func begin() {
-    watch.withLock { watch in
-      if watch == nil, directory.holdsSite { watch = ViewerLock(directory) }
-    }
-  }
-}

@@ -31,22 +31,6 @@ extension StateDirectory {
 
   package var layers: LayerStore { LayerStore(state: path) }
 
-  /// Where the charts and manifests that profiles name by address, and helm, come from at a site.
-  ///
-  /// - Parameter stores: false leaves the site's content and the profile's folder as they are.
-  package func profileSources(of site: Site, stores: Bool) throws -> ProfileSources {
-    let sources = ProfileSources()
-    (sources.contentFolders, sources.locks) = ([contentFolder(of: site)], stores)
-    sources.needsImages = site.spec.simulation == nil
-    guard site.spec.downloads != .forbid else { return sources }
-    sources.upstream = try Sources(file: nil, environment: ProcessEnvironment.current())
-    sources.trust = try TrustList(state: path)
-    if site.spec.simulation == nil {
-      sources.helmFolder = stores ? contentFolder(of: site) : sources.cacheFolder + "/content"
-    }
-    return sources
-  }
-
   /// What that folder lists. A store of its own is empty until something is brought there.
   ///
   /// - Throws: what `ContentFolder` throws.

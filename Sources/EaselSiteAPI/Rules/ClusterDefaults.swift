@@ -1,4 +1,4 @@
-import EaselModel
+package import EaselModel
 
 /// Defaults for new clusters, beyond those of `Cluster.Spec` itself.
 package enum ClusterDefaults {

@@ -1,4 +1,4 @@
-import EaselModel
+package import EaselModel
 
 /// The user's input for a new cluster. Values that are nil get their defaults.
 package struct ClusterRequest: Sendable {

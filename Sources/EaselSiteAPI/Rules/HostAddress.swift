@@ -1,4 +1,4 @@
-import EaselModel
+package import EaselModel
 
 /// The ssh address of a new host.
 package struct HostAddress: Sendable, Hashable {
@@ -27,9 +27,18 @@ extension Host.Spec {
     privilege = name == nil || name == "root" ? .root : .sudo
   }
 
-  /// Fills in the values that were left to the user's ssh configuration.
-  package mutating func apply(_ login: HostLogin) {
-    address = login.address
-    if privilege != .sudoPassword { privilege = login.isRoot ? .root : .sudo }
+}
+
+extension Host {
+  /// A host that is not in the site yet.
+  package init(candidate name: String, spec: Spec) {
+    self.init(metadata: Metadata(name: name, uid: "new", createdAt: .wallClock()), spec: spec)
+  }
+
+  /// The definition of the simulated host of a number, from 1: an address of a documentation range (RFC 5737 is too small
+  /// for large sites, so the benchmark range of RFC 2544).
+  package static func simulated(_ number: Int) -> (name: String, spec: Host.Spec) {
+    let address = "198.\(18 + number / 65_025 % 2).\(number / 255 % 255).\(number % 255 + 1)"
+    return ("host\(number)", Host.Spec(transport: .simulated, address: address))
   }
 }

@@ -1,5 +1,5 @@
-import EaselModel
-import EaselPlans
+package import EaselModel
+internal import EaselPlans
 
 /// The Kubernetes versions that a site can use, and the rule that proposes one: the newest that fits.
 ///

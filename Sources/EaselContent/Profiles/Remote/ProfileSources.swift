@@ -35,6 +35,23 @@ package final class ProfileSources {
 
   package init(environment: [String: String] = ProcessEnvironment.current()) { self.environment = environment }
 
+  /// Where the charts and manifests that profiles name by address, and helm, come from at a site.
+  ///
+  /// - Parameter stores: false leaves the site's content and the profile's folder as they are.
+  package convenience init(of site: Site, folder: String, trust: TrustList, stores: Bool) throws {
+    self.init()
+    (contentFolders, locks, needsImages) = ([folder], stores, site.spec.simulation == nil)
+    guard site.spec.downloads != .forbid else { return }
+    (upstream, self.trust) = (try Sources(file: nil, environment: environment), trust)
+    if site.spec.simulation == nil { helmFolder = stores ? folder : cacheFolder + "/content" }
+  }
+
+  /// For a command that fetches content, with or without a site.
+  package convenience init(upstream: Sources, content: [String], log: @escaping (String) -> Void) {
+    self.init()
+    (self.upstream, contentFolders, helmFolder, self.log) = (upstream, content, cacheFolder + "/content", log)
+  }
+
   package var cacheFolder: String {
     (environment["XDG_CACHE_HOME"].flatMap { $0.hasPrefix("/") ? $0 : nil } ?? (environment["HOME"] ?? "/root")
       + "/.cache")

@@ -73,7 +73,9 @@ extension SiteTask {
     }
     do {
       return try await onOwnThread {
-        let sources = try run.directory.profileSources(of: site, stores: true)
+        let sources = try ProfileSources(
+          of: site, folder: run.directory.contentFolder(of: site), trust: TrustList(state: run.directory.path),
+          stores: true)
         sources.log = { run.log($0) }
         return try sources.helm()
       }

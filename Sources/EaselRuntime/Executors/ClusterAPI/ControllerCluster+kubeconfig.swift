@@ -8,16 +8,13 @@ extension ControllerCluster {
     try store.read { try ControllerCluster(cluster, in: $0) }.ownKubeconfig
   }
 
-  /// Reads a context of a kubeconfig file that is to replace the site's, and tries it.
+  /// Tries a kubeconfig that is to replace the site's.
   ///
-  /// - Returns: a kubeconfig that refers to no other files.
-  /// - Throws: `OtherCluster`, or the errors of the file and of the API server.
-  package static func verifiedKubeconfig(
-    at file: String, context: String?, for cluster: Cluster, in store: any SiteStore
-  )
-    async throws -> Secret
+  /// - Throws: `OtherCluster`, or the errors of the API server.
+  package static func verify(kubeconfig: Secret, named file: String, for cluster: Cluster, in store: any SiteStore)
+    async throws
   {
-    let given = SiteKubeconfig(Secret(try Kubeconfig(files: [file]).standalone(context: context)))
+    let given = SiteKubeconfig(kubeconfig)
     let known = try store.read { try ControllerCluster(cluster, in: $0) }
     var backoff = Backoff()
     backoff.attempts = 2
@@ -39,6 +36,5 @@ extension ControllerCluster {
         .refused, .otherCluster, "\(file) is the kubeconfig of another cluster than \(cluster.name)",
         advice: "use /etc/kubernetes/admin.conf of one of its control planes")
     }
-    return given.secret
   }
 }

@@ -1,5 +1,3 @@
-import EaselModel
-
 extension String {
   /// The text with each character that drives terminals, except tab and line feed, written as `\u001b`. Inside a quoted string of
   /// JSON or YAML that stands for the same character, so such a document keeps its value.
