@@ -1,24 +1,6 @@
 import EaselEngine
-import EaselHosts
 import EaselModel
 import EaselRuntime
-
-extension LocalSite {
-  package func export(backup name: String, to target: String, as actor: Actor) throws -> [String] {
-    let site = try snapshot()
-    guard let backup = site.objects[Backup.self].first(named: name) else {
-      throw EaselError(
-        .notFound, .noSuchBackup, "there is no backup \"\(name)\"", advice: "list them with: \(easel: "get backups")")
-    }
-    guard site.site.spec.simulation == nil else {
-      throw EaselError(.refused, .simulatedSite, "backup \(name) is simulated: it has no files")
-    }
-    // Before the keys leave the site.
-    try record(
-      "export-backup", of: ObjectReference(backup), as: actor, detail: "snapshot and keys, not encrypted, to \(target)")
-    return try BackupFolder(directory: directory).write(name, to: target).map(\.path)
-  }
-}
 
 extension StateDirectory {
   /// Refuses a restore whose backup is not intact or does not fit, by what is in its files. Other intents pass.

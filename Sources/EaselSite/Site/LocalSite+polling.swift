@@ -1,9 +1,7 @@
 import EaselEngine
-import EaselHosts
 import EaselModel
 import EaselPlans
 import EaselProcess
-import EaselRuntime
 
 /// Observations on request, for a user who is about to diagnose or repair.
 extension LocalSite {
@@ -77,21 +75,4 @@ extension LocalSite {
     }
   }
 
-  /// A copy of a free host with the status that it has now. Nothing is stored.
-  package func observe(_ host: Host) -> Host {
-    guard host.spec.transport != .simulated else { return host }
-    var host = host
-    let now = Timestamp.wallClock()
-    do {
-      let observed = try reading.ask(host) { try await HostAccess.observe($0) }
-      (host.status.phase, host.status.lastSeen) = (.ready, now)
-      (host.status.inventory, host.status.leftover) = (observed.inventory, observed.ownerCluster)
-      if host.status.absence?.bootID != observed.bootID { host.status.absence = nil }
-    } catch {
-      let failure = HostErrorMeaning(error).failure
-      host.status.phase = .notReady
-      host.status.conditions.set("Reachable", .no, reason: failure.code, message: failure.message, at: now)
-    }
-    return host
-  }
 }

@@ -2,20 +2,19 @@ import EaselContent
 import EaselEngine
 import EaselHosts
 import EaselModel
-import EaselPlans
 import EaselProcess
 import EaselRuntime
 import FoundationEssentials
 import Synchronization
 
-/// The door to a site on this machine: snapshots out, intents in, each list of intents with its audit records in one transaction.
-package final class LocalSite: SiteAccess {
+/// A site on this machine: snapshots out, intents in, each list of intents with its audit records in one transaction.
+package final class LocalSite: Sendable {
   package let directory: StateDirectory
   package let store: any SiteStore
   private let starter: EngineStarter?
   private let cache = Mutex(SiteCache())
   /// Made when somebody first wants to be told.
-  private let watch = Mutex<StoreWatch?>(nil)
+  private let storeWatch = Mutex<StoreWatch?>(nil)
   let reading: HostReading
   private let isOnDisk: Bool
   /// The engine that was last started from here: when, and the epoch of the lease that it found.
@@ -41,23 +40,9 @@ package final class LocalSite: SiteAccess {
         snapshot.engineRuns = snapshot.lease.isLed(in: directory) && snapshot.lease.hindrance(in: directory) == nil
       }
       if !snapshot.engineRuns {
-        snapshot.engineEnd = engineEnd(snapshot.lease)
+        snapshot.engineEnd = Self.engineEnd(snapshot.lease, in: directory)
         snapshot.engineExpectedUntil = engineExpectedUntil(snapshot)
       }
-      return snapshot
-    }
-  }
-
-  package func glance() throws -> SiteSnapshot? {
-    try store.read { reader in
-      let objects = try SiteIndex(reading: reader, kinds: [.site, .cluster, .operation])
-      guard let site = objects[Site.self].first, objects[Cluster.self].count > 100 else { return nil }
-      let lease = try reader.lease()
-      var snapshot = SiteSnapshot(
-        version: try reader.latestVersion(), site: site, now: .zero, objects: objects, lease: lease,
-        engineRuns: lease.isLed(in: directory)
-      ).at(.wallClock())
-      snapshot.isGlance = true
       return snapshot
     }
   }
@@ -80,8 +65,6 @@ package final class LocalSite: SiteAccess {
   }
 
   /// Why no engine brings anything forward, where that is known.
-  package func engineEnd(_ lease: Lease) -> EngineEnd? { Self.engineEnd(lease, in: directory) }
-
   package static func engineEnd(_ lease: Lease, in directory: StateDirectory) -> EngineEnd? {
     lease.hindrance(in: directory) ?? EngineEnd.last(in: directory)
   }
@@ -105,29 +88,26 @@ package final class LocalSite: SiteAccess {
   }
 
   /// A file that was removed can still be read by who has it open; nobody else will ever see what is written to it.
-  private func requireSite() throws {
+  func requireSite() throws {
     guard isOnDisk, !directory.holdsSite else { return }
     throw EaselError(
       .failed, .siteGone, "the state directory \(directory.path) no longer contains a site",
       advice: "restore it, or quit the console")
   }
 
-  package func tellOfChange(_ told: @escaping @Sendable () -> Void) -> Bool {
+  package func watch(_ onChange: @escaping @Sendable () -> Void) -> Bool {
     guard isOnDisk else { return false }
-    let watch = watch.withLock { watch in
+    let watch = storeWatch.withLock { watch in
       if watch == nil { watch = StoreWatch(directory) }
       return watch
     }
-    return watch?.tell(told) ?? false
+    return watch?.tell(onChange) ?? false
   }
 
+  @discardableResult
   package func submit(
-    _ intents: [Intent], as actor: Actor, placing: (Int, EaselError) -> EaselError = { $1 }
-  ) throws -> [Submission] { try submit(intents, sealing: [:], as: actor, placing: placing) }
-
-  package func submit(
-    _ intents: [Intent], sealing values: [String: [String: Secret]], as actor: Actor,
-    placing: (Int, EaselError) -> EaselError
+    _ intents: [Intent], sealing values: [String: [String: Secret]] = [:], as actor: Actor,
+    placing: (Int, EaselError) -> EaselError = { $1 }
   ) throws -> [Submission] {
     try requireSite()
     // Who is told of the change looks at once: the engine that it needs is then on its way.
@@ -136,13 +116,11 @@ package final class LocalSite: SiteAccess {
       started.withLock { $0 = (.wallClock(), epoch) }
     }
     for case .importProfile(_, let profile) in intents { try directory.layers.add(profile) }
-    let admitted = try ensuringEngineIfRefused {
-      var intents = intents
-      if intents.count == 1, case .run = intents[0] {
-        intents[0] = try directory.verifyBackup(of: intents[0], in: snapshot(), store: store).intent
-      }
-      return try admit(intents, sealing: values, as: actor, placing: placing)
+    var intents = intents
+    if intents.count == 1, case .run = intents[0] {
+      intents[0] = try directory.verifyBackup(of: intents[0], in: snapshot(), store: store).intent
     }
+    let admitted = try admit(intents, sealing: values, as: actor, placing: placing)
     if intents.contains(where: \.changesProfiles), let profiles = try? store.read({ try $0.objects(Profile.self) }) {
       directory.layers.prune(keeping: profiles, at: .wallClock())
     }
@@ -217,72 +195,10 @@ package final class LocalSite: SiteAccess {
     return admitted.submission
   }
 
-  /// Notes an act that changes no object, for example that a credential was read.
-  package func record(_ verb: String, of object: ObjectReference, as actor: Actor, detail: String) throws {
-    try store.write(epoch: nil) { writer in
-      _ = try writer.append(
-        AuditRecord(at: .wallClock(), actor: actor.name, verb: verb, object: object, detail: detail))
-    }
-  }
-
-  /// Who is told to wait for an operation must not wait for an engine that has died: that refusal makes sure that one runs.
-  package func ensuringEngineIfRefused<T>(_ work: () throws -> T) throws -> T {
-    do {
-      return try work()
-    } catch let error as EaselError where error.is(.operationRunning) {
-      _ = try? ensureEngine()
-      throw error
-    }
-  }
-
-  /// Whether an engine leads, or begins to within a second, as one that was just started does.
-  package func hasEngine() throws -> Bool {
-    let first = try store.read { try $0.lease() }
-    if first.isLed(in: directory) { return true }
-    for _ in 0..<10 {
-      Wakeup().wait(milliseconds: 100)
-      let lease = try store.read { try $0.lease() }
-      // It may have come and gone meanwhile.
-      if lease.isLed(in: directory) || lease.epoch != first.epoch { return true }
-    }
-    return false
-  }
-
   /// Starts an engine if none leads although something waits for one: for who follows an operation whose engine has died.
   ///
   /// - Returns: whether one was started.
   @discardableResult
   package func ensureEngine() throws -> Bool { try ensureEngine(try store.read { try $0.lease() }) }
 
-  package func events(after sequence: Int64, object: UID?, limit: Int) throws -> [Event] {
-    try store.read { try $0.events(after: sequence, object: object, limit: limit) }
-  }
-
-  package func auditRecords(after sequence: Int64, limit: Int) throws -> [AuditRecord] {
-    try store.read { try $0.auditRecords(after: sequence, limit: limit) }
-  }
-
-  package func log(ofTask name: String, from line: Int) throws -> [String] {
-    if let lines = TaskLogs(directory).lines(ofTask: name, from: line) { return lines }
-    guard let task = try store.read({ try $0.object(DurableTask.self, name: name) }) else {
-      throw EaselError(
-        .notFound, .noSuchTask, "there is no task \"\(name)\"", advice: "list them with: \(easel: "get tasks")")
-    }
-    return Array(task.summaryLines.dropFirst(line))
-  }
-}
-
-extension DurableTask {
-  /// What the store itself knows of a task's course: the log of one that wrote none.
-  var summaryLines: [String] {
-    var lines: [String] = []
-    if let started = status.startedAt { lines.append("\(started) started to \(title)") }
-    if let progress = status.progress {
-      lines.append("step \(progress.step) of \(progress.count): \(progress.title)")
-      if !progress.line.isEmpty { lines.append(progress.line) }
-    }
-    if let failure = status.failure { lines.append("\(failure.code): \(failure.message)") }
-    if let finished = status.finishedAt { lines.append("\(finished) \(status.state.words.lowercased())") }
-    return lines
-  }
 }

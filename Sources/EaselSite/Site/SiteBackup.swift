@@ -1,3 +1,4 @@
+import CArchive
 import EaselModel
 import EaselRuntime
 import EaselStore

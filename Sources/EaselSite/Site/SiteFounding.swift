@@ -30,10 +30,4 @@ package enum SiteFounding {
     return store
   }
 
-  /// The definition of the simulated host of a number, from 1: an address of a documentation range (RFC 5737 is too small
-  /// for large sites, so the benchmark range of RFC 2544).
-  package static func simulatedHost(_ number: Int) -> (name: String, spec: Host.Spec) {
-    let address = "198.\(18 + number / 65_025 % 2).\(number / 255 % 255).\(number % 255 + 1)"
-    return ("host\(number)", Host.Spec(transport: .simulated, address: address))
-  }
 }

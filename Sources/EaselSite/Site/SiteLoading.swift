@@ -1,5 +1,6 @@
 import EaselModel
 import EaselRuntime
+import EaselSiteAPI
 import EaselStore
 import FoundationEssentials
 
@@ -74,7 +75,7 @@ private struct Pattern {
       try writer.put(site, expecting: 0)
       try writer.put(Profile.builtIn(at: now), expecting: 0)
     }
-    let gate = LocalSite(directory: nowhere, store: store, starter: nil)
+    let local = LocalSite(directory: nowhere, store: store, starter: nil)
     func run() throws {
       var options = EngineOptions()
       options.untilIdle = true
@@ -83,19 +84,19 @@ private struct Pattern {
         .run(until: { false })
     }
     let hosts = (1...machines + 1).map { number in
-      let host = SiteFounding.simulatedHost(number)
+      let host = Host.simulated(number)
       return Intent.addHost(name: "pattern\(host.name)", spec: host.spec, labels: [:])
     }
-    _ = try gate.submit(hosts, as: actor)
+    _ = try local.submit(hosts, as: actor)
     try run()
     let controlPlanes = machines >= 5 ? 3 : 1
     var spec = Cluster.Spec(
       profile: Cluster.ProfileReference(name: "kubeadm", version: "1.0.0"), kubernetesVersion: version)
     spec.controlPlane.replicas = controlPlanes
     if machines > controlPlanes { spec.pools = [Cluster.Pool(name: "workers", replicas: machines - controlPlanes)] }
-    _ = try gate.submit(.createCluster(name: cluster, spec: spec, labels: [:]), as: actor)
+    _ = try local.submit([.createCluster(name: cluster, spec: spec, labels: [:])], as: actor)
     try run()
-    let grown = try gate.snapshot()
+    let grown = try local.snapshot()
     guard grown.clusters.first?.status.phase == .running,
       let free = grown.hosts.first(where: { $0.status.cluster == nil })
     else {
@@ -166,7 +167,7 @@ private struct Pattern {
   }
 
   private func hostValues(_ number: Int) -> [String] {
-    let host = SiteFounding.simulatedHost(number)
+    let host = Host.simulated(number)
     return [site.uid.derived(host.name).text, host.name, host.spec.address]
   }
 }

@@ -1,44 +1,45 @@
-import EaselContent
 import EaselModel
-import EaselRuntime
-import EaselStore
+import EaselSiteAPI
 import EaselYAML
 
-/// What someone else needs to understand a failure, in one archive without secrets.
-package struct SupportBundle {
+extension CollectSupportFiles: HandledRequest {
+  func handle(_ call: Call) throws -> [String: String] {
+    var bundle = try SupportBundle(
+      of: cluster.map { try call.snapshot.require(Cluster.self, $0) }, suspects: suspects, call)
+    return try bundle.collect(with: reports)
+  }
+}
+
+private struct SupportBundle {
   private static let limits = (hosts: 12, operations: 5, events: 2000, logLines: 1000)
 
-  private let access: LocalSite
+  private let call: Call
   private let site: SiteSnapshot
   private let cluster: Cluster?
   private let hosts: [Host]
   private var files: [(path: String, text: String)] = []
 
-  /// - Parameter suspects: the hosts whose logs come first; those of a cluster's control planes follow.
-  package init(of cluster: Cluster?, suspects: [String], in access: LocalSite) throws {
-    let site = try access.snapshot()
-    (self.access, self.site, self.cluster) = (access, site, cluster)
+  init(of cluster: Cluster?, suspects: [String], _ call: Call) throws {
+    let site = try call.snapshot
+    (self.call, self.site, self.cluster) = (call, site, cluster)
     let members = site.machines.filter { $0.spec.cluster.uid == cluster?.uid }
     let names = suspects + (members.filter(\.isControlPlane) + members).compactMap(\.host?.name)
     var seen: Set<String> = []
     hosts = names.filter { seen.insert($0).inserted }.compactMap { site.hosts.first(named: $0) }
   }
 
-  /// - Parameter reports: more files, by name.
-  /// - Returns: the number of files.
-  package mutating func write(to path: String, with reports: [String: String]) throws -> Int {
+  mutating func collect(with reports: [String: String]) throws -> [String: String] {
     files = reports.sorted { $0.key < $1.key }.map { ($0.key, $0.value) }
     try addObjects()
     for host in hosts.prefix(Self.limits.hosts) { addLogs(of: host) }
     let filter = SecretFilter(values: try secrets())
     let folder = "easel-\(cluster?.name ?? hosts.first?.name ?? "site")"
-    try TarWriter.write(files.map { ("\(folder)/\($0.path)", filter.filter($0.text)) }, to: path)
-    return files.count
+    return Dictionary(files.map { ("\(folder)/\($0.path)", filter.filter($0.text)) }) { $1 }
   }
 
   private func secrets() throws -> [String] {
     guard let cluster else { return [] }
-    return try access.store.read { reader in
+    return try call.store.read { reader in
       try reader.secrets(of: ObjectReference(cluster)).values.map(\.text)
     }
   }
@@ -57,7 +58,7 @@ package struct SupportBundle {
     }
     files.append(("objects.yaml", try ManifestWriter.yaml(list: objects.map { Record(site.upToDate($0)) })))
     let uids = targets.union(objects.map(\.metadata.uid))
-    let events = try access.events(after: 0, object: nil, limit: .max).filter { uids.contains($0.object.uid) }
+    let events = try ListEvents().handle(call).filter { uids.contains($0.object.uid) }
     let lines = events.suffix(Self.limits.events).map { "\($0.at) \($0.object.name) \($0.reason): \($0.message)\n" }
     files.append(("events.log", lines.joined()))
     for operation in operations { try add(operation) }
@@ -65,9 +66,8 @@ package struct SupportBundle {
 
   private mutating func add(_ operation: Operation) throws {
     files.append(("operations/\(operation.name)/status.yaml", try ManifestWriter.yaml(value: operation.status)))
-    let tasks = try access.store.read { try $0.records(.task, scope: operation.scope) }.of(DurableTask.self)
-    for task in tasks where task.spec.operation?.uid == operation.uid {
-      let lines = try access.log(ofTask: task.name, from: 0).suffix(Self.limits.logLines)
+    for task in try ListTasks(operation: operation.name).handle(call) {
+      let lines = try GetTaskLog(task: task.name).handle(call).suffix(Self.limits.logLines)
       if !lines.isEmpty { files.append(("operations/\(operation.name)/\(task.name).log", Self.text(lines))) }
     }
   }
@@ -76,11 +76,12 @@ package struct SupportBundle {
   private mutating func addLogs(of host: Host) {
     let folder = "hosts/\(host.name)"
     do {
-      let units = try access.units(ofHost: host.name)
+      let units = try ListUnits(host: host.name).handle(call)
       files.append(("\(folder)/units.txt", Self.text(units.map { "\($0.shortName) \($0.state) \($0.detail)" })))
       for unit in units {
         do {
-          let page = try access.log(ofUnit: unit.name, onHost: host.name, after: nil, lines: Self.limits.logLines)
+          let page = try GetUnitLog(unit: unit.name, host: host.name, cursor: nil, lines: Self.limits.logLines).handle(
+            call)
           files.append(("\(folder)/\(unit.shortName).log", Self.text(page.lines)))
         } catch {
           files.append(("\(folder)/\(unit.shortName).error.txt", "\(EaselError(wrapping: error))\n"))

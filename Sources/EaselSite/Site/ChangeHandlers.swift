@@ -1,0 +1,115 @@
+import EaselClusterAPI
+import EaselContent
+import EaselModel
+import EaselProcess
+import EaselRuntime
+import EaselSimulation
+import EaselSiteAPI
+import Synchronization
+
+extension PlanChanges: HandledRequest {
+  func handle(_ call: Call) throws -> PlannedChanges {
+    try call.prepare(changes, resumes: !isDryRun, isPlan: true) { intents in
+      let (snapshot, directory) = (try call.snapshot, call.directory)
+      let verified = try intents.map { try directory.verifyBackup(of: $0, in: snapshot, store: call.store) }
+      var plans = try Preview.of(
+        verified.map(\.intent), as: call.actor, in: snapshot, content: { try directory.content(for: $0, in: snapshot) },
+        tellsPlans: detailed, placing: indexed)
+      let upstream = Upstream(directory: directory, site: snapshot.site, tell: call.say)
+      for index in plans.indices {
+        if !verified[index].warnings.isEmpty {
+          plans[index].warnings = (plans[index].warnings ?? []) + verified[index].warnings
+        }
+        do {
+          plans[index].downloads = try upstream.downloads(plans[index].fetches, images: intents[index].images)
+          let edits = try HandEditCheck.warnings(for: plans[index], in: snapshot, directory: directory)
+          plans[index].handEdits = edits.isEmpty ? nil : edits
+        } catch let error as EaselError { throw indexed(index, error) }
+      }
+      return PlannedChanges(changes: Changes(intents), plans: plans)
+    }
+  }
+}
+
+extension SubmitChanges: HandledRequest {
+  func handle(_ call: Call) throws -> [Submission] {
+    call.markAudited()
+    return try call.prepare(changes, resumes: true) { intents in
+      try call.site.submit(
+        intents, sealing: secrets.mapValues { $0.mapValues(\.secret) }, as: call.actor, placing: indexed)
+    }
+  }
+}
+
+extension StoreLayers: HandledRequest {
+  func handle(_ call: Call) throws -> Done {
+    try changes.profiles.forEach(call.directory.layers.add)
+    return Done()
+  }
+}
+
+func indexed(_ index: Int, _ error: EaselError) -> EaselError {
+  var error = error
+  error.intentIndex = index < 0 ? nil : index
+  return error
+}
+
+extension Call {
+  /// The poll for a plan also serves its submission, if that follows within this time.
+  private static let pollValidityMilliseconds: Int64 = 60_000
+
+  /// Completes intents and polls the clusters whose state decides about them, before `body` plans or admits them.
+  ///
+  /// - Parameter resumes: whether an engine may be started that would also continue interrupted operations.
+  func prepare<T>(_ changes: Changes, resumes: Bool, isPlan: Bool = false, _ body: ([Intent]) throws -> T) throws -> T {
+    let intents = try withBuiltInProfiles(changes.intents)
+    for cluster in try site.clustersToPoll(before: intents) {
+      let last = handler.session.withLock { $0.polledAt.removeValue(forKey: cluster) }
+      if !isPlan, let last, MonotonicClock.milliseconds() - last < Self.pollValidityMilliseconds { continue }
+      try poll(cluster: cluster, resumes: resumes)
+      if isPlan, resumes { handler.session.withLock { $0.polledAt[cluster] = MonotonicClock.milliseconds() } }
+    }
+    do { return try body(intents) } catch let error as EaselError {
+      // Whoever is told to wait for an operation must not wait for an engine that has died.
+      if resumes, error.is(.operationRunning) { _ = try? site.ensureEngine() }
+      throw error.intentIndex.map { indexed($0 - (intents.count - changes.intents.count), error) } ?? error
+    }
+  }
+
+  /// Gives new clusters in controller mode that name no other profile the built-in one of their environment.
+  ///
+  /// - Returns: the intents, after the imports of those profiles that the site lacks.
+  private func withBuiltInProfiles(_ intents: [Intent]) throws -> [Intent] {
+    let site = try snapshot
+    // Without a management cluster they are refused, which needs no download first.
+    guard site.site.spec.simulation == nil, !site.managements.isEmpty else { return intents }
+    var imports: [Intent] = []
+    var known = Set(site.profiles.map(\.reference))
+    for case .importProfile(let name, let spec) in intents { known.insert(.init(name: name, version: spec.version)) }
+    let completed = try intents.map { intent -> Intent in
+      guard case .createCluster(let name, var spec, let labels) = intent,
+        let builtIn = (try? Environment.named(spec.infrastructure?.environment ?? ""))?.builtInProfile,
+        spec.profile.name == Profile.builtInName || [builtIn.name, builtIn.text].contains(spec.profile.text)
+      else { return intent }
+      if known.insert(builtIn).inserted {
+        let sources = try GetContentSettings().handle(self).profileSources(stores: false)
+        sources.log = say
+        if let profile = try ProfileDraft(builtIn: builtIn.name, from: .installed())?.profile(sources: sources) {
+          imports.append(.importProfile(name: builtIn.name, spec: profile.spec))
+        }
+      }
+      if spec.profile.name != builtIn.name { spec.profile = builtIn }
+      return .createCluster(name: name, spec: spec, labels: labels)
+    }
+    return imports + completed
+  }
+}
+
+extension Intent {
+  fileprivate var images: [String] {
+    switch self {
+    case .createCluster(_, let spec, _), .changeCluster(_, let spec, _, _): NodeSettings(spec).images()
+    default: []
+    }
+  }
+}

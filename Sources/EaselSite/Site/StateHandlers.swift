@@ -1,0 +1,119 @@
+import EaselContent
+import EaselModel
+import EaselPlans
+import EaselRuntime
+import EaselSiteAPI
+import EaselStore
+import Synchronization
+
+extension GetSnapshot: HandledRequest {
+  func handle(_ call: Call) throws -> SiteUpdate {
+    var update = SiteUpdate(try call.snapshot)
+    update.writeError = try (call.store as? SQLiteStore)?.refusal
+    guard let feed else { return update }
+    update.events = try ListEvents(after: feed.event, tail: SiteUpdate.feedLimit).handle(call)
+    update.audit = try ListAuditRecords(after: feed.audit, tail: SiteUpdate.feedLimit).handle(call)
+    update.leader = update.snapshot.engineRuns ? update.snapshot.lease.leader : nil
+    update.content = call.storedVersions(of: update.snapshot.site)
+    return update
+  }
+}
+
+extension GetSummary: HandledRequest {
+  func handle(_ call: Call) throws -> SiteSnapshot? {
+    try call.store.read { reader in
+      let objects = try SiteIndex(reading: reader, kinds: [.site, .cluster, .operation])
+      guard let site = objects[Site.self].first, objects[Cluster.self].count > 100 else { return nil }
+      let lease = try reader.lease()
+      var snapshot = SiteSnapshot(
+        version: try reader.latestVersion(), site: site, now: .zero, objects: objects, lease: lease,
+        engineRuns: lease.isLed(in: call.directory)
+      ).at(.wallClock())
+      snapshot.isGlance = true
+      return snapshot
+    }
+
+  }
+}
+
+extension Ping: HandledRequest {
+  func handle(_ call: Call) throws -> Int64 {
+    try call.site.requireSite()
+    let cluster = try viewing.flatMap { uid in try call.store.read { try $0.object(Cluster.self, uid: uid) } }?.uid
+    call.handler.session.withLock { session in
+      guard session.viewed?.cluster != cluster else { return }
+      session.viewed = cluster.map { ($0, ViewerLock(call.directory, cluster: $0)) }
+    }
+    return try call.store.latestVersion()
+  }
+}
+
+extension ListEvents: HandledRequest {
+  func handle(_ call: Call) throws -> [Event] {
+    try newest(tail, after: after, by: \.sequence) { last in
+      try call.store.read { try $0.events(after: last, object: object, limit: 1000) }
+    }
+  }
+}
+
+extension ListAuditRecords: HandledRequest {
+  func handle(_ call: Call) throws -> [AuditRecord] {
+    try newest(tail, after: after, by: \.sequence) { last in
+      try call.store.read { try $0.auditRecords(after: last, limit: 1000) }
+    }
+  }
+}
+
+/// Reads page by page, and keeps only the last `count` items in memory.
+private func newest<Item>(_ count: Int?, after: Int64, by sequence: (Item) -> Int64, page: (Int64) throws -> [Item])
+  throws -> [Item]
+{
+  var (items, last) = ([Item](), after)
+  while case let more = try page(last), let end = more.last {
+    items += more
+    items.removeFirst(max(0, items.count - max(0, count ?? .max)))
+    last = sequence(end)
+  }
+  return items
+}
+
+extension VerifyAudit: HandledRequest {
+  func handle(_ call: Call) throws -> AuditReport {
+    let result = try call.directory.openStoreToRead().verifyAudit()
+    return AuditReport(records: result.records, intact: result.isIntact, findings: result.findings.map(\.description))
+  }
+}
+
+extension ListTasks: HandledRequest {
+  func handle(_ call: Call) throws -> [DurableTask] {
+    if let name { return try call.store.read { try $0.object(DurableTask.self, name: name) }.map { [$0] } ?? [] }
+    let owner = try operation.map { try call.snapshot.require(Operation.self, $0) }
+    let tasks = try call.store.read { try $0.records(.task, scope: owner?.scope) }.of(DurableTask.self)
+    guard let owner else { return try tasks.map(call.directory.layers.withTexts) }
+    return tasks.filter { $0.spec.operation?.uid == owner.uid }
+      .sorted { ($0.status.startedAt ?? .never, $0.name) < ($1.status.startedAt ?? .never, $1.name) }
+  }
+}
+
+extension GetTaskLog: HandledRequest {
+  func handle(_ call: Call) throws -> [String] {
+    if let lines = TaskLogs(call.directory).lines(ofTask: task, from: max(0, from)) { return lines }
+    guard let task = try ListTasks(name: task).handle(call).first else { throw try call.snapshot.notFound(.task, task) }
+    return Array(task.summary.dropFirst(max(0, from)))
+  }
+}
+
+extension DurableTask {
+  /// What the store itself knows of a task's course: the log of one that wrote none.
+  fileprivate var summary: [String] {
+    var lines: [String] = []
+    if let started = status.startedAt { lines.append("\(started) started to \(title)") }
+    if let progress = status.progress {
+      lines.append("step \(progress.step) of \(progress.count): \(progress.title)")
+      if !progress.line.isEmpty { lines.append(progress.line) }
+    }
+    if let failure = status.failure { lines.append("\(failure.code): \(failure.message)") }
+    if let finished = status.finishedAt { lines.append("\(finished) \(status.state.words.lowercased())") }
+    return lines
+  }
+}

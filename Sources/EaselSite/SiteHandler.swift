@@ -1,0 +1,91 @@
+import EaselModel
+import EaselRuntime
+import EaselSiteAPI
+import EaselStore
+import Synchronization
+
+protocol HandledRequest: SiteRequest {
+  func handle(_ call: Call) throws -> Reply
+}
+
+/// Handles the requests of one client for a site on this machine, and audits them. The site need not exist yet.
+package final class SiteHandler: SiteClient {
+  /// What is kept between the requests of a client.
+  struct Session {
+    var site: LocalSite?
+    var viewerLock: ViewerLock?
+    var viewed: (cluster: UID, lock: ViewerLock?)?
+    var polledAt: [String: Int64] = [:]
+    var versions: (key: [Int64], stored: StoredVersions)?
+  }
+
+  let directory: StateDirectory
+  let options: SessionOptions
+  let actor: Actor
+  let session = Mutex(Session())
+
+  package init(_ directory: StateDirectory, options: SessionOptions = SessionOptions(), as actor: Actor = .current()) {
+    (self.directory, self.options, self.actor) = (directory, options, actor)
+  }
+
+  package func send<Request: SiteRequest>(_ request: Request, observer: @escaping RequestObserver) throws
+    -> Request.Reply
+  {
+    let call = Call(handler: self, observer: observer)
+    guard let reply = try (request as? any HandledRequest)?.handle(call), let reply = reply as? Request.Reply else {
+      throw EaselError(.failed, .unknownRequest, "the request \(Request.name) has no handler")
+    }
+    if let verb = Request.kind.auditVerb, !call.isAudited.load(ordering: .relaxed) {
+      try call.audit(verb, detail: reply as? String ?? "")
+    }
+    return reply
+  }
+
+  package func watch(_ onChange: @escaping @Sendable () -> Void) -> Bool { (try? site())?.watch(onChange) ?? false }
+
+  /// Opens the site when it is first needed.
+  func site() throws -> LocalSite {
+    try session.withLock { session in
+      if let site = session.site { return site }
+      let store = try directory.openStoreToRead(
+        memory: options.isConsole ? .follower : .engine, readsHistory: options.readsHistory)
+      let starter = EngineStarter(directory: directory, options: options.isConsole ? ["--pace", "20"] : [])
+      let site = LocalSite(directory: directory, store: store, starter: starter)
+      (session.site, session.viewerLock) = (site, options.isConsole ? ViewerLock(directory) : nil)
+      return site
+    }
+  }
+}
+
+/// One request while it is handled.
+final class Call: Sendable {
+  let handler: SiteHandler
+  let observer: RequestObserver
+  /// Set by a handler that has written its own record, or whose arguments do not concern the site.
+  let isAudited = Atomic(false)
+
+  init(handler: SiteHandler, observer: @escaping RequestObserver) {
+    (self.handler, self.observer) = (handler, observer)
+  }
+
+  var directory: StateDirectory { handler.directory }
+  var actor: Actor { handler.actor }
+  var site: LocalSite { get throws { try handler.site() } }
+  var store: any SiteStore { get throws { try site.store } }
+  var snapshot: SiteSnapshot { get throws { try site.snapshot() } }
+  /// Nil if there is no site: content and trust need none.
+  var existingSnapshot: SiteSnapshot? { get throws { directory.heldSite ? try snapshot : nil } }
+
+  @Sendable func say(_ text: String) { _ = observer(.message(text: text)) }
+  func markAudited() { isAudited.store(true, ordering: .relaxed) }
+
+  /// - Parameter object: nil for the site itself.
+  func audit(_ verb: String, of object: ObjectReference? = nil, detail: String) throws {
+    markAudited()
+    guard directory.heldSite else { return }
+    try store.write(epoch: nil) { writer in
+      guard let object = try object ?? writer.objects(Site.self).first.map({ ObjectReference($0) }) else { return }
+      try writer.append(AuditRecord(at: .wallClock(), actor: actor.name, verb: verb, object: object, detail: detail))
+    }
+  }
+}
