@@ -6,36 +6,25 @@ import EaselProcess
 import EaselRuntime
 import EaselSiteAPI
 
-/// Looks at a cluster that this site does not own, through its hosts; changes nothing.
-package struct ClusterSurvey {
-  package struct Result {
-    package var adoption: Adoption
-    /// What each host said; nil for one that did not answer, with why.
-    package var looks: [(host: String, look: HostOwnership?, why: String)]
-    /// Nodes that the cluster has and its definition does not know.
-    package var strangers: [String]
-    /// The host whose own copy was read because the cluster's API did not answer.
-    package var keptBy: String?
+extension SurveyCluster: HandledRequest {
+  func handle(_ call: Call) throws -> ClusterSurvey {
+    try Surveyor(request: self, site: call.snapshot, call: call).run()
   }
+}
 
-  private let request: AdoptionRequest
-  private let site: SiteSnapshot
-  private let hosts: LocalHostService
+private struct Surveyor {
+  let request: SurveyCluster
+  let site: SiteSnapshot
+  let call: Call
 
-  package init(_ request: AdoptionRequest, site: SiteSnapshot, hosts: LocalHostService) {
-    (self.request, self.site, self.hosts) = (request, site, hosts)
-  }
-
-  /// Reads the definition and asks each member for its owner. Blocks.
-  ///
   /// - Throws: `NoAddress` (usage), `OtherCluster`, `NotAMember`, or the errors of the connections.
-  package func run() throws -> Result {
+  func run() throws -> ClusterSurvey {
     var read: ReadDefinition?
     var keptBy: String?
     var reasons: [EaselError] = []
-    for (name, address) in request.via where read == nil || keptBy != nil {
+    for name in request.via where read == nil || keptBy != nil {
       do {
-        let found = try definition(through: try host(name, address))
+        let found = try definition(through: try host(name, request.viaAddresses[name]))
         // Of the copies that hosts keep the newest counts: epochs grow with owners, generations with changes.
         if found.isKept, let known = read?.cluster, Self.age(known) >= Self.age(found.cluster) { continue }
         (read, keptBy) = (found, found.isKept ? name : nil)
@@ -46,30 +35,28 @@ package struct ClusterSurvey {
     }
     guard let read else { throw EaselError.all(reasons) ?? EaselError(.usage, .noAddress, "--via gives no host") }
     var cluster = read.cluster
-    var addresses = request.addresses
-    for (name, address) in request.via.reversed() where addresses[name] == nil { addresses[name] = address }
-    for index in cluster.members.indices { setWay(&cluster.members[index].host, addresses) }
-    var result = Result(
-      adoption: Adoption(cluster: cluster, ownerEpoch: 0), looks: [], strangers: [], keptBy: keptBy)
+    let addresses = request.addresses.merging(request.viaAddresses) { given, _ in given }
+    for index in cluster.members.indices { setTransport(&cluster.members[index].host, addresses) }
+    var result = ClusterSurvey(
+      adoption: Adoption(cluster: cluster, ownerEpoch: 0), owners: [:], unknownNodes: [], keptBy: keptBy)
     for member in cluster.members {
       let host = Host(
         metadata: Metadata(name: member.host.name, uid: member.host.uid, createdAt: .wallClock()),
         spec: member.host.spec)
       do {
-        if host.spec.transport == .ssh { _ = try hosts.verifyKey(of: host) }
-        let look = try hosts.ownership(of: host)
-        try requireMember(host.name, look, of: cluster)
-        result.adoption.ownerEpoch = max(result.adoption.ownerEpoch, look.owner?.epoch ?? 0)
-        result.looks.append((host.name, look, ""))
+        if host.spec.transport == .ssh { _ = try call.verifyKey(of: host) }
+        let ownership = try call.ownership(of: host)
+        try requireMember(host.name, ownership, of: cluster)
+        result.adoption.ownerEpoch = max(result.adoption.ownerEpoch, ownership.owner?.epoch ?? 0)
+        result.owners[host.name] = ownership.owner
       } catch let error as EaselError {
-        // A wrong key is no host that is away.
+        // Only an unreachable host is adopted later; a wrong key is an error.
         guard HostFailure(error)?.passes ?? false else { throw error }
         result.adoption.absent.append(host.name)
-        result.looks.append((host.name, nil, error.message))
       }
     }
     result.adoption.ownerEpoch = max(result.adoption.ownerEpoch, cluster.owner.epoch)
-    result.strangers = read.nodes.filter { node in !cluster.members.contains { $0.nodeName == node } }
+    result.unknownNodes = read.nodes.filter { node in !cluster.members.contains { $0.nodeName == node } }
     guard cluster.name == request.cluster else {
       throw EaselError(
         .notFound, .otherCluster,
@@ -80,11 +67,11 @@ package struct ClusterSurvey {
   }
 
   /// A definition may name anybody's hosts: who says that it is another cluster's, or another site's free host, is not taken over.
-  private func requireMember(_ name: String, _ look: HostOwnership, of cluster: PublishedCluster) throws {
-    if look.member == cluster.uid { return }
-    if look.member == nil, [nil, cluster.owner.site, site.site.uid].contains(look.owner?.site) { return }
+  private func requireMember(_ name: String, _ ownership: HostOwnership, of cluster: PublishedCluster) throws {
+    if ownership.member == cluster.uid { return }
+    if ownership.member == nil, [nil, cluster.owner.site, site.site.uid].contains(ownership.owner?.site) { return }
     let whose =
-      look.member.map { "a member of another cluster (uid \($0))" } ?? "no member of it, and another site's host"
+      ownership.member.map { "a member of another cluster (uid \($0))" } ?? "no member of it, and another site's host"
     throw EaselError(
       .refused, .notAMember,
       "the definition of cluster \(cluster.name) names \(name), which reports that it is \(whose)",
@@ -107,13 +94,13 @@ package struct ClusterSurvey {
     var host = Host(candidate: name, spec: target.spec)
     host.spec.sshConfig = request.sshConfig
     host.spec.hostKey = givenKey(name)
-    host.spec.hostKey = try hosts.verifyKey(of: host)
+    host.spec.hostKey = try call.verifyKey(of: host)
     return host
   }
 
   /// A host that this site knows is reached as it always was; any other one as its former owner did, unless told otherwise. The key
   /// that the former owner had confirmed comes with the definition, which was read through a host whose key is confirmed here.
-  private func setWay(_ entry: inout PublishedCluster.HostEntry, _ addresses: [String: String]) {
+  private func setTransport(_ entry: inout PublishedCluster.HostEntry, _ addresses: [String: String]) {
     if let known = site.hosts.first(where: { $0.uid == entry.uid || $0.spec.address == entry.spec.address }) {
       entry.spec = known.spec
       return
@@ -133,7 +120,7 @@ package struct ClusterSurvey {
   }
 
   private func definition(through host: Host) throws -> ReadDefinition {
-    try hosts.withAccess { access in
+    try call.withHosts { access in
       let client = try access.client(for: host)
       let facts = try await client.inventory()
       guard facts.ownerCluster != nil else {

@@ -2,8 +2,6 @@ import EaselHosts
 import EaselModel
 import EaselProcess
 import EaselRuntime
-import EaselSimulation
-import FoundationEssentials
 import Synchronization
 
 /// Reads units, logs and usage of hosts over connections of its own: they stay open while somebody reads, and are closed a while after.
@@ -72,52 +70,5 @@ final class HostReading: Sendable {
       return entry.client
     }
     await idle?.close()
-  }
-}
-
-extension LocalSite {
-  package func units(ofHost name: String) throws -> [HostUnit] {
-    let host = try host(named: name)
-    guard host.spec.transport == .simulated else { return try reading.ask(host) { try await $0.hostUnits() } }
-    return try simulated(host).hostUnits
-  }
-
-  package func usage(ofHost name: String) throws -> HostUsage {
-    let host = try host(named: name)
-    guard host.spec.transport == .simulated else { return try reading.ask(host) { try await $0.usage() } }
-    return try simulated(host).usage(at: .wallClock())
-  }
-
-  package func log(
-    ofUnit unit: String, onHost name: String, after cursor: String?, lines: Int
-  ) throws -> HostLogPage {
-    let host = try host(named: name)
-    guard host.spec.transport == .simulated else {
-      return try reading.ask(host) { try await $0.log(of: unit, after: cursor, lines: lines) }
-    }
-    return try simulated(host).logPage(of: unit, after: cursor, lines: lines)
-  }
-
-  private func host(named name: String) throws -> Host {
-    if let host = try store.read({ try $0.object(Host.self, name: name) }) { return host }
-    throw EaselError(.notFound, .unknownHost, "there is no host \"\(name)\"")
-  }
-
-  /// The host as the simulated world has it on disk.
-  private func simulated(_ host: Host) throws -> SimulatedHost {
-    guard let bytes = try store.read({ try $0.worldPart("host/\(host.uid)") }) else {
-      return SimulatedHost(uid: host.uid, name: host.name, address: host.spec.address)
-    }
-    do {
-      var simulated = try JSONDecoder().decode(SimulatedHost.self, from: Data(bytes))
-      let machine = try host.status.machine.flatMap { name in try store.read { try $0.object(Machine.self, name: name) }
-      }
-      if let machine, machine.isControlPlane, let joined = machine.status.joinedAt {
-        simulated.assumeControlPlane(since: joined)
-      }
-      return simulated
-    } catch {
-      throw EaselError(.failed, .badWorld, "reading host \(host.name) of the simulated world: \(error)")
-    }
   }
 }

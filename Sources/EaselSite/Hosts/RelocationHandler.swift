@@ -1,15 +1,11 @@
-import EaselHosts
 import EaselModel
 import EaselRuntime
 import EaselSiteAPI
 
-extension LocalHostService {
-  package func relocate(_ host: Host, to address: String) throws -> Host.Spec {
-    try relocate(host, to: address, sshHost: nil)
-  }
-
-  /// - Parameter sshHost: nil keeps the host's name for ssh if that still leads to it, and uses the address otherwise.
-  package func relocate(_ host: Host, to address: String, sshHost: String?) throws -> Host.Spec {
+extension RelocateHost: HandledRequest {
+  func handle(_ call: Call) throws -> Host.Spec {
+    var host = try call.snapshot.require(Host.self, host)
+    host.spec.hostKey = hostKey ?? host.spec.hostKey
     var moved = host
     moved.spec.address = address
     if let sshHost { moved.spec.sshHost = sshHost }
@@ -26,12 +22,12 @@ extension LocalHostService {
     guard host.spec.transport != .simulated else { return moved.spec }
     if host.spec.tunnel != nil {
       moved.spec.sshHost = host.spec.sshHost
-      try requireSameHost(moved)
+      try requireSameHost(moved, call)
       return moved.spec
     }
     if sshHost == nil, host.spec.transport == .ssh, host.spec.sshHost != nil {
       do {
-        try requireSameHost(moved)
+        try requireSameHost(moved, call)
         return moved.spec
       } catch let error as EaselError where !error.is(.addressNotOnHost) {
         moved.spec.sshHost = nil
@@ -39,18 +35,18 @@ extension LocalHostService {
     }
     if host.spec.transport == .ssh {
       do {
-        moved.spec.hostKey = try verifyKey(of: moved)
+        moved.spec.hostKey = try call.verifyKey(of: moved)
       } catch var error as EaselError where error.category == .failed {
         error.remedy = "configure \(address) on the host first; if ssh needs another name for it, give --ssh-host"
         throw error
       }
     }
-    try requireSameHost(moved)
+    try requireSameHost(moved, call)
     return moved.spec
   }
 
-  private func requireSameHost(_ host: Host) throws {
-    guard let found = try withAccess({ try await $0.inventory(of: host) }) else { return }
+  private func requireSameHost(_ host: Host, _ call: Call) throws {
+    guard let found = try call.withHosts({ try await $0.inventory(of: host) }) else { return }
     let address = host.spec.address
     if let known = host.status.inventory, !known.isOfSameHost(as: found) {
       throw EaselError(

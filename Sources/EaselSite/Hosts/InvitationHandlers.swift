@@ -1,0 +1,91 @@
+import EaselAppliance
+import EaselHosts
+import EaselModel
+import EaselProcess
+import EaselRuntime
+import EaselSiteAPI
+import FoundationEssentials
+
+extension Invite: HandledRequest {
+  func handle(_ call: Call) throws -> IssuedInvitation {
+    guard try call.snapshot.site.spec.simulation == nil else {
+      throw EaselError(
+        .refused, .simulatedSite, "real hosts cannot join a simulated site",
+        advice: "add a simulated one: \(easel: "host add NAME")")
+    }
+    guard let address = address ?? ThisMachine.address() else {
+      throw EaselError(
+        .refused, .noAddress, "this machine has no address that hosts could dial", advice: "connect it to a network")
+    }
+    let (now, gateway) = (Timestamp.wallClock(), call.directory.gateway)
+    let issued = try blocking {
+      try await gateway.invite(
+        address: address, port: port, uses: uses, until: now.adding(seconds: Double(hours) * 3600), now: now)
+    }
+    try call.audit("invite-host", detail: "invitation \(issued.id) for \(uses), until \(issued.expiresAt)")
+    return issued
+  }
+}
+
+extension ListInvitations: HandledRequest {
+  func handle(_ call: Call) throws -> [Invitation] { try call.directory.gateway.invitations() }
+}
+
+extension PrepareAcceptance: HandledRequest {
+  func handle(_ call: Call) throws -> Intent {
+    let spec = try call.directory.gateway.spec(for: registration, among: Array(call.snapshot.hosts))
+    return .addHost(name: registration.name, spec: spec, labels: [:])
+  }
+}
+
+extension RejectHost: HandledRequest {
+  func handle(_ call: Call) throws -> String {
+    try call.directory.gateway.reject(ListInvitations().handle(call).pending(name, in: call.snapshot))
+    return "rejected \(name)"
+  }
+}
+
+extension RevokeInvitation: HandledRequest {
+  func handle(_ call: Call) throws -> String {
+    try blocking { try await call.directory.gateway.revoke(id, now: .wallClock()) }
+    return "revoked invitation \(id)"
+  }
+}
+
+extension AnswerGateway: HandledRequest {
+  func handle(_ call: Call) throws -> [UInt8] {
+    let (directory, gateway) = (call.directory, call.directory.gateway)
+    let words = command.prefix(1000).split(separator: " ").map(String.init)
+    switch (role, words.first, words.count) {
+    case ("invitation", "script", 1):
+      try gateway.requireOpen(name, now: .wallClock())
+      return Array(ApplianceAssets.text("box/join.sh").utf8)
+    case ("invitation", "agent", 1):
+      try gateway.requireOpen(name, now: .wallClock())
+      return Array(try Data(contentsOf: URL(filePath: try HostAccess(directory).connection.agentBinary)))
+    case ("invitation", "register", 4):
+      let taken = Set(try call.snapshot.hosts.names)
+      let chosen = try gateway.register(
+        name: words[1], address: words[2], key: words[3], with: name, taken: taken, now: .wallClock())
+      try call.audit("register-host", detail: "\(chosen), with invitation \(name)")
+      return Array("\(chosen)\n".utf8)
+    case ("host", "connect", 1):
+      let (tunnel, port) = try tunnel(call)
+      let key = try blocking { [path = directory.path] in try await SiteKey.ensure(in: path) }
+      try gateway.report(nil, of: tunnel.key)
+      return Array("\(name) \(port) \(key.publicHalf.split(separator: " ")[1])\n".utf8)
+    case ("host", "report", 2...):
+      try gateway.report(words.dropFirst().joined(separator: " "), of: try tunnel(call).tunnel.key)
+      return []
+    default: throw EaselError(.refused, .notAllowed, "this key may only connect its host to the site")
+    }
+  }
+
+  private func tunnel(_ call: Call) throws -> (tunnel: Host.Tunnel, port: Int) {
+    guard let spec = try call.snapshot.hosts.first(named: name)?.spec, let tunnel = spec.tunnel, let port = spec.port
+    else {
+      throw EaselError(.refused, .hostRemoved, "the site has removed this host")
+    }
+    return (tunnel, port)
+  }
+}
