@@ -1,17 +1,12 @@
 import EaselAgentProtocol
-import EaselHosts
 import EaselModel
 import EaselPlans
-import EaselRuntime
+import EaselSiteAPI
 
-extension LocalSite {
-  package func log(
-    ofAddOn name: String, inCluster clusterName: String, after cursor: String?, lines: Int
-  ) throws -> HostLogPage {
-    let site = try snapshot()
-    guard let cluster = site.clusters.first(named: clusterName) else {
-      throw EaselError(.notFound, .unknownCluster, "there is no cluster \"\(clusterName)\"")
-    }
+extension GetAddOnLog: HandledRequest {
+  func handle(_ call: Call) throws -> HostLogPage {
+    let (site, name, clusterName) = (try call.snapshot, addOn, cluster)
+    let cluster = try site.require(Cluster.self, clusterName)
     let addOns = AddOn.of(cluster, profile: site.profiles.composed(for: cluster.spec))
     guard let addOn = addOns.first(where: { $0.name == name }) else {
       throw EaselError(
@@ -29,7 +24,7 @@ extension LocalSite {
     for host in hosts.filter(\.takesChanges) + hosts.filter({ !$0.takesChanges }) {
       do {
         let plan = try AddOnLog.plan(of: name, since: cursor, lines: lines, inventory: host.status.inventory)
-        let report = try reading.ask(host) { try await $0.query(plan, fence: fence) }
+        let report = try call.site.reading.ask(host) { try await $0.query(plan, fence: fence) }
         if let failure = report.failure { throw EaselError(.failed, reported: failure.code, failure.message) }
         let new = AddOnLog.lines(report.outputs, since: cursor)
         return HostLogPage(lines: new, cursor: new.last.map { String($0.prefix { $0 != " " }) } ?? cursor ?? "")

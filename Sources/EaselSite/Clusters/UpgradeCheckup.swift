@@ -6,38 +6,21 @@ import EaselModel
 import EaselPlans
 import EaselProcess
 import EaselRuntime
+import EaselSiteAPI
 
-/// Whether an upgrade will work, found out without changing anything and without a network beyond the hosts'.
-package struct UpgradeCheckup: Codable, Sendable {
-  package struct Problem: Codable, Sendable, Hashable {
-    /// Nil for what concerns the whole cluster.
-    package var host: String?
-    package var code: String
-    /// What is wrong, and what to do about it.
-    package var message: String
-  }
+extension CheckUpgrade: HandledRequest {
+  private typealias Problem = UpgradeCheckup.Problem
 
-  package var kind = "UpgradeCheckup"
-  package var cluster: String
-  package var from: KubernetesVersion
-  package var to: KubernetesVersion
-  package var isPossible: Bool
-  package var problems: [Problem]
-
-  /// Asks the rules, the content and each host. Blocks; never to be called from a task.
-  ///
-  /// - Parameter lease: the newest epoch is what hosts answer to.
-  package init(
-    _ cluster: Cluster, to version: KubernetesVersion, in site: SiteSnapshot, as actor: Actor, lease: Lease,
-    directory: StateDirectory
-  ) throws {
+  func handle(_ call: Call) throws -> UpgradeCheckup {
+    let (site, directory) = (try call.snapshot, call.directory)
+    let cluster = try site.require(Cluster.self, cluster)
     var spec = cluster.spec
     spec.kubernetesVersion = version
     let intent = Intent.changeCluster(name: cluster.name, spec: spec, expecting: cluster.metadata.generation)
     let content = try directory.content(for: intent, in: site)
     var found: [Problem] = []
     do {
-      _ = try Admission.admit(intent, as: actor, in: site, content: content, now: site.now, newUID: UID.fresh)
+      _ = try Admission.admit(intent, as: call.actor, in: site, content: content, now: site.now, newUID: UID.fresh)
     } catch let error as EaselError {
       found.append(Problem(error))
     }
@@ -45,7 +28,7 @@ package struct UpgradeCheckup: Codable, Sendable {
       found.append(Problem(code: "APINotHealthy", message: observed.message))
     }
     let machines = site.machines.filter { $0.spec.cluster.uid == cluster.uid && $0.status.joinedAt != nil }
-    let fence = Fence(site: site.site.uid.text, epoch: lease.epoch)
+    let fence = Fence(site: site.site.uid.text, epoch: site.lease.epoch)
     let profile = site.profiles.first(cluster.spec.profile)
     let distribution = try Distributions.named(profile?.spec.distribution ?? "kubeadm")
     var questions: [(Host, [HostPlan])] = []
@@ -77,23 +60,22 @@ package struct UpgradeCheckup: Codable, Sendable {
         ))
     }
     if !questions.isEmpty {
-      let ways = try HostAccess(directory)
+      let access = try HostAccess(directory)
       found += try blocking { [questions] in
         await withTaskGroup(of: [Problem].self) { group in
-          for (host, plans) in questions { group.addTask { await Self.ask(host, plans, ways, fence) } }
+          for (host, plans) in questions { group.addTask { await Self.ask(host, plans, access, fence) } }
           return await group.reduce(into: []) { $0 += $1 }
         }
       }
     }
-    (self.cluster, from, to) = (cluster.name, cluster.spec.kubernetesVersion, version)
-    problems = found.sorted { ($0.host ?? "", $0.code) < ($1.host ?? "", $1.code) }
-    isPossible = found.isEmpty
+    return UpgradeCheckup(
+      cluster, to: version, problems: found.sorted { ($0.host ?? "", $0.code) < ($1.host ?? "", $1.code) })
   }
 
-  private static func ask(_ host: Host, _ plans: [HostPlan], _ ways: HostAccess, _ fence: Fence) async -> [Problem] {
+  private static func ask(_ host: Host, _ plans: [HostPlan], _ access: HostAccess, _ fence: Fence) async -> [Problem] {
     var found: [Problem] = []
     do {
-      let client = try ways.client(for: host)
+      let client = try access.client(for: host)
       for plan in plans {
         if let failure = try await client.query(plan, fence: fence).failure {
           found.append(Problem(host: host.name, code: failure.code, message: failure.message))
