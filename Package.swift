@@ -57,36 +57,42 @@ let package = Package(
   ],
   targets: [
     executable(
-      "easel",
-      [
-        "EaselConsole", "EaselTerminal", "EaselRuntime", "EaselSimulation", "EaselEngine", "EaselPlans", "EaselStore",
-        "EaselYAML", "EaselModel", "EaselProcess", "CSys", "EaselContent", "EaselKube", "EaselClusterAgent",
-        "EaselClusterAPI", "EaselManagement", "EaselSiteAPI", "EaselSite", "EaselFiles", "EaselAgentProtocol",
-        "EaselAppliance",
-      ], small),
+      "easel", ["EaselRuntime", "EaselStore", "EaselModel", "EaselSiteAPI", "EaselSite", "EaselCLI"], small),
     executable(
       "easel-bench",
       [
         "EaselRuntime", "EaselEngine", "EaselPlans", "EaselStore", "EaselModel", "EaselProcess", "CSys",
         "EaselClusterAgent", "EaselKube", "EaselYAML", "EaselHosts", "EaselHostPlan", "EaselManagement",
-        "SimulatedClusterAPI", "EaselSite",
+        "SimulatedClusterAPI", "EaselSite", "EaselSiteAPI",
       ]),
     executable(
       "easel-agent", ["EaselAgent", "EaselHostPlan", "EaselAgentProtocol", "EaselProcess", "CSys"], isStatic: true),
 
     library(
+      "EaselCLI",
+      [
+        "CSys", "EaselAgentProtocol", "EaselAppliance", "EaselClusterAPI", "EaselClusterAgent", "EaselConsole",
+        "EaselContent", "EaselEngine", "EaselFiles", "EaselKube", "EaselManagement", "EaselModel", "EaselPlans",
+        "EaselProcess", "EaselSimulation", "EaselSiteAPI", "EaselTerminal", "EaselYAML",
+      ], small),
+    library(
       "EaselConsole",
       [
         "EaselSiteAPI", "EaselTerminal", "EaselModel", "EaselPlans", "EaselEngine", "EaselSimulation",
-        "EaselClusterAPI", "EaselAppliance",
+        "EaselClusterAPI", "EaselAppliance", "EaselAgentProtocol",
       ], small),
-    library("EaselSiteAPI", ["EaselModel", "EaselPlans", "EaselSimulation", "EaselClusterAPI"], small),
+    library(
+      "EaselSiteAPI",
+      [
+        "EaselModel", "EaselPlans", "EaselSimulation", "EaselClusterAPI", "EaselAgentProtocol", "EaselContent",
+        "EaselEngine",
+      ], small),
     library(
       "EaselSite",
       [
         "EaselSiteAPI", "EaselRuntime", "EaselModel", "EaselPlans", "EaselSimulation", "EaselStore", "EaselHosts",
         "EaselAgentProtocol", "EaselProcess", "EaselContent", "EaselYAML", "EaselKube", "EaselClusterAPI",
-        "EaselManagement", "EaselFiles", "CSys", "CAssets", "CSodium", "EaselAppliance", "EaselEngine", "EaselHostPlan",
+        "EaselManagement", "CSys", "CAssets", "CSodium", "EaselAppliance", "EaselEngine", "EaselHostPlan", "CArchive",
       ], small),
     library(
       "EaselAppliance",
@@ -155,7 +161,7 @@ let package = Package(
       name: "SimulatedClusterAPI", dependencies: ["TestServers", "EaselKube", "EaselModel"], path: "Tests/Simulation",
       swiftSettings: settings),
 
-    tests("PackageTests", ["easel"]),
+    tests("PackageTests", ["easel", "EaselCLI"]),
     .testTarget(name: "OptimizerTests", swiftSettings: hot),
     tests("ModelTests", ["EaselModel", "EaselYAML", "EaselStore", "CSys"]),
     tests(
@@ -194,8 +200,8 @@ let package = Package(
     tests(
       "SiteTests",
       [
-        "EaselSiteAPI", "EaselSite", "EaselRuntime", "EaselModel", "EaselSimulation", "EaselContent",
-        "EaselAppliance",
+        "EaselSiteAPI", "EaselSite", "EaselRuntime", "EaselModel", "EaselSimulation", "EaselContent", "EaselAppliance",
+        "EaselCLI",
       ]),
     tests("TerminalTests", ["EaselTerminal", "CSys"]),
     tests(
@@ -203,6 +209,7 @@ let package = Package(
       [
         "EaselConsole", "EaselTerminal", "EaselModel", "EaselPlans", "EaselEngine", "EaselSimulation", "EaselYAML",
         "EaselSiteAPI", "EaselSite", "CSys", "CVterm", "easel", "EaselClusterAPI", "EaselAppliance",
+        "EaselAgentProtocol", "EaselCLI", "EaselProcess",
       ],
       exclude: ["Goldens"]),
     tests(
@@ -210,6 +217,7 @@ let package = Package(
       [
         "EaselModel", "EaselPlans", "EaselEngine", "EaselHosts", "EaselAgentProtocol", "EaselRuntime", "EaselStore",
         "EaselProcess", "CSys", "TestServers", "easel", "EaselHostPlan", "EaselSimulation", "EaselYAML", "EaselSite",
+        "EaselSiteAPI",
       ]),
   ]
 )

@@ -2,6 +2,7 @@ import EaselEngine
 import EaselModel
 import EaselRuntime
 import EaselSite
+import EaselSiteAPI
 import EaselStore
 import Glibc
 
@@ -97,7 +98,7 @@ enum EngineBench {
     let now = Timestamp.wallClock()
     try store.write(epoch: nil) { writer in
       for number in 1...clusters * machines {
-        let (name, spec) = SiteFounding.simulatedHost(number)
+        let (name, spec) = Host.simulated(number)
         var host = Host(metadata: Metadata(name: name, uid: UID("host-\(number)"), createdAt: now), spec: spec)
         host.status.phase = .ready
         host.status.lastSeen = now

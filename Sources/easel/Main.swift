@@ -1,50 +1,51 @@
+import EaselCLI
 import EaselModel
+import EaselRuntime
+import EaselSite
+import EaselSiteAPI
 import EaselStore
 import Glibc
 import Synchronization
 
+/// Gives the command line the site's handler and the engine.
 @main
-struct Easel {
+struct Easel: Backend {
+  private static let isTerminated = Atomic(false)
+
   static func main() {
     // A closed pipe must not end an engine or hide an error: writes return the error instead.
     signal(SIGPIPE, SIG_IGN)
-    let words = Array(CommandLine.arguments.dropFirst())
-    var status = run(words)
-    let failure = Terminal.outputError.load(ordering: .relaxed)
-    if failure != 0, failure != EPIPE {
-      Terminal.err("error: writing standard output: \(String(cString: strerror(failure)))")
-      if status == 0 { status = 1 }
-    }
+    let status = runCommand(Array(CommandLine.arguments.dropFirst()), backend: Easel())
     SQLiteStore.removeCopies()
     // exit() would free the TLS library's state while other threads still close their connections.
     _exit(status)
   }
 
-  static func run(_ words: [String]) -> Int32 {
-    do {
-      let invocation = try ArgumentParser(root: rootCommand).parse(words)
-      if invocation.has("help") {
-        Terminal.out(helpText(invocation.command, path: invocation.path))
-        return 0
-      }
-      try invocation.command.run?(invocation)
-      return 0
-    } catch let end as Ending {
-      return end.status
-    } catch {
-      return report(error, asJSON: asksForJSON(words))
-    }
+  func connect(state: String?, options: SessionOptions) -> SiteConnection {
+    let directory = StateDirectory(given: state)
+    return SiteConnection(
+      SiteHandler(directory, options: options), stateDirectory: directory.path, hasSite: directory.heldSite)
   }
 
-  /// Whether errors are printed as JSON, even if the command line cannot be parsed.
-  private static func asksForJSON(_ words: [String]) -> Bool {
-    for (index, word) in words.enumerated() {
-      if ["-ojson", "-o=json", "--output=json"].contains(word) { return true }
-      if word == "-o" || word == "--output", index + 1 < words.count, words[index + 1] == "json" { return true }
+  func runEngine(state: String?, untilIdle: Bool, verbose: Bool, pace: Double?) throws {
+    let directory = StateDirectory(given: state)
+    var options = EngineOptions()
+    (options.untilIdle, options.verbose, options.pace) = (untilIdle, verbose, pace)
+    for number in [SIGTERM, SIGINT, SIGHUP] {
+      signal(number) { _ in Easel.isTerminated.store(true, ordering: .relaxed) }
     }
-    return false
+    let path = options.untilIdle && directory.heldSite ? directory.engineLog : nil
+    let log = EngineLog(path: path)
+    do {
+      let engine = try EngineProcess(
+        directory: directory, store: directory.openStore(readsHistory: false), options: options, log: log)
+      try engine.run(until: { Self.isTerminated.load(ordering: .relaxed) })
+    } catch {
+      // By its name again: another site may lie there now, and whoever looks there is told.
+      let error = EaselError(wrapping: error)
+      EngineLog(path: path).write("ends with an error: \(error.message)")
+      if directory.heldSite { EngineEnd.note(error, in: directory) }
+      throw error
+    }
   }
 }
-
-/// The exit status of a command that has already printed everything.
-struct Ending: Error { var status: Int32 }

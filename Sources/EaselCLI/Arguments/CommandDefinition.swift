@@ -100,6 +100,7 @@ struct Invocation: Sendable {
   var command: CommandDefinition
   var arguments: [String] = []
   var values: [String: [String]] = [:]
+  var site = SiteSession()
 
   func has(_ option: String) -> Bool { values[option] != nil }
   func value(_ option: String) -> String? { values[option]?.last }

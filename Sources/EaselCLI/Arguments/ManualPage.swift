@@ -1,8 +1,6 @@
 import EaselAgentProtocol
 import EaselFiles
-import EaselSite
 import EaselModel
-import EaselRuntime
 import FoundationEssentials
 
 /// Manual pages in the form of man(7), made from the command definitions: easel(1), and one for each verb with all that follows it.

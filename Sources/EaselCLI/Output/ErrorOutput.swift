@@ -1,15 +1,14 @@
 import EaselModel
 import EaselYAML
 import FoundationEssentials
-import Synchronization
 
 /// Prints an error on standard error, as text or with `-o json` as an object, and returns the exit status.
-func report(_ error: any Error, asJSON: Bool) -> Int32 {
+func report(_ error: any Error, program: String, asJSON: Bool) -> Int32 {
   let failure = EaselError(wrapping: error)
   if asJSON, let text = try? jsonText(ErrorObject(failure)) {
     Terminal.err(text)
   } else {
-    for problem in failure.addressed(to: Hints.program).each {
+    for problem in failure.addressed(to: program).each {
       var plain = problem
       plain.remedy = ""
       Terminal.err("error: \(plain)")
@@ -17,16 +16,6 @@ func report(_ error: any Error, asJSON: Bool) -> Int32 {
     }
   }
   return failure.exitStatus
-}
-
-/// The program name in suggested commands, with `--state` if it is not the default.
-enum Hints {
-  private static let named = Mutex("easel")
-
-  static var program: String {
-    get { named.withLock { $0 } }
-    set { named.withLock { $0 = newValue } }
-  }
 }
 
 private struct ErrorObject: Encodable {

@@ -1,4 +1,4 @@
-import EaselRuntime
+import EaselModel
 
 /// A table in kubectl's style: columns separated by two blanks.
 struct Table {

@@ -1,4 +1,5 @@
 import EaselModel
+import EaselSiteAPI
 
 /// The kinds of object that verbs such as `get` take, under kubectl's habits: singular, plural and short names.
 extension Kind {
@@ -30,8 +31,6 @@ extension Kind {
     }
   }
 
-  /// `host`
-  var singular: String { type?.words.first ?? rawValue.lowercased() }
   /// `hosts`
   var plural: String { type?.words.dropFirst().first ?? singular }
 

@@ -1,5 +1,5 @@
 import CSys
-import EaselRuntime
+import EaselModel
 import Glibc
 import Synchronization
 
@@ -83,9 +83,11 @@ enum Interrupts {
 
   static func catchThem() { signal(SIGINT) { _ in Interrupts.seen.store(true, ordering: .relaxed) } }
 
+  static var isCaught: Bool { seen.load(ordering: .relaxed) }
+
   /// Also when nobody reads the output any more.
   static var pending: Bool {
-    if seen.load(ordering: .relaxed) { return true }
+    if isCaught { return true }
     var output = pollfd(fd: 1, events: 0, revents: 0)
     return poll(&output, 1, 0) > 0 && output.revents & Int16(POLLERR) != 0
   }

@@ -1,5 +1,3 @@
-import EaselModel
-
 /// A label selector in Kubernetes' syntax: `zone=a`, `zone==a`, `zone!=a`, `zone in (a,b)`, `zone notin (a,b)`, `zone`,
 /// `!zone`. All requirements, separated by commas, must match.
 struct LabelSelector {

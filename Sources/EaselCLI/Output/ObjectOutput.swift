@@ -1,4 +1,5 @@
 import EaselModel
+import EaselSiteAPI
 import EaselYAML
 import Synchronization
 
@@ -15,8 +16,6 @@ enum OutputFormat: String {
 
   /// Whether a program reads standard output, so that messages go to standard error.
   var isForPrograms: Bool { isStructured || self == .name }
-
-  init(_ invocation: Invocation) { self = invocation.value("output").flatMap(OutputFormat.init) ?? .table }
 }
 
 /// Prints objects of one type: a single one as itself, several as a list.
@@ -61,3 +60,18 @@ private func printDocument(_ text: String, _ format: OutputFormat) {
 }
 
 private func trimmed(_ text: String) -> String { text.hasSuffix("\n") ? String(text.dropLast()) : text }
+
+/// A list as `-o json` prints it.
+struct ItemList<Item: Encodable>: Encodable {
+  var kind = "List"
+  var items: [Item]
+}
+
+extension Invocation {
+  var format: OutputFormat { value("output").flatMap(OutputFormat.init) ?? .table }
+
+  /// Prints a value as JSON or YAML if that was asked for, and its text otherwise.
+  func print(_ value: some Encodable, orText text: () throws -> Void) throws {
+    try format.isStructured ? printValue(value, format: format) : text()
+  }
+}

@@ -1,0 +1,55 @@
+import EaselSiteAPI
+import Glibc
+import Synchronization
+
+/// What the command line needs from the program that contains it.
+package protocol Backend: Sendable {
+  func connect(state: String?, options: SessionOptions) throws -> SiteConnection
+  /// Runs the engine in this process until it is terminated, or idle. A pace of nil is as fast as possible.
+  func runEngine(state: String?, untilIdle: Bool, verbose: Bool, pace: Double?) throws
+}
+
+package struct SiteConnection: Sendable {
+  let client: any SiteClient
+  let stateDirectory: String
+  let hasSite: Bool
+
+  package init(_ client: any SiteClient, stateDirectory: String, hasSite: Bool) {
+    (self.client, self.stateDirectory, self.hasSite) = (client, stateDirectory, hasSite)
+  }
+}
+
+/// Runs a command, and returns its exit status.
+package func runCommand(_ words: [String], backend: any Backend) -> Int32 {
+  var (status, program) = (Int32(0), "easel")
+  do {
+    var invocation = try ArgumentParser(root: rootCommand).parse(words)
+    invocation.site = SiteSession(backend, state: invocation.value("state"))
+    program = invocation.site.program
+    if invocation.has("help") {
+      Terminal.out(helpText(invocation.command, path: invocation.path))
+    } else {
+      try invocation.command.run?(invocation)
+    }
+  } catch let end as Ending {
+    status = end.status
+  } catch {
+    status = report(error, program: program, asJSON: asksForJSON(words))
+  }
+  let failure = Terminal.outputError.load(ordering: .relaxed)
+  guard failure != 0, failure != EPIPE else { return status }
+  Terminal.err("error: writing standard output: \(String(cString: strerror(failure)))")
+  return max(status, 1)
+}
+
+/// Whether errors are printed as JSON, even if the command line cannot be parsed.
+private func asksForJSON(_ words: [String]) -> Bool {
+  for (index, word) in words.enumerated() {
+    if ["-ojson", "-o=json", "--output=json"].contains(word) { return true }
+    if word == "-o" || word == "--output", index + 1 < words.count, words[index + 1] == "json" { return true }
+  }
+  return false
+}
+
+/// The exit status of a command that has already printed everything.
+struct Ending: Error { var status: Int32 }

@@ -1,0 +1,68 @@
+import EaselFiles
+import EaselModel
+import EaselSiteAPI
+import Synchronization
+
+/// The site that a command names. It is opened when it is first needed, and its events are shown on the terminal.
+final class SiteSession: Sendable {
+  let backend: (any Backend)?
+  let state: String?
+  private let opened = Mutex<SiteConnection?>(nil)
+  private let hasWarned = Atomic(false)
+
+  init(_ backend: (any Backend)? = nil, state: String? = nil) { (self.backend, self.state) = (backend, state) }
+
+  /// How this program is called for the site, in suggested commands.
+  var program: String { state.map { "easel --state \(OperatorFile.normalized($0).shellWord)" } ?? "easel" }
+
+  /// - Parameter options: only those of the first call count.
+  @discardableResult
+  func connect(_ options: SessionOptions = SessionOptions()) throws -> SiteConnection {
+    try opened.withLock { opened in
+      guard let connection = try opened ?? backend?.connect(state: state, options: options) else {
+        throw EaselError(.failed, .noSite, "there is no way to a site")
+      }
+      opened = connection
+      return connection
+    }
+  }
+
+  @discardableResult
+  func send<Request: SiteRequest>(_ request: Request) throws -> Request.Reply {
+    try connect().client.send(request, observer: Terminal.show)
+  }
+
+  /// - Parameter toChange: fails where the site can only be read.
+  func snapshot(toChange: Bool = false) throws -> SiteSnapshot {
+    let update = try send(GetSnapshot())
+    guard let error = update.writeError else { return update.snapshot }
+    if toChange { throw error }
+    if !hasWarned.exchange(true, ordering: .relaxed) {
+      Terminal.err("warning: this is a read-only copy:  \(error.message)")
+    }
+    return update.snapshot
+  }
+
+  /// A snapshot for a list of one kind: with all tasks if it is about them, and without history where that is not needed.
+  func snapshot(toShow type: Kind) throws -> SiteSnapshot {
+    try connect(SessionOptions(readsHistory: type.hasHistory))
+    var snapshot = try snapshot()
+    if type == .task { snapshot.tasks = Objects(try send(ListTasks())) }
+    return snapshot
+  }
+
+  func text(_ advice: Advice) -> String { advice.addressed(to: program).text }
+}
+
+extension Invocation {
+  var snapshot: SiteSnapshot { get throws { try site.snapshot() } }
+
+  /// The object that the first argument names.
+  func named<Object: Resource>(_ type: Object.Type) throws -> Object { try snapshot.require(type, arguments[0]) }
+
+  /// Whoever adds a first host or account wants a site.
+  func createSiteIfMissing() throws {
+    guard try !site.connect().hasSite, !has("dry-run") else { return }
+    Terminal.err("created the site in \(try site.send(CreateSite()))")
+  }
+}
