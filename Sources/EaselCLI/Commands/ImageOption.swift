@@ -1,10 +1,9 @@
 import EaselContent
-import EaselSite
 import EaselModel
-import EaselRuntime
+import EaselSiteAPI
 
 /// The system of a new cluster's boxes; nil unless it is in appliance mode.
-func applianceImage(_ invocation: Invocation, for profile: Profile, in site: LocalSite) throws -> OSImage? {
+func applianceImage(_ invocation: Invocation, for profile: Profile) throws -> OSImage? {
   let mode = invocation.value("mode")
   if let mode, (mode == "controller") != invocation.has("environment") {
     throw invocation.usage(
@@ -16,10 +15,10 @@ func applianceImage(_ invocation: Invocation, for profile: Profile, in site: Loc
   }
   guard !invocation.has("environment"), mode != "agent" else { return nil }
   if let reference = named ?? profile.spec.osImage {
-    return try osImage(named: reference.description, invocation, in: site)
+    return try osImage(named: reference.description, invocation)
   }
-  if !invocation.has("dry-run") { try waitForHosts(1, in: site) }
-  let snapshot = try site.snapshot()
+  if !invocation.has("dry-run") { try waitForHosts(1, in: invocation.site) }
+  let snapshot = try invocation.snapshot
   let hosts = ["control-plane-hosts", "worker-hosts"].flatMap { commaList(invocation.value($0)) }
   guard mode != nil || snapshot.hasOnlyBoxes(among: hosts) else { return nil }
   guard let image = snapshot.installedImage(on: hosts) else {
@@ -30,13 +29,13 @@ func applianceImage(_ invocation: Invocation, for profile: Profile, in site: Loc
         ? "choose one with --image NAME@NUMBER; see: \(easel: "get hosts -o wide")"
         : "invite one: \(easel: "host invite")")
   }
-  return try osImage(named: image.reference.description, invocation, in: site)
+  return try osImage(named: image.reference.description, invocation)
 }
 
 /// `NAME@NUMBER`, or the newest of a name. `--version` must agree with it.
-func osImage(named name: String, _ invocation: Invocation, in site: LocalSite) throws -> OSImage {
-  let snapshot = try site.snapshot()
-  let known = snapshot.osImages(with: LocalVersionService(site.directory).osImages(in: snapshot))
+func osImage(named name: String, _ invocation: Invocation) throws -> OSImage {
+  let snapshot = try invocation.snapshot
+  let known = snapshot.osImages(with: try invocation.site.send(ListVersions()).images)
   guard let image = known.last(where: { $0.reference.description == name || $0.reference.name == name }) else {
     throw EaselError.missingImage(name, among: known)
   }

@@ -1,6 +1,4 @@
 import EaselModel
-import EaselRuntime
-import EaselSite
 
 let hostUpgradeCommand = CommandDefinition(
   name: "upgrade", summary: "Upgrade the agent on hosts to this build",
@@ -15,18 +13,17 @@ let hostUpgradeCommand = CommandDefinition(
   guard invocation.has("all") == invocation.arguments.isEmpty else {
     throw invocation.usage("give either the names of hosts or --all")
   }
-  let change = try Change(invocation)
   var names = Set(invocation.arguments)
   var omitted: [String] = []
   if invocation.has("all") {
-    let site = try change.gate.snapshot()
+    let site = try invocation.snapshot
     if site.hosts.isEmpty { return Terminal.err("the site has no hosts") }
     let busy = Set(site.operations.filter { !$0.status.phase.isFinal }.map(\.spec.target.uid))
     names = Set(site.hosts.filter { $0.takesChanges && !busy.contains($0.uid) }.map(\.name))
     omitted = site.hosts.names.filter { !names.contains($0) }
   }
   if !names.isEmpty {
-    try change.perform(names.sorted(by: NaturalOrder.precedes).map { .host(.upgrade, names: [$0]) }) { $1 }
+    try invocation.perform(names.sorted(by: NaturalOrder.precedes).map { .host(.upgrade, names: [$0]) })
   }
   guard omitted.isEmpty else {
     throw EaselError(

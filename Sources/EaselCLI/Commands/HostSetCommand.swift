@@ -1,6 +1,5 @@
-import EaselSite
 import EaselModel
-import EaselRuntime
+import EaselSiteAPI
 
 let hostSetCommand = CommandDefinition(
   name: "set", summary: "Give hosts the addresses that they have now, and configure their cluster for them",
@@ -31,13 +30,10 @@ private func setAddresses(_ invocation: Invocation) throws {
     return given
   }
   let (addresses, sshHosts, keys) = try (values("address"), values("ssh-host"), values("host-key"))
-  let change = try Change(invocation)
-  let site = try change.gate.snapshot()
   var specs: [String: Host.Spec] = [:]
   for (index, name) in names.enumerated() {
-    var host = try host(named: name, in: site)
-    host.spec.hostKey = keys[index] ?? host.spec.hostKey
-    specs[name] = try hostService(invocation).relocate(host, to: addresses[index] ?? "", sshHost: sshHosts[index])
+    specs[name] = try invocation.site.send(
+      RelocateHost(host: name, address: addresses[index] ?? "", sshHost: sshHosts[index], hostKey: keys[index]))
   }
-  try change.perform(.changeAddresses(specs))
+  try invocation.perform(.changeAddresses(specs))
 }

@@ -1,7 +1,5 @@
 import EaselFiles
-import EaselSite
 import EaselModel
-import EaselRuntime
 import EaselSiteAPI
 
 private let hostName = ArgumentDefinition(name: "NAME", help: "The host's name", completes: .hosts)
@@ -34,9 +32,9 @@ let hostCommand = CommandDefinition(
       ] + changeOptions, formats: OutputFormat.all, run: addHosts),
     hostSetCommand, hostKeyCommand, hostUpgradeCommand,
     CommandDefinition(name: "list", aliases: ["ls"], summary: "List hosts", formats: OutputFormat.all) { invocation in
-      let snapshot = try SiteOpening.open(invocation, startsEngine: false).snapshot()
+      let snapshot = try invocation.snapshot
       try printObjects(
-        Kind.host.objects(in: snapshot), type: .host, single: false, in: snapshot, format: OutputFormat(invocation))
+        Kind.host.objects(in: snapshot), type: .host, single: false, in: snapshot, format: invocation.format)
     },
     CommandDefinition(
       name: "remove", aliases: ["rm", "delete"], summary: "Remove a free host from the site and uninstall the agent",
@@ -61,7 +59,7 @@ let hostCommand = CommandDefinition(
         throw invocation.usage("maintenance must be on or off, not \"\(invocation.arguments[1])\"")
       }
       let on = invocation.arguments[1] == "on"
-      try Change(invocation).perform(.setMaintenance(host: invocation.arguments[0], on: on), asks: false)
+      try invocation.perform(.setMaintenance(host: invocation.arguments[0], on: on), asks: false)
     },
     CommandDefinition(
       name: "logs", summary: "Show the log of a systemd unit on a host",
@@ -72,9 +70,7 @@ let hostCommand = CommandDefinition(
         .flag("follow", "Follow the log until Ctrl-C", short: "f"), .value("tail", "N", "Only the last N lines"),
       ]
     ) { invocation in
-      let gate = try SiteOpening.open(invocation, startsEngine: false)
-      let host = try host(named: invocation.arguments[0], in: gate.snapshot())
-      try printUnitLog(host: host.name, unit: invocation.arguments[1], in: gate, invocation)
+      try printUnitLog(host: invocation.arguments[0], unit: invocation.arguments[1], invocation)
     },
     CommandDefinition(
       name: "units", summary: "List the systemd units of a host with their state", arguments: [hostName],
@@ -99,7 +95,7 @@ let hostCommand = CommandDefinition(
         "Nothing is drained, and the site reports a failure. To turn a host off in order, use: easel host shutdown",
       arguments: [hostNames], options: changeOptions, formats: OutputFormat.all
     ) { invocation in
-      try Change(invocation).perform(invocation.arguments.map { .host(.powerOff, names: [$0]) }, asks: false) { $1 }
+      try invocation.perform(invocation.arguments.map { .host(.powerOff, names: [$0]) }, asks: false)
     },
     CommandDefinition(
       name: "power-on", summary: "Power on simulated hosts that are off",
@@ -107,16 +103,15 @@ let hostCommand = CommandDefinition(
         "Power on real hosts with their power button or management controller; Easel cannot.",
       arguments: [hostNames], options: changeOptions, formats: OutputFormat.all
     ) { invocation in
-      let change = try Change(invocation)
-      let site = try change.gate.snapshot()
+      let site = try invocation.snapshot
       // Those that were shut down in order return in one operation of their cluster.
       let (shutDown, failed) = (
         invocation.arguments.filter { site.hosts.first(named: $0)?.status.absence != nil },
         invocation.arguments.filter { site.hosts.first(named: $0)?.status.absence == nil }
       )
-      try change.perform(
+      try invocation.perform(
         (failed.map { [$0] } + (shutDown.isEmpty ? [] : [shutDown])).map { .host(.powerOn, names: $0) }
-      ) { $1 }
+      )
     },
     CommandDefinition(
       name: "reset", summary: "Remove everything that a cluster left on a free host",
@@ -129,8 +124,7 @@ let hostCommand = CommandDefinition(
       formats: OutputFormat.all
     ) { invocation in
       let name = invocation.arguments[0]
-      try Change(invocation, typedName: name).perform(
-        .host(invocation.has("factory") ? .factoryReset : .reset, names: [name]))
+      try invocation.perform(.host(invocation.has("factory") ? .factoryReset : .reset, names: [name]), typedName: name)
     },
   ] + inviteCommands)
 
@@ -139,24 +133,17 @@ private let hostNames = ArgumentDefinition(
 
 private func actOnHosts(_ action: HostAction, _ invocation: Invocation) throws {
   let typedName = action == .shutDown && invocation.arguments.count == 1 ? invocation.arguments[0] : nil
-  try Change(invocation, typedName: typedName).perform(.host(action, names: invocation.arguments))
+  try invocation.perform(.host(action, names: invocation.arguments), typedName: typedName)
 }
 
 private func listUnits(_ invocation: Invocation) throws {
-  let gate = try SiteOpening.open(invocation, startsEngine: false)
-  let units = try gate.units(ofHost: host(named: invocation.arguments[0], in: gate.snapshot()).name)
-  let format = OutputFormat(invocation)
-  if format.isStructured { return try printValue(UnitsOfHost(items: units), format: format) }
+  let units = try invocation.site.send(ListUnits(host: invocation.arguments[0]))
+  if invocation.format.isStructured { return try printValue(ItemList(items: units), format: invocation.format) }
   var table = Table(["UNIT", "STATE", "DETAIL", "SINCE", "WHAT"])
   for unit in units {
     table.rows.append([unit.shortName, unit.state, unit.detail, unit.since?.description ?? "-", unit.title])
   }
   Terminal.out(table.text())
-}
-
-private struct UnitsOfHost: Encodable {
-  var kind = "List"
-  var items: [HostUnit]
 }
 
 private func addHosts(_ invocation: Invocation) throws {
@@ -165,15 +152,14 @@ private func addHosts(_ invocation: Invocation) throws {
   if names.count > 1, let option = ["address", "ssh-host", "local"].first(where: invocation.has) {
     throw invocation.usage("--\(option) applies to one host, but \(names.count) were given")
   }
-  let gate = SiteOpening.directory(invocation).heldSite ? try SiteOpening.open(invocation) : nil
-  let snapshot = try gate?.snapshot()
-  if let gate, let snapshot, snapshot.site.spec.simulation != nil {
+  let snapshot = try invocation.site.connect().hasSite ? invocation.snapshot : nil
+  if let snapshot, snapshot.site.spec.simulation != nil {
     let intents = names.enumerated().map { index, name in
-      let usual = SiteFounding.simulatedHost(snapshot.hosts.count + index + 1).spec.address
+      let usual = Host.simulated(snapshot.hosts.count + index + 1).spec.address
       let spec = Host.Spec(transport: .simulated, address: invocation.value("address") ?? usual)
       return Intent.addHost(name: name, spec: spec, labels: labels)
     }
-    return try Change(invocation, gate: gate).perform(intents) { $1 }
+    return try invocation.perform(intents)
   }
   var specs = try names.map { try hostSpec($0, invocation) }
   // What is wrong anyway is said before a host is asked for anything, and nothing of it gets to ssh.
@@ -185,11 +171,10 @@ private func addHosts(_ invocation: Invocation) throws {
     throw EaselError(
       .conflict, .hostExists, "host \(name) already exists", advice: "choose another name, or remove it first")
   }
-  let change = try Change(invocation, gate: gate ?? SiteOpening.openOrMake(invocation))
-  if specs[0].transport == .ssh, !invocation.has("dry-run") {
-    let candidates = zip(names, specs).map { Host(candidate: $0, spec: $1) }
-    specs = try hostService(invocation).resolve(candidates, fingerprints: invocation.all("host-key"))
-    if !invocation.has("site-key"), !invocation.has("yes"), Terminal.canAsk,
+  try invocation.createSiteIfMissing()
+  if specs[0].transport == .local || !invocation.has("dry-run") {
+    specs = try invocation.site.send(ResolveHosts(names: names, specs: specs, fingerprints: invocation.all("host-key")))
+    if specs[0].transport == .ssh, !invocation.has("site-key"), !invocation.has("yes"), Terminal.canAsk,
       isYes(Terminal.ask(siteKeyQuestion(names, user: specs[0].user)))
     {
       for index in specs.indices { specs[index].siteKey = true }
@@ -197,17 +182,19 @@ private func addHosts(_ invocation: Invocation) throws {
   }
   let hosts = zip(names, specs)
   // The hosts are touched only once all was answered.
-  try change.perform(hosts.map { .addHost(name: $0, spec: $1, labels: labels) }) {
-    for (name, spec) in hosts where spec.privilege == .sudoPassword { try installWithPassword(name, spec, invocation) }
-  } placing: {
-    $1
-  }
+  try invocation.perform(
+    hosts.map { .addHost(name: $0, spec: $1, labels: labels) },
+    first: {
+      for (name, spec) in hosts where spec.privilege == .sudoPassword {
+        try installWithPassword(name, spec, invocation)
+      }
+    })
 }
 
 /// The definition of a host as far as the command line says it; without an address the host is asked for it.
 private func hostSpec(_ name: String, _ invocation: Invocation) throws -> Host.Spec {
   let address = invocation.value("address")
-  if invocation.has("local") { return .thisMachine(address: address) }
+  if invocation.has("local") { return Host.Spec(transport: .local, address: address ?? "") }
   if address == nil, invocation.has("dry-run") {
     throw invocation.usage("--dry-run logs in to no host, so it needs --address IP")
   }
@@ -228,24 +215,37 @@ func sshSpec(_ name: String, address: String, _ invocation: Invocation) throws -
 }
 
 func removeHost(_ invocation: Invocation) throws {
-  let change = try Change(invocation)
-  let host = try host(named: invocation.arguments[0], in: change.gate.snapshot())
-  try change.perform(.removeHost(name: host.name, force: invocation.has("force")))
+  try invocation.perform(.removeHost(name: invocation.named(Host.self).name, force: invocation.has("force")))
 }
 
 private func trustHost(_ invocation: Invocation) throws {
-  let change = try Change(invocation)
-  let name = invocation.arguments[0]
-  var host = try host(named: name, in: change.gate.snapshot())
-  let wanted = invocation.value("host-key")
-  guard host.spec.transport == .ssh, !invocation.has("dry-run") else {
-    return try change.perform(.setHostKey(host: name, key: wanted ?? host.spec.hostKey ?? ""), asks: false)
+  let host = try invocation.named(Host.self)
+  var key = invocation.value("host-key")
+  if host.spec.transport == .ssh, !invocation.has("dry-run") {
+    key = try invocation.site.send(ConfirmHostKey(host: host.name, fingerprint: key))
   }
-  if let wanted {
-    host.spec.hostKey = wanted
-    _ = try hostService(invocation).verifyKey(of: host)
-    return try change.perform(.setHostKey(host: name, key: wanted), asks: false)
+  try invocation.perform(.setHostKey(host: host.name, key: key ?? host.spec.hostKey ?? ""), asks: false)
+}
+
+/// For a host whose sudo asks: installs the agent now, while somebody who knows the password is here. It is sent to sudo's standard
+/// input and kept nowhere.
+private func installWithPassword(_ name: String, _ spec: Host.Spec, _ invocation: Invocation) throws {
+  let typed: String?
+  if invocation.has("sudo-password-stdin") {
+    typed = readLine(strippingNewline: true)
+  } else {
+    guard Terminal.canAsk else {
+      throw EaselError(
+        .usage, .noTerminal, "there is no terminal to ask for the sudo password",
+        advice: "give it on standard input with --sudo-password-stdin")
+    }
+    typed = Terminal.askSecret("sudo password on \(name): ")
   }
-  guard let key = try hostService(invocation).promptForKey(of: host) else { return }
-  try change.perform(.setHostKey(host: name, key: key), asks: false)
+  guard let typed, !typed.isEmpty else {
+    throw EaselError(.usage, .noPassword, "no sudo password was given for \(name)")
+  }
+  try invocation.site.send(InstallAgent(name: name, spec: spec, sudoPassword: SentSecret(Secret(typed))))
+  Terminal.err(
+    "From now on \(spec.user ?? "the login user") can run easel-agent, and nothing else, with sudo on \(name) without a password."
+  )
 }

@@ -1,6 +1,5 @@
-import EaselSite
 import EaselModel
-import EaselRuntime
+import EaselSiteAPI
 
 private let hostName = ArgumentDefinition(name: "NAME", help: "The host's name", completes: .hosts)
 
@@ -15,27 +14,26 @@ let hostKeyCommand = CommandDefinition(
     CommandDefinition(
       name: "install", summary: "Install the site's key on a host", arguments: [hostName],
       options: [.flag("yes", "Do not ask for confirmation", short: "y")]
-    ) { try installSiteKey($0) },
+    ) { try setSiteKey(on: true, $0) },
     CommandDefinition(
       name: "revoke", summary: "Remove the site's key from a host", arguments: [hostName],
       options: [.flag("yes", "Do not ask for confirmation", short: "y")]
-    ) { try revokeSiteKey($0) },
+    ) { try setSiteKey(on: false, $0) },
     CommandDefinition(
       name: "show", summary: "Print the site's public key and the hosts that have it", formats: OutputFormat.structures
     ) { invocation in
-      let snapshot = try SiteOpening.open(invocation, startsEngine: false).snapshot()
-      let found = try hostService(invocation).siteKey()
+      let snapshot = try invocation.snapshot
+      let key = try invocation.site.send(GetSiteKey())
       let hosts = snapshot.hosts.filter { $0.spec.siteKey == true }.map(\.name)
-      let format = OutputFormat(invocation)
-      if format.isStructured {
+      if invocation.format.isStructured {
         return try printValue(
-          KeyOfSite(fingerprint: found?.fingerprint, publicKey: found?.publicKey, hosts: hosts), format: format)
+          KeyOfSite(fingerprint: key.first, publicKey: key.last, hosts: hosts), format: invocation.format)
       }
-      guard let key = found else {
+      guard !key.isEmpty else {
         return Terminal.out("this site has no key yet; create one with: easel host key install HOST")
       }
       Terminal.out(
-        "\(key.fingerprint)\n\(key.publicKey)\non \(hosts.isEmpty ? "no host" : hosts.joined(separator: ", "))")
+        "\(key.joined(separator: "\n"))\non \(hosts.isEmpty ? "no host" : hosts.joined(separator: ", "))")
     },
   ])
 
@@ -57,38 +55,22 @@ func siteKeyQuestion(_ names: [String], user: String?) -> String {
 
 func isYes(_ answer: String?) -> Bool { ["y", "yes"].contains(answer?.lowercased() ?? "") }
 
-private func sshHost(_ invocation: Invocation) throws -> (LocalSite, Host) {
-  let gate = try SiteOpening.open(invocation, startsEngine: false)
-  let host = try host(named: invocation.arguments[0], in: gate.snapshot())
+private func setSiteKey(on: Bool, _ invocation: Invocation) throws {
+  let host = try invocation.named(Host.self)
   guard host.spec.transport == .ssh else {
     throw EaselError(.refused, .notOverSSH, "\(host.name) is not reached over ssh, so it needs no key")
   }
-  return (gate, host)
-}
-
-private func confirm(_ question: String, _ invocation: Invocation) throws {
-  if invocation.has("yes") { return }
-  guard Terminal.canAsk else {
-    throw EaselError(
-      .usage, .notConfirmed, "there is no terminal to ask for confirmation", advice: "give --yes")
+  if !invocation.has("yes") {
+    guard Terminal.canAsk else {
+      throw EaselError(.usage, .notConfirmed, "there is no terminal to ask for confirmation", advice: "give --yes")
+    }
+    let question =
+      on
+      ? siteKeyQuestion([host.name], user: host.spec.user)
+      : "Remove this site's key from \(host.name)? Operations will then wait for you when you have logged out. [y/N] "
+    guard isYes(Terminal.ask(question)) else {
+      throw EaselError(.interrupted, .notConfirmed, "not confirmed; nothing was changed")
+    }
   }
-  guard isYes(Terminal.ask(question)) else {
-    throw EaselError(.interrupted, .notConfirmed, "not confirmed; nothing was changed")
-  }
-}
-
-private func installSiteKey(_ invocation: Invocation) throws {
-  let (gate, host) = try sshHost(invocation)
-  try confirm(siteKeyQuestion([host.name], user: host.spec.user), invocation)
-  let fingerprint = try hostService(invocation).installSiteKey(on: host, in: gate, as: .current())
-  Terminal.out("installed the site's key \(fingerprint) on \(host.name)")
-}
-
-private func revokeSiteKey(_ invocation: Invocation) throws {
-  let (gate, host) = try sshHost(invocation)
-  try confirm(
-    "Remove this site's key from \(host.name)? Operations will then wait for you when you have logged out. [y/N] ",
-    invocation)
-  try hostService(invocation).revokeSiteKey(on: host, in: gate, as: .current())
-  Terminal.out("removed the site's key from \(host.name)")
+  Terminal.out(try invocation.site.send(SetSiteKey(host: host.name, on: on)))
 }

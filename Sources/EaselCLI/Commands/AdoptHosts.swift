@@ -1,22 +1,24 @@
 import EaselFiles
-import EaselSite
 import EaselModel
+import EaselSiteAPI
 
 /// Adopts a cluster through its hosts.
-func adoptThroughHosts(_ invocation: Invocation, _ change: Change, in site: SiteSnapshot) throws {
-  let survey: ClusterSurvey.Result
+func adoptThroughHosts(_ invocation: Invocation, in site: SiteSnapshot) throws {
+  let survey: ClusterSurvey
   do {
-    survey = try ClusterSurvey(adoptionRequest(invocation), site: site, hosts: hostService(invocation)).run()
+    survey = try invocation.site.send(adoptionRequest(invocation))
   } catch let error as EaselError where error.is(.noAddress) {
     throw invocation.usage(error.message)
   }
-  Terminal.write(survey.text(ourSite: site.site) + "\n", to: OutputFormat(invocation).isForPrograms ? 2 : 1)
-  try change.perform(.adoptCluster(survey.adoption))
+  invocation.say(survey.text(ourSite: site.site))
+  try invocation.perform(.adoptCluster(survey.adoption))
 }
 
-private func adoptionRequest(_ invocation: Invocation) throws -> AdoptionRequest {
+private func adoptionRequest(_ invocation: Invocation) throws -> SurveyCluster {
   guard invocation.has("via") else { throw invocation.usage("\(invocation.path) needs --via HOST=ADDRESS") }
-  var request = AdoptionRequest(cluster: invocation.arguments[0], via: invocation.all("via").map(keyAndValue))
+  let via = invocation.all("via").map(keyAndValue)
+  var request = SurveyCluster(cluster: invocation.arguments[0], via: via.map(\.0))
+  for case (let host, let address?) in via.reversed() { request.viaAddresses[host] = address }
   request.port = try invocation.integer("port", in: 1...65_535)
   request.sshConfig = invocation.value("ssh-config").map(OperatorFile.absolute)
   for case (let host, let address?) in invocation.all("address").map(keyAndValue) { request.addresses[host] = address }
@@ -40,16 +42,15 @@ private func perHost(_ values: [String]) -> (fallback: String?, byHost: [String:
   return (fallback, byHost)
 }
 
-extension ClusterSurvey.Result {
+extension ClusterSurvey {
   /// What is taken over, from whom, and what the former owner will say.
   fileprivate func text(ourSite: Site) -> String {
     let cluster = adoption.cluster
     var table = Table(["HOST", "MACHINE", "ROLE", "OWNER", "EPOCH"])
     for member in cluster.members {
-      let found = looks.first { $0.host == member.host.name }
-      let owner = found?.look?.owner
+      let owner = owners[member.host.name]
       let whose =
-        found?.look == nil
+        adoption.absent.contains(member.host.name)
         ? "does not respond: adopted when it comes back"
         : owner.map { $0.site == ourSite.uid ? "this site" : $0.name.isEmpty ? "site \($0.site)" : "site \($0.name)" }
           ?? "nobody"
@@ -68,9 +69,9 @@ extension ClusterSurvey.Result {
         "The cluster's API does not respond: this is the copy stored on \(keptBy), generation \(cluster.generation). Changes made "
           + "since then from another control-plane host are missing: list all of them with --via.")
     }
-    if !strangers.isEmpty {
+    if !unknownNodes.isEmpty {
       lines.append(
-        "Not in its definition, and therefore not adopted: node \(strangers.joined(separator: ", ")). A change may have been under way."
+        "Not in its definition, and therefore not adopted: node \(unknownNodes.joined(separator: ", ")). A change may have been under way."
       )
     }
     return lines.joined(separator: "\n") + "\n"

@@ -1,7 +1,6 @@
 import EaselAgentProtocol
 import EaselContent
 import EaselModel
-import EaselRuntime
 
 let imageCommand = CommandDefinition(
   name: "image", summary: "Pack this program as the container image of the agent in clusters",

@@ -1,11 +1,8 @@
 import EaselAppliance
 import EaselConsole
-import EaselSite
 import EaselProcess
-import EaselRuntime
-import EaselStore
+import EaselSiteAPI
 import EaselTerminal
-import Synchronization
 
 /// What the units of an appliance image start.
 let boxCommand = CommandDefinition(
@@ -35,14 +32,6 @@ let boxCommand = CommandDefinition(
   ], hidden: true)
 
 private func boxService(_ invocation: Invocation) throws -> LocalBoxService {
-  let site = Mutex<LocalSite?>(nil)
-  return try LocalBoxService {
-    site.withLock { site in
-      let directory = StateDirectory(given: LocalBoxService.sitePath)
-      if site == nil, let store = try? directory.openStoreToRead(memory: .follower) {
-        site = LocalSite(directory: directory, store: store, starter: nil)
-      }
-      return try? site?.snapshot()
-    }
-  }
+  let site = SiteSession(invocation.site.backend, state: LocalBoxService.sitePath)
+  return try LocalBoxService { try? site.connect().client.snapshot() }
 }

@@ -1,7 +1,5 @@
-import EaselSite
 import EaselModel
 import EaselProcess
-import EaselRuntime
 import EaselSiteAPI
 import Glibc
 
@@ -32,19 +30,8 @@ let inviteCommands = [
       .value("fingerprint", "SHA256:...", "As the host shows it; then nothing is asked"),
       .value("address", "IP", "The address at which other members reach it (default: the one that it has reported)"),
     ] + changeOptions, formats: OutputFormat.all
-  ) { try accept(try pending($0), $0) },
-  CommandDefinition(name: "reject", summary: "Refuse a host that has registered itself", arguments: [pendingName]) {
-    invocation in
-    try service(invocation).reject(pending(invocation))
-    Terminal.out("rejected \(invocation.arguments[0])")
-  },
-  CommandDefinition(
-    name: "revoke", summary: "End an invitation, and reject its pending hosts",
-    arguments: [ArgumentDefinition(name: "INVITATION", help: "Its ID")]
-  ) { invocation in
-    try service(invocation).revoke(invocation.arguments[0])
-    Terminal.out("revoked invitation \(invocation.arguments[0])")
-  },
+  ) { try accept($0.site.send(ListInvitations()).pending($0.arguments[0], in: $0.snapshot), $0) },
+  CommandDefinition(RejectHost.self), CommandDefinition(RevokeInvitation.self),
   CommandDefinition(
     name: "gateway", summary: "Answer a host; the gateway's sshd starts it",
     arguments: [
@@ -54,21 +41,15 @@ let inviteCommands = [
     hidden: true, run: answerHost),
 ]
 
-private func service(_ invocation: Invocation) -> LocalInvitationService {
-  LocalInvitationService(SiteOpening.directory(invocation))
-}
-
 private func invite(_ invocation: Invocation) throws {
   let (uses, port) = (
     try invocation.integer("uses", in: 1...10_000) ?? 1, try invocation.integer("port", in: 1...65_535)
   )
-  let hours = try invocation.integer("expires", in: 1...8760)
-  let site = try SiteOpening.openOrMake(invocation)
-  let issued = try service(invocation).invite(
-    address: invocation.value("address"), port: port, uses: uses,
-    seconds: hours.map { Double($0) * 3600 } ?? LocalInvitationService.defaultSeconds)
-  let format = OutputFormat(invocation)
-  if format.isStructured { return try printValue(issued, format: format) }
+  let hours = try invocation.integer("expires", in: 1...8760) ?? 1
+  try invocation.createSiteIfMissing()
+  let issued = try invocation.site.send(
+    Invite(address: invocation.value("address"), port: port, uses: uses, hours: hours))
+  if invocation.format.isStructured { return try printValue(issued, format: invocation.format) }
   Terminal.out(
     """
     With cloud-init:
@@ -85,26 +66,14 @@ private func invite(_ invocation: Invocation) throws {
     return Terminal.out("Then: easel host invitations, and easel host accept NAME")
   }
   Terminal.err("Waiting for the host. After Ctrl-C, continue with: easel host invitations")
-  while let invitation = try service(invocation).invitations().first(where: { $0.id == issued.id }) {
-    if let registration = [invitation].pending(in: try site.snapshot()).first {
+  while let invitation = try invocation.site.send(ListInvitations()).first(where: { $0.id == issued.id }) {
+    if let registration = [invitation].pending(in: try invocation.snapshot).first {
       return try accept(registration, invocation)
     }
     let state = invitation.state(at: .wallClock())
     guard state == .open else { return Terminal.out("the invitation is \(state.rawValue)") }
     sleep(1)
   }
-}
-
-private func pending(_ invocation: Invocation) throws -> Registration {
-  let site = try SiteOpening.open(invocation, startsEngine: false).snapshot()
-  let waiting = try service(invocation).invitations().pending(in: site)
-  guard let registration = waiting.first(where: { $0.name == invocation.arguments[0] }) else {
-    throw EaselError(
-      .notFound, .notPending, "no host \"\(invocation.arguments[0])\" is waiting",
-      advice: waiting.isEmpty
-        ? "invite it: \(easel: "host invite")" : "waiting are: \(waiting.map(\.name).joined(separator: ", "))")
-  }
-  return registration
 }
 
 private func accept(_ registration: Registration, _ invocation: Invocation) throws {
@@ -129,24 +98,19 @@ private func accept(_ registration: Registration, _ invocation: Invocation) thro
         advice: "to refuse it: \(easel: "host reject \(registration.name)")")
     }
   }
-  let change = try Change(invocation)
-  let intent = try service(invocation).acceptance(of: registration, in: change.gate.snapshot())
-  guard isInvite else { return try change.perform(intent, asks: false) }
-  if let operation = try change.gate.submit(intent, as: change.actor).operation {
-    try waitSilently(for: operation, in: change.gate)
+  let intent = try invocation.site.send(PrepareAcceptance(registration))
+  guard isInvite else { return try invocation.perform(intent, asks: false) }
+  var follower = OperationFollower(site: invocation.site, timeoutSeconds: nil, stream: -1, isNew: true)
+  for operation in try invocation.site.send(SubmitChanges(Changes([intent]))).compactMap(\.operation) {
+    _ = try follower.follow(operation)
   }
   Terminal.out("added host \(registration.name)")
 }
 
 private func listInvitations(_ invocation: Invocation) throws {
-  struct List: Encodable {
-    var kind = "List"
-    var items: [Invitation]
-  }
-  let site = try SiteOpening.open(invocation, startsEngine: false).snapshot()
-  let invitations = try service(invocation).invitations()
-  let format = OutputFormat(invocation)
-  if format.isStructured { return try printValue(List(items: invitations), format: format) }
+  let site = try invocation.snapshot
+  let invitations = try invocation.site.send(ListInvitations())
+  if invocation.format.isStructured { return try printValue(ItemList(items: invitations), format: invocation.format) }
   guard !invitations.isEmpty else {
     return Terminal.err("There are no invitations. Create one with: easel host invite")
   }
@@ -177,7 +141,8 @@ private func listInvitations(_ invocation: Invocation) throws {
 private func answerHost(_ invocation: Invocation) throws {
   let request = ProcessEnvironment.current()["SSH_ORIGINAL_COMMAND"] ?? ""
   do {
-    let bytes = try service(invocation).answer(request, role: invocation.arguments[0], name: invocation.arguments[1])
+    let bytes = try invocation.site.send(
+      AnswerGateway(role: invocation.arguments[0], name: invocation.arguments[1], command: request))
     guard fwrite(bytes, 1, bytes.count, fdopen(1, "w")) == bytes.count, fflush(nil) == 0 else {
       throw Ending(status: 1)
     }

@@ -1,7 +1,6 @@
 import EaselClusterAPI
-import EaselSite
 import EaselModel
-import EaselRuntime
+import EaselSiteAPI
 
 let objectOptions: [OptionDefinition] = [
   .value("management", "NAME", "The management cluster with the Cluster API objects of the cluster"),
@@ -12,27 +11,17 @@ let objectOptions: [OptionDefinition] = [
 ]
 
 /// Adopts a cluster through its Cluster API objects.
-func adoptObjects(_ invocation: Invocation, _ change: Change) throws {
-  let name = invocation.arguments[0]
-  let survey = try ObjectSurvey(
-    cluster: name, namespace: invocation.value("namespace"), source: source(invocation, in: change.gate))
-  Terminal.write(
-    text(survey.cluster, on: survey.sourceName) + "\n\n", to: OutputFormat(invocation).isForPrograms ? 2 : 1)
-  var change = change
-  change.secrets = survey.secrets
-  try change.perform(.adoptObjects(survey.adoption))
-}
-
-private func source(_ invocation: Invocation, in gate: LocalSite) throws -> ObjectSurvey.Source {
-  if let file = invocation.value("kubeconfig") {
-    return try .init(kubeconfig: file, context: invocation.value("context"), management: invocation.value("management"))
-  }
-  let snapshot = try gate.snapshot()
-  let name = invocation.value("management") ?? ""
-  guard let management = snapshot.managements.first(named: name) else {
-    throw notFound(.management, name, in: snapshot)
-  }
-  return try .init(management, in: gate)
+func adoptObjects(_ invocation: Invocation) throws {
+  let (name, file) = (invocation.arguments[0], invocation.value("kubeconfig"))
+  var request = SurveyObjects(
+    cluster: name, namespace: invocation.value("namespace"), management: invocation.value("management"))
+  (request.file, request.kubeconfig) = (
+    file, try file.map { try readKubeconfig($0, context: invocation.value("context")) }
+  )
+  let survey = try invocation.site.send(request)
+  invocation.say(text(survey.cluster, on: file ?? request.management ?? "") + "\n")
+  try invocation.perform(
+    .adoptObjects(survey.adoption), secrets: survey.kubeconfig.map { [name: ["kubeconfig": $0.secret]] } ?? [:])
 }
 
 /// What Easel has understood, and what it leaves alone.

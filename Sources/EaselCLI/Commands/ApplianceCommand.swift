@@ -3,6 +3,7 @@ import EaselContent
 import EaselFiles
 import EaselModel
 import EaselProcess
+import EaselSiteAPI
 
 private let cacheOption = OptionDefinition.value(
   "cache", "DIR", "Where tools, packages and downloads are kept (default: \(Forge.defaultCache))", completes: .files)
@@ -47,15 +48,10 @@ let applianceCommand = CommandDefinition(
       formats: OutputFormat.structures, run: check),
   ])
 
-/// Without a slash at its end, which completion adds.
-private func folder(_ path: String) -> String {
-  "/" + OperatorFile.absolute(path).split(separator: "/").joined(separator: "/")
-}
-
 private func initialize(_ invocation: Invocation) throws {
-  let path = folder(invocation.arguments[0])
+  let path = OperatorFile.normalized(invocation.arguments[0])
   let name = path.split(separator: "/").last ?? ""
-  let keys = folder(
+  let keys = OperatorFile.normalized(
     invocation.value("keys") ?? "\(PreferenceFiles(ProcessEnvironment.current()).folder)/appliance/\(name)")
   let isNew = try ApplianceDefinition.create(folder: path, keys: keys)
   Terminal.out(
@@ -67,45 +63,41 @@ private func initialize(_ invocation: Invocation) throws {
 }
 
 private func build(_ invocation: Invocation) throws {
-  let (path, output) = (folder(invocation.arguments[0]), folder(invocation.value("to") ?? "out"))
+  let (path, output) = (
+    OperatorFile.normalized(invocation.arguments[0]), OperatorFile.normalized(invocation.value("to") ?? "out")
+  )
   let definition = try ApplianceDefinition.read(folder: path)
   let sources = try Sources(
     file: invocation.value("sources").map(OperatorFile.absolute), environment: ProcessEnvironment.current())
   var forge = Forge(definition, folder: path, sources: sources)
-  forge.cache = folder(invocation.value("cache") ?? forge.cache)
+  forge.cache = OperatorFile.normalized(invocation.value("cache") ?? forge.cache)
   if let profile = definition.profile {
-    let files = ProfileSources(upstream: sources, content: (definition.content ?? []) + [forge.cache + "/content"])
+    let files = ProfileSources(
+      upstream: sources, content: (definition.content ?? []) + [forge.cache + "/content"], log: Terminal.err)
     try forge.profile.add(folder: profile, values: [:], sources: files)
     warn(files.warnings + forge.profile.gaps)
   }
   (forge.buildsInstaller, forge.refreshes) = (!invocation.has("no-installer"), invocation.has("refresh"))
   let start = Timestamp.wallClock()
   forge.progress = { Terminal.err("[\(Int(Timestamp.wallClock().seconds(since: start))) s] \($0)") }
-  forge.transfer = { pull, folder in
-    var pull = pull
-    _ = try showing(pull.progress) { tick in
-      pull.tick = tick
-      return try pull.run(to: folder)
-    }
-  }
+  forge.transfer = { _ = try $0.run(to: $1, observer: Terminal.show) }
   let result = try forge.build(to: output)
-  let format = OutputFormat(invocation)
-  if format.isStructured { return try printValue(result, format: format) }
+  if invocation.format.isStructured { return try printValue(result, format: invocation.format) }
   Terminal.out("built \(result.image) with Kubernetes \(result.kubernetesVersion) and \(result.packageCount) packages")
   for file in result.files { Terminal.out("  \(file)") }
   Terminal.out("bring it to a site with: easel content add \(output.shellWord)")
 }
 
 private func check(_ invocation: Invocation) throws {
-  let (path, format) = (folder(invocation.arguments[0]), OutputFormat(invocation))
+  let (path, format) = (OperatorFile.normalized(invocation.arguments[0]), invocation.format)
   if [".yaml", ".yml", ".txt"].contains(where: path.lowercased().hasSuffix) {
     let answers = try BoxAnswers.read(path, named: path)
     if let warning = answers.warning { Terminal.err("warning: \(warning)") }
     return format.isStructured ? try printValue(answers.settings, format: format) : Terminal.out("\(path) is valid")
   }
   let check = try ImageCheck(
-    folder: path, addingTo: invocation.value("to").map(folder),
-    cache: folder(invocation.value("cache") ?? Forge.defaultCache)
+    folder: path, addingTo: invocation.value("to").map(OperatorFile.normalized),
+    cache: OperatorFile.normalized(invocation.value("cache") ?? Forge.defaultCache)
   ) { Terminal.err($0) }
   if format.isStructured {
     try printValue(check, format: format)

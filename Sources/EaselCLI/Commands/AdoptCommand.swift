@@ -1,6 +1,5 @@
-import EaselSite
 import EaselModel
-import EaselRuntime
+import EaselSiteAPI
 
 private let reachOptions: [OptionDefinition] = [
   .value("port", "PORT", "The ssh port", short: "p"),
@@ -52,44 +51,34 @@ let forgetCommand = CommandDefinition(
       arguments: [ArgumentDefinition(name: "NAME", help: "The cluster's name", completes: .clusters)],
       options: changeOptions, formats: OutputFormat.all
     ) { invocation in
-      try Change(invocation, typedName: invocation.arguments[0]).perform(
-        .forgetCluster(name: invocation.arguments[0]))
+      try invocation.perform(.forgetCluster(name: invocation.arguments[0]), typedName: invocation.arguments[0])
     }
   ])
 
 private func adoptCluster(_ invocation: Invocation) throws {
-  let change = try Change(invocation)
-  let site = try change.gate.snapshot()
+  let site = try invocation.snapshot
   guard site.site.spec.simulation == nil else {
     throw EaselError(
       .refused, .simulatedSite,
       "the hosts of a simulated site exist only in its own database and cannot be adopted",
       advice: "to adopt clusters of real hosts, use a site that is not simulated")
   }
-  if invocation.has("management") || invocation.has("kubeconfig") { return try adoptObjects(invocation, change) }
-  try adoptThroughHosts(invocation, change, in: site)
+  if invocation.has("management") || invocation.has("kubeconfig") { return try adoptObjects(invocation) }
+  try adoptThroughHosts(invocation, in: site)
 }
 
 private func adoptHost(_ invocation: Invocation) throws {
-  let change = try Change(invocation)
-  let site = try change.gate.snapshot()
-  let name = invocation.arguments[0]
-  let known = site.hosts.first { $0.name == name }
-  let hosts = hostService(invocation)
-  var spec: Host.Spec
-  if let known {
-    spec = known.spec
-  } else if invocation.has("local") {
-    spec = .thisMachine(address: invocation.value("address"))
-  } else {
-    guard let address = invocation.value("address") else {
-      throw invocation.usage("easel adopt host needs --address IP for a host that this site does not know")
-    }
-    spec = try sshSpec(name, address: address, invocation)
-    if !invocation.has("dry-run") { spec.hostKey = try hosts.verifyKey(of: Host(candidate: name, spec: spec)) }
+  let (name, address) = (invocation.arguments[0], invocation.value("address"))
+  guard try invocation.snapshot.hosts.first(named: name) != nil || invocation.has("local") || address != nil else {
+    throw invocation.usage("easel adopt host needs --address IP for a host that this site does not know")
   }
-  let owner = try hosts.formerOwner(of: known ?? Host(candidate: name, spec: spec), adoptedBy: site.site)
-  Terminal.err("\(name): \(owner.adoptionText), under epoch \(owner.epoch)")
-  try change.perform(
-    .adoptHost(name: name, spec: spec, labels: try pairs(invocation, "label"), ownerEpoch: owner.epoch))
+  let isLocal = invocation.has("local")
+  let spec =
+    try isLocal
+    ? Host.Spec(transport: .local, address: address ?? "") : sshSpec(name, address: address ?? "", invocation)
+  let survey = try invocation.site.send(
+    SurveyHost(name: name, spec: spec, verifiesKey: isLocal || !invocation.has("dry-run")))
+  Terminal.err("\(name): \(survey.owner.adoptionText), under epoch \(survey.owner.epoch)")
+  try invocation.perform(
+    .adoptHost(name: name, spec: survey.spec, labels: try pairs(invocation, "label"), ownerEpoch: survey.owner.epoch))
 }
