@@ -1,12 +1,9 @@
 import EaselClusterAPI
 import EaselContent
 import EaselFiles
-import EaselSite
 import EaselModel
 import EaselPlans
-import EaselProcess
-import EaselRuntime
-import FoundationEssentials
+import EaselSiteAPI
 
 private let directoryArgument = ArgumentDefinition(
   name: "DIR", help: "The content folder (default: the site's)", required: false, completes: .files)
@@ -79,10 +76,7 @@ let contentCommand = CommandDefinition(
       arguments: [directoryArgument],
       options: [.value("key", "KEY", "The public key that must have signed it, or its file", completes: .files)],
       formats: OutputFormat.structures, run: verify),
-    CommandDefinition(
-      name: "remove", summary: "Remove a Kubernetes version and the files that only it needs, or a system image",
-      arguments: [ArgumentDefinition(name: "VERSION", help: "Such as v1.34.2, or shop-os@1"), directoryArgument],
-      run: remove),
+    CommandDefinition(RemoveContent.self),
     CommandDefinition(
       name: "keygen", summary: "Create a key to sign content with",
       arguments: [
@@ -100,174 +94,69 @@ let contentCommand = CommandDefinition(
 private let trustCommand = CommandDefinition(
   name: "trust", summary: "Manage the keys whose content this site accepts; without keys it accepts any",
   subcommands: [
-    CommandDefinition(
-      name: "add", summary: "Trust a key",
-      arguments: [ArgumentDefinition(name: "KEY", help: "A public key, or its file", completes: .files)],
-      options: [.value("name", "NAME", "Its name; an existing key of that name is replaced (default: the key's id)")]
-    ) { invocation in
-      let key = try publicKey(invocation.arguments[0])
-      let name = invocation.value("name") ?? key.id
-      try changeTrust(invocation) { trust in
-        trust.keys.removeAll { $0.name == name || $0.key == key.text }
-        trust.keys.append(TrustList.Key(name: name, key: key.text))
-      }
-      Terminal.out("content signed with \(name) is accepted")
-    },
-    CommandDefinition(
-      name: "remove", summary: "Stop trusting a key",
-      arguments: [ArgumentDefinition(name: "NAME", help: "The key's name")]
-    ) { invocation in
-      let name = invocation.arguments[0]
-      try changeTrust(invocation) { trust in
-        guard trust.keys.contains(where: { $0.name == name }) else {
-          throw EaselError(
-            .notFound, .keyNotFound, "there is no trusted key \(name)", advice: "see: \(easel: "content trust list")")
-        }
-        trust.keys.removeAll { $0.name == name }
-      }
-      Terminal.out("\(name) is no longer trusted")
-    },
-    CommandDefinition(
-      name: "allow", summary: "Allow the site to fetch unsigned content from a host",
-      arguments: [ArgumentDefinition(name: "HOST", help: "Such as dl.k8s.io", repeats: true)]
-    ) { invocation in
-      try changeTrust(invocation) { $0.sources = Set(($0.sources ?? []) + invocation.arguments).sorted() }
-    },
+    CommandDefinition(TrustKey.self), CommandDefinition(DistrustKey.self), CommandDefinition(AllowSources.self),
     CommandDefinition(name: "list", summary: "List the trusted keys and sources", formats: OutputFormat.structures) {
       invocation in
-      let trust = try TrustList(state: SiteOpening.directory(invocation).path)
-      let format = OutputFormat(invocation)
-      if format.isStructured { return try printValue(trust, format: format) }
+      let trust = try invocation.site.send(GetContentSettings()).trust
+      if invocation.format.isStructured { return try printValue(trust, format: invocation.format) }
       if trust.keys.isEmpty { Terminal.err("There are no trusted keys: all content is accepted.") }
       for key in trust.keys { Terminal.out("key     \(key.name)  \(key.key)") }
       for source in trust.sources ?? [] { Terminal.out("source  \(source)") }
     },
   ])
 
-private func changeTrust(_ invocation: Invocation, _ change: (inout TrustList) throws -> Void) throws {
-  let state = SiteOpening.directory(invocation).path
-  var trust = try TrustList(state: state)
-  try change(&trust)
-  try trust.write(state: state)
-}
-
-private func publicKey(_ word: String) throws -> Minisign.PublicKey {
-  let file = try InputFile.read(OperatorFile.absolute(word))
-  return try Minisign.PublicKey(file.map { String(decoding: $0, as: UTF8.self) } ?? word)
-}
-
-/// The site of an invocation, where there is one: content needs none.
-func existingSite(_ invocation: Invocation) throws -> SiteSnapshot? {
-  do {
-    return try SiteOpening.open(invocation, startsEngine: false).snapshot()
-  } catch let error as EaselError where error.category == .notFound {
-    return nil
-  }
-}
-
-/// The folder that an invocation names, or the site's.
-func contentFolder(_ invocation: Invocation, _ given: String?) throws -> String {
-  if let given { return OperatorFile.absolute(given) }
-  let directory = SiteOpening.directory(invocation)
-  return try existingSite(invocation).map { directory.contentFolder(of: $0.site) } ?? directory.ownContent
-}
-
-/// Runs a transfer with its progress on standard error.
-func showing<T>(_ progress: Progress, _ run: (@escaping @Sendable () -> Void) throws -> T) throws -> T {
-  let line = TransferLine(progress)
-  defer { line.end() }
-  return try run { line.show() }
-}
+/// The absolute path that an option or an argument gives; nil for the site's content.
+func contentFolder(_ given: String?) -> String? { given.map(OperatorFile.absolute) }
 
 private func add(_ invocation: Invocation) throws {
-  let source = try ContentDirectory(path: OperatorFile.absolute(invocation.arguments[0]))
-  let target = try contentFolder(invocation, invocation.value("to"))
-  var signer: String?
-  if invocation.value("to") == nil {
-    signer = try TrustList(state: SiteOpening.directory(invocation).path).signer(of: source)
-  }
-  var carry = Carry(from: source)
-  let result = try showing(carry.progress) { tick in
-    carry.tick = tick
-    return try carry.run(to: target)
-  }
-  let format = OutputFormat(invocation)
-  if format.isStructured { return try printValue(result, format: format) }
-  Terminal.out(
-    "\((source.index.osImages.map(\.reference.description) + result.releases).joined(separator: ", ")) in \(target): \(result.added.count) files added, \(megabytes(result.size))"
-      + (signer.map { ", signed by \($0)" } ?? ""))
+  let request = AddContent(
+    from: OperatorFile.absolute(invocation.arguments[0]), folder: contentFolder(invocation.value("to")))
+  let added = try invocation.site.send(request)
+  try invocation.print(added.result) { Terminal.out(added.summary) }
 }
 
 private func list(_ invocation: Invocation) throws {
-  let directory = try ContentDirectory(path: contentFolder(invocation, invocation.argument(0)))
-  let format = OutputFormat(invocation)
-  if format.isStructured { return try printValue(directory.index, format: format) }
+  let index =
+    try contentFolder(invocation.argument(0)).map { try ContentDirectory(path: $0).index }
+    ?? invocation.site.send(GetContent()).index
+  if invocation.format.isStructured { return try printValue(index, format: invocation.format) }
   var table = Table(["VERSION", "ARCH", "FILES", "SIZE", "COMPLETE"])
-  for release in (directory.index.releases ?? []) {
-    let items = directory.index.items.filter { release.files.contains($0.sha256) }
+  for release in (index.releases ?? []) {
+    let items = index.items.filter { release.files.contains($0.sha256) }
     table.rows.append([
       release.version, release.arch, "\(items.count)", megabytes(items.reduce(0) { $0 + $1.size }),
       items.count >= release.files.count ? "yes" : "\(release.files.count - items.count) files missing",
     ])
   }
-  let listed = Set((directory.index.releases ?? []).flatMap(\.files))
-  let images = directory.index.osImages
-  let others = directory.index.items.filter { item in
+  let listed = Set((index.releases ?? []).flatMap(\.files))
+  let images = index.osImages
+  let others = index.items.filter { item in
     !listed.contains(item.sha256) && !images.contains { $0.reference == item.osImage }
   }
   if !table.rows.isEmpty { Terminal.out(table.text()) }
   for image in images {
-    let size = (directory.index.files(of: image.reference) ?? []).reduce(0) { $0 + $1.size }
+    let size = (index.files(of: image.reference) ?? []).reduce(0) { $0 + $1.size }
     Terminal.out("\(image.reference)  system image with Kubernetes \(image.kubernetesVersion), \(megabytes(size))")
   }
   for item in others { Terminal.out("\(item.title)  \(megabytes(item.size))") }
 }
 
 private func verify(_ invocation: Invocation) throws {
-  let directory = try ContentDirectory(path: contentFolder(invocation, invocation.argument(0)))
-  var signer: String?
-  if let key = try invocation.value("key").map(publicKey) {
-    guard let signature = directory.signature else {
-      throw EaselError(
-        .refused, .contentUnsigned, "\(directory.path) is not signed",
-        advice: "sign it: \(easel: "content sign --key FILE DIR")")
-    }
-    _ = try Minisign.verify(directory.bytes, signature: signature, key: key)
-    signer = key.id
-  }
-  let progress = Progress()
-  let result = try showing(progress) { tick in try Verification(directory, progress: progress, tick: tick) }
-  let format = OutputFormat(invocation)
-  if format.isStructured {
-    try printValue(result, format: format)
-  } else {
+  let key = try invocation.value("key").map { try Minisign.PublicKey(textOrFile($0)) }
+  let verified = try invocation.site.send(VerifyContent(folder: contentFolder(invocation.argument(0)), key: key?.text))
+  let (result, signer) = (verified.verification, key?.id)
+  try invocation.print(result) {
     for fault in result.faults {
       Terminal.err("\(fault.path): \(fault.reason)" + (fault.source.map { " (from \($0))" } ?? ""))
     }
     Terminal.out(
       result.faults.isEmpty
-        ? "\(directory.path): \(result.files) files match their digests, \(megabytes(result.size))"
+        ? "\(verified.path): \(result.files) files match their digests, \(megabytes(result.size))"
           + (signer.map { ", signed with \($0)" } ?? "")
-        : "\(directory.path): \(result.faults.count) of \(result.files) files are wrong; remove them, then pull or add again"
+        : "\(verified.path): \(result.faults.count) of \(result.files) files are wrong; remove them, then pull or add again"
     )
   }
   if !result.faults.isEmpty { throw Ending(status: 1) }
-}
-
-private func remove(_ invocation: Invocation) throws {
-  let version = invocation.arguments[0]
-  let target = try contentFolder(invocation, invocation.argument(1))
-  if invocation.argument(1) == nil,
-    let cluster = try existingSite(invocation)?.clusters.first(where: {
-      $0.status.kubernetesVersion?.description == version || $0.spec.image?.description == version
-    })
-  {
-    throw EaselError(
-      .refused, .contentInUse, "cluster \(cluster.name) runs \(version), and new hosts need its content",
-      advice: "upgrade it first")
-  }
-  let removed = try ContentRemoval.remove(version, from: target)
-  Terminal.out("\(removed.count) files removed, \(megabytes(removed.reduce(0) { $0 + $1.size }))")
 }
 
 private func makeKey(_ invocation: Invocation) throws {
@@ -289,17 +178,25 @@ private func makeKey(_ invocation: Invocation) throws {
 
 private func sign(_ invocation: Invocation) throws {
   guard let file = invocation.value("key") else { throw invocation.usage("easel content sign needs --key FILE") }
-  let directory = try ContentDirectory(path: contentFolder(invocation, invocation.argument(0)))
   guard let data = try InputFile.read(OperatorFile.absolute(file)) else {
     throw EaselError(
       .notFound, .keyNotFound, "\(file) contains no key", advice: "create one with: \(easel: "content keygen FILE")")
   }
-  let key = try Minisign.SecretKey(file: String(decoding: data, as: UTF8.self)) {
+  var request = SignContent(folder: contentFolder(invocation.argument(0)), key: SentSecret(Secret(data)))
+  do { Terminal.out(try invocation.site.send(request)) } catch let error as EaselError where error.is(.noPassword) {
     guard Terminal.canAsk, let password = Terminal.askSecret("Password of the secret key: ") else {
       throw invocation.usage("the key has a password, and there is no terminal to ask for it")
     }
-    return password
+    request.password = SentSecret(Secret(password))
+    Terminal.out(try invocation.site.send(request))
   }
-  try directory.sign(with: key, at: Timestamp.wallClock())
-  Terminal.out("signed \(directory.path) with \(key.publicKey.id)")
+}
+
+/// The content folder that `--content` names, as an absolute path, once its index was read.
+func contentOption(_ invocation: Invocation) throws -> String? {
+  guard let path = contentFolder(invocation.value("content")) else { return nil }
+  let (isWhole, summary) = try invocation.site.send(GetContent(folder: path)).index.checkSizes(in: path)
+  // Files may still be on their way; what needs one of them is stopped until it is there.
+  if !isWhole { Terminal.err("note: \(summary)") }
+  return path
 }

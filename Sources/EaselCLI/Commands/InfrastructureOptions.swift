@@ -1,8 +1,4 @@
-import EaselClusterAPI
 import EaselModel
-import EaselProcess
-import EaselRuntime
-import EaselSite
 import EaselSiteAPI
 import EaselYAML
 
@@ -28,21 +24,6 @@ func fieldValues(_ invocation: Invocation) throws -> [String: String] {
 }
 
 extension Cluster.Spec {
-  /// Checks the fields of a new cluster, and asks its environment for what the machines need. Needs no management cluster.
-  func preflight(as name: String, in gate: LocalSite) throws {
-    guard var settled = infrastructure else { return }
-    let environment = try Environment.named(settled.environment)
-    settled.values = try Field.settle(
-      settled.values, environment.fields, of: environment, at: "spec.infrastructure.values", pools: pools.map(\.name),
-      isSimulated: false)
-    (settled.revision, settled.machineRevision) = (Blueprint.latestRevision, Blueprint.latestRevision)
-    var cluster = Cluster(metadata: Metadata(name: name, uid: "new", createdAt: .zero), spec: self)
-    cluster.spec.infrastructure = settled
-    try blocking { [cluster, store = gate.store] in
-      try await ControllerCluster.preflight(cluster, in: store, log: Terminal.err)
-    }
-  }
-
   /// Takes values and `--patch`. In controller mode, a value that is not for a variable of the profile is for a field of the environment.
   mutating func take(_ values: [String: String], of profile: Profile?, _ invocation: Invocation) throws {
     for (name, value) in values {

@@ -1,7 +1,5 @@
-import EaselSite
 import EaselModel
-import EaselRuntime
-import FoundationEssentials
+import EaselSiteAPI
 
 let siteCommand = CommandDefinition(
   name: "site", summary: "Create, load, show, back up or restore a site",
@@ -46,7 +44,7 @@ let siteCommand = CommandDefinition(
         try invocation.integer("keep-operations", in: 0...1_000_000),
         try invocation.integer("keep-days", in: 0...36_500)
       )
-      let (folder, hours) = (try contentFolder(invocation), try invocation.integer("backup-every", in: 0...8760))
+      let (folder, hours) = (try contentOption(invocation), try invocation.integer("backup-every", in: 0...8760))
       let downloads = try invocation.value("downloads").map { word in
         guard let known = Site.Downloads(rawValue: word) else {
           throw invocation.usage("--downloads must be ask, allow or forbid, not \"\(word)\"")
@@ -58,24 +56,22 @@ let siteCommand = CommandDefinition(
           "easel site set needs --content DIR, --downloads WHEN, --keep-operations N, --keep-days D or --backup-every HOURS"
         )
       }
-      let gate = try SiteOpening.open(invocation, startsEngine: false)
       var intents = folder.map { [Intent.setContent(folder: $0)] } ?? []
       if let downloads { intents.append(.setDownloads(downloads)) }
       if operations != nil || days != nil { intents.append(.setHistory(operations: operations, days: days)) }
       if let hours { intents.append(.setBackupInterval(hours: hours)) }
-      for submission in try gate.submit(intents, as: Actor.current()) { Terminal.out(submission.message) }
+      for submission in try invocation.site.send(SubmitChanges(Changes(intents))) { Terminal.out(submission.message) }
     },
     CommandDefinition(name: "show", summary: "Show the site", formats: OutputFormat.all) { invocation in
-      let snapshot = try SiteOpening.open(invocation, startsEngine: false, readsHistory: false).snapshot()
-      let format = OutputFormat(invocation)
+      let snapshot = try invocation.site.snapshot(toShow: .site)
+      let format = invocation.format
       try printObjects([snapshot.site], type: .site, single: true, in: snapshot, format: format)
-      if format == .table || format == .wide { warnOfBuild(snapshot.lease) }
+      if format == .table || format == .wide { warnOfBuild(try invocation.site.send(GetEngine()), invocation.site) }
     },
     backupCommand, restoreCommand,
   ])
 
 private func initialiseSite(_ invocation: Invocation) throws {
-  let directory = SiteOpening.directory(invocation)
   let count = try invocation.integer("simulated", in: 1...10_000)
   for option in ["seed", "fault-rate", "appliance"] where count == nil && invocation.has(option) {
     throw invocation.usage("--\(option) needs --simulated N")
@@ -92,20 +88,14 @@ private func initialiseSite(_ invocation: Invocation) throws {
     }
     simulation?.faultRate = rate
   }
-  let content = try contentFolder(invocation)
-  let actor = Actor.current()
-  let store = try SiteFounding.found(
-    in: directory, name: invocation.value("name") ?? "site", simulation: simulation, contentDirectory: content,
-    as: actor)
-  if let count {
-    try LocalSiteService.addSimulatedHosts(count, to: store, in: directory, as: actor, wait: waitSilently)
-  }
-  let snapshot = try LocalSite(directory: directory, store: store, starter: nil).snapshot()
-  let format = OutputFormat(invocation)
-  if format.isStructured { return try printObject(snapshot.site, format: format) }
+  let request = CreateSite(
+    name: invocation.value("name") ?? "site", simulation: simulation, simulatedHosts: count ?? 0,
+    content: try contentOption(invocation))
+  let (path, snapshot) = (try invocation.site.send(request), try invocation.snapshot)
+  if invocation.format.isStructured { return try printObject(snapshot.site, format: invocation.format) }
   Terminal.out(
-    count.map { "created the simulated site \(snapshot.site.name) with \($0) hosts in \(directory.path)" }
-      ?? "created the site \(snapshot.site.name) in \(directory.path); add hosts with: easel host add NAME")
+    count.map { "created the simulated site \(snapshot.site.name) with \($0) hosts in \(path)" }
+      ?? "created the site \(snapshot.site.name) in \(path); add hosts with: easel host add NAME")
 }
 
 private func loadSite(_ invocation: Invocation) throws {
@@ -116,9 +106,7 @@ private func loadSite(_ invocation: Invocation) throws {
   guard let version = KubernetesVersion(text) else {
     throw invocation.usage("--version takes a Kubernetes version such as v1.31.4, not \"\(text)\"")
   }
-  let directory = SiteOpening.directory(invocation)
-  _ = try SiteLoading.load(
-    in: directory, name: invocation.value("name") ?? "site", clusters: clusters, machines: machines, freeHosts: 0,
-    version: version, as: Actor.current())
-  Terminal.out("loaded \(clusters) simulated clusters of \(machines) machines into \(directory.path)")
+  Terminal.out(
+    try invocation.site.send(
+      LoadSite(name: invocation.value("name") ?? "site", clusters: clusters, machines: machines, version: version)))
 }

@@ -1,7 +1,5 @@
 import EaselClusterAPI
-import EaselSite
 import EaselModel
-import EaselRuntime
 import EaselSiteAPI
 
 let accountChoicesCommand = CommandDefinition(
@@ -39,7 +37,7 @@ let accountChoicesCommand = CommandDefinition(
   }
   let question = ChoicesQuestion(
     environment: environment.name, choices: choices.name, account: account.name, values: try pairs(invocation, "set"))
-  let found = try LocalAccountService(SiteOpening.directory(invocation)).choices(for: question)
+  let found = try invocation.site.send(ListChoices(question))
   if found.isEmpty { Terminal.err("\(environment.title) has no \(choices.name)") }
   printColumns(found.map { ($0.value, $0.detail) })
 }

@@ -1,7 +1,5 @@
 import EaselClusterAPI
-import EaselSite
 import EaselModel
-import EaselRuntime
 import EaselSiteAPI
 
 let environmentOption = OptionDefinition.value(
@@ -32,8 +30,9 @@ let accountCommand = CommandDefinition(
       }
       let name = invocation.arguments[0]
       var spec = Account.Spec(environment: environment, values: try fieldValues(invocation))
-      var change = try Change(invocation, gate: SiteOpening.openOrMake(invocation))
-      let isSimulated = try change.gate.snapshot().site.spec.simulation != nil
+      var sealed: [String: [String: Secret]] = [:]
+      try invocation.createSiteIfMissing()
+      let isSimulated = try invocation.snapshot.site.spec.simulation != nil
       if !isSimulated, let credentials = try Environment.named(environment).credentials {
         let found = try contents(credentials, invocation, spec.values)
         spec.values = found.values.merging(spec.values) { $1 }
@@ -44,9 +43,9 @@ let accountCommand = CommandDefinition(
         } catch let error as EaselError where error.is(.permissionsMissing) {
           Terminal.err("warning: \(error.message); \(error.advice)")
         }
-        change.secrets = ["account/\(name)": secrets]
+        sealed = ["account/\(name)": secrets]
       }
-      try change.perform(.addAccount(name: name, spec: spec), asks: false)
+      try invocation.perform(.addAccount(name: name, spec: spec), asks: false, secrets: sealed)
     },
     CommandDefinition(
       name: "check", summary: "Ask the environment whether it accepts an account's credentials, and what they lack",
@@ -66,22 +65,17 @@ let accountCommand = CommandDefinition(
     CommandDefinition(
       name: "remove", aliases: ["rm", "delete"], summary: "Remove an account that no cluster uses",
       arguments: [accountName], options: changeOptions, formats: OutputFormat.all
-    ) { try Change($0).perform(.removeAccount(name: $0.arguments[0])) },
+    ) { try $0.perform(.removeAccount(name: $0.arguments[0])) },
   ])
 
 /// The named account, and whether its site is simulated.
 func storedAccount(_ invocation: Invocation) throws -> (account: Account, isSimulated: Bool) {
-  let gate = try SiteOpening.open(invocation, startsEngine: false)
-  let snapshot = try gate.snapshot()
-  guard let account = snapshot.accounts.first(named: invocation.arguments[0]) else {
-    throw notFound(.account, invocation.arguments[0], in: snapshot)
-  }
-  return (account, snapshot.site.spec.simulation != nil)
+  (try invocation.named(Account.self), try invocation.snapshot.site.spec.simulation != nil)
 }
 
 /// - Throws: `PermissionsMissing` for credentials that are right but not enough.
 private func check(_ account: Account, _ secrets: [String: Secret]?, _ invocation: Invocation) throws {
-  let answer = try LocalAccountService(SiteOpening.directory(invocation)).check(account, credentials: secrets)
+  let answer = try invocation.site.send(CheckAccount(account, credentials: secrets?.mapValues(SentSecret.init)))
   guard answer.isComplete else {
     throw EaselError(
       .refused, .permissionsMissing, answer.text, advice: Advice(answer.advice))
@@ -90,12 +84,11 @@ private func check(_ account: Account, _ secrets: [String: Secret]?, _ invocatio
 }
 
 private func preflight(_ account: Account, _ invocation: Invocation) throws {
-  let gate = try SiteOpening.open(invocation, startsEngine: false)
   let environment = try Environment.named(account.spec.environment)
-  var request = try clusterRequest(invocation, of: .builtIn(at: .zero), within: Blueprint.supportedMinors, in: gate)
+  var request = try clusterRequest(invocation, of: .builtIn(at: .zero), within: Blueprint.supportedMinors)
   request.infrastructure = Cluster.Infrastructure(
     environment: environment.name, account: account.name, values: try pairs(invocation, "set"))
-  try request.spec.preflight(as: "new-cluster", in: gate)
+  try invocation.site.send(CheckEnvironment(name: "new-cluster", spec: request.spec))
   Terminal.out("nothing that was checked is missing in \(environment.title) for \(request.version)")
 }
 

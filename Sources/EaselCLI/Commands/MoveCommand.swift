@@ -2,7 +2,6 @@ import EaselKube
 import EaselManagement
 import EaselModel
 import EaselProcess
-import EaselRuntime
 
 let moveCommand = CommandDefinition(
   name: "move", summary: "Move a Cluster API cluster to another management cluster",
@@ -42,14 +41,7 @@ let moveCommand = CommandDefinition(
     // A move that was interrupted is not refused here: it resumes the source first.
     if let refusal = plan.refusal, invocation.has("dry-run") || !plan.isInterrupted { throw refusal }
     if invocation.has("dry-run") { return }
-    guard Terminal.canAsk else {
-      throw EaselError(
-        .usage, .notConfirmed, "there is no terminal to ask for confirmation",
-        advice: "read the plan with --dry-run, then give --yes")
-    }
-    guard isYes(Terminal.ask("\nContinue? [y/N] ")) else {
-      throw EaselError(.interrupted, .notConfirmed, "not confirmed; nothing was changed")
-    }
+    try confirm("Continue?")
   }
   try blocking { try await move.run() }
 }

@@ -1,6 +1,5 @@
 import EaselContent
 import EaselFiles
-import EaselSite
 import EaselModel
 import Glibc
 
@@ -20,7 +19,7 @@ private func library(_ invocation: Invocation) throws -> PackLibrary {
 func printPacks(_ invocation: Invocation, named names: [String]) throws {
   let library = try library(invocation)
   let packs = names.isEmpty ? library.packs : try names.map(library.pack)
-  let format = OutputFormat(invocation)
+  let format = invocation.format
   if format.isStructured {
     return names.count == 1
       ? try printValue(packs[0], format: format) : try printValue(["items": packs], format: format)

@@ -1,10 +1,9 @@
 import EaselAgentProtocol
 import EaselContent
-import EaselSite
 import EaselModel
 import EaselPlans
 import EaselProcess
-import EaselRuntime
+import EaselSiteAPI
 import Glibc
 
 let contentPushCommand = CommandDefinition(
@@ -27,12 +26,14 @@ let contentPushCommand = CommandDefinition(
   if let file = invocation.value("ca"), PEM.certificates(in: try readText(file)) == nil {
     throw invocation.usage("--ca: \(file) contains no certificates in PEM")
   }
-  let folder = try contentFolder(invocation, invocation.value("from"))
+  let settings = try invocation.site.send(GetContentSettings())
+  let folder = contentFolder(invocation.value("from")) ?? settings.folder
   let push = Push(to: registry, certificates: invocation.value("ca"), environment: ProcessEnvironment.current())
-  let site = try existingSite(invocation)?.site
   let sources =
-    try site.map { try SiteOpening.directory(invocation).profileSources(of: $0, stores: false) }
-    ?? ProfileSources(upstream: Sources(file: nil, environment: ProcessEnvironment.current()), content: [])
+    try settings.site == nil
+    ? ProfileSources(
+      upstream: Sources(file: nil, environment: ProcessEnvironment.current()), content: [], log: Terminal.err)
+    : settings.profileSources(stores: false)
   sources.contentFolders.insert(folder, at: 0)
   // A site's own folder does not exist until something is brought there.
   let content =

@@ -1,7 +1,6 @@
-import EaselSite
 import EaselModel
-import EaselRuntime
 import EaselSimulation
+import EaselSiteAPI
 
 /// Where a profile is chosen.
 let profileOption = OptionDefinition.value(
@@ -26,7 +25,7 @@ let variableOptions: [OptionDefinition] = [
 /// - Throws: `NoSuchProfile`, with the versions that there are.
 func profile(meaning text: String, in snapshot: SiteSnapshot) throws -> Profile {
   if let profile = snapshot.profiles.first(meaning: text) { return profile }
-  var error = notFound(.profile, text, in: snapshot)
+  var error = snapshot.notFound(.profile, text)
   let versions = snapshot.profiles.versions(of: String(text.prefix { $0 != "@" })).map(\.spec.version)
   if !versions.isEmpty { error.remedy = "its versions are: \(versions.joined(separator: ", "))" }
   throw error
@@ -84,9 +83,9 @@ extension Cluster.Spec {
   ///
   /// - Returns: all its profiles as one.
   mutating func takeProfiles(of invocation: Invocation, in snapshot: SiteSnapshot) throws -> Profile {
-    if let text = invocation.value("profile") { use(try easel.profile(meaning: text, in: snapshot).reference) }
+    if let text = invocation.value("profile") { use(try EaselCLI.profile(meaning: text, in: snapshot).reference) }
     for text in invocation.all("addon-profile") {
-      addOnProfiles.include(try easel.profile(meaning: text, in: snapshot).reference)
+      addOnProfiles.include(try EaselCLI.profile(meaning: text, in: snapshot).reference)
     }
     for name in invocation.all("remove-addon-profile") {
       guard let index = addOnProfiles.firstIndex(where: { $0.name == name || $0.text == name }) else {
@@ -96,7 +95,7 @@ extension Cluster.Spec {
       }
       addOnProfiles.remove(at: index)
     }
-    let composed = try snapshot.profiles.composed(for: self) ?? easel.profile(meaning: profile.text, in: snapshot)
+    let composed = try snapshot.profiles.composed(for: self) ?? EaselCLI.profile(meaning: profile.text, in: snapshot)
     dropUnknownVariables(of: composed)
     return composed
   }
@@ -126,9 +125,8 @@ private struct ClusterDifference: Encodable {
 }
 
 private func compare(_ invocation: Invocation) throws {
-  let gate = try SiteOpening.open(invocation, startsEngine: false)
-  let snapshot = try gate.snapshot()
-  let cluster = try cluster(named: invocation.arguments[0], in: snapshot)
+  let snapshot = try invocation.snapshot
+  let cluster = try snapshot.require(Cluster.self, invocation.arguments[0])
   var spec = cluster.spec
   if !["profile", "addon-profile", "remove-addon-profile"].contains(where: invocation.has) {
     for used in spec.profiles { spec.use(try profile(meaning: used.name, in: snapshot).reference) }
@@ -140,14 +138,11 @@ private func compare(_ invocation: Invocation) throws {
     cluster: cluster.name, from: text(cluster.spec), to: text(spec), layers: [], nodes: [],
     obstacles: [])
   if spec != cluster.spec {
-    let plan = try LocalPlanService(gate.directory).plans(
-      for: [.changeCluster(name: cluster.name, spec: spec, expecting: nil)], in: snapshot,
-      as: Actor.current(), detailed: false
-    ) { $1 }[0]
+    let changes = Changes([.changeCluster(name: cluster.name, spec: spec, expecting: nil)])
+    let plan = try invocation.site.send(PlanChanges(changes, isDryRun: true)).plans[0]
     (difference.layers, difference.nodes, difference.obstacles) = (plan.layers, plan.nodes, plan.obstacles)
   }
-  let format = OutputFormat(invocation)
-  if format.isStructured { return try printValue(difference, format: format) }
+  if invocation.format.isStructured { return try printValue(difference, format: invocation.format) }
   if spec == cluster.spec { return Terminal.out("\(cluster.name) has \(difference.to): nothing would change") }
   Terminal.out("\(cluster.name): from \(difference.from) to \(difference.to)")
   var layers = Table(["LAYER", "FROM", "TO", "CHANGE", "EFFECT"])
@@ -208,15 +203,14 @@ let deleteProfileCommand = CommandDefinition(
   options: changeOptions, formats: OutputFormat.all
 ) { invocation in
   let name = invocation.arguments[0]
-  let change = try Change(invocation)
-  let snapshot = try change.gate.snapshot()
+  let snapshot = try invocation.snapshot
   let wanted = try profile(meaning: name, in: snapshot)
   let versions = snapshot.profiles.versions(of: name)
   if versions.count > 1 {
     throw invocation.usage(
       "\(name) has the versions \(versions.map(\.spec.version).joined(separator: ", ")): write \(name)@VERSION")
   }
-  try change.perform(.deleteProfile(name: wanted.name))
+  try invocation.perform(.deleteProfile(name: wanted.name))
 }
 
 // MARK: rollout
@@ -239,10 +233,9 @@ let rolloutCommand = CommandDefinition(
       ] + changeOptions,
       formats: OutputFormat.all
     ) { invocation in
-      let change = try Change(invocation)
-      let snapshot = try change.gate.snapshot()
+      let snapshot = try invocation.snapshot
       let wanted = try profile(meaning: invocation.arguments[0], in: snapshot).reference
-      let first = try invocation.value("first").map { try cluster(named: $0, in: snapshot) }
+      let first = try invocation.value("first").map { try snapshot.require(Cluster.self, $0) }
       if let first, !first.spec.profiles.contains(where: { $0.name == wanted.name }) {
         throw invocation.usage("cluster \(first.name) does not use \(wanted.name)")
       }
@@ -250,6 +243,6 @@ let rolloutCommand = CommandDefinition(
       guard !intents.isEmpty else {
         return Terminal.err("no cluster has another version of \(wanted.name) than \(wanted.version)")
       }
-      try change.perform(intents) { $1 }
+      try invocation.perform(intents)
     }
   ])

@@ -1,0 +1,50 @@
+import EaselFiles
+import EaselSiteAPI
+
+extension CommandDefinition {
+  /// The verb that a request declares.
+  init(_ request: any CommandRequest.Type) {
+    let declared = request.command.arguments
+    let positional = declared.filter { $0.form != .option }
+    self.init(
+      name: request.command.path.last ?? "", summary: request.command.summary,
+      arguments: positional.map {
+        ArgumentDefinition(
+          name: $0.placeholder, help: $0.help, required: $0.form != .optional, repeats: $0.form == .repeated,
+          completes: $0.value == .text ? .nothing : .files)
+      },
+      options: declared.filter { $0.form == .option }.map { .value($0.name, $0.placeholder, $0.help) }
+    ) { invocation in
+      var values = invocation.values
+      for (index, argument) in positional.enumerated() {
+        values[argument.name] = Array(
+          invocation.arguments.dropFirst(index).prefix(argument.form == .repeated ? .max : 1))
+      }
+      for argument in declared where argument.value != .text {
+        values[argument.name] = try values[argument.name]?.map(
+          argument.value == .path ? OperatorFile.absolute : textOrFile)
+      }
+      if case let reply = try invocation.send(request.init(values: values)), !reply.isEmpty { Terminal.out(reply) }
+    }
+  }
+
+  /// Adds the verbs that requests declare, unless they have a place already.
+  func addingRequestCommands(below path: [String] = []) -> CommandDefinition {
+    var command = self
+    command.subcommands = subcommands.map { $0.addingRequestCommands(below: path + [$0.name]) }
+    for request in SiteRequests.commands
+    where request.command.path.dropLast() == path[...] && subcommand(request.command.path.last ?? "") == nil {
+      command.subcommands.append(CommandDefinition(request))
+    }
+    return command
+  }
+}
+
+extension Invocation {
+  fileprivate func send(_ request: some CommandRequest) throws -> String { try site.send(request) }
+}
+
+/// The text of a file, if the word names one.
+func textOrFile(_ word: String) throws -> String {
+  try InputFile.read(OperatorFile.absolute(word)).map { String(decoding: $0, as: UTF8.self) } ?? word
+}
