@@ -1,8 +1,8 @@
 import EaselContent
 import EaselFiles
-import EaselSite
+import EaselKube
 import EaselModel
-import EaselRuntime
+import EaselSiteAPI
 import EaselYAML
 import Glibc
 
@@ -17,11 +17,7 @@ func readManifests(_ invocation: Invocation, stores: Bool) throws -> [Manifest] 
   var found: ProfileSources?
   // Only profiles need the site for this.
   func sources() throws -> ProfileSources {
-    let sources =
-      try found ?? existingSite(invocation).map {
-        try SiteOpening.directory(invocation).profileSources(of: $0.site, stores: stores)
-      }
-      ?? ProfileSources()
+    let sources = try found ?? invocation.site.send(GetContentSettings()).profileSources(stores: stores)
     (found, sources.log) = (sources, Terminal.err)
     return sources
   }
@@ -41,15 +37,16 @@ func readManifests(_ invocation: Invocation, stores: Bool) throws -> [Manifest] 
   return manifests
 }
 
-private func readManifests(_ file: String, sources: () throws -> ProfileSources) throws -> [Manifest] {
-  func parse(_ bytes: [UInt8], _ name: String) throws -> [Manifest] {
-    do { return try ManifestReader.read(bytes: bytes, file: name) } catch let error as EaselError
-      where error.is(.paletteExport)
-    {
-      return try ProfileFolder.read(paletteExport: bytes, file: name, library: .installed(), sources: sources())
-    }
+func parseManifests(_ bytes: [UInt8], _ name: String, sources: () throws -> ProfileSources) throws -> [Manifest] {
+  do { return try ManifestReader.read(bytes: bytes, file: name) } catch let error as EaselError
+    where error.is(.paletteExport)
+  {
+    return try ProfileFolder.read(paletteExport: bytes, file: name, library: .installed(), sources: sources())
   }
-  if file == "-" { return try parse(readFile(file), "standard input") }
+}
+
+private func readManifests(_ file: String, sources: () throws -> ProfileSources) throws -> [Manifest] {
+  if file == "-" { return try parseManifests(readFile(file), "standard input", sources: sources) }
   if ProfileFolder.isOne(file) { return try ProfileFolder.read(file, sources: sources()) }
   func failure(_ why: String, _ category: EaselError.Category = .notFound) -> EaselError {
     EaselError(category, .fileUnreadable, "reading \(file): \(why)", advice: "check -f")
@@ -66,7 +63,7 @@ private func readManifests(_ file: String, sources: () throws -> ProfileSources)
   // A device may never end; one that ends at once, such as /dev/null, holds nothing either.
   case S_IFCHR where isatty(descriptor) == 0, S_IFBLK: throw failure("it is a device", .usage)
   default:
-    do { return try parse(readAll(descriptor, file), file) } catch let error as EaselError
+    do { return try parseManifests(readAll(descriptor, file), file, sources: sources) } catch let error as EaselError
       where error.is(.profileFolder) && file.hasSuffix("profile.yaml")
     {
       // The files that it names are beside it.
@@ -105,4 +102,11 @@ func readAll(_ descriptor: Int32, _ name: String, limit: Int = InputFile.maxByte
 
 func warn(_ warnings: [EaselError]) {
   for warning in warnings { Terminal.err("warning: \(warning)") }
+}
+
+/// A context of a kubeconfig, as a text that refers to no other files.
+///
+/// - Parameter file: nil for kubectl's.
+func readKubeconfig(_ file: String?, context: String?) throws -> SentSecret {
+  SentSecret(Secret(try (file.map { try Kubeconfig(files: [$0]) } ?? Kubeconfig()).standalone(context: context)))
 }

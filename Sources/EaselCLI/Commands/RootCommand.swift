@@ -26,4 +26,4 @@ let rootCommand: CommandDefinition = CommandDefinition(
     engineCommand, clusterAgentCommand, doctorCommand, versionCommand, completionCommand, helpCommand, versionsCommand,
     manualCommand,
   ].addingWorkflowCommands(before: removeCommand.name)
-) { try openConsole($0) }
+) { try openConsole($0) }.addingRequestCommands()

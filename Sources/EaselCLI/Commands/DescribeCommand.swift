@@ -1,6 +1,5 @@
 import EaselModel
-import EaselRuntime
-import EaselSite
+import EaselSiteAPI
 
 let describeCommand = CommandDefinition(
   name: "describe", summary: "Show the details of one object, with its conditions and latest events",
@@ -14,31 +13,30 @@ let describeCommand = CommandDefinition(
   var words = invocation.arguments[0].split(separator: "/", maxSplits: 1).map(String.init)
   words += invocation.arguments.dropFirst()
   let type = try Kind(word: words.first ?? "")
-  let gate = try SiteOpening.open(invocation, startsEngine: false, readsHistory: type.hasHistory)
-  let snapshot = try gate.snapshot(toShow: type)
+  let snapshot = try invocation.site.snapshot(toShow: type)
   guard let name = words.count > 1 ? type.fullName(words[1], in: snapshot) : type == .site ? snapshot.site.name : nil
   else {
     throw invocation.usage("easel describe needs NAME: the object's name")
   }
   guard let object = type.objects(in: snapshot).first(where: { $0.name == name }) else {
-    throw notFound(type, name, in: snapshot)
+    throw snapshot.notFound(type, name)
   }
-  let format = OutputFormat(invocation)
+  let format = invocation.format
   if invocation.has("objects") {
     guard type == .cluster else { throw invocation.usage("--objects: only clusters have Cluster API objects") }
-    let objects = try gate.objects(ofCluster: name)
+    let objects = try invocation.site.send(ListClusterObjects(cluster: name))
     return format.isStructured ? try printValue(objects, format: format) : Terminal.out(tree(objects))
   }
   if format.isStructured { return try printObject(object, format: format) }
-  var lines = description(of: object, type: type, in: snapshot)
-  let events = try gate.events(after: 0, object: object.uid, limit: 100_000).suffix(10)
+  var lines = description(of: object, type: type, in: snapshot, program: invocation.site.program)
+  let events = try invocation.site.send(ListEvents(object: object.uid, tail: 10))
   if !events.isEmpty { lines += ["", "Events:"] + events.map { "  " + eventLine($0) } }
   Terminal.out(lines.joined(separator: "\n"))
-  warnOfAge(of: [object], in: snapshot)
-  try warnOfStandstill(of: [object], in: snapshot, gate)
+  warnOfAge(of: [object], in: snapshot, invocation.site)
+  try warnOfStandstill(of: [object], in: snapshot, invocation.site)
 }
 
-private func description(of object: any Resource, type: Kind, in snapshot: SiteSnapshot) -> [String] {
+private func description(of object: any Resource, type: Kind, in snapshot: SiteSnapshot, program: String) -> [String] {
   let shown = table(of: type, [object], in: snapshot, wide: true)
   var lines = zip(shown.headings, shown.rows.first ?? []).map { name, value in
     let title = name.prefix(1) + name.dropFirst().lowercased()
@@ -66,7 +64,7 @@ private func description(of object: any Resource, type: Kind, in snapshot: SiteS
   case let profile as Profile: lines += profileLines(profile, in: snapshot)
   case let host as Host: lines += conditions(host.status.conditions, snapshot.now)
   case let machine as Machine: lines += conditions(machine.status.conditions, snapshot.now)
-  case let operation as Operation: lines += operationLines(operation) + nextLines(operation)
+  case let operation as Operation: lines += operationLines(operation) + nextLines(operation, program)
   case let task as DurableTask:
     lines += ["", (task.spec.operation == nil ? "Reconciler:     " : "Operation:      ") + task.causeName]
   default: break
@@ -113,18 +111,18 @@ func operationLines(_ operation: Operation) -> [String] {
 }
 
 /// What can be typed to an operation that has stopped.
-private func nextLines(_ operation: Operation) -> [String] {
+private func nextLines(_ operation: Operation, _ program: String) -> [String] {
   guard operation.status.phase == .stopped else { return [] }
   let name = operation.name
-  var lines = ["", "Next:", "  \(Hints.program) retry \(name)"]
+  var lines = ["", "Next:", "  \(program) retry \(name)"]
   for step in operation.status.steps where step.state == .stopped {
     for item in step.items where item.state == .stopped {
       let part = "\(name) --step \(step.name) --item \(item.name)"
-      lines.append("  \(Hints.program) retry \(part)")
-      if step.skippable { lines.append("  \(Hints.program) skip \(part)") }
+      lines.append("  \(program) retry \(part)")
+      if step.skippable { lines.append("  \(program) skip \(part)") }
     }
   }
-  return lines + ["  \(Hints.program) abort \(name)"]
+  return lines + ["  \(program) abort \(name)"]
 }
 
 /// One event on one line.

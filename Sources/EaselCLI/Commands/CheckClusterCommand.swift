@@ -1,7 +1,6 @@
 import EaselEngine
 import EaselModel
-import EaselRuntime
-import EaselSite
+import EaselSiteAPI
 
 let checkClusterCommand = CommandDefinition(
   name: "cluster", aliases: ["clusters", "cl"],
@@ -12,14 +11,10 @@ let checkClusterCommand = CommandDefinition(
   arguments: [ArgumentDefinition(name: "CLUSTER", help: "The cluster's name", completes: .clusters)],
   formats: OutputFormat.structures
 ) { invocation in
-  let access = try SiteOpening.open(invocation)
-  let before = try access.snapshot()
-  let name = try cluster(named: invocation.arguments[0], in: before).name
-  try poll(cluster: name, in: access, resumes: false, alsoSimulated: true)
-  let site = try access.snapshot()
-  let report = CheckReport(of: try cluster(named: name, in: site), since: before.now, in: site)
-  let format = OutputFormat(invocation)
-  if format.isStructured { try printValue(report, format: format) } else { Terminal.out(report.text) }
+  let (before, name) = (try invocation.snapshot, try invocation.named(Cluster.self).name)
+  let site = try poll(cluster: name, in: invocation.site, alsoSimulated: true)
+  let report = CheckReport(of: try site.require(Cluster.self, name), since: before.now, in: site)
+  try invocation.print(report) { Terminal.out(report.text(program: invocation.site.program)) }
   if !report.passed { throw Ending(status: 1) }
 }
 
@@ -50,11 +45,11 @@ private struct CheckReport: Encodable {
     (passed, verified) = (problems.isEmpty, Diagnosis.evidence(of: current, in: site))
   }
 
-  var text: String {
+  func text(program: String) -> String {
     let lines =
       ["cluster \(cluster): check \(passed ? "passed" : "failed")\(simulated ? " (simulated)" : "")"]
       + verified.map { "  ok      \($0)" } + problems.map { "  FAILED  \($0)" }
-    return (lines + (passed ? [] : ["for causes and remedies: \(Hints.program) diagnose \(cluster)"])).joined(
+    return (lines + (passed ? [] : ["for causes and remedies: \(program) diagnose \(cluster)"])).joined(
       separator: "\n")
   }
 }

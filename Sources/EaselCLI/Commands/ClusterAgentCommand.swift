@@ -2,12 +2,10 @@ import CSys
 import EaselClusterAgent
 import EaselFiles
 import EaselKube
-import EaselSite
 import EaselManagement
 import EaselModel
 import EaselPlans
 import EaselProcess
-import EaselRuntime
 import EaselYAML
 import Glibc
 

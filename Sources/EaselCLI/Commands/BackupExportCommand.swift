@@ -1,7 +1,5 @@
 import EaselFiles
-import EaselSite
-import EaselModel
-import EaselRuntime
+import EaselSiteAPI
 
 /// Workflows add `backup cluster`.
 let clusterBackupCommand = CommandDefinition(
@@ -16,8 +14,8 @@ let clusterBackupCommand = CommandDefinition(
       options: [.value("to", "DIR", "The directory for the files", completes: .files)]
     ) { invocation in
       guard let directory = invocation.value("to") else { throw invocation.usage("\(invocation.path) needs --to DIR") }
-      let paths = try SiteOpening.open(invocation)
-        .export(backup: invocation.arguments[0], to: OperatorFile.absolute(directory), as: .current())
+      let paths = try invocation.site.send(
+        ExportBackup(backup: invocation.arguments[0], directory: OperatorFile.absolute(directory)))
       for path in paths { Terminal.out(path) }
       Terminal.err("these files are not encrypted: whoever reads them can administer the cluster")
     }

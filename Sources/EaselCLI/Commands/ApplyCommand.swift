@@ -1,7 +1,5 @@
-import EaselContent
 import EaselModel
-import EaselRuntime
-import EaselSite
+import EaselSiteAPI
 import EaselYAML
 
 let applyCommand = CommandDefinition(
@@ -19,19 +17,21 @@ let applyCommand = CommandDefinition(
   ] + clusterChangeOptions, formats: OutputFormat.all
 ) { invocation in
   var manifests = try readManifests(invocation, stores: !invocation.has("dry-run"))
-  var change = try Change(invocation)
-  let snapshot = try change.gate.snapshot()
+
+  let snapshot = try invocation.snapshot
   try refuseDefects(of: manifests, in: snapshot)
-  change.secrets = try RegistryLoginFiles(invocation).attach(to: &manifests, in: snapshot, of: change.gate)
-  let changes = try changes(by: manifests, in: snapshot, format: OutputFormat(invocation))
-  // That also replaces the damaged files of an unchanged profile.
-  for profile in manifests.compactMap({ $0.record.as(Profile.self) })
-  where !invocation.has("dry-run") && changes.isEmpty {
-    try change.gate.directory.layers.add(profile.spec)
+  let secrets = try RegistryLoginFiles(invocation).attach(to: &manifests, in: snapshot, of: invocation.site)
+  let changes = try changes(by: manifests, in: snapshot, format: invocation.format)
+  guard !changes.isEmpty else {
+    let profiles = manifests.compactMap { $0.record.as(Profile.self) }.map {
+      Intent.importProfile(name: $0.stack, spec: $0.spec)
+    }
+    if !invocation.has("dry-run"), !profiles.isEmpty { try invocation.site.send(StoreLayers(Changes(profiles))) }
+    return
   }
-  if changes.isEmpty { return }
   let asks = changes.contains { if case .importProfile = $0.intent { false } else { true } }
-  try change.perform(changes.map(\.intent), asks: asks) { changes[$0].manifest.placed($1) }
+  try invocation.perform(
+    changes.map(\.intent), asks: asks, secrets: secrets, locate: { changes[$0].manifest.placed($1) })
 }
 
 /// The changes that manifests ask for, in their order; says of which all is as the file says.

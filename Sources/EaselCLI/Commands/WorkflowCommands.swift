@@ -1,7 +1,6 @@
 import EaselEngine
 import EaselModel
-import EaselRuntime
-import EaselSite
+import EaselSiteAPI
 
 extension [CommandDefinition] {
   /// Adds the command of each workflow that declares one: below a verb of the same name, or else as a new verb. A command that is
@@ -45,14 +44,14 @@ extension CommandDefinition {
 }
 
 private func start(_ command: WorkflowCommand, _ invocation: Invocation) throws {
-  let change = try Change(invocation)
-  let (site, name) = (try change.gate.snapshot(), invocation.arguments[0])
+  let (site, name) = (try invocation.snapshot, invocation.arguments[0])
   let subject = command.subject == .cluster ? nil : try machine(named: name, in: site)
   var arguments: [String: String] = [:]
   for argument in command.arguments { arguments[argument.name] = invocation.value(argument.name) }
-  try change.perform(
+  try invocation.perform(
     .run(
-      command.verb, cluster: subject?.spec.cluster.name ?? cluster(named: name, in: site).name, machine: subject?.name,
+      command.verb, cluster: subject?.spec.cluster.name ?? site.require(Cluster.self, name).name,
+      machine: subject?.name,
       arguments: arguments),
     asks: command.confirmation != .none)
 }

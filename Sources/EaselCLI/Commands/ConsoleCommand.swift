@@ -1,9 +1,6 @@
 import EaselAgentProtocol
 import EaselConsole
-import EaselSite
-import EaselModel
 import EaselProcess
-import EaselRuntime
 import EaselSiteAPI
 import EaselTerminal
 import FoundationEssentials
@@ -20,12 +17,21 @@ func openConsole(_ invocation: Invocation, isOnBox: Bool = false) throws {
   options.terminfoDirectories = ThisMachine.shared("terminfo")
   Language.open(ThisMachine.shared("locale"))
   let inLines = wantsLines(invocation, term: options.term)
-  let directory = SiteOpening.directory(invocation)
-  if invocation.has("read-only") { try directory.requireSite() }
-  let service = LocalSiteService(directory, contentFolder: try contentFolder(invocation), wait: waitSilently)
+  let connection = try invocation.site.connect(SessionOptions(isConsole: true))
+  let (client, statePath) = (connection.client, connection.stateDirectory)
   let preferences = PreferenceFiles(variables)
-  let process = TerminalProcess(directory: directory, configFolder: preferences.folder)
-  var environment = try consoleEnvironment(service, preferences, process, variables)
+  let process = TerminalProcess(statePath: statePath, configFolder: preferences.folder)
+  var environment = ConsoleEnvironment(
+    client: client, hasSite: connection.hasSite, files: LocalFiles(site: client, draftFolder: statePath + "/drafts"),
+    preferences: preferences, process: process, blocking: { onOwnThread($0) })
+  // A site that cannot be opened is an error of the command, not of the screen.
+  if connection.hasSite || invocation.has("read-only") { try client.send(Ping()) }
+  (environment.statePath, environment.newSiteContent) = (statePath, try contentOption(invocation))
+  environment.pager = words(variables["PAGER"] ?? "less")
+  environment.editor = words(variables["VISUAL"] ?? variables["EDITOR"] ?? "vi")
+  let keys = KeyFile(environment: variables)
+  (environment.keys, environment.keyProblems) = (keys.keys, keys.problems)
+  environment.settings = preferences.settings(problems: &environment.keyProblems)
   // In lines nobody is put into an editor that was not chosen: vi takes the whole screen and says nothing.
   if inLines, (variables["VISUAL"] ?? variables["EDITOR"]) == nil { environment.editor = [] }
   if invocation.has("read-only") { environment.isReadOnly = true }
@@ -36,8 +42,8 @@ func openConsole(_ invocation: Invocation, isOnBox: Bool = false) throws {
     )
     (environment.endsWhenIdle, environment.mouse, options.canSuspend) = (true, false, false)
   }
-  if invocation.has("state") { environment.program = SiteOpening.program(directory) }
-  options.log = directory.holdsSite ? directory.path + "/console.log" : nil
+  environment.program = invocation.site.program
+  options.log = connection.hasSite ? statePath + "/console.log" : nil
   if let name = invocation.value("theme") {
     do { options.theme = try preferences.theme(named: name) } catch { throw invocation.usage("--theme: \(error)") }
     environment.settings.theme = name
@@ -72,26 +78,6 @@ func openConsole(_ invocation: Invocation, isOnBox: Bool = false) throws {
 /// safe: whatever changes something is planned first and needs a line of its own, and at their end the console ends.
 private func wantsLines(_ invocation: Invocation, term: String) -> Bool {
   invocation.has("plain") || !Terminal.inputIsTerminal || !Terminal.outputIsTerminal || term == "dumb"
-}
-
-private func consoleEnvironment(
-  _ service: LocalSiteService, _ preferences: PreferenceFiles, _ process: TerminalProcess, _ variables: [String: String]
-) throws -> ConsoleEnvironment {
-  let opened = try service.open()
-  var environment = ConsoleEnvironment(
-    site: opened?.site, actor: .current(), services: .local(service), preferences: preferences, process: process,
-    blocking: { onOwnThread($0) })
-  if let error = opened?.writeError {
-    environment.isReadOnly = true
-    environment.copyReason = error.is(.diskFull) ? .diskIsFull : .fileSystemIsReadOnly
-  }
-  environment.statePath = process.directory.path
-  environment.pager = words(variables["PAGER"] ?? "less")
-  environment.editor = words(variables["VISUAL"] ?? variables["EDITOR"] ?? "vi")
-  let keys = KeyFile(environment: variables)
-  (environment.keys, environment.keyProblems) = (keys.keys, keys.problems)
-  environment.settings = preferences.settings(problems: &environment.keyProblems)
-  return environment
 }
 
 private func words(_ command: String) -> [String] { command.split(separator: " ").map(String.init) }

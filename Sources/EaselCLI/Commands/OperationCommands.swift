@@ -1,7 +1,6 @@
 import EaselEngine
 import EaselModel
-import EaselRuntime
-import EaselSite
+import EaselSiteAPI
 
 private let operationName = ArgumentDefinition(name: "OPERATION", help: "The operation's name", completes: .operations)
 private let waitOptions = changeOptions.filter { $0.name != "dry-run" }
@@ -14,10 +13,9 @@ let retryCommand = CommandDefinition(
     .value("item", "NAME", "Only this machine or host"),
   ] + waitOptions, formats: formats
 ) { invocation in
-  let change = try Change(invocation)
-  let step = try stoppedStep(invocation, in: change.gate.snapshot())
+  let step = try stoppedStep(invocation, in: invocation.snapshot)
   let intent = Intent.retry(operation: invocation.arguments[0], step: step, item: invocation.value("item"))
-  try change.perform(intent, asks: false)
+  try invocation.perform(intent, asks: false)
 }
 
 let skipCommand = CommandDefinition(
@@ -27,11 +25,10 @@ let skipCommand = CommandDefinition(
     .value("item", "NAME", "If several have stopped: the machine or host"),
   ] + waitOptions, formats: formats
 ) { invocation in
-  let change = try Change(invocation)
-  let (name, snapshot) = (invocation.arguments[0], try change.gate.snapshot())
+  let (name, snapshot) = (invocation.arguments[0], try invocation.snapshot)
   let (step, item) = (try stoppedStep(invocation, in: snapshot), invocation.value("item"))
-  if let step, let item { return try change.perform(.skip(operation: name, step: step, item: item)) }
-  guard let operation = snapshot.operations.first(named: name) else { throw notFound(.operation, name, in: snapshot) }
+  if let step, let item { return try invocation.perform(.skip(operation: name, step: step, item: item)) }
+  guard let operation = snapshot.operations.first(named: name) else { throw snapshot.notFound(.operation, name) }
   let candidates = operation.stoppedItems.filter { (step ?? $0.step) == $0.step && (item ?? $0.item) == $0.item }
   let skippable = candidates.filter(\.isSkippable)
   guard let chosen = skippable.first ?? candidates.first, !operation.status.phase.isFinal else {
@@ -46,7 +43,7 @@ let skipCommand = CommandDefinition(
         "\($0); \(operation.skipCommand(for: $1))"
       })
   }
-  try change.perform(.skip(operation: name, step: chosen.step, item: chosen.item))
+  try invocation.perform(.skip(operation: name, step: chosen.step, item: chosen.item))
 }
 
 let abortCommand = CommandDefinition(
@@ -54,7 +51,7 @@ let abortCommand = CommandDefinition(
   arguments: [operationName],
   options: waitOptions, formats: formats
 ) { invocation in
-  try Change(invocation).perform(.abort(operation: invocation.arguments[0]))
+  try invocation.perform(.abort(operation: invocation.arguments[0]))
 }
 
 /// The name of the step that `--step` means, once it is sure that this step, of the item that `--item` names, has stopped. Nil without
@@ -64,7 +61,7 @@ let abortCommand = CommandDefinition(
 private func stoppedStep(_ invocation: Invocation, in snapshot: SiteSnapshot) throws -> String? {
   let (name, item) = (invocation.arguments[0], invocation.value("item"))
   guard let operation = snapshot.operations.first(where: { $0.name == name }) else {
-    throw notFound(.operation, name, in: snapshot)
+    throw snapshot.notFound(.operation, name)
   }
   let steps = operation.status.steps
   func listed(_ steps: [Operation.Step]) -> String {

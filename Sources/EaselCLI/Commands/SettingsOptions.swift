@@ -1,6 +1,5 @@
 import EaselModel
-import EaselRuntime
-import EaselSite
+import EaselSiteAPI
 import EaselYAML
 import FoundationEssentials
 
@@ -105,7 +104,7 @@ struct RegistryLoginFiles {
   /// Raises the revision of each login that an existing cluster does not have with this value, so that applying it is a change.
   ///
   /// - Returns: the secrets to submit, by cluster and name.
-  func attach(to manifests: inout [Manifest], in snapshot: SiteSnapshot, of site: LocalSite) throws -> [String:
+  func attach(to manifests: inout [Manifest], in snapshot: SiteSnapshot, of site: SiteSession) throws -> [String:
     [String: Secret]]
   {
     var sealed: [String: [String: Secret]] = [:]
@@ -118,8 +117,9 @@ struct RegistryLoginFiles {
         unused.remove(registry.host)
         sealed[cluster.name, default: [:]][registry.loginSecret] = login
         guard let known, known.spec.settings[registry: registry.host].login else { continue }
-        let stored = try site.store.read { try $0.secret(ObjectReference(known).secret(registry.loginSecret)) }
-        guard stored?.text != login.withBytes({ Data($0).base64EncodedString() }) else { continue }
+        if try site.send(MatchesLogin(cluster: known.name, name: registry.loginSecret, login: SentSecret(login))) {
+          continue
+        }
         let revision = max(registry.loginRevision, known.spec.settings[registry: registry.host].loginRevision)
         cluster.spec.settings[registry: registry.host].loginRevision = revision + 1
       }

@@ -2,12 +2,11 @@ import EaselEngine
 import EaselModel
 import EaselPlans
 import EaselProcess
-import EaselRuntime
-import EaselSite
+import EaselSiteAPI
 
 /// Follows an operation until it ends, printing what changes: lines in a pipe, lines and one live line on a terminal.
 struct OperationFollower {
-  var gate: LocalSite
+  var site: SiteSession
   /// Nil waits without end.
   var timeoutSeconds: Int?
   /// The stream that progress goes to: standard error when standard output holds an object.
@@ -40,8 +39,8 @@ struct OperationFollower {
   private var isBlocked = false
 
   /// - Parameter isNew: the operation was submitted a moment ago, so an engine is just being started for it.
-  init(gate: LocalSite, timeoutSeconds: Int?, stream: Int32, aborts: Bool = false, isNew: Bool) {
-    (self.gate, self.timeoutSeconds, self.stream, self.aborts) = (gate, timeoutSeconds, stream, aborts)
+  init(site: SiteSession, timeoutSeconds: Int?, stream: Int32, aborts: Bool = false, isNew: Bool) {
+    (self.site, self.timeoutSeconds, self.stream, self.aborts) = (site, timeoutSeconds, stream, aborts)
     engineCheckedAt = isNew ? start : 0
     live = stream == 1 && Terminal.outputIsTerminal
   }
@@ -50,26 +49,25 @@ struct OperationFollower {
   /// - Throws: `OperationStopped`, `OperationFailed`, `OperationAborted` (failed), `TimedOut`, or `Interrupted`.
   mutating func follow(_ reference: ObjectReference) throws -> Operation {
     Interrupts.catchThem()
+    defer { clearLive() }
     var version: Int64 = -1
     while true {
       if Interrupts.pending {
-        clearLive()
         throw EaselError(
           .interrupted, .interrupted, "stopped waiting for \(reference.name); the operation continues",
           advice:
             "follow it with: \(easel: "logs \(reference.name) -f"), stop it with: \(easel: "abort \(reference.name)")")
       }
-      let latest = try gate.store.latestVersion()
+      let latest = try site.send(Ping())
       if latest != version {
         version = latest
-        if let end = try look(at: reference) { return end }
+        if let end = try poll(reference) { return end }
       }
       let now = MonotonicClock.milliseconds()
       tellParts(now)
       // Logs grow without a change in the store.
       if now - logsReadAt >= 500 { try printTaskLogs() }
       if let timeoutSeconds, now - start > Int64(timeoutSeconds) * 1000 {
-        clearLive()
         throw EaselError(
           .timedOut, .timedOut, "\(reference.name) has not ended within \(timeoutSeconds) s; it continues",
           advice: "see its progress with: \(easel: "describe operation \(reference.name)")")
@@ -84,27 +82,26 @@ struct OperationFollower {
   private mutating func ensureEngine(_ now: Int64) throws {
     guard now - engineCheckedAt > (isBlocked ? 30_000 : 2000) else { return }
     engineCheckedAt = now
-    if let start = lastStart, let end = EngineEnd.last(in: gate.directory), end.at >= start {
+    if let start = lastStart, case let engine = try site.send(GetEngine()), !engine.isLeading, let end = engine.end,
+      end.at >= start
+    {
       (lastStart, failedEngines) = (nil, failedEngines + 1)
       guard failedEngines < 5 else {
-        clearLive()
         throw EaselError(
           .failed, .engineEnded, "the engine keeps ending: \(end.cause)",
           advice: "remove the cause; the operation continues with the next engine")
       }
     }
-    let time = Timestamp.wallClock()
-    guard try gate.ensureEngine() else { return }
+    guard let time = try site.send(StartEngine()) else { return }
     lastStart = time
     guard !hasStartedEngine else { return }
     hasStartedEngine = true
     print("engine  started")
   }
 
-  private mutating func look(at reference: ObjectReference) throws -> Operation? {
-    let snapshot = try gate.snapshot()
+  private mutating func poll(_ reference: ObjectReference) throws -> Operation? {
+    let snapshot = try site.snapshot()
     guard let operation = snapshot.operations.first(where: { $0.uid == reference.uid }) else {
-      clearLive()
       throw EaselError(.notFound, .noSuchOperation, "operation \(reference.name) no longer exists")
     }
     let status = operation.status
@@ -114,30 +111,13 @@ struct OperationFollower {
     try printTaskLogs()
     show(operation, in: snapshot)
     isBlocked = status.phase == .blocked
-    switch status.phase {
-    case .succeeded:
-      clearLive()
-      return operation
-    case .aborted where aborts:
-      clearLive()
-      return operation
-    case .stopped:
-      clearLive()
-      throw EaselError(
-        .failed, .operationStopped, "\(operation.name) has stopped: \(status.message)",
-        advice: operation.stoppedAdvice)
-    case .failed, .aborted:
-      clearLive()
-      let word = status.phase == .failed ? "failed" : "was aborted"
-      throw EaselError(
-        .failed, status.phase == .failed ? .operationFailed : .operationAborted,
-        "\(operation.name) \(word): \(status.message)")
-    case .pending, .running, .blocked: return nil
-    }
+    if status.phase == .succeeded || aborts && status.phase == .aborted { return operation }
+    if let failure = operation.failure { throw failure }
+    return nil
   }
 
   private mutating func printTaskLogs() throws {
-    guard let operation, let lines = try taskLogs?.newLines(of: operation, in: gate) else { return }
+    guard let operation, let lines = try taskLogs?.newLines(of: operation, in: site) else { return }
     logsReadAt = MonotonicClock.milliseconds()
     for line in lines { print(line) }
   }
@@ -250,10 +230,4 @@ extension DurableTask {
     guard let progress = status.progress, progress.count > 1 else { return nil }
     return "\(progress.step)/\(progress.count) \(progress.title)"
   }
-}
-
-/// Waits for an operation that was just submitted, without printing its progress.
-func waitSilently(for operation: ObjectReference, in site: LocalSite) throws {
-  var follower = OperationFollower(gate: site, timeoutSeconds: nil, stream: -1, isNew: true)
-  _ = try follower.follow(operation)
 }

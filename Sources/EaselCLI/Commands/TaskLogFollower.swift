@@ -1,6 +1,5 @@
 import EaselModel
-import EaselRuntime
-import EaselSite
+import EaselSiteAPI
 
 /// Reads the logs of an operation's tasks as they grow, each line once.
 struct TaskLogFollower {
@@ -11,9 +10,9 @@ struct TaskLogFollower {
   private var lastTask: String?
 
   /// The new lines, under the name of their task whenever that changes.
-  mutating func newLines(of operation: Operation, in site: LocalSite) throws -> [String] {
+  mutating func newLines(of operation: Operation, in site: SiteSession) throws -> [String] {
     var lines: [String] = []
-    for task in try site.tasks(of: operation) {
+    for task in try site.send(ListTasks(operation: operation.name)) {
       let new = try newLines(of: task, in: site)
       guard !new.isEmpty else { continue }
       if lastTask != task.name { lines.append("== \(task.name)") }
@@ -23,11 +22,11 @@ struct TaskLogFollower {
     return lines
   }
 
-  mutating func newLines(of task: DurableTask, in site: LocalSite) throws -> [String] {
+  mutating func newLines(of task: DurableTask, in site: SiteSession) throws -> [String] {
     guard !complete.contains(task.name) else { return [] }
     let all: [String]
     do {
-      all = try site.log(ofTask: task.name, from: 0)
+      all = try site.send(GetTaskLog(task: task.name))
     } catch let error as EaselError where error.category == .notFound {
       return []
     }
@@ -36,14 +35,5 @@ struct TaskLogFollower {
     returned[task.name] = task.status.state.isFinal ? nil : all
     if task.status.state.isFinal { complete.insert(task.name) }
     return Array(all[known...])
-  }
-}
-
-extension LocalSite {
-  /// All tasks of an operation, in the order of their start.
-  func tasks(of operation: Operation) throws -> [DurableTask] {
-    try store.read { try $0.records(.task, scope: operation.scope) }.of(DurableTask.self)
-      .filter { $0.spec.operation?.uid == operation.uid }
-      .sorted { ($0.status.startedAt ?? .never, $0.name) < ($1.status.startedAt ?? .never, $1.name) }
   }
 }

@@ -1,7 +1,5 @@
-import EaselContent
 import EaselModel
-import EaselRuntime
-import EaselSite
+import EaselSiteAPI
 
 let getCommand = CommandDefinition(
   name: "get", summary: "List objects, or show one",
@@ -26,15 +24,14 @@ let getCommand = CommandDefinition(
     return try printPacks(invocation, named: Array(words.dropFirst()))
   }
   let type = try Kind(word: words.first ?? "")
-  let gate = try SiteOpening.open(invocation, startsEngine: false, readsHistory: type.hasHistory)
-  let snapshot = try gate.snapshot(toShow: type)
+  let snapshot = try invocation.site.snapshot(toShow: type)
   let names = words.dropFirst().map { type.fullName($0, in: snapshot) }
   var objects = type.objects(in: snapshot)
-  for name in names where !objects.contains(where: { $0.name == name }) { throw notFound(type, name, in: snapshot) }
+  for name in names where !objects.contains(where: { $0.name == name }) { throw snapshot.notFound(type, name) }
   if !names.isEmpty { objects = objects.filter { names.contains($0.name) } }
   if let name = invocation.value("cluster") {
     guard let cluster = snapshot.clusters.first(named: name) else {
-      throw notFound(.cluster, name, in: snapshot)
+      throw snapshot.notFound(.cluster, name)
     }
     objects = objects.filter { $0.scope == cluster.uid || ($0 as? Host)?.status.cluster == name }
   }
@@ -45,31 +42,11 @@ let getCommand = CommandDefinition(
     }
     objects = objects.filter { labels.matches($0.metadata.labels) }
   }
-  let format = OutputFormat(invocation)
   let isPart = invocation.has("cluster") || invocation.has("selector")
   try printObjects(
-    objects, type: type, single: names.count == 1 || type == .site, in: snapshot, format: format, isPart: isPart)
-  guard !format.isStructured else { return }
-  warnOfAge(of: objects, in: snapshot)
-  try warnOfStandstill(of: objects, in: snapshot, gate)
-}
-
-extension LocalSite {
-  /// A snapshot has only the tasks that the console shows.
-  func snapshot(toShow type: Kind) throws -> SiteSnapshot {
-    var snapshot = try snapshot()
-    if type == .task {
-      snapshot.objects[DurableTask.self] = Objects(
-        try store.read { try $0.records(.task, scope: nil) }.of(DurableTask.self).map(directory.layers.withTexts))
-    }
-    return snapshot
-  }
-}
-
-/// `NoSuchCluster` and the like (not found), with the nearest name.
-func notFound(_ type: Kind, _ name: String, in snapshot: SiteSnapshot) -> EaselError {
-  EaselError(
-    .notFound, reported: "NoSuch\(type)", "there is no \(type.singular) \"\(name)\"",
-    advice: suggestion(name, among: type.objects(in: snapshot).map { ($0 as? Profile)?.stack ?? $0.name })
-      ?? "list them with: \(easel: "get \(type.singular)s")")
+    objects, type: type, single: names.count == 1 || type == .site, in: snapshot, format: invocation.format,
+    isPart: isPart)
+  guard !invocation.format.isStructured else { return }
+  warnOfAge(of: objects, in: snapshot, invocation.site)
+  try warnOfStandstill(of: objects, in: snapshot, invocation.site)
 }

@@ -1,10 +1,9 @@
 import EaselAgentProtocol
+import EaselContent
 import EaselEngine
 import EaselFiles
-import EaselSite
 import EaselModel
-import EaselRuntime
-import EaselStore
+import EaselSiteAPI
 
 let diagnoseCommand = CommandDefinition(
   name: "diagnose", summary: "Name what is wrong with a cluster or a host, and the command that repairs it",
@@ -25,32 +24,31 @@ let diagnoseCommand = CommandDefinition(
   formats: OutputFormat.structures, run: diagnose)
 
 private func diagnose(_ invocation: Invocation) throws {
+  let before = try invocation.site.send(GetSnapshot())
+  let (cluster, host) = try subject(invocation, in: before.snapshot)
   // A site on a full disk can still be read.
-  let writable = try? SiteOpening.open(invocation)
-  let (access, canWrite) = (try writable ?? SiteOpening.open(invocation, startsEngine: false), writable != nil)
-  let (cluster, host) = try subject(invocation, in: access.snapshot())
-  if let cluster, canWrite { try poll(cluster: cluster, in: access, resumes: false) }
-  let site = try access.snapshot()
-  let current = try cluster.map { try easel.cluster(named: $0, in: site) }
+  let site =
+    try cluster.flatMap { before.writeError == nil ? try poll(cluster: $0, in: invocation.site) : nil }
+    ?? invocation.snapshot
+  let current = try cluster.map { try site.require(Cluster.self, $0) }
   let diagnosis: Diagnosis
   if let current, host == nil {
     diagnosis = Diagnosis(of: current, in: site)
   } else {
-    let known = try easel.host(named: host ?? "", in: site)
-    diagnosis = Diagnosis(of: current == nil ? access.observe(known) : known, in: site)
+    let known = try site.require(Host.self, host ?? "")
+    diagnosis = Diagnosis(of: current == nil ? try invocation.site.send(ProbeHost(host: known.name)) : known, in: site)
   }
-  let (format, text) = (OutputFormat(invocation), diagnosis.text(at: site.now))
+  let (format, text) = (invocation.format, diagnosis.text(at: site.now, program: invocation.site.program))
   if format.isStructured { try printValue(diagnosis, format: format) } else { Terminal.out(text) }
   guard let file = invocation.value("bundle").map(OperatorFile.absolute) else { return }
   let suspects = (host.map { [$0] } ?? []) + diagnosis.findings.flatMap(\.hosts)
-  var bundle = try SupportBundle(of: current, suspects: suspects, in: access)
-  let count = try bundle.write(
-    to: file,
-    with: [
-      "diagnosis.txt": text + "\n", "diagnosis.json": try jsonText(diagnosis) + "\n",
-      "version.txt": "easel \(Build.current)\n",
-    ])
-  Terminal.err("wrote \(count) files to \(file); secrets were removed, but names and addresses were not")
+  let reports = [
+    "diagnosis.txt": text + "\n", "diagnosis.json": try jsonText(diagnosis) + "\n",
+    "version.txt": "easel \(Build.current)\n",
+  ]
+  let files = try invocation.site.send(CollectSupportFiles(cluster: cluster, suspects: suspects, reports: reports))
+  try TarWriter.write(files.sorted { $0.key < $1.key }.map { ($0.key, $0.value) }, to: file)
+  Terminal.err("wrote \(files.count) files to \(file); secrets were removed, but names and addresses were not")
 }
 
 /// A cluster comes before a host of the same name. For a member, both are returned.
@@ -63,7 +61,7 @@ private func subject(_ invocation: Invocation, in site: SiteSnapshot) throws -> 
   if kinds.contains(.machine), let machine = try? machine(named: name, in: site) {
     return (machine.spec.cluster.name, machine.host?.name)
   }
-  guard kinds.count > 1 else { throw notFound(kinds[0], name, in: site) }
+  guard kinds.count > 1 else { throw site.notFound(kinds[0], name) }
   throw EaselError(
     .notFound, .noSuchObject, "there is no cluster, host or machine \"\(name)\"",
     advice: suggestion(name, among: site.clusters.map(\.name) + site.hosts.names)
@@ -71,7 +69,7 @@ private func subject(_ invocation: Invocation, in site: SiteSnapshot) throws -> 
 }
 
 extension Diagnosis {
-  fileprivate func text(at now: Timestamp) -> String {
+  fileprivate func text(at now: Timestamp, program: String) -> String {
     let subject = host.map { "host \($0)" + (cluster.map { " of cluster \($0)" } ?? "") } ?? "cluster \(cluster ?? "")"
     let count = findings.count
     let state = healthy ? "no problem found" : count == 1 ? "1 finding" : "\(count) findings"
@@ -84,8 +82,8 @@ extension Diagnosis {
       lines += ["", "\(finding.severity.rawValue): \(finding.summary) [\(finding.cause.rawValue)]"]
       lines += finding.evidence.map { $0.hasPrefix(" ") ? "    \($0)" : "  - \($0)" }
       lines += [
-        "  run: \(finding.commandLine)",
-        "       \(Advice(finding.advice, commands: finding.commands).addressed(to: Hints.program))",
+        "  run: \(finding.commandLine(program))",
+        "       \(Advice(finding.advice, commands: finding.commands).addressed(to: program))",
       ]
     }
     if !verified.isEmpty, findings.allSatisfy({ $0.severity == .notice }) {
@@ -97,9 +95,9 @@ extension Diagnosis {
 
 extension Diagnosis.Entry {
   /// With `--state`, if it was given.
-  fileprivate var commandLine: String {
+  fileprivate func commandLine(_ program: String) -> String {
     command.split(separator: " && ").map {
-      $0.hasPrefix("easel ") ? Hints.program + $0.dropFirst("easel".count) : String($0)
+      $0.hasPrefix("easel ") ? program + $0.dropFirst("easel".count) : String($0)
     }
     .joined(separator: " && ")
   }

@@ -1,7 +1,5 @@
 import EaselClusterAPI
 import EaselModel
-import EaselRuntime
-import EaselSite
 import EaselSiteAPI
 import EaselYAML
 
@@ -21,14 +19,13 @@ let generateCommand = CommandDefinition(
   ])
 
 private func generate(_ invocation: Invocation) throws {
-  let gate = try SiteOpening.open(invocation, startsEngine: false)
-  let snapshot = try gate.snapshot()
+  let snapshot = try invocation.snapshot
   let name = invocation.arguments[0]
   let blueprint: Blueprint
   if let environment = invocation.value("environment") {
-    blueprint = try newBlueprint(name, try Environment.named(environment), invocation, in: gate)
+    blueprint = try newBlueprint(name, try Environment.named(environment), invocation)
   } else {
-    let cluster = try cluster(named: name, in: snapshot)
+    let cluster = try snapshot.require(Cluster.self, name)
     if let adopted = cluster.status.adopted {
       throw EaselError(
         .refused, .adopted, "Easel did not create \(name), so it does not generate its objects",
@@ -38,17 +35,17 @@ private func generate(_ invocation: Invocation) throws {
     blueprint = try Blueprint(
       name: name, spec: cluster.spec, account: account?.spec ?? Account.Spec(environment: ""))
   }
-  if OutputFormat(invocation) == .json { return try printValue(blueprint.objects, format: .json) }
+  if invocation.format == .json { return try printValue(blueprint.objects, format: .json) }
   let documents = try blueprint.objects.map { try ManifestWriter.yaml(value: $0) }
   Terminal.out((blueprint.remarks.map { "# \($0)\n" } + [documents.joined(separator: "---\n")]).joined())
 }
 
 /// Without an account: its fields are given with the cluster's.
 private func newBlueprint(
-  _ name: String, _ environment: Environment, _ invocation: Invocation, in gate: LocalSite
+  _ name: String, _ environment: Environment, _ invocation: Invocation
 ) throws -> Blueprint {
-  let profile = try profile(meaning: Profile.builtInName, in: gate.snapshot())
-  var request = try clusterRequest(invocation, of: profile, in: gate)
+  let profile = try profile(meaning: Profile.builtInName, in: invocation.snapshot)
+  var request = try clusterRequest(invocation, of: profile)
   let values = try Field.settle(
     try fieldValues(invocation), environment.accountFields + environment.fields, of: environment,
     at: "spec.infrastructure.values", pools: request.pools.map(\.name), isSimulated: false)

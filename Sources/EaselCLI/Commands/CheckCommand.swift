@@ -1,6 +1,5 @@
-import EaselSite
 import EaselModel
-import EaselRuntime
+import EaselSiteAPI
 
 let checkCommand = CommandDefinition(
   name: "check", summary: "Find out whether a cluster works, or whether a change would",
@@ -18,12 +17,8 @@ let checkCommand = CommandDefinition(
       guard let version = invocation.value("version").flatMap({ KubernetesVersion($0) }) else {
         throw invocation.usage("\(invocation.path) needs --version, for example --version v1.35.6")
       }
-      let gate = try SiteOpening.open(invocation, startsEngine: false)
-      let snapshot = try gate.snapshot()
-      let cluster = try cluster(named: invocation.arguments[0], in: snapshot)
-      let checkup = try hostService(invocation).checkUpgrade(of: cluster, to: version, in: gate, as: .current())
-      let format = OutputFormat(invocation)
-      if format.isStructured { try printValue(checkup, format: format) } else { tell(checkup) }
+      let checkup = try invocation.site.send(CheckUpgrade(cluster: invocation.arguments[0], version: version))
+      try invocation.print(checkup) { tell(checkup) }
       if !checkup.isPossible { throw Ending(status: 3) }
     },
   ])

@@ -1,6 +1,5 @@
 import EaselModel
-import EaselRuntime
-import EaselSite
+import EaselSiteAPI
 
 let eventsCommand = CommandDefinition(
   name: "events", aliases: ["ev"], summary: "Show events",
@@ -13,7 +12,6 @@ let eventsCommand = CommandDefinition(
     .value("tail", "N", "Only the newest N events"),
   ], formats: OutputFormat.structures
 ) { invocation in
-  let gate = try SiteOpening.open(invocation, startsEngine: false)
   var about: UID?
   let words = invocation.arguments.prefix(1).flatMap { $0.split(separator: "/", maxSplits: 1).map(String.init) }
   if let word = words.first {
@@ -21,38 +19,32 @@ let eventsCommand = CommandDefinition(
     guard let name = words.dropFirst().first ?? invocation.argument(1) else {
       throw invocation.usage("easel events \(word) needs a NAME")
     }
-    let snapshot = try gate.snapshot()
+    let snapshot = try invocation.snapshot
     guard let object = type.objects(in: snapshot).first(where: { $0.name == name }) else {
-      throw notFound(type, name, in: snapshot)
+      throw snapshot.notFound(type, name)
     }
     about = object.metadata.uid
   }
-  let format = OutputFormat(invocation)
+  let format = invocation.format
   if format == .yaml, invocation.has("follow") {
     throw invocation.usage("followed events cannot be printed as one YAML document: with --follow, -o takes json")
   }
-  var events = try gate.events(after: 0, object: about, limit: .max)
-  if let tail = try invocation.integer("tail") { events = Array(events.suffix(tail)) }
+  let events = try invocation.site.send(ListEvents(object: about, tail: invocation.integer("tail")))
   if format.isStructured, !invocation.has("follow") {
-    return try printValue(EventList(items: events), format: format)
+    return try printValue(ItemList(items: events), format: format)
   }
   var last = events.last?.sequence ?? 0
   for event in events { Terminal.out(format == .json ? try jsonLine(event) : eventLine(event)) }
   guard invocation.has("follow") else { return }
   Interrupts.catchThem()
   while !Interrupts.pending {
-    for event in try gate.events(after: last, object: about, limit: .max) {
+    for event in try invocation.site.send(ListEvents(after: last, object: about)) {
       Terminal.out(format == .json ? try jsonLine(event) : eventLine(event))
       last = event.sequence
     }
     pause(milliseconds: 200)
   }
   throw Ending(status: 130)
-}
-
-private struct EventList: Encodable {
-  var kind = "List"
-  var items: [Event]
 }
 
 let logsCommand = CommandDefinition(
@@ -69,29 +61,27 @@ let logsCommand = CommandDefinition(
     .value("tail", "N", "Only the last N lines"),
   ]
 ) { invocation in
-  // Who follows an operation makes sure that it goes on.
-  let gate = try SiteOpening.open(invocation, startsEngine: invocation.has("follow"))
   let name = invocation.arguments[0]
-  let snapshot = try gate.snapshot()
+  let snapshot = try invocation.snapshot
   if let operation = snapshot.operations.first(where: { $0.name == name }) {
-    return try printLog(of: operation, in: gate, invocation)
+    return try printLog(of: operation, invocation)
   }
-  if try gate.store.read({ try $0.record(.task, name: name) }) != nil {
-    if invocation.has("follow") { return try followLog(ofTask: name, in: gate, invocation) }
-    var lines = try gate.log(ofTask: name, from: 0)
+  if try !invocation.site.send(ListTasks(name: name)).isEmpty {
+    if invocation.has("follow") { return try followLog(ofTask: name, invocation) }
+    var lines = try invocation.site.send(GetTaskLog(task: name))
     if let tail = try invocation.integer("tail") { lines = Array(lines.suffix(tail)) }
     return Terminal.out(lines.joined(separator: "\n"))
   }
   let parts = name.split(separator: "/", maxSplits: 1).map(String.init)
   if parts.count == 2, snapshot.hosts.first(named: parts[0]) != nil {
-    return try printUnitLog(host: parts[0], unit: parts[1], in: gate, invocation)
+    return try printUnitLog(host: parts[0], unit: parts[1], invocation)
   }
   if parts.count == 2, let host = snapshot.machines.first(named: parts[0])?.host {
-    return try printUnitLog(host: host.name, unit: parts[1], in: gate, invocation)
+    return try printUnitLog(host: host.name, unit: parts[1], invocation)
   }
   if parts.count == 2, snapshot.clusters.first(named: parts[0]) != nil {
     return try printLog(of: parts[1], on: parts[0], invocation, everyMilliseconds: 4000) { cursor, lines in
-      try gate.log(ofAddOn: parts[1], inCluster: parts[0], after: cursor, lines: lines)
+      try invocation.site.send(GetAddOnLog(addOn: parts[1], cluster: parts[0], cursor: cursor, lines: lines))
     }
   }
   if snapshot.hosts.first(named: name) != nil {
@@ -105,32 +95,32 @@ let logsCommand = CommandDefinition(
       ?? "list operations with: \(easel: "get operations")")
 }
 
-private func printLog(of operation: Operation, in gate: LocalSite, _ invocation: Invocation) throws {
+private func printLog(of operation: Operation, _ invocation: Invocation) throws {
   if !invocation.has("follow") {
     var lines: [String] = []
-    for task in try gate.tasks(of: operation) {
+    for task in try invocation.site.send(ListTasks(operation: operation.name)) {
       lines.append("== \(task.name)  \(task.status.state.words)")
-      lines += try gate.log(ofTask: task.name, from: 0)
+      lines += try invocation.site.send(GetTaskLog(task: task.name))
     }
     if let tail = try invocation.integer("tail") { lines = Array(lines.suffix(tail)) }
     Terminal.out(lines.joined(separator: "\n"))
-    return try warnOfStandstill(of: [operation], in: gate.snapshot(), gate)
+    return try warnOfStandstill(of: [operation], in: invocation.snapshot, invocation.site)
   }
   var logs = TaskLogFollower()
   let tail = try invocation.integer("tail") ?? .max
-  for line in try logs.newLines(of: operation, in: gate).suffix(tail) { Terminal.out(line) }
-  var follower = OperationFollower(gate: gate, timeoutSeconds: nil, stream: 1, isNew: false)
+  for line in try logs.newLines(of: operation, in: invocation.site).suffix(tail) { Terminal.out(line) }
+  var follower = OperationFollower(site: invocation.site, timeoutSeconds: nil, stream: 1, isNew: false)
   follower.taskLogs = logs
   _ = try follower.follow(ObjectReference(operation))
 }
 
-private func followLog(ofTask name: String, in gate: LocalSite, _ invocation: Invocation) throws {
+private func followLog(ofTask name: String, _ invocation: Invocation) throws {
   var logs = TaskLogFollower()
   var tail = try invocation.integer("tail") ?? .max
   Interrupts.catchThem()
   while !Interrupts.pending {
-    guard let task = try gate.store.read({ try $0.object(DurableTask.self, name: name) }) else { return }
-    for line in try logs.newLines(of: task, in: gate).suffix(tail) { Terminal.out(line) }
+    guard let task = try invocation.site.send(ListTasks(name: name)).first else { return }
+    for line in try logs.newLines(of: task, in: invocation.site).suffix(tail) { Terminal.out(line) }
     if task.status.state.isFinal { return }
     tail = .max
     pause(milliseconds: 500)
@@ -139,9 +129,9 @@ private func followLog(ofTask name: String, in gate: LocalSite, _ invocation: In
 }
 
 /// Prints what a unit on a host has logged, as its agent reads it.
-func printUnitLog(host: String, unit: String, in gate: LocalSite, _ invocation: Invocation) throws {
+func printUnitLog(host: String, unit: String, _ invocation: Invocation) throws {
   try printLog(of: unit, on: host, invocation) { cursor, lines in
-    try gate.log(ofUnit: unit, onHost: host, after: cursor, lines: lines)
+    try invocation.site.send(GetUnitLog(unit: unit, host: host, cursor: cursor, lines: lines))
   }
 }
 

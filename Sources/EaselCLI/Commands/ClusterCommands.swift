@@ -1,8 +1,6 @@
 import EaselClusterAPI
 import EaselEngine
 import EaselModel
-import EaselRuntime
-import EaselSite
 import EaselSiteAPI
 
 private let clusterName = ArgumentDefinition(name: "NAME", help: "The cluster's name", completes: .clusters)
@@ -59,25 +57,24 @@ let createCommand = CommandDefinition(
         variableOptions[1], patchOption,
       ] + settingsOptions + clusterChangeOptions, formats: OutputFormat.all
     ) { invocation in
-      var change = try Change(invocation)
-      let snapshot = try change.gate.snapshot()
+      let snapshot = try invocation.snapshot
       // A site has the built-in profile of an environment only after its first use.
       let builtIn = invocation.value("environment").map(Cluster.Infrastructure.builtInProfile)
       let named = invocation.value("profile").flatMap {
         $0 == builtIn && snapshot.profiles.first(meaning: $0) == nil ? nil : $0
       }
-      let base = try easel.profile(meaning: named ?? Profile.builtInName, in: snapshot)
-      let addOns = try invocation.all("addon-profile").map { try easel.profile(meaning: $0, in: snapshot).reference }
+      let base = try EaselCLI.profile(meaning: named ?? Profile.builtInName, in: snapshot)
+      let addOns = try invocation.all("addon-profile").map { try EaselCLI.profile(meaning: $0, in: snapshot).reference }
       let profile = snapshot.profiles.composed(base.reference, addOns) ?? base
       let infrastructure = try infrastructure(invocation, in: snapshot)
-      let image = try applianceImage(invocation, for: profile, in: change.gate)
+      let image = try applianceImage(invocation, for: profile)
       var request = try clusterRequest(
         invocation, of: profile, addOns: addOns, image: image,
-        within: infrastructure == nil ? nil : Blueprint.supportedMinors, in: change.gate)
+        within: infrastructure == nil ? nil : Blueprint.supportedMinors)
       if let infrastructure {
         request.infrastructure = infrastructure
       } else if !invocation.has("dry-run") {
-        try waitForHosts(request.spec.machineCount, in: change.gate)
+        try waitForHosts(request.spec.machineCount, in: invocation.site)
       }
       let values = try GivenValues(invocation, for: profile)
       var spec = request.spec
@@ -86,24 +83,25 @@ let createCommand = CommandDefinition(
       let logins = try RegistryLoginFiles(invocation)
       try spec.takeSettings(of: invocation, logins: logins)
       let secrets = values.masked.merging(logins.secrets(for: spec.settings)) { $1 }
-      if !secrets.isEmpty { change.secrets = [invocation.arguments[0]: secrets] }
-      try offerManagement(for: spec, named: invocation.arguments[0], invocation, change.gate)
-      try change.perform(
-        .createCluster(name: invocation.arguments[0], spec: spec, labels: try pairs(invocation, "label")))
+
+      try offerManagement(for: spec, named: invocation.arguments[0], invocation)
+      try invocation.perform(
+        .createCluster(name: invocation.arguments[0], spec: spec, labels: try pairs(invocation, "label")),
+        secrets: [invocation.arguments[0]: secrets])
     },
     createProfileCommand,
   ])
 
 func clusterRequest(
   _ invocation: Invocation, of profile: Profile, addOns: [Cluster.ProfileReference] = [], image: OSImage? = nil,
-  within limit: KubernetesMinors? = nil, in gate: LocalSite
+  within limit: KubernetesMinors? = nil
 )
   throws -> ClusterRequest
 {
   var request = ClusterRequest(
     profile: profile.reference,
     version: try image?.kubernetesVersion
-      ?? kubernetesVersion(invocation, for: [profile.reference] + addOns, within: limit, in: gate))
+      ?? kubernetesVersion(invocation, for: [profile.reference] + addOns, within: limit))
   request.image = image
   request.controlPlaneReplicas = try invocation.integer("control-plane")
   request.controlPlaneHosts = commaList(invocation.value("control-plane-hosts"))
@@ -144,16 +142,15 @@ let scaleCommand = CommandDefinition(
           repeats: true),
       ] + clusterChangeOptions, formats: OutputFormat.all
     ) { invocation in
-      let change = try Change(invocation)
-      let snapshot = try change.gate.snapshot()
-      let cluster = try cluster(named: invocation.arguments[0], in: snapshot)
+      let snapshot = try invocation.snapshot
+      let cluster = try snapshot.require(Cluster.self, invocation.arguments[0])
       var spec = cluster.spec.scaled(
         controlPlane: try invocation.integer("control-plane"), pools: try poolSizes(invocation), cluster, in: snapshot)
       try spec.take(pairs(invocation, "set"), of: nil, invocation)
       if !["control-plane", "workers", "pool"].contains(where: invocation.has) {
         throw invocation.usage("give what to scale: --control-plane N, --workers N or --pool NAME=N")
       }
-      try change.perform(
+      try invocation.perform(
         .changeCluster(name: cluster.name, spec: spec, expecting: cluster.metadata.generation))
     }
   ])
@@ -173,8 +170,7 @@ private func pausing(
     name: "cluster", aliases: ["clusters", "cl"], summary: summary, discussion: discussion, arguments: [clusterName],
     options: changeOptions, formats: OutputFormat.all
   ) { invocation in
-    let change = try Change(invocation)
-    let cluster = try cluster(named: invocation.arguments[0], in: change.gate.snapshot())
+    let cluster = try invocation.named(Cluster.self)
     var spec = cluster.spec
     guard spec.has(.clusterAPI) else {
       throw EaselError(
@@ -182,7 +178,7 @@ private func pausing(
         "cluster \(cluster.name) is in \(spec.mode.words) mode: only clusters in controller mode can be paused")
     }
     spec.infrastructure?.paused = isPaused ? true : nil
-    try change.perform(.changeCluster(name: cluster.name, spec: spec, expecting: cluster.metadata.generation))
+    try invocation.perform(.changeCluster(name: cluster.name, spec: spec, expecting: cluster.metadata.generation))
   }
   return CommandDefinition(name: name, summary: summary, subcommands: [object])
 }
@@ -217,33 +213,32 @@ private func upgrade(_ invocation: Invocation) throws {
     throw invocation.usage(
       "\(invocation.path) needs --version or --profile, or --image for boxes; for example --version v1.35")
   }
-  var change = try Change(invocation)
-  let snapshot = try change.gate.snapshot()
-  let cluster = try cluster(named: invocation.arguments[0], in: snapshot)
+  let snapshot = try invocation.snapshot
+  let cluster = try snapshot.require(Cluster.self, invocation.arguments[0])
   var spec = cluster.spec
   let wanted = try spec.takeProfiles(of: invocation, in: snapshot)
   let values = try GivenValues(invocation, for: wanted, known: cluster.maskedValues)
   try spec.take(values.plain, of: wanted, invocation)
-  if !values.masked.isEmpty { change.secrets = [cluster.name: values.masked] }
+
   if let name = invocation.value("image") {
     guard spec.has(.images) else {
       throw EaselError(
         .refused, .notApplicable, "cluster \(cluster.name) is in \(spec.mode.words) mode, and has no system image",
         advice: "use --version")
     }
-    spec.use(try osImage(named: name, invocation, in: change.gate))
+    spec.use(try osImage(named: name, invocation))
   } else if invocation.has("version") {
-    spec.kubernetesVersion = try kubernetesVersion(invocation, for: spec.profiles, in: change.gate)
+    spec.kubernetesVersion = try kubernetesVersion(invocation, for: spec.profiles)
   }
   let intent = Intent.changeCluster(
     name: cluster.name, spec: spec, expecting: cluster.metadata.generation, deleteData: invocation.all("delete-data"))
   // What leaves the profile is removed, so that is said also to who confirms it beforehand.
   if spec.profiles != cluster.spec.profiles, invocation.has("yes"), !invocation.has("dry-run"),
-    !OutputFormat(invocation).isForPrograms
+    !invocation.format.isForPrograms
   {
-    try printPlans(of: [intent], in: change.gate, actor: change.actor, format: .table) { $1 }
+    _ = try invocation.printPlans(PlanChanges(Changes([intent])), format: .table)
   }
-  try change.perform(intent)
+  try invocation.perform(intent, secrets: [cluster.name: values.masked])
 }
 
 let deleteCommand = CommandDefinition(
@@ -254,10 +249,7 @@ let deleteCommand = CommandDefinition(
       summary: "Delete a cluster with all its workloads and data, and free its hosts",
       arguments: [clusterName], options: changeOptions, formats: OutputFormat.all
     ) { invocation in
-      let name = invocation.arguments[0]
-      let change = try Change(invocation)
-      _ = try cluster(named: name, in: change.gate.snapshot())
-      try change.perform(.deleteCluster(name: name))
+      try invocation.perform(.deleteCluster(name: invocation.named(Cluster.self).name))
     },
     deleteProfileCommand,
   ])
@@ -273,9 +265,8 @@ let removeCommand = CommandDefinition(
       name: "machine", aliases: machineWords, summary: "Drain a machine, remove it from its cluster and free its host",
       arguments: [machineName], options: changeOptions, formats: OutputFormat.all
     ) { invocation in
-      let change = try Change(invocation)
-      let machine = try machine(named: invocation.arguments[0], in: change.gate.snapshot())
-      try change.perform(.removeMachine(cluster: machine.spec.cluster.name, machine: machine.name))
+      let machine = try machine(named: invocation.arguments[0], in: invocation.snapshot)
+      try invocation.perform(.removeMachine(cluster: machine.spec.cluster.name, machine: machine.name))
     },
     CommandDefinition(
       name: "host", aliases: ["hosts"], summary: "Remove a free host from the site and uninstall the agent",
@@ -286,24 +277,12 @@ let removeCommand = CommandDefinition(
 
 // MARK: Reading arguments
 
-func cluster(named name: String, in snapshot: SiteSnapshot) throws -> Cluster {
-  guard let cluster = snapshot.clusters.first(named: name) else {
-    throw notFound(.cluster, name, in: snapshot)
-  }
-  return cluster
-}
-
-func host(named name: String, in snapshot: SiteSnapshot) throws -> Host {
-  guard let host = snapshot.hosts.first(named: name) else { throw notFound(.host, name, in: snapshot) }
-  return host
-}
-
 /// The machine of that name, or the one whose node is called so in Kubernetes, as who comes from kubectl says it.
 func machine(named name: String, in snapshot: SiteSnapshot) throws -> Machine {
   let plain = name.split(separator: "/").last.map(String.init) ?? name
   if let machine = snapshot.machines.first(named: plain) { return machine }
   let nodes = snapshot.machines.filter { $0.spec.nodeName == plain }
-  guard nodes.count == 1 else { throw notFound(.machine, plain, in: snapshot) }
+  guard nodes.count == 1 else { throw snapshot.notFound(.machine, plain) }
   return nodes[0]
 }
 
@@ -339,11 +318,23 @@ func pairs(_ invocation: Invocation, _ option: String) throws -> [String: String
 func commaList(_ text: String?) -> [String] { text?.split(separator: ",").map(String.init) ?? [] }
 
 /// Waits for hosts that are just being added, where a cluster needs them: a plan without them would say nothing.
-func waitForHosts(_ count: Int, in gate: LocalSite) throws {
-  let snapshot = try gate.snapshot()
+func waitForHosts(_ count: Int, in site: SiteSession) throws {
+  let snapshot = try site.snapshot()
   guard snapshot.freeHosts.count < count else { return }
   for operation in snapshot.operations where operation.spec.verb == .addHost && operation.status.phase.isMoving {
-    var follower = OperationFollower(gate: gate, timeoutSeconds: nil, stream: 2, isNew: false)
+    var follower = OperationFollower(site: site, timeoutSeconds: nil, stream: 2, isNew: false)
     _ = try follower.follow(ObjectReference(operation))
+  }
+}
+
+/// The version that `--version` names; without the option, the proposal for the profiles.
+func kubernetesVersion(
+  _ invocation: Invocation, for profiles: [Cluster.ProfileReference], within limit: KubernetesMinors? = nil
+) throws -> KubernetesVersion {
+  do {
+    return try invocation.site.send(ResolveVersion(invocation.value("version"), profiles: profiles, limit: limit))
+  } catch let error as EaselError where error.is(.invalidVersion) {
+    throw invocation.usage(
+      "--version takes a Kubernetes version such as v1.35 or v1.35.6, not \"\(invocation.value("version") ?? "")\"")
   }
 }

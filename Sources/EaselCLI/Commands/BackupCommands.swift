@@ -1,9 +1,6 @@
 import EaselFiles
-import EaselSite
 import EaselModel
-import EaselRuntime
-import EaselStore
-import FoundationEssentials
+import EaselSiteAPI
 
 private let passphraseFile = OptionDefinition.value(
   "passphrase-file", "FILE", "Read the passphrase from the first line of a file instead of asking",
@@ -19,13 +16,11 @@ let backupCommand = CommandDefinition(
   ],
   options: [passphraseFile]
 ) { invocation in
-  let directory = SiteOpening.directory(invocation)
-  try directory.requireSite()
-  let file = OperatorFile.absolute(invocation.arguments[0])
-  let passphrase = try passphrase(invocation, isNew: true)
+  _ = try invocation.snapshot
+  let request = BackUpSite(
+    file: OperatorFile.absolute(invocation.arguments[0]), passphrase: try passphrase(invocation, isNew: true))
   Interrupts.catchThem()
-  try SiteBackup.make(of: directory, in: file, passphrase: passphrase, as: Actor.current(), pulse: endIfInterrupted)
-  Terminal.out("backed up the site in \(directory.path) to \(file)")
+  Terminal.out(try invocation.site.send(request))
 }
 
 let restoreCommand = CommandDefinition(
@@ -36,25 +31,16 @@ let restoreCommand = CommandDefinition(
   arguments: [ArgumentDefinition(name: "FILE", help: "A file written by easel site backup", completes: .files)],
   options: [passphraseFile]
 ) { invocation in
-  let directory = SiteOpening.directory(invocation)
-  let file = OperatorFile.absolute(invocation.arguments[0])
-  let passphrase = try passphrase(invocation, isNew: false)
+  let request = RestoreSite(
+    file: OperatorFile.absolute(invocation.arguments[0]), passphrase: try passphrase(invocation, isNew: false))
   Interrupts.catchThem()
-  let result = try SiteRestoration.restore(
-    file, into: directory, passphrase: passphrase, as: Actor.current(), pulse: endIfInterrupted)
-  if let warning = result.warning { Terminal.err("warning: \(warning.addressed(to: Hints.program))") }
-  for finding in result.audit.findings { Terminal.err("warning: the audit log was restored as it was: \(finding)") }
-  Terminal.out(
-    "restored the site \(result.site.name) of \(result.madeAt) into \(directory.path); it changes nothing on its hosts until you "
-      + "confirm an operation")
-}
-
-private func endIfInterrupted() throws {
-  if Interrupts.pending { throw EaselError(.interrupted, .interrupted, "stopped; nothing was written") }
+  let restored = try invocation.site.send(request)
+  for warning in restored.warnings { Terminal.err("warning: \(invocation.site.text(warning))") }
+  Terminal.out(restored.summary)
 }
 
 /// - Parameter isNew: nobody would notice a slip of the finger before it is too late: it is asked for twice.
-private func passphrase(_ invocation: Invocation, isNew: Bool) throws -> Secret {
+private func passphrase(_ invocation: Invocation, isNew: Bool) throws -> SentSecret {
   var text: String?
   if let file = invocation.value("passphrase-file") {
     guard let data = try InputFile.read(file) else {
@@ -74,5 +60,5 @@ private func passphrase(_ invocation: Invocation, isNew: Bool) throws -> Secret 
     }
   }
   guard let text, !text.isEmpty else { throw EaselError(.usage, .noPassphrase, "the passphrase is empty") }
-  return Secret(text)
+  return SentSecret(Secret(text))
 }

@@ -1,0 +1,33 @@
+import EaselFiles
+import EaselModel
+import EaselSiteAPI
+import FoundationEssentials
+
+let kubeconfigCommand = CommandDefinition(
+  name: "kubeconfig", summary: "Print a cluster's administrator kubeconfig",
+  discussion:
+    "It works from where it is asked for: where only members know the name of the cluster's endpoint, it names the virtual IP,\n"
+    + "or else a control plane that answers here. Each control plane also has a context of its own, named after its machine.\n"
+    + "In controller mode, --import gives the site a new kubeconfig when its own no longer works.",
+  arguments: [ArgumentDefinition(name: "CLUSTER", help: "The cluster's name", completes: .clusters)],
+  options: [
+    .value("file", "FILE", "Write it to a file that only you can read, instead of printing it", completes: .files),
+    .value("import", "FILE", "Try this kubeconfig, and store it in the place of the site's", completes: .files),
+    .value("context", "NAME", "With --import: a context of the kubeconfig (default: its current one)"),
+  ]
+) { invocation in
+  if let file = invocation.value("import") { return try importKubeconfig(file, invocation) }
+  if invocation.has("context") { throw invocation.usage("--context needs --import") }
+  let text = try invocation.site.send(GetKubeconfig(cluster: invocation.arguments[0])).secret.text
+  guard let file = invocation.value("file") else { return Terminal.outFile(text) }
+  guard FileManager.default.createFile(atPath: file, contents: Data(text.utf8), attributes: [.posixPermissions: 0o600])
+  else { throw EaselError(.failed, .fileNotWritten, "writing \(file) failed", advice: "choose another --file") }
+  Terminal.out("written to \(file)")
+}
+
+private func importKubeconfig(_ file: String, _ invocation: Invocation) throws {
+  if invocation.has("file") { throw invocation.usage("--import prints nothing, and takes no --file") }
+  let kubeconfig = try readKubeconfig(OperatorFile.absolute(file), context: invocation.value("context"))
+  Terminal.out(
+    try invocation.site.send(ImportKubeconfig(cluster: invocation.arguments[0], kubeconfig: kubeconfig, file: file)))
+}
