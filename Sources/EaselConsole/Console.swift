@@ -1,5 +1,4 @@
 package import EaselAppliance
-internal import EaselModel
 package import EaselTerminal
 
 /// The entry point of the console.

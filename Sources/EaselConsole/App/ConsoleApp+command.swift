@@ -1,5 +1,4 @@
 internal import EaselModel
-internal import EaselSiteAPI
 internal import EaselTerminal
 
 extension ConsoleApp {
@@ -83,7 +82,7 @@ extension ConsoleApp {
     return [
       .perform {
         await environment.onThread {
-          switch Result(doing: tr("writing \(path)"), { try environment.services.files.write(text, to: path) }) {
+          switch Result(doing: tr("writing \(path)"), { try environment.files.write(text, to: path) }) {
           case .success: .note(tr("wrote \(path)"), isProblem: false)
           case .failure(let error): .note(error.message + error.advice.prefixed("; "), isProblem: true)
           }

@@ -52,7 +52,7 @@ extension ConsoleApp {
       surroundings.site = glance.view
       return screen.draw(on: canvas, surroundings)
     }
-    if feed == nil, environment.site != nil {
+    if feed == nil, environment.hasSite {
       let text = stale.map { tr("The site has not responded yet: \($0.why)") } ?? tr("Reading the site's state ...")
       _ = canvas.part(canvas.bounds.inset(horizontal: 2, vertical: min(1, canvas.height - 1))).paragraph(
         text, stale == nil ? .muted : .warning)
@@ -137,13 +137,13 @@ extension ConsoleApp {
 
   private func messageLines(width: Int) -> [MessageLine] {
     var lines: [MessageLine] = []
-    if let stale, environment.site != nil {
+    if let stale, environment.hasSite {
       lines.append(
         .stale(
           stale.since.map { tr("stale data since \(Words.clockAndZone($0)): \(stale.why); retrying") }
             ?? tr("stale data: \(stale.why); retrying")))
     }
-    if let why = environment.copyReason?.words { lines.append(.stale(why)) }
+    if let why = feed?.view.copyNotice { lines.append(.stale(why)) }
     if let note {
       // In full if there is space.
       let most = size.height >= 16 ? (width < 60 ? 5 : 3) : size.height >= 10 ? 4 : 1

@@ -1,5 +1,4 @@
 internal import EaselModel
-internal import EaselSiteAPI
 internal import EaselTerminal
 
 extension ConsoleApp {
@@ -27,6 +26,9 @@ extension ConsoleApp {
     if let action = keys.action(for: key) {
       return noticed(key, action) { app in
         let own = app.book[app.top.keyMap.name].bindings.contains { $0.action == action }
+        if let request = RequestActions.request(of: action) {
+          return app.open(RequestActions.screen(request, tab: app.top.tab))
+        }
         if !own, let effects = app.global(action) { return effects }
         return app.run(app.top.perform(action, surroundings), from: number)
       }
@@ -50,7 +52,7 @@ extension ConsoleApp {
   /// On a page without tabs, numbers open main tabs, except while a change is being edited.
   private mutating func mainTab(_ key: Key) -> [ConsoleEffect] {
     let shown = RootTab.shown(feed?.view)
-    guard environment.site != nil, !top.isFlow, let number = key.typed?.wholeNumberValue,
+    guard environment.hasSite, !top.isFlow, let number = key.typed?.wholeNumberValue,
       shown.indices.contains(number - 1)
     else { return unknown(key) }
     return root(shown[number - 1])
@@ -131,10 +133,10 @@ extension ConsoleApp {
     case "back":
       if top.unwind() { return [] }
       if stack.count > 1 { return back() }
-      if environment.site == nil { return quit() }
+      if !environment.hasSite { return quit() }
       return top.tab == .overview ? [] : root(.overview)
     case "leave":
-      if environment.site == nil, stack.count == 1 { return quit() }
+      if !environment.hasSite, stack.count == 1 { return quit() }
       if stack.count == 1 { return quit(confirming: book["global"].keys(for: "leave").first?.label ?? "q") }
       isQuitArmed = false
       return back()
@@ -162,7 +164,7 @@ extension ConsoleApp {
 
   var tabs: (titles: [String], selected: Int)? {
     if let own = top.tabs { return own }
-    guard environment.site != nil, stack.count == 1 else { return nil }
+    guard environment.hasSite, stack.count == 1 else { return nil }
     let shown = RootTab.shown(feed?.view)
     return (shown.map(\.title), shown.firstIndex(of: top.tab) ?? 0)
   }
@@ -221,7 +223,7 @@ extension ConsoleApp {
       let (environment, history) = (environment, prompt.history)
       let keep: ConsoleEffect = .perform {
         await environment.onThread {
-          environment.services.drafts.save(history.joined(separator: "\n"), named: CommandPrompt.historyName)
+          environment.files.saveDraft(history.joined(separator: "\n"), named: CommandPrompt.historyName)
           return nil
         }
       }

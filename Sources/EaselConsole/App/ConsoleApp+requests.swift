@@ -18,24 +18,22 @@ extension ConsoleApp {
       case .ask(let dialog, let then): question = Question(dialog, then, from: number, in: feed?.view)
       case .menu(let menu): self.menu = menu
       case .say(let text, let isProblem): note = (text, isProblem)
-      case .perform(let work): effects.append(.perform { .reply(await work(), to: number) })
+      case .perform(let work):
+        effects.append(
+          .perform { [environment] in await environment.onThread { .reply(work(environment), to: number) } })
       case .effect(let effect): effects.append(effect)
       case .runProgram(let arguments):
         effects.append(.runProgram(arguments) { status in .reply(.ran(status), to: number) })
       case .settings(let settings): effects += take(settings)
-      case .connect(let site, let screens):
-        environment.site = site
+      case .connect(let screens):
+        environment.hasSite = true
         feed = nil
         stack = [Entry(number: take(), screen: OverviewScreen())]
         (forward, past, future, note) = ([], [], [], nil)
         effects += look()
         for screen in screens { effects += open(screen) }
       case .startEngine: effects += startEngine()
-      case .transfer(let source):
-        guard let site = feed?.view.snapshot else { break }
-        do { try environment.services.transfers.start(source, into: site) } catch {
-          note = ((error as? EaselError)?.description ?? "\(error)", true)
-        }
+      case .transfer(let source): environment.transfers.start(source, environment)
       }
     }
     return effects
@@ -96,7 +94,7 @@ extension ConsoleApp {
 
   mutating func open(_ screen: any ConsoleScreen) -> [ConsoleEffect] {
     var screen = screen
-    if var page = screen as? any FormScreen, page.restore(environment.services.drafts.text) {
+    if var page = screen as? any FormScreen, page.restore(environment.files.draft) {
       screen = page
       let key = surroundings.keys["form"].keys(for: "form.clear").first?.label ?? ":clear"
       note = (tr("your earlier input is restored: \(key) starts over"), false)
@@ -165,20 +163,23 @@ extension ConsoleApp {
   }
 
   private func submit(_ changes: ChangeSet, from number: Int) -> [ConsoleEffect] {
-    guard let site = environment.site, !environment.isReadOnly else {
+    guard !environment.isReadOnly else {
       let error = EaselError(
         .refused, .readOnly, tr("this console is read-only"), advice: Advice(tr("start it without --read-only")))
       return [.perform { .submitted(.failure(error), command: "", from: number) }]
     }
     let command = CommandText.text(
-      changes, site: feed?.view.snapshot, definition: environment.services.manifests.definition)
+      changes, site: feed?.view.snapshot, definition: environment.files.definition)
     let environment = environment
     return [
       .perform {
         let result = await environment.onThread {
           Result(doing: tr("submitting the change")) {
-            try site.submit(
-              changes.intents, sealing: changes.secrets, as: environment.actor, placing: changes.placing)
+            try locating(changes.placing) {
+              try environment.client.send(
+                SubmitChanges(
+                  Changes(changes.intents), secrets: changes.secrets.mapValues { $0.mapValues(SentSecret.init) }))
+            }
           }
         }
         return .submitted(result, command: command, from: number)
@@ -189,17 +190,16 @@ extension ConsoleApp {
   mutating func submitted(
     _ result: Result<[Submission], EaselError>, _ command: String, _ number: Int
   ) -> [ConsoleEffect] {
-    let at = feed?.view.now ?? .zero
+    log(command, result.map { $0.map(\.message).joined(separator: "; ") })
     switch result {
     case .failure(let refused):
       let error = refused.addressed(to: environment.program)
-      commands.append(CommandLogEntry(at: at, command: command, result: "\(error.code): \(error.message)"))
+
       note = (error.message + error.advice.prefixed("; "), true)
       guard let index = stack.firstIndex(where: { $0.number == number }) else { return [] }
       return run(stack[index].screen.receive(.refused(error), surroundings), from: number)
     case .success(let submissions):
-      let messages = submissions.map(\.message).joined(separator: "; ")
-      commands.append(CommandLogEntry(at: at, command: command, result: messages))
+
       let lines = command.split(whereSeparator: \.isNewline)
       note = ("$ \(lines.first ?? "")" + (lines.count > 1 ? tr(" ...  (@ shows all of it)") : ""), false)
       var effects = look()
@@ -212,7 +212,7 @@ extension ConsoleApp {
       }
       guard stack.last?.number == number, top.isFlow else { return effects }
       while stack.count > 1, top.isFlow {
-        if let draft = top.draft { environment.services.drafts.save(nil, named: draft.name) }
+        if let draft = top.draft { environment.files.saveDraft(nil, named: draft.name) }
         stack.removeLast()
       }
       forgetMarks(of: stack.count - 1)
@@ -224,6 +224,15 @@ extension ConsoleApp {
       }
       return effects
     }
+  }
+
+  mutating func log(_ command: String, _ result: Result<String, EaselError>) {
+    let text =
+      switch result {
+      case .success(let message): message
+      case .failure(let error): "\(error.code): \(error.message)"
+      }
+    commands.append(CommandLogEntry(at: feed?.view.now ?? .zero, command: command, result: text))
   }
 
   /// Clear the marks once the action is submitted.
@@ -247,7 +256,7 @@ extension ConsoleApp {
     return [
       .perform {
         await environment.onThread {
-          switch Result(doing: tr("starting an engine"), { try environment.services.site.ensureEngine() }) {
+          switch Result(doing: tr("starting an engine"), { try environment.client.send(StartEngine(verifies: true)) }) {
           case .success: .note(quietly ? "" : Self.engineStarted, isProblem: false)
           case .failure(let error): .note(error.message, isProblem: true)
           }

@@ -64,17 +64,12 @@ package struct ConsoleApp: Application {
       let help = book["global"].keys(for: "help").first?.label ?? ":help"
       note = (more > 0 ? tr("\(problem) (and \(more) more: \(help))") : problem, true)
     }
-    prompt = CommandPrompt(history: environment.services.drafts.text(named: CommandPrompt.historyName) ?? "")
-    stack = [Entry(number: 0, screen: environment.site == nil ? StartScreen() : OverviewScreen())]
+    prompt = CommandPrompt(history: environment.files.draft(named: CommandPrompt.historyName) ?? "")
+    stack = [Entry(number: 0, screen: !environment.hasSite ? StartScreen() : OverviewScreen())]
   }
 
   package mutating func handle(_ event: EaselTerminal.Event<ConsoleMessage>) -> [ConsoleEffect] {
-    defer {
-      let name = stack.reversed().lazy.compactMap { ($0.screen as? ClusterDetailScreen)?.name }.first
-      let cluster = name.flatMap { feed?.view.cluster($0) }
-      environment.services.site.show(cluster: cluster?.spec.has(.clusterAPI) == true ? cluster?.uid : nil)
-    }
-    return TimeWords.$current.withValue(times) { act(on: event) }
+    TimeWords.$current.withValue(times) { act(on: event) }
   }
 
   /// The current time format.
@@ -175,19 +170,19 @@ package struct ConsoleApp: Application {
 
   /// Reads the site; the next read is scheduled when it is finished.
   mutating func look() -> [ConsoleEffect] {
-    guard let site = environment.site else { return [] }
-    let last = feed
+    guard environment.hasSite else { return [] }
+    let (site, last) = (environment.client, feed)
     let environment = environment
     following = Following(isTold: following.isTold, isLooking: true)
     return [
       .begin { done in
         environment.blocking {
           // Before reading, so that a change during the read is reported.
-          let isTold = environment.post.map { post in site.tellOfChange { post(.siteChanged) } } ?? false
-          if last == nil, let post = environment.post, let glance = try? SiteFeed.glance(at: site) {
+          let isTold = environment.post.map { post in site.watch { post(.siteChanged) } } ?? false
+          if last == nil, let post = environment.post, let glance = try? SiteFeed.summary(of: site) {
             post(.glance(glance))
           }
-          switch Result(doing: tr("reading the site"), { try SiteFeed.look(at: site, after: last) }) {
+          switch Result(doing: tr("reading the site"), { try SiteFeed.read(site, after: last) }) {
           case .success(let feed): done(.feed(feed, isTold: isTold))
           case .failure(let error): done(.feedFailed(error))
           }
@@ -230,15 +225,13 @@ package struct ConsoleApp: Application {
   private mutating func tick() -> [ConsoleEffect] {
     guard let feed, stale == nil, following.isTold, !following.isLooking else { return [] }
     guard let later = feed.at(environment.clock()) else { return look() }
-    let snapshot = later.view.snapshot
-    if snapshot.engineRuns, snapshot.isMoving, environment.services.site.isLeaderGone(of: snapshot.lease) {
-      return look()
-    }
+    // An engine that was killed holds its lease for some seconds more, and writes nothing.
+    if later.view.snapshot.engineRuns, later.view.snapshot.isMoving { return look() }
     if !later.isSame(as: feed) {
       self.feed = later
       refresh()
     }
-    guard let site = environment.site, !feed.view.isSimulated else { return clock() }
+    guard !feed.view.isSimulated else { return clock() }
     // The clock wakes the console anyway, so use it to check whether the site responded.
     if let probe = following.probe, !probe.isAnswered.load(ordering: .acquiring) {
       stale = (freshUntil, tr("the state store does not respond"))
@@ -246,11 +239,13 @@ package struct ConsoleApp: Application {
     }
     let (probe, environment) = (Probe(), environment)
     following.probe = probe
+    let name = stack.reversed().lazy.compactMap { ($0.screen as? ClusterDetailScreen)?.name }.first
+    let viewed = name.flatMap(feed.view.cluster).flatMap { $0.spec.has(.clusterAPI) ? $0.uid : nil }
     return clock() + [
       .begin { done in
         environment.blocking {
           // The next read reports the error.
-          try? site.answer()
+          _ = try? environment.client.send(Ping(viewing: viewed))
           probe.isAnswered.store(true, ordering: .releasing)
           done(nil)
         }
@@ -289,6 +284,7 @@ package struct ConsoleApp: Application {
       let isNews = stale != nil || feed?.isSame(as: new) != true
       (feed, glance) = (new, nil)
       answeredAt = environment.clock()
+      if new.view.details.writeError != nil { environment.isReadOnly = true }
       // It has already finished.
       if new.view.snapshot.lacksEngine, note?.text == Self.engineStarted { note = nil }
       stale = nil
@@ -308,6 +304,7 @@ package struct ConsoleApp: Application {
       return [.stopTimer("stale"), .stopTimer("clock"), .startTimer("look", after: .seconds(1))]
     case .submitted(let result, let command, let number): return submitted(result, command, number)
     case .reply(let reply, let number):
+      if case .done(let result, let command) = reply { log(command, result) }
       guard let index = stack.firstIndex(where: { $0.number == number }) else { return [] }
       let requests = stack[index].screen.receive(reply, surroundings)
       return run(requests, from: number)
@@ -351,7 +348,7 @@ package struct ConsoleApp: Application {
   }
 
   func keepDraft(of screen: any ConsoleScreen, now: Bool = false) {
-    if let draft = screen.draft { environment.services.drafts.save(draft.text, named: draft.name) }
+    if let draft = screen.draft { environment.files.saveDraft(draft.text, named: draft.name) }
   }
 
   /// The message after quitting: which operations continue, and which wait for what.

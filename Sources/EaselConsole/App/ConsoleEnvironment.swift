@@ -1,14 +1,15 @@
 package import EaselModel
 package import EaselSiteAPI
-internal import EaselSimulation
-internal import EaselTerminal
 
 /// The console's dependencies and start-up options.
 package struct ConsoleEnvironment: Sendable {
-  /// Access to the site; nil if there is none, which opens the start page.
-  package var site: (any SiteAccess)?
-  package var actor: Actor
-  var services: Services
+  var client: any SiteClient
+  /// False opens the start page.
+  package var hasSite: Bool
+  var files: any UserFiles
+  let transfers = Transfers()
+  /// The content folder of a site that is created on the start page; nil for one of its own.
+  package var newSiteContent: String?
   var preferences: any Preferences
   var process: any ConsoleProcess
   /// Delivers an unsolicited message, only the newest of its kind; nil if there is no receiver.
@@ -31,18 +32,6 @@ package struct ConsoleEnvironment: Sendable {
   package var endsWhenIdle = false
   /// Disables everything that changes something.
   package var isReadOnly = false
-  /// Why the site is shown as a copy from when the console started.
-  package enum CopyReason: Sendable {
-    case diskIsFull, fileSystemIsReadOnly
-
-    var words: String {
-      switch self {
-      case .diskIsFull: tr("the state disk is full: this is a read-only copy")
-      case .fileSystemIsReadOnly: tr("the state disk is read-only: this is a copy")
-      }
-    }
-  }
-  package var copyReason: CopyReason?
   /// Whether the mouse is on at start; nil lets the terminal decide.
   package var mouse: Bool?
   /// The user's keys: action and key names.
@@ -53,19 +42,10 @@ package struct ConsoleEnvironment: Sendable {
   package var program = "easel"
 
   package init(
-    site: (any SiteAccess)?, actor: Actor, services: Services, preferences: any Preferences,
+    client: any SiteClient, hasSite: Bool, files: any UserFiles, preferences: any Preferences,
     process: any ConsoleProcess, blocking: @escaping @Sendable (@escaping @Sendable () -> Void) -> Void
   ) {
-    self.site = site
-    self.actor = actor
-    self.services = services
-    self.preferences = preferences
-    self.process = process
-    self.blocking = blocking
-  }
-
-  /// Plans changes as this console's user. Blocks.
-  func plans(for changes: ChangeSet, in site: SiteSnapshot, detailed: Bool) throws -> [PlanPreview] {
-    try services.planner.plans(for: changes.intents, in: site, as: actor, detailed: detailed, locate: changes.placing)
+    (self.client, self.hasSite, self.files) = (client, hasSite, files)
+    (self.preferences, self.process, self.blocking) = (preferences, process, blocking)
   }
 }

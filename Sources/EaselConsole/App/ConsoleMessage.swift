@@ -2,7 +2,6 @@ package import EaselClusterAPI
 package import EaselModel
 package import EaselPlans
 package import EaselSiteAPI
-package import EaselSimulation
 package import EaselTerminal
 
 /// An effect of the console.
@@ -32,22 +31,20 @@ package enum ConsoleMessage: Sendable {
 
 /// A reply to work that a screen started.
 package enum Reply: Sendable {
-  case plans(Result<[PlanPreview], EaselError>)
-  /// The plans of changes that were completed for them.
-  case completed(ChangeSet, [PlanPreview])
+  case plans(Result<PlannedChanges, EaselError>)
   case log(Result<[String], EaselError>, from: Int)
   case units(Result<[HostUnit], EaselError>)
   case usage(Result<HostUsage, EaselError>, host: String)
   case unitLog(Result<HostLogPage, EaselError>, unit: String)
   case hostKey(Result<String, EaselError>)
-  case login(Result<HostLogin, EaselError>)
+  case login(Result<[Host.Spec], EaselError>)
   /// The spec of a host under its new address.
   case relocated(Result<Host.Spec, EaselError>)
   /// All invitations, and the one that was just created.
   case invitations(Result<(issued: IssuedInvitation?, all: [Invitation]), EaselError>)
-  /// The paths of the files of a backup.
-  case exported(Result<[String], EaselError>)
-  case site(Result<any SiteAccess, EaselError>)
+  case site(Result<String, EaselError>)
+  /// The intent that adds a pending host.
+  case acceptance(Result<Intent, EaselError>)
   /// A program started by the screen has exited.
   case ran(Int32)
   /// A file with definitions and its text.
@@ -61,16 +58,14 @@ package enum Reply: Sendable {
   case choices(Result<[Choices.Item], EaselError>, ChoicesQuestion)
   /// What an environment says of an account's credentials.
   case account(Result<AccountAnswer, EaselError>)
-  /// A kubeconfig that reaches its cluster.
-  case kubeconfig(Result<Secret, EaselError>)
-  /// The index of the content folder.
+  /// The sentence with which a request has ended, and the command that does the same.
+  case done(Result<String, EaselError>, command: String)
+  /// The index of a content folder.
   case content(Result<SiteContent, EaselError>)
   /// The exact version that would be downloaded, and how much it is.
-  case download(Result<(version: String, words: String), EaselError>)
+  case download(Result<DownloadEstimate, EaselError>)
   /// The newest patches that are published.
   case published(Result<[KubernetesVersion], EaselError>)
-  /// A content folder chosen by the user: its absolute path and index.
-  case folder(Result<(path: String, index: ContentIndex), EaselError>)
   /// The verification result of a content file; nil if it is correct.
   case verified(ContentIndex.Item, EaselError?)
   /// The submitted intent was refused; nothing has changed.
@@ -89,15 +84,6 @@ extension Result where Failure == EaselError {
     }
   }
 
-  init(doing gerund: String, _ body: () async throws -> Success) async {
-    do {
-      self = .success(try await body())
-    } catch let error as EaselError {
-      self = .failure(error)
-    } catch {
-      self = .failure(EaselError(.failed, .unexpected, "\(gerund): \(error)"))
-    }
-  }
 }
 
 extension ConsoleEnvironment {

@@ -4,6 +4,7 @@ package import EaselSiteAPI
 package protocol ConsoleProcess: Sendable {
   /// Facts for the Settings page; read on the UI thread.
   var about: [AboutLine] { get }
+  var hostName: String { get }
   /// Whether input comes from a terminal. Linear mode runs programs only then.
   var isInteractive: Bool { get }
   /// Runs a program on the terminal, in linear mode, and returns its exit status.

@@ -23,15 +23,9 @@ struct Surroundings {
       .flatMap { $0 > 0 ? $0 : nil }
   }
 
-  var services: Services { environment.services }
+  var files: any UserFiles { environment.files }
   var isReadOnly: Bool { environment.isReadOnly }
   var settings: ConsoleSettings { environment.settings }
-  /// The leading engine, if it has another build.
-  var otherBuild: OtherBuild? {
-    site.flatMap {
-      $0.snapshot.engineRuns ? environment.services.site.otherBuild(holder: $0.snapshot.lease.holder) : nil
-    }
-  }
 }
 
 /// A request from a screen to the console. Screens change only themselves.
@@ -49,17 +43,34 @@ enum Request {
   case menu(Menu)
   case say(String, isProblem: Bool)
   /// Runs work outside the UI thread; the result arrives in `receive`.
-  case perform(@Sendable () async -> Reply)
+  case perform(@Sendable (ConsoleEnvironment) -> Reply)
   case effect(ConsoleEffect)
   /// Runs a program on the terminal; its exit status arrives in `receive`.
   case runProgram([String])
   /// Applies and saves settings.
   case settings(ConsoleSettings)
-  /// A site was opened.
-  case connect(any SiteAccess, then: [any ConsoleScreen])
+  /// The site was created.
+  case connect(then: [any ConsoleScreen])
   case startEngine
   /// Begins to bring content into the site's store.
   case transfer(ContentTransfer.Source)
+}
+
+extension Request {
+  /// Sends a request to the site; its result arrives in `receive`.
+  static func send<Sent: SiteRequest>(
+    _ request: Sent, then reply: @escaping @Sendable (Result<Sent.Reply, EaselError>) -> Reply
+  ) -> Request {
+    .run({ try $0.client.send(request) }, then: reply)
+  }
+
+  /// The same for any work that blocks.
+  static func run<Value>(
+    _ work: @escaping @Sendable (ConsoleEnvironment) throws -> Value,
+    then reply: @escaping @Sendable (Result<Value, EaselError>) -> Reply
+  ) -> Request {
+    .perform { environment in reply(Result { try work(environment) }.mapError(EaselError.init(wrapping:))) }
+  }
 }
 
 /// A screen of the console. A value with its state, its key map, its rows from the snapshot, and its drawing.

@@ -1,5 +1,4 @@
 internal import EaselModel
-internal import EaselSiteAPI
 internal import EaselTerminal
 
 /// Sends text to the pager, the editor or a file.
@@ -12,7 +11,7 @@ enum External {
         .perform {
           await environment.onThread {
             switch Result(
-              doing: tr("saving \(name)"), { try environment.services.files.saveLog(text + "\n", named: name) })
+              doing: tr("saving \(name)"), { try environment.files.saveLog(text + "\n", named: name) })
             {
             case .success(let path): .note(tr("saved to \(path)"), isProblem: false)
             case .failure(let error): .note(error.message + error.advice.prefixed("; "), isProblem: true)
@@ -31,8 +30,10 @@ enum External {
     guard !environment.pager.isEmpty else {
       return [.say(tr("$PAGER is not set"), isProblem: true)]
     }
-    let drafts = environment.services.drafts
-    switch Result(doing: tr("writing a file for the pager"), { try drafts.temporaryFile(named: name, text: text) }) {
+
+    switch Result(
+      doing: tr("writing a file for the pager"), { try environment.files.temporaryFile(named: name, text: text) })
+    {
     case .failure(let error): return [.say(error.message, isProblem: true)]
     case .success(let path):
       return [

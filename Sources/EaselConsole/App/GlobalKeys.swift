@@ -97,7 +97,7 @@ struct KeyBook: Sendable {
     CommandLogScreen.keys,
     SettingsScreen.keys, ThemeScreen.keys, ContentScreen.keys, ContentFilesScreen.keys, CompareScreen.keys,
     CompareScreen.changeKeys, EditScreen.keys, ApplyScreen.keys, PlanStepsScreen.keys, TextScreen.keys,
-  ]
+  ].map(RequestActions.adding)
 
   subscript(_ name: String) -> KeyMap { maps[name] ?? KeyMap(name, []) }
 

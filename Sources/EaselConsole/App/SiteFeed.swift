@@ -1,50 +1,37 @@
 internal import EaselModel
+internal import EaselSiteAPI
 
 /// The newest state of a site for the screens, and where the next read continues.
 package struct SiteFeed: Sendable {
   let view: SiteView
-  private let eventSequence: Int64
-  private let auditSequence: Int64
+  private let position: FeedPosition
   /// Incremented with every new view.
   let serial: Int
 
-  static let keptEvents = 1000
-  private static let chunk = 1000
+  static let keptEvents = SiteUpdate.feedLimit
 
-  /// Reads the site. Blocks. Reuses unchanged parts of `last`.
-  static func look(at site: any SiteAccess, after last: SiteFeed?) throws -> SiteFeed {
-    let snapshot = try site.snapshot()
-    var events: [Event] = []
-    var eventSequence = last?.eventSequence ?? 0
-    while true {
-      let more = try site.events(after: eventSequence, object: nil, limit: chunk)
-      guard let newest = more.last, newest.sequence > eventSequence else { break }
-      eventSequence = newest.sequence
-      events = Array((events + more).suffix(keptEvents))
-      if more.count < chunk { break }
+  /// Reads the site with one request. Blocks. Reuses unchanged parts of `last`.
+  static func read(_ site: any SiteClient, after last: SiteFeed?) throws -> SiteFeed {
+    let known = last?.position ?? FeedPosition()
+    let update = try site.send(GetSnapshot(feed: known))
+    let details = SiteView.Details(leader: update.leader, content: update.content, writeError: update.writeError)
+    if let last, update.events.isEmpty, update.audit.isEmpty, last.view.snapshot.isSame(as: update.snapshot),
+      last.view.details == details
+    {
+      return last.at(update.snapshot)
     }
-    var audit: [AuditRecord] = []
-    var auditSequence = last?.auditSequence ?? 0
-    while true {
-      let more = try site.auditRecords(after: auditSequence, limit: chunk)
-      guard let newest = more.last, newest.sequence > auditSequence else { break }
-      auditSequence = newest.sequence
-      audit = Array((audit + more).suffix(keptEvents))
-      if more.count < chunk { break }
-    }
-    if let last, events.isEmpty, audit.isEmpty, last.view.snapshot.isSame(as: snapshot) {
-      return last.at(snapshot)
-    }
-    return SiteFeed(
-      view: SiteView(
-        snapshot, events: Array((events.reversed() + (last?.view.events ?? [])).prefix(keptEvents)),
-        audit: Array((audit.reversed() + (last?.view.audit ?? [])).prefix(keptEvents)), after: last?.view),
-      eventSequence: eventSequence, auditSequence: auditSequence, serial: (last?.serial ?? 0) + 1)
+    var view = SiteView(
+      update.snapshot, events: Array((update.events.reversed() + (last?.view.events ?? [])).prefix(keptEvents)),
+      audit: Array((update.audit.reversed() + (last?.view.audit ?? [])).prefix(keptEvents)), after: last?.view)
+    view.details = details
+    let position = FeedPosition(
+      event: update.events.last?.sequence ?? known.event, audit: update.audit.last?.sequence ?? known.audit)
+    return SiteFeed(view: view, position: position, serial: (last?.serial ?? 0) + 1)
   }
 
   /// What can be said of a large site before it is read whole; nil for others.
-  static func glance(at site: any SiteAccess) throws -> SiteFeed? {
-    try site.glance().map { SiteFeed(view: SiteView($0), eventSequence: 0, auditSequence: 0, serial: 0) }
+  static func summary(of site: any SiteClient) throws -> SiteFeed? {
+    try site.send(GetSummary()).map { SiteFeed(view: SiteView($0), position: FeedPosition(), serial: 0) }
   }
 
   /// Whether the same is to be seen.
@@ -56,8 +43,7 @@ package struct SiteFeed: Sendable {
   /// The same state at a later time, from `snapshot`. Displayed times have a resolution of a second.
   private func at(_ snapshot: SiteSnapshot) -> SiteFeed {
     if view.now.milliseconds / 1000 == snapshot.now.milliseconds / 1000 { return self }
-    return SiteFeed(
-      view: view.at(snapshot), eventSequence: eventSequence, auditSequence: auditSequence, serial: serial)
+    return SiteFeed(view: view.at(snapshot), position: position, serial: serial)
   }
 }
 

@@ -2,21 +2,21 @@ import CSys
 import EaselAgentProtocol
 import EaselConsole
 import EaselProcess
-import EaselRuntime
 import EaselSiteAPI
 import Glibc
 
 /// This process and its terminal, for the console.
 struct TerminalProcess: ConsoleProcess {
-  let directory: StateDirectory
+  let statePath: String
   let configFolder: String
   let report = TerminalReport()
 
+  var hostName: String { ThisMachine.hostName() }
   var isInteractive: Bool { Terminal.inputIsTerminal }
 
   var about: [AboutLine] {
     [
-      AboutLine("Easel", Build.current.description), AboutLine("State", directory.path),
+      AboutLine("Easel", Build.current.description), AboutLine("State", statePath),
       AboutLine("Settings file", "\(configFolder)/console"), AboutLine("Key file", "\(configFolder)/keys"),
     ] + report.lines
   }
@@ -32,7 +32,7 @@ struct TerminalProcess: ConsoleProcess {
 
   /// Its output stays on the terminal until Enter.
   func addHostCommand(for address: HostAddress) -> [String] {
-    var command = [ThisMachine.program(), "--state", directory.path, "host", "add", address.name]
+    var command = [ThisMachine.program(), "--state", statePath, "host", "add", address.name]
     command += (address.address.isEmpty ? [] : ["--address", address.address]) + ["--ask-sudo-password"]
     if let user = address.user { command += ["--user", user] }
     if let port = address.port { command += ["--port", "\(port)"] }

@@ -2,7 +2,6 @@ import EaselConsole
 import EaselFiles
 import EaselModel
 import EaselProcess
-import EaselRuntime
 import EaselTerminal
 import FoundationEssentials
 import Glibc
