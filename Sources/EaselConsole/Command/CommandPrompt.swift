@@ -1,4 +1,3 @@
-internal import EaselModel
 internal import EaselTerminal
 
 /// The `:` command line with its completions.
@@ -63,7 +62,7 @@ struct CommandPrompt {
         line.begin(text)
         // Similar matches are only suggested; they run after Tab completes them.
         matches = Destination.near(meant, in: Destination.all(surroundings))
-        if surroundings.site == nil, surroundings.environment.site != nil {
+        if surroundings.site == nil, surroundings.environment.hasSite {
           line.error = tr("the site has not responded yet: Enter retries")
         } else if !matches.isEmpty {
           line.error = tr("nothing has that name; Tab completes the first match above")

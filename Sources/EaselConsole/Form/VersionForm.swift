@@ -8,9 +8,8 @@ struct VersionOffer {
   private(set) var isLooking = false
 
   init(_ surroundings: Surroundings) {
-    let site = surroundings.site?.snapshot
-    let local = site.map(surroundings.services.versions.localVersions)
-    catalog = VersionCatalog(local: local ?? [], site: site?.site.spec)
+    let site = surroundings.site
+    catalog = VersionCatalog(local: site?.details.content?.kubernetes ?? [], site: site?.snapshot.site.spec)
   }
 
   var canLook: Bool { catalog.canAskUpstream && catalog.published.isEmpty }
@@ -23,19 +22,12 @@ struct VersionOffer {
 
   /// Asks what is published, off the UI thread.
   mutating func look(_ surroundings: Surroundings) -> [Request] {
-    guard canLook, !isLooking, let site = surroundings.site?.snapshot else { return [] }
+    guard canLook, !isLooking else { return [] }
     isLooking = true
-    let environment = surroundings.environment
+
     return [
       .say(tr("looking for newer versions ..."), isProblem: false),
-      .perform {
-        await environment.onThread {
-          .published(
-            Result(doing: tr("looking for newer versions")) {
-              try environment.services.versions.publishedVersions(for: site)
-            })
-        }
-      },
+      .send(ListPublishedVersions(), then: Reply.published),
     ]
   }
 

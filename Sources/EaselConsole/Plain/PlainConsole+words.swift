@@ -17,7 +17,7 @@ extension PlainConsole {
       if case .ask(let verb) = destination.action { return await hand(verb) }
       return await hand(destination.words)
     }
-    if surroundings.site == nil, surroundings.environment.site != nil {
+    if surroundings.site == nil, surroundings.environment.hasSite {
       say("  " + tr("the site has not responded yet: type it again"))
       return .said
     }

@@ -57,8 +57,8 @@ package final class PlainConsole {
   /// Runs until the operator quits or the input ends; returns the exit status.
   package func run() async -> Int32 {
     say(tr("Easel, linear mode. Type a number to open, a key or word to act, help for help, quit to leave."))
-    if let why = user.app.environment.copyReason?.words { say(why) }
     await settle()
+    if let why = user.app.feed?.view.copyNotice { say(why) }
     show(.page)
     while user.status == nil, let line = await read("> ") {
       if line == Self.interruption {
@@ -187,7 +187,7 @@ package final class PlainConsole {
     if app.question != nil { return await answer(question: words) }
     if let menu = app.menu { return await choose(in: menu, words) }
     switch words {
-    case "back" where app.stack.count == 1 && (app.top.tab == .overview || app.environment.site == nil):
+    case "back" where app.stack.count == 1 && (app.top.tab == .overview || !app.environment.hasSite):
       say("  " + tr("this is the first page; quit leaves"))
       return .said
     case "back":

@@ -1,4 +1,3 @@
-internal import EaselModel
 internal import EaselTerminal
 
 /// The last printed part of a page, and the numbers of its rows.
@@ -257,7 +256,7 @@ extension PlainConsole {
       ]
       if app.top.draft != nil { rules.append(tr("clear empties the form; typed again, it restores your input")) }
       rules.append(app.top.draft == nil ? tr("back leaves") : tr("back leaves; your input is kept"))
-    } else if app.environment.site == nil {
+    } else if !app.environment.hasSite {
       rules = [tr("a number creates that site"), tr("quit: leave Easel")]
     } else {
       rules = [
@@ -279,7 +278,7 @@ extension PlainConsole {
       }
     }
     for rule in rules { say("  " + rule) }
-    guard app.top.plainForm == nil, !(app.top is PlanScreen), app.environment.site != nil else { return .said }
+    guard app.top.plainForm == nil, !(app.top is PlanScreen), app.environment.hasSite else { return .said }
     if let enter = enterBinding { say("  enter: \(enter.help)") }
     for binding in typedBindings {
       guard let key = binding.keys.first(where: { $0.typed != nil }) else { continue }

@@ -1,3 +1,4 @@
+internal import EaselAgentProtocol
 internal import EaselEngine
 internal import EaselModel
 internal import EaselSiteAPI
@@ -82,10 +83,10 @@ struct Attention: Sendable, Hashable {
   }
 
   /// A leading engine of another build, possibly with other rules.
-  static func engine(_ other: OtherBuild) -> Attention {
+  static func engine(_ other: EngineLeader) -> Attention {
     let text =
-      other.engine.map { tr("the engine runs Easel \($0), this is \(other.own)") }
-      ?? tr("the engine runs an older Easel, this is \(other.own)")
+      other.build.map { tr("the engine runs Easel \($0.description), this is \(other.siteBuild.description)") }
+      ?? tr("the engine runs an older Easel, this is \(other.siteBuild.description)")
     return Attention(urgency: .notice, subject: tr("engine"), text: text, since: nil, place: .settings)
   }
 

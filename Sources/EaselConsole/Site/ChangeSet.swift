@@ -1,5 +1,6 @@
 package import EaselModel
 internal import EaselSimulation
+internal import EaselSiteAPI
 
 /// Changes that are planned and submitted together, in one transaction.
 package struct ChangeSet: Sendable {
@@ -13,6 +14,19 @@ package struct ChangeSet: Sendable {
 
   package init(_ intents: [Intent]) { self.intents = intents }
   init(_ intent: Intent) { self.init([intent]) }
+
+  func plan(detailed: Bool) -> Request {
+    .run(
+      { environment in
+        try locating(placing) { try environment.client.send(PlanChanges(Changes(intents), detailed: detailed)) }
+      }, then: Reply.plans)
+  }
+
+  /// Takes the intents as the site has completed them, with imports in front.
+  mutating func complete(_ all: [Intent]) {
+    placing = { [placing, added = all.count - intents.count] in $0 < added ? $1 : placing($0 - added, $1) }
+    intents = all
+  }
 
   /// The change, if there is exactly one.
   var only: Intent? { intents.count == 1 ? intents.first : nil }

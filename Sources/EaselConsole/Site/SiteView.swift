@@ -1,11 +1,21 @@
-internal import EaselEngine
 internal import EaselModel
 internal import EaselPlans
 internal import EaselSimulation
+internal import EaselSiteAPI
+internal import EaselTerminal
 
 /// A snapshot with indexes for the screens. Created outside the UI thread; immutable.
 struct SiteView: Sendable {
+  /// What the site reports beside its objects.
+  struct Details: Equatable {
+    var leader: EngineLeader?
+    var content: StoredVersions?
+    /// Why it is a read-only copy.
+    var writeError: EaselError?
+  }
+
   private(set) var snapshot: SiteSnapshot
+  var details = Details()
   /// Newest first; at most `SiteFeed.keptEvents`.
   let events: [EaselModel.Event]
   /// Newest first.
@@ -99,6 +109,14 @@ struct SiteView: Sendable {
     return view
   }
 
+  /// The leading engine, if it has another build than the site's program.
+  var otherBuild: EngineLeader? { details.leader.flatMap { $0.build == $0.siteBuild ? nil : $0 } }
+  var copyNotice: String? {
+    details.writeError.map {
+      $0.is(.diskFull)
+        ? tr("the state disk is full: this is a read-only copy") : tr("the state disk is read-only: this is a copy")
+    }
+  }
   var now: Timestamp { snapshot.now }
   var siteName: String { snapshot.site.name }
   var isSimulated: Bool { snapshot.site.spec.simulation != nil }

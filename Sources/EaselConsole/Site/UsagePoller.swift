@@ -1,5 +1,5 @@
 internal import EaselModel
-internal import EaselTerminal
+internal import EaselSiteAPI
 
 /// Samples what hosts use while a page shows it. Each host has its own request, so a silent one delays no other.
 struct UsagePoller {
@@ -15,18 +15,13 @@ struct UsagePoller {
 
   /// The requests that are due at this tick. Drops the samples of other hosts, and those that are no longer live.
   mutating func requests(for hosts: [String], _ environment: ConsoleEnvironment) -> [Request] {
-    guard let site = environment.site else { return [] }
+
     let now = environment.clock()
     results = results.filter { host, _ in
       hosts.contains(host) && (self[host] == nil || now.seconds(since: receivedAt[host] ?? .zero) < Self.lifetime)
     }
     return hosts.filter { polling[$0, default: Polling()].isDue() }.map { name in
-      .perform {
-        .usage(
-          await environment.onThread {
-            Result(doing: tr("asking \(name) what it uses")) { try site.usage(ofHost: name) }
-          }, host: name)
-      }
+      .send(GetUsage(host: name)) { .usage($0, host: name) }
     }
   }
 
