@@ -1,5 +1,4 @@
 internal import EaselModel
-internal import EaselSiteAPI
 internal import EaselTerminal
 
 /// Applies a file with definitions: shows its errors, or the plan of all changes as one.
@@ -62,18 +61,8 @@ struct ApplyScreen: ConsoleScreen {
   private mutating func read(_ surroundings: Surroundings) -> [Request] {
     guard surroundings.site != nil else { return [] }
     isReading = true
-    let (environment, path) = (surroundings.environment, path)
-    return [
-      .perform {
-        await environment.onThread {
-          .definitions(
-            Result(doing: tr("reading \(path)")) {
-              let text = try environment.services.files.read(path: path)
-              return (text, environment.services.manifests.parse(text, file: path))
-            })
-        }
-      }
-    ]
+
+    return [.readDefinitions(at: path, named: path)]
   }
 
   mutating func receive(_ reply: Reply, _ surroundings: Surroundings) -> [Request] {
@@ -134,10 +123,8 @@ struct ApplyScreen: ConsoleScreen {
   mutating func handle(_ key: Key, _ surroundings: Surroundings) -> [Request]? {
     guard isTyping else { return pager.handle(key) ? [] : nil }
     if key == .tab {
-      let (environment, text) = (surroundings.environment, form["path"]?.typed ?? "")
-      return [
-        .perform { await environment.onThread { .files(environment.services.files.completions(of: text), for: text) } }
-      ]
+      let text = form["path"]?.typed ?? ""
+      return [.perform { .files($0.files.completions(of: text), for: text) }]
     }
     offered = []
     switch form.handle(key) {
@@ -194,4 +181,14 @@ struct ApplyScreen: ConsoleScreen {
   }
 
   mutating func lines(_ surroundings: Surroundings) -> [PlainLine] { page.map { PlainLine($0.plainText) } }
+}
+
+extension Request {
+  static func readDefinitions(at path: String, named name: String) -> Request {
+    .run(
+      {
+        let text = try $0.files.read(path: path)
+        return (text, $0.files.parse(text, file: name))
+      }, then: Reply.definitions)
+  }
 }

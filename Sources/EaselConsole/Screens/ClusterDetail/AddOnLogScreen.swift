@@ -1,4 +1,5 @@
 internal import EaselModel
+internal import EaselSiteAPI
 internal import EaselTerminal
 
 /// The live logs of an add-on's pods.
@@ -25,12 +26,7 @@ struct AddOnLogScreen: ConsoleScreen {
 
   /// Every four seconds, because kubectl is started for each request, and its host records it.
   mutating func begin(_ surroundings: Surroundings) -> [Request] {
-    guard let site = surroundings.environment.site, polling.isDue() else { return [] }
-    return [
-      log.request(from: cluster, surroundings.environment) { [cluster, addOn = log.unit.name] cursor, lines in
-        try site.log(ofAddOn: addOn, inCluster: cluster, after: cursor, lines: lines)
-      }
-    ]
+    polling.isDue() ? [log.request { GetAddOnLog(addOn: log.unit.name, cluster: cluster, cursor: $0, lines: $1) }] : []
   }
 
   mutating func receive(_ reply: Reply, _ surroundings: Surroundings) -> [Request] {

@@ -1,6 +1,5 @@
 internal import EaselEngine
 internal import EaselModel
-internal import EaselSiteAPI
 internal import EaselTerminal
 
 /// One cluster: overview, nodes, etcd, current operation, events, certificates and definition.
@@ -173,7 +172,7 @@ struct ClusterDetailScreen: ListTabsScreen {
     case .profile: lines = ClusterPages.profile(cluster, site)
     case .events: events.update(site.events(about: name, kind: .cluster))
     case .certificates: certificates.update(CertificateRow.rows(cluster, site))
-    case .yaml: lines = Pager(text: surroundings.services.manifests.manifest(of: Record(cluster))).lines
+    case .yaml: lines = Pager(text: surroundings.files.manifest(of: Record(cluster))).lines
     case .nodes: nodes.update(NodeRow.rows(cluster, site, usage: usage))
     case .progress:
       let current = cluster.status.operation ?? site.operations(on: cluster.uid).first?.name

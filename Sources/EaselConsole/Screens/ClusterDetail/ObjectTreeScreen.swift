@@ -1,4 +1,5 @@
 internal import EaselModel
+internal import EaselSiteAPI
 internal import EaselTerminal
 
 /// The Cluster API objects of a cluster as a live tree, with the conditions of the selected one.
@@ -24,16 +25,7 @@ struct ObjectTreeScreen: ConsoleScreen {
   mutating func refresh(_ surroundings: Surroundings) { now = surroundings.site?.now ?? now }
 
   mutating func begin(_ surroundings: Surroundings) -> [Request] {
-    guard let site = surroundings.environment.site, polling.isDue() else { return [] }
-    let environment = surroundings.environment
-    return [
-      .perform { [cluster] in
-        .objects(
-          await environment.onThread {
-            Result(doing: tr("reading the Cluster API objects of \(cluster)")) { try site.objects(ofCluster: cluster) }
-          })
-      }
-    ]
+    polling.isDue() ? [.send(ListClusterObjects(cluster: cluster), then: Reply.objects)] : []
   }
 
   mutating func receive(_ reply: Reply, _ surroundings: Surroundings) -> [Request] {

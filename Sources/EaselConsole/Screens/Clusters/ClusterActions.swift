@@ -1,4 +1,3 @@
-internal import EaselEngine
 internal import EaselModel
 internal import EaselTerminal
 
@@ -65,7 +64,7 @@ enum ClusterActions {
     case "cluster.diagnose": return [.open(DiagnosisScreen(.cluster(cluster.name)))]
     case "cluster.export":
       return [
-        BackupExportScreen(cluster, site).map { .open($0) }
+        RequestScreen.exportBackup(of: cluster, site).map { .open($0) }
           ?? .say(tr("\(cluster.name) has no backup yet"), isProblem: false)
       ]
     case "cluster.objects":
@@ -77,7 +76,7 @@ enum ClusterActions {
       guard cluster.spec.has(.clusterAPI) else {
         return [.say(tr("only clusters in controller mode take a kubeconfig"), isProblem: false)]
       }
-      return [.open(KubeconfigScreen(cluster))]
+      return [.open(RequestScreen.importKubeconfig(for: cluster.name))]
     case "cluster.pause": return whenIdle(cluster, site) { pause(cluster) }
     case "cluster.delete": return whenIdle(cluster, site) { [.open(DeleteScreen.page(cluster))] }
     case "cluster.operation":

@@ -1,5 +1,4 @@
 internal import EaselModel
-internal import EaselSiteAPI
 internal import EaselTerminal
 
 /// All clusters, one per line.
@@ -27,7 +26,7 @@ struct ClustersScreen: ListScreen {
 
   mutating func begin(_ surroundings: Surroundings) -> [Request] {
     createKey = surroundings.keys["clusters"].keys(for: "cluster.create").first?.label ?? ":create"
-    hasDraft = !surroundings.isReadOnly && surroundings.services.drafts.text(named: WizardDraft.key) != nil
+    hasDraft = !surroundings.isReadOnly && surroundings.files.draft(named: WizardDraft.key) != nil
     return []
   }
 

@@ -17,7 +17,7 @@ struct CreateWizardScreen: VersionForm {
   /// The values before it was cleared.
   private var setAside: WizardDraft?
   private var answers = WizardAnswers()
-  private let accounts: any AccountService
+  private let files: any UserFiles
 
   var title: String { tr("Create a cluster") }
   var tab: RootTab { .clusters }
@@ -67,15 +67,15 @@ struct CreateWizardScreen: VersionForm {
 
   init(_ surroundings: Surroundings) {
     site = surroundings.site?.snapshot
-    accounts = surroundings.services.accounts
+    files = surroundings.files
     offer = VersionOffer(surroundings)
     var fresh = WizardDraft()
     fresh.version = fresh.proposedVersion(offer.catalog, site)?.description ?? ""
     fresh.pools[0].machines = String(ClusterDefaults.suggestedWorkers(freeHosts: site?.freeHosts.count ?? 0))
-    let kept = WizardDraft(text: surroundings.services.drafts.text(named: WizardDraft.key))
+    let kept = WizardDraft(text: surroundings.files.draft(named: WizardDraft.key))
     (isRestored, untouched, choices) = (kept != nil, fresh, kept ?? fresh)
     if let site { choices.keepHosts(of: site) }
-    choices.readCredentials(site, with: accounts)
+    choices.readCredentials(site, with: files)
     form = WizardForms.form(choices, offer, site: site)
     validate()
   }
@@ -86,7 +86,7 @@ struct CreateWizardScreen: VersionForm {
   }
 
   mutating func validate() {
-    choices.readCredentials(site, with: accounts)
+    choices.readCredentials(site, with: files)
     for field in form.fields { form.setError(nil, for: field.id) }
     let here = choices.errors(site).filter { WizardForms.step(of: $0.path, choices, site) == choices.step }
     _ = WizardForms.paths(choices, site).show(here, on: &form)
@@ -97,7 +97,7 @@ struct CreateWizardScreen: VersionForm {
 
   private mutating func show(step: Int) {
     choices.step = min(step, titles.count - 1)
-    choices.readCredentials(site, with: accounts)
+    choices.readCredentials(site, with: files)
     form = WizardForms.form(choices, offer, site: site)
     validate()
   }
@@ -150,7 +150,7 @@ struct CreateWizardScreen: VersionForm {
   private mutating func next(_ surroundings: Surroundings) -> [Request] {
     if choices.step == WizardForms.basics, choices.version.isEmpty, offer.canLook { return offer.look(surroundings) }
     for field in form.fields { touched.insert(field.id) }
-    choices.readCredentials(site, with: accounts, again: true)
+    choices.readCredentials(site, with: files, again: true)
     validate()
     if let wrong = form.fields.first(where: { $0.error != nil }) {
       form.focus(on: wrong.id)

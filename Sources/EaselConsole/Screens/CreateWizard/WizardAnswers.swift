@@ -24,17 +24,8 @@ struct WizardAnswers {
     form.suggest(question.flatMap { known[$0] } ?? [], for: field)
     guard let question, !silent.contains(question.environment), asked.insert(question).inserted else { return [] }
     form[field.id]?.keys = tr("Asking for \(choices.name) ...")
-    let console = surroundings.environment
-    return [
-      .perform {
-        await console.onThread {
-          .choices(
-            Result(doing: tr("asking for \(question.choices)")) {
-              try console.services.accounts.choices(for: question)
-            }, question)
-        }
-      }
-    ]
+
+    return [.send(ListChoices(question)) { .choices($0, question) }]
   }
 
   mutating func take(_ answer: Result<[Choices.Item], EaselError>, to question: ChoicesQuestion) -> [Request] {

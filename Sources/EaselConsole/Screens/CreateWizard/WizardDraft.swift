@@ -71,9 +71,9 @@ struct WizardDraft: Codable, Sendable, Hashable {
   }
 
   /// Reads the credentials file of a new account, unless that was done.
-  mutating func readCredentials(_ site: SiteSnapshot?, with service: any AccountService, again: Bool = false) {
+  mutating func readCredentials(_ site: SiteSnapshot?, with files: any UserFiles, again: Bool = false) {
     // A draft without an environment stays as it is.
-    if environment.isUsed { environment.readFile(site, with: service, again: again) }
+    if environment.isUsed { environment.readFile(site, with: files, again: again) }
   }
 
   var defaultMaxUnavailable: Int {

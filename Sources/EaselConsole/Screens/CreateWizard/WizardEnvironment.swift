@@ -100,14 +100,14 @@ struct WizardEnvironment: Codable, Sendable, Hashable {
   }
 
   /// - Parameter again: also if it was read before.
-  mutating func readFile(_ site: SiteSnapshot?, with service: any AccountService, again: Bool = false) {
+  mutating func readFile(_ site: SiteSnapshot?, with files: any UserFiles, again: Bool = false) {
     guard isNew(site), !Self.isSimulated(site), let usual = environment.credentials?.file else { return }
     if !again, file.environment == name, file.typed == credentialsFile { return }
-    let defaultPath = service.defaultPath(of: usual)
+    let defaultPath = files.defaultPath(of: usual)
     let path = credentialsFile.isEmpty ? defaultPath : credentialsFile
     file = ReadFile(
       environment: name, typed: credentialsFile, defaultPath: defaultPath, path: path,
-      text: path.flatMap(service.readCredentials))
+      text: path.flatMap(files.readCredentials))
   }
 
   /// The credentials file of the environment's own tools, as `readFile` found it.

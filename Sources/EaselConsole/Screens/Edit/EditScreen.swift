@@ -1,5 +1,4 @@
 internal import EaselModel
-internal import EaselSiteAPI
 internal import EaselTerminal
 
 /// Edits a cluster's definition in the user's editor, then shows its errors by line, or the comparison and the plan.
@@ -47,7 +46,7 @@ struct EditScreen: ConsoleScreen {
   mutating func begin(_ surroundings: Surroundings) -> [Request] {
     guard base == nil, let cluster = surroundings.site?.cluster(name) else { return [] }
     base = cluster
-    if let kept = surroundings.services.drafts.text(named: "edit-\(name)"), !kept.isEmpty {
+    if let kept = surroundings.files.draft(named: "edit-\(name)"), !kept.isEmpty {
       text = kept
       state = .kept
       return []
@@ -72,8 +71,8 @@ struct EditScreen: ConsoleScreen {
     }
     guard let cluster = surroundings.site?.cluster(name) ?? base else { return [.back] }
     if text == nil { base = cluster }
-    let content = text ?? header(cluster) + environment.services.manifests.definition(of: cluster)
-    let write = environment.services.drafts.temporaryFile
+    let content = text ?? header(cluster) + environment.files.definition(of: cluster)
+    let write = environment.files.temporaryFile
     switch Result(doing: tr("writing a file for the editor"), { try write("edit-\(name).yaml", content) }) {
     case .failure(let error):
       state = .failed(error.message)
@@ -124,18 +123,8 @@ struct EditScreen: ConsoleScreen {
         state = .failed(tr("\(surroundings.environment.editor[0]) exited with status \(status); nothing was changed"))
         return []
       }
-      let (environment, path) = (surroundings.environment, file)
-      return [
-        .perform {
-          await environment.onThread {
-            .definitions(
-              Result(doing: tr("reading the edited text")) {
-                let text = try environment.services.files.read(path: path)
-                return (text, environment.services.manifests.parse(text, file: "line"))
-              })
-          }
-        }
-      ]
+
+      return [.readDefinitions(at: file, named: "line")]
     case .definitions(.failure(let error)):
       state = .failed(error.description)
       return []
@@ -156,7 +145,7 @@ struct EditScreen: ConsoleScreen {
       return []
     case .success(let spec) where spec == base.spec:
       text = nil
-      surroundings.services.drafts.save(nil, named: "edit-\(name)")
+      surroundings.files.saveDraft(nil, named: "edit-\(name)")
       return [.back, .say(tr("nothing has changed"), isProblem: false)]
     case .success(let spec):
       state = .ready
@@ -183,7 +172,7 @@ struct EditScreen: ConsoleScreen {
       return edit(surroundings)
     case "edit.restart":
       text = nil
-      surroundings.services.drafts.save(nil, named: "edit-\(name)")
+      surroundings.files.saveDraft(nil, named: "edit-\(name)")
       return edit(surroundings)
     default: return []
     }

@@ -1,4 +1,5 @@
 internal import EaselModel
+internal import EaselSiteAPI
 internal import EaselTerminal
 
 /// The log of a task: follows, searches and wraps, also while the cluster is down.
@@ -36,21 +37,14 @@ struct LogScreen: ConsoleScreen {
   var wantsTicks: Bool { true }
 
   mutating func begin(_ surroundings: Surroundings) -> [Request] {
-    guard let site = surroundings.environment.site, !isAsking else { return [] }
+    guard !isAsking else { return [] }
     let ended = surroundings.site?.task(task)?.status.state.isFinal ?? false
     // Read once more after the task has finished.
     isOver = ended && !texts.isEmpty
     if isOver { return [] }
     isAsking = true
-    let (task, from, environment) = (task, dropped + texts.count, surroundings.environment)
-    return [
-      .perform {
-        let result = await environment.onThread {
-          Result(doing: tr("reading the log of \(task)")) { try site.log(ofTask: task, from: from) }
-        }
-        return .log(result, from: from)
-      }
-    ]
+    let from = dropped + texts.count
+    return [.send(GetTaskLog(task: task, from: from)) { .log($0, from: from) }]
   }
 
   mutating func receive(_ reply: Reply, _ surroundings: Surroundings) -> [Request] {

@@ -1,6 +1,6 @@
 internal import EaselModel
-internal import EaselSiteAPI
 internal import EaselSimulation
+internal import EaselSiteAPI
 internal import EaselTerminal
 
 /// The plan of changes before they are confirmed, from the engine's own preview. Cancel has the focus; destructive
@@ -133,30 +133,15 @@ struct PlanScreen: ConsoleScreen {
     {
       before = cluster.spec
     }
-    let (changes, site, environment) = (changes, view.snapshot, surroundings.environment)
-    return [
-      .perform {
-        await environment.onThread {
-          var completed = changes
-          let result = Result(doing: tr("making the plan")) {
-            completed.intents = try environment.services.planner.withBuiltInProfiles(changes.intents, in: site)
-            let added = completed.intents.count - changes.intents.count
-            completed.placing = { $0 < added ? $1 : changes.placing($0 - added, $1) }
-            return try environment.plans(for: completed, in: site, detailed: false)
-          }
-          return (try? result.get()).map { .completed(completed, $0) } ?? .plans(result)
-        }
-      }
-    ]
+    return [changes.plan(detailed: false)]
   }
 
   mutating func receive(_ reply: Reply, _ surroundings: Surroundings) -> [Request] {
     switch reply {
-    case .completed(let completed, let plans):
-      changes = completed
-      return receive(.plans(.success(plans)), surroundings)
-    case .plans(let result):
+    case .plans(let planned):
+      let result = planned.map(\.plans)
       plans = result
+      if case .success(let planned) = planned { changes.complete(planned.changes.intents) }
       if let basis, case .success(let plans) = result {
         premises = zip(changes.intents, plans).map { Premise($0, hosts: $1.hosts, in: basis) }
       }
@@ -286,7 +271,7 @@ struct PlanScreen: ConsoleScreen {
       ]
     case "plan.command":
       let command = CommandText.text(
-        changes, site: surroundings.site?.snapshot, definition: surroundings.services.manifests.definition)
+        changes, site: surroundings.site?.snapshot, definition: surroundings.files.definition)
       return command.contains(where: \.isNewline)
         ? [.open(TextScreen(command, title: tr("The command that does the same"), tab: tab))]
         : [.say("$ " + command, isProblem: false)]

@@ -1,6 +1,6 @@
 internal import EaselModel
-internal import EaselPlans
 internal import EaselSimulation
+internal import EaselSiteAPI
 internal import EaselTerminal
 
 /// The steps of each task on its host, as a tree; Enter shows the full plan.
@@ -85,9 +85,7 @@ struct PlanStepsScreen: ConsoleScreen {
     case "steps.all":
       tree.closed = tree.closed.isEmpty ? Set(places.keys) : []
     case "open":
-      guard let id = tree.selected(in: items)?.id, let place = places[String(id.prefix { $0 != "/" })],
-        let site = surroundings.site?.snapshot
-      else {
+      guard let id = tree.selected(in: items)?.id, let place = places[String(id.prefix { $0 != "/" })] else {
         _ = tree.handle(.space, items: items)
         return []
       }
@@ -95,17 +93,8 @@ struct PlanStepsScreen: ConsoleScreen {
         return [.say(tr("this is done over the connection, without a plan on the host"), isProblem: false)]
       }
       wanted = place
-      let (changes, environment) = (changes, surroundings.environment)
-      return [
-        .perform {
-          await environment.onThread {
-            .plans(
-              Result(doing: tr("making the full plan")) {
-                try environment.plans(for: changes, in: site, detailed: true)
-              })
-          }
-        }
-      ]
+
+      return [changes.plan(detailed: true)]
     default: break
     }
     return []
@@ -116,7 +105,8 @@ struct PlanStepsScreen: ConsoleScreen {
     wanted = nil
     switch result {
     case .failure(let error): return [.say(error.message, isProblem: true)]
-    case .success(let full):
+    case .success(let planned):
+      let full = planned.plans
       guard full.indices.contains(place.plan), full[place.plan].steps.indices.contains(place.step),
         let text = full[place.plan].steps[place.step].text
       else {

@@ -15,7 +15,7 @@ struct UpgradeImageScreen: FormScreen {
     self.cluster = cluster
     let site = surroundings.site?.snapshot
     let isUnfinished = site?.behind(cluster).isEmpty == false
-    images = (site.map(surroundings.services.versions.osImages) ?? []).filter { image in
+    images = (surroundings.site?.details.content?.images ?? []).filter { image in
       cluster.spec.image?.canReach(image.reference) == true && (isUnfinished || image.reference != cluster.spec.image)
     }.sorted { $0.reference.version > $1.reference.version }
     let boxes = site?.hosts.filter { $0.status.cluster == cluster.name }.compactMap(\.appliance) ?? []
