@@ -1,13 +1,12 @@
 internal import EaselClusterAPI
 internal import EaselModel
-internal import EaselSiteAPI
 internal import EaselTerminal
 
 /// Adds an account in an environment, or gives one other credentials.
 struct AccountScreen: FormScreen {
   private var typed = WizardEnvironment()
   private let known: Account?
-  private let accounts: any AccountService
+  private let files: any UserFiles
   private var site: SiteSnapshot?
   var form: Form
   private var touched: Set<String> = []
@@ -21,14 +20,14 @@ struct AccountScreen: FormScreen {
 
   init(_ surroundings: Surroundings, replacing known: Account? = nil) {
     self.known = known
-    accounts = surroundings.services.accounts
+    files = surroundings.files
     site = surroundings.site?.snapshot
     (typed.isUsed, typed.isAnother) = (true, true)
     if let known {
       (typed.name, typed.account, typed.values) = (known.spec.environment, known.name, known.spec.values)
     }
     form = Form([])
-    typed.readFile(site, with: accounts)
+    typed.readFile(site, with: files)
     form = fields()
     validate()
   }
@@ -53,7 +52,7 @@ struct AccountScreen: FormScreen {
   mutating func validate() {
     let environment = typed.name
     for field in form.fields { typed.take(field) }
-    typed.readFile(site, with: accounts)
+    typed.readFile(site, with: files)
     if typed.name != environment {
       form = fields()
       form.focus(on: "environment")
@@ -73,7 +72,7 @@ struct AccountScreen: FormScreen {
     if action == "form.clear" { return startOver() }
     guard action == "form.next", asked == nil else { return [] }
     touched = Set(form.fields.map(\.id))
-    typed.readFile(site, with: accounts, again: true)
+    typed.readFile(site, with: files, again: true)
     validate()
     if let wrong = form.fields.first(where: { $0.error != nil }) {
       form.focus(on: wrong.id)

@@ -115,15 +115,11 @@ struct AccountsScreen: ListScreen {
 extension Surroundings {
   /// Asks an environment about an account, with these credentials or its own. The answer is a `Reply.account`.
   func ask(about account: Account, _ credentials: [String: Secret]? = nil) -> Request {
-    let isSimulated = site?.isSimulated == true
-    return .perform { [environment] in
-      if isSimulated {
-        return .account(.success(AccountAnswer(text: tr("a simulated site has no credentials"), isComplete: true)))
+    guard site?.isSimulated != true else {
+      return .perform { _ in
+        .account(.success(AccountAnswer(text: tr("a simulated site has no credentials"), isComplete: true)))
       }
-      return .account(
-        await environment.onThread {
-          Result(doing: tr("asking")) { try environment.services.accounts.check(account, credentials: credentials) }
-        })
     }
+    return .send(CheckAccount(account, credentials: credentials?.mapValues(SentSecret.init)), then: Reply.account)
   }
 }

@@ -32,8 +32,7 @@ struct AddHostScreen: FormScreen {
   ])
   private var touched: Set<String> = []
   private var isAsking = false
-  /// The host key that was shown.
-  private var confirmed: String?
+
   private var problem: EaselError?
   private var names: Set<String> = []
   /// On a simulated site, new hosts are simulated too.
@@ -53,12 +52,12 @@ struct AddHostScreen: FormScreen {
   /// What ssh is given.
   private var place: String { address.address.isEmpty ? address.name : address.address }
 
-  private func spec(hostKey: String?, login: HostLogin? = nil) -> Host.Spec {
+  private func spec(hostKey: String?) -> Host.Spec {
     if isSimulated { return Host.Spec(transport: .simulated, address: address.address) }
     var spec = address.spec
     spec.hostKey = hostKey
     spec.privilege = Host.Privilege(rawValue: form.text(of: "privilege")) ?? .root
-    if let login { spec.apply(login) }
+
     return spec
   }
 
@@ -110,14 +109,7 @@ struct AddHostScreen: FormScreen {
       return addOnTerminal(address, environment)
     }
     isAsking = true
-    return [
-      .perform {
-        .hostKey(
-          await Result(doing: tr("asking for the host key")) {
-            try await environment.services.hosts.hostKey(at: address)
-          })
-      }
-    ]
+    return [.send(ScanHostKey(name: address.name, spec: address.spec), then: Reply.hostKey)]
   }
 
   /// A password is entered on the terminal, in the equivalent command.
@@ -144,23 +136,16 @@ struct AddHostScreen: FormScreen {
         [Span(tr("Compare it on the host itself: ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub"))],
         [Span(tr("Once you confirm it, any other key is refused, and Easel installs its agent."))], [],
       ]
-      confirmed = key
+
       let intent = Intent.addHost(name: name, spec: spec(hostKey: key), labels: [:])
-      let (address, environment) = (self.address, surroundings.environment)
-      let login = Request.perform {
-        .login(
-          await Result(doing: tr("logging in")) {
-            try await environment.services.hosts.logIn(to: address, trusting: key)
-          })
-      }
+      let login = Request.send(ResolveHosts(names: [name], specs: [spec(hostKey: key)]), then: Reply.login)
       return [
         .ask(
           Dialog(tr("Is this \(name)?"), body: body, confirm: tr("Yes, add it")),
           [address.address.isEmpty ? login : .submit(ChangeSet(intent))])
       ]
-    case .login(.success(let login)):
-      let name = form.text(of: "name")
-      return [.submit(ChangeSet(.addHost(name: name, spec: spec(hostKey: confirmed, login: login), labels: [:])))]
+    case .login(.success(let specs)):
+      return specs.map { .submit(ChangeSet(.addHost(name: form.text(of: "name"), spec: $0, labels: [:]))) }
     case .hostKey(.failure(let error)), .login(.failure(let error)), .refused(let error):
       isAsking = false
       problem = error

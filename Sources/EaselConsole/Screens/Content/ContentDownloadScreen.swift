@@ -22,21 +22,13 @@ struct ContentDownloadScreen: FormScreen {
   }
 
   mutating func perform(_ action: ActionID, _ surroundings: Surroundings) -> [Request] {
-    guard action == "form.next", !isAsking, let site = surroundings.site?.snapshot else { return [] }
+    guard action == "form.next", !isAsking else { return [] }
     let version = form.text(of: "version")
     if version.isEmpty { form.setError(tr("enter a version such as v1.35"), for: "version") }
     guard !version.isEmpty else { return [] }
     (isAsking, problem) = (true, nil)
-    let transfers = surroundings.services.transfers
-    return [
-      .perform {
-        await surroundings.environment.onThread {
-          .download(
-            Result(doing: tr("checking the size of \(version)")) { try transfers.estimate(version: version, for: site) }
-          )
-        }
-      }
-    ]
+
+    return [.send(EstimateDownload(version: version), then: Reply.download)]
   }
 
   mutating func receive(_ reply: Reply, _ surroundings: Surroundings) -> [Request] {
@@ -44,7 +36,7 @@ struct ContentDownloadScreen: FormScreen {
     switch reply {
     case .download(.success(let found)):
       let body: [[Span]] = [
-        [Span(found.words)], [],
+        [Span(found.description)], [],
         [Span(tr("It is added to this site's content. Repeat an interrupted download to resume it."))], [],
       ]
       return [

@@ -49,7 +49,7 @@ struct ContentFilesScreen: ConsoleScreen {
   }
 
   mutating func begin(_ surroundings: Surroundings) -> [Request] {
-    marks = ContentMarks(text: surroundings.services.drafts.text(named: ContentMarks.key))
+    marks = ContentMarks(text: surroundings.files.draft(named: ContentMarks.key))
     update()
     return []
   }
@@ -64,10 +64,10 @@ struct ContentFilesScreen: ConsoleScreen {
   }
 
   private mutating func next(_ surroundings: Surroundings) -> [Request] {
-    guard var left = queue, let site = surroundings.site?.snapshot else { return [] }
+    guard var left = queue else { return [] }
     guard let item = left.popLast() else {
       queue = nil
-      surroundings.services.drafts.save(marks.text, named: ContentMarks.key)
+      surroundings.files.saveDraft(marks.text, named: ContentMarks.key)
       let wrong = items.filter { marks[$0]?.problem != nil }.count
       return [
         .say(
@@ -78,16 +78,11 @@ struct ContentFilesScreen: ConsoleScreen {
       ]
     }
     queue = left
-    let environment = surroundings.environment
+
     return [
-      .perform {
-        await environment.onThread {
-          switch Result(doing: tr("reading \(item.path)"), { try environment.services.content.verify(item, in: site) })
-          {
-          case .success: .verified(item, nil)
-          case .failure(let error): .verified(item, error)
-          }
-        }
+      .send(VerifyContentFile(path: item.path)) { result in
+        do { _ = try result.get() } catch { return .verified(item, EaselError(wrapping: error)) }
+        return .verified(item, nil)
       }
     ]
   }

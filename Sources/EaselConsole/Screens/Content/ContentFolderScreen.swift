@@ -50,14 +50,8 @@ struct ContentFolderScreen: FormScreen {
       guard !folder.isEmpty, !isReading else { return [] }
       isReading = true
       problem = nil
-      let environment = surroundings.environment
-      return [
-        .perform {
-          await environment.onThread {
-            .folder(Result(doing: tr("reading \(folder)")) { try environment.services.content.inspect(folder: folder) })
-          }
-        }
-      ]
+
+      return [.send(GetContent(folder: surroundings.files.absolute(folder)), then: Reply.content)]
     default: return []
     }
   }
@@ -65,7 +59,7 @@ struct ContentFolderScreen: FormScreen {
   mutating func receive(_ reply: Reply, _ surroundings: Surroundings) -> [Request] {
     isReading = false
     switch reply {
-    case .folder(.success(let found)):
+    case .content(.success(let found)):
       let versions = found.index.kubernetesVersions
       let count = tr(
         found.index.items.count, one: "It lists \(found.index.items.count) file.",
@@ -91,7 +85,7 @@ struct ContentFolderScreen: FormScreen {
           Dialog(tr("Use this folder?"), body: body, confirm: tr("Use it")),
           [.submit(ChangeSet(.setContent(folder: found.path)))])
       ]
-    case .folder(.failure(let error)), .refused(let error): problem = error
+    case .content(.failure(let error)), .refused(let error): problem = error
     default: break
     }
     return []

@@ -2,6 +2,7 @@ internal import EaselModel
 internal import EaselPlans
 internal import EaselSiteAPI
 internal import EaselTerminal
+internal import Synchronization
 
 /// What the site's hosts are supplied from: the Kubernetes versions that are here, whose signature they bear, and what is on its way.
 struct ContentScreen: ConsoleScreen {
@@ -61,24 +62,16 @@ struct ContentScreen: ConsoleScreen {
 
   mutating func begin(_ surroundings: Surroundings) -> [Request] {
     refresh(surroundings)
-    guard let site = surroundings.site?.snapshot, asked != folder else { return [] }
+    guard asked != folder else { return [] }
     asked = folder
-    let environment = surroundings.environment
-    return [
-      .perform {
-        await environment.onThread {
-          .content(
-            Result(doing: tr("reading the content index")) { try environment.services.content.content(of: site) })
-        }
-      }
-    ]
+    return [.send(GetContent(), then: Reply.content)]
   }
 
   mutating func refresh(_ surroundings: Surroundings) {
     guard let site = surroundings.site?.snapshot else { return }
-    folder = surroundings.services.content.folder(of: site)
+    folder = surroundings.site?.details.content?.folder
     let before = transfer
-    transfer = surroundings.services.transfers.current
+    transfer = surroundings.environment.transfers.current.withLock { $0 }
     // What has come is in the index now.
     if before?.isUnderWay == true, !isMoving { asked = nil }
     list.update(content.map { ContentVersion.all(in: $0.index, site) } ?? [])
@@ -110,7 +103,7 @@ struct ContentScreen: ConsoleScreen {
       if isMoving { return [.say(tr("a transfer is already running: x stops it"), isProblem: false)] }
       return [.open(action == "content.import" ? ContentFolderScreen(.bringIn) : ContentDownloadScreen())]
     case "content.halt":
-      surroundings.services.transfers.cancel()
+      surroundings.environment.transfers.current.withLock { $0?.isCancelled = true }
       return [.say(tr("stopped; repeat it to resume"), isProblem: false)]
     case "content.again":
       asked = nil
@@ -139,7 +132,7 @@ struct ContentScreen: ConsoleScreen {
     guard let transfer else { return nil }
     switch transfer.end {
     case nil: return Span("\(transfer.title): \(transfer.line)", .info)
-    case .success(let words): return Span("\(transfer.title): \(words)", .ok)
+    case .success(let summary): return Span(summary, .ok)
     case .failure(let error): return Span("\(transfer.title): \(error.description)", .critical)
     }
   }

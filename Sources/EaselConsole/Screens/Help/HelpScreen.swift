@@ -21,7 +21,7 @@ struct HelpScreen: ConsoleScreen {
 
   mutating func refresh(_ surroundings: Surroundings) {
     isReadOnly = surroundings.isReadOnly
-    hasSite = surroundings.environment.site != nil
+    hasSite = surroundings.environment.hasSite
     isSimulated = surroundings.site?.isSimulated == true
   }
 

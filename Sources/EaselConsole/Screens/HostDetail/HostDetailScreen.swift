@@ -165,7 +165,7 @@ struct HostDetailScreen: ListTabsScreen {
     case .overview: lines = HostPages.overview(host, site, usage: usage.results[name])
     case .hardware: lines = HostPages.hardware(host, site)
     case .events: events.update(site.events(about: name, kind: .host))
-    case .yaml: lines = Pager(text: surroundings.services.manifests.manifest(of: Record(host))).lines
+    case .yaml: lines = Pager(text: surroundings.files.manifest(of: Record(host))).lines
     case .units: units.refresh(at: now)
     case .logs: break
     case .tasks:
@@ -184,25 +184,14 @@ struct HostDetailScreen: ListTabsScreen {
       defer { refresh(surroundings) }
       return usage.requests(for: host == nil ? [] : [name], surroundings.environment)
     }
-    guard wantsTicks, let site = surroundings.environment.site, host != nil, polling.isDue() else { return [] }
-    let (name, environment) = (name, surroundings.environment)
+    guard wantsTicks, host != nil, polling.isDue() else { return [] }
+
     if open == .logs, let log {
       // By its name, a container's log continues after a restart; its file does not.
       let unit = log.unit.state == "container" ? log.unit.shortName : log.unit.name
-      return [
-        log.request(from: name, environment) { cursor, lines in
-          try site.log(ofUnit: unit, onHost: name, after: cursor, lines: lines)
-        }
-      ]
+      return [log.request { GetUnitLog(unit: unit, host: name, cursor: $0, lines: $1) }]
     }
-    return [
-      .perform {
-        .units(
-          await environment.onThread {
-            Result(doing: tr("asking \(name) for its units")) { try site.units(ofHost: name) }
-          })
-      }
-    ]
+    return [.send(ListUnits(host: name), then: Reply.units)]
   }
 
   mutating func receive(_ reply: Reply, _ surroundings: Surroundings) -> [Request] {

@@ -1,4 +1,5 @@
 internal import EaselModel
+internal import EaselSiteAPI
 internal import EaselTerminal
 
 /// The live log of a unit: a ring buffer with marks where the connection was lost and restored, and a filter.
@@ -50,17 +51,9 @@ struct UnitLog {
   // New lines
 
   /// Reads the lines that are new since the last reply. `read` takes the cursor and how many lines to return at most.
-  func request(
-    from place: String, _ environment: ConsoleEnvironment,
-    _ read: @escaping @Sendable (_ cursor: String?, _ lines: Int) throws -> HostLogPage
-  ) -> Request {
-    let (name, cursor) = (unit.name, cursor)
-    return .perform {
-      .unitLog(
-        await environment.onThread {
-          Result(doing: tr("reading the log of \(name) on \(place)")) { try read(cursor, cursor == nil ? 1000 : 5000) }
-        }, unit: name)
-    }
+  func request<Sent: SiteRequest>(_ make: (_ cursor: String?, _ lines: Int) -> Sent) -> Request
+  where Sent.Reply == HostLogPage {
+    .send(make(cursor, cursor == nil ? 1000 : 5000)) { [name = unit.name] in .unitLog($0, unit: name) }
   }
 
   /// Processes a reply or an error of the host.

@@ -30,19 +30,13 @@ struct AddressScreen: FormScreen {
   mutating func perform(_ action: ActionID, _ surroundings: Surroundings) -> [Request] {
     if action == "form.clear" { return startOver() }
     guard action == "form.next", !isAsking else { return [] }
-    let (host, address, environment) = (host, form.text(of: "address"), surroundings.environment)
+    let address = form.text(of: "address")
     guard !address.isEmpty else {
       form.setError(tr("required"), for: "address")
       return []
     }
     isAsking = true
-    return [
-      .perform {
-        await environment.onThread {
-          .relocated(Result(doing: tr("logging in")) { try environment.services.hosts.relocate(host, to: address) })
-        }
-      }
-    ]
+    return [.send(RelocateHost(host: host.name, address: address), then: Reply.relocated)]
   }
 
   mutating func receive(_ reply: Reply, _ surroundings: Surroundings) -> [Request] {

@@ -43,26 +43,27 @@ struct InviteScreen: ConsoleScreen {
 
   mutating func begin(_ surroundings: Surroundings) -> [Request] {
     defer { ticks += 1 }
-    return ticks % 4 == 0 && !isAsking ? ask(surroundings) { _ in nil } : []
+    guard ticks % 4 == 0, !isAsking else { return [] }
+    isAsking = true
+    return [Self.ask()]
   }
 
   /// Runs a request, then reads the invitations.
-  private mutating func ask(
-    _ surroundings: Surroundings, _ request: @escaping @Sendable (any InvitationService) throws -> IssuedInvitation?
-  ) -> [Request] {
-    isAsking = true
-    let environment = surroundings.environment
-    return [
-      .perform {
-        await environment.onThread {
-          let service = environment.services.invitations
-          return .invitations(Result(doing: tr("inviting")) { (try request(service), try service.invitations()) })
-        }
-      }
-    ]
+  private static func ask(_ request: @escaping @Sendable (any SiteClient) throws -> IssuedInvitation? = { _ in nil })
+    -> Request
+  {
+    .run({ (try request($0.client), try $0.client.send(ListInvitations())) }, then: Reply.invitations)
   }
 
   mutating func receive(_ reply: Reply, _ surroundings: Surroundings) -> [Request] {
+    switch reply {
+    case .acceptance(.success(let intent)):
+      return [
+        .open(PlanScreen(intent, title: tr("Accept \(registration?.name ?? "")"), confirm: tr("Accept"), tab: tab))
+      ]
+    case .acceptance(.failure(let error)): return [.say(error.description, isProblem: true)]
+    default: break
+    }
     guard case .invitations(let result) = reply else { return [] }
     isAsking = false
     switch result {
@@ -87,37 +88,22 @@ struct InviteScreen: ConsoleScreen {
 
   mutating func perform(_ action: ActionID, _ surroundings: Surroundings) -> [Request] {
     problem = nil
-    if action == "invite.new" { return ask(surroundings) { try $0.invite() } }
+    if action == "invite.new" { return [Self.ask { try $0.send(Invite()) }] }
     if action == "invite.copy", let issued {
       return [.effect(.copy(issued.command)), .say(tr("copied"), isProblem: false)]
     }
-    guard let registration, let site = surroundings.site?.snapshot else {
+    guard let registration else {
       return [.say(tr("no host is waiting"), isProblem: false)]
     }
-    if action == "invite.reject" {
-      let service = surroundings.services.invitations
-      let dialog = Dialog(
-        tr("Reject \(registration.name)?"), body: [[Span(tr("It needs a new invitation to try again."))]],
-        confirm: tr("Reject"))
-      let environment = surroundings.environment
-      let reject = Request.perform {
-        await environment.onThread {
-          .invitations(
-            Result(doing: tr("rejecting")) {
-              try service.reject(registration)
-              return (nil, try service.invitations())
-            })
-        }
-      }
-      return [.ask(dialog, [reject])]
+    guard action == "invite.reject" else { return [.send(PrepareAcceptance(registration), then: Reply.acceptance)] }
+    let dialog = Dialog(
+      tr("Reject \(registration.name)?"), body: [[Span(tr("It needs a new invitation to try again."))]],
+      confirm: tr("Reject"))
+    let reject = Self.ask {
+      try $0.send(RejectHost(name: registration.name))
+      return nil
     }
-    switch Result(
-      doing: tr("accepting"), { try surroundings.services.invitations.acceptance(of: registration, in: site) })
-    {
-    case .success(let intent):
-      return [.open(PlanScreen(intent, title: tr("Accept \(registration.name)"), confirm: tr("Accept"), tab: tab))]
-    case .failure(let error): return [.say(error.description, isProblem: true)]
-    }
+    return [.ask(dialog, [reject])]
   }
 
   mutating func draw(on canvas: Canvas, _ surroundings: Surroundings) {

@@ -1,5 +1,4 @@
 internal import EaselModel
-internal import EaselSiteAPI
 internal import EaselTerminal
 
 /// The lines of the overview, from the snapshot only.
@@ -11,7 +10,7 @@ enum OverviewRows {
     _ site: SiteView, width: Int, _ surroundings: Surroundings
   ) -> [OverviewLine] {
     let isGlance = site.snapshot.isGlance
-    let attention = site.attention + (surroundings.otherBuild.map { [Attention.engine($0)] } ?? [])
+    let attention = site.attention + (site.otherBuild.map { [Attention.engine($0)] } ?? [])
     let names =
       attention.prefix(50).map(\.subject) + site.snapshot.clusters.prefix(100).map(\.name)
       + site.unfinished.prefix(50).map(\.name)

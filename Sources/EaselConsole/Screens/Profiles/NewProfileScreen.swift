@@ -1,5 +1,4 @@
 internal import EaselModel
-internal import EaselSiteAPI
 internal import EaselTerminal
 
 /// Creates the folder of a profile: from packs that the user picks and orders, or as the next version of one of the site's.
@@ -19,7 +18,7 @@ struct NewProfileScreen: FormScreen {
   init(_ surroundings: Surroundings) {
     base = nil
     var packs: [Pack] = []
-    do { packs = try surroundings.services.profiles.packs() } catch { problem = EaselError(wrapping: error) }
+    do { packs = try surroundings.files.packs() } catch { problem = EaselError(wrapping: error) }
     let options = packs.map { Option($0.name, $0.name, detail: $0.description) }
     form = Form([
       Field("name", tr("Name"), .text(TextField("", limit: 40)), help: tr("The profile's name."), placeholder: "shop"),
@@ -89,19 +88,8 @@ struct NewProfileScreen: FormScreen {
     }
     isWriting = true
     let origin = base.map(ProfileOrigin.profile) ?? .packs(order, name: form.text(of: "name"))
-    let (environment, folder, version) = (
-      surroundings.environment, form.text(of: "folder"), form["version"]?.text ?? "1.0.0"
-    )
-    return [
-      .perform {
-        await environment.onThread {
-          .profileFolder(
-            Result(doing: tr("writing \(folder)")) {
-              try environment.services.profiles.createFolder(folder, from: origin, version: version)
-            })
-        }
-      }
-    ]
+    let (folder, version) = (form.text(of: "folder"), form["version"]?.text ?? "1.0.0")
+    return [.run({ try $0.files.createFolder(folder, from: origin, version: version) }, then: Reply.profileFolder)]
   }
 
   mutating func receive(_ reply: Reply, _ surroundings: Surroundings) -> [Request] {

@@ -1,5 +1,4 @@
 internal import EaselModel
-internal import EaselSiteAPI
 internal import EaselTerminal
 
 /// A version of a profile: its layers, where each version is used, and its definition.
@@ -44,7 +43,7 @@ struct ProfileDetailScreen: ConsoleScreen {
     guard let profile else { return }
     switch open {
     case .layers: lines = ProfilePage.lines(profile, site)
-    case .yaml: lines = Pager(text: surroundings.services.manifests.manifest(of: Record(profile))).lines
+    case .yaml: lines = Pager(text: surroundings.files.manifest(of: Record(profile))).lines
     }
   }
 

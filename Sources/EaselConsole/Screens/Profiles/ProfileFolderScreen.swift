@@ -1,5 +1,4 @@
 internal import EaselModel
-internal import EaselSiteAPI
 internal import EaselTerminal
 
 /// The files of a profile's folder: each opens in the user's editor, and the folder is then added to the site.

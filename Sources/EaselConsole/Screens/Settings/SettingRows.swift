@@ -1,3 +1,4 @@
+internal import EaselAgentProtocol
 internal import EaselModel
 internal import EaselSiteAPI
 internal import EaselTerminal
@@ -60,7 +61,7 @@ enum SettingRows {
       engine(site, surroundings, &rows)
       if !site.isSimulated {
         choice(
-          "settings.content", tr("Content"), environment.services.content.folder(of: site.snapshot),
+          "settings.content", tr("Content"), site.details.content?.folder ?? "",
           hint: tr("Enter opens it"))
         choice(
           "settings.downloads", tr("Downloads"), words(site.snapshot.site.spec.downloads), hint: tr("Enter chooses"))
@@ -80,9 +81,9 @@ enum SettingRows {
   private static func engine(_ site: SiteView, _ surroundings: Surroundings, _ rows: inout [SettingRow]) {
     let lease = site.snapshot.lease
     if site.snapshot.engineRuns {
-      if let leader = surroundings.services.site.leader(holder: lease.holder) {
+      if let leader = site.details.leader, let since = leader.startedAt {
         // Processes use real time, even on a simulated site.
-        let (since, age) = (leader.startedAt, Words.age(leader.startedAt, at: surroundings.environment.clock()))
+        let age = Words.age(since, at: surroundings.environment.clock())
         rows.append(
           SettingRow(
             label: tr("Engine"), value: tr("process \(leader.process)"),
@@ -93,10 +94,10 @@ enum SettingRows {
         let value = lease.holder.isEmpty ? tr("running") : lease.holder
         rows.append(SettingRow(label: tr("Engine"), value: value, style: .ok))
       }
-      if let other = surroundings.otherBuild {
+      if let other = site.otherBuild {
         rows.append(
           SettingRow(
-            label: tr("Engine build"), value: other.engine ?? tr("an older one"),
+            label: tr("Engine build"), value: other.build?.description ?? tr("an older one"),
             note: tr("to replace it: kill \(other.process)"),
             style: .warning))
       }

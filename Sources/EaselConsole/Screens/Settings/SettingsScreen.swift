@@ -9,7 +9,6 @@ struct SettingsScreen: ConsoleScreen {
   var keyMap: KeyMap { Self.keys }
   private var rows: [SettingRow] = []
   private var scroll = Scroll()
-  private var versions: [KubernetesVersion]?
 
   static let keys = KeyMap(
     "settings",
@@ -28,15 +27,12 @@ struct SettingsScreen: ConsoleScreen {
   private var choices: [Int] { rows.indices.filter { rows[$0].action != nil } }
 
   mutating func begin(_ surroundings: Surroundings) -> [Request] {
-    if versions == nil, let site = surroundings.site {
-      versions = surroundings.services.versions.localVersions(in: site.snapshot)
-    }
     refresh(surroundings)
     return []
   }
 
   mutating func refresh(_ surroundings: Surroundings) {
-    rows = SettingRows.rows(surroundings, versions: versions ?? [])
+    rows = SettingRows.rows(surroundings, versions: surroundings.site?.details.content?.kubernetes ?? [])
     scroll.selected = max(0, min(scroll.selected, choices.count - 1))
   }
 

@@ -1,5 +1,4 @@
 internal import EaselModel
-internal import EaselSiteAPI
 internal import EaselTerminal
 
 /// The number of hosts of a new simulated site.

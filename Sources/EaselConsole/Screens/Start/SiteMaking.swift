@@ -2,6 +2,9 @@ internal import EaselModel
 internal import EaselSiteAPI
 internal import EaselTerminal
 
+/// The kinds of site on the start page.
+enum SiteChoice: Sendable, Hashable { case simulated(hosts: Int), thisMachine, overSSH }
+
 /// Creates the first site after a confirmation.
 struct SiteMaking {
   private(set) var problem: EaselError?
@@ -32,14 +35,22 @@ struct SiteMaking {
         Dialog(tr("Create this site?"), body: body + [[]], confirm: tr("Create it")),
         [
           .say(tr("Creating the site ..."), isProblem: false),
-          .perform {
-            .site(
-              await Result(doing: tr("creating the site")) {
-                try await environment.services.site.create(site, as: environment.actor)
-              })
-          },
+          .run({ try create(site, $0) }, then: Reply.site),
         ])
     ]
+  }
+
+  private static func create(_ choice: SiteChoice, _ environment: ConsoleEnvironment) throws -> String {
+    let client = environment.client
+    if case .simulated(let hosts) = choice {
+      return try client.send(CreateSite(simulation: Site.Simulation(), simulatedHosts: hosts))
+    }
+    let path = try client.send(CreateSite(content: environment.newSiteContent))
+    guard choice == .thisMachine else { return path }
+    let name = environment.process.hostName
+    let spec = try client.send(ResolveHosts(names: [name], specs: [Host.Spec(transport: .local, address: "")]))[0]
+    try client.send(SubmitChanges(Changes([.addHost(name: name, spec: spec, labels: [:])])))
+    return path
   }
 
   mutating func receive(_ reply: Reply, then screens: [any ConsoleScreen] = []) -> [Request] {
@@ -48,7 +59,7 @@ struct SiteMaking {
     case .failure(let error):
       problem = error
       return [.say(tr("no site was created"), isProblem: true)]
-    case .success(let site): return [.connect(site, then: screens)]
+    case .success: return [.connect(then: screens)]
     }
   }
 }

@@ -1,5 +1,4 @@
 internal import EaselModel
-internal import EaselSiteAPI
 internal import EaselTerminal
 
 /// The first page when there is no site yet.
