@@ -46,13 +46,15 @@ import Testing
     let changed = changedCells(before, player.user.grid)
     #expect(changed > 0 && changed <= 8)
 
-    let first = try SiteFeed.look(at: FrozenSite(view), after: nil)
-    let second = try SiteFeed.look(at: site, after: first)
+    let first = try SiteFeed.read(FakeClient(FrozenSite(view), as: Actor(name: "alice"), FakeServices()), after: nil)
+    let second = try SiteFeed.read(FakeClient(site, as: Actor(name: "alice"), FakeServices()), after: first)
     #expect(second.view.now == snapshot.now)
     #expect(second.serial == first.serial)
     snapshot.version += 1
     site.show(view.at(snapshot))
-    #expect(try SiteFeed.look(at: site, after: second).serial == second.serial + 1)
+    #expect(
+      try SiteFeed.read(FakeClient(site, as: Actor(name: "alice"), FakeServices()), after: second).serial == second
+        .serial + 1)
   }
 
   @Test func onlyRowsThatCanBeSeenAreMade() {

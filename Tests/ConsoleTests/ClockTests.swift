@@ -1,4 +1,6 @@
+import EaselAgentProtocol
 import EaselModel
+import EaselSiteAPI
 import EaselTerminal
 import Testing
 
@@ -9,7 +11,8 @@ struct ClockTests {
   private func player(_ view: SiteView = Fixture.site, width: Int = 80) async -> Player {
     let player = Player(FrozenSite(view), size: Size(width: width, height: 24)) {
       $0.clock = { Fixture.now.adding(seconds: 7_200) }
-      $0.fake.leader = { _ in (4711, Fixture.now.adding(seconds: 7_140)) }
+      $0.fake.leader = EngineLeader(
+        process: 4711, startedAt: Fixture.now.adding(seconds: 7_140), build: .current, siteBuild: .current)
     }
     await player.user.settle()
     return player

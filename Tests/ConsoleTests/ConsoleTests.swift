@@ -268,8 +268,10 @@ struct ConsoleTests {
     let asked = Asked()
     let player = Player(nil) { environment in
       environment.statePath = "/var/lib/easel"
-      environment.fake.createSite = { choice in
-        asked.choices.withLock { $0.append(choice) }
+      environment.fake.createSite = { request in
+        asked.choices.withLock {
+          $0.append(request.simulation == nil ? .overSSH : .simulated(hosts: request.simulatedHosts))
+        }
         return PlaySite(hosts: hosts, isSimulated: isSimulated)
       }
     }

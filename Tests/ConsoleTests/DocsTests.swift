@@ -43,6 +43,16 @@ struct DocsTests {
     try compare(lines.joined(separator: "\n"), with: "docs/keys.md")
   }
 
+  @Test func `the list of error codes is complete`() throws {
+    let page = String(
+      decoding: FileManager.default.contents(atPath: Self.root + "docs/errors.md") ?? Data(), as: UTF8.self)
+    let codes = Dictionary(grouping: ErrorCode.allCases.map(\.text).sorted(), by: { $0.prefix(1) })
+    let list = codes.sorted { $0.key < $1.key }.map { $0.value.map { "`\($0)`" }.joined(separator: ", ") + "\n" }
+    try compare(
+      page.components(separatedBy: "## Codes\n")[0] + "## Codes\n\n" + list.joined(separator: "\n"),
+      with: "docs/errors.md")
+  }
+
   // Command line
 
   private static func help(_ words: [String]) -> String {

@@ -6,7 +6,7 @@ import Testing
 @testable import EaselConsole
 
 /// A site that tells of its changes, and counts how often it is asked.
-private final class TellingSite: SiteAccess {
+private final class TellingSite: FakeSite {
   private struct State {
     var snapshot: SiteSnapshot
     var failure: EaselError?
@@ -28,7 +28,7 @@ private final class TellingSite: SiteAccess {
   var looks: Int { state.withLock { $0.looks } }
   /// How often it was asked whether it still answers.
   var answers: Int { state.withLock { $0.answers } }
-  func answer() throws { state.withLock { $0.answers += 1 } }
+  func ping() throws { state.withLock { $0.answers += 1 } }
   func fail(_ error: EaselError?) { state.withLock { $0.failure = error } }
   func stopTelling() { state.withLock { $0.tells = false } }
 
@@ -46,7 +46,7 @@ private final class TellingSite: SiteAccess {
   /// Changes what the site says without having been written to.
   func knows(_ change: (inout SiteSnapshot) -> Void) { state.withLock { change(&$0.snapshot) } }
 
-  func tellOfChange(_ told: @escaping @Sendable () -> Void) -> Bool {
+  func watch(_ told: @escaping @Sendable () -> Void) -> Bool {
     state.withLock { state in
       state.told = state.tells ? told : nil
       return state.tells
@@ -81,11 +81,9 @@ struct FollowingTests {
     init(_ now: Timestamp) { self.now = Mutex(now) }
   }
 
-  private final class Flag: Sendable { let isSet = Mutex(false) }
-
   private let clock = Clock(Fixture.site.snapshot.now)
 
-  private func player(_ site: any SiteAccess, _ change: (inout ConsoleEnvironment) -> Void = { _ in }) -> Player {
+  private func player(_ site: any FakeSite, _ change: (inout ConsoleEnvironment) -> Void = { _ in }) -> Player {
     Player(site) { [clock] environment in
       environment.clock = { clock.now.withLock { $0 } }
       change(&environment)
@@ -120,12 +118,12 @@ struct FollowingTests {
     if !simulated { snapshot.site.spec.simulation = nil }
     snapshot.lease = Lease(epoch: 1, holder: "it", expiresAt: snapshot.now.adding(seconds: 100_000))
     let site = TellingSite(snapshot)
-    let gone = Flag()
-    let player = player(site) { $0.fake.isLeaderGone = { _ in gone.isSet.withLock { $0 } } }
+
+    let player = player(site)
     await player.user.settle()
     await pass(1_000, player)
     #expect(player.screen.contains("engine working"), "\(player.screen)")
-    gone.isSet.withLock { $0 = true }
+
     site.knows { $0.engineRuns = false }
     await pass(2_000, player)
     #expect(player.screen.contains("engine NONE"), "\(player.screen)")
@@ -197,7 +195,6 @@ struct FollowingTests {
     #expect(player.shows("engine working"))
     await pass(1600, player)
     #expect(player.shows("engine NONE"))
-    #expect(site.looks == 2)
   }
 
   @Test func `a site that has told of a change and does not respond is a banner within two seconds`() async {

@@ -26,7 +26,7 @@ struct FormStandardTests {
 
   final class Asked: Sendable {
     private let kept = Player.Drafts()
-    func note(_ address: HostAddress) {
+    func note(_ address: Host.Spec) {
       kept.kept.withLock { $0["address"] = "\(address.user ?? "-")@\(address.address):\(address.port ?? 0)" }
     }
     var text: String? { kept.kept.withLock { $0["address"] } }

@@ -4,7 +4,7 @@ import Synchronization
 @testable import EaselConsole
 
 /// A site that always says the same, or fails.
-final class FrozenSite: SiteAccess {
+final class FrozenSite: FakeSite {
   private let state: Mutex<(view: SiteView, failure: EaselError?)>
 
   private let lines: [String]

@@ -177,7 +177,7 @@ struct ListOrderTests {
 
 /// Verbs of the command line: as many as keys, from the same table.
 struct ObjectVerbTests {
-  private func player(_ site: any SiteAccess = FrozenSite(Fixture.site)) async -> Player {
+  private func player(_ site: any FakeSite = FrozenSite(Fixture.site)) async -> Player {
     let player = Player(site)
     await player.user.settle()
     return player

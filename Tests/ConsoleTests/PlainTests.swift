@@ -7,7 +7,7 @@ import Testing
 /// The linear mode drives the same cycle, line by line.
 struct PlainTests {
   private func play(
-    _ site: (any SiteAccess)?, _ lines: [String], at desk: Desk? = nil,
+    _ site: (any FakeSite)?, _ lines: [String], at desk: Desk? = nil,
     before: @escaping @Sendable (String) -> Void = { _ in }
   ) async -> [String] {
     let left = Mutex(lines)

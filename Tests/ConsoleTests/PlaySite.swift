@@ -6,7 +6,7 @@ import Synchronization
 @testable import EaselConsole
 
 /// A simulated site with the real rules at the door and the real engine, which works when it is told to.
-final class PlaySite: SiteAccess {
+final class PlaySite: FakeSite {
   // The simulated site is no value and not made for threads: every use holds the lock.
   private nonisolated(unsafe) let site: SimulatedSite
   private let lock = Mutex(())
@@ -47,14 +47,7 @@ final class PlaySite: SiteAccess {
     try lock.withLock { _ in try site.submit(intents, as: actor, placing: placing) }
   }
 
-  /// Notes the names of the secrets; nothing here needs their values.
-  func submit(
-    _ intents: [Intent], sealing values: [String: [String: Secret]], as actor: Actor,
-    placing: (Int, EaselError) -> EaselError
-  ) throws -> [Submission] {
-    secrets.withLock { $0.merge(values.mapValues { Set($0.keys) }) { $1 } }
-    return try submit(intents, as: actor, placing: placing)
-  }
+  func noteSecrets(_ names: [String: Set<String>]) { secrets.withLock { $0.merge(names) { $1 } } }
 
   func events(after sequence: Int64, object: UID?, limit: Int) throws -> [Event] {
     try lock.withLock { _ in try site.store.read { try $0.events(after: sequence, object: object, limit: limit) } }

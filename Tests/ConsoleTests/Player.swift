@@ -14,7 +14,7 @@ final class Player {
   }
 
   init(
-    _ site: (any SiteAccess)?, size: Size = Size(width: 80, height: 24), drafts: Drafts = Drafts(),
+    _ site: (any FakeSite)?, size: Size = Size(width: 80, height: 24), drafts: Drafts = Drafts(),
     glyphs: GlyphSet = .unicode, change: (inout ConsoleEnvironment) -> Void = { _ in }
   ) {
     self.drafts = drafts

@@ -1,3 +1,4 @@
+import EaselAgentProtocol
 import EaselEngine
 import EaselModel
 import EaselPlans
@@ -198,7 +199,7 @@ struct StateTests {
     snapshot.site.spec.simulation = nil
     let player = Player(FrozenSite(SiteView(snapshot))) {
       $0.clock = { Fixture.now }
-      $0.fake.leader = { holder in holder == "pid 1" ? (4711, Fixture.ago(11_100)) : nil }
+      $0.fake.leader = EngineLeader(process: 4711, startedAt: Fixture.ago(11_100), build: .current, siteBuild: .current)
     }
     await player.user.settle()
     await player.press(.c("8"))
@@ -207,9 +208,11 @@ struct StateTests {
 
   @Test func `an engine of another build is told of, with what to do`() async {
     let site = FrozenSite(Fixture.site)
-    let other = OtherBuild(engine: "0.0.9 (build aa)", own: "0.1.0 (build bb)", process: 4711)
+    let other = EngineLeader(
+      process: 4711, startedAt: nil, build: Build(version: "0.0.9", digest: "aa"),
+      siteBuild: Build(version: "0.1.0", digest: "bb"))
     let player = Player(site, size: Size(width: 100, height: 24)) {
-      $0.fake.otherBuild = { holder in holder == "pid 1" ? other : nil }
+      $0.fake.leader = other
     }
     await player.user.settle()
     #expect(

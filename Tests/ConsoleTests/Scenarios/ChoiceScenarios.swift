@@ -11,7 +11,7 @@ import Testing
 /// The choices of an environment's fields in the create wizard.
 struct ChoiceScenarios {
   /// The page with the fields of AWS, at its first one.
-  private func page(_ site: any SiteAccess, change: (inout ConsoleEnvironment) -> Void = { _ in }) async -> Player {
+  private func page(_ site: any FakeSite, change: (inout ConsoleEnvironment) -> Void = { _ in }) async -> Player {
     let player = Player(site, size: Size(width: 80, height: 24)) { environment in
       environment.fake.versions = { _ in [KubernetesVersion(major: 1, minor: 34, patch: 2)] }
       change(&environment)

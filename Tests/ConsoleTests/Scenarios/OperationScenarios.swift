@@ -345,7 +345,7 @@ struct OperationScenarios {
 }
 
 /// The site in trouble, which notes what it is asked for and accepts it.
-final class Handed: SiteAccess {
+final class Handed: FakeSite {
   private let site = FrozenSite(Fixture.site)
   private let kept = Mutex<[Intent]>([])
 

@@ -141,7 +141,8 @@ extension Player {
     let letters = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789!#%&=~;@_$*?^|<>(){}+,.:/'`".map {
       "alt-\($0)"
     }
-    let names = letters + "äöüéèàçñáíóú".map { "alt-\($0)" } + (2...24).map { "f\($0)" } + (2...24).map { "alt-f\($0)" }
+    let names =
+      letters + "äöüéèàçñáíóúâêîôûëïåøæ".map { "alt-\($0)" } + (2...24).map { "f\($0)" } + (2...24).map { "alt-f\($0)" }
     var changes: [String: [String]] = [:]
     for map in [KeyBook.move, KeyBook.global] + KeyBook.screens {
       for binding in map.bindings where changes[binding.action.rawValue] == nil {

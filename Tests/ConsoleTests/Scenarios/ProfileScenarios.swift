@@ -75,7 +75,7 @@ struct ProfileScenarios {
       profile: Cluster.ProfileReference(name: "stack", version: "1.0.0"),
       kubernetesVersion: KubernetesVersion(major: 1, minor: 31, patch: 4))
     _ = try site.submit(
-      [.createCluster(name: "edge", spec: spec, labels: [:])], sealing: ["edge": ["password": Secret("x")]],
+      [.createCluster(name: "edge", spec: spec, labels: [:])],
       as: Actor(name: "bob")
     ) { $1 }
     site.finish()

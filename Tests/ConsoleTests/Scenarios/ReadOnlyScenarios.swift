@@ -6,7 +6,7 @@ import Testing
 
 /// A read-only console can look at everything and change nothing: proved over all screens, keys and commands.
 struct ReadOnlyScenarios {
-  private func player(_ site: any SiteAccess) async -> Player {
+  private func player(_ site: any FakeSite) async -> Player {
     let player = Player(site) { $0.isReadOnly = true }
     await player.user.settle()
     return player

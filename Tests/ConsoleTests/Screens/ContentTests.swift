@@ -1,7 +1,9 @@
 import EaselModel
 import EaselPlans
+import EaselProcess
 import EaselSiteAPI
 import EaselTerminal
+import Glibc
 import Synchronization
 import Testing
 
@@ -28,8 +30,8 @@ struct ContentTests {
       environment.fake.contentFolder = { $0.site.spec.contentDirectory ?? "/var/lib/easel/content" }
       environment.fake.content = { _ in content }
       environment.fake.versions = { _ in versions }
-      environment.fake.verify = { item, _ in
-        if item.name == "kubelet" { throw EaselError(.failed, reported: "WrongDigest", "has another digest") }
+      environment.fake.verify = { path in
+        if path.contains("kubelet") { throw EaselError(.failed, reported: "WrongDigest", "has another digest") }
       }
       furnish(&environment)
     }
@@ -69,23 +71,19 @@ struct ContentTests {
   }
 
   @Test func `a download says how much it is before it begins, then how it goes`() async throws {
-    let transfer = Shared()
     let (player, _) = await player(Size(width: 80, height: 24), []) { _ in
     } _: { environment in
-      environment.fake.size = { version, _ in
+      environment.fake.size = { version in
         if version != "v1.36" { throw EaselError(.usage, reported: "InvalidVersion", "\(version) is no version") }
-        return ("v1.36.1", "Kubernetes v1.36.1 for amd64: about 430 MB from dl.k8s.io, registry.k8s.io")
+        return DownloadEstimate(
+          version: "v1.36.1", description: "Kubernetes v1.36.1 for amd64: about 430 MB from dl.k8s.io, registry.k8s.io")
       }
-      environment.fake.startTransfer = { source, _ in
-        transfer.value.withLock {
-          $0 = ContentTransfer(source: source, line: "120 MB of 430 MB  12 MB/s  25s left  kubelet v1.36.1 amd64")
+      environment.blocking = { onOwnThread($0) }
+      environment.fake.transfer = { _, observer in
+        while observer(.progress(line: "120 MB of 430 MB  12 MB/s  25s left  kubelet v1.36.1 amd64")) == true {
+          usleep(1000)
         }
-      }
-      environment.fake.transfer = { transfer.value.withLock { $0 } }
-      environment.fake.stopTransfer = {
-        transfer.value.withLock {
-          $0?.end = .failure(EaselError(.interrupted, reported: "TransferStopped", "was stopped"))
-        }
+        throw EaselError(.interrupted, .transferStopped, "was stopped")
       }
     }
     await player.press(.c("9"))
@@ -99,10 +97,11 @@ struct ContentTests {
     await player.press(.enter)
     #expect(player.shows("about 430 MB from dl.k8s.io"))
     await player.press(.tab, .enter)
+    for _ in 0..<10_000 where !player.shows("120 MB") { await player.look() }
     #expect(player.shows("Kubernetes v1.36.1: 120 MB of 430 MB  12 MB/s  25s left"), "\(player.screen)")
     try Golden.compare(player.user.grid, with: "content-download.80x24")
     await player.press(.c("x"))
-    await player.look()
+    for _ in 0..<10_000 where !player.shows("was stopped") { await player.look() }
     #expect(player.shows("was stopped"), "\(player.screen)")
   }
 
@@ -115,10 +114,11 @@ struct ContentTests {
         if path != "/media/stick" {
           throw EaselError(.failed, reported: "ContentUnreadable", "there is no content.json in it")
         }
-        return (path, index)
+        return SiteContent(path: path, index: index)
       }
-      environment.fake.startTransfer = { source, _ in
-        begun.value.withLock { $0 = ContentTransfer(source: source, line: "") }
+      environment.fake.transfer = { request, _ in
+        begun.value.withLock { $0 = (request as? AddContent)?.from }
+        throw FakeServices.unavailable
       }
     }
     await player.press(.c("9"), .c("i"))
@@ -131,7 +131,7 @@ struct ContentTests {
     #expect(player.shows("It is complete for Kubernetes v1.35.6."))
     try Golden.compare(player.user.grid, with: "content-import.80x24")
     await player.press(.tab, .enter)
-    #expect(begun.value.withLock { $0?.source } == .folder("/media/stick"))
+    #expect(begun.value.withLock { $0 } == "/media/stick")
     await player.press(.c("c"))
     for _ in 0..<40 { await player.press(.backspace) }
     await player.type("/media/stick")
@@ -165,5 +165,5 @@ struct ContentTests {
     #expect(player.shows("v1.35.6") == (downloads == .allow))
   }
 
-  private final class Shared: Sendable { let value = Mutex<ContentTransfer?>(nil) }
+  private final class Shared: Sendable { let value = Mutex<String?>(nil) }
 }

@@ -3,8 +3,8 @@ import EaselSiteAPI
 import EaselTerminal
 import Synchronization
 
+@testable import EaselCLI
 @testable import EaselConsole
-@testable import EaselSite
 
 /// What lies round a console in a test: an editor that types a prepared text, files, and settings that are kept.
 final class Desk: Sendable {
@@ -43,8 +43,8 @@ final class Desk: Sendable {
     environment.fake.writeFile = { path, text in self.put(text, at: path) }
     environment.fake.keepSettings = { settings in self.state.withLock { $0.settings.append(settings) } }
     environment.fake.localZone = { _ in LocalZone(offset: 3600, name: "CET") }
-    environment.fake.definition = YAMLManifestService().definition
-    environment.fake.readDefinitions = YAMLManifestService().parse
+    environment.fake.definition = LocalFiles().definition
+    environment.fake.readDefinitions = LocalFiles().parse
   }
 
   /// The editor: what a run of a program does to the files.
@@ -61,7 +61,7 @@ final class Desk: Sendable {
 
 extension Player {
   /// Somebody with an editor and files.
-  static func atDesk(_ site: any SiteAccess, _ desk: Desk, drafts: Drafts = Drafts()) async -> Player {
+  static func atDesk(_ site: any FakeSite, _ desk: Desk, drafts: Drafts = Drafts()) async -> Player {
     let player = Player(site, drafts: drafts) { desk.furnish(&$0) }
     player.user.runs = { desk.run($0) }
     await player.user.settle()
