@@ -3,6 +3,7 @@ import EaselHostPlan
 import EaselModel
 import EaselPlans
 import EaselSimulation
+import EaselSite
 import EaselStore
 import FoundationEssentials
 import Testing

@@ -2,6 +2,7 @@ import EaselModel
 import EaselProcess
 import EaselRuntime
 import EaselSite
+import EaselSiteAPI
 import EaselStore
 import FoundationEssentials
 import Glibc
@@ -79,7 +80,7 @@ private final class FaultyStore: SiteStore {
     gate = LocalSite(directory: directory, store: store, starter: nil)
     try submit(
       (1...3).map { number in
-        let host = SiteFounding.simulatedHost(number)
+        let host = Host.simulated(number)
         return .addHost(name: host.name, spec: host.spec, labels: [:])
       })
   }

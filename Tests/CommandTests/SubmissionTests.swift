@@ -1,6 +1,7 @@
 import EaselModel
 import EaselRuntime
 import EaselSite
+import EaselSiteAPI
 import EaselStore
 import FoundationEssentials
 import Testing
@@ -31,7 +32,7 @@ import Testing
   }
 
   private func add(_ number: Int) -> Intent {
-    let host = SiteFounding.simulatedHost(number)
+    let host = Host.simulated(number)
     return .addHost(name: host.name, spec: host.spec, labels: [:])
   }
 
@@ -52,7 +53,8 @@ import Testing
     let snapshot = try gate.snapshot()
     #expect(snapshot.hosts.map(\.name) == ["host1", "host2"] && snapshot.clusters.map(\.name) == ["edge"])
     #expect(snapshot.operations.count == 3)
-    #expect(try gate.auditRecords(after: 1, limit: 10).map(\.object.name) == ["host1", "host2", "edge"])
+    #expect(
+      try gate.store.read { try $0.auditRecords(after: 1, limit: 10) }.map(\.object.name) == ["host1", "host2", "edge"])
     if let store = gate.store as? SQLiteStore { #expect(try store.verifyAudit().isIntact) }
   }
 
@@ -72,7 +74,7 @@ import Testing
     let after = try gate.snapshot()
     #expect(after.version == before.version && after.hosts.map(\.name) == ["host1"])
     #expect(after.operations.count == 1 && after.clusters.isEmpty)
-    #expect(try gate.auditRecords(after: 0, limit: 10).count == 2)
+    #expect(try gate.store.read { try $0.auditRecords(after: 0, limit: 10) }.count == 2)
     // Nothing of what was taken back is remembered.
     _ = try gate.submit([add(2), add(3), try create("edge", on: ["host3"])], as: actor)
     #expect(try gate.snapshot().hosts.map(\.name) == ["host1", "host2", "host3"])

@@ -128,22 +128,24 @@ import Testing
     var words = told.stream.makeAsyncIterator()
     func write() throws {
       let object = ObjectReference(try gate.snapshot().site)
-      try others.record("test", of: object, as: Actor(name: "bob"), detail: "")
+      try others.store.write(epoch: nil) {
+        try $0.append(AuditRecord(at: .zero, actor: "bob", verb: "test", object: object, detail: ""))
+      }
     }
-    #expect(gate.tellOfChange { told.continuation.yield(0) })
-    #expect(gate.tellOfChange { told.continuation.yield(1) }, "the later takes the place of the earlier")
+    #expect(gate.watch { told.continuation.yield(0) })
+    #expect(gate.watch { told.continuation.yield(1) }, "the later takes the place of the earlier")
     // Reading is no change: the first word is that of the write.
     _ = try gate.snapshot()
     _ = try others.snapshot()
     for _ in 0..<20 { try write() }
     #expect(await words.next() == 1)
-    #expect(gate.tellOfChange { told.continuation.yield(2) })
+    #expect(gate.watch { told.continuation.yield(2) })
     try write()
     #expect(await words.next() == 2, "of twenty writes there was one word")
-    #expect(gate.tellOfChange { told.continuation.yield(3) })
+    #expect(gate.watch { told.continuation.yield(3) })
     unlink(directory.database)
     #expect(await words.next() == 3)
     #expect(throws: EaselError.self) { try gate.snapshot() }
-    #expect(!gate.tellOfChange { told.continuation.yield(4) })
+    #expect(!gate.watch { told.continuation.yield(4) })
   }
 }

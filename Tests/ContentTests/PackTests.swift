@@ -68,7 +68,7 @@ import Testing
       "/" + #filePath.split(separator: "/").dropLast(3).joined(separator: "/") + "/examples/edge-stack/1.0.0"
     let profile = try #require(try ProfileFolder.read(example)[0].record.as(Profile.self))
     let draft = try ProfileDraft(
-      profile, version: "2", store: LayerStore(state: folder.path), sources: ProfileSources())
+      profile, version: "2", sources: ProfileSources())
     try draft.write(to: folder.path + "/next")
     let next = try #require(try ProfileFolder.read(folder.path + "/next")[0].record.as(Profile.self))
     #expect(

@@ -35,7 +35,7 @@ import Testing
     scene.site.world.fillDisk(UID("host-2"), true)
     let operation = try scene.run(scene.change { $0.pools = [Cluster.Pool(name: "workers", replicas: 1)] })
     #expect(operation.status.phase == .stopped && operation.status.message.contains("failed on h2: "))
-    #expect(!operation.stoppedAdvice.contains("easel skip"))
+    #expect(!operation.stoppedAdvice.text.contains("easel skip"))
     #expect(refusal(of: .host(.reset, names: ["h2"]), in: scene).contains("easel abort \(operation.name)"))
     scene.site.world.fillDisk(UID("host-2"), false)
     try scene.run(.abort(operation: operation.name))

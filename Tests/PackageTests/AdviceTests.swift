@@ -1,6 +1,6 @@
 import Testing
 
-@testable import easel
+@testable import EaselCLI
 
 /// Every `easel ...` command that a message advises is one that the program accepts.
 @Suite struct AdviceTests {

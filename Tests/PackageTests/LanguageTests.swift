@@ -27,10 +27,13 @@ import Testing
         }
       }
     }
-    // Workflows declare the texts of their actions and forms.
-    for file in Checkout.files(below: "Sources/EaselEngine", ending: ".swift") {
+    // Workflows and requests declare the texts of their actions and forms.
+    let untranslated = ["key", "name", "path", "placeholder", "screen", ""]
+    for file in ["EaselEngine", "EaselSiteAPI"].flatMap({ Checkout.files(below: "Sources/\($0)", ending: ".swift") }) {
       for literal in SwiftTexts(try Checkout.text(file)).literals
-      where ["WorkflowAction", "WorkflowArgument"].contains(literal.call) && !["key", "name"].contains(literal.label) {
+      where ["WorkflowAction", "WorkflowArgument"].contains(literal.call) && !["key", "name"].contains(literal.label)
+        || ["RequestCommand", "RequestArgument"].contains(literal.call) && !untranslated.contains(literal.label)
+      {
         found[Entry(one: literal.text), default: []].append(String(file.dropFirst("Sources/".count)))
       }
     }

@@ -2,6 +2,7 @@ import EaselEngine
 import EaselKube
 import EaselModel
 import EaselProcess
+import EaselSite
 import FoundationEssentials
 import SimulatedClusterAPI
 import Testing
