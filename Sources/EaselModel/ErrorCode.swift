@@ -48,22 +48,22 @@ package enum ErrorCode: String, Sendable, CaseIterable {
   case patternFailed, paused, permanent, permissionsMissing, planInputInvalid, planSuperseded, poolMissing
   case profileFolder, profileInUse, profileMissing, profileNotFound, programFailed, protocolDiffers, providerMissing
   case providersNotReady, pushFailed, quorumAtRisk, quorumLost, readOnly, readOnlyUsr, releaseTooLarge
-  case removesControlPlane, reservedLabel, reservedName, reservedSetting, rolloutUnderWay, runnerNotRunning
-  case sameCluster, secretDamaged, secretInDefinition, secretsLost, settingsNotKept, severalClusters, severalFreeHosts
-  case signatureInvalid, simulated, simulatedSite, siteExists, siteGone, siteKeyFailed, siteKeyOpen, siteKeyRefused
-  case siteKeyUnreadable, siteMissing, siteOnBox, siteReplaced, skipsMinor, sourceLost, sourceNotTrusted
-  case sourcesUnreadable, stillOwned, storeBusy, storeFailed, subnetDiffers, sudoNotAllowed, sudoPasswordNeeded
-  case sudoPasswordWrong, systemDiffers, takenOver, taskInputInvalid, templateExists, templateMissing, timedOut
-  case timeout, tooLarge, toolMissing, tooManyHosts, tooManyObjects, tooManyQueries, tooManyRequests, tooManyUpstreams
-  case transferStopped, truncated, trustUnreadable, unbelievableEpoch, unexpected, unknownAccount, unknownAddOn
-  case unknownArgument, unknownAuthProvider, unknownCluster, unknownContext, unknownDistribution, unknownEnvironment
-  case unknownField, unknownHost, unknownKind, unknownMachine, unknownManagement, unknownOperation, unknownOption
-  case unknownPool, unknownProfile, unknownRegistry, unknownRequest, unknownStep, unknownTask, unknownType
-  case unknownUser, unknownVariable, unknownVerb, unknownVersion, unknownWorkflow, unreachable, unreadable
-  case unreadableFile, unsafeDirectory, untrusted, unusedField, unwritableFolder, usage, verbWithoutPlan
-  case versionNotAllowed, versionNotFound, versionNotSupported, versionOfImage, versionTooOld, versionUnsupported
-  case waitingForControlPlane, wantedUnreadable, wrongArchitecture, wrongDigest, wrongEnvironment, wrongPassphrase
-  case wrongPassword, wrongThumbprint, wrongTransport, wrongType
+  case removesControlPlane, reservedLabel, reservedName, reservedSetting, roleRequired, rolloutUnderWay
+  case runnerNotRunning, sameCluster, secretDamaged, secretInDefinition, secretsLost, settingsNotKept, severalClusters
+  case severalFreeHosts, signatureInvalid, simulated, simulatedSite, siteExists, siteGone, siteKeyFailed, siteKeyOpen
+  case siteKeyRefused, siteKeyUnreadable, siteMissing, siteOnBox, siteReplaced, skipsMinor, sourceLost
+  case sourceNotTrusted, sourcesUnreadable, stillOwned, storeBusy, storeFailed, subnetDiffers, sudoNotAllowed
+  case sudoPasswordNeeded, sudoPasswordWrong, systemDiffers, takenOver, taskInputInvalid, templateExists
+  case templateMissing, timedOut, timeout, tooLarge, toolMissing, tooManyHosts, tooManyObjects, tooManyQueries
+  case tooManyRequests, tooManyUpstreams, transferStopped, truncated, trustUnreadable, unbelievableEpoch, unexpected
+  case unknownAccount, unknownAddOn, unknownArgument, unknownAuthProvider, unknownCluster, unknownContext
+  case unknownDistribution, unknownEnvironment, unknownField, unknownHost, unknownKind, unknownMachine
+  case unknownManagement, unknownOperation, unknownOption, unknownPool, unknownProfile, unknownRegistry
+  case unknownRequest, unknownStep, unknownTask, unknownType, unknownUser, unknownVariable, unknownVerb
+  case unknownVersion, unknownWorkflow, unreachable, unreadable, unreadableFile, unsafeDirectory, untrusted
+  case unusedField, unwritableFolder, usage, verbWithoutPlan, versionNotAllowed, versionNotFound, versionNotSupported
+  case versionOfImage, versionTooOld, versionUnsupported, waitingForControlPlane, wantedUnreadable, wrongArchitecture
+  case wrongDigest, wrongEnvironment, wrongPassphrase, wrongPassword, wrongThumbprint, wrongTransport, wrongType
   case apiDown = "APIDown"
   case apiNotAnswering = "APINotAnswering"
   case sshMissing = "SSHMissing"

@@ -5,10 +5,12 @@ import EaselStore
 import Synchronization
 
 protocol HandledRequest: SiteRequest {
+  /// By default it requires the role that the request declares.
+  func authorize(_ call: Call) throws
   func handle(_ call: Call) throws -> Reply
 }
 
-/// Handles the requests of one client for a site on this machine, and audits them. The site need not exist yet.
+/// Authorizes, handles and audits the requests of one client for a site on this machine. The site need not exist yet.
 package final class SiteHandler: SiteClient {
   /// What is kept between the requests of a client.
   struct Session {
@@ -21,18 +23,29 @@ package final class SiteHandler: SiteClient {
 
   let directory: StateDirectory
   let options: SessionOptions
-  let actor: Actor
+  let user: @Sendable () throws -> SiteUser
   let session = Mutex(Session())
 
-  package init(_ directory: StateDirectory, options: SessionOptions = SessionOptions(), as actor: Actor = .current()) {
-    (self.directory, self.options, self.actor) = (directory, options, actor)
-  }
+  /// - Parameter user: is asked for each request, so that a role can be taken away. By default it is the owner of the state.
+  package init(
+    _ directory: StateDirectory, options: SessionOptions = SessionOptions(),
+    user: @escaping @Sendable () throws -> SiteUser = { SiteUser(.current(), role: .administrator) }
+  ) { (self.directory, self.options, self.user) = (directory, options, user) }
 
   package func send<Request: SiteRequest>(_ request: Request, observer: @escaping RequestObserver) throws
     -> Request.Reply
   {
-    let call = Call(handler: self, observer: observer)
-    guard let reply = try (request as? any HandledRequest)?.handle(call), let reply = reply as? Request.Reply else {
+    let call = Call(handler: self, user: try user(), observer: observer)
+    let handled = request as? any HandledRequest
+    let result: Any?
+    do {
+      try handled?.authorize(call)
+      result = try handled?.handle(call)
+    } catch let error as EaselError where error.is(.roleRequired) {
+      try? call.audit("refuse", detail: error.message)
+      throw error
+    }
+    guard let result, let reply = result as? Request.Reply else {
       throw EaselError(.failed, .unknownRequest, "the request \(Request.name) has no handler")
     }
     if let verb = Request.kind.auditVerb, !call.isAudited.load(ordering: .relaxed) {
@@ -60,16 +73,17 @@ package final class SiteHandler: SiteClient {
 /// One request while it is handled.
 final class Call: Sendable {
   let handler: SiteHandler
+  let user: SiteUser
   let observer: RequestObserver
   /// Set by a handler that has written its own record, or whose arguments do not concern the site.
   let isAudited = Atomic(false)
 
-  init(handler: SiteHandler, observer: @escaping RequestObserver) {
-    (self.handler, self.observer) = (handler, observer)
+  init(handler: SiteHandler, user: SiteUser, observer: @escaping RequestObserver) {
+    (self.handler, self.user, self.observer) = (handler, user, observer)
   }
 
   var directory: StateDirectory { handler.directory }
-  var actor: Actor { handler.actor }
+  var actor: Actor { user.actor }
   var site: LocalSite { get throws { try handler.site() } }
   var store: any SiteStore { get throws { try site.store } }
   var snapshot: SiteSnapshot { get throws { try site.snapshot() } }

@@ -24,18 +24,21 @@ package struct WorkflowCommand: Sendable {
   package let action: WorkflowAction?
   /// Whether it ends an operation that has stopped or is blocked, whose abort could need the broken cluster.
   package let supersedes: Bool
+  /// Who may start it.
+  package let role: UserRole
   /// Whether admission decides on the observed state of the cluster, which should be current then.
   package internal(set) var isRepair = false
 
   /// - Parameter path: nil for the parts of the verb.
   init(
-    _ verb: Operation.Verb, path: [String]? = nil, summary: String, subject: Subject = .cluster,
+    _ verb: Operation.Verb, path: [String]? = nil, summary: String, role: UserRole = .administrator,
+    subject: Subject = .cluster,
     arguments: [WorkflowArgument] = [], confirmation: Confirmation = .yes, action: WorkflowAction? = nil,
     supersedes: Bool = false
   ) {
     self.path = path ?? verb.rawValue.split(separator: "-").map(String.init)
     (self.verb, self.summary, self.subject, self.arguments) = (verb, summary, subject, arguments)
-    (self.confirmation, self.action, self.supersedes) = (confirmation, action, supersedes)
+    (self.confirmation, self.action, self.supersedes, self.role) = (confirmation, action, supersedes, role)
   }
 
   /// The commands of all platforms.

@@ -8,7 +8,8 @@ extension Workflow {
   /// A cluster that has lost its quorum can be backed up too, as it may have nothing else. That backup is marked.
   static let backupCluster = Workflow(
     WorkflowCommand(
-      .backupCluster, summary: "Save a snapshot of etcd and the cluster's keys in the site", arguments: [source],
+      .backupCluster, summary: "Save a snapshot of etcd and the cluster's keys in the site", role: .operator,
+      arguments: [source],
       confirmation: .none,
       action: WorkflowAction(key: "B", label: "Back up etcd and the keys", title: "Back up {1}", confirm: "Back up")),
     steps: [

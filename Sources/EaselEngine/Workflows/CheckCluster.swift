@@ -9,6 +9,7 @@ extension Workflow {
   static let checkCluster = Workflow(
     WorkflowCommand(
       .checkCluster, summary: "Show that pods start, reach each other, reach a Service and resolve names",
+      role: .operator,
       confirmation: .none,
       action: WorkflowAction(key: "C", label: "Check pods, Services and DNS now", title: "Check {1}", confirm: "Check")),
     steps: [.checkOnce])

@@ -8,7 +8,7 @@ extension Workflow {
   /// An operator's own cordon: no operation of ours undoes it.
   static let cordonMachine = Workflow(
     WorkflowCommand(
-      .cordonMachine, path: ["cordon"], summary: "Mark a machine's node unschedulable", subject: .node,
+      .cordonMachine, path: ["cordon"], summary: "Mark a machine's node unschedulable", role: .operator, subject: .node,
       confirmation: .none, action: WorkflowAction(label: "Cordon", title: "Cordon {1}", confirm: "Cordon")),
     steps: [.cordonSubject])
 }

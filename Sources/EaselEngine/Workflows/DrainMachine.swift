@@ -8,7 +8,8 @@ extension Workflow {
   /// The node stays cordoned, as the operator's own: `uncordon` brings it back.
   static let drainMachine = Workflow(
     WorkflowCommand(
-      .drainMachine, path: ["drain"], summary: "Cordon a machine's node and evict its pods", subject: .node,
+      .drainMachine, path: ["drain"], summary: "Cordon a machine's node and evict its pods", role: .operator,
+      subject: .node,
       action: WorkflowAction(label: "Drain", title: "Drain {1}", confirm: "Drain")),
     permanent: { _, _ in
       [

@@ -10,7 +10,7 @@ extension Workflow {
   static let renewCertificates = Workflow(
     repair: WorkflowCommand(
       .renewCertificates,
-      summary: "Renew the certificates of control planes and kubelets, also after they have expired",
+      summary: "Renew the certificates of control planes and kubelets, also after they have expired", role: .operator,
       action: WorkflowAction(
         key: "N", label: "Renew the certificates", title: "Renew the certificates of {1}", confirm: "Renew")),
     // The restarts of a healthy cluster's components are no failure.

@@ -10,6 +10,7 @@ extension Workflow {
   static let repairCluster = Workflow(
     repair: WorkflowCommand(
       .repairCluster, summary: "Restore what Easel made; repair stopped services, full disks, etcd alarms and DNS",
+      role: .operator,
       action: WorkflowAction(
         key: "F", label: "Repair files, objects, services, disks and DNS", title: "Repair {1}", confirm: "Repair")),
     admit: { try $0.admitFixes() },

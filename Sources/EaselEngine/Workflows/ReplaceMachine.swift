@@ -8,7 +8,8 @@ extension Operation.Verb {
 extension Workflow {
   static let replaceMachine = Workflow(
     repair: WorkflowCommand(
-      .replaceMachine, summary: "Replace a machine, dead or alive, by a new one", subject: .machine, arguments: [host],
+      .replaceMachine, summary: "Replace a machine, dead or alive, by a new one", role: .operator, subject: .machine,
+      arguments: [host],
       confirmation: .typedName, action: WorkflowAction(label: "Replace", title: "Replace {1}", confirm: "Replace")),
     changes: .members, phase: { _ in .scaling }, admit: { try $0.admitReplacement() },
     steps: [

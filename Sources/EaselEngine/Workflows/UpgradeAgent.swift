@@ -9,7 +9,8 @@ extension Workflow {
   /// Also for clusters that were made without an agent.
   static let upgradeAgent = Workflow(
     WorkflowCommand(
-      .upgradeAgent, summary: "Install this version of the agent in the cluster, which keeps its add-ons"),
+      .upgradeAgent, summary: "Install this version of the agent in the cluster, which keeps its add-ons",
+      role: .operator),
     phase: { _ in .running },
     steps: [
       .packAgent,

@@ -1,4 +1,5 @@
 import EaselAgentProtocol
+import EaselHosts
 import EaselModel
 import EaselPlans
 import EaselSiteAPI
@@ -23,11 +24,13 @@ extension GetAddOnLog: HandledRequest {
     // One that responded last is asked first.
     for host in hosts.filter(\.takesChanges) + hosts.filter({ !$0.takesChanges }) {
       do {
-        let plan = try AddOnLog.plan(of: name, since: cursor, lines: lines, inventory: host.status.inventory)
+        let plan = try AddOnLog.plan(
+          of: name, since: cursor, lines: min(max(1, lines), 5000), inventory: host.status.inventory)
         let report = try call.site.reading.ask(host) { try await $0.query(plan, fence: fence) }
         if let failure = report.failure { throw EaselError(.failed, reported: failure.code, failure.message) }
         let new = AddOnLog.lines(report.outputs, since: cursor)
-        return HostLogPage(lines: new, cursor: new.last.map { String($0.prefix { $0 != " " }) } ?? cursor ?? "")
+        return HostLogPage(
+          lines: call.masked(new), cursor: new.last.map { String($0.prefix { $0 != " " }) } ?? cursor ?? "")
       } catch {
         problem = error
       }

@@ -18,11 +18,20 @@ extension GetUsage: HandledRequest {
 }
 
 extension GetUnitLog: HandledRequest {
+  /// The agent reads any unit's journal and any file below /var/log. Others than administrators get those that it lists.
+  func authorize(_ call: Call) throws {
+    guard call.user.role < .administrator,
+      try !ListUnits(host: host).handle(call).contains(where: { [$0.name, $0.shortName].contains(unit) })
+    else { return }
+    try call.require(.administrator, to: "read the log of \(unit.escapingControls.prefix(200))")
+  }
+
   func handle(_ call: Call) throws -> HostLogPage {
     let lines = min(max(1, lines), 5000)
-    return try call.read(host, simulated: { try $0.logPage(of: unit, after: cursor, lines: lines) }) {
+    let page = try call.read(host, simulated: { try $0.logPage(of: unit, after: cursor, lines: lines) }) {
       try await $0.log(of: unit, after: cursor, lines: lines)
     }
+    return HostLogPage(lines: call.masked(page.lines), cursor: page.cursor)
   }
 }
 

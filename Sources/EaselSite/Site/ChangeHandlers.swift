@@ -8,6 +8,9 @@ import EaselSiteAPI
 import Synchronization
 
 extension PlanChanges: HandledRequest {
+  /// Everyone may see what a change would do. A plan that leads to a submission is refused before it is confirmed.
+  func authorize(_ call: Call) throws { if !isDryRun { try call.authorize(changes) } }
+
   func handle(_ call: Call) throws -> PlannedChanges {
     try call.prepare(changes, resumes: !isDryRun, isPlan: true) { intents in
       let (snapshot, directory) = (try call.snapshot, call.directory)
@@ -16,10 +19,13 @@ extension PlanChanges: HandledRequest {
         verified.map(\.intent), as: call.actor, in: snapshot, content: { try directory.content(for: $0, in: snapshot) },
         tellsPlans: detailed, placing: indexed)
       let upstream = Upstream(directory: directory, site: snapshot.site, tell: call.say)
+      // Addresses in a change that the user may not submit are not contacted.
+      let asksOthers = call.maySubmit(changes)
       for index in plans.indices {
         if !verified[index].warnings.isEmpty {
           plans[index].warnings = (plans[index].warnings ?? []) + verified[index].warnings
         }
+        guard asksOthers else { continue }
         do {
           plans[index].downloads = try upstream.downloads(plans[index].fetches, images: intents[index].images)
           let edits = try HandEditCheck.warnings(for: plans[index], in: snapshot, directory: directory)
@@ -32,11 +38,19 @@ extension PlanChanges: HandledRequest {
 }
 
 extension SubmitChanges: HandledRequest {
+  func authorize(_ call: Call) throws {
+    try call.authorize(changes)
+    try call.require(
+      secrets.values.allSatisfy(\.isEmpty) ? Self.kind.role : .administrator,
+      to: secrets.values.allSatisfy(\.isEmpty) ? "submit changes" : "store secrets")
+  }
+
   func handle(_ call: Call) throws -> [Submission] {
     call.markAudited()
     return try call.prepare(changes, resumes: true) { intents in
       try call.site.submit(
-        intents, sealing: secrets.mapValues { $0.mapValues(\.secret) }, as: call.actor, placing: indexed)
+        intents, sealing: secrets.mapValues { $0.mapValues(\.secret) }, as: call.actor, authorize: call.authorize,
+        placing: indexed)
     }
   }
 }
@@ -62,7 +76,7 @@ extension Call {
   ///
   /// - Parameter resumes: whether an engine may be started that would also continue interrupted operations.
   func prepare<T>(_ changes: Changes, resumes: Bool, isPlan: Bool = false, _ body: ([Intent]) throws -> T) throws -> T {
-    let intents = try withBuiltInProfiles(changes.intents)
+    let intents = try user.role == .administrator ? withBuiltInProfiles(changes.intents) : changes.intents
     for cluster in try site.clustersToPoll(before: intents) {
       let last = handler.session.withLock { $0.polledAt.removeValue(forKey: cluster) }
       if !isPlan, let last, MonotonicClock.milliseconds() - last < Self.pollValidityMilliseconds { continue }

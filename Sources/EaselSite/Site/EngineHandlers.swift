@@ -23,6 +23,10 @@ extension GetEngine: HandledRequest {
 extension StartEngine: HandledRequest {
   func handle(_ call: Call) throws -> Timestamp? {
     let before = Timestamp.wallClock()
+    if call.user.role < .operator, try call.snapshot.isMoving {
+      if verifies { try call.require(.operator, to: "continue operations") }
+      return nil
+    }
     guard verifies else { return try call.site.ensureEngine() ? before : nil }
     try call.site.startEngine()
     return before

@@ -107,7 +107,7 @@ package final class LocalSite: Sendable {
   @discardableResult
   package func submit(
     _ intents: [Intent], sealing values: [String: [String: Secret]] = [:], as actor: Actor,
-    placing: (Int, EaselError) -> EaselError = { $1 }
+    authorize: (Intent, SiteSnapshot) throws -> Void = { _, _ in }, placing: (Int, EaselError) -> EaselError = { $1 }
   ) throws -> [Submission] {
     try requireSite()
     // Who is told of the change looks at once: the engine that it needs is then on its way.
@@ -120,7 +120,7 @@ package final class LocalSite: Sendable {
     if intents.count == 1, case .run = intents[0] {
       intents[0] = try directory.verifyBackup(of: intents[0], in: snapshot(), store: store).intent
     }
-    let admitted = try admit(intents, sealing: values, as: actor, placing: placing)
+    let admitted = try admit(intents, sealing: values, as: actor, authorize: authorize, placing: placing)
     if intents.contains(where: \.changesProfiles), let profiles = try? store.read({ try $0.objects(Profile.self) }) {
       directory.layers.prune(keeping: profiles, at: .wallClock())
     }
@@ -132,7 +132,7 @@ package final class LocalSite: Sendable {
   ///   changed, for example that a host is in maintenance no more.
   private func admit(
     _ intents: [Intent], sealing values: [String: [String: Secret]], as actor: Actor,
-    placing: (Int, EaselError) -> EaselError
+    authorize: (Intent, SiteSnapshot) throws -> Void, placing: (Int, EaselError) -> EaselError
   ) throws -> (submissions: [Submission], lease: Lease, isAwaited: Bool) {
     try cache.withLock { cache in
       try store.write(epoch: nil) { writer in
@@ -143,7 +143,10 @@ package final class LocalSite: Sendable {
         let submissions = try intents.enumerated().map { index, intent in
           do {
             let sealed = intent.sealedObject.flatMap { values[$0] } ?? [:]
-            return try admit(intent, sealing: sealed, as: actor, in: try seen.snapshot(from: writer), writer)
+            let current = try seen.snapshot(from: writer)
+            // Again in the transaction: the role depends on what differs from the stored spec.
+            try authorize(intent, current)
+            return try admit(intent, sealing: sealed, as: actor, in: current, writer)
           } catch let error as EaselError {
             throw placing(index, error)
           }

@@ -10,6 +10,7 @@ extension GetSnapshot: HandledRequest {
   func handle(_ call: Call) throws -> SiteUpdate {
     var update = SiteUpdate(try call.snapshot)
     update.writeError = try (call.store as? SQLiteStore)?.refusal
+    update.user = call.user
     guard let feed else { return update }
     update.events = try ListEvents(after: feed.event, tail: SiteUpdate.feedLimit).handle(call)
     update.audit = try ListAuditRecords(after: feed.audit, tail: SiteUpdate.feedLimit).handle(call)
@@ -97,7 +98,7 @@ extension ListTasks: HandledRequest {
 
 extension GetTaskLog: HandledRequest {
   func handle(_ call: Call) throws -> [String] {
-    if let lines = TaskLogs(call.directory).lines(ofTask: task, from: max(0, from)) { return lines }
+    if let lines = TaskLogs(call.directory).lines(ofTask: task, from: max(0, from)) { return call.masked(lines) }
     guard let task = try ListTasks(name: task).handle(call).first else { throw try call.snapshot.notFound(.task, task) }
     return Array(task.summary.dropFirst(max(0, from)))
   }

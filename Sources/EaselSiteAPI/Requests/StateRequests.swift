@@ -22,6 +22,7 @@ package struct SiteUpdate: Codable, Sendable {
   package var snapshot: SiteSnapshot
   /// Why this is a read-only copy of the site.
   package var writeError: EaselError?
+  package var user: SiteUser?
   package var events: [Event] = []
   package var audit: [AuditRecord] = []
   package var leader: EngineLeader?
