@@ -4,66 +4,67 @@ package enum ErrorCode: String, Sendable, CaseIterable {
   case agentBinaryMismatch, agentBinaryMissing, agentError, agentMissing, agentNotRestarted, agentOfImage
   case agentOutdated, agentRestarting, alreadyExists, ambiguous, ambiguousDisk, anotherHost, answersNotFound
   case archiveInvalid, authenticationFailed, backupDamaged, backupIncomplete, backupOfAnotherCluster
-  case backupVersionDiffers, badHostName, badInterval, badRegistration, badWorld, beingDeleted, beingMoved, binaryFile
-  case boxBusy, buildFailed, builtInProfile, changedInCluster, chartNotFound, clusterAPIObject, clusterClass
-  case clusterExists, clusterLost, componentsInvalid, conflict, connectionLost, contentBusy, contentChanged
-  case contentDigest, contentDiskFull, contentFileTooLarge, contentIncomplete, contentInUse, contentInvalid
-  case contentMediumGone, contentMissing, contentNotWritable, contentOutside, contentRefused, contentUnreadable
-  case contentUnsigned, contentUnwritable, contractMismatch, controlPlaneSize, copiesLost, corrupt, credentialsExpire
-  case credentialsRefused, definitionDamaged, definitionExists, definitionNotFound, definitionUnreadable
-  case differentClusters, digestDiffers, directoryNotEmpty, diskFull, disruptionBudget, distributionUnknown, downgrade
-  case downloadFailed, duplicateField, duplicateHost, duplicateLayer, duplicateManifest, duplicateMirror
-  case duplicateObject, duplicatePool, duplicateProfile, duplicateRegistry, duplicateTaint, duplicateVariable
-  case endpointFixed, endpointWouldBeLost, engineEnded, engineHindered, engineLockFailed, engineNotStarted, expired
-  case fileBusy, fileNotWritten, fileUnreadable, folderExists, foreignOwner, forgeBusy, gatewayFailed, gatewayInUse
-  case gatewayUnreadable, hasQuorum, helmFailed, helmMissing, hostChange, hostClaimed, hostExists, hostFree
-  case hostInOtherCluster, hostInUse, hostKeyChanged, hostKeyDiffers, hostKeyUnknown, hostNotEligible, hostRejected
-  case hostRemoved, hostSimulated, hostsOmitted, hostUnreachable, imageDiffers, imageInvalid, imageNotFound
-  case imageOfProfile, imagesIncomplete, imagesUnknown, imageTooLarge, imageUnchanged, incompleteManifest
-  case indexIncomplete, interrupted, invalid, invalidAddress, invalidAnswer, invalidArgument, invalidCertificate
-  case invalidChart, invalidCIDR, invalidCode, invalidCredentials, invalidDefinition, invalidEndpoint, invalidFlag
-  case invalidHostKey, invalidImage, invalidJournal, invalidKey, invalidLabel, invalidLayer, invalidLock, invalidLogin
-  case invalidManifest, invalidName, invalidPack, invalidPatch, invalidPath, invalidPort, invalidProfile
-  case invalidRegistry, invalidReplicas, invalidRollout, invalidServer, invalidSetting, invalidSSH, invalidTaint
-  case invalidURL, invalidValue, invalidValues, invalidVariable, invalidVersion, invalidYAML, invitationClosed
-  case invitationNotFound, keyExists, keyExposed, keyMissing, keyNotFound, keyOfTunnel, keyReused, keysInDefinition
-  case kindMissing, kubeadmFailed, kustomization, lastControlPlane, layerMissing, layerOrder, leadershipLost
-  case leaseLost, libcurlMissing, lockMismatch, loginFailed, loginMissing, managementInUse, maskedValue
-  case memberUnhealthy, memoryMissing, missingCredentials, missingDependency, missingField, missingValue
-  case missingVariables, nameTaken, needsRoot, negativeNumber, networkFixed, networkNotSupported, networkTooSmall
-  case newerBackup, newerContent, newerSchema, newerState, noAccount, noAcknowledgement, noAddOnLogs, noAddress
-  case noBackup, noBackupFiles, noCertManager, noChoices, noClusterAPI, noContext, noControlFolder, noCredentials
-  case noDisk, noHost, noHostKey, noHostLogs, noHostUsage, noImage, noJournal, noKubeadmControlPlane, noKubeconfig
-  case noLayers, noMajority, noManagement, noNAT, noNetworkLayer, noObjects, noPassphrase, noPassword, noPowerButton
-  case noSecrets, noSite, noSpaceForImage, noSpareMachine, noSuchBackup, noSuchHost, noSuchLog, noSuchMethod
-  case noSuchObject, noSuchOperation, noSuchPack, noSuchProfile, noSuchStep, noSuchTask, noSurvivor, notAbortable
-  case notABox, notAbsolute, notAcknowledged, notAllowed, notAMember, notAnAddOnProfile, notApplicable, notCarriedOver
-  case notConfirmed, notCopied, notDeleted, noTerminal, notEstablished, notFollowed, notFound, notHealthy
-  case nothingImported, nothingToAccept, nothingToRepair, notInEnvironment, notInitialized, notIssued
-  case notItsOwnManager, notJoined, notLeaving, notListed, notLocked, notManaged, notMoving, notObserved, notOff
-  case notOneCluster, notOverSSH, notOwned, notOwner, notPalette, notPending, notRunning, notSaved, notSeen
-  case notSkippable, notStopped, notText, noTunnelPort, notYet, noUnit, noVersion, operationAborted, operationEnded
-  case operationFailed, operationRunning, operationStopped, otherAccount, otherCluster, otherMove, outOfMemory
-  case outputUnreadable, outsideFolder, overlap, ownedByAnotherSite, packsConflict, paletteExport, passphrasesDiffer
-  case patternFailed, paused, permanent, permissionsMissing, planInputInvalid, planSuperseded, poolMissing
-  case profileFolder, profileInUse, profileMissing, profileNotFound, programFailed, protocolDiffers, providerMissing
-  case providersNotReady, pushFailed, quorumAtRisk, quorumLost, readOnly, readOnlyUsr, releaseTooLarge
-  case removesControlPlane, reservedLabel, reservedName, reservedSetting, roleRequired, rolloutUnderWay
-  case runnerNotRunning, sameCluster, secretDamaged, secretInDefinition, secretsLost, settingsNotKept, severalClusters
-  case severalFreeHosts, signatureInvalid, simulated, simulatedSite, siteExists, siteGone, siteKeyFailed, siteKeyOpen
-  case siteKeyRefused, siteKeyUnreadable, siteMissing, siteOnBox, siteReplaced, skipsMinor, sourceLost
-  case sourceNotTrusted, sourcesUnreadable, stillOwned, storeBusy, storeFailed, subnetDiffers, sudoNotAllowed
-  case sudoPasswordNeeded, sudoPasswordWrong, systemDiffers, takenOver, taskInputInvalid, templateExists
-  case templateMissing, timedOut, timeout, tooLarge, toolMissing, tooManyHosts, tooManyObjects, tooManyQueries
-  case tooManyRequests, tooManyUpstreams, transferStopped, truncated, trustUnreadable, unbelievableEpoch, unexpected
-  case unknownAccount, unknownAddOn, unknownArgument, unknownAuthProvider, unknownCluster, unknownContext
-  case unknownDistribution, unknownEnvironment, unknownField, unknownHost, unknownKind, unknownMachine
-  case unknownManagement, unknownOperation, unknownOption, unknownPool, unknownProfile, unknownRegistry
-  case unknownRequest, unknownStep, unknownTask, unknownType, unknownUser, unknownVariable, unknownVerb
-  case unknownVersion, unknownWorkflow, unreachable, unreadable, unreadableFile, unsafeDirectory, untrusted
-  case unusedField, unwritableFolder, usage, verbWithoutPlan, versionNotAllowed, versionNotFound, versionNotSupported
-  case versionOfImage, versionTooOld, versionUnsupported, waitingForControlPlane, wantedUnreadable, wrongArchitecture
-  case wrongDigest, wrongEnvironment, wrongPassphrase, wrongPassword, wrongThumbprint, wrongTransport, wrongType
+  case backupVersionDiffers, badHostName, badInterval, badRegistration, badRequest, badWorld, beingDeleted, beingMoved
+  case binaryFile, boxBusy, buildFailed, builtInProfile, changedInCluster, chartNotFound, clusterAPIObject
+  case clusterClass, clusterExists, clusterLost, componentsInvalid, conflict, connectionLost, contentBusy
+  case contentChanged, contentDigest, contentDiskFull, contentFileTooLarge, contentIncomplete, contentInUse
+  case contentInvalid, contentMediumGone, contentMissing, contentNotWritable, contentOutside, contentRefused
+  case contentUnreadable, contentUnsigned, contentUnwritable, contractMismatch, controlPlaneSize, copiesLost, corrupt
+  case credentialsExpire, credentialsRefused, definitionDamaged, definitionExists, definitionNotFound
+  case definitionUnreadable, differentClusters, digestDiffers, directoryNotEmpty, diskFull, disruptionBudget
+  case distributionUnknown, downgrade, downloadFailed, duplicateField, duplicateHost, duplicateLayer
+  case duplicateManifest, duplicateMirror, duplicateObject, duplicatePool, duplicateProfile, duplicateRegistry
+  case duplicateTaint, duplicateVariable, endpointFixed, endpointWouldBeLost, engineEnded, engineHindered
+  case engineLockFailed, engineNotStarted, expired, fileBusy, fileNotWritten, fileUnreadable, folderExists
+  case foreignOwner, forgeBusy, gatewayFailed, gatewayInUse, gatewayUnreadable, hasQuorum, helmFailed, helmMissing
+  case hostChange, hostClaimed, hostExists, hostFree, hostInOtherCluster, hostInUse, hostKeyChanged, hostKeyDiffers
+  case hostKeyUnknown, hostNotEligible, hostRejected, hostRemoved, hostSimulated, hostsOmitted, hostUnreachable
+  case imageDiffers, imageInvalid, imageNotFound, imageOfProfile, imagesIncomplete, imagesUnknown, imageTooLarge
+  case imageUnchanged, incompleteManifest, indexIncomplete, interrupted, invalid, invalidAddress, invalidAnswer
+  case invalidArgument, invalidCertificate, invalidChart, invalidCIDR, invalidCode, invalidCredentials
+  case invalidDefinition, invalidEndpoint, invalidFlag, invalidHostKey, invalidImage, invalidJournal, invalidKey
+  case invalidLabel, invalidLayer, invalidLock, invalidLogin, invalidManifest, invalidName, invalidPack, invalidPatch
+  case invalidPath, invalidPort, invalidProfile, invalidRegistry, invalidReplicas, invalidRollout, invalidServer
+  case invalidSetting, invalidSiteAddress, invalidSSH, invalidTaint, invalidURL, invalidValue, invalidValues
+  case invalidVariable, invalidVersion, invalidYAML, invitationClosed, invitationNotFound, keyExists, keyExposed
+  case keyMissing, keyNotFound, keyOfTunnel, keyReused, keysInDefinition, kindMissing, kubeadmFailed, kustomization
+  case lastControlPlane, layerMissing, layerOrder, leadershipLost, leaseLost, libcurlMissing, lockMismatch
+  case loginFailed, loginMissing, managementInUse, maskedValue, memberUnhealthy, memoryMissing, missingCredentials
+  case missingDependency, missingField, missingValue, missingVariables, nameTaken, needsLocalSite, needsRoot
+  case negativeNumber, networkFixed, networkNotSupported, networkTooSmall, newerBackup, newerContent, newerSchema
+  case newerState, noAccount, noAcknowledgement, noAddOnLogs, noAddress, noBackup, noBackupFiles, noCertManager
+  case noChoices, noClusterAPI, noContext, noControlFolder, noCredentials, noDisk, noHost, noHostKey, noHostLogs
+  case noHostUsage, noImage, noJournal, noKubeadmControlPlane, noKubeconfig, noLayers, noMajority, noManagement, noNAT
+  case noNetworkLayer, noObjects, noPassphrase, noPassword, noPowerButton, noRole, noSecrets, noSite, noSpaceForImage
+  case noSpareMachine, noSuchBackup, noSuchHost, noSuchLog, noSuchMethod, noSuchObject, noSuchOperation, noSuchPack
+  case noSuchProfile, noSuchStep, noSuchTask, noSurvivor, notAbortable, notABox, notAbsolute, notAcknowledged
+  case notAllowed, notAMember, notAnAddOnProfile, notApplicable, notCarriedOver, notConfirmed, notCopied, notDeleted
+  case noTerminal, notEstablished, notFollowed, notFound, notHealthy, nothingImported, nothingToAccept
+  case nothingToRepair, notInEnvironment, notInitialized, notIssued, notItsOwnManager, notJoined, notLeaving
+  case notListed, notLocked, notManaged, notMoving, notObserved, notOff, notOneCluster, notOverSSH, notOwned, notOwner
+  case notPalette, notPending, notRunning, notSaved, notSeen, notSkippable, notStopped, notText, noTunnelPort, notYet
+  case noUnit, noVersion, operationAborted, operationEnded, operationFailed, operationRunning, operationStopped
+  case otherAccount, otherCluster, otherMove, outOfMemory, outputUnreadable, outsideFolder, overlap
+  case ownedByAnotherSite, packsConflict, paletteExport, passphrasesDiffer, patternFailed, paused, permanent
+  case permissionsMissing, planInputInvalid, planSuperseded, poolMissing, profileFolder, profileInUse, profileMissing
+  case profileNotFound, programFailed, protocolDiffers, providerMissing, providersNotReady, pushFailed, quorumAtRisk
+  case quorumLost, readOnly, readOnlyUsr, releaseDiffers, releaseTooLarge, removesControlPlane, reservedLabel
+  case reservedName, reservedSetting, roleRequired, rolloutUnderWay, runnerNotRunning, sameCluster, secretDamaged
+  case secretInDefinition, secretsLost, settingsNotKept, severalClusters, severalFreeHosts, signatureInvalid
+  case simulated, simulatedSite, siteExists, siteGone, siteKeyFailed, siteKeyOpen, siteKeyRefused, siteKeyUnreadable
+  case siteMissing, siteOnBox, siteReplaced, skipsMinor, sourceLost, sourceNotTrusted, sourcesUnreadable, stillOwned
+  case storeBusy, storeFailed, subnetDiffers, sudoNotAllowed, sudoPasswordNeeded, sudoPasswordWrong, systemDiffers
+  case takenOver, taskInputInvalid, templateExists, templateMissing, timedOut, timeout, tooLarge, toolMissing
+  case tooManyHosts, tooManyObjects, tooManyQueries, tooManyRequests, tooManyUpstreams, transferStopped, truncated
+  case trustUnreadable, unbelievableEpoch, unexpected, unknownAccount, unknownAddOn, unknownArgument
+  case unknownAuthProvider, unknownCluster, unknownContext, unknownDistribution, unknownEnvironment, unknownField
+  case unknownHost, unknownKind, unknownMachine, unknownManagement, unknownOperation, unknownOption, unknownPool
+  case unknownProfile, unknownRegistry, unknownRequest, unknownStep, unknownTask, unknownType, unknownUser
+  case unknownVariable, unknownVerb, unknownVersion, unknownWorkflow, unreachable, unreadable, unreadableFile
+  case unsafeDirectory, untrusted, unusedField, unwritableFolder, usage, verbWithoutPlan, versionNotAllowed
+  case versionNotFound, versionNotSupported, versionOfImage, versionTooOld, versionUnsupported, waitingForControlPlane
+  case wantedUnreadable, wrongArchitecture, wrongDigest, wrongEnvironment, wrongPassphrase, wrongPassword
+  case wrongThumbprint, wrongTransport, wrongType
   case apiDown = "APIDown"
   case apiNotAnswering = "APINotAnswering"
   case sshMissing = "SSHMissing"

@@ -36,6 +36,8 @@ package final class ChildProcess: Sendable {
     package var errors: Stream = .null
     /// Whether to start a new session instead of a new process group.
     package var newSession = false
+    /// Stays in our process group, so that it can ask on our terminal. It then gets no signals from `signal`.
+    package var sharesTerminal = false
     /// The search path for programs without a slash; nil means our PATH.
     package var searchPath: String?
 
@@ -71,7 +73,7 @@ package final class ChildProcess: Sendable {
             path: path, argv: argv, envp: environment == nil ? csys_environment() : envp,
             directory: launch.directory == nil ? nil : paths[1],
             fds: (pipes.theirs[0], pipes.theirs[1], pipes.theirs[2]), search: false, new_session: launch.newSession,
-            new_group: !launch.newSession)
+            new_group: !launch.newSession && !launch.sharesTerminal)
           return csys_spawn(&options, &pid, &exitDescriptor)
         }
       }

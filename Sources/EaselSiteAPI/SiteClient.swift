@@ -8,9 +8,16 @@ package protocol SiteClient: AnyObject, Sendable {
   ///
   /// - Returns: false if changes cannot be watched, so that the site has to be polled.
   func watch(_ onChange: @escaping @Sendable () -> Void) -> Bool
+  /// Where the site is, unless this process opens its state directory itself.
+  var remoteName: String? { get }
+  /// The real time on the site's machine.
+  func now() -> Timestamp
 }
 
 extension SiteClient {
+  package var remoteName: String? { nil }
+  package func now() -> Timestamp { .wallClock() }
+
   @discardableResult
   package func send<Request: SiteRequest>(_ request: Request) throws -> Request.Reply { try send(request) { _ in nil } }
 

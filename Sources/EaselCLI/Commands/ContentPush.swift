@@ -26,6 +26,9 @@ let contentPushCommand = CommandDefinition(
   if let file = invocation.value("ca"), PEM.certificates(in: try readText(file)) == nil {
     throw invocation.usage("--ca: \(file) contains no certificates in PEM")
   }
+  if !invocation.has("from"), try invocation.site.connect().client.remoteName != nil {
+    throw invocation.usage("the content of the site is not readable here: give --from DIR")
+  }
   let settings = try invocation.site.send(GetContentSettings())
   let folder = contentFolder(invocation.value("from")) ?? settings.folder
   let push = Push(to: registry, certificates: invocation.value("ca"), environment: ProcessEnvironment.current())
@@ -33,7 +36,7 @@ let contentPushCommand = CommandDefinition(
     try settings.site == nil
     ? ProfileSources(
       upstream: Sources(file: nil, environment: ProcessEnvironment.current()), content: [], log: Terminal.err)
-    : settings.profileSources(stores: false)
+    : invocation.site.connect().client.profileSources(stores: false)
   sources.contentFolders.insert(folder, at: 0)
   // A site's own folder does not exist until something is brought there.
   let content =

@@ -17,7 +17,7 @@ func readManifests(_ invocation: Invocation, stores: Bool) throws -> [Manifest] 
   var found: ProfileSources?
   // Only profiles need the site for this.
   func sources() throws -> ProfileSources {
-    let sources = try found ?? invocation.site.send(GetContentSettings()).profileSources(stores: stores)
+    let sources = try found ?? invocation.site.connect().client.profileSources(stores: stores)
     (found, sources.log) = (sources, Terminal.err)
     return sources
   }

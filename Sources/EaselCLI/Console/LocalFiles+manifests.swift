@@ -16,7 +16,7 @@ extension LocalFiles {
   func parse(_ text: String, file: String) -> DefinitionReading {
     var found: ProfileSources?
     func sources() throws -> ProfileSources {
-      found = try site?.send(GetContentSettings()).profileSources(stores: true)
+      found = try site?.profileSources(stores: true)
       return found ?? ProfileSources()
     }
     do {

@@ -49,6 +49,23 @@ package struct SiteIndex: Sendable {
   }
 }
 
+extension SiteIndex {
+  /// The operations whose tasks are kept in memory: those that have not ended, and the newest 20 that have.
+  package var recentOperations: [Operation] {
+    let operations = self[Operation.self]
+    let newest = operations.filter(\.status.phase.isFinal).sorted { $0.spec.requestedAt > $1.spec.requestedAt }
+    return operations.filter { !$0.status.phase.isFinal } + newest.prefix(20)
+  }
+
+  /// Drops the tasks of older operations, once there are many.
+  package mutating func pruneTasks() {
+    guard self[DurableTask.self].count > 2000 else { return }
+    let kept = Set(recentOperations.map(\.uid))
+    self[DurableTask.self] = Objects(
+      self[DurableTask.self].filter { $0.spec.operation.map { kept.contains($0.uid) } ?? !$0.status.state.isFinal })
+  }
+}
+
 /// A list of records. Kinds that this build does not know are left out.
 extension SiteIndex: Codable {
   private struct Entry: Codable {
@@ -59,7 +76,10 @@ extension SiteIndex: Codable {
 
     init(from decoder: any Decoder) throws {
       let fields = try decoder.container(keyedBy: CodingKeys.self)
-      object = try fields.decode(Kind.self, forKey: .kind).type?.init(from: fields.superDecoder(forKey: .object))
+      func decode<Object: Resource>(_ type: Object.Type) throws -> any Resource {
+        try fields.decode(type, forKey: .object)
+      }
+      object = try fields.decode(Kind.self, forKey: .kind).type.map { try decode($0) }
     }
 
     func encode(to encoder: any Encoder) throws {

@@ -2,9 +2,6 @@ import EaselModel
 
 /// A site in memory, brought up to date by the store's change feed: a reader that polls pays for what changed only.
 package struct SiteCache {
-  /// Tasks of ended operations that are kept at hand: those of the newest operations.
-  private static let rememberedOperations = 20
-
   private var version: Int64 = -1
   private var objects = SiteIndex()
 
@@ -17,7 +14,7 @@ package struct SiteCache {
       let changes = version < 0 ? nil : try reader.changes(since: version)
       if let changes, changes.complete {
         objects.apply(changes)
-        if objects[DurableTask.self].count > 2000 { forgetTasks() }
+        objects.pruneTasks()
       } else {
         try load(from: reader)
       }
@@ -36,25 +33,13 @@ package struct SiteCache {
   private mutating func load(from reader: any StoreReader) throws {
     objects = try SiteIndex(reading: reader, kinds: Kind.all.filter { $0 != .task })
     // Of the tasks, which are by far the most, only those that somebody may look at: the latest of each item.
-    for operation in rememberedOperations {
+    for operation in objects.recentOperations {
       for name in operation.status.steps.flatMap(\.items).compactMap(\.task) {
         if let task = try reader.record(.task, name: name) { objects.put(task) }
       }
     }
   }
 
-  private mutating func forgetTasks() {
-    let kept = Set(rememberedOperations.map(\.uid))
-    objects[DurableTask.self] = Objects(
-      objects[DurableTask.self].filter { $0.spec.operation.map { kept.contains($0.uid) } ?? !$0.status.state.isFinal })
-  }
-
-  /// Those that have not ended, and the newest that have.
-  private var rememberedOperations: [Operation] {
-    let operations = objects[Operation.self]
-    let newest = operations.filter(\.status.phase.isFinal).sorted { $0.spec.requestedAt > $1.spec.requestedAt }
-    return operations.filter { !$0.status.phase.isFinal } + newest.prefix(Self.rememberedOperations)
-  }
 }
 
 extension UID {

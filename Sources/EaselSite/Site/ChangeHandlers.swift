@@ -106,7 +106,7 @@ extension Call {
         spec.profile.name == Profile.builtInName || [builtIn.name, builtIn.text].contains(spec.profile.text)
       else { return intent }
       if known.insert(builtIn).inserted {
-        let sources = try GetContentSettings().handle(self).profileSources(stores: false)
+        let sources = try handler.profileSources(stores: false)
         sources.log = say
         if let profile = try ProfileDraft(builtIn: builtIn.name, from: .installed())?.profile(sources: sources) {
           imports.append(.importProfile(name: builtIn.name, spec: profile.spec))

@@ -11,6 +11,13 @@ extension GetSnapshot: HandledRequest {
     var update = SiteUpdate(try call.snapshot)
     update.writeError = try (call.store as? SQLiteStore)?.refusal
     update.user = call.user
+    if let since, since.site == update.snapshot.site.uid,
+      case let changes = try call.store.read({ try $0.changes(since: since.number) }), changes.complete
+    {
+      (update.snapshot.objects, update.snapshot.version) = (SiteIndex(), changes.version)
+      for record in changes.records { update.snapshot.objects.put(record) }
+      update.deleted = Dictionary(grouping: changes.deleted, by: \.kind.rawValue).mapValues { $0.map(\.uid) }
+    }
     guard let feed else { return update }
     update.events = try ListEvents(after: feed.event, tail: SiteUpdate.feedLimit).handle(call)
     update.audit = try ListAuditRecords(after: feed.audit, tail: SiteUpdate.feedLimit).handle(call)

@@ -34,7 +34,7 @@ package struct AllowSources: CommandRequest {
   package var hosts: [String]
 }
 
-package struct RemoveContent: CommandRequest {
+package struct RemoveContent: CommandRequest, FolderRequest {
   package static let kind = RequestKind<String>.change(.administrator, audit: "remove-content")
   package static let command = RequestCommand(
     path: ["content", "remove"],

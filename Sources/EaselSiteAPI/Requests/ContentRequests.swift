@@ -90,7 +90,7 @@ package struct VerifyContentFile: SiteRequest {
   package init(path: String) { self.path = path }
 }
 
-package struct VerifyContent: SiteRequest {
+package struct VerifyContent: FolderRequest {
   package static let kind = RequestKind<VerifiedContent>.read(.viewer)
   /// Nil for the site's, here and in the following requests.
   package var folder: String?
@@ -106,7 +106,7 @@ package struct VerifiedContent: Codable, Sendable {
   package init(path: String, verification: Verification) { (self.path, self.verification) = (path, verification) }
 }
 
-package struct AddContent: SiteRequest {
+package struct AddContent: FolderRequest {
   package static let kind = RequestKind<Transferred<Carry.Result>>.change(.administrator, audit: "add-content")
   package var from: String
   package var folder: String?
@@ -114,7 +114,7 @@ package struct AddContent: SiteRequest {
   package var usesLocalFiles: Bool { true }
 }
 
-package struct PullContent: SiteRequest {
+package struct PullContent: FolderRequest {
   package static let kind = RequestKind<Transferred<Pull.Result>>.change(.administrator, audit: "pull-content")
   package var selection: ContentSelection
   package var folder: String?
@@ -157,7 +157,7 @@ package struct Transferred<Result: Codable & Sendable>: Codable, Sendable {
 }
 
 /// Fails with `NoPassword` if the key needs one. The reply is a sentence.
-package struct SignContent: SiteRequest {
+package struct SignContent: FolderRequest {
   package static let kind = RequestKind<String>.change(.administrator, audit: "sign-content")
   package var folder: String?
   /// The text of its file.
@@ -174,8 +174,18 @@ package struct GetProfile: SiteRequest {
   package init(name: String) { self.name = name }
 }
 
-extension ContentSettings {
+extension SiteClient {
+  /// Where the charts and manifests of profiles come from. The content of a remote site is not here, so the user's cache takes its place.
   package func profileSources(stores: Bool) throws -> ProfileSources {
-    try site.map { try ProfileSources(of: $0, folder: folder, trust: trust, stores: stores) } ?? ProfileSources()
+    let (settings, plain) = (try send(GetContentSettings()), ProfileSources())
+    guard let site = settings.site else { return plain }
+    return try ProfileSources(
+      of: site, folder: remoteName == nil ? settings.folder : plain.cacheFolder + "/content", trust: settings.trust,
+      stores: stores)
   }
+}
+
+/// A request that does not concern the site if it names a folder.
+package protocol FolderRequest: SiteRequest {
+  var folder: String? { get }
 }

@@ -2,9 +2,16 @@ package import EaselModel
 
 /// The current state of the site. Unchanged objects are shared with earlier snapshots.
 package struct GetSnapshot: SiteRequest {
+  package struct Version: Codable, Sendable {
+    package let site: UID
+    package let number: Int64
+  }
+
   package static let kind = RequestKind<SiteUpdate>.read(.viewer)
   /// Set by a console, which also gets new events and audit records, the engine and the content.
   package var feed: FeedPosition?
+  /// The version of which the client has a copy. If the site knows the changes since then, the reply has only those.
+  package var since: Version?
   package init(feed: FeedPosition? = nil) { self.feed = feed }
 }
 
@@ -20,6 +27,9 @@ package struct SiteUpdate: Codable, Sendable {
   package static let feedLimit = 1000
 
   package var snapshot: SiteSnapshot
+  /// By kind. If it is set, the snapshot has only the objects that have changed.
+  package var deleted: [String: [UID]]?
+  package var realNow = Timestamp.wallClock()
   /// Why this is a read-only copy of the site.
   package var writeError: EaselError?
   package var user: SiteUser?
