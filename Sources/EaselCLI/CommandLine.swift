@@ -1,22 +1,31 @@
+import EaselModel
 import EaselSiteAPI
 import Glibc
 import Synchronization
 
 /// What the command line needs from the program that contains it.
 package protocol Backend: Sendable {
-  func connect(state: String?, options: SessionOptions) throws -> SiteConnection
+  /// - Parameter user: nil for the user who runs this process.
+  func connect(state: String?, options: SessionOptions, as user: SiteUser?) throws -> SiteConnection
+  /// Serves a site on the standard streams until they end.
+  func serve(state: String?, as user: SiteUser?) throws
+  /// A handler in this process, for requests that need no site.
+  func localClient() -> any SiteClient
   /// Runs the engine in this process until it is terminated, or idle. A pace of nil is as fast as possible.
   func runEngine(state: String?, untilIdle: Bool, verbose: Bool, pace: Double?) throws
 }
 
 package struct SiteConnection: Sendable {
   let client: any SiteClient
-  let stateDirectory: String
+  /// Nil unless this process may open it.
+  let stateDirectory: String?
   let hasSite: Bool
 
-  package init(_ client: any SiteClient, stateDirectory: String, hasSite: Bool) {
+  package init(_ client: any SiteClient, stateDirectory: String?, hasSite: Bool) {
     (self.client, self.stateDirectory, self.hasSite) = (client, stateDirectory, hasSite)
   }
+
+  package init(_ site: RemoteSite) { self.init(site, stateDirectory: nil, hasSite: site.hasSite) }
 }
 
 /// Runs a command, and returns its exit status.
@@ -24,7 +33,10 @@ package func runCommand(_ words: [String], backend: any Backend) -> Int32 {
   var (status, program) = (Int32(0), "easel")
   do {
     var invocation = try ArgumentParser(root: rootCommand).parse(words)
-    invocation.site = SiteSession(backend, state: invocation.value("state"))
+    if invocation.has("state"), invocation.has("site") {
+      throw invocation.usage("--site takes no --state: append the directory to the address")
+    }
+    invocation.site = SiteSession(backend, state: invocation.value("state"), url: invocation.value("site"))
     program = invocation.site.program
     if invocation.has("help") {
       Terminal.out(helpText(invocation.command, path: invocation.path))

@@ -7,19 +7,29 @@ import Synchronization
 final class SiteSession: Sendable {
   let backend: (any Backend)?
   let state: String?
+  let url: String?
+  /// Nil for the user who runs this process.
+  let user: SiteUser?
   private let opened = Mutex<SiteConnection?>(nil)
   private let hasWarned = Atomic(false)
 
-  init(_ backend: (any Backend)? = nil, state: String? = nil) { (self.backend, self.state) = (backend, state) }
+  init(_ backend: (any Backend)? = nil, state: String? = nil, url: String? = nil, as user: SiteUser? = nil) {
+    (self.backend, self.state, self.url, self.user) = (backend, state, url, user)
+  }
 
+  /// The options that name the site.
+  var arguments: [String] {
+    url.map { ["--site", $0] } ?? state.map { ["--state", OperatorFile.normalized($0)] } ?? []
+  }
   /// How this program is called for the site, in suggested commands.
-  var program: String { state.map { "easel --state \(OperatorFile.normalized($0).shellWord)" } ?? "easel" }
+  var program: String { (["easel"] + arguments.map(\.shellWord)).joined(separator: " ") }
 
   /// - Parameter options: only those of the first call count.
   @discardableResult
   func connect(_ options: SessionOptions = SessionOptions()) throws -> SiteConnection {
     try opened.withLock { opened in
-      guard let connection = try opened ?? backend?.connect(state: state, options: options) else {
+      if opened == nil, let url { opened = SiteConnection(try RemoteSite(Transport(url: url), options: options)) }
+      guard let connection = try opened ?? backend?.connect(state: state, options: options, as: user) else {
         throw EaselError(.failed, .noSite, "there is no way to a site")
       }
       opened = connection
@@ -29,7 +39,9 @@ final class SiteSession: Sendable {
 
   @discardableResult
   func send<Request: SiteRequest>(_ request: Request) throws -> Request.Reply {
-    try connect().client.send(request, observer: Terminal.show)
+    let isElsewhere = (request as? any FolderRequest)?.folder != nil
+    let local = try isElsewhere && (url != nil || connect().stateDirectory == nil) ? backend?.localClient() : nil
+    return try (local ?? connect().client).send(request, observer: Terminal.show)
   }
 
   /// - Parameter toChange: fails where the site can only be read.

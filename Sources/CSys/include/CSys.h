@@ -89,5 +89,9 @@ int64_t csys_wall_milliseconds(void);
 int csys_unix_listen(const char *_Nonnull path, uint32_t mode);
 int csys_unix_connect(const char *_Nonnull path);
 int csys_accept(int fd);
+/// The name of a user. Returns 0, or -1 if there is none or it does not fit.
+int csys_user_name(uint32_t uid, char *_Nonnull name, size_t size);
+/// 1 if the system's user database, which can be LDAP, has the user in that group, also as the primary one. Safe on any thread.
+int csys_user_in_group(uint32_t uid, const char *_Nonnull group);
 /// The user (and process) on the other end of a Unix socket, as the kernel recorded it at connect.
 int csys_peer(int fd, uint32_t *_Nonnull uid, int *_Nonnull pid);

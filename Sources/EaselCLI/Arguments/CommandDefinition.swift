@@ -86,6 +86,7 @@ struct CommandDefinition: Sendable {
 /// The options of every command.
 let globalOptions: [OptionDefinition] = [
   .value("state", "DIR", "The site's state directory", completes: .files),
+  .value("site", "URL", "A site on another machine: ssh://USER@HOST"),
   .flag("help", "Show this help", short: "h"),
 ]
 

@@ -58,7 +58,7 @@ enum Completion {
         for ((index = 1; index < COMP_CWORD; index++)); do
           word=${COMP_WORDS[index]}
           case $word in
-            --state) state=(--state "${COMP_WORDS[index + 1]}"); ((index++)) ;;
+            --state | --site) state=("$word" "${COMP_WORDS[index + 1]}"); ((index++)) ;;
             -*) if _easel_value "$verb" "$word"; then ((index++)); fi ;;
             *)
               case " \(allPaths().joined(separator: " ; ")) " in

@@ -1,5 +1,6 @@
 import EaselAgentProtocol
 import EaselConsole
+import EaselContent
 import EaselProcess
 import EaselSiteAPI
 import EaselTerminal
@@ -18,11 +19,14 @@ func openConsole(_ invocation: Invocation, isOnBox: Bool = false) throws {
   Language.open(ThisMachine.shared("locale"))
   let inLines = wantsLines(invocation, term: options.term)
   let connection = try invocation.site.connect(SessionOptions(isConsole: true))
-  let (client, statePath) = (connection.client, connection.stateDirectory)
+  let client = connection.client
+  let statePath = connection.stateDirectory ?? client.remoteName ?? ""
   let preferences = PreferenceFiles(variables)
-  let process = TerminalProcess(statePath: statePath, configFolder: preferences.folder)
+  let process = TerminalProcess(
+    statePath: statePath, siteArguments: invocation.site.arguments, configFolder: preferences.folder)
   var environment = ConsoleEnvironment(
-    client: client, hasSite: connection.hasSite, files: LocalFiles(site: client, draftFolder: statePath + "/drafts"),
+    client: client, hasSite: connection.hasSite,
+    files: LocalFiles(site: client, draftFolder: draftFolder(connection, variables)),
     preferences: preferences, process: process, blocking: { onOwnThread($0) })
   // A site that cannot be opened is an error of the command, not of the screen.
   if connection.hasSite || invocation.has("read-only") { try client.send(Ping()) }
@@ -42,8 +46,9 @@ func openConsole(_ invocation: Invocation, isOnBox: Bool = false) throws {
     )
     (environment.endsWhenIdle, environment.mouse, options.canSuspend) = (true, false, false)
   }
+  environment.clock = { client.now() }
   environment.program = invocation.site.program
-  options.log = connection.hasSite ? statePath + "/console.log" : nil
+  options.log = connection.hasSite ? connection.stateDirectory.map { $0 + "/console.log" } : nil
   if let name = invocation.value("theme") {
     do { options.theme = try preferences.theme(named: name) } catch { throw invocation.usage("--theme: \(error)") }
     environment.settings.theme = name
@@ -78,6 +83,16 @@ func openConsole(_ invocation: Invocation, isOnBox: Bool = false) throws {
 /// safe: whatever changes something is planned first and needs a line of its own, and at their end the console ends.
 private func wantsLines(_ invocation: Invocation, term: String) -> Bool {
   invocation.has("plain") || !Terminal.inputIsTerminal || !Terminal.outputIsTerminal || term == "dumb"
+}
+
+/// In the state directory, or for a remote site in the user's own.
+private func draftFolder(_ connection: SiteConnection, _ variables: [String: String]) -> String {
+  if let state = connection.stateDirectory { return state + "/drafts" }
+  let base =
+    variables["XDG_STATE_HOME"].flatMap { $0.hasPrefix("/") ? $0 : nil } ?? (variables["HOME"] ?? "") + "/.local/state"
+  try? makeFolder(base + "/easel-drafts")
+  return base + "/easel-drafts/"
+    + String((connection.client.remoteName ?? "").map { $0.isLetter || $0.isNumber ? $0 : "_" })
 }
 
 private func words(_ command: String) -> [String] { command.split(separator: " ").map(String.init) }

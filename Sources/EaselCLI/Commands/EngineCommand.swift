@@ -36,9 +36,20 @@ let engineCommand = CommandDefinition(
       }
     }
   ]
-) {
-  try $0.site.backend?.runEngine(
-    state: $0.site.state, untilIdle: $0.has("until-idle"), verbose: $0.has("verbose"), pace: pace($0))
+) { invocation in
+  let isRemote = try invocation.has("site") || invocation.site.connect().stateDirectory == nil
+  // Advice names this command, also for users who cannot open the state.
+  if isRemote {
+    guard invocation.has("until-idle") else {
+      throw invocation.usage(
+        "an engine runs on the site's own machine, as its owner: add --until-idle to start it there")
+    }
+    try invocation.site.send(StartEngine(verifies: true))
+    return Terminal.out("an engine runs at the site")
+  }
+  try invocation.site.backend?.runEngine(
+    state: invocation.site.state, untilIdle: invocation.has("until-idle"), verbose: invocation.has("verbose"),
+    pace: pace(invocation))
 }
 
 private struct EngineStatus: Encodable {

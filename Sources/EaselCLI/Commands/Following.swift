@@ -50,7 +50,7 @@ struct OperationFollower {
   mutating func follow(_ reference: ObjectReference) throws -> Operation {
     Interrupts.catchThem()
     defer { clearLive() }
-    var version: Int64 = -1
+    var (version, isDisconnected) = (Int64(-1), false)
     while true {
       if Interrupts.pending {
         throw EaselError(
@@ -58,21 +58,26 @@ struct OperationFollower {
           advice:
             "follow it with: \(easel: "logs \(reference.name) -f"), stop it with: \(easel: "abort \(reference.name)")")
       }
-      let latest = try site.send(Ping())
-      if latest != version {
-        version = latest
-        if let end = try poll(reference) { return end }
-      }
       let now = MonotonicClock.milliseconds()
-      tellParts(now)
-      // Logs grow without a change in the store.
-      if now - logsReadAt >= 500 { try printTaskLogs() }
+      do {
+        let latest = try site.send(Ping())
+        if isDisconnected { print("-- connected again --") }
+        isDisconnected = false
+        if latest != version, let end = try poll(reference) { return end }
+        version = latest
+        tellParts(now)
+        // Logs grow without a change in the store.
+        if now - logsReadAt >= 500 { try printTaskLogs() }
+        try ensureEngine(now)
+      } catch let error as EaselError where error.is(.connectionLost) {
+        if !isDisconnected, !Interrupts.pending { print("-- \(error.message); the operation continues, retrying --") }
+        isDisconnected = true
+      }
       if let timeoutSeconds, now - start > Int64(timeoutSeconds) * 1000 {
         throw EaselError(
           .timedOut, .timedOut, "\(reference.name) has not ended within \(timeoutSeconds) s; it continues",
           advice: "see its progress with: \(easel: "describe operation \(reference.name)")")
       }
-      try ensureEngine(now)
       pause(milliseconds: 50)
     }
   }

@@ -23,7 +23,8 @@ let rootCommand: CommandDefinition = CommandDefinition(
     auditCommand, kubeconfigCommand, hostCommand, accountCommand, managementCommand, siteCommand, contentCommand,
     imageCommand, applianceCommand, boxCommand,
     planCommand,
-    engineCommand, clusterAgentCommand, doctorCommand, versionCommand, completionCommand, helpCommand, versionsCommand,
+    engineCommand, serveCommand, clusterAgentCommand, doctorCommand, versionCommand, completionCommand, helpCommand,
+    versionsCommand,
     manualCommand,
   ].addingWorkflowCommands(before: removeCommand.name)
 ) { try openConsole($0) }.addingRequestCommands()

@@ -8,6 +8,7 @@ import Glibc
 /// This process and its terminal, for the console.
 struct TerminalProcess: ConsoleProcess {
   let statePath: String
+  let siteArguments: [String]
   let configFolder: String
   let report = TerminalReport()
 
@@ -32,7 +33,7 @@ struct TerminalProcess: ConsoleProcess {
 
   /// Its output stays on the terminal until Enter.
   func addHostCommand(for address: HostAddress) -> [String] {
-    var command = [ThisMachine.program(), "--state", statePath, "host", "add", address.name]
+    var command = [ThisMachine.program()] + siteArguments + ["host", "add", address.name]
     command += (address.address.isEmpty ? [] : ["--address", address.address]) + ["--ask-sudo-password"]
     if let user = address.user { command += ["--user", user] }
     if let port = address.port { command += ["--port", "\(port)"] }

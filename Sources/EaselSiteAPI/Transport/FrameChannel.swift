@@ -48,8 +48,8 @@ package final class FrameChannel: Sendable {
 
   /// - Returns: false if the other side is gone.
   @discardableResult
-  package func write(_ id: Int, _ word: String, _ body: some Encodable) throws -> Bool {
-    let bytes = Array("\(id) \(word) ".utf8) + (try JSONWriter.encode(body)) + [10]
+  package func write(_ id: Int, _ word: String, _ body: some Encodable, onNewLine: Bool = false) throws -> Bool {
+    let bytes = Array("\(onNewLine ? "\n" : "")\(id) \(word) ".utf8) + (try JSONWriter.encode(body)) + [10]
     return output.withLock { Self.write(bytes[...], to: $0) }
   }
 
