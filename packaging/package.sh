@@ -27,7 +27,7 @@ files() {
   bin/easel completion bash >"$to/share/bash-completion/completions/easel"
   bin/easel completion zsh >"$to/share/zsh/vendor-completions/_easel"
   bin/easel completion fish >"$to/share/fish/vendor_completions.d/easel.fish"
-  for file in docs/{agent,content,keys}.md; do put 0644 "$file" "$to/share/doc/easel/${file#docs/}"; done
+  for file in docs/{agent,content,keys,roles}.md; do put 0644 "$file" "$to/share/doc/easel/${file#docs/}"; done
   licences >"$to/share/doc/easel/copyright"
 }
 
@@ -42,11 +42,13 @@ licences() {
 }
 
 debian() {
-  local root=$work/debian unit=$work/debian/usr/lib/systemd/system/easel-engine.service
+  local root=$work/debian units=$work/debian/usr/lib/systemd/system unit
   files "$root/usr"
   put 0755 bin/easel "$root/usr/bin/easel"
-  put 0644 assets/easel-engine.service "$unit"
-  sed -i -e '/^#   install/d' -e 's|/usr/local/bin/|/usr/bin/|' "$unit"
+  for unit in easel-engine.service easel.socket easel@.service; do
+    put 0644 "assets/$unit" "$units/$unit"
+    sed -i -e '/^#   \(install\|groupadd\)/d' -e 's|/usr/local/bin/|/usr/bin/|' "$units/$unit"
+  done
   mkdir "$root/DEBIAN"
   install -m 0755 packaging/{postinst,prerm} "$root/DEBIAN/"
   sed -e "s/@VERSION@/$version/" -e "s/@ARCH@/$arch/" \
@@ -60,7 +62,7 @@ archive() {
   files "$root"
   put 0755 packaging/start.sh "$root/bin/easel"
   put 0755 bin/easel "$root/bin/easel-program"
-  put 0644 assets/easel-engine.service "$root/share/easel/easel-engine.service"
+  install -m 0644 assets/{easel-engine.service,easel.socket,easel@.service} "$root/share/easel/"
   # all of the C library: what a host's own libcurl needs of it must come from the same build
   for library in $(dpkg -L libc6 libgcc-s1 | grep -E "^/lib/$machine-linux-gnu/[^/]+\.so"); do
     put 0755 "$library" "$root/lib/easel/libc/${library##*/}"
