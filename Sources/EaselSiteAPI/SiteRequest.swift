@@ -13,6 +13,7 @@ package protocol SiteRequest: Codable, Sendable {
 
 extension SiteRequest {
   package static var name: String { "\(Self.self)" }
+  package static var role: UserRole { kind.role }
   package var usesLocalFiles: Bool { false }
 }
 

@@ -20,7 +20,7 @@ import Testing
 
   @Test func readOnlyHidesWhatChangesSomething() {
     #expect(map.readOnly.action(for: .character("x")) == nil)
-    #expect(map.readOnly.hints == [KeyHint(key: "Enter", text: "open")])
+    #expect(map.readOnly.hints == [KeyHint(key: "Enter", text: "open", action: "open")])
   }
 
   @Test func rebindingIsCheckedForConflicts() {

@@ -11,6 +11,9 @@ extension ConsoleApp {
       return []
     }
     switch destination.action {
+    case .cluster(let action, _) where refuses(action), .host(let action, _) where refuses(action),
+      .operation(let action, _, _) where refuses(action):
+      return []
     case .open(let screen): return open(screen())
     case .root(let tab): return root(tab)
     case .cluster(let action, let name):

@@ -1,4 +1,5 @@
 internal import EaselModel
+internal import EaselSiteAPI
 package import EaselTerminal
 
 extension ConsoleApp {
@@ -92,6 +93,11 @@ extension ConsoleApp {
       [Span(tr("engine") + " ", .muted), engine, Span("  ")] + old + kind + [short, end],
       [engine, Span("  ")] + old + kind + [short, end], [engine, Span("  ")] + old + [short, end], old + [engine, end],
     ]
+    if let user = site.details.user.map({ Span("  " + $0.title, $0.role == .administrator ? .muted : .accent) }),
+      (left + [user]).cellWidth + forms[site.details.user?.role == .administrator ? 0 : 3].cellWidth < canvas.width
+    {
+      left.append(user)
+    }
     let fitting = forms.first { left.cellWidth + $0.cellWidth < canvas.width }
     canvas.statusLine(left: left, right: fitting ?? old + kind + [short, end])
   }
@@ -137,7 +143,9 @@ extension ConsoleApp {
 
   private func messageLines(width: Int) -> [MessageLine] {
     var lines: [MessageLine] = []
-    if let stale, environment.hasSite {
+    if let stale, environment.client.remoteName != nil, let answeredAt {
+      lines.append(.stale(tr("data is \(Words.age(answeredAt, at: environment.clock())) old, retrying: \(stale.why)")))
+    } else if let stale, environment.hasSite {
       lines.append(
         .stale(
           stale.since.map { tr("stale data since \(Words.clockAndZone($0)): \(stale.why); retrying") }
@@ -207,6 +215,10 @@ extension ConsoleApp {
     } else if stack.count > 1 {
       hints.insert(KeyHint(key: book["global"].keys(for: "back").first?.label ?? "", text: tr("back")), at: 0)
     }
+    let surroundings = surroundings
+    for index in hints.indices { hints[index].isDimmed = hints[index].action.flatMap(surroundings.missingRole) != nil }
+    // What the user may do comes first, where the line is too short for all.
+    hints = hints.filter { !$0.isDimmed } + hints.filter(\.isDimmed)
     // The help key is more important than one more other key.
     let help =
       prompt.isOpen ? nil : (top.takesText ? book["global"].untyped : book["global"]).keys(for: "help").first?.label

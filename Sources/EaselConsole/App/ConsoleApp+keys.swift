@@ -24,6 +24,7 @@ extension ConsoleApp {
       return openTab(digit - 1)
     }
     if let action = keys.action(for: key) {
+      if refuses(action) { return [] }
       return noticed(key, action) { app in
         let own = app.book[app.top.keyMap.name].bindings.contains { $0.action == action }
         if let request = RequestActions.request(of: action) {
@@ -47,6 +48,13 @@ extension ConsoleApp {
     case .right: return noticed(key, "open") { $0.run($0.top.perform("open", surroundings), from: number) }
     default: return mainTab(standard)
     }
+  }
+
+  /// Says so if the user's role does not allow an action.
+  mutating func refuses(_ action: ActionID) -> Bool {
+    guard let refusal = surroundings.refusal(of: action) else { return false }
+    note = (refusal, true)
+    return true
   }
 
   /// On a page without tabs, numbers open main tabs, except while a change is being edited.

@@ -16,7 +16,11 @@ extension ConsoleApp {
       case .root(let tab): effects += root(tab)
       case .submit(let changes): effects += submit(changes, from: number)
       case .ask(let dialog, let then): question = Question(dialog, then, from: number, in: feed?.view)
-      case .menu(let menu): self.menu = menu
+      case .menu(var menu):
+        for (index, item) in menu.items.enumerated() {
+          menu.items[index].disabledReason = surroundings.missingRole(for: item.action) ?? item.disabledReason
+        }
+        self.menu = menu
       case .say(let text, let isProblem): note = (text, isProblem)
       case .perform(let work):
         effects.append(
@@ -245,7 +249,8 @@ extension ConsoleApp {
   /// Ensures that an engine observes the hosts of a real site while the console is open; otherwise the data becomes
   /// stale.
   mutating func watchOver(_ site: SiteView) -> [ConsoleEffect] {
-    guard !site.isSimulated, site.snapshot.lacksEngine, !environment.isReadOnly, !isEngineAsked
+    guard !site.isSimulated, site.snapshot.lacksEngine, !environment.isReadOnly, !isEngineAsked,
+      site.details.user?.role != .viewer || !site.snapshot.isMoving
     else { return [] }
     isEngineAsked = true
     return startEngine(quietly: true) + [.startTimer("engine", after: .seconds(10))]

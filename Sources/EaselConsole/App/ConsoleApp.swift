@@ -132,6 +132,11 @@ package struct ConsoleApp: Application {
     return keys.filtered { !own.contains($0) || top.offers($0) }.hinted { top.hint($0) }
   }
 
+  private var silence: String {
+    environment.client.remoteName.map { tr("the connection to \($0) does not respond") }
+      ?? tr("the state store does not respond")
+  }
+
   static var engineStarted: String { tr("an engine was started") }
 
   // Reading the site
@@ -234,11 +239,12 @@ package struct ConsoleApp: Application {
     guard !feed.view.isSimulated else { return clock() }
     // The clock wakes the console anyway, so use it to check whether the site responded.
     if let probe = following.probe, !probe.isAnswered.load(ordering: .acquiring) {
-      stale = (freshUntil, tr("the state store does not respond"))
+      stale = (freshUntil, silence)
       return look()
     }
     let (probe, environment) = (Probe(), environment)
     following.probe = probe
+    answeredAt = environment.clock()
     let name = stack.reversed().lazy.compactMap { ($0.screen as? ClusterDetailScreen)?.name }.first
     let viewed = name.flatMap(feed.view.cluster).flatMap { $0.spec.has(.clusterAPI) ? $0.uid : nil }
     return clock() + [
@@ -265,8 +271,10 @@ package struct ConsoleApp: Application {
     case "idle": return [.quit(status: BoxApp.idleStatus)]
     case "clock": return tick()
     case "stale":
-      if stale == nil { stale = (freshUntil, tr("the state store does not respond")) }
-      return []
+      let isRemote = environment.client.remoteName != nil
+      // A large site takes long on a slow link. The age of remote data is drawn again each second.
+      if stale == nil, !isRemote || feed != nil { stale = (freshUntil, silence) }
+      return isRemote ? [.startTimer("stale", after: .seconds(1))] : []
     case "tick": return begin(again: true)
     case "quit":
       isQuitArmed = false
@@ -351,46 +359,4 @@ package struct ConsoleApp: Application {
     if let draft = screen.draft { environment.files.saveDraft(draft.text, named: draft.name) }
   }
 
-  /// The message after quitting: which operations continue, and which wait for what.
-  var farewell: String {
-    guard let site = feed?.view, !site.unfinished.isEmpty else { return "" }
-    // More than a few are only counted.
-    func named(_ operations: [Operation]) -> String {
-      let (count, names) = (operations.count, operations.map(\.name).joined(separator: ", "))
-      return count > 3
-        ? tr("\(count) operations") : tr(count, one: "operation \(names)", other: "operations \(names)")
-    }
-    func those(_ isMeant: (Operation.Phase) -> Bool) -> [Operation] {
-      site.unfinished.filter { isMeant($0.status.phase) }
-    }
-    var parts: [String] = []
-    let (moving, blocked, stopped) = (those(\.isMoving), those { $0 == .blocked }, those { $0 == .stopped })
-    if !moving.isEmpty {
-      let subject = named(moving)
-      parts.append(
-        site.snapshot.lacksEngine
-          ? tr(
-            moving.count, one: "\(subject) is waiting: no engine is running",
-            other: "\(subject) are waiting: no engine is running")
-          : tr(moving.count, one: "\(subject) continues", other: "\(subject) continue"))
-    }
-    if !blocked.isEmpty {
-      let subject = named(blocked)
-      parts.append(
-        tr(
-          blocked.count, one: "\(subject) is blocked until its hosts are ready",
-          other: "\(subject) are blocked until their hosts are ready"))
-    }
-    if !stopped.isEmpty {
-      let subject = named(stopped)
-      parts.append(
-        tr(
-          stopped.count, one: "\(subject) has stopped and needs you to act",
-          other: "\(subject) have stopped and need you to act"))
-    }
-    let command = "\(environment.program) get operations"
-    return parts.joined(separator: "; ") + "; "
-      + tr(
-        site.unfinished.count, one: "see it with: \(command)", other: "see them with: \(command)")
-  }
 }

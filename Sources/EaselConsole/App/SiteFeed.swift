@@ -14,7 +14,8 @@ package struct SiteFeed: Sendable {
   static func read(_ site: any SiteClient, after last: SiteFeed?) throws -> SiteFeed {
     let known = last?.position ?? FeedPosition()
     let update = try site.send(GetSnapshot(feed: known))
-    let details = SiteView.Details(leader: update.leader, content: update.content, writeError: update.writeError)
+    let details = SiteView.Details(
+      user: update.user, leader: update.leader, content: update.content, writeError: update.writeError)
     if let last, update.events.isEmpty, update.audit.isEmpty, last.view.snapshot.isSame(as: update.snapshot),
       last.view.details == details
     {

@@ -8,6 +8,7 @@ internal import EaselTerminal
 struct SiteView: Sendable {
   /// What the site reports beside its objects.
   struct Details: Equatable {
+    var user: SiteUser?
     var leader: EngineLeader?
     var content: StoredVersions?
     /// Why it is a read-only copy.

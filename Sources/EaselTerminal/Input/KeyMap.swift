@@ -166,7 +166,7 @@ extension KeyMap {
   package var hints: [KeyHint] {
     bindings.compactMap { binding in
       guard !binding.hint.isEmpty, let key = binding.keys.first else { return nil }
-      return KeyHint(key: key.label, text: binding.hint)
+      return KeyHint(key: key.label, text: binding.hint, action: binding.action)
     }
   }
 }
@@ -183,8 +183,9 @@ package struct KeyHint: Hashable, Sendable {
   package let key: String
   package let text: String
 
-  package init(key: String, text: String) {
-    self.key = key
-    self.text = text
+  package let action: ActionID?
+  package var isDimmed = false
+  package init(key: String, text: String, action: ActionID? = nil) {
+    (self.key, self.text, self.action) = (key, text, action)
   }
 }

@@ -91,8 +91,8 @@ extension Canvas {
     var x = 0
     for hint in hints {
       guard x + width(hint) <= self.width else { break }
-      let end = text(hint.key, x: x, y: y, .key)
-      text(hint.text, x: end + 1, y: y, .muted)
+      let end = text(hint.key, x: x, y: y, hint.isDimmed ? .disabled : .key)
+      text(hint.text, x: end + 1, y: y, hint.isDimmed ? .disabled : .muted)
       x += width(hint) + 2
     }
   }

@@ -10,6 +10,8 @@ struct HelpScreen: ConsoleScreen {
   private let hasTabs: Bool
   private var pager = PagerState(wraps: true)
   private var isReadOnly = false
+  /// The actions that the user's role does not allow, with the reason.
+  private var missingRoles: [ActionID: String] = [:]
   private var hasSite = true
   private var isSimulated = false
 
@@ -21,6 +23,7 @@ struct HelpScreen: ConsoleScreen {
 
   mutating func refresh(_ surroundings: Surroundings) {
     isReadOnly = surroundings.isReadOnly
+    for binding in own.bindings { missingRoles[binding.action] = surroundings.missingRole(for: binding.action) }
     hasSite = surroundings.environment.hasSite
     isSimulated = surroundings.site?.isSimulated == true
   }
@@ -35,7 +38,12 @@ struct HelpScreen: ConsoleScreen {
     let maps = form.map { [own, FormKeys.field(of: $0, keys), FormKeys.global(of: $0, keys)] }
     let all = maps ?? [own, keys["move"], keys["global"]]
     return all.map { map in
-      var map = isReadOnly ? map.readOnly : map
+      let bindings = map.bindings.map { binding in
+        var binding = binding
+        if let reason = missingRoles[binding.action] { binding.help += " (\(reason))" }
+        return binding
+      }
+      var map = isReadOnly ? map.readOnly : KeyMap(map.name, bindings)
       if !hasTabs, map.name == "global" { map = map.filtered { !$0.rawValue.hasPrefix("tab.") } }
       if !hasSite { map = map.filtered { !Self.ofSites.contains($0) } }
       return map

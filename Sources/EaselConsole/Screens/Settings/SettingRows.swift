@@ -50,6 +50,7 @@ enum SettingRows {
     if let site = surroundings.site {
       heading(tr("Site"))
       fact(tr("Name"), site.siteName)
+      if let user = site.details.user { fact(tr("You are"), user.title) }
       if site.isSimulated {
         fact(tr("Hosts are"), tr("simulated"), tr("no real host is touched"), .accent)
         fact(
