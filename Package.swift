@@ -73,7 +73,7 @@ let package = Package(
       [
         "CSys", "EaselAgentProtocol", "EaselAppliance", "EaselClusterAPI", "EaselClusterAgent", "EaselConsole",
         "EaselContent", "EaselEngine", "EaselFiles", "EaselKube", "EaselManagement", "EaselModel", "EaselPlans",
-        "EaselProcess", "EaselSimulation", "EaselSiteAPI", "EaselTerminal", "EaselYAML",
+        "EaselProcess", "EaselSimulation", "EaselSiteAPI", "EaselTerminal", "EaselYAML", "EaselHostPlan",
       ], small),
     library(
       "EaselConsole",
@@ -85,7 +85,7 @@ let package = Package(
       "EaselSiteAPI",
       [
         "EaselModel", "EaselPlans", "EaselSimulation", "EaselClusterAPI", "EaselAgentProtocol", "EaselContent",
-        "EaselEngine",
+        "EaselEngine", "CSys", "EaselProcess",
       ], small),
     library(
       "EaselSite",
@@ -98,7 +98,7 @@ let package = Package(
       "EaselAppliance",
       [
         "CSodium", "CAssets", "CSys", "EaselContent", "EaselFiles", "EaselHostPlan", "EaselHosts", "EaselModel",
-        "EaselPlans", "EaselProcess", "EaselRuntime", "EaselYAML",
+        "EaselPlans", "EaselProcess", "EaselYAML", "EaselSiteAPI",
       ], small),
     library("EaselTerminal", ["CNcurses", "CSys", "CAssets"], hot),
     library(

@@ -3,12 +3,15 @@ import EaselSiteAPI
 import Glibc
 import Synchronization
 
+/// Says who sends a request. It is asked for each, so that a role can be taken away.
+package typealias UserLookup = @Sendable () throws -> SiteUser
+
 /// What the command line needs from the program that contains it.
 package protocol Backend: Sendable {
   /// - Parameter user: nil for the user who runs this process.
-  func connect(state: String?, options: SessionOptions, as user: SiteUser?) throws -> SiteConnection
+  func connect(state: String?, options: SessionOptions, as user: UserLookup?) throws -> SiteConnection
   /// Serves a site on the standard streams until they end.
-  func serve(state: String?, as user: SiteUser?) throws
+  func serve(state: String?, as user: UserLookup?) throws
   /// A handler in this process, for requests that need no site.
   func localClient() -> any SiteClient
   /// Runs the engine in this process until it is terminated, or idle. A pace of nil is as fast as possible.

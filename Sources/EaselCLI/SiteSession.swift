@@ -9,12 +9,19 @@ final class SiteSession: Sendable {
   let state: String?
   let url: String?
   /// Nil for the user who runs this process.
-  let user: SiteUser?
+  let user: UserLookup?
   private let opened = Mutex<SiteConnection?>(nil)
   private let hasWarned = Atomic(false)
 
-  init(_ backend: (any Backend)? = nil, state: String? = nil, url: String? = nil, as user: SiteUser? = nil) {
+  init(_ backend: (any Backend)? = nil, state: String? = nil, url: String? = nil, as user: UserLookup? = nil) {
     (self.backend, self.state, self.url, self.user) = (backend, state, url, user)
+  }
+
+  /// Connects at once.
+  convenience init(through transport: Transport, options: SessionOptions) throws {
+    self.init()
+    let connection = SiteConnection(try RemoteSite(transport, options: options))
+    opened.withLock { $0 = connection }
   }
 
   /// The options that name the site.

@@ -24,13 +24,18 @@ package final class SiteHandler: SiteClient {
   let directory: StateDirectory
   let options: SessionOptions
   let user: @Sendable () throws -> SiteUser
+  private let engineProgram: String?
   let session = Mutex(Session())
 
-  /// - Parameter user: is asked for each request, so that a role can be taken away. By default it is the owner of the state.
+  /// Whoever can open the state directory is its administrator.
+  @Sendable package static func owner() -> SiteUser { SiteUser(.current(), role: .administrator) }
+
+  /// - Parameter engineProgram: nil for this program.
+  /// - Parameter user: is asked for each request, so that a role can be taken away.
   package init(
-    _ directory: StateDirectory, options: SessionOptions = SessionOptions(),
-    user: @escaping @Sendable () throws -> SiteUser = { SiteUser(.current(), role: .administrator) }
-  ) { (self.directory, self.options, self.user) = (directory, options, user) }
+    _ directory: StateDirectory, options: SessionOptions = SessionOptions(), engineProgram: String? = nil,
+    user: @escaping @Sendable () throws -> SiteUser = SiteHandler.owner
+  ) { (self.directory, self.options, self.engineProgram, self.user) = (directory, options, engineProgram, user) }
 
   package func send<Request: SiteRequest>(_ request: Request, observer: @escaping RequestObserver) throws
     -> Request.Reply
@@ -62,7 +67,8 @@ package final class SiteHandler: SiteClient {
       if let site = session.site { return site }
       let store = try directory.openStoreToRead(
         memory: options.isConsole ? .follower : .engine, readsHistory: options.readsHistory)
-      let starter = EngineStarter(directory: directory, options: options.isConsole ? ["--pace", "20"] : [])
+      let starter = EngineStarter(
+        directory: directory, program: engineProgram, options: options.isConsole ? ["--pace", "20"] : [])
       let site = LocalSite(directory: directory, store: store, starter: starter)
       (session.site, session.viewerLock) = (site, options.isConsole ? ViewerLock(directory) : nil)
       return site

@@ -21,26 +21,25 @@ struct Easel: Backend {
     _exit(status)
   }
 
-  func connect(state: String?, options: SessionOptions, as user: SiteUser?) throws -> SiteConnection {
+  func connect(state: String?, options: SessionOptions, as user: UserLookup?) throws -> SiteConnection {
     let directory = StateDirectory(given: state)
     if user == nil, SharedSite.isUsed(for: directory, isDefault: state == nil) {
       return SiteConnection(try RemoteSite(Transport(socket: SharedSite.socket), options: options))
     }
-    let user = user ?? SiteUser(.current(), role: .administrator)
     return SiteConnection(
-      SiteHandler(directory, options: options) { user }, stateDirectory: directory.path, hasSite: directory.heldSite)
+      SiteHandler(directory, options: options, user: user ?? SiteHandler.owner), stateDirectory: directory.path,
+      hasSite: directory.heldSite)
   }
 
   func localClient() -> any SiteClient { SiteHandler(StateDirectory(given: nil)) }
 
-  func serve(state: String?, as user: SiteUser?) throws {
+  func serve(state: String?, as user: UserLookup?) throws {
     let directory = StateDirectory(given: state)
-    if let uid = try SharedSite.peer(on: 0) {
+    if user == nil, let uid = try SharedSite.peer(on: 0) {
       return try SiteServer(directory, input: 0, output: 1) { try SharedSite.user(uid: uid, owner: geteuid()) }.run()
     }
     if user == nil, SharedSite.isUsed(for: directory, isDefault: state == nil) { return try SharedSite.relay() }
-    let user = user ?? SiteUser(.current(), role: .administrator)
-    try SiteServer(directory, input: 0, output: 1) { user }.run()
+    try SiteServer(directory, input: 0, output: 1, user: user ?? SiteHandler.owner).run()
   }
 
   func runEngine(state: String?, untilIdle: Bool, verbose: Bool, pace: Double?) throws {

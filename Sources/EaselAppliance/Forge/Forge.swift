@@ -1,7 +1,7 @@
 import EaselContent
+import EaselHosts
 import EaselModel
 import EaselProcess
-import EaselRuntime
 import FoundationEssentials
 
 /// Builds an appliance image, its installer and its content. Blocks.

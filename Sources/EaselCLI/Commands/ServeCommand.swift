@@ -1,4 +1,5 @@
 import EaselModel
+import EaselSiteAPI
 
 let serveCommand = CommandDefinition(
   name: "serve", summary: "Serve the site to one client on standard input and output",
@@ -14,8 +15,9 @@ let serveCommand = CommandDefinition(
   guard invocation.has("user") == invocation.has("role") else {
     throw invocation.usage("--user and --role need each other")
   }
-  let user = invocation.value("role").flatMap(UserRole.init).map {
-    SiteUser(Actor(name: invocation.value("user") ?? ""), role: $0)
+  let name = invocation.value("user") ?? ""
+  let user = invocation.value("role").flatMap(UserRole.init).map { role -> UserLookup in
+    { SiteUser(.current(named: name), role: role) }
   }
   try invocation.site.backend?.serve(state: invocation.site.state, as: user)
 }

@@ -1,4 +1,5 @@
 import EaselContent
+import EaselHosts
 import EaselModel
 import EaselPlans
 import EaselProcess
