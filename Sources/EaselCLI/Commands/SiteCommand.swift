@@ -35,7 +35,7 @@ let siteCommand = CommandDefinition(
           "keep-days", "D",
           "Keep them for D days; the last few of each cluster and host, and the audit log, are always kept"),
         .value(
-          "downloads", "WHEN", "Download content: on request, always, or never",
+          "downloads", "WHEN", "Download content on request (ask), always (allow) or never (forbid)",
           choices: Site.Downloads.allCases.map(\.rawValue)),
         .value("backup-every", "HOURS", "Back up each cluster every HOURS hours (default 24), or never with 0"),
       ]

@@ -13,11 +13,11 @@ extension ListVersions: HandledRequest {
 extension ListPublishedVersions: HandledRequest {
   func handle(_ call: Call) throws -> [KubernetesVersion] {
     let site = try call.snapshot
+    guard site.site.spec.simulation == nil, site.site.spec.downloads != .forbid else { return [] }
     // Upstream maintains only the recent minors, but a profile's range may end before them.
     var minors = Set(KubernetesMinor.known.suffix(7).map(\.number))
     for profile in site.profiles { minors.insert(VersionCatalog.newestMinor(allowed: profile.spec.minors)) }
     return try Upstream(directory: call.directory, site: site.site).published(minors: minors)
-
   }
 }
 
@@ -34,13 +34,13 @@ extension ResolveVersion: HandledRequest {
     case .lookup(let minor):
       return try Upstream(directory: call.directory, site: site.site, tell: call.say).newest(VersionWish("v1.\(minor)"))
     }
-
   }
 }
 
 extension EstimateDownload: HandledRequest {
   func handle(_ call: Call) throws -> DownloadEstimate {
     let site = try call.snapshot
+    if site.site.spec.downloads == .forbid { try call.require(.administrator, to: "contact upstream") }
     let upstream = Upstream(directory: call.directory, site: site.site)
     let exact = try KubernetesVersion(version) ?? upstream.newest(VersionWish(version))
     let sentences = try upstream.downloads(site.architectures.map { "\(exact)-\($0)" })

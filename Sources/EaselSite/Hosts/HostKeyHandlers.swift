@@ -48,7 +48,7 @@ extension ResolveHosts: HandledRequest {
 
 extension ConfirmHostKey: HandledRequest {
   func handle(_ call: Call) throws -> String? {
-    var host = try call.snapshot.require(Host.self, host)
+    var host = try call.hostOverSSH(host)
     guard let fingerprint else { return try call.askForKey(of: host) }
     host.spec.hostKey = fingerprint
     return try call.verifyKey(of: host)
@@ -71,7 +71,7 @@ extension GetSiteKey: HandledRequest {
 
 extension SetSiteKey: HandledRequest {
   func handle(_ call: Call) throws -> String {
-    let host = try call.snapshot.require(Host.self, host)
+    let host = try call.hostOverSSH(host)
     // The host comes first: one that still accepts the key must not be shown as one that does not.
     let message = try call.withHosts { access in
       if on { return "installed the site's key \(try await access.installSiteKey(on: host)) on \(host.name)" }
@@ -84,6 +84,14 @@ extension SetSiteKey: HandledRequest {
 }
 
 extension Call {
+  fileprivate func hostOverSSH(_ name: String) throws -> Host {
+    let host = try snapshot.require(Host.self, name)
+    guard host.spec.transport == .ssh else {
+      throw EaselError(.refused, .notOverSSH, "\(host.name) is not reached over ssh, so it needs no key")
+    }
+    return host
+  }
+
   func withHosts<T: Sendable>(_ work: @escaping @Sendable (HostAccess) async throws -> T) throws -> T {
     let access = try HostAccess(directory)
     return try blocking { try await work(access) }

@@ -47,6 +47,7 @@ package struct ResolveHosts: SiteRequest {
   package var specs: [Host.Spec]
   /// Keys that the user has given, in any order.
   package var fingerprints: [String]
+  package var usesLocalFiles: Bool { specs.contains { $0.sshConfig != nil } }
   package init(names: [String], specs: [Host.Spec], fingerprints: [String] = []) {
     (self.names, self.specs, self.fingerprints) = (names, specs, fingerprints)
   }
