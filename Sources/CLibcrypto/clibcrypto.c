@@ -98,3 +98,38 @@ const char *clibcrypto_issue(const char *authority, long from, long until, char 
   load_BIO_free(first);
   return is_whole ? NULL : is_authority ? "the authority cannot sign it" : "the authority is not a certificate with its private key";
 }
+
+const char *clibcrypto_request(const char *name, const char *group, char *text, size_t *size) {
+  void *library = dlopen("libcrypto.so.3", RTLD_NOW);
+  if (!library) return dlerror();
+  LOAD(BIO_free);
+  LOAD(BIO_new);
+  LOAD(BIO_read);
+  LOAD(BIO_s_mem);
+  LOAD(EVP_PKEY_Q_keygen);
+  LOAD(EVP_PKEY_free);
+  LOAD(EVP_sha256);
+  LOAD(PEM_write_bio_PrivateKey);
+  LOAD(PEM_write_bio_X509_REQ);
+  LOAD(X509_NAME_add_entry_by_txt);
+  LOAD(X509_REQ_free);
+  LOAD(X509_REQ_get_subject_name);
+  LOAD(X509_REQ_new);
+  LOAD(X509_REQ_set_pubkey);
+  LOAD(X509_REQ_sign);
+  BIO *output = load_BIO_new(load_BIO_s_mem());
+  X509_REQ *request = load_X509_REQ_new();
+  EVP_PKEY *key = load_EVP_PKEY_Q_keygen(NULL, NULL, "EC", "P-256");
+  X509_NAME *subject = request ? load_X509_REQ_get_subject_name(request) : NULL;
+  const int is_named = subject && load_X509_NAME_add_entry_by_txt(subject, "O", MBSTRING_UTF8, (const unsigned char *)group, -1, -1, 0)
+    && load_X509_NAME_add_entry_by_txt(subject, "CN", MBSTRING_UTF8, (const unsigned char *)name, -1, -1, 0);
+  const int is_signed = is_named && output && key && load_X509_REQ_set_pubkey(request, key) && load_X509_REQ_sign(request, key, load_EVP_sha256()) > 0
+    && load_PEM_write_bio_X509_REQ(output, request) && load_PEM_write_bio_PrivateKey(output, key, NULL, NULL, 0, NULL, NULL);
+  const int length = is_signed ? load_BIO_read(output, text, (int)*size) : 0;
+  const int is_whole = length > 0 && (size_t)length < *size;
+  *size = is_whole ? (size_t)length : 0;
+  load_EVP_PKEY_free(key);
+  load_X509_REQ_free(request);
+  load_BIO_free(output);
+  return is_whole ? NULL : is_named ? "the request cannot be signed" : "a name in a certificate has at most 64 characters";
+}

@@ -8,17 +8,33 @@ package struct ClientCertificate {
 
   /// - Parameter authority: the certificate and the key of the cluster's CA, in PEM.
   package init(issuedBy authority: Secret, from start: Timestamp, until end: Timestamp) throws {
-    var bytes = [CChar](repeating: 0, count: 16_384)
-    var size = bytes.count
-    if let problem = clibcrypto_issue(
-      authority.text, Int(start.milliseconds / 1000), Int(end.milliseconds / 1000), &bytes, &size)
-    {
-      throw EaselError(.failed, .notIssued, "issuing a client certificate: \(String(cString: problem))")
+    (certificate, key) = try pemAndKey {
+      clibcrypto_issue(authority.text, Int(start.milliseconds / 1000), Int(end.milliseconds / 1000), $0, $1)
     }
-    let text = String(decoding: bytes.prefix(size).map { UInt8(bitPattern: $0) }, as: UTF8.self)
-    let split = text.firstRange(of: "-----END CERTIFICATE-----\n")?.upperBound ?? text.endIndex
-    (certificate, key) = (String(text[..<split]), Secret(String(text[split...])))
   }
+}
+
+/// A request for a user's client certificate, with its key. Both are in PEM.
+package struct CertificateRequest {
+  package let request: String
+  package let key: Secret
+
+  package init(user: String, group: String) throws {
+    (request, key) = try pemAndKey { clibcrypto_request(user, group, $0, $1) }
+  }
+}
+
+private func pemAndKey(_ make: (UnsafeMutablePointer<CChar>, UnsafeMutablePointer<Int>) -> UnsafePointer<CChar>?) throws
+  -> (String, Secret)
+{
+  var bytes = [CChar](repeating: 0, count: 16_384)
+  var size = bytes.count
+  if let problem = make(&bytes, &size) {
+    throw EaselError(.failed, .notIssued, "issuing a client certificate: \(String(cString: problem))")
+  }
+  let text = String(decoding: bytes.prefix(size).map { UInt8(bitPattern: $0) }, as: UTF8.self)
+  let split = text.firstRange(of: "-----BEGIN PRIVATE KEY-----")?.lowerBound ?? text.endIndex
+  return (String(text[..<split]), Secret(String(text[split...])))
 }
 
 /// What the site keeps to reach a cluster, by the name of its secret and of its entry among the observed certificates.

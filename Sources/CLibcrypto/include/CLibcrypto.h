@@ -18,3 +18,10 @@ const char *_Nullable clibcrypto_sign(
 /// - Parameter size: the room in `text`, then its length.
 /// - Returns: null, or what went wrong.
 const char *_Nullable clibcrypto_issue(const char *_Nonnull authority, long from, long until, char *_Nonnull text, size_t *_Nonnull size);
+
+/// Makes a P-256 key, and a certificate request (PKCS #10) for a user in a group.
+///
+/// - Parameter text: gets the request and then its key, in PEM.
+/// - Parameter size: the room in `text`, then its length.
+/// - Returns: null, or what went wrong.
+const char *_Nullable clibcrypto_request(const char *_Nonnull name, const char *_Nonnull group, char *_Nonnull text, size_t *_Nonnull size);

@@ -4,7 +4,7 @@ internal import FoundationEssentials
 /// The validity of an X.509 certificate (RFC 5280, section 4.1). Nothing else is read or verified, which spares the program
 /// OpenSSL's X.509 code.
 package struct CertificateValidity: Equatable {
-  let notBefore: Timestamp
+  package let notBefore: Timestamp
   package let notAfter: Timestamp
 
   /// - Parameter text: base64 of DER, or of PEM as in a kubeconfig.

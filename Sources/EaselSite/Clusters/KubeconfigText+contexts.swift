@@ -35,3 +35,30 @@ extension KubeconfigText {
     return try ManifestWriter.yaml(value: config)
   }
 }
+
+extension KubeconfigText {
+  /// The servers and contexts of a kubeconfig for another user. Only fields that are known to hold no secret are copied.
+  package static func text(_ text: String, for user: String, with credentials: JSON) throws -> String {
+    let config =
+      try YAMLReader.documents(bytes: Array(text.utf8), file: "the stored kubeconfig").first?.root.json ?? .null
+    let clusters = (config.clusters.array ?? []).map { entry -> JSON in
+      var cluster: JSON = [:]
+      for field in ["server", "tls-server-name", "certificate-authority-data", "insecure-skip-tls-verify"] {
+        cluster[field] = entry.cluster[field]
+      }
+      return ["name": entry.name, "cluster": cluster]
+    }
+    let contexts = (config.contexts.array ?? []).map { entry -> JSON in
+      [
+        "name": entry.name == config["current-context"] ? .string(user) : entry.name,
+        "context": ["cluster": entry.context.cluster, "user": .string(user)],
+      ]
+    }
+    let result: JSON = [
+      "apiVersion": "v1", "kind": "Config", "clusters": .array(clusters), "contexts": .array(contexts),
+      "current-context": .string(user),
+      "users": [["name": .string(user), "user": credentials]],
+    ]
+    return try ManifestWriter.yaml(value: result)
+  }
+}
