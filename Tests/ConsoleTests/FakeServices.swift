@@ -19,6 +19,7 @@ struct FakeServices: Sendable {
   var createSite: @Sendable (CreateSite) throws -> any FakeSite = { _ in throw unavailable }
   var startEngine: @Sendable () throws -> Void = {}
   var leader: EngineLeader?
+  var role = UserRole.administrator
   var writeError: EaselError?
   var preview: (@Sendable ([Intent]) throws -> [PlanPreview])?
   var versions: @Sendable (SiteSnapshot) -> [KubernetesVersion] = {
@@ -95,6 +96,7 @@ extension FakeServices: UserFiles {
   func parse(_ text: String, file: String) -> DefinitionReading { readDefinitions(text, file) }
   func read(path: String) throws -> String { try readFile(path) }
   func write(_ text: String, to path: String) throws { try writeFile(path, text) }
+  func write(_ secret: Secret, to path: String) throws { try writeFile(path, secret.text) }
   func saveLog(_ text: String, named name: String) throws -> String { try saveFile(name, text) }
   func completions(of prefix: String) -> [String] { filesNamed(prefix) }
   func draft(named name: String) -> String? { draft(name) }

@@ -4,21 +4,33 @@ import EaselSiteAPI
 import FoundationEssentials
 
 let kubeconfigCommand = CommandDefinition(
-  name: "kubeconfig", summary: "Print a cluster's administrator kubeconfig",
+  name: "kubeconfig", summary: "Print a cluster's administrator kubeconfig, or a personal one",
   discussion:
     "It works from where it is asked for: where only members know the name of the cluster's endpoint, it names the virtual IP,\n"
     + "or else a control plane that answers here. Each control plane also has a context of its own, named after its machine.\n"
-    + "In controller mode, --import gives the site a new kubeconfig when its own no longer works.",
+    + "In controller mode, --import gives the site a new kubeconfig when its own no longer works.\n\n"
+    + "With --personal, the cluster signs a short-lived certificate with your name and the rights of your role. With --exec, kubectl\n"
+    + "runs this command again, also over ssh, whenever it needs a new one. See docs/roles.md.",
   arguments: [ArgumentDefinition(name: "CLUSTER", help: "The cluster's name", completes: .clusters)],
   options: [
     .value("file", "FILE", "Write it to a file that only you can read, instead of printing it", completes: .files),
     .value("import", "FILE", "Try this kubeconfig, and store it in the place of the site's", completes: .files),
     .value("context", "NAME", "With --import: a context of the kubeconfig (default: its current one)"),
+    .flag("personal", "Give it a short-lived certificate of your own"),
+    .value("ttl", "TIME", "With --personal: how long the certificate lasts, from 10m to 24h (default 8h)"),
+    .flag("exec", "With --personal: make a kubeconfig that renews its certificate through this command"),
+    .flag("credential", "With --personal: print an ExecCredential for kubectl, and keep it until it expires"),
   ]
 ) { invocation in
+  if !invocation.has("personal"), let option = ["ttl", "exec", "credential"].first(where: invocation.has) {
+    throw invocation.usage("--\(option) needs --personal")
+  }
+  if invocation.has("personal"), invocation.has("import") { throw invocation.usage("--import takes no --personal") }
   if let file = invocation.value("import") { return try importKubeconfig(file, invocation) }
   if invocation.has("context") { throw invocation.usage("--context needs --import") }
-  let text = try invocation.site.send(GetKubeconfig(cluster: invocation.arguments[0])).secret.text
+  let text =
+    try invocation.has("personal")
+    ? personalKubeconfig(invocation) : invocation.site.send(GetKubeconfig(cluster: invocation.arguments[0])).secret.text
   guard let file = invocation.value("file") else { return Terminal.outFile(text) }
   guard FileManager.default.createFile(atPath: file, contents: Data(text.utf8), attributes: [.posixPermissions: 0o600])
   else { throw EaselError(.failed, .fileNotWritten, "writing \(file) failed", advice: "choose another --file") }

@@ -28,6 +28,8 @@ struct LocalFiles: UserFiles {
 
   func write(_ text: String, to path: String) throws { try OperatorFile.write(text, to: path) }
 
+  func write(_ secret: Secret, to path: String) throws { try OperatorFile.write(secret.text, to: path, mode: 0o600) }
+
   func completions(of prefix: String) -> [String] { OperatorFile.completions(of: prefix) }
 
   func saveLog(_ text: String, named name: String) throws -> String {

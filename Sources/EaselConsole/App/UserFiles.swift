@@ -9,6 +9,8 @@ package protocol UserFiles: Sendable {
   func read(path: String) throws -> String
   /// Creates a file. Fails if it exists.
   func write(_ text: String, to path: String) throws
+  /// The same for a file that only the user can read.
+  func write(_ secret: Secret, to path: String) throws
   /// Creates a file in the working directory, numbering the name if it is taken, and returns its path.
   func saveLog(_ text: String, named name: String) throws -> String
   /// The paths that complete a prefix; those of directories end with a slash.

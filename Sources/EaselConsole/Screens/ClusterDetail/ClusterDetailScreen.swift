@@ -86,6 +86,7 @@ struct ClusterDetailScreen: ListTabsScreen {
       Binding(
         "cluster.kubeconfig", [.character("I")], tr("Import a new kubeconfig for the site"), group: tr("Cluster"),
         changes: true),
+      Binding("cluster.personal-kubeconfig", [.character("H")], tr("Save a personal kubeconfig"), group: tr("Cluster")),
       Binding("cluster.objects", [.character("O")], tr("Its Cluster API objects"), group: tr("Cluster")),
       Binding(
         "cluster.operation", [.character("o")], tr("Its latest operation"), hint: tr("operation"),
@@ -296,6 +297,7 @@ struct ClusterDetailScreen: ListTabsScreen {
       Menu.Item("cluster.compare", tr("Compare with the previous definition"), key: .character("=")),
       Menu.Item("cluster.operation", tr("Latest operation"), key: .character("o")),
       Menu.Item("cluster.diagnose", tr("Diagnose"), key: .character("i")),
+      Menu.Item("cluster.personal-kubeconfig", tr("Save a personal kubeconfig ..."), key: .character("H")),
     ]
     items += WorkflowActions.all.map { entry in
       Menu.Item(

@@ -24,6 +24,27 @@ extension RequestScreen {
     }
   }
 
+  /// Writes a kubeconfig with a short-lived certificate of the user's own.
+  static func personalKubeconfig(for cluster: String) -> RequestScreen {
+    let form = Form([
+      Field(
+        "file", tr("File"), .text(TextField("", limit: 4096)),
+        help: tr("A new file on this machine, which only you can read."), standard: "\(cluster).kubeconfig"),
+      Field(
+        "ttl", tr("Valid for"), .text(TextField("", limit: 20)),
+        help: tr("From 10m to 24h. It has your name, and the rights of your role."), standard: "8h"),
+    ])
+    return RequestScreen(
+      title: tr("Save a personal kubeconfig for \(cluster)"), tab: .clusters, form: form, required: []
+    ) { texts, environment, command in
+      let (file, ttl) = (environment.files.absolute(texts["file"] ?? ""), texts["ttl"] ?? "")
+      command = "easel kubeconfig \(cluster) --personal --ttl \(ttl.shellWord) --file \(file.shellWord)"
+      let credential = try environment.client.send(IssueCredential(cluster: cluster, ttl: ttl))
+      try environment.files.write(credential.kubeconfig.secret, to: file)
+      return tr("wrote \(file); it is valid until \(credential.expiresAt.description)")
+    }
+  }
+
   /// Writes a backup of a cluster into a directory, for etcd's own tools. Nil if the cluster has no backup.
   static func exportBackup(of cluster: Cluster, _ site: SiteView) -> RequestScreen? {
     let backups = site.snapshot.objects[Backup.self].filter { $0.belongs(to: cluster) }.sorted {

@@ -77,6 +77,7 @@ enum ClusterActions {
         return [.say(tr("only clusters in controller mode take a kubeconfig"), isProblem: false)]
       }
       return [.open(RequestScreen.importKubeconfig(for: cluster.name))]
+    case "cluster.personal-kubeconfig": return [.open(RequestScreen.personalKubeconfig(for: cluster.name))]
     case "cluster.pause": return whenIdle(cluster, site) { pause(cluster) }
     case "cluster.delete": return whenIdle(cluster, site) { [.open(DeleteScreen.page(cluster))] }
     case "cluster.operation":
