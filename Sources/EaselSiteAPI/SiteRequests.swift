@@ -7,13 +7,14 @@ package enum SiteRequests {
     ProbeHost.self, ScanHostKey.self, ResolveHosts.self, ConfirmHostKey.self, RelocateHost.self, InstallAgent.self,
     GetSiteKey.self, SetSiteKey.self, Invite.self, ListInvitations.self, PrepareAcceptance.self, RejectHost.self,
     RevokeInvitation.self, AnswerGateway.self, GetAddOnLog.self, ListClusterObjects.self, CheckUpgrade.self,
-    CollectSupportFiles.self, GetKubeconfig.self, ImportKubeconfig.self, MatchesLogin.self, SurveyCluster.self,
+    CollectSupportFiles.self, GetKubeconfig.self, IssueCredential.self, ImportKubeconfig.self, MatchesLogin.self,
+    SurveyCluster.self,
     SurveyHost.self, SurveyObjects.self, ListChoices.self, CheckAccount.self, CheckEnvironment.self,
     PrepareManagement.self, ListProviderImages.self, ListVersions.self, ListPublishedVersions.self, ResolveVersion.self,
     EstimateDownload.self, GetContent.self, GetContentSettings.self, VerifyContentFile.self, VerifyContent.self,
     AddContent.self, PullContent.self, GetWantedContent.self, SignContent.self, GetProfile.self, TrustKey.self,
     DistrustKey.self, AllowSources.self, RemoveContent.self, CreateSite.self, LoadSite.self, BackUpSite.self,
-    RestoreSite.self, ExportBackup.self, CheckSite.self,
+    RestoreSite.self, ExportBackup.self, CheckSite.self, RecordUserChange.self,
   ]
 
   /// Those that declare their verb and their console action.

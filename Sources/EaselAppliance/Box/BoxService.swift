@@ -3,13 +3,18 @@ import EaselModel
 /// The box on which this program runs. All methods block.
 package protocol BoxService: Sendable {
   func status() -> BoxStatus
+  /// - Parameter user: who has logged in; nil before that.
   /// - Returns: a sentence about the result; empty if there is nothing to say.
-  func perform(_ action: BoxAction, progress: @escaping @Sendable (String) -> Void) throws -> String
+  func perform(_ action: BoxAction, as user: String?, progress: @escaping @Sendable (String) -> Void) throws -> String
 }
 
 package enum BoxAction: Sendable, Hashable {
-  case logIn(password: String)
+  case logIn(name: String, password: String)
+  /// The user's own.
   case setPassword(String)
+  /// A password of nil stays as it is.
+  case putUser(BoxUser, password: String?)
+  case removeUser(String)
   /// With the time to set the clock to, if any.
   case configure(BoxSettings, time: Timestamp?)
   case startSite
@@ -23,6 +28,18 @@ package enum BoxAction: Sendable, Hashable {
   /// In the installer: someone is at the console, so it does not leave for the installed system.
   case stay
   case bootInstalled(disk: String)
+
+  /// The least role; nil if it needs no login. A box without a password, and so the installer, asks for none.
+  package var role: UserRole? {
+    switch self {
+    case .logIn, .stay: nil
+    case .setPassword: .viewer
+    case .reboot: .operator
+    case .putUser, .removeUser, .configure, .startSite, .join, .addSticks, .showRecoveryKey, .powerOff, .factoryReset,
+      .install, .bootInstalled:
+      .administrator
+    }
+  }
 }
 
 package struct BoxStatus: Sendable, Hashable {
@@ -75,6 +92,7 @@ package struct BoxStatus: Sendable, Hashable {
   package var settings = BoxSettings()
   package var role = Role.none
   package var hasPassword = false
+  package var users = [BoxUser.first]
   package var hasShell = false
   /// Nil unless this boot needed the recovery key.
   package var recovery: Recovery?

@@ -24,6 +24,7 @@ extension LocalBoxService {
     status.addresses = ThisMachine.addresses(except: "cni0")
     (status.interfaces, status.settings, status.role) = (wiredInterfaces, storedSettings, role)
     status.hasPassword = TextFile.exists(Self.state + "/password")
+    status.users = users.all
     status.hasShell = release.contains("EASEL_SHELL=yes")
     status.recovery = TextFile.read(Self.runtime + "/recovered").flatMap { BoxStatus.Recovery(rawValue: $0.trimmed) }
     if let system = status.system, let failed = system.failedVersions.last, failed > system.image.version {

@@ -19,10 +19,10 @@ extension LocalBoxService {
         _ = unlink(Self.runtime + "/activity")
         sleep(15)
         if !TextFile.exists(Self.runtime + "/stay") {
-          _ = try perform(.bootInstalled(disk: installed.path), progress: progress)
+          _ = try perform(.bootInstalled(disk: installed.path), as: BoxUser.first.name, progress: progress)
         }
       } else if let disk = try answersOnStick()?.answers.target(among: disks) {
-        _ = try perform(.install(disk: disk), progress: progress)
+        _ = try perform(.install(disk: disk), as: BoxUser.first.name, progress: progress)
       }
     }
   }
@@ -36,7 +36,7 @@ extension LocalBoxService {
       if !TextFile.exists(Self.state + "/settings.json") { actions.append(.configure(answers.settings, time: nil)) }
       if answers.site == true, status.role == .none || snapshot()?.hosts.isEmpty == true { actions.append(.startSite) }
       if let code = answers.join, status.role == .none { actions.append(.join(code: code)) }
-      for action in actions { _ = try perform(action, progress: progress) }
+      for action in actions { _ = try perform(action, as: BoxUser.first.name, progress: progress) }
       _ = unlink(Self.answers)
     }
   }

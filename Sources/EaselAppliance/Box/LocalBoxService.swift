@@ -1,9 +1,9 @@
-import CSodium
 import EaselContent
 import EaselHosts
 import EaselModel
 import EaselPlans
 import EaselProcess
+import EaselSiteAPI
 import FoundationEssentials
 import Glibc
 import Synchronization
@@ -15,14 +15,16 @@ package final class LocalBoxService: BoxService {
   static let runtime = "/run/easel-box"
   static let scripts = "/usr/lib/easel"
 
-  let snapshot: @Sendable () -> SiteSnapshot?
+  package let users = BoxUsers(folder: state)
+  /// The box's site, for a user.
+  private let site: @Sendable (_ user: String) throws -> any SiteClient
   /// The disks are probed again only when the kernel's list has changed.
   let knownDisks = Mutex<(partitions: String?, disks: [BoxStatus.Disk])>((nil, []))
 
-  /// - Parameter snapshot: reads the site at `sitePath`; nil if there is none.
+  /// - Parameter site: opens the site at `sitePath`, with all rights.
   /// - Throws: `NotABox` (refused) on any other machine.
-  package init(snapshot: @escaping @Sendable () -> SiteSnapshot?) throws {
-    self.snapshot = snapshot
+  package init(site: @escaping @Sendable (_ user: String) throws -> any SiteClient) throws {
+    self.site = site
     guard TextFile.exists(Self.scripts + "/update") else {
       throw EaselError(
         .refused, .notABox, "this command runs only on a box", advice: "see: \(easel: "appliance --help")")
@@ -31,9 +33,21 @@ package final class LocalBoxService: BoxService {
 
   var isInstaller: Bool { TextFile.exists(Self.runtime + "/medium") }
 
-  package func perform(_ action: BoxAction, progress: @escaping @Sendable (String) -> Void) throws -> String {
+  func snapshot() -> SiteSnapshot? { try? site(BoxUser.first.name).snapshot() }
+
+  package func perform(_ action: BoxAction, as user: String?, progress: @escaping @Sendable (String) -> Void) throws
+    -> String
+  {
+    let user = TextFile.exists(Self.state + "/password") || user != nil ? try user.map(users.user) : BoxUser.first
+    if let role = action.role, user.map({ $0.role < role }) ?? true {
+      throw EaselError(.refused, .roleRequired, "this needs the role \(role.rawValue)")
+    }
     switch action {
-    case .logIn(let password): try verify(password)
+    case .logIn(let name, let password):
+      try users.logIn(name, password: password) { seconds in
+        progress("waiting \(seconds) seconds after a wrong password")
+        sleep(UInt32(seconds))
+      }
     case .stay: try TextFile.write("", to: Self.runtime + "/stay")
     case .showRecoveryKey: return TextFile.read(Self.state + "/recovery-key")?.trimmed ?? ""
     default:
@@ -44,18 +58,28 @@ package final class LocalBoxService: BoxService {
       }
       defer { _ = close(lock) }
       _ = unlink(Self.runtime + "/failure")
-      return try change(action, progress: progress)
+      return try change(action, as: user ?? .first, progress: progress)
     }
     return ""
   }
 
-  private func change(_ action: BoxAction, progress: @escaping @Sendable (String) -> Void) throws -> String {
+  private func change(_ action: BoxAction, as user: BoxUser, progress: @escaping @Sendable (String) -> Void) throws
+    -> String
+  {
     switch action {
-    case .setPassword(let password): try setPassword(password)
+    case .setPassword(let password): return try change(.putUser(user, password: password), as: user, progress: progress)
+    case .putUser(let changed, let password):
+      try users.put(changed, password: password)
+      try audit(
+        "\(changed.name): \(changed.role.rawValue), \(changed.keys.count) SSH keys\(password == nil ? "" : ", new password")",
+        by: user)
+    case .removeUser(let name):
+      try users.remove(name)
+      try audit("\(name): removed", by: user)
     case .configure(let settings, let time): try configure(settings, time: time)
     case .startSite: try startSite(progress: progress)
     case .join(let code): try join(InvitationCode(code))
-    case .addSticks: return try addSticks(progress: progress)
+    case .addSticks: return try addSticks(as: user, progress: progress)
     case .reboot: try Program.run(["systemctl", "reboot"])
     case .powerOff: try Program.run(["systemctl", "poweroff"])
     case .factoryReset: try Program.run([Self.scripts + "/factory-reset"])
@@ -71,24 +95,9 @@ package final class LocalBoxService: BoxService {
     return ""
   }
 
-  // MARK: Password
-
-  private func setPassword(_ password: String) throws {
-    var hash = [CChar](repeating: 0, count: Int(crypto_pwhash_STRBYTES))
-    // Argon2id with OWASP's limits: 19 MiB, two passes.
-    guard sodium_init() >= 0, crypto_pwhash_str(&hash, password, UInt64(password.utf8.count), 2, 19 << 20) == 0 else {
-      throw EaselError(.failed, .outOfMemory, "there is not enough memory to store the password")
-    }
-    let text = String(decoding: hash.prefix { $0 != 0 }.map { UInt8(bitPattern: $0) }, as: UTF8.self)
-    try TextFile.write(text, to: Self.state + "/password", mode: 0o600)
-  }
-
-  private func verify(_ password: String) throws {
-    let hash = TextFile.read(Self.state + "/password") ?? ""
-    guard sodium_init() >= 0, crypto_pwhash_str_verify(hash, password, UInt64(password.utf8.count)) == 0 else {
-      sleep(2)
-      throw EaselError(.refused, .wrongPassword, "the password is wrong")
-    }
+  /// A box's users are also those of the site on it.
+  private func audit(_ change: String, by user: BoxUser) throws {
+    if snapshot() != nil { try site(user.name).send(RecordUserChange(change)) }
   }
 
   // MARK: Network
@@ -129,9 +138,10 @@ package final class LocalBoxService: BoxService {
 
   // MARK: Site
 
+  /// The audit log names root's commands after `SUDO_USER`.
   @discardableResult
-  private func easel(_ arguments: String...) throws -> String {
-    try Program.run([ThisMachine.program(), "--state", Self.sitePath] + arguments)
+  private func easel(_ arguments: String..., as user: BoxUser = .first) throws -> String {
+    try Program.run(["env", "SUDO_USER=\(user.name)", ThisMachine.program(), "--state", Self.sitePath] + arguments)
   }
 
   /// Each step can be repeated after a failure.
@@ -180,11 +190,11 @@ package final class LocalBoxService: BoxService {
   }
 
   /// Nobody has a shell here to remove them, and each takes a gigabyte.
-  private func removeOldImages() throws {
+  private func removeOldImages(as user: BoxUser) throws {
     guard let oldest = snapshot()?.clusters.compactMap({ $0.spec.image?.version }).min() else { return }
     let stored = (try? ContentDirectory(path: Self.sitePath + "/content"))?.index.osImages ?? []
     for image in stored where image.reference.version < oldest {
-      try easel("content", "remove", image.reference.description)
+      try easel("content", "remove", image.reference.description, as: user)
     }
   }
 
@@ -202,14 +212,14 @@ package final class LocalBoxService: BoxService {
     return (found, folders.filter { folder in !found.contains { $0.path == folder } })
   }
 
-  private func addSticks(progress: @Sendable (String) -> Void) throws -> String {
+  private func addSticks(as user: BoxUser, progress: @Sendable (String) -> Void) throws -> String {
     defer { _ = try? Program.run([Self.scripts + "/sticks", "unmount"]) }
     let folders = try Program.run([Self.scripts + "/sticks", "mount"]).split(separator: "\n").map(String.init)
     let (found, skipped) = try Self.content(in: folders)
-    try removeOldImages()
+    try removeOldImages(as: user)
     for directory in found {
       progress("copying \(directory.path)")
-      try easel("content", "add", directory.path)
+      try easel("content", "add", directory.path, as: user)
     }
     let names = found.flatMap(\.index.osImages).map(\.reference.description).joined(separator: ", ")
     let note = skipped.isEmpty ? "" : " Skipped \(skipped.joined(separator: ", ")): content.json is unreadable."

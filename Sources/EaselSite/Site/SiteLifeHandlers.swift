@@ -78,3 +78,7 @@ extension Call {
     }
   }
 }
+
+extension RecordUserChange: HandledRequest {
+  func handle(_ call: Call) throws -> String { change }
+}

@@ -72,3 +72,10 @@ package struct SiteCheck: Codable, Sendable {
     (self.name, self.result, self.message) = (name, result, message)
   }
 }
+
+/// Audits a change of the users of the box on which the site runs.
+package struct RecordUserChange: SiteRequest {
+  package static let kind = RequestKind<String>.change(.administrator, audit: "change-user")
+  package var change: String
+  package init(_ change: String) { self.change = change }
+}
