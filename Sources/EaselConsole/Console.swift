@@ -26,11 +26,11 @@ package enum Console {
 
   /// Runs the console of a box; see `BoxApp.init`.
   package static func run(
-    box service: any BoxService, siteConsole: [String], isRemote: Bool, options: TerminalOptions,
+    box service: any BoxService, siteConsole: [String], remoteUser: String?, options: TerminalOptions,
     blocking: @escaping @Sendable (@escaping @Sendable () -> Void) -> Void
   ) throws -> Int32 {
     let mailbox = Mailbox<BoxApp.Message>()
-    let app = BoxApp(service: service, siteConsole: siteConsole, isRemote: isRemote, blocking: blocking) {
+    let app = BoxApp(service: service, siteConsole: siteConsole, remoteUser: remoteUser, blocking: blocking) {
       mailbox.post($0)
     }
     return try UILoop.run(app, mailbox: mailbox, options: options).status

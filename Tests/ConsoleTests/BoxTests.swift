@@ -23,15 +23,17 @@ private final class FakeBox: BoxService {
 
   func status() -> BoxStatus { state.withLock { $0.status } }
 
-  func perform(_ action: BoxAction, progress: @escaping @Sendable (String) -> Void) throws -> String {
+  func perform(_ action: BoxAction, as user: String?, progress: @escaping @Sendable (String) -> Void) throws -> String {
     try state.withLock { box in
       switch action {
-      case .logIn(let password) where password != box.password:
+      case .logIn(_, let password) where password != box.password:
         throw EaselError(.refused, reported: "WrongPassword", "the password is wrong")
       case .logIn, .stay: return ""
       case .showRecoveryKey: return "recovery-key"
       case .setPassword(let password): (box.password, box.status.hasPassword) = (password, true)
       case .startSite: box.status.role = .site([])
+      case .putUser(let user, _): box.status.users = box.status.users.filter { $0.name != user.name } + [user]
+      case .removeUser(let name): box.status.users.removeAll { $0.name == name }
       default: break
       }
       box.actions.append(action)
@@ -43,7 +45,7 @@ private final class FakeBox: BoxService {
 struct BoxTests {
   private func open(_ box: FakeBox) async -> ScriptedUser<BoxApp> {
     let mailbox = Mailbox<BoxApp.Message>()
-    let app = BoxApp(service: box, siteConsole: ["site"], isRemote: false, blocking: { $0() }) { mailbox.post($0) }
+    let app = BoxApp(service: box, siteConsole: ["site"], remoteUser: nil, blocking: { $0() }) { mailbox.post($0) }
     let user = ScriptedUser(app, mailbox: mailbox)
     await user.settle()
     return user
@@ -73,7 +75,7 @@ struct BoxTests {
       user.screen.contains("Start a site here") && user.screen.contains("Join a site") && !user.screen.contains("shell")
     )
     await answer(user, "")
-    #expect(box.actions.last == .startSite && user.programs == [["site"]])
+    #expect(box.actions.last == .startSite && user.programs == [["site", "admin"]])
   }
 
   @Test func `without a login no key changes anything, and a login ends when it is idle`() async {
@@ -95,6 +97,36 @@ struct BoxTests {
     user.advance(by: .seconds(BoxApp.idleSeconds + 1))
     await answer(user, "")
     #expect(user.screen.contains("Log in"))
+  }
+
+  @Test func `an administrator adds a user with a key, whose menu offers only what the role allows`() async {
+    let box = FakeBox { ($0.hasPassword, $0.hasShell, $0.role) = (true, true, .site([])) }
+    box.state.withLock { $0.password = "long enough" }
+    let user = await open(box)
+    await answer(user, "", "long enough")
+    user.type("Un")
+    await answer(user, "Anna", "", "long enough", "long enough")
+    #expect(user.screen.contains("lower-case") && box.actions.isEmpty)
+    user.press(.control("u"))
+    await answer(user, "anna", "2", "", "")
+    #expect(box.actions == [.putUser(BoxUser(name: "anna", role: .operator), password: "long enough")])
+    let key = "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIOMqqnkVzrm0SdG6UOoqKLsabgH5C9okWi0dh2l9GKJl anna@laptop"
+    await answer(user, "k" + key)
+    #expect(box.status().users.last?.keys == [key] && user.screen.contains("anna@laptop"))
+
+    user.advance(by: .seconds(BoxApp.idleSeconds + 1))
+    await answer(user, "", "anna", "long enough")
+    #expect(user.screen.contains("anna (operator)") && user.screen.contains("needs an administrator"))
+    for key in "unUk!PZ" { user.press(.character(key)) }
+    await user.settle()
+    #expect(box.actions.count == 2 && user.programs.isEmpty && user.screen.contains("Log out"))
+    user.type("R")
+    #expect(user.screen.contains("Reboot box-1?"))
+
+    box.state.withLock { _ = $0.status.users.removeLast() }
+    user.advance(by: .seconds(6))
+    await user.settle()
+    #expect(user.screen.contains("log in") && !user.screen.contains("Reboot"))
   }
 
   @Test func `the installer erases a disk only after a typed word`() async {

@@ -12,7 +12,9 @@ enum ActionRoles {
     "operation.skip", "operation.abort",
     "operation.engine", "profile.rollout",
   ]
-  private static let changing = Set(KeyBook.screens.flatMap(\.bindings).filter(\.changes).map(\.action))
+  /// Without those that change something on one screen only, such as `open`.
+  private static let changing = Set(
+    Dictionary(grouping: KeyBook.screens.flatMap(\.bindings), by: \.action).filter { $1.allSatisfy(\.changes) }.keys)
 
   /// An action that changes something is the administrator's, unless it is known to need less.
   static func role(of action: ActionID) -> UserRole {
@@ -28,7 +30,7 @@ extension Surroundings {
     guard let user = site?.details.user, user.role < .administrator, case let role = ActionRoles.role(of: action),
       user.role < role
     else { return nil }
-    return role == .operator ? tr("needs an operator") : tr("needs an administrator")
+    return role.requirement
   }
 
   /// The message for a key or a word of such an action.
@@ -43,6 +45,8 @@ extension SiteUser {
 }
 
 extension UserRole {
+  var requirement: String { self == .operator ? tr("needs an operator") : tr("needs an administrator") }
+
   var title: String {
     switch self {
     case .viewer: tr("viewer")

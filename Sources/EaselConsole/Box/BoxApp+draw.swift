@@ -10,7 +10,10 @@ extension BoxApp {
     }
     let name = status.disks == nil ? status.hostname : tr("installer")
     canvas.statusLine(
-      left: [Span(" Easel  ", .title), Span(name)], right: [Span(BoxForm.clock(status.now) + " UTC ", .muted)])
+      left: [Span(" Easel  ", .title), Span(name)],
+      right: [
+        Span(user.map { "\($0.name) (\($0.role.title))  " } ?? ""), Span(BoxForm.clock(status.now) + " UTC ", .muted),
+      ])
     let notes = CellText.wrap(note?.text ?? "", width: max(1, canvas.width - 2)).prefix(note == nil ? 0 : 4)
     let body = canvas.part(Rect(x: 1, y: 2, width: canvas.width - 2, height: canvas.height - 3 - notes.count))
     for (index, line) in notes.enumerated() {
@@ -52,7 +55,7 @@ extension BoxApp {
 
   private func enterHint(_ status: BoxStatus) -> String {
     if status.disks != nil { return tr("choose a disk") }
-    return !status.hasPassword ? tr("set up this box") : isLoggedIn ? tr("menu") : tr("log in")
+    return !status.hasPassword ? tr("set up this box") : user != nil ? tr("menu") : tr("log in")
   }
 
   private func drawStatus(_ status: BoxStatus, on canvas: Canvas) {

@@ -6,25 +6,27 @@ internal import EaselTerminal
 extension BoxApp {
   func menu(_ status: BoxStatus) -> Menu {
     var items: [Menu.Item] = []
-    func add(_ action: ActionID, _ key: Character, _ label: String) {
-      items.append(Menu.Item(action, label, key: .character(key)))
+    func add(_ action: ActionID, _ key: Character, _ label: String, for role: UserRole? = .administrator) {
+      let missing = role.flatMap { user?.role ?? .viewer < $0 ? $0.requirement : nil }
+      items.append(Menu.Item(action, label, key: .character(key), disabledReason: missing))
     }
     switch status.role {
     case .site:
-      add("site", "s", tr("Open the site: clusters, hosts, operations"))
+      add("site", "s", tr("Open the site: clusters, hosts, operations"), for: .viewer)
       add("sticks", "u", tr("Add an update from a stick"))
     case .none, .member:
       if status.role == .none || status.isJoining { add("start", "s", tr("Start a site here")) }
       add("join", "j", status.role == .none ? tr("Join a site") : tr("Join with another code"))
     }
     add("network", "n", tr("Name, network and time"))
-    add("password", "p", tr("Change the password"))
+    add("password", "p", tr("Change the password"), for: .viewer)
+    add("users", "U", tr("Users and their SSH keys"))
     if status.system?.encrypted == true { add("key", "k", tr("Show the recovery key")) }
     if status.hasShell { add("shell", "!", tr("Open a shell")) }
-    add("reboot", "R", tr("Reboot"))
+    add("reboot", "R", tr("Reboot"), for: BoxAction.reboot.role)
     add("off", "P", tr("Shut down"))
     add("reset", "Z", tr("Factory reset"))
-    add("logout", "l", tr("Log out"))
+    add("logout", "l", tr("Log out"), for: .viewer)
     return Menu(status.hostname, items)
   }
 
@@ -58,14 +60,16 @@ extension BoxApp {
     case "network": page = .form(.network(status))
     case "password": page = .form(.newPassword)
     case "key": return perform(.showRecoveryKey)
-    case "shell": return [.runProgram(["bash", "--login"]) { .returned($0) }]
+    case "users": page = .menu(Self.userMenu(status))
+    case _ where action.rawValue.hasPrefix("user/"): return chooseForUser(action, status)
+    case "shell" where user?.role == .administrator: return [.runProgram(["bash", "--login"]) { .returned($0) }]
     case "reboot": confirm(tr("Reboot \(status.hostname)?"), undrained, tr("Reboot"), .reboot)
     case "off" where status.disks != nil: return perform(.powerOff)
     case "off": confirm(tr("Shut down \(status.hostname)?"), undrained, tr("Shut down"), .powerOff)
     case "reset":
       confirm(
         tr("Erase all data of \(status.hostname)?"),
-        tr("Its clusters' data, its site, its network settings and its password are lost. The system stays."),
+        tr("Its clusters' data, its site, its network settings and its users are lost. The system stays."),
         tr("Erase"), typing: status.hostname, .factoryReset)
     case "logout": return logOut()
     case "back": break

@@ -27,7 +27,7 @@ package struct BoxApp: Application {
   package static let idleStatus: Int32 = 75
 
   private let service: any BoxService
-  /// The command that opens the console of the box's site.
+  /// The command that opens the console of the box's site, without the user's name.
   let siteConsole: [String]
   /// SSH has checked a key already; logging out ends the session.
   let isRemote: Bool
@@ -35,7 +35,8 @@ package struct BoxApp: Application {
   private let post: @Sendable (Message) -> Void
   var status: BoxStatus?
   var page: Page?
-  var isLoggedIn: Bool
+  /// Who has logged in.
+  var userName: String?
   /// Whether the questions of the first boot are being asked, one after another.
   var isSettingUp = false
   var note: (text: String, isProblem: Bool)?
@@ -43,15 +44,17 @@ package struct BoxApp: Application {
   private var submitted: BoxForm?
   private var isPolling = false
 
+  /// - Parameter remoteUser: whose key SSH has checked.
   package init(
-    service: any BoxService, siteConsole: [String], isRemote: Bool,
+    service: any BoxService, siteConsole: [String], remoteUser: String?,
     blocking: @escaping @Sendable (@escaping @Sendable () -> Void) -> Void, post: @escaping @Sendable (Message) -> Void
   ) {
-    (self.service, self.siteConsole, self.isRemote, self.blocking, self.post) = (
-      service, siteConsole, isRemote, blocking, post
-    )
-    isLoggedIn = isRemote
+    (self.service, self.siteConsole, self.blocking, self.post) = (service, siteConsole, blocking, post)
+    (userName, isRemote) = (remoteUser, remoteUser != nil)
   }
+
+  /// As it is now: nil when nobody has logged in, or the user has been removed since.
+  var user: BoxUser? { status?.users.first { $0.name == userName } }
 
   package mutating func handle(_ event: EaselTerminal.Event<Message>) -> [Effect<Message>] {
     switch event {
@@ -81,7 +84,7 @@ package struct BoxApp: Application {
   }
 
   mutating func logOut() -> [Effect<Message>] {
-    (page, isLoggedIn, isSettingUp, note) = (nil, false, false, nil)
+    (page, userName, isSettingUp, note) = (nil, nil, false, nil)
     return isRemote ? [.quit()] : []
   }
 
@@ -124,14 +127,14 @@ package struct BoxApp: Application {
       return [
         .begin { [service, blocking] done in
           blocking {
-            _ = try? service.perform(.stay) { _ in }; done(nil)
+            _ = try? service.perform(.stay, as: nil) { _ in }; done(nil)
           }
         }
       ]
     } else if !status.hasPassword {
       (page, isSettingUp) = (.form(.newPassword), true)
     } else {
-      page = isLoggedIn ? .menu(menu(status)) : .form(.login)
+      page = user != nil ? .menu(menu(status)) : .form(.login(status))
     }
     return []
   }
@@ -139,9 +142,11 @@ package struct BoxApp: Application {
   mutating func perform(_ action: BoxAction) -> [Effect<Message>] {
     page = .busy("")
     return [
-      .begin { [service, blocking, post] done in
+      .begin { [service, blocking, post, userName] done in
         blocking {
-          let result = Result(doing: tr("changing the box")) { try service.perform(action) { post(.progress($0)) } }
+          let result = Result(doing: tr("changing the box")) {
+            try service.perform(action, as: userName) { post(.progress($0)) }
+          }
           // The next page is made from the new state.
           post(.status(service.status()))
           done(.finished(action, result))
@@ -154,11 +159,12 @@ package struct BoxApp: Application {
     switch message {
     case .status(let new):
       (status, isPolling) = (new, false)
+      if userName != nil, user == nil { return logOut() + [.startTimer("poll", after: .seconds(5))] }
       return [.startTimer("poll", after: .seconds(new.activity == nil ? 5 : 2))]
     case .progress(let text): if case .busy = page { page = .busy(text) }
     case .returned(let code): return code == Self.idleStatus ? logOut() : [idleTimer]
     case .finished(let action, .failure(let error)):
-      if case .logIn = action { submitted = .login }
+      if case .logIn(let name, _) = action { submitted = status.map { .login($0, name: name) } }
       (page, submitted, note) = (submitted.map(Page.form), nil, (error.description, true))
     case .finished(let action, .success(let text)):
       (page, submitted) = (nil, nil)
@@ -169,9 +175,13 @@ package struct BoxApp: Application {
 
   private mutating func proceed(after action: BoxAction, _ text: String, _ status: BoxStatus) -> [Effect<Message>] {
     switch action {
-    case .logIn: (isLoggedIn, page) = (true, .menu(menu(status)))
+    case .logIn(let name, _):
+      userName = name
+      page = .menu(menu(status))
+    case .putUser(let user, _): page = .menu(Self.menu(of: user))
+    case .removeUser: page = .menu(Self.userMenu(status))
     case .setPassword where isSettingUp:
-      isLoggedIn = true
+      userName = userName ?? BoxUser.first.name
       if status.system?.encrypted == true { return perform(.showRecoveryKey) }
       page = .form(.network(status))
     case .setPassword: note = (tr("the password is changed"), false)
@@ -188,5 +198,7 @@ package struct BoxApp: Application {
     return []
   }
 
-  func openSite() -> [Effect<Message>] { [.stopTimer("idle"), .runProgram(siteConsole) { .returned($0) }] }
+  func openSite() -> [Effect<Message>] {
+    [.stopTimer("idle"), .runProgram(siteConsole + [userName ?? ""]) { .returned($0) }]
+  }
 }

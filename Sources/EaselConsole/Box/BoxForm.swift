@@ -4,7 +4,11 @@ internal import EaselTerminal
 
 /// A form of a box's console.
 struct BoxForm {
-  private enum Kind { case login, newPassword, network, join }
+  private enum Kind {
+    case login, newPassword, network, join
+    case user(BoxUser?, taken: [String])
+    case key(of: BoxUser)
+  }
 
   private let kind: Kind
   let title: String
@@ -14,15 +18,52 @@ struct BoxForm {
     Field(id, label, .text(TextField(limit: 200, isSecret: true)), help: help)
   }
 
-  static var login: BoxForm {
-    BoxForm(kind: .login, title: tr("Log in"), fields: Form([secret("password", tr("Password"))]))
+  /// A box with one user asks for no name.
+  static func login(_ status: BoxStatus, name: String = "") -> BoxForm {
+    let names =
+      status.users.count > 1
+      ? [Field("name", tr("Name"), .text(TextField(name, limit: 32)), standard: BoxUser.first.name)] : []
+    var fields = Form(names + [secret("password", tr("Password"))])
+    if !name.isEmpty { fields.focus(on: "password") }
+    return BoxForm(kind: .login, title: tr("Log in"), fields: fields)
+  }
+
+  /// - Parameter user: nil for a new one.
+  static func user(_ user: BoxUser?, _ status: BoxStatus) -> BoxForm {
+    let details = [
+      tr("sees everything but secrets"), tr("also scales, upgrades, reboots and repairs"), tr("may do everything"),
+    ]
+    let roles = zip(UserRole.allCases, details).map { Option($0.rawValue, $0.title, detail: $1) }
+    let help =
+      user == nil
+      ? tr("At least 8 characters. Empty: the user logs in only with an SSH key.")
+      : tr("At least 8 characters. Empty: it stays.")
+    return BoxForm(
+      kind: .user(user, taken: status.users.map(\.name)),
+      title: user.map { tr("Change \($0.name)") } ?? tr("Add a user"),
+      fields: Form(
+        (user == nil
+          ? [Field("name", tr("Name"), .text(TextField(limit: 32)), help: tr("The audit log shows it."))] : []) + [
+            Field("role", tr("Role"), .choice(Choice(roles, chosen: [(user?.role ?? .viewer).rawValue]))),
+            secret("password", tr("Password"), help: help), secret("again", tr("Repeat it"), help: help),
+          ]))
+  }
+
+  static func key(of user: BoxUser) -> BoxForm {
+    let help = tr("Paste the line of a .pub file. With its key, ssh root@BOX logs in as \(user.name).")
+    return BoxForm(
+      kind: .key(of: user), title: tr("Add an SSH key of \(user.name)"),
+      fields: Form([
+        Field("key", tr("Public key"), .text(TextField(limit: 4096)), help: help, placeholder: "ssh-ed25519 AAAA...")
+      ]))
   }
 
   static var newPassword: BoxForm {
     let help = tr(
-      "At least 8 characters; the keyboard is a US one. Without the password, only a new installation opens the box.")
+      "At least 8 characters; the keyboard is a US one. Without an administrator's password, only a new installation opens the box."
+    )
     return BoxForm(
-      kind: .newPassword, title: tr("Choose a password for this box"),
+      kind: .newPassword, title: tr("Choose a password"),
       fields: Form([secret("password", tr("Password"), help: help), secret("again", tr("Repeat it"), help: help)]))
   }
 
@@ -76,13 +117,27 @@ struct BoxForm {
   mutating func action() -> BoxAction? {
     var errors: [String: String] = [:]
     let action: BoxAction
+    let password = fields.text(of: "password")
+    if fields.text(of: "again") != password { errors["again"] = tr("the passwords differ") }
     switch kind {
-    case .login: action = .logIn(password: fields.text(of: "password"))
+    case .login:
+      let name = fields.text(of: "name").trimmed.lowercased()
+      action = .logIn(name: name.isEmpty ? BoxUser.first.name : name, password: password)
     case .join: action = .join(code: fields.text(of: "code"))
     case .newPassword:
-      errors["password"] = BoxSettings.passwordProblem(fields.text(of: "password"))
-      if fields.text(of: "again") != fields.text(of: "password") { errors["again"] = tr("the passwords differ") }
-      action = .setPassword(fields.text(of: "password"))
+      errors["password"] = BoxSettings.passwordProblem(password)
+      action = .setPassword(password)
+    case .user(let old, let taken):
+      let name = old?.name ?? fields.text(of: "name").trimmed
+      errors["name"] = taken.contains(name) ? tr("the box has this user already") : BoxUser.nameProblem(name)
+      errors["password"] = password.isEmpty ? nil : BoxSettings.passwordProblem(password)
+      let role = UserRole(rawValue: fields.text(of: "role")) ?? .viewer
+      action = .putUser(
+        BoxUser(name: name, role: role, keys: old?.keys ?? []), password: password.isEmpty ? nil : password)
+    case .key(var user):
+      errors["key"] = BoxUser.keyProblem(fields.text(of: "key"))
+      user.keys.append(fields.text(of: "key").trimmed)
+      action = .putUser(user, password: nil)
     case .network: action = network(&errors)
     }
     for field in fields.fields { fields.setError(errors[field.id], for: field.id) }

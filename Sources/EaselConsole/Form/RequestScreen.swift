@@ -61,7 +61,7 @@ struct RequestScreen: FormScreen {
 /// The actions that requests declare.
 enum RequestActions {
   private static func id(_ request: any CommandRequest.Type) -> ActionID {
-    ActionID(rawValue: request.command.path.joined(separator: "."))
+    ActionID(rawValue: "site." + request.command.path.joined(separator: "-"))
   }
   private static func translated(_ text: String) -> String { tr(Phrase(stringLiteral: text)) }
 
