@@ -85,7 +85,7 @@ private final class FaultyStore: SiteStore {
       })
   }
 
-  private func submit(_ intents: [Intent]) throws { _ = try gate.submit(intents, as: Actor(name: "alice")) { $1 } }
+  private func submit(_ intents: [Intent]) throws { _ = try gate.submit(intents, as: Actor(name: "alice")) }
 
   private func engine(on store: (any SiteStore)? = nil) -> EngineProcess {
     var options = EngineOptions()

@@ -65,10 +65,12 @@ import Testing
     let before = try gate.snapshot()
     var refused: [Int] = []
     let error = #expect(throws: EaselError.self) {
-      try gate.submit([add(2), try create("edge", on: ["host3"]), add(3)], as: actor) { index, error in
-        refused.append(index)
-        return error.wrapped("number \(index)")
-      }
+      try gate.submit(
+        [add(2), try create("edge", on: ["host3"]), add(3)], as: actor,
+        placing: { index, error in
+          refused.append(index)
+          return error.wrapped("number \(index)")
+        })
     }
     #expect(refused == [1] && error?.code == "UnknownHost" && error?.message.hasPrefix("number 1: ") == true)
     let after = try gate.snapshot()

@@ -268,6 +268,13 @@ struct ConsoleTests {
     let asked = Asked()
     let player = Player(nil) { environment in
       environment.statePath = "/var/lib/easel"
+      environment.fake.reply = { request in
+        if case .addHost(_, let spec, _)? = (request as? SubmitChanges)?.changes.intents.first, spec.transport == .local
+        {
+          asked.choices.withLock { $0[$0.count - 1] = .thisMachine }
+        }
+        return nil
+      }
       environment.fake.createSite = { request in
         asked.choices.withLock {
           $0.append(request.simulation == nil ? .overSSH : .simulated(hosts: request.simulatedHosts))

@@ -78,10 +78,13 @@ final class FakeClient: SiteClient {
         SiteUpdate.feedLimit)
       update.audit = try site.auditRecords(after: request.feed?.audit ?? 0, limit: .max).suffix(SiteUpdate.feedLimit)
       (update.leader, update.writeError) = (update.snapshot.engineRuns ? fake.leader : nil, fake.writeError)
+      update.user = SiteUser(actor, role: fake.role)
       update.content = StoredVersions(
         folder: fake.contentFolder(update.snapshot), kubernetes: fake.versions(update.snapshot), images: OSImage.demos)
       return update
     case is GetSummary: return try site.summary() as Any
+    case let request as ExportBackup:
+      throw EaselError(.refused, reported: "NoBackupFiles", "this site has no files of backup \(request.backup)")
     case is Ping:
       try site.ping()
       return Int64(0)
@@ -112,7 +115,7 @@ final class FakeClient: SiteClient {
       try fake.verify(request.path)
       return Done()
     case let request as EstimateDownload: return try fake.size(request.version)
-    case is PullContent, is AddContent: return try fake.transfer(request, observer)
+    case is PullContent, is AddContent: try fake.transfer(request, observer)
     case let request as ScanHostKey: return try fake.fetchHostKey(request.spec)
     case let request as ResolveHosts: return request.specs
     case let request as RelocateHost:

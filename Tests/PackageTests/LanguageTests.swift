@@ -82,7 +82,7 @@ import Testing
     for file in Self.folders.flatMap({ Checkout.files(below: $0, ending: ".swift") })
     where !Self.commands.contains(where: file.hasSuffix) {
       for literal in SwiftTexts(try Checkout.text(file)).literals where literal.call != "tr" {
-        let isCommand = literal.text.hasPrefix("{1} get ")
+        let isCommand = literal.text.hasPrefix("{1} get ") || literal.text.hasPrefix("easel ")
         let isShown = try !isCommand && sentence.firstMatch(in: literal.text) != nil
         #expect(!isShown, "\(file):\(literal.line): \(literal.text)")
       }
