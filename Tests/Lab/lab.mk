@@ -117,6 +117,11 @@ appliance-bench: build ## Time a build beside mkosi and staging beside systemd-s
 invite-test: build ## Let the lab's hosts register themselves, and run a cluster through their tunnels
 	@$(LAB_DIR)/invite-test.sh
 
+.PHONY: roles-test
+roles-test: package ## Install the package on a lab host, and use it by ssh as viewer, operator and administrator
+	@$(call install,tmux)
+	@$(LAB_DIR)/roles-test.sh
+
 .PHONY: settings-test
 settings-test: build ## Give a cluster on the lab's hosts every setting, change them, and check their effect
 	@$(LAB_DIR)/settings-test.sh
