@@ -8,6 +8,7 @@ struct EaselBench {
     ("rest", { try IdleBench.run() }),
     ("store", { try StoreBench.run() }),
     ("console", { try ConsoleBench.run() }),
+    ("remote", { try RemoteBench.run() }),
     ("cluster", { try ClusterBench.run() }),
     ("content", { try ContentBench.run() }),
     ("moves", { try MoveBench.run() }),
@@ -24,6 +25,9 @@ struct EaselBench {
       }
       if asked.first == "--storm-run", asked.count == 3, let seconds = Double(CommandLine.arguments[3]) {
         return try StoreStorm.run(CommandLine.arguments[2], seconds: seconds)
+      }
+      if asked.first == "--slow-link", asked.count > 2 {
+        return try SlowLink.run(folder: CommandLine.arguments[2], Array(asked.dropFirst(2)))
       }
       for name in asked where !sections.contains(where: { $0.name == name }) {
         throw BenchError("there is no section \(name); there are: \(sections.map(\.name).joined(separator: ", "))")
