@@ -13,7 +13,8 @@ package enum SiteRequests {
     PrepareManagement.self, ListProviderImages.self, ListVersions.self, ListPublishedVersions.self, ResolveVersion.self,
     EstimateDownload.self, GetContent.self, GetContentSettings.self, VerifyContentFile.self, VerifyContent.self,
     AddContent.self, PullContent.self, GetWantedContent.self, SignContent.self, GetProfile.self, TrustKey.self,
-    DistrustKey.self, AllowSources.self, RemoveContent.self, CreateSite.self, LoadSite.self, BackUpSite.self,
+    DistrustKey.self, AllowSources.self, DenySources.self, RemoveContent.self, CreateSite.self, LoadSite.self,
+    BackUpSite.self,
     RestoreSite.self, ExportBackup.self, CheckSite.self, RecordUserChange.self,
   ]
 

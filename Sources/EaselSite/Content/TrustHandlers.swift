@@ -37,6 +37,21 @@ extension AllowSources: HandledRequest {
   }
 }
 
+extension DenySources: HandledRequest {
+  func handle(_ call: Call) throws -> String {
+    let names = hosts.joined(separator: ", ")
+    try call.changeTrust("deny-source", detail: names) { trust in
+      if let host = hosts.first(where: { trust.sources?.contains($0) != true }) {
+        throw EaselError(
+          .notFound, .sourceNotTrusted, "\(host) is not an allowed source",
+          advice: "see: \(easel: "content trust list")")
+      }
+      trust.sources?.removeAll(where: hosts.contains)
+    }
+    return "no longer allowed: \(names)"
+  }
+}
+
 extension Call {
   /// The record comes first: no change of trust may stay unrecorded.
   fileprivate func changeTrust(_ verb: String, detail: String, _ change: (inout TrustList) throws -> Void) throws {

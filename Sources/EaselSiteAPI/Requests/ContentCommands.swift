@@ -34,6 +34,18 @@ package struct AllowSources: CommandRequest {
   package var hosts: [String]
 }
 
+package struct DenySources: CommandRequest {
+  package static let kind = RequestKind<String>.change(.administrator, audit: "deny-source")
+  package static let command = RequestCommand(
+    path: ["content", "trust", "deny"], summary: "Stop allowing unsigned content from a host",
+    arguments: [
+      RequestArgument(
+        name: "hosts", placeholder: "HOST", label: "Hosts", help: "One that is allowed now", form: .repeated)
+    ],
+    screen: "content", key: "W")
+  package var hosts: [String]
+}
+
 package struct RemoveContent: CommandRequest, FolderRequest {
   package static let kind = RequestKind<String>.change(.administrator, audit: "remove-content")
   package static let command = RequestCommand(
