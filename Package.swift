@@ -79,7 +79,7 @@ let package = Package(
       "EaselConsole",
       [
         "EaselSiteAPI", "EaselTerminal", "EaselModel", "EaselPlans", "EaselEngine", "EaselSimulation",
-        "EaselClusterAPI", "EaselAppliance", "EaselAgentProtocol",
+        "EaselClusterAPI", "EaselAppliance", "EaselAgentProtocol", "EaselContent",
       ], small),
     library(
       "EaselSiteAPI",
@@ -209,7 +209,7 @@ let package = Package(
       [
         "EaselConsole", "EaselTerminal", "EaselModel", "EaselPlans", "EaselEngine", "EaselSimulation", "EaselYAML",
         "EaselSiteAPI", "EaselSite", "CSys", "CVterm", "easel", "EaselClusterAPI", "EaselAppliance",
-        "EaselAgentProtocol", "EaselCLI", "EaselProcess",
+        "EaselAgentProtocol", "EaselCLI", "EaselProcess", "EaselContent",
       ],
       exclude: ["Goldens"]),
     tests(

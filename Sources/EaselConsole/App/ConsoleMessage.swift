@@ -62,6 +62,7 @@ package enum Reply: Sendable {
   case done(Result<String, EaselError>, command: String)
   /// The index of a content folder.
   case content(Result<SiteContent, EaselError>)
+  case contentSettings(Result<ContentSettings, EaselError>)
   /// The exact version that would be downloaded, and how much it is.
   case download(Result<DownloadEstimate, EaselError>)
   /// The newest patches that are published.

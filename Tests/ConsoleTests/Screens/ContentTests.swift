@@ -1,3 +1,4 @@
+import EaselContent
 import EaselModel
 import EaselPlans
 import EaselProcess
@@ -166,4 +167,26 @@ struct ContentTests {
   }
 
   private final class Shared: Sendable { let value = Mutex<String?>(nil) }
+
+  @Test func `a request's own form changes the trust that the page shows`() async {
+    let sources = Mutex(["a.example", "b.example"])
+    let (player, _) = await player(
+      Size(width: 80, height: 24), [Self.new], { _ in },
+      { environment in
+        environment.fake.reply = { request in
+          if let request = request as? DenySources {
+            sources.withLock { $0.removeAll(where: request.hosts.contains) }
+            return ""
+          }
+          var trust = try TrustList(state: "/nonexistent")
+          trust.sources = sources.withLock { $0 }
+          return request is GetContentSettings ? ContentSettings(folder: "", trust: trust, site: nil) : nil
+        }
+      })
+    await player.go("content")
+    #expect(player.shows("allowed sources: a.example, b.example"))
+    await player.type("Wa.example")
+    await player.press(.control("n"))
+    #expect(player.shows("allowed sources: b.example") && player.shows("$ easel content trust deny a.example"))
+  }
 }

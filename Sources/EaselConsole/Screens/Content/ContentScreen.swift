@@ -1,3 +1,4 @@
+internal import EaselContent
 internal import EaselModel
 internal import EaselPlans
 internal import EaselSiteAPI
@@ -17,6 +18,8 @@ struct ContentScreen: ConsoleScreen {
   private var asked: String?
   private var folder: String?
   private var transfer: ContentTransfer?
+  /// The trusted keys and the allowed sources, if there are any.
+  private var trust: String?
 
   static let keys = KeyMap(
     "content",
@@ -62,9 +65,10 @@ struct ContentScreen: ConsoleScreen {
 
   mutating func begin(_ surroundings: Surroundings) -> [Request] {
     refresh(surroundings)
-    guard asked != folder else { return [] }
+    let settings: [Request] = isMoving ? [] : [.send(GetContentSettings(), then: Reply.contentSettings)]
+    guard asked != folder else { return settings }
     asked = folder
-    return [.send(GetContent(), then: Reply.content)]
+    return [.send(GetContent(), then: Reply.content)] + settings
   }
 
   mutating func refresh(_ surroundings: Surroundings) {
@@ -84,6 +88,14 @@ struct ContentScreen: ConsoleScreen {
     switch reply {
     case .content(.success(let found)): (content, problem) = (found, nil)
     case .content(.failure(let error)): (content, problem) = (nil, error)
+    case .contentSettings(.success(let settings)):
+      let (keys, sources) = (
+        settings.trust.keys.map(\.name).joined(separator: ", "), (settings.trust.sources ?? []).joined(separator: ", ")
+      )
+      let parts =
+        (keys.isEmpty ? [] : [tr("trusted keys: \(keys)")])
+        + (sources.isEmpty ? [] : [tr("allowed sources: \(sources)")])
+      trust = parts.isEmpty ? nil : parts.joined(separator: "; ")
     default: return []
     }
     refresh(surroundings)
@@ -153,6 +165,7 @@ struct ContentScreen: ConsoleScreen {
     }
     canvas.text(head, x: 1, .muted)
     var row = 1
+    if let trust { row += canvas.part(canvas.bounds.inset(horizontal: 1)).paragraph(trust, y: row, .muted) }
     if let news { row += canvas.part(canvas.bounds.inset(horizontal: 1)).paragraph(news.text, y: row, news.style) }
     list.draw(on: canvas.part(Rect(y: row, width: canvas.width, height: canvas.height - row)))
     if let advice = advice(surroundings) {
@@ -162,6 +175,6 @@ struct ContentScreen: ConsoleScreen {
 
   mutating func lines(_ surroundings: Surroundings) -> [PlainLine] {
     if let problem { return [PlainLine(problem.description)] }
-    return [head, news?.text, advice(surroundings)].compactMap { $0 }.map { PlainLine($0) } + list.lines()
+    return [head, trust, news?.text, advice(surroundings)].compactMap { $0 }.map { PlainLine($0) } + list.lines()
   }
 }
