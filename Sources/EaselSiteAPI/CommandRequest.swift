@@ -31,6 +31,8 @@ package struct RequestArgument: Sendable {
 }
 
 extension CommandRequest {
+  package static var asCommand: (any CommandRequest.Type)? { Self.self }
+
   /// - Parameter values: by the names of the arguments.
   package init(values: [String: [String]]) throws {
     var fields: JSON = [:]

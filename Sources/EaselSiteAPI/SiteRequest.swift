@@ -9,12 +9,15 @@ package protocol SiteRequest: Codable, Sendable {
   static var kind: RequestKind<Reply> { get }
   /// Whether it names files of the caller's machine, which a site on another machine cannot open.
   var usesLocalFiles: Bool { get }
+  /// Itself, if it is a `CommandRequest`. Casting every request instead would add milliseconds to each start.
+  static var asCommand: (any CommandRequest.Type)? { get }
 }
 
 extension SiteRequest {
   package static var name: String { "\(Self.self)" }
   package static var role: UserRole { kind.role }
   package var usesLocalFiles: Bool { false }
+  package static var asCommand: (any CommandRequest.Type)? { nil }
 }
 
 /// The reply of a request, who may send it, and whether it is audited.

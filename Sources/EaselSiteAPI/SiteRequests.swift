@@ -19,5 +19,5 @@ package enum SiteRequests {
   ]
 
   /// Those that declare their verb and their console action.
-  package static let commands = all.compactMap { $0 as? any CommandRequest.Type }
+  package static let commands = all.compactMap { $0.asCommand }
 }

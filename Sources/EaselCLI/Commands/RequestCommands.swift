@@ -29,14 +29,16 @@ extension CommandDefinition {
   }
 
   /// Adds the verbs that requests declare, unless they have a place already.
-  func addingRequestCommands(below path: [String] = []) -> CommandDefinition {
-    var command = self
-    command.subcommands = subcommands.map { $0.addingRequestCommands(below: path + [$0.name]) }
-    for request in SiteRequests.commands
-    where request.command.path.dropLast() == path[...] && subcommand(request.command.path.last ?? "") == nil {
-      command.subcommands.append(CommandDefinition(request))
+  func addingRequestCommands() -> CommandDefinition {
+    SiteRequests.commands.reduce(into: self) { $0.add($1, at: $1.command.path[...]) }
+  }
+
+  private mutating func add(_ request: any CommandRequest.Type, at path: ArraySlice<String>) {
+    if let index = subcommands.firstIndex(where: { $0.name == path.first }) {
+      if path.count > 1 { subcommands[index].add(request, at: path.dropFirst()) }
+    } else if path.count == 1 {
+      subcommands.append(CommandDefinition(request))
     }
-    return command
   }
 }
 
