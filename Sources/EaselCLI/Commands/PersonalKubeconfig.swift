@@ -8,15 +8,13 @@ import FoundationEssentials
 
 /// A kubeconfig with the user's own certificate, or the answer of an exec plugin.
 func personalKubeconfig(_ invocation: Invocation) throws -> String {
-  let (cluster, ttl, environment) = (
-    invocation.arguments[0], invocation.value("ttl") ?? "8h", ProcessEnvironment.current()
-  )
+  let (cluster, ttl) = (invocation.arguments[0], invocation.value("ttl") ?? "8h")
   let arguments = invocation.site.arguments + ["kubeconfig", cluster, "--personal", "--ttl", ttl, "--credential"]
   let request = try IssueCredential(
     cluster: cluster, ttl: ttl, plugin: invocation.has("exec") ? [ThisMachine.program()] + arguments : nil)
   // kubectl sets this for its plugins, and says in it which version it reads.
-  let asked = environment["KUBERNETES_EXEC_INFO"].flatMap { try? JSON(parsing: Array($0.utf8)) }
-  let cache = CredentialCache(for: arguments, environment: environment)
+  let asked = ProcessEnvironment.current()["KUBERNETES_EXEC_INFO"].flatMap { try? JSON(parsing: Array($0.utf8)) }
+  let cache = CredentialCache(for: arguments)
   guard invocation.has("credential") || asked != nil else {
     let credential = try invocation.site.send(request)
     if invocation.has("exec") { cache.store(credential) }
@@ -33,11 +31,8 @@ private struct CredentialCache {
   let folder: String
   let path: String
 
-  init(for arguments: [String], environment: [String: String]) {
-    let base =
-      environment["XDG_CACHE_HOME"].flatMap { $0.hasPrefix("/") ? $0 : nil } ?? (environment["HOME"] ?? "/nonexistent")
-      + "/.cache"
-    folder = base + "/easel/credentials"
+  init(for arguments: [String]) {
+    folder = ProfileSources().cacheFolder + "/credentials"
     path = folder + "/" + SHA256.hex(Array(arguments.joined(separator: "\0").utf8))
   }
 
