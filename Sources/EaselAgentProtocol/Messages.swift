@@ -10,6 +10,8 @@ package enum AgentProtocol {
   /// The maximum length of a line in bytes, including the line feed. A longer one closes the connection with
   /// `LineTooLong`.
   package static let maximumLine = 1 << 20
+  /// What `easel-agent api` prints before the API server's bytes. A login shell may print before it.
+  package static let apiGreeting = "easel-agent: connected to the API server\n"
 }
 
 /// The sender of a request that changes the host. The agent refuses epochs below the highest one it has accepted.

@@ -17,6 +17,8 @@ package enum AgentMethod: String, Codable, Sendable, Hashable, CaseIterable {
   case inventory
   /// `Empty` -> `UsageReply`, after measuring for a moment.
   case usage
+  /// `NetworkRequest` -> `[NetworkCheck]`.
+  case network
   /// `LogsRequest` -> `LinesReply`: the log of a unit or of a static pod's container, or the end of a file below /var/log.
   case logs
   /// `Empty` -> `UnitsReply`: the units that Kubernetes needs, and the containers with logs below /var/log/pods.

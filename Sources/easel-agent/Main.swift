@@ -21,8 +21,10 @@ import Glibc
       send NAME OFFSET SITE EPOCH [--state DIR] [--outgoing DIR]
                                      write a file from /var/lib/easel-backup to standard output, for the site that owns
                                      the host; with -, the arguments are read from the first line
-      forced-command [OPTIONS]       start `serve`, `receive -` or `send -`, whichever SSH_ORIGINAL_COMMAND asks for,
+      forced-command [OPTIONS]       start `serve`, `api`, `receive -` or `send -`, whichever SSH_ORIGINAL_COMMAND asks for,
                                      and nothing else; for authorized_keys
+      api                            relay the standard streams to the API server of this control plane
+      network REQUEST                check gateway, DNS, time and the targets of a request in JSON
       member VERB [ARGUMENT...]      observe, check or repair this member of a cluster; plans and polls run these
       inventory                      print the host's inventory as JSON
       install-unit [--place] [--authorize USER] [--prefix DIR]
@@ -88,6 +90,10 @@ import Glibc
           message: "member takes one of: \(MemberVerb.allCases.map(\.rawValue).joined(separator: ", "))")
       }
       for line in try await MemberCommand.run(verb, Array(arguments.rest.dropFirst())) { print(line) }
+    case "api": try Relay.carryAPI()
+    case "network":
+      let request = try JSONDecoder().decode(NetworkRequest.self, from: Data((arguments.rest.first ?? "").utf8))
+      print(String(decoding: try JSONEncoder().encode(await NetworkProbe().run(request)), as: UTF8.self))
     case "inventory":
       let encoder = JSONEncoder()
       encoder.outputFormatting = [.prettyPrinted, .sortedKeys, .withoutEscapingSlashes]

@@ -24,6 +24,7 @@ struct Service {
     let runner = server.runner
     await runner.resume()
     Task.detached { await server.acceptConnections() }
+    Task.detached { try await LoadRecorder.run() }
     Task.detached {
       while true {
         try await Reactor.shared.wait(signals, .readable)

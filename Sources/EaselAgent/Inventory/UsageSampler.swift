@@ -11,9 +11,11 @@ struct UsageSampler {
     let after = CPUTimes(Files.text("/proc/stat") ?? "")
     let inventory = HostInventory()
     let memory = inventory.memory()
-    return UsageReply(
+    var reply = UsageReply(
       cpu: before.flatMap { after?.busyFraction(since: $0) }, memoryBytes: memory["MemTotal"] ?? 0,
       availableMemoryBytes: memory["MemAvailable"] ?? memory["MemFree"] ?? 0, disks: inventory.disks())
+    reply.history = LoadRecorder.history
+    return reply
   }
 }
 

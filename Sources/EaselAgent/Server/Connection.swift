@@ -124,6 +124,7 @@ final class Connection: Sendable {
     case .query: try answer(id, await runner.query(try RPC.parameters(QueryRequest.self, in: message)))
     case .inventory: try answer(id, HostInventory(memberFile: runner.configuration.memberFile).read())
     case .usage: try answer(id, await UsageSampler().read())
+    case .network: try answer(id, await NetworkProbe().run(try RPC.parameters(NetworkRequest.self, in: message)))
     case .logs:
       let logs = HostLogs(searchPath: runner.configuration.searchPath)
       try answer(id, await logs.read(try RPC.parameters(LogsRequest.self, in: message)))

@@ -30,6 +30,17 @@ package enum Relay {
   package static func carry(to socketPath: String, input: Int32 = 0, output: Int32 = 1) throws {
     let socket = csys_unix_connect(socketPath)
     guard socket >= 0 else { throw SystemError("connect to \(socketPath)") }
+    carry(socket, named: socketPath, input: input, output: output)
+  }
+
+  /// Connects the standard streams to the API server of this control plane, for a site that cannot reach its port. TLS passes through.
+  package static func carryAPI(port: UInt16 = 6443) throws {
+    let socket = try Socket(to: "127.0.0.1", port: port, timeoutMilliseconds: 30_000)
+    try Files.write(1, Array(AgentProtocol.apiGreeting.utf8), "standard output")
+    withExtendedLifetime(socket) { carry(socket.fd, named: "the API server", input: 0, output: 1) }
+  }
+
+  private static func carry(_ socket: Int32, named name: String, input: Int32, output: Int32) {
     var inputOpen = true
     let readable = CSYS_READABLE | CSYS_ERROR | CSYS_HANGUP
     while true {
@@ -45,11 +56,11 @@ package enum Relay {
             inputOpen = false
             _ = shutdown(socket, Int32(SHUT_WR))
           } else {
-            try Files.write(socket, bytes, socketPath)
+            try Files.write(socket, bytes, name)
           }
         }
         if Int(fromSocket) & Int(readable) != 0 {
-          let bytes = try Files.readPiece(socket, socketPath, 65_536)
+          let bytes = try Files.readPiece(socket, name, 65_536)
           if bytes.isEmpty { return }
           try Files.write(output, bytes, "standard output")
         }
