@@ -113,3 +113,8 @@ extension PEM {
     self = .memory(file)
   }
 }
+
+extension Access {
+  /// Ignores the proxy of the environment, for a server in the site's own network.
+  package mutating func bypassProxy() { route.proxy = "" }
+}

@@ -72,13 +72,13 @@ extension KubeClient {
   ///   - previous: those of the container that ran before the present one.
   package func logs(
     of pod: String, in namespace: String? = nil, container: String? = nil, last: Int? = nil, follow: Bool = false,
-    previous: Bool = false
+    previous: Bool = false, timestamps: Bool = false, since: String? = nil
   ) async throws -> Lines {
     let path = try await path(
       .pod, pod, in: namespace, below: "log",
       [
         "container": container, "tailLines": last.map(String.init), "follow": follow ? "true" : nil,
-        "previous": previous ? "true" : nil,
+        "previous": previous ? "true" : nil, "timestamps": timestamps ? "true" : nil, "sinceTime": since,
       ])
     return Lines(
       try await send(
@@ -150,5 +150,13 @@ package struct ObjectList: AsyncSequence, Sendable {
       }
       return page.popLast().map(selection.object)
     }
+  }
+}
+
+extension KubeClient {
+  /// What a node's kubelet reports of its CPUs, memory and file systems: its Summary API, which needs no metrics server.
+  package func statistics(ofNode name: String) async throws -> JSON {
+    try await json(
+      Request(path: path(.node, name, below: "proxy/stats/summary"), patience: 10), "reading the load of node \(name)")
   }
 }

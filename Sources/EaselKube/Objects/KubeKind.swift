@@ -12,6 +12,7 @@ package struct KubeKind: Hashable, Sendable, CustomStringConvertible {
   package static let customResourceDefinition = KubeKind("apiextensions.k8s.io/v1", "CustomResourceDefinition")
   package static let daemonSet = KubeKind("apps/v1", "DaemonSet")
   package static let deployment = KubeKind("apps/v1", "Deployment")
+  package static let event = KubeKind("v1", "Event")
   package static let job = KubeKind("batch/v1", "Job")
   package static let lease = KubeKind("coordination.k8s.io/v1", "Lease")
   package static let namespace = KubeKind("v1", "Namespace")
