@@ -93,12 +93,13 @@ let package = Package(
         "EaselSiteAPI", "EaselRuntime", "EaselModel", "EaselPlans", "EaselSimulation", "EaselStore", "EaselHosts",
         "EaselAgentProtocol", "EaselProcess", "EaselContent", "EaselYAML", "EaselKube", "EaselClusterAPI",
         "EaselManagement", "CSys", "CAssets", "CSodium", "EaselAppliance", "EaselEngine", "EaselHostPlan", "CArchive",
+        "EaselFiles",
       ], small),
     library(
       "EaselAppliance",
       [
         "CSodium", "CAssets", "CSys", "EaselContent", "EaselFiles", "EaselHostPlan", "EaselHosts", "EaselModel",
-        "EaselPlans", "EaselProcess", "EaselYAML", "EaselSiteAPI",
+        "EaselPlans", "EaselProcess", "EaselYAML", "EaselSiteAPI", "EaselAgentProtocol",
       ], small),
     library("EaselTerminal", ["CNcurses", "CSys", "CAssets"], hot),
     library(

@@ -15,6 +15,7 @@ package final class SiteHandler: SiteClient {
   /// What is kept between the requests of a client.
   struct Session {
     var site: LocalSite?
+    var monitor: SiteMonitor?
     var viewerLock: ViewerLock?
     var viewed: (cluster: UID, lock: ViewerLock?)?
     var polledAt: [String: Int64] = [:]
@@ -59,7 +60,19 @@ package final class SiteHandler: SiteClient {
     return reply
   }
 
-  package func watch(_ onChange: @escaping @Sendable () -> Void) -> Bool { (try? site())?.watch(onChange) ?? false }
+  package func watch(_ onChange: @escaping @Sendable () -> Void) -> Bool {
+    (try? monitor())?.changes.handler.withLock { $0 = onChange }
+    return (try? site())?.watch(onChange) ?? false
+  }
+
+  func monitor() throws -> SiteMonitor {
+    let site = try site()
+    return session.withLock { session in
+      let monitor = session.monitor ?? SiteMonitor(site, keepsHistory: options.isConsole)
+      session.monitor = monitor
+      return monitor
+    }
+  }
 
   /// Opens the site when it is first needed.
   func site() throws -> LocalSite {

@@ -6,7 +6,9 @@ package enum SiteRequests {
     SubmitChanges.self, CheckOnServer.self, StoreLayers.self, ListUnits.self, GetUsage.self, GetUnitLog.self,
     ProbeHost.self, ScanHostKey.self, ResolveHosts.self, ConfirmHostKey.self, RelocateHost.self, InstallAgent.self,
     GetSiteKey.self, SetSiteKey.self, Invite.self, ListInvitations.self, PrepareAcceptance.self, RejectHost.self,
-    RevokeInvitation.self, AnswerGateway.self, GetAddOnLog.self, ListClusterObjects.self, CheckUpgrade.self,
+    RevokeInvitation.self, AnswerGateway.self, GetMonitoring.self, ListWorkloads.self, GetPodLog.self,
+    CheckNetwork.self,
+    GetAddOnLog.self, ListClusterObjects.self, CheckUpgrade.self,
     CollectSupportFiles.self, GetKubeconfig.self, IssueCredential.self, ImportKubeconfig.self, MatchesLogin.self,
     SurveyCluster.self,
     SurveyHost.self, SurveyObjects.self, ListChoices.self, CheckAccount.self, CheckEnvironment.self,
@@ -18,6 +20,6 @@ package enum SiteRequests {
     RestoreSite.self, ExportBackup.self, CheckSite.self, RecordUserChange.self,
   ]
 
-  /// Those that declare their verb and their console action.
+  /// Those that declare their verb.
   package static let commands = all.compactMap { $0.asCommand }
 }

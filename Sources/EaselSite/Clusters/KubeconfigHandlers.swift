@@ -45,11 +45,7 @@ extension Call {
         .notFound, .noKubeconfig, "cluster \(cluster.name) is simulated: it has no API and no kubeconfig",
         advice: "see its state with: \(easel: "describe cluster \(cluster.name)")")
     }
-    let stored =
-      try cluster.spec.has(.clusterAPI)
-      ? ControllerCluster.kubeconfig(of: cluster, in: store)
-      : store.read { try $0.secret("cluster/\(cluster.uid)/kubeconfig") }
-    guard let secret = stored else {
+    guard let secret = try site.storedKubeconfig(of: cluster) else {
       throw EaselError(
         .notFound, .noKubeconfig, "cluster \(cluster.name) has no kubeconfig yet",
         advice: "it is created with the first control-plane machine:  \(easel: "describe cluster \(cluster.name)")")
@@ -76,5 +72,13 @@ extension Call {
     }
     if !planes.isEmpty { text = try KubeconfigText.text(text, addingContextsFor: planes.map { ($0.name, $0.address) }) }
     return text
+  }
+}
+
+extension LocalSite {
+  func storedKubeconfig(of cluster: Cluster) throws -> Secret? {
+    try cluster.spec.has(.clusterAPI)
+      ? ControllerCluster.kubeconfig(of: cluster, in: store)
+      : store.read { try $0.secret("cluster/\(cluster.uid)/kubeconfig") }
   }
 }

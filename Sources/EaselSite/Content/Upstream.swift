@@ -53,7 +53,7 @@ struct Upstream: Sendable {
       if site.spec.simulation != nil {
         let content = ContentIndex.synthetic(versions: [KubernetesVersion(item.name)].compactMap { $0 })
         let size = content.including(images: images).items.reduce(0) { $0 + $1.size }
-        return "\(what): about \(megabytes(size)) from nowhere, because this site is simulated"
+        return "\(what): about \(megabytes(size)) on a real site; this simulated one downloads nothing"
       }
       let estimate = try estimate(item, images)
       if estimate.size == 0 { return "\(what): all of it is here" }

@@ -1,4 +1,5 @@
 import EaselHosts
+import EaselEngine
 import EaselModel
 import EaselProcess
 import EaselRuntime
@@ -14,13 +15,20 @@ extension CreateSite: HandledRequest {
     // Simulated hosts are added like real ones, by an engine that runs at full speed.
     let site = LocalSite(directory: directory, store: store, starter: EngineStarter(directory: directory))
     let hosts = (0..<min(max(0, simulatedHosts), 10_000)).map { Host.simulated($0 + 1) }
-    _ = try site.submit(hosts.map { .addHost(name: $0.name, spec: $0.spec, labels: [:]) }, as: call.actor)
-    while case let snapshot = try site.snapshot(),
-      snapshot.operations.contains(where: { $0.status.phase != .succeeded })
-    {
-      if let failure = snapshot.operations.lazy.compactMap(\.failure).first { throw failure }
-      if snapshot.lacksEngine { try site.startEngine() }
-      Wakeup().wait(milliseconds: 50)
+    func run(_ intents: [Intent]) throws {
+      try site.submit(intents, as: call.actor)
+      while case let snapshot = try site.snapshot(),
+        snapshot.operations.contains(where: { $0.status.phase != .succeeded })
+      {
+        if let failure = snapshot.operations.lazy.compactMap(\.failure).first { throw failure }
+        if snapshot.lacksEngine { try site.startEngine() }
+        Wakeup().wait(milliseconds: 50)
+      }
+    }
+    try run(hosts.map { .addHost(name: $0.name, spec: $0.spec, labels: [:]) })
+    if withSample == true, simulation != nil {
+      try run([SimulatedMonitoring.sample(in: site.snapshot())])
+      try run([.run(.backupCluster, cluster: SimulatedMonitoring.sampleName)])
     }
     return directory.path
   }

@@ -8,7 +8,8 @@ import Synchronization
 
 extension GetSnapshot: HandledRequest {
   func handle(_ call: Call) throws -> SiteUpdate {
-    var update = SiteUpdate(try call.snapshot)
+    let whole = try call.snapshot
+    var update = SiteUpdate(whole)
     update.writeError = try (call.store as? SQLiteStore)?.refusal
     update.user = call.user
     if let since, since.site == update.snapshot.site.uid,
@@ -23,6 +24,9 @@ extension GetSnapshot: HandledRequest {
     update.audit = try ListAuditRecords(after: feed.audit, tail: SiteUpdate.feedLimit).handle(call)
     update.leader = update.snapshot.engineRuns ? update.snapshot.lease.leader : nil
     update.content = call.storedVersions(of: update.snapshot.site)
+    let monitoring = try call.handler.monitor().current(in: whole)
+    update.monitoringVersion = monitoring.hashValue
+    if feed.monitoring != update.monitoringVersion { update.monitoring = monitoring }
     return update
   }
 }

@@ -8,6 +8,9 @@ package struct CreateSite: SiteRequest {
   package var simulatedHosts: Int
   /// An absolute path. Nil gives the site a folder of its own.
   package var content: String?
+  /// Whether a simulated site starts with a running cluster, its workloads and a backup.
+  package var withSample: Bool?
+
   package init(
     name: String = "site", simulation: Site.Simulation? = nil, simulatedHosts: Int = 0, content: String? = nil
   ) { (self.name, self.simulation, self.simulatedHosts, self.content) = (name, simulation, simulatedHosts, content) }

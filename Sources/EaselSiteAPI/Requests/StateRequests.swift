@@ -19,6 +19,9 @@ package struct GetSnapshot: SiteRequest {
 package struct FeedPosition: Codable, Sendable {
   package var event: Int64
   package var audit: Int64
+  /// `SiteUpdate.monitoringVersion` of the last update.
+  package var monitoring: Int?
+
   package init(event: Int64 = 0, audit: Int64 = 0) { (self.event, self.audit) = (event, audit) }
 }
 
@@ -37,6 +40,9 @@ package struct SiteUpdate: Codable, Sendable {
   package var audit: [AuditRecord] = []
   package var leader: EngineLeader?
   package var content: StoredVersions?
+  /// Nil if the console has this version of it, or the site is of an earlier release.
+  package var monitoring: Monitoring?
+  package var monitoringVersion: Int?
 
   package init(_ snapshot: SiteSnapshot) { self.snapshot = snapshot }
 }
