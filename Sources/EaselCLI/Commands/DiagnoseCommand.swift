@@ -19,7 +19,7 @@ let diagnoseCommand = CommandDefinition(
   options: [
     .value(
       "bundle", "FILE", "Also write a support archive (.tar.gz) with status and logs, without secrets",
-      completes: .files)
+      completes: .newFiles)
   ],
   formats: OutputFormat.structures, run: diagnose)
 
@@ -82,9 +82,12 @@ extension Diagnosis {
       lines += ["", "\(finding.severity.rawValue): \(finding.summary) [\(finding.cause.rawValue)]"]
       lines += finding.evidence.map { $0.hasPrefix(" ") ? "    \($0)" : "  - \($0)" }
       lines += [
-        "  run: \(finding.commandLine(program))",
+        "  run: \(commandLine(finding.command, program))",
         "       \(Advice(finding.advice, commands: finding.commands).addressed(to: program))",
       ]
+      lines += finding.remedies.filter { $0.command != finding.command }.map {
+        "  or:  \(commandLine($0.command, program))\n       \($0.advice)"
+      }
     }
     if !verified.isEmpty, findings.allSatisfy({ $0.severity == .notice }) {
       lines += ["", "shown to work:"] + verified.map { "  - \($0)" }
@@ -93,12 +96,8 @@ extension Diagnosis {
   }
 }
 
-extension Diagnosis.Entry {
-  /// With `--state`, if it was given.
-  fileprivate func commandLine(_ program: String) -> String {
-    command.split(separator: " && ").map {
-      $0.hasPrefix("easel ") ? program + $0.dropFirst("easel".count) : String($0)
-    }
+/// With `--state`, if it was given.
+private func commandLine(_ command: String, _ program: String) -> String {
+  command.split(separator: " && ").map { $0.hasPrefix("easel ") ? program + $0.dropFirst("easel".count) : String($0) }
     .joined(separator: " && ")
-  }
 }

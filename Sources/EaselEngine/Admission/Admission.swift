@@ -241,7 +241,7 @@ struct IntentRules {
     admitted.auditDetail = detail
     admitted.events = [
       Event(
-        at: now, reason: "Requested", message: "\(actor.name) asked to \(detail)", object: operation.spec.target,
+        at: now, reason: "Requested", message: "\(actor.name) requested: \(detail)", object: operation.spec.target,
         operation: operation.name)
     ]
     return admitted

@@ -15,10 +15,22 @@ package struct Diagnosis: Encodable, Sendable {
     package let commands: [String]?
     /// What the command submits; nil if it is not a single change of Easel's.
     package let intent: Intent?
+    /// All that would work now, cheapest first. The advised one is among them.
+    package let remedies: [Option]
 
     private enum CodingKeys: CodingKey {
-      case cause, severity, summary, hosts, since, evidence, command, advice, commands
+      case cause, severity, summary, hosts, since, evidence, command, advice, commands, remedies
     }
+  }
+
+  /// One way to repair a finding.
+  package struct Option: Encodable, Sendable {
+    package let command: String
+    package let advice: String
+    /// What the command submits; nil if it is not a single change of Easel's.
+    package let intent: Intent?
+
+    private enum CodingKeys: CodingKey { case command, advice }
   }
 
   package let kind = "Diagnosis"
@@ -66,13 +78,27 @@ package struct Diagnosis: Encodable, Sendable {
       found.filter { $0.severity != .notice } + [stuck].compactMap(\.self) + found.filter { $0.severity == .notice }
     (operation, healthy) = (open?.name, all.isEmpty)
     findings = all.map { finding in
-      let remedy = Self.remedy(for: finding, in: site, during: open)
+      let usable = Self.remedies(for: finding, in: site, during: open)
+      let remedy = usable[0]
       return Entry(
         cause: finding.cause, severity: finding.severity, summary: finding.summary, hosts: finding.hosts,
         since: finding.since,
         evidence: finding.evidence, command: remedy.command, advice: remedy.advice.text,
-        commands: remedy.advice.commands.isEmpty ? nil : remedy.advice.commands, intent: remedy.intent)
+        commands: remedy.advice.commands.isEmpty ? nil : remedy.advice.commands, intent: remedy.intent,
+        remedies: Self.options(usable))
     }
+  }
+
+  private static func options(_ usable: [Remedy]) -> [Option] {
+    let all = (usable + usable.flatMap(\.alternatives)).enumerated().sorted {
+      ($0.element.cost, $0.offset) < ($1.element.cost, $1.offset)
+    }
+    // One check is as good as another.
+    var listed: Set<String> = []
+    return all.map(\.element).filter {
+      listed.insert($0.command.hasPrefix("easel diagnose") ? "" : $0.command).inserted
+    }
+    .map { Option(command: $0.command, advice: $0.brief ?? $0.advice.text, intent: $0.intent) }
   }
 
   private static func findings(of cluster: Cluster, in site: SiteSnapshot) -> [Finding] {
@@ -89,16 +115,16 @@ package struct Diagnosis: Encodable, Sendable {
   /// Whether a host that responds has a problem that no condition of its cluster shows.
   package static func hasProblem(_ host: Host) -> Bool { HostDiagnosis.hasProblem(host) }
 
-  /// Admission is asked, so that the advised command works in this very situation.
-  private static func remedy(for finding: Finding, in site: SiteSnapshot, during open: Operation?) -> Remedy {
+  /// Admission is asked, so that the commands work in this very situation. In order of preference, and never empty.
+  private static func remedies(for finding: Finding, in site: SiteSnapshot, during open: Operation?) -> [Remedy] {
     func isAdmitted(_ intent: Intent, _ site: SiteSnapshot) -> Bool {
       (try? Admission.admit(intent, as: Actor(name: ""), in: site, now: site.now, newUID: { "diagnosis" })) != nil
     }
     var idle = site
     if let open { idle.operations.remove(open.uid) }
-    for remedy in finding.remedies {
+    let usable = finding.remedies.compactMap { remedy -> Remedy? in
       guard let intent = remedy.intent, !isAdmitted(intent, site) else { return remedy }
-      guard let open, isAdmitted(intent, idle) else { continue }
+      guard let open, isAdmitted(intent, idle) else { return nil }
       return open.status.phase.isMoving
         ? Remedy(
           "easel logs \(open.name) -f",
@@ -107,6 +133,7 @@ package struct Diagnosis: Encodable, Sendable {
             commands: remedy.command.hasPrefix("easel ") ? [remedy.command] : nil))
         : Remedy("easel abort \(open.name) --wait && \(remedy.command)", remedy.advice)
     }
-    return Remedy("easel events", "no command repairs this now: repair the other findings first")
+    return usable.isEmpty
+      ? [Remedy("easel events", "no command repairs this now: repair the other findings first")] : usable
   }
 }

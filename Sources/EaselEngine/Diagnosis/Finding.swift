@@ -83,6 +83,21 @@ package struct Remedy: Sendable {
   package var advice: Advice
   /// Nil if the command is not a change of Easel's.
   package var intent: Intent?
+  /// Cheaper remedies, which make this one needless if they apply.
+  var alternatives: [Remedy] = []
+  /// The advice without the mention of those; nil if it has none.
+  var brief: String?
+
+  /// From 0 for what changes nothing to 3 for what loses data.
+  var cost: Int {
+    switch intent {
+    case nil: command.hasPrefix("easel diagnose") ? 0 : 1
+    case .host(.powerOn, _)?, .changeAddresses?: 0
+    case .run(let verb, _, _, _)?: WorkflowCommand.of(verb)?.confirmation == .typedName ? 3 : 2
+    case .removeMachine?, .removeHost?: 3
+    default: 2
+    }
+  }
 
   init(_ command: String, _ advice: Advice, intent: Intent? = nil) {
     (self.command, self.advice, self.intent) = (command, advice, intent)
@@ -98,6 +113,14 @@ package struct Remedy: Sendable {
     guard let first = hosts.first else { return self }
     let names = hosts.joined(separator: ", ")
     var remedy = self
+    remedy.brief = advice.text
+    remedy.alternatives += hosts.prefix(3).map {
+      Remedy("easel host set \($0) --address IP", "if \($0) has a new address: lets the site and its cluster use it")
+    }
+    remedy.alternatives.append(
+      Remedy(
+        "easel diagnose \(first)",
+        "switch \(names) on, or restore the network to \(hosts.count == 1 ? "it" : "them"), then check again"))
     remedy.advice =
       "\(remedy.advice); not needed if \(names) can be switched on, or \(hosts.count == 1 ? "has" : "have") only moved: \(easel: "host set \(first) --address IP")"
     return remedy
@@ -107,8 +130,9 @@ package struct Remedy: Sendable {
   func givingUp(_ hosts: [String]) -> Remedy {
     guard !hosts.isEmpty else { return self }
     var remedy = unlessAlive(hosts)
-    remedy.advice =
-      "\(remedy.advice). Easel cannot tell a dead host from one that is cut off: \(hosts.joined(separator: ", ")) may still be running the cluster, so check that first"
+    let caveat =
+      "Easel cannot tell a dead host from one that is cut off: \(hosts.joined(separator: ", ")) may still be running the cluster, so check that first"
+    (remedy.advice, remedy.brief) = ("\(remedy.advice). \(caveat)", "\(advice.text). \(caveat)")
     return remedy
   }
 

@@ -62,7 +62,7 @@ struct HostDiagnosis {
     let reachable = host.status.conditions["Reachable"]
     var finding = Finding(
       cause: .hostDown, summary: "\(host.name) does not respond",
-      evidence: [reachable?.message, host.status.lastSeen.map { "its last recorded response is of \($0)" }].compactMap(
+      evidence: [reachable?.message, host.status.lastSeen.map { "its last response was recorded at \($0)" }].compactMap(
         \.self),
       hosts: [host.name],
       since: reachable?.since, remedies: remedies)

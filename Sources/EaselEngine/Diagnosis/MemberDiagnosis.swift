@@ -89,7 +89,7 @@ struct MemberDiagnosis {
       Remedy(
         .replaceMachine, on: cluster.name, machine: machine.name, "a new machine takes the place of \(machine.name)"),
       Remedy(
-        "easel remove machine \(machine.name)", "the cluster continues without it, as it cannot be replaced now",
+        "easel remove machine \(machine.name)", "the cluster continues without this machine",
         intent: .removeMachine(cluster: cluster.name, machine: machine.name)),
     ]
   }

@@ -77,7 +77,7 @@ extension DecisionState {
       event("HostDown", host: host, "host \(host.name) is down: \(absence.message)")
     } else {
       event(
-        .warning, "HostUnreachable", "host \(host.name) does not respond: \(message)", about: ObjectReference(host))
+        .warning, "HostUnreachable", "\(host.name) is unreachable: \(message)", about: ObjectReference(host))
     }
   }
 
