@@ -154,7 +154,7 @@ extension PlanPreview {
 extension PlanPreview {
   /// For a terminal or a pipe: host by host in the order of the first step.
   package var text: String {
-    var lines = [summary]
+    var lines = [summary] + (steps.isEmpty ? [] : [effect])
     func section(_ title: String, _ items: [String]) {
       if items.isEmpty { return }
       lines.append("")
@@ -209,5 +209,41 @@ extension PlanPreview {
 
   private func duration(_ seconds: Int) -> String {
     seconds < 120 ? "\(seconds) s" : "\((seconds + 30) / 60) min"
+  }
+}
+
+extension PlanPreview {
+  /// What it interrupts and what is lost, in short sentences; empty for a plan without steps.
+  private var consequences: [String] {
+    let felt = Set(steps.map(\.impact))
+    guard !felt.isEmpty else { return [] }
+    let pause = steps.compactMap(\.interruptionSeconds).reduce(0, +)
+    var sentences: [String] = []
+    if operation == .deleteCluster {
+      sentences.append("The cluster stops.")
+    } else if !interruptions.isEmpty {
+      sentences.append(
+        pause > 0 ? "The API pauses for about \(Double(pause).asDuration)." : "Parts of the cluster are interrupted.")
+    }
+    if felt.contains(.podsMove) || machineChanges.contains(where: { $0.action != .create }) {
+      sentences.append("Pods move.")
+    }
+    if felt.contains(.reboots) { sentences.append("Hosts reboot.") }
+    if felt.contains(.shutsDown) { sentences.append("Hosts shut down.") }
+    if !losses.isEmpty || felt.contains(.dataLost) { sentences.append("Data is lost.") }
+    if sentences.isEmpty {
+      sentences.append(felt.contains(.servicesRestart) ? "Services restart." : "Nothing is interrupted.")
+    }
+    return sentences + (operation == .upgradeCluster ? ["It cannot be undone."] : [])
+  }
+
+  /// What it does, in a line: how many hosts, for how long, and its consequences.
+  package var effect: String {
+    guard !steps.isEmpty else { return "" }
+    let count = hosts.count { $0 != Self.engineHost }
+    let extent = count == 0 ? "About" : "\(count) \(count == 1 ? "host" : "hosts"), about"
+    return
+      (["\(extent) \(expectedSeconds < 90 ? "\(expectedSeconds) seconds" : "\((expectedSeconds + 30) / 60) minutes")."]
+      + consequences).joined(separator: " ")
   }
 }

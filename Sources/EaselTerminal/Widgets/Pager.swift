@@ -24,6 +24,9 @@ package struct PagerState: Sendable {
     self.wraps = wraps
   }
 
+  /// The rows after the last visible one.
+  package var linesBelow: Int { max(0, count - top - page) }
+
   fileprivate mutating func fit(count: Int, height: Int, starts: [Int]) {
     self.count = count
     self.starts = starts

@@ -3,22 +3,23 @@ internal import EaselPlans
 internal import EaselSimulation
 internal import EaselTerminal
 
-/// A plan as lines of text: warnings, then the effect on each host, then every step.
+/// A plan as lines of text: what stands against it, the effect on each host, the rest, and every step.
 enum PlanLines {
   static func lines(_ plan: PlanPreview, learnt: LearntTimes?) -> [[Span]] {
     var lines: [[Span]] = []
     func list(_ title: String, _ items: [String], _ style: Style) {
       guard !items.isEmpty else { return }
       lines.append([Span(title, .heading)])
-      for item in items { lines.append([Span("  "), Span(item, style)]) }
+      for item in items { lines.append([Span("  "), Span(Words.prose(item), style)]) }
       lines.append([])
     }
-    if !plan.summary.isEmpty { lines += [[Span(plan.summary, .heading)], []] }
+
     if !plan.losses.isEmpty {
       lines.append([Span(tr("Hosts to reset (all data is lost)"), .critical), Span("  \(plan.losses.count)", .muted)])
       lines += plan.losses.map { [Span("  "), .padded($0.host, 14), Span(" "), Span($0.machine, .muted)] } + [[]]
     }
     list(tr("Blocked by"), plan.obstacles, .critical)
+    lines += effects(plan, learnt: learnt)
     list(tr("Warnings"), plan.warnings ?? [], .warning)
     list(tr("Downloads"), plan.downloads, .info)
     list(tr("Interrupts"), plan.interruptions, .warning)
@@ -26,7 +27,40 @@ enum PlanLines {
     list(tr("Edited by hand"), plan.handEdits ?? [], .warning)
     list(tr("Settings"), plan.settings ?? [], .info)
     lines += layers(plan)
+    guard !plan.steps.isEmpty else {
+      list(tr("Credentials"), plan.credentials, .muted)
+      return lines
+    }
+    lines.append([Span(tr("Steps, in this order"), .heading)])
+    for (number, phase) in plan.phases.enumerated() {
+      let timing = plan.timing.first { $0.title == phase.reason }
+      let time = LearntTimes.sentence(
+        assumed: phase.seconds, learnt: timing.flatMap { learnt?.step($0.step, items: $0.items) })
+      lines.append([Span("  \(number + 1). "), Span(phase.reason, .accent), Span("  \(time)", .muted)])
+      for step in phase.steps {
+        lines.append(
+          [
+            Span("     "), .padded(step.host, 14), Span(" "),
+            .padded(Words.word(step.impact), Impact.width, style(step.impact)),
+            Span(" "), Span(step.action),
+          ] + (step.risk.isEmpty ? [] : [Span("; \(step.risk)", .warning)]))
+      }
+    }
+    lines.append([])
     list(tr("Credentials"), plan.credentials, .muted)
+    return lines
+  }
+
+  /// What it is, and what it does to how many hosts for how long.
+  static func head(_ plan: PlanPreview) -> [[Span]] {
+    let lines = [[Span(Words.prose(plan.summary), .heading)], [Span(plan.effect, .accent)]].filter {
+      !$0.plainText.isEmpty
+    }
+    return lines.isEmpty ? [] : lines + [[]]
+  }
+
+  private static func effects(_ plan: PlanPreview, learnt: LearntTimes?) -> [[Span]] {
+    var lines: [[Span]] = []
     guard !plan.steps.isEmpty else { return lines }
     let time = LearntTimes.sentence(assumed: Double(plan.expectedSeconds), learnt: learnt?.whole(like: plan.timing))
     let (steps, impacts) = (plan.steps.count, plan.impacts)
@@ -46,22 +80,8 @@ enum PlanLines {
         }
     }
     if impacts.isEmpty, plan.machineChanges.isEmpty { lines.append([Span(tr("  none"), .muted)]) }
-    lines += [[], [Span(tr("Steps, in this order"), .heading)]]
-    for (number, phase) in plan.phases.enumerated() {
-      let timing = plan.timing.first { $0.title == phase.reason }
-      let time = LearntTimes.sentence(
-        assumed: phase.seconds, learnt: timing.flatMap { learnt?.step($0.step, items: $0.items) })
-      lines.append([Span("  \(number + 1). "), Span(phase.reason, .accent), Span("  \(time)", .muted)])
-      for step in phase.steps {
-        lines.append(
-          [
-            Span("     "), .padded(step.host, 14), Span(" "),
-            .padded(Words.word(step.impact), Impact.width, style(step.impact)),
-            Span(" "), Span(step.action),
-          ] + (step.risk.isEmpty ? [] : [Span("; \(step.risk)", .warning)]))
-      }
-    }
-    return lines
+
+    return lines + [[]]
   }
 
   /// What a change of the profile means for each layer.
