@@ -57,7 +57,9 @@ import Testing
     try await site.eventually("the gateway admits the host") {
       try await self.dial(self.identity(1), "connect").status == 0
     }
-    let own = try await dial(identity(1), "connect").output.split(separator: " ")[1]
+    let reply = try await dial(identity(1), "connect").output
+    #expect(reply.wholeMatch(of: /shop \d+ [A-Za-z0-9+\/]{68}\n/) != nil, "\(reply)")
+    let own = reply.split(separator: " ")[1]
     #expect(try await dial(identity(1), options: ["-R", "127.0.0.1:\(own):127.0.0.1:\(free)"], "connect").status == 0)
     for forwarding in [
       ["-R", "127.0.0.1:\(free):127.0.0.1:\(free)"], ["-R", "\(site.path)/socket:127.0.0.1:\(free)"],

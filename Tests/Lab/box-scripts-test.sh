@@ -14,7 +14,7 @@ set -euo pipefail
 
 CASES=(cleared_tpm_needs_the_key_once changed_secure_boot_needs_the_key_once absent_tpm_keeps_the_seal silent_tpm_keeps_the_seal
   only_sticks_are_mounted sticks_are_not_written stick_in_use_stays_writable answers_come_from_sticks answers_come_from_the_installer
-  disks_have_serials_and_stable_names install_follows_a_stable_name install_refuses_an_unclear_name)
+  a_stick_is_written_on_request disks_have_serials_and_stable_names install_follows_a_stable_name install_refuses_an_unclear_name)
 SCRIPTS=/usr/lib/easel
 
 # expect WHAT EXPECTED ACTUAL
@@ -153,6 +153,23 @@ sticks_are_not_written() {
   in_box $SCRIPTS/sticks unmount
   expect "the stick" "$before" "$(checksum sda)"
   expect "its read-only flag afterwards" 0 "$(blockdev --getro "$BOX/dev/sda")"
+}
+
+a_stick_is_written_on_request() {
+  add_system_disk
+  add_disk sda ata 16M
+  add_disk sdb usb 16M
+  format sda notes.txt
+  format sdb notes.txt
+  expect "the sticks" "/run/media/sdb $((16 << 20))" "$(in_box $SCRIPTS/sticks list | cut -f 1,2 | xargs)"
+  expect "an internal disk" refused "$(in_box $SCRIPTS/sticks open /run/media/sda rw 2>/dev/null || echo refused)"
+  in_box $SCRIPTS/sticks open /run/media/sdb rw
+  in_box sh -c 'echo saved >/run/media/sdb/file'
+  in_box $SCRIPTS/sticks close /run/media/sdb
+  expect "the mounts afterwards" 0 "$(grep -c "$BOX/run/media/" /proc/mounts)"
+  in_box $SCRIPTS/sticks open /run/media/sdb ro
+  expect "the file" saved "$(in_box cat /run/media/sdb/file)"
+  in_box $SCRIPTS/sticks close /run/media/sdb
 }
 
 stick_in_use_stays_writable() {

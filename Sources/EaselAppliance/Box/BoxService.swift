@@ -21,6 +21,16 @@ package enum BoxAction: Sendable, Hashable {
   case join(code: String)
   /// Adds the content on all sticks to the box's site.
   case addSticks
+  /// Its result is a line for each site backup on the sticks.
+  case findBackups
+  /// Makes this box the site, in the place of one that is lost.
+  case restoreSite(file: String, passphrase: String)
+  /// The same without a backup, on a control plane.
+  case adoptCluster
+  /// Dials the site of this code from now on, and stays a member.
+  case followSite(code: String)
+  /// Its result is a `[NetworkCheck]` in JSON.
+  case checkNetwork
   case showRecoveryKey
   case reboot, powerOff, factoryReset
   /// In the installer: erases the disk with that path or stable name, installs, and reboots.
@@ -33,9 +43,10 @@ package enum BoxAction: Sendable, Hashable {
   package var role: UserRole? {
     switch self {
     case .logIn, .stay: nil
-    case .setPassword: .viewer
+    case .setPassword, .checkNetwork: .viewer
     case .reboot: .operator
-    case .putUser, .removeUser, .configure, .startSite, .join, .addSticks, .showRecoveryKey, .powerOff, .factoryReset,
+    case .putUser, .removeUser, .configure, .startSite, .join, .addSticks, .findBackups, .restoreSite, .adoptCluster,
+      .followSite, .showRecoveryKey, .powerOff, .factoryReset,
       .install, .bootInstalled:
       .administrator
     }
@@ -94,6 +105,7 @@ package struct BoxStatus: Sendable, Hashable {
   package var hasPassword = false
   package var users = [BoxUser.first]
   package var hasShell = false
+  package var isControlPlane = false
   /// Nil unless this boot needed the recovery key.
   package var recovery: Recovery?
   /// Why the newest image that the box has fallen back from failed.

@@ -25,6 +25,7 @@ extension LocalBoxService {
     (status.interfaces, status.settings, status.role) = (wiredInterfaces, storedSettings, role)
     status.hasPassword = TextFile.exists(Self.state + "/password")
     status.users = users.all
+    status.isControlPlane = TextFile.exists("/etc/kubernetes/manifests/etcd.yaml")
     status.hasShell = release.contains("EASEL_SHELL=yes")
     status.recovery = TextFile.read(Self.runtime + "/recovered").flatMap { BoxStatus.Recovery(rawValue: $0.trimmed) }
     if let system = status.system, let failed = system.failedVersions.last, failed > system.image.version {

@@ -17,7 +17,7 @@ package final class LocalBoxService: BoxService {
 
   package let users = BoxUsers(folder: state)
   /// The box's site, for a user.
-  private let site: @Sendable (_ user: String) throws -> any SiteClient
+  let site: @Sendable (_ user: String) throws -> any SiteClient
   /// The disks are probed again only when the kernel's list has changed.
   let knownDisks = Mutex<(partitions: String?, disks: [BoxStatus.Disk])>((nil, []))
 
@@ -50,6 +50,7 @@ package final class LocalBoxService: BoxService {
       }
     case .stay: try TextFile.write("", to: Self.runtime + "/stay")
     case .showRecoveryKey: return TextFile.read(Self.state + "/recovery-key")?.trimmed ?? ""
+    case .checkNetwork: return try checkNetwork()
     default:
       // The screen, the serial line and SSH each have a console.
       guard let lock = try TextFile.lock(Self.runtime + "/change.lock") else {
@@ -80,6 +81,11 @@ package final class LocalBoxService: BoxService {
     case .startSite: try startSite(progress: progress)
     case .join(let code): try join(InvitationCode(code))
     case .addSticks: return try addSticks(as: user, progress: progress)
+    case .findBackups: return try findBackups().joined(separator: "\n")
+    case .restoreSite(let file, let passphrase):
+      return try restoreSite(from: file, passphrase: passphrase, as: user, progress: progress)
+    case .adoptCluster: return try adoptCluster(as: user, progress: progress)
+    case .followSite(let code): try follow(InvitationCode(code))
     case .reboot: try Program.run(["systemctl", "reboot"])
     case .powerOff: try Program.run(["systemctl", "poweroff"])
     case .factoryReset: try Program.run([Self.scripts + "/factory-reset"])
@@ -90,7 +96,7 @@ package final class LocalBoxService: BoxService {
     case .bootInstalled(let disk):
       try Program.run([Self.scripts + "/install", "boot", disk])
       try Program.run(["systemctl", "reboot"])
-    case .logIn, .stay, .showRecoveryKey: break
+    case .logIn, .stay, .showRecoveryKey, .checkNetwork: break
     }
     return ""
   }
@@ -100,47 +106,11 @@ package final class LocalBoxService: BoxService {
     if snapshot() != nil { try site(user.name).send(RecordUserChange(change)) }
   }
 
-  // MARK: Network
-
-  private func configure(_ settings: BoxSettings, time: Timestamp?) throws {
-    // Early in a boot, udev has not renamed them yet.
-    _ = try? Program.run(["udevadm", "settle"])
-    let interfaces = wiredInterfaces
-    if let problem = EaselError.all(settings.problems) { throw problem }
-    if let name = settings.interface, !interfaces.contains(name) {
-      throw EaselError(
-        .usage, .invalidSetting, "the box has no interface \(name)",
-        advice: "it has: \(interfaces.joined(separator: ", "))")
-    }
-    let old = storedSettings
-    for (name, text) in settings.files(firstInterface: interfaces.first ?? "eth0") {
-      if let text { try TextFile.write(text, to: "/etc/\(name)") } else { _ = unlink("/etc/\(name)") }
-    }
-    try TextFile.write(
-      String(decoding: try JSONEncoder().encode(settings), as: UTF8.self), to: Self.state + "/settings.json",
-      mode: 0o600)
-    if let name = settings.hostname {
-      try TextFile.write(name + "\n", to: "/etc/hostname")
-      _ = sethostname(name, name.utf8.count)
-    }
-    if let vlan = old.vlan, vlan != settings.vlan { _ = try? Program.run(["ip", "link", "delete", "vlan\(vlan)"]) }
-    try Program.run(["networkctl", "reload"])
-    if let time {
-      try Program.run(["date", "--set", "@\(time.milliseconds / 1000)"]);
-      _ = try? Program.run(["hwclock", "--systohc", "--utc"])
-    }
-    if old.ntp != settings.ntp { try Program.run(["systemctl", "try-restart", "systemd-timesyncd"]) }
-    if old.proxy != settings.proxy {
-      try Program.run(["systemctl", "daemon-reload"])
-      try Program.run(["systemctl", "try-restart", "containerd", "easel-engine"])
-    }
-  }
-
   // MARK: Site
 
   /// The audit log names root's commands after `SUDO_USER`.
   @discardableResult
-  private func easel(_ arguments: String..., as user: BoxUser = .first) throws -> String {
+  func easel(_ arguments: String..., as user: BoxUser = .first) throws -> String {
     try Program.run(["env", "SUDO_USER=\(user.name)", ThisMachine.program(), "--state", Self.sitePath] + arguments)
   }
 
@@ -153,17 +123,31 @@ package final class LocalBoxService: BoxService {
         .refused, .noAddress, "the box has no address", advice: "connect it to a network, or give it a static address")
     }
     try leave()
-    let (name, shared) = (ThisMachine.hostName(), "/usr/share/easel")
-    if snapshot() == nil { try easel("site", "init", "--name", name) }
+    if snapshot() == nil { try easel("site", "init", "--name", ThisMachine.hostName()) }
+    try addPreloadedContent(progress: progress)
+    try runSite(progress: progress)
+  }
+
+  func addPreloadedContent(progress: @Sendable (String) -> Void) throws {
+    let shared = "/usr/share/easel"
     progress("adding the preloaded content")
     try easel("content", "trust", "add", shared + "/content.pub", "--name", "image")
     try easel("content", "add", shared + "/content")
     if TextFile.exists(shared + "/profile") { try easel("apply", "-f", shared + "/profile", "--yes") }
+  }
+
+  /// Starts the engine, and adds this box to the site unless it is one of its hosts.
+  func runSite(progress: @Sendable (String) -> Void) throws {
     progress("adding this box as a host")
     try TextFile.write("", to: Self.state + "/site")
     do {
       try Program.run(["systemctl", "start", "easel-engine"])
-      if snapshot()?.hosts.isEmpty != false {
+      if case let hosts = snapshot().map({ Array($0.hosts) }) ?? [],
+        !hosts.contains(where: { $0.spec.transport == .local })
+      {
+        // A lost box may have had the same name.
+        let name =
+          ThisMachine.hostName() + (hosts.contains { $0.name == ThisMachine.hostName() } ? "-\(hosts.count + 1)" : "")
         try easel("host", "add", name, "--local", "--yes", "--wait", "--timeout", "300")
       }
     } catch {

@@ -26,6 +26,7 @@ let adoptCommand = CommandDefinition(
           "user", "[HOST=]USER",
           "The user to log in as with --via, or on one member (default: the former owner's)",
           short: "u", repeats: true),
+        .flag("local", "Read it from this machine, which is one of its control planes"),
         .value("address", "HOST=ADDRESS", "Another address for a member than the former owner's", repeats: true),
         .value(
           "host-key", "[HOST=]SHA256:...", "A host's key, if it is not in known_hosts", repeats: true),

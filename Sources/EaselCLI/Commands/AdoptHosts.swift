@@ -15,10 +15,13 @@ func adoptThroughHosts(_ invocation: Invocation, in site: SiteSnapshot) throws {
 }
 
 private func adoptionRequest(_ invocation: Invocation) throws -> SurveyCluster {
-  guard invocation.has("via") else { throw invocation.usage("\(invocation.path) needs --via HOST=ADDRESS") }
+  guard invocation.has("via") || invocation.has("local") else {
+    throw invocation.usage("\(invocation.path) needs --via HOST=ADDRESS")
+  }
   let via = invocation.all("via").map(keyAndValue)
   var request = SurveyCluster(cluster: invocation.arguments[0], via: via.map(\.0))
   for case (let host, let address?) in via.reversed() { request.viaAddresses[host] = address }
+  request.isLocal = invocation.has("local") ? true : nil
   request.port = try invocation.integer("port", in: 1...65_535)
   request.sshConfig = invocation.value("ssh-config").map(OperatorFile.absolute)
   for case (let host, let address?) in invocation.all("address").map(keyAndValue) { request.addresses[host] = address }

@@ -23,7 +23,18 @@ package struct Gateway: Sendable {
   struct Records: Codable {
     var port = Gateway.defaultPort
     var invitations: [Invitation] = []
+    /// Members of a cluster that is being adopted, by name, and until when they are admitted although the site does not have them.
+    var expected: [String: Host.Spec]?
+    var expectedUntil: Timestamp?
   }
+
+  /// Admits, for a day, hosts that have dialled another site. An adoption needs their response before it can add them.
+  package func expect(_ specs: [String: Host.Spec], beside hosts: [Host], now: Timestamp) async throws {
+    try change { ($0.expected, $0.expectedUntil) = (specs, now.adding(seconds: 86_400)) }
+    try await reconcile(hosts: hosts, now: now)
+  }
+
+  package func expected(_ name: String) -> Host.Spec? { (try? records())?.expected?[name] }
 
   func records() throws -> Records {
     let text = LocalFile.text(folder + "/invitations.json")
@@ -50,8 +61,14 @@ package struct Gateway: Sendable {
 
   /// Admits exactly the site's registered hosts, and starts or stops sshd. The engine calls it.
   package func reconcile(hosts: [Host], now: Timestamp) async throws {
-    let tunnels = hosts.filter { $0.spec.tunnel != nil }.sorted { $0.name < $1.name }
     try change { records in
+      // One that the site has, and later removes, is not admitted again.
+      records.expected =
+        records.expectedUntil ?? .zero > now
+        ? records.expected?.filter { name, _ in !hosts.contains { $0.name == name } } : nil
+      let specs =
+        hosts.map { (name: $0.name, spec: $0.spec) } + (records.expected ?? [:]).map { (name: $0.key, spec: $0.value) }
+      let tunnels = specs.filter { $0.spec.tunnel != nil }.sorted { $0.name < $1.name }
       let keys = Set(tunnels.compactMap { $0.spec.tunnel?.key })
       // A restored site has no records.
       if let port = tunnels.first?.spec.tunnel?.gatewayPort { records.port = port }

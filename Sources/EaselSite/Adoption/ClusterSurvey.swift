@@ -22,6 +22,11 @@ private struct Surveyor {
     var read: ReadDefinition?
     var keptBy: String?
     var reasons: [EaselError] = []
+    if request.isLocal == true {
+      read = try definition(
+        through: Host(candidate: ThisMachine.hostName(), spec: Host.Spec(transport: .local, address: "")))
+      if read?.isKept == true { keptBy = ThisMachine.hostName() }
+    }
     for name in request.via where read == nil || keptBy != nil {
       do {
         let found = try definition(through: try host(name, request.viaAddresses[name]))
@@ -37,6 +42,13 @@ private struct Surveyor {
     var cluster = read.cluster
     let addresses = request.addresses.merging(request.viaAddresses) { given, _ in given }
     for index in cluster.members.indices { setTransport(&cluster.members[index].host, addresses) }
+    let dialling = cluster.members.map(\.host).filter { $0.spec.tunnel != nil }
+    if !dialling.isEmpty, cluster.name == request.cluster {
+      let (gateway, specs) = (
+        call.directory.gateway, Dictionary(dialling.map { ($0.name, $0.spec) }) { first, _ in first }
+      )
+      try blocking { [site] in try await gateway.expect(specs, beside: Array(site.hosts), now: .wallClock()) }
+    }
     var result = ClusterSurvey(
       adoption: Adoption(cluster: cluster, ownerEpoch: 0), owners: [:], unknownNodes: [], keptBy: keptBy)
     for member in cluster.members {
@@ -105,16 +117,18 @@ private struct Surveyor {
       entry.spec = known.spec
       return
     }
-    // What was its own machine to the former owner is this one only if it has that address.
-    if entry.spec.transport == .local, !ThisMachine.addresses().contains(entry.spec.address) {
-      entry.spec.transport = .ssh
+    _ = entry.spec.moveSite(toMachineWith: ThisMachine.addresses())
+    entry.spec.maintenance = false
+    if request.isLocal == true, ThisMachine.addresses().contains(entry.spec.address) {
+      entry.spec = Host.Spec(transport: .local, address: entry.spec.address)
     }
+    // It dials this site once it is told to, and takes the key that it gets here.
+    guard entry.spec.tunnel == nil else { return }
     // A file of the former owner's machine says nothing here.
     entry.spec.sshConfig = request.sshConfig
     if let user = request.users[entry.name] { entry.spec.setUser(user) }
     if let address = addresses[entry.name] { entry.spec.address = address }
     if let key = givenKey(entry.name) { entry.spec.hostKey = key }
-    entry.spec.maintenance = false
     // The former owner's key is not ours.
     entry.spec.siteKey = nil
   }

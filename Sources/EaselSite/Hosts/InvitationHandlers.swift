@@ -73,7 +73,11 @@ extension AnswerGateway: HandledRequest {
       let (tunnel, port) = try tunnel(call)
       let key = try blocking { [path = directory.path] in try await SiteKey.ensure(in: path) }
       try gateway.report(nil, of: tunnel.key)
-      return Array("\(name) \(port) \(key.publicHalf.split(separator: " ")[1])\n".utf8)
+      // The other boxes, any of which may take the site over. Earlier scripts ignore further words.
+      let peers = try call.snapshot.hosts.lazy.filter {
+        $0.appliance != nil && $0.spec.tunnel != nil && $0.name != name
+      }.prefix(32).map { " \($0.spec.address)" }
+      return Array("\(name) \(port) \(key.publicHalf.split(separator: " ")[1])\(Array(peers).joined())\n".utf8)
     case ("host", "report", 2...):
       try gateway.report(words.dropFirst().joined(separator: " "), of: try tunnel(call).tunnel.key)
       return []
@@ -82,7 +86,8 @@ extension AnswerGateway: HandledRequest {
   }
 
   private func tunnel(_ call: Call) throws -> (tunnel: Host.Tunnel, port: Int) {
-    guard let spec = try call.snapshot.hosts.first(named: name)?.spec, let tunnel = spec.tunnel, let port = spec.port
+    guard let spec = try call.snapshot.hosts.first(named: name)?.spec ?? call.directory.gateway.expected(name),
+      let tunnel = spec.tunnel, let port = spec.port
     else {
       throw EaselError(.refused, .hostRemoved, "the site has removed this host")
     }

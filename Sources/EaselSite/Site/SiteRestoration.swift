@@ -1,3 +1,4 @@
+import EaselProcess
 import EaselModel
 import EaselRuntime
 import EaselStore
@@ -64,6 +65,9 @@ package enum SiteRestoration {
       try writer.put(site, expecting: nil)
       let epoch = try writer.lease().epoch + epochs + max(0, Int64(now.seconds(since: madeAt)))
       try writer.setLease(Lease(epoch: epoch, holder: "", expiresAt: .zero))
+      for var host in try writer.objects(Host.self) where host.spec.moveSite(toMachineWith: ThisMachine.addresses()) {
+        try writer.put(host, expecting: nil)
+      }
       // What the original achieved under these keys may have been undone since.
       for var task in try writer.objects(DurableTask.self) where !task.status.state.isFinal {
         task.assignKey(epoch: epoch, at: now)
@@ -140,5 +144,24 @@ package enum SiteRestoration {
     guard folder >= 0 else { return }
     fsync(folder)
     close(folder)
+  }
+}
+
+extension Host.Spec {
+  /// Follows its site to another machine: the former site's own machine is reached over ssh, and a host that dialled it may be this one.
+  ///
+  /// - Returns: whether it has changed.
+  package mutating func moveSite(toMachineWith addresses: [String]) -> Bool {
+    let isHere = addresses.contains(address) || IPAddress(address)?.isLoopback == true
+    if transport == .local, !isHere {
+      transport = .ssh
+    } else if tunnel != nil, addresses.contains(address) {
+      let old = self
+      self = Host.Spec(transport: .local, address: address)
+      maintenance = old.maintenance
+    } else {
+      return false
+    }
+    return true
   }
 }

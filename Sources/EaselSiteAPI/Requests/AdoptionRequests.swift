@@ -7,6 +7,8 @@ package struct SurveyCluster: SiteRequest {
   package var cluster: String
   /// The control-plane hosts to read from. One that the site does not know needs an entry in `viaAddresses`.
   package var via: [String]
+  /// Whether this machine is a control plane to read from, and is reached without ssh from now on.
+  package var isLocal: Bool?
   package var viaAddresses: [String: String] = [:]
   /// The port and the default user of the hosts in `via`.
   package var port: Int?

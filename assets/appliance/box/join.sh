@@ -98,17 +98,45 @@ start_sshd() {
     report "the host's sshd did not start: $(tail -n 1 $runtime/error)"
 }
 
+# Another box may have taken the site over from a backup. Only that site has the key in known_hosts.
+find_site() {
+  [ -s $state/peers ] || return 1
+  while read -r peer; do
+    dial $state/key "$peer" connect >/dev/null 2>&1 || continue
+    echo "$user $peer $port $digest" >$config/site.new
+    sync $config/site.new
+    mv $config/site.new $config/site
+    address=$peer
+    return 0
+  done <$state/peers
+  return 1
+}
+
+# keep_peers NAME PORT KEY ADDRESS...: the site's reply to connect.
+keep_peers() {
+  shift 3
+  peers=$(printf '%s\n' "$@" | grep -E '^[0-9.]+$' || true)
+  [ "$(cat $state/peers 2>/dev/null)" = "$peers" ] || echo "$peers" >$state/peers
+}
+
 run() {
   ensure_identity
   verify_site
   until reply=$(dial $state/key "$address" connect 2>$runtime/error); do
-    grep -q 'Permission denied' $runtime/error || fail "the site does not respond: $(last_error <$runtime/error)"
-    [ ! -e $state/authorized_keys ] || fail "the site has removed this host: join with a new invitation"
+    if ! grep -q 'Permission denied' $runtime/error; then
+      status error "the site does not respond: $(last_error <$runtime/error)"
+      find_site || exit 1
+      continue
+    fi
+    [ ! -e $state/authorized_keys ] || fail "the site does not know this host, or has removed it: join with a new invitation"
     register
     sleep 3
   done
   # shellcheck disable=SC2086 # name, port and the site's key
   set -- $reply
+  keep_peers "$@"
+  # shellcheck disable=SC2086 # the same words; systemd ends the loop with the unit
+  if is_box; then while sleep 600; do reply=$(dial $state/key "$address" connect) && keep_peers $reply; done >/dev/null 2>&1 & fi
   start_sshd "$3"
   trap 'kill "$(cat $runtime/sshd.pid)"' EXIT
   status connected "connected to the site at $address as $1"
