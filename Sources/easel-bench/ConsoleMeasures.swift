@@ -99,7 +99,7 @@ struct ConsoleMeasures {
     ("cold start to first paint, median of \(starts)", ["": "50 ms"], { seconds($0.coldStart) }),
     ("key to first byte, median of \(presses)", ["": "1 ms"], { seconds($0.keyMedian) }),
     ("key to first byte, 99th percentile", ["": "5 ms"], { seconds($0.key99) }),
-    ("bytes a cursor move, median", ["": "120"], { short($0.cursorBytes) }),
+    ("bytes a cursor move, median", ["80x24": "220", "200x50": "460"], { short($0.cursorBytes) }),
     ("bytes a page, median", ["200x50": "4500"], { short($0.pageBytes) }),
     ("bytes a full paint, median", ["80x24": "3000", "200x50": "9000"], { short($0.paintBytes) }),
     ("write(2) calls a picture", ["": "1"], { $0.writesPerPicture.map { short($0) } ?? "unknown" }),

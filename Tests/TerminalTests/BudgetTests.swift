@@ -54,13 +54,13 @@ private struct Counter: Application {
   private static let down = "\u{1B}[B"
   private static let page = "\u{1B}[6~"
 
-  @Test("a cursor move costs at most 120 bytes, the changed note included", arguments: [(80, 24), (200, 50)])
+  @Test("a cursor move costs at most its two rows and 60 bytes", arguments: [(80, 24), (200, 50)])
   func cursorMove(_ width: Int, _ height: Int) async {
     let pty = PseudoTerminal(
       width: width, height: height,
       steps: [.init("ready", type: Self.down), .init("moved", type: Self.down), .init("again", type: "q")])
-    await #expect(processExitsWith: .exitCode(0)) { [path = pty.path as String] in
-      try Counter.run(path) { $0.lastFrameBytes > 0 && $0.lastFrameBytes <= 120 && $0.lastFrameWrites == 1 }
+    await #expect(processExitsWith: .exitCode(0)) { [path = pty.path as String, width] in
+      try Counter.run(path) { $0.lastFrameBytes > 0 && $0.lastFrameBytes <= 2 * width + 60 && $0.lastFrameWrites == 1 }
     }
     _ = pty.finish()
   }

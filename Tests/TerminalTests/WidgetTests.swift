@@ -29,7 +29,7 @@ import Testing
          *host-2       Ready      2s
 
         """)
-    #expect(grid.roles.split(separator: "\n")[2] == "s.ssssss.......ooooo")
+    #expect(grid.roles.split(separator: "\n")[2] == String(repeating: "s", count: 34))
   }
 
   @Test func columnsGoInTheirOrderWhenThereIsNoRoom() {

@@ -92,6 +92,13 @@ extension Canvas {
     }
   }
 
+  /// Draws a box with a title, and returns what is inside it.
+  package func pane(_ title: [Span]) -> Canvas {
+    box()
+    if !title.isEmpty, width > 6 { spans([Span(" ")] + title + [Span(" ")], x: 1, width: width - 3) }
+    return part(bounds.inset(horizontal: 1, vertical: 1))
+  }
+
   /// Draws a horizontal line.
   package func rule(y: Int, _ style: Style = .border) {
     for x in 0..<width { put(.horizontal, x: x, y: y, style) }

@@ -45,7 +45,9 @@ package struct Canvas {
     guard row >= visible.y, row < visible.bottom, column >= visible.x, column < visible.right else {
       return Int(glyph.width)
     }
-    if grid.glyphs == .ascii, glyph.base > 0x7E {
+    if let block = grid.glyphs.substitute(forBlock: glyph.base) {
+      grid.put(TextCell(base: block), style, x: column, y: row)
+    } else if grid.glyphs == .ascii, glyph.base > 0x7E {
       let question = TextCell(base: 0x3F)
       grid.put(question, style, x: column, y: row)
       if glyph.width == 2, column + 1 < visible.right { grid.put(question, style, x: column + 1, y: row) }

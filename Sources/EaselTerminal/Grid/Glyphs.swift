@@ -6,7 +6,7 @@ package enum GlyphSet: Sendable, CaseIterable {
 /// A drawing character with its alternatives for simpler terminals. All are one column wide.
 package enum Glyph: Sendable, CaseIterable {
   case horizontal, vertical, topLeft, topRight, bottomLeft, bottomRight
-  case ellipsis, selected, selectedEnd, marked, ascending, descending, collapsed, expanded
+  case ellipsis, selected, marked, ascending, descending, collapsed, expanded
   case full, track, up, down, scrollThumb
 
   private var forms: (Unicode.Scalar, Unicode.Scalar, Unicode.Scalar) {
@@ -19,7 +19,7 @@ package enum Glyph: Sendable, CaseIterable {
     case .bottomRight: ("┘", "┘", "+")
     case .ellipsis: ("…", "~", "~")
     case .selected: (">", ">", ">")
-    case .selectedEnd: ("<", "<", "<")
+
     case .marked: ("*", "*", "*")
     case .ascending: ("↑", "^", "^")
     case .descending: ("↓", "v", "v")
@@ -44,4 +44,14 @@ package enum Glyph: Sendable, CaseIterable {
 
   /// The character in a set, as text.
   package func text(in set: GlyphSet) -> String { String(Character(scalar(in: set))) }
+}
+
+extension GlyphSet {
+  /// What stands for a block of a chart, from ▁ to █; nil for other characters, and where the terminal has it.
+  func substitute(forBlock scalar: UInt32) -> UInt32? {
+    guard self != .unicode, scalar >= 0x2581 else { return nil }
+
+    let levels = Array((self == .ascii ? "_.-:=+*#" : "__▄▄▄▄██").unicodeScalars)
+    return scalar <= 0x2588 ? levels[Int(scalar - 0x2581)].value : nil
+  }
 }

@@ -78,6 +78,13 @@ package struct Span: Hashable, Sendable {
 extension [Span] {
   /// The text without its styles.
   package var plainText: String { map(\.text).joined() }
+  /// The same text, with neighbours of one style joined.
+  package var joiningRuns: [Span] {
+    reduce(into: []) { runs, span in
+      if runs.last?.style == span.style { runs[runs.count - 1].text += span.text } else { runs.append(span) }
+    }
+  }
+
   /// Its width in cells after sanitising.
   package var cellWidth: Int { reduce(0) { $0 + CellText.width(of: $1.text) } }
 }

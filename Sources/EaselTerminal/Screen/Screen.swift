@@ -49,7 +49,10 @@ final class Screen {
       throw TerminalError.noDescription(options.term)
     }
     let term = Self.string(info.term)
-    let glyphs: GlyphSet = !unicode || options.asciiOnly ? .ascii : term.hasPrefix("linux") ? .console : .unicode
+    // A serial line says vt100 or vt220, whatever is at its other end.
+    let isSerial = term.hasPrefix("vt") && term.dropFirst(2).first?.isNumber == true
+    let glyphs: GlyphSet =
+      !unicode || options.asciiOnly || isSerial ? .ascii : term.hasPrefix("linux") ? .console : .unicode
     facts = TerminalFacts(
       wanted: options.term, term: term, codeset: Self.string(info.codeset), glyphs: glyphs,
       tier: ColourTier(colours: Int(info.colours), noColour: options.isColourless))

@@ -32,35 +32,42 @@ package struct TabBar {
   package var titles: [String]
   /// The index of the open one.
   package var selected: Int
+  /// The blanks between two titles: 2, or 1, which a bracket then replaces.
+  private let gap: Int
 
-  package init(_ titles: [String], selected: Int) {
-    self.titles = titles
-    self.selected = selected
+  package init(_ titles: [String], selected: Int, isTight: Bool = false) {
+    (self.titles, self.selected, gap) = (titles, selected, isTight ? 1 : 2)
   }
+
+  /// The columns that all titles need.
+  package var width: Int { titles.reduce(2 - gap) { $0 + CellText.width(of: $1) + gap } }
 
   /// The position of each title: `[title]` for the current one, blanks around the others. If they do not all fit, the
   /// first ones are hidden until the current one is visible.
   package func layout(width: Int) -> [(index: Int, x: Int, width: Int)] {
     guard titles.indices.contains(selected) else { return [] }
-    let widths = titles.map { CellText.width(of: $0) + 2 }
+    let (widths, room) = (titles.map { CellText.width(of: $0) + gap }, width - 2 + gap)
     var first = 0
-    while first < selected, widths[first...selected].reduce(0, +) > width { first += 1 }
+    while first < selected, widths[first...selected].reduce(0, +) > room { first += 1 }
     var last = selected
-    while last + 1 < titles.count, widths[first...last + 1].reduce(0, +) <= width { last += 1 }
+    while last + 1 < titles.count, widths[first...last + 1].reduce(0, +) <= room { last += 1 }
     var x = 0
     return (first...last).map { index in
       defer { x += widths[index] }
-      return (index, x, min(widths[index], width - x))
+      return (index, x, min(widths[index] + 2 - gap, width - x))
     }
   }
 
   /// Draws the titles in the first row.
   package func draw(on canvas: Canvas) {
     let places = layout(width: canvas.width)
-    for (index, x, width) in places {
+    for (index, x, width) in places.filter({ $0.index != selected }) + places.filter({ $0.index == selected }) {
       let open = index == selected
       canvas.text(
         open ? "[\(titles[index])]" : " \(titles[index]) ", x: x, y: 0, Style(open ? .activeTab : .tab), width: width)
+      if !open, gap == 1, let digit = titles[index].first, digit.isNumber {
+        canvas.text(String(digit), x: x + 1, y: 0, .key)
+      }
     }
     if let first = places.first, first.index > 0, first.index != selected { canvas.put(.ellipsis, x: 0, y: 0, .muted) }
     if let last = places.last, last.index < titles.count - 1, last.x + last.width < canvas.width {

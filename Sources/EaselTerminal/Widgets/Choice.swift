@@ -73,7 +73,8 @@ package struct Choice: Sendable {
     scroll.fit(count: options.count, height: canvas.height)
     let visible = scroll.visible(count: options.count)
     // Descriptions have their own column, unless a long name would hide it.
-    let column = CellText.widest(of: options.map(\.label), most: canvas.width / 3) + 8
+    let column = CellText.widest(of: options.map(\.label), most: canvas.width / 2) + 8
+    let right = canvas.width - (options.count > visible.count ? 2 : 0)
     for index in visible {
       let option = options[index]
       let y = index - visible.lowerBound
@@ -83,7 +84,9 @@ package struct Choice: Sendable {
       if index == scroll.selected, hasFocus { canvas.put(.selected, x: 0, y: y, .selection) }
       canvas.text(allowsSeveral ? (on ? "[x]" : "[ ]") : (on ? "(*)" : "( )"), x: 2, y: y, on ? .accent : .plain)
       let end = canvas.text(option.label, x: 6, y: y, style)
-      canvas.text(option.disabledReason ?? option.detail, x: max(end + 2, column), y: y, .muted)
+      canvas.text(
+        option.disabledReason ?? option.detail, x: max(end + 2, column), y: y, .muted,
+        width: right - max(end + 2, column))
     }
     canvas.scrollBar(
       first: visible.lowerBound, visible: visible.count, count: options.count, y: 0, height: canvas.height)

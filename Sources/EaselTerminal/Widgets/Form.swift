@@ -21,6 +21,8 @@ package struct Field: Sendable {
   package var isPermanent: Bool
   /// Whether its page completes the text with Tab.
   package var completes: Bool
+  /// Set if its text is a path, which can be chosen from a list.
+  package var path: PathUse?
   /// What is known to be possible for its text, listed below it while it has the focus.
   package var suggestions = Suggestions()
   /// The error in the value, if any.
@@ -28,7 +30,7 @@ package struct Field: Sendable {
 
   package init(
     _ id: String, _ label: String, _ value: FieldValue, help: String = "", keys: String = "", placeholder: String = "",
-    standard: String = "", isPermanent: Bool = false, completes: Bool = false
+    standard: String = "", isPermanent: Bool = false, completes: Bool = false, path: PathUse? = nil
   ) {
     self.id = id
     self.label = label
@@ -43,6 +45,7 @@ package struct Field: Sendable {
     self.standard = standard
     self.isPermanent = isPermanent
     self.completes = completes
+    self.path = path
   }
 
   /// The value; the default if nothing was typed.

@@ -77,6 +77,7 @@ package struct Menu: Sendable {
       if mark > 0 { inner.text(item.action == current ? "(*)" : "( )", x: 2 + keys, y: y, .accent) }
       let end = inner.text(item.label, x: 2 + keys + mark, y: y, style)
       if let reason = item.disabledReason { inner.text(reason, x: end + 2, y: y, .muted) }
+      if selected { inner.restyle(Rect(y: y, width: inner.width, height: 1), .selection) }
     }
   }
 }

@@ -227,28 +227,21 @@ package struct Table {
       let y = 1 + index - visible.lowerBound
       let selected = index == state.scroll.selected
       let marked = !state.marked.isEmpty && state.marked.contains(identity(index))
+      if selected, hasFocus { canvas.fill(Rect(y: y, width: canvas.width - bar, height: 1), .selection) }
       if selected { canvas.put(.selected, x: 0, y: y, hasFocus ? .selection : .muted) }
-      if marked { canvas.put(.marked, x: 1, y: y, Style(.mark)) }
+      if marked { canvas.put(.marked, x: 1, y: y, selected && hasFocus ? .selection : Style(.mark)) }
       var x = 2
-      for (place, (column, width)) in fitted.enumerated() where column < cells.count {
+      for (column, width) in fitted where column < cells.count {
         let cell = cells[column]
-        let style = selected && place == 0 ? Style(hasFocus ? .selection : cell.style.role, .bold) : cell.style
+        let style = selected && hasFocus ? .selection : cell.style
         let text = cell.short.map { CellText.width(of: cell.text) > width ? $0 : cell.text } ?? cell.text
         canvas.text(
           text, x: x, y: y, style, width: width, align: columns[column].align, truncate: columns[column].truncate)
         x += width + 1
       }
-      // Marks at both ends make a long row easy to follow; highlighting all of it would send ten times the bytes per
-      // move.
-      if selected, canvas.width >= Self.longRow, x < canvas.width - bar {
-        canvas.put(.selectedEnd, x: x, y: y, hasFocus ? .selection : .muted)
-      }
     }
     canvas.scrollBar(first: visible.lowerBound, visible: visible.count, count: count, y: 1, height: body)
   }
-
-  /// The width from which the selected row is also marked at its end.
-  private static let longRow = 100
 
   /// Measured only for columns that grow with their texts.
   private func measure(_ rows: [[TableCell]], _ state: inout TableState, glyphs: GlyphSet) {
