@@ -11,7 +11,11 @@ func helpText(_ command: CommandDefinition, path: String) -> String {
       lines.append("  \(left)\(gap)\(right)")
     }
   }
-  section("verbs:", command.subcommands.filter { !$0.hidden }.map { ($0.name, $0.summary) })
+  var verbs = command.subcommands.filter { !$0.hidden }[...]
+  while let group = verbs.first?.group {
+    section("\(group):", verbs.filter { $0.group == group }.map { ($0.name, $0.summary) })
+    verbs.removeAll { $0.group == group }
+  }
   section("arguments:", command.arguments.map { ($0.name, $0.help) })
   section("options:", command.shownOptions.map(optionRow))
   section("everywhere:", globalOptions.map(optionRow))

@@ -1,10 +1,25 @@
+import EaselAgentProtocol
 import EaselModel
 import EaselSiteAPI
 
 let checkCommand = CommandDefinition(
-  name: "check", summary: "Find out whether a cluster works, or whether a change would",
+  name: "check", summary: "Find out whether a cluster or a host's network works, or whether a change would",
   subcommands: [
     checkClusterCommand,
+    CommandDefinition(
+      name: "host", summary: "Check a host's gateway, DNS and time, its cluster's registries, and the other members",
+      discussion: "The host's agent makes the connections. Exit status 1 if one fails.",
+      arguments: [ArgumentDefinition(name: "HOST", help: "The host's name", completes: .hosts)],
+      formats: OutputFormat.structures
+    ) { invocation in
+      let checks = try invocation.site.send(CheckNetwork(host: invocation.arguments[0]))
+      try invocation.print(ItemList(kind: "NetworkCheck", items: checks)) {
+        var table = Table(["CHECK", "RESULT", "DETAIL"])
+        table.rows = checks.map { [$0.subject, $0.verdict.rawValue, $0.message] }
+        Terminal.out(table.text() + "\n" + checks.verdict)
+      }
+      if checks.contains(where: { $0.verdict == .failed }) { throw Ending(status: 1) }
+    },
     CommandDefinition(
       name: "upgrade", summary: "Will this upgrade work, and if not, what is missing on which host?",
       discussion:

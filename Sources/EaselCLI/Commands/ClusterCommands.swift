@@ -195,7 +195,10 @@ let upgradeCommand = CommandDefinition(
         + "--yes does not delete them. In controller mode, --set also takes the fields of the environment, such as a new image.",
       arguments: [clusterName],
       options: [
-        .value("version", "VERSION", "v1.35.6, or v1.35 for its newest patch", completes: .versions), profileOption,
+        .value(
+          "version", "VERSION",
+          "v1.35.6, or v1.35 for its newest patch (without options: the one that the console proposes)",
+          completes: .versions), profileOption,
         .value(
           "image", "NAME@NUMBER",
           "For a cluster of boxes: their next system, with its Kubernetes; NAME alone for the newest"),
@@ -206,16 +209,21 @@ let upgradeCommand = CommandDefinition(
   ])
 
 private func upgrade(_ invocation: Invocation) throws {
-  guard
-    ["version", "image", "profile", "addon-profile", "remove-addon-profile", "set", "set-file", "patch"].contains(
-      where: invocation.has)
-  else {
-    throw invocation.usage(
-      "\(invocation.path) needs --version or --profile, or --image for boxes; for example --version v1.35")
-  }
+  let changes = ["version", "image", "profile", "addon-profile", "remove-addon-profile", "set", "set-file", "patch"]
+  let usage = invocation.usage(
+    "\(invocation.path) needs --version or --profile, or --image for boxes; for example --version v1.35")
+  // Only someone who reads the plan may leave the version to Easel.
+  if !changes.contains(where: invocation.has), invocation.has("yes") { throw usage }
   let snapshot = try invocation.snapshot
   let cluster = try snapshot.require(Cluster.self, invocation.arguments[0])
   var spec = cluster.spec
+  if !changes.contains(where: invocation.has) {
+    let catalog = VersionCatalog(local: try invocation.site.send(ListVersions()).kubernetes, site: snapshot.site.spec)
+    guard !spec.has(.images),
+      let version = catalog.upgradeProposal(for: spec, allowed: snapshot.profiles.minors(allowedBy: spec.profiles))
+    else { throw usage }
+    spec.kubernetesVersion = version
+  }
   let wanted = try spec.takeProfiles(of: invocation, in: snapshot)
   let values = try GivenValues(invocation, for: wanted, known: cluster.maskedValues)
   try spec.take(values.plain, of: wanted, invocation)

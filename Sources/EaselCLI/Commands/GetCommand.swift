@@ -4,7 +4,9 @@ import EaselSiteAPI
 let getCommand = CommandDefinition(
   name: "get", summary: "List objects, or show one",
   arguments: [
-    ArgumentDefinition(name: "TYPE", help: (Kind.plurals + ["packs"]).joined(separator: ", "), completes: .types),
+    ArgumentDefinition(
+      name: "TYPE", help: (Kind.plurals + ["packs"] + WorkloadType.allCases.map(\.rawValue)).joined(separator: ", "),
+      completes: .types),
     ArgumentDefinition(
       name: "NAME", help: "Only the objects with these names", required: false, repeats: true, completes: .named),
   ],
@@ -14,7 +16,7 @@ let getCommand = CommandDefinition(
       "selector", "SELECTOR",
       "Only objects with these labels: zone=a, zone!=a, zone in (a,b), zone, !zone; separated by commas",
       short: "l"), packsOption,
-  ],
+  ] + workloadOptions,
   formats: OutputFormat.all
 ) { invocation in
   // `TYPE/NAME` is understood as everywhere in kubectl.
@@ -22,6 +24,12 @@ let getCommand = CommandDefinition(
   words += invocation.arguments.dropFirst()
   if ["pack", "packs"].contains(words.first?.lowercased()) {
     return try printPacks(invocation, named: Array(words.dropFirst()))
+  }
+  if let type = WorkloadType(word: words.first ?? "") {
+    return try printWorkloads(type, named: Array(words.dropFirst()), invocation)
+  }
+  if let option = ["namespace", "node"].first(where: invocation.has) {
+    throw invocation.usage("--\(option) is for pods")
   }
   let type = try Kind(word: words.first ?? "")
   let snapshot = try invocation.site.snapshot(toShow: type)

@@ -48,17 +48,20 @@ let eventsCommand = CommandDefinition(
 }
 
 let logsCommand = CommandDefinition(
-  name: "logs", summary: "Show the log of an operation, a task, an add-on, or a systemd unit or static pod on a host",
+  name: "logs",
+  summary: "Show the log of an operation, a task, an add-on, a pod, or a systemd unit or static pod on a host",
   discussion:
     "easel logs OPERATION prints the log of each task under its name; easel logs HOST/UNIT reads it through the host's agent, also\n"
     + "when the cluster is down: UNIT is a systemd unit such as kubelet, or a static pod such as etcd or kube-apiserver.\n"
-    + "easel logs CLUSTER/ADDON prints the logs of the add-on's pods.",
+    + "easel logs CLUSTER/ADDON prints the logs of the add-on's pods, and easel logs CLUSTER/NAMESPACE/POD[/CONTAINER] that of any pod.",
   arguments: [
-    ArgumentDefinition(name: "NAME", help: "OPERATION, TASK, HOST/UNIT or CLUSTER/ADDON", completes: .operations)
+    ArgumentDefinition(
+      name: "NAME", help: "OPERATION, TASK, HOST/UNIT, CLUSTER/ADDON or CLUSTER/NAMESPACE/POD", completes: .operations)
   ],
   options: [
     .flag("follow", "Follow the log until the operation or task has ended, or until Ctrl-C", short: "f"),
     .value("tail", "N", "Only the last N lines"),
+    .flag("previous", "Of a pod: the run before this one, such as the one that crashed"),
   ]
 ) { invocation in
   let name = invocation.arguments[0]
@@ -73,6 +76,11 @@ let logsCommand = CommandDefinition(
     return Terminal.out(lines.joined(separator: "\n"))
   }
   let parts = name.split(separator: "/", maxSplits: 1).map(String.init)
+  if case let path = name.split(separator: "/").map(String.init), (3...4).contains(path.count), !name.contains("//"),
+    snapshot.clusters.first(named: path[0]) != nil
+  {
+    return try printPodLog(Array(path.dropFirst()), of: path[0], invocation)
+  }
   if parts.count == 2, snapshot.hosts.first(named: parts[0]) != nil {
     return try printUnitLog(host: parts[0], unit: parts[1], invocation)
   }
@@ -83,6 +91,13 @@ let logsCommand = CommandDefinition(
     return try printLog(of: parts[1], on: parts[0], invocation, everyMilliseconds: 4000) { cursor, lines in
       try invocation.site.send(GetAddOnLog(addOn: parts[1], cluster: parts[0], cursor: cursor, lines: lines))
     }
+  }
+  if snapshot.clusters.first(named: name) != nil, snapshot.hosts.first(named: name) == nil {
+    throw EaselError(
+      .notFound, .noSuchLog, "\(name) is a cluster; each of its pods and operations has its own log",
+      advice:
+        "choose one: \(easel: "logs \(name)/NAMESPACE/POD"); list them with: \(easel: "get pods --cluster \(name)"), \(easel: "get operations --cluster \(name)")"
+    )
   }
   if snapshot.hosts.first(named: name) != nil {
     throw EaselError(

@@ -14,17 +14,30 @@ let rootCommand: CommandDefinition = CommandDefinition(
     .flag("version", "Print the version and the build"),
     .flag("print-keys", "Print the console's keys as a file for ~/.config/easel/keys"),
   ],
-  subcommands: [
-    getCommand, describeCommand, diagnoseCommand, createCommand, applyCommand, scaleCommand, pauseCommand,
-    resumeCommand, upgradeCommand, rolloutCommand,
-    checkCommand, diffCommand, generateCommand, clusterBackupCommand,
-    removeCommand, deleteCommand, adoptCommand, forgetCommand, moveCommand,
-    retryCommand, skipCommand, abortCommand, logsCommand, eventsCommand,
-    auditCommand, kubeconfigCommand, hostCommand, accountCommand, managementCommand, siteCommand, contentCommand,
-    imageCommand, applianceCommand, boxCommand,
-    planCommand,
-    engineCommand, serveCommand, clusterAgentCommand, doctorCommand, versionCommand, completionCommand, helpCommand,
-    versionsCommand,
-    manualCommand,
-  ].addingWorkflowCommands(before: removeCommand.name)
+  subcommands: (group(
+    "verbs to inspect", statusCommand, getCommand, describeCommand, logsCommand, eventsCommand, auditCommand,
+    planCommand)
+    + group(
+      "verbs for clusters", createCommand, applyCommand, kubeconfigCommand, scaleCommand, upgradeCommand,
+      rolloutCommand, diffCommand, deleteCommand)
+    + group(
+      "verbs to repair", diagnoseCommand, checkCommand, clusterBackupCommand, removeCommand, adoptCommand, forgetCommand
+    )
+    + group("verbs for operations", retryCommand, skipCommand, abortCommand)
+    + group(
+      "verbs for hosts and the site", hostCommand, siteCommand, contentCommand, applianceCommand, doctorCommand,
+      engineCommand, serveCommand, boxCommand)
+    + group(
+      "verbs for controller mode", accountCommand, managementCommand, generateCommand, pauseCommand, resumeCommand,
+      moveCommand, imageCommand, clusterAgentCommand)
+    + group("verbs about Easel", versionCommand, completionCommand, helpCommand, versionsCommand, manualCommand))
+    .addingWorkflowCommands(before: removeCommand.name)
 ) { try openConsole($0) }.addingRequestCommands()
+
+private func group(_ heading: String, _ verbs: CommandDefinition...) -> [CommandDefinition] {
+  verbs.map { verb in
+    var verb = verb
+    verb.group = heading
+    return verb
+  }
+}

@@ -11,6 +11,7 @@ let siteCommand = CommandDefinition(
       options: [
         .value("simulated", "N", "With N simulated hosts, 1 to 10000"),
         .flag("appliance", "The simulated hosts are boxes with the image demo-os@1; the site also has demo-os@2"),
+        .flag("sample", "Also a running cluster named sample, with workloads, load and a backup"),
         .value("name", "NAME", "The site's name (default: site)"),
         .value("content", "DIR", "The folder with content.json", completes: .files),
         .value("seed", "SEED", "Seed of the simulated world"),
@@ -73,7 +74,7 @@ let siteCommand = CommandDefinition(
 
 private func initialiseSite(_ invocation: Invocation) throws {
   let count = try invocation.integer("simulated", in: 1...10_000)
-  for option in ["seed", "fault-rate", "appliance"] where count == nil && invocation.has(option) {
+  for option in ["seed", "fault-rate", "appliance", "sample"] where count == nil && invocation.has(option) {
     throw invocation.usage("--\(option) needs --simulated N")
   }
   var simulation = count.map { _ in Site.Simulation() }
@@ -88,9 +89,10 @@ private func initialiseSite(_ invocation: Invocation) throws {
     }
     simulation?.faultRate = rate
   }
-  let request = CreateSite(
+  var request = CreateSite(
     name: invocation.value("name") ?? "site", simulation: simulation, simulatedHosts: count ?? 0,
     content: try contentOption(invocation))
+  request.withSample = invocation.has("sample") ? true : nil
   let (path, snapshot) = (try invocation.site.send(request), try invocation.snapshot)
   if invocation.format.isStructured { return try printObject(snapshot.site, format: invocation.format) }
   Terminal.out(
