@@ -111,7 +111,7 @@ struct ArgumentParser {
       index += 1
     }
     guard let value else { throw invocation.usage("\(shown) needs a value (\(option.value ?? ""))") }
-    if value.isEmpty, option.completes == .files {
+    if value.isEmpty, option.completes.isPath {
       throw invocation.usage("\(shown) is empty: it needs \(option.value ?? "a value")")
     }
     if !option.choices.isEmpty, !option.choices.contains(value) {

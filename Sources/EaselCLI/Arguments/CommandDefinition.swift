@@ -35,6 +35,8 @@ struct OptionDefinition: Sendable {
 
 /// The completions for an argument.
 enum Completes: Sendable, Hashable {
+  /// A path that is written.
+  case newFiles
   case nothing, files, types, clusters, machines, hosts, operations, profiles, accounts, managements, backups, versions,
     choices(
       [String])
@@ -42,6 +44,10 @@ enum Completes: Sendable, Hashable {
   case named
   /// Fields with choices, of the account in the first argument.
   case fields
+}
+
+extension Completes {
+  var isPath: Bool { self == .files || self == .newFiles }
 }
 
 /// A positional argument.
@@ -64,6 +70,8 @@ struct CommandDefinition: Sendable {
   var options: [OptionDefinition] = []
   var subcommands: [CommandDefinition] = []
   var hidden = false
+  /// The heading under which help lists a verb.
+  var group = "verbs"
   /// The formats for `-o`; none for a command that prints only plain text.
   var formats: [OutputFormat] = []
   var run: (@Sendable (Invocation) throws -> Void)?

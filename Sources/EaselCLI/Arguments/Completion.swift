@@ -125,7 +125,7 @@ enum Completion {
     if option.value != nil { line += " -r" }
     let values = option.choices.isEmpty ? fishList(of: option.completes) : option.choices.joined(separator: " ")
     if option.value != nil, !values.isEmpty { line += " -a '\(values)'" }
-    if option.completes == .files { line += " -F" }
+    if option.completes.isPath { line += " -F" }
     return line + " -d \(quoted(option.help))"
   }
 
@@ -141,7 +141,7 @@ enum Completion {
 
   private static func list(of completes: Completes) -> String {
     switch completes {
-    case .nothing, .files: ""
+    case .nothing, .files, .newFiles: ""
     case .types: Kind.plurals.joined(separator: " ")
     case .choices(let words): words.joined(separator: " ")
     case .clusters: names(of: "clusters")

@@ -16,7 +16,7 @@ let applianceCommand = CommandDefinition(
     CommandDefinition(
       name: "init", summary: "Create the definition of an image, and its signing keys outside it",
       arguments: [
-        ArgumentDefinition(name: "NAME", help: "Of the image, and of the folder to create", completes: .files)
+        ArgumentDefinition(name: "NAME", help: "Of the image, and of the folder to create", completes: .newFiles)
       ],
       options: [
         .value("keys", "DIR", "The folder of the keys (default: ~/.config/easel/appliance/NAME)", completes: .files)
@@ -27,7 +27,7 @@ let applianceCommand = CommandDefinition(
       discussion: "Needs root and mmdebstrap. The first build sets up the other tools, and takes some minutes.",
       arguments: [ArgumentDefinition(name: "DIR", help: "The folder with appliance.yaml", completes: .files)],
       options: [
-        .value("to", "DIR", "The folder to fill (default: out)", completes: .files),
+        .value("to", "DIR", "The folder to fill (default: out)", completes: .newFiles),
         .flag("no-installer", "Only the content, for an update"),
         .flag("refresh", "Install the newest packages instead of the cached ones"),
         .value("sources", "FILE", "Mirrors of Kubernetes' files, as for easel content pull", completes: .files),
@@ -43,7 +43,7 @@ let applianceCommand = CommandDefinition(
           completes: .files)
       ],
       options: [
-        .value("to", "DIR", "A content folder that gets the image if it passes", completes: .files), cacheOption,
+        .value("to", "DIR", "A content folder that gets the image if it passes", completes: .newFiles), cacheOption,
       ],
       formats: OutputFormat.structures, run: check),
   ])

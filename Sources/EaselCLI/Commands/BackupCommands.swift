@@ -12,7 +12,7 @@ let backupCommand = CommandDefinition(
     "A consistent copy of the state directory, also while an engine runs. Logs and content are not included.\n"
     + "Without the passphrase nobody can read the file, including you.",
   arguments: [
-    ArgumentDefinition(name: "FILE", help: "The file to write; an existing one is replaced", completes: .files)
+    ArgumentDefinition(name: "FILE", help: "The file to write; an existing one is replaced", completes: .newFiles)
   ],
   options: [passphraseFile]
 ) { invocation in

@@ -30,7 +30,7 @@ let contentCommand = CommandDefinition(
           name: "VERSION", help: "v1.35 for its newest patch, or v1.35.6", required: false, repeats: true)
       ],
       options: [
-        .value("to", "DIR", "The folder to fill (default: the site's)", completes: .files),
+        .value("to", "DIR", "The folder to fill (default: the site's)", completes: .newFiles),
         .value("from", "VERSION", "With --to-version: every version on the upgrade path from here"),
         .value("to-version", "VERSION", "The last version of the upgrade path"),
         .value("for", "FILE", "Only what a site is missing, from its \"easel content wanted\"", completes: .files),
@@ -66,7 +66,7 @@ let contentCommand = CommandDefinition(
       arguments: [
         ArgumentDefinition(name: "DIR", help: "The folder to copy from, such as /media/stick", completes: .files)
       ],
-      options: [.value("to", "DIR", "The folder to copy to (default: the site's)", completes: .files)],
+      options: [.value("to", "DIR", "The folder to copy to (default: the site's)", completes: .newFiles)],
       formats: OutputFormat.structures, run: add),
     CommandDefinition(
       name: "list", summary: "List the contents of a folder", arguments: [directoryArgument],
@@ -80,12 +80,12 @@ let contentCommand = CommandDefinition(
     CommandDefinition(
       name: "keygen", summary: "Create a key to sign content with",
       arguments: [
-        ArgumentDefinition(name: "FILE", help: "The secret key; the public one becomes FILE.pub", completes: .files)
+        ArgumentDefinition(name: "FILE", help: "The secret key; the public one becomes FILE.pub", completes: .newFiles)
       ],
       options: [.flag("no-password", "Do not encrypt the secret key")], run: makeKey),
     CommandDefinition(
       name: "sign", summary: "Sign a folder's index, and with it all files that it lists",
-      arguments: [directoryArgument],
+      arguments: [ArgumentDefinition(name: "DIR", help: directoryArgument.help, required: false, completes: .newFiles)],
       options: [.value("key", "FILE", "The secret key, of easel or minisign", completes: .files)], run: sign),
     trustCommand,
   ])

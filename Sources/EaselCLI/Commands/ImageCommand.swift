@@ -8,7 +8,7 @@ let imageCommand = CommandDefinition(
     "The archive is for `ctr images import`; `easel content push` uploads the image to a registry. No Docker is needed.\n"
     + "See docs/cluster-agent.md.",
   options: [
-    .value("output", "FILE", "The archive to write", completes: .files),
+    .value("output", "FILE", "The archive to write", completes: .newFiles),
     .value("helm", "PATH", "The helm program to include; profiles with charts need it", completes: .files),
     .value("name", "IMAGE", "The image's name (default: easel.dev/easel, with a tag of its own for each build)"),
   ]

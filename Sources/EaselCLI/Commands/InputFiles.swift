@@ -75,7 +75,12 @@ private func readManifests(_ file: String, sources: () throws -> ProfileSources)
 
 /// A file that an option names; `-` is standard input.
 func readFile(_ file: String) throws -> [UInt8] {
-  if file == "-" { return try readAll(0, "standard input") }
+  if file == "-" {
+    guard Terminal.embedded == nil else {
+      throw EaselError(.usage, .fileUnreadable, "the console has no standard input", advice: "name a file")
+    }
+    return try readAll(0, "standard input")
+  }
   let descriptor = open(file, O_RDONLY | O_CLOEXEC)
   guard descriptor >= 0 else {
     throw EaselError(.notFound, .fileUnreadable, "reading \(file): \(String(cString: strerror(errno)))")

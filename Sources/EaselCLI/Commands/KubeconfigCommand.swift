@@ -13,7 +13,7 @@ let kubeconfigCommand = CommandDefinition(
     + "runs this command again, also over ssh, whenever it needs a new one. See docs/roles.md.",
   arguments: [ArgumentDefinition(name: "CLUSTER", help: "The cluster's name", completes: .clusters)],
   options: [
-    .value("file", "FILE", "Write it to a file that only you can read, instead of printing it", completes: .files),
+    .value("file", "FILE", "Write it to a file that only you can read, instead of printing it", completes: .newFiles),
     .value("import", "FILE", "Try this kubeconfig, and store it in the place of the site's", completes: .files),
     .value("context", "NAME", "With --import: a context of the kubeconfig (default: its current one)"),
     .flag("personal", "Give it a short-lived certificate of your own"),

@@ -47,7 +47,7 @@ let createProfileCommand = CommandDefinition(
       "pack", "NAME[@VERSION]", "A pack, see easel get packs; repeat it in the order of installation", repeats: true),
     .value("from", "FILE", "A profile that Palette has exported", completes: .files),
     .value("version", "VERSION", "The profile's version (default: 1.0.0, or that of the export)"),
-    .value("to", "DIR", "The folder to create (default: NAME)", completes: .files), packsOption,
+    .value("to", "DIR", "The folder to create (default: NAME)", completes: .newFiles), packsOption,
   ]
 ) { invocation in
   guard invocation.has("pack") != invocation.has("from") else {

@@ -1,3 +1,4 @@
+import EaselAppliance
 import EaselClusterAPI
 import EaselConsole
 import EaselContent
@@ -32,16 +33,21 @@ struct LocalFiles: UserFiles {
 
   func completions(of prefix: String) -> [String] { OperatorFile.completions(of: prefix) }
 
-  func saveLog(_ text: String, named name: String) throws -> String {
-    let plain = String(name.map { $0 == "/" ? "-" : $0 })
-    let stem = plain.hasSuffix(".log") ? String(plain.dropLast(4)) : plain
-    for number in 1...999 {
-      let path = FileManager.default.currentDirectoryPath + "/" + (number == 1 ? plain : "\(stem)-\(number).log")
-      if access(path, F_OK) == 0 { continue }
-      try OperatorFile.write(text, to: path, mode: 0o600)
-      return path
-    }
-    throw EaselError(.failed, .notSaved, "saving \(plain): 999 numbered copies already exist")
+  func sticks() throws -> [Stick] { try Sticks.list() }
+
+  func entries(of folder: String) throws -> [String] {
+    try Sticks.using([folder], writes: false) {
+      guard access(folder, R_OK | X_OK) == 0 else {
+        throw EaselError(.notFound, .fileUnreadable, "reading \(folder): \(String(cString: strerror(errno)))")
+      }
+      let prefix = folder.hasSuffix("/") ? folder : folder + "/"
+      return OperatorFile.completions(of: prefix).map { String($0.dropFirst(prefix.count)) }
+    }.value
+  }
+
+  func using<Value>(_ paths: [String], writes: Bool, _ work: () throws -> Value) throws -> (value: Value, note: String)
+  {
+    try Sticks.using(paths.map(absolute), writes: writes, work)
   }
 
   func draft(named name: String) -> String? {
@@ -67,7 +73,9 @@ struct LocalFiles: UserFiles {
 
   func defaultPath(of file: CredentialsFile) -> String? { file.usualPath() }
 
-  func readCredentials(at path: String) -> String? {
+  func readCredentials(at path: String) -> String? { try? using([path], writes: false) { readRegularFile(path) }.value }
+
+  private func readRegularFile(_ path: String) -> String? {
     // Forms call this while the path is typed: a pipe or a device would block them.
     var status = stat()
     guard stat(absolute(path), &status) == 0, status.st_mode & S_IFMT == S_IFREG else { return nil }
