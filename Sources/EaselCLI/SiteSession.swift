@@ -1,3 +1,4 @@
+import EaselConsole
 import EaselFiles
 import EaselModel
 import EaselSiteAPI
@@ -46,6 +47,9 @@ final class SiteSession: Sendable {
 
   @discardableResult
   func send<Request: SiteRequest>(_ request: Request) throws -> Request.Reply {
+    if Terminal.embedded?.isReadOnly == true, Request.kind.auditVerb != nil || Request.role > .viewer {
+      throw EaselError(.refused, .readOnly, "this console is read-only", advice: "start it without --read-only")
+    }
     let isElsewhere = (request as? any FolderRequest)?.folder != nil
     let local = try isElsewhere && (url != nil || connect().stateDirectory == nil) ? backend?.localClient() : nil
     return try (local ?? connect().client).send(request, observer: Terminal.show)
@@ -81,7 +85,7 @@ extension Invocation {
 
   /// Whoever adds a first host or account wants a site.
   func createSiteIfMissing() throws {
-    guard try !site.connect().hasSite, !has("dry-run") else { return }
+    guard Terminal.embedded == nil, try !site.connect().hasSite, !has("dry-run") else { return }
     Terminal.err("created the site in \(try site.send(CreateSite()))")
   }
 }

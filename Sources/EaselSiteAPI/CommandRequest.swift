@@ -1,6 +1,6 @@
 internal import EaselModel
 
-/// A request that declares its verb, its console action and the command that the console shows. Its reply is a sentence.
+/// A request that declares its verb; the console offers every verb. Its reply is a sentence.
 package protocol CommandRequest: SiteRequest where Reply == String {
   static var command: RequestCommand { get }
 }
@@ -10,9 +10,7 @@ package struct RequestCommand: Sendable {
   package let path: [String]
   package let summary: String
   package let arguments: [RequestArgument]
-  /// The name of a screen's key map, and the key that opens the form there.
-  package let screen: String
-  package let key: Character
+
 }
 
 /// A property of a request, which is a text or a list of texts.
@@ -43,13 +41,4 @@ extension CommandRequest {
     self = try Array(fields.text.utf8).withUnsafeBytes { try JSONReader(texts: 1).decode(Self.self, from: $0) }
   }
 
-  package var commandText: String {
-    let fields = (try? JSON(parsing: JSONWriter.encode(self))) ?? [:]
-    let words = Self.command.arguments.flatMap { argument in
-      (fields[argument.name].array ?? [fields[argument.name]]).compactMap(\.string).map {
-        (argument.form == .option ? "--\(argument.name) " : "") + $0.shellWord
-      }
-    }
-    return (["easel"] + Self.command.path + words).joined(separator: " ")
-  }
 }

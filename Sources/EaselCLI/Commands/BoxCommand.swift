@@ -1,3 +1,4 @@
+import Glibc
 import EaselAppliance
 import EaselConsole
 import EaselModel
@@ -45,12 +46,15 @@ private func boxService(_ invocation: Invocation) throws -> LocalBoxService {
   let sessions = Mutex<[String: SiteSession]>([:])
   return try LocalBoxService { name in
     try sessions.withLock { sessions in
+      // A restore replaces the database.
+      var file = stat()
+      let key = "\(name) \(stat(LocalBoxService.sitePath + "/state.db", &file) == 0 ? file.st_ino : 0)"
       let session =
-        sessions[name]
+        sessions[key]
         ?? SiteSession(backend, state: LocalBoxService.sitePath) {
           SiteUser(.current(named: name), role: .administrator)
         }
-      sessions[name] = session
+      sessions[key] = session
       return try session.connect().client
     }
   }

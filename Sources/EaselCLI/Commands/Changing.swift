@@ -1,3 +1,4 @@
+import EaselConsole
 import EaselModel
 import EaselSimulation
 import EaselSiteAPI
@@ -30,16 +31,18 @@ extension Invocation {
   /// - Parameters:
   ///   - typedName: what must be typed, besides what the plans say is lost; without either, yes or no is asked.
   ///   - secrets: the values of masked variables, credentials and kubeconfigs, by object and name.
-  ///   - first: runs after the confirmation, before the submission.
+  ///   - first: runs after the confirmation, before the submission. Without it, a console that runs the command takes over
+  ///     with its own plan, and the command ends here.
   ///   - locate: gives the error of the intent at an index its position, for example in a file.
   func perform(
     _ intents: [Intent], asks: Bool = true, typedName: String? = nil, secrets: [String: [String: Secret]] = [:],
-    first: () throws -> Void = {}, locate: (Int, EaselError) -> EaselError = { $1 }
+    first: (() throws -> Void)? = nil, locate: (Int, EaselError) -> EaselError = { $1 }
   ) throws {
     let timeout = try integer("timeout", in: 1...1_000_000)
     if timeout != nil, !has("wait") { throw usage("--timeout needs --wait") }
     if has("dry-run") { return try locating(locate) { try dryRun(Changes(intents)) } }
     _ = try site.snapshot(toChange: true)
+    if Terminal.embedded != nil, first == nil { throw Proposal(intents, secrets: secrets, typedName: typedName) }
     if asks, !has("yes") {
       try requireTerminal()
       let planned = try locating(locate) { try printPlans(PlanChanges(Changes(intents)), format: .table) }
@@ -48,7 +51,7 @@ extension Invocation {
       where !names.contains(name) { names.append(name) }
       try confirm(planned.plans.count == 1 ? "Continue?" : "Continue with all \(planned.plans.count)?", typing: names)
     }
-    try first()
+    try first?()
     let request = SubmitChanges(Changes(intents), secrets: secrets.mapValues { $0.mapValues(SentSecret.init) })
     let submissions = try locating(locate) { try site.send(request) }
     for submission in submissions {

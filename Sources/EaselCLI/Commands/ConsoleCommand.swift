@@ -46,6 +46,7 @@ func openConsole(_ invocation: Invocation, isOnBox: Bool = false) throws {
     )
     (environment.endsWhenIdle, environment.mouse, options.canSuspend) = (true, false, false)
   }
+  environment.commandLine = EmbeddedCommandLine(site: invocation.site, isOnBox: isOnBox)
   environment.clock = { client.now() }
   environment.program = invocation.site.program
   options.log = connection.hasSite ? connection.stateDirectory.map { $0 + "/console.log" } : nil
@@ -72,8 +73,8 @@ func openConsole(_ invocation: Invocation, isOnBox: Bool = false) throws {
   let typed = isTyped ? TypedLines() : nil
   let status = try blocking { [environment] in
     await PlainConsole(
-      environment, input: { if let typed { typed.next() } else { readLine() } }, output: { Terminal.out($0) },
-      prompt: { Terminal.write(isTyped ? $0 : $0 + "\n", to: 1) }
+      environment, input: { if let typed { typed.next() } else { readLine() } },
+      output: { Terminal.writeForConsole($0 + "\n") }, prompt: { Terminal.writeForConsole(isTyped ? $0 : $0 + "\n") }
     ).run()
   }
   if status != 0 { throw Ending(status: status) }

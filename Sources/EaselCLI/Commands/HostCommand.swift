@@ -152,7 +152,7 @@ private func addHosts(_ invocation: Invocation) throws {
   if names.count > 1, let option = ["address", "ssh-host", "local"].first(where: invocation.has) {
     throw invocation.usage("--\(option) applies to one host, but \(names.count) were given")
   }
-  let snapshot = try invocation.site.connect().hasSite ? invocation.snapshot : nil
+  let snapshot = try Terminal.embedded != nil || invocation.site.connect().hasSite ? invocation.snapshot : nil
   if let snapshot, snapshot.site.spec.simulation != nil {
     let intents = names.enumerated().map { index, name in
       let usual = Host.simulated(snapshot.hosts.count + index + 1).spec.address

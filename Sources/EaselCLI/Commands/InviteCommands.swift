@@ -62,7 +62,7 @@ private func invite(_ invocation: Invocation) throws {
 
     Invitation \(issued.id) is for \(uses == 1 ? "one host" : "\(uses) hosts"), until \(issued.expiresAt).
     """)
-  guard Terminal.canAsk, !invocation.has("no-wait"), uses == 1 else {
+  guard Terminal.canAsk, Terminal.embedded == nil, !invocation.has("no-wait"), uses == 1 else {
     return Terminal.out("Then: easel host invitations, and easel host accept NAME")
   }
   Terminal.err("Waiting for the host. After Ctrl-C, continue with: easel host invitations")

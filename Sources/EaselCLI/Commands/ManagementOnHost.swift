@@ -21,7 +21,7 @@ func addManagement(_ name: String, on host: String, for environment: Environment
     // The host imports what the site has, and then needs no registry.
     spec.settings.images =
       try environment.map { try site.send(ListProviderImages(environment: $0.name, ipam: ipam)) } ?? []
-    try invocation.perform(.createCluster(name: name, spec: spec, labels: [:]))
+    try invocation.perform([.createCluster(name: name, spec: spec, labels: [:])], first: {})
     if invocation.has("dry-run") { return }
   }
   for operation in try invocation.snapshot.operations

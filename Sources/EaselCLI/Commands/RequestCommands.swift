@@ -11,7 +11,7 @@ extension CommandDefinition {
       arguments: positional.map {
         ArgumentDefinition(
           name: $0.placeholder, help: $0.help, required: $0.form != .optional, repeats: $0.form == .repeated,
-          completes: $0.value == .text ? .nothing : .files)
+          completes: $0.value == .text ? .nothing : $0.value == .path ? .newFiles : .files)
       },
       options: declared.filter { $0.form == .option }.map { .value($0.name, $0.placeholder, $0.help) }
     ) { invocation in

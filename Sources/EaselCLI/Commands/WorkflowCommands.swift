@@ -15,9 +15,10 @@ extension [CommandDefinition] {
         }
         continue
       }
-      let verb =
+      var verb =
         command.path.count == 1
         ? definition : CommandDefinition(name: command.path[0], summary: command.summary, subcommands: [definition])
+      verb.group = verbs.first { $0.name == anchor }?.group ?? verb.group
       verbs.insert(verb, at: verbs.firstIndex { $0.name == anchor } ?? verbs.endIndex)
     }
     return verbs

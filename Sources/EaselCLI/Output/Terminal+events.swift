@@ -1,3 +1,4 @@
+import EaselConsole
 import EaselModel
 import EaselSiteAPI
 import Synchronization
@@ -11,7 +12,8 @@ extension Terminal {
     switch event {
     case .message(let text): err(text)
     case .progress(let line):
-      if errorIsTerminal, !line.isEmpty {
+      embedded?.show(progress: line)
+      if embedded == nil, errorIsTerminal, !line.isEmpty {
         write(String(line.escapingControls.prefix(width - 1)), to: 2)
         showsProgress.store(true, ordering: .relaxed)
       }

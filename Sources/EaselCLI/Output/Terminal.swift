@@ -1,3 +1,4 @@
+import EaselConsole
 import CSys
 import EaselModel
 import Glibc
@@ -5,10 +6,14 @@ import Synchronization
 
 /// The standard streams of the command line.
 enum Terminal {
+  /// Set while the console runs a command: it takes the place of the standard streams.
+  static let session = Mutex<CommandSession?>(nil)
+  static var embedded: CommandSession? { session.withLock { $0 } }
+
   static var inputIsTerminal: Bool { isatty(0) == 1 }
-  static var outputIsTerminal: Bool { isatty(1) == 1 }
+  static var outputIsTerminal: Bool { embedded == nil && isatty(1) == 1 }
   static var errorIsTerminal: Bool { isatty(2) == 1 }
-  static var canAsk: Bool { isatty(0) == 1 && isatty(2) == 1 }
+  static var canAsk: Bool { embedded != nil || isatty(0) == 1 && isatty(2) == 1 }
 
   /// Columns of the terminal on standard output; 80 when there is none.
   static var width: Int {
@@ -21,12 +26,14 @@ enum Terminal {
 
   /// Asks a question on the terminal and reads one line; nil at the end of input.
   static func ask(_ question: String) -> String? {
+    if let embedded { return embedded.ask(question, isSecret: false) { pause(milliseconds: 20) } }
     write(question, to: 2)
     return readLine(strippingNewline: true)
   }
 
   /// Reads a line that is not shown while it is typed.
   static func askSecret(_ question: String) -> String? {
+    if let embedded { return embedded.ask(question, isSecret: true) { pause(milliseconds: 20) } }
     guard inputIsTerminal else { return nil }
     // Ctrl-C must not leave a terminal that shows nothing.
     let before = signal(SIGINT) { _ in
@@ -51,13 +58,19 @@ enum Terminal {
   }
 
   /// Clears the current line on a terminal.
-  static func clearLine(_ descriptor: Int32) { send("\r\u{1B}[K", to: descriptor) }
+  static func clearLine(_ descriptor: Int32) { if embedded == nil { send("\r\u{1B}[K", to: descriptor) } }
 
   /// Writes the whole text, with control characters escaped: it can come from files and hosts, and a pipe often ends on a terminal.
-  static func write(_ text: String, to descriptor: Int32) { send(text.escapingControls, to: descriptor) }
+  static func write(_ text: String, to descriptor: Int32) {
+    if let embedded, descriptor > 0 { return embedded.write(text, isOutput: descriptor == 1) }
+    send(text.escapingControls, to: descriptor)
+  }
+
+  /// Writes for the console's linear mode, also while it runs a command.
+  static func writeForConsole(_ text: String) { send(text.escapingControls, to: 1) }
 
   /// Prints a file that another program wrote. Unless a terminal shows it, no byte changes.
-  static func outFile(_ text: String) { send(outputIsTerminal ? text.escapingControls : text, to: 1) }
+  static func outFile(_ text: String) { embedded != nil || outputIsTerminal ? write(text, to: 1) : send(text, to: 1) }
 
   /// The first error of standard output; 0 for none. The command's status tells of it.
   static let outputError = Atomic<Int32>(0)
@@ -81,9 +94,12 @@ enum Terminal {
 enum Interrupts {
   private static let seen = Atomic<Bool>(false)
 
-  static func catchThem() { signal(SIGINT) { _ in Interrupts.seen.store(true, ordering: .relaxed) } }
+  static func catchThem() {
+    guard Terminal.embedded == nil else { return }
+    signal(SIGINT) { _ in Interrupts.seen.store(true, ordering: .relaxed) }
+  }
 
-  static var isCaught: Bool { seen.load(ordering: .relaxed) }
+  static var isCaught: Bool { Terminal.embedded?.isCancelled ?? seen.load(ordering: .relaxed) }
 
   /// Also when nobody reads the output any more.
   static var pending: Bool {

@@ -10,7 +10,7 @@ package struct TrustKey: CommandRequest {
       RequestArgument(
         name: "name", placeholder: "NAME", label: "Name",
         help: "Its name; an existing key of that name is replaced (default: the key's id)", form: .option),
-    ], screen: "content", key: "t")
+    ])
   package var key: String
   package var name: String?
 }
@@ -19,8 +19,7 @@ package struct DistrustKey: CommandRequest {
   package static let kind = RequestKind<String>.change(.administrator, audit: "distrust-key")
   package static let command = RequestCommand(
     path: ["content", "trust", "remove"], summary: "Stop trusting a key",
-    arguments: [RequestArgument(name: "name", placeholder: "NAME", label: "Name", help: "The key's name")],
-    screen: "content", key: "T")
+    arguments: [RequestArgument(name: "name", placeholder: "NAME", label: "Name", help: "The key's name")])
   package var name: String
 }
 
@@ -30,7 +29,7 @@ package struct AllowSources: CommandRequest {
     path: ["content", "trust", "allow"], summary: "Allow the site to fetch unsigned content from a host",
     arguments: [
       RequestArgument(name: "hosts", placeholder: "HOST", label: "Hosts", help: "Such as dl.k8s.io", form: .repeated)
-    ], screen: "content", key: "w")
+    ])
   package var hosts: [String]
 }
 
@@ -41,8 +40,7 @@ package struct DenySources: CommandRequest {
     arguments: [
       RequestArgument(
         name: "hosts", placeholder: "HOST", label: "Hosts", help: "One that is allowed now", form: .repeated)
-    ],
-    screen: "content", key: "W")
+    ])
   package var hosts: [String]
 }
 
@@ -56,7 +54,7 @@ package struct RemoveContent: CommandRequest, FolderRequest {
       RequestArgument(
         name: "folder", placeholder: "DIR", label: "Folder", help: "The content folder (default: the site's)",
         form: .optional, value: .path),
-    ], screen: "content", key: "D")
+    ])
   package var version: String
   package var folder: String?
   package var usesLocalFiles: Bool { folder != nil }

@@ -31,7 +31,7 @@ package struct RejectHost: CommandRequest {
     arguments: [
       RequestArgument(
         name: "name", placeholder: "NAME", label: "Host", help: "The pending host's name, from easel host invitations")
-    ], screen: "hosts", key: "K")
+    ])
   package var name: String
   package init(name: String) { self.name = name }
 }
@@ -40,8 +40,7 @@ package struct RevokeInvitation: CommandRequest {
   package static let kind = RequestKind<String>.change(.administrator, audit: "revoke-invitation")
   package static let command = RequestCommand(
     path: ["host", "revoke"], summary: "End an invitation, and reject its pending hosts",
-    arguments: [RequestArgument(name: "id", placeholder: "INVITATION", label: "Invitation", help: "Its ID")],
-    screen: "invite", key: "X")
+    arguments: [RequestArgument(name: "id", placeholder: "INVITATION", label: "Invitation", help: "Its ID")])
   package var id: String
 }
 

@@ -1,0 +1,126 @@
+import EaselAppliance
+import EaselConsole
+import EaselFiles
+import EaselModel
+import EaselTerminal
+import Synchronization
+
+/// Offers the verbs of the command line to the console, and runs them in its process. A new verb or option needs nothing else.
+struct EmbeddedCommandLine: CommandLineRunner {
+  /// The verbs that the console does not offer, with the reason.
+  static let omittedVerbs = [
+    "engine": "it runs in the foreground; the console starts an engine when one is needed",
+    "serve": "ssh and systemd start it",
+    "completion": "it is for shells",
+    "help": "each form shows the help of its verb",
+  ]
+  /// The same for options.
+  static let omittedOptions = [
+    "yes": "the console asks", "wait": "the console follows the operation", "timeout": "it belongs to --wait",
+    "dry-run": "the console shows the plan first", "follow": "the console's own pages follow logs and events",
+    "passphrase-file": "the console asks for the passphrase",
+    "sudo-password-stdin": "the console asks for the password",
+    "no-wait": "the Invite page waits for the host", "credential": "it is for kubectl",
+  ]
+  /// These run programs that the user names, which would open a shell on a box.
+  private static let omittedOnBox: Set = ["appliance", "image", "move", "ssh-config"]
+
+  let site: SiteSession
+  var isOnBox = false
+
+  var commands: [Command] { Self.commands(isOnBox: isOnBox) }
+
+  static func commands(isOnBox: Bool) -> [Command] {
+    func walk(_ definition: CommandDefinition, _ path: [String]) -> [Command] {
+      if definition.hidden || isOnBox && path.count == 1 && Self.omittedOnBox.contains(definition.name) { return [] }
+      let isOffered = definition.run != nil && !path.isEmpty && Self.omittedVerbs[path.joined(separator: " ")] == nil
+      return (isOffered ? [command(definition, path, isOnBox: isOnBox)] : [])
+        + definition.subcommands.flatMap { walk($0, path + [$0.name]) }
+    }
+    return walk(rootCommand, [])
+  }
+
+  private static func command(_ definition: CommandDefinition, _ path: [String], isOnBox: Bool) -> Command {
+    func parameter(
+      _ name: String, _ kind: Command.Parameter.Form, _ placeholder: String, _ help: String, _ completes: Completes
+    ) -> Command.Parameter {
+      var parameter = Command.Parameter(name, kind, placeholder: placeholder, help: help)
+      parameter.objects = Kind(completes)
+      if case .choices(let words) = completes { parameter.choices = words }
+      if completes.isPath {
+        parameter.path =
+          completes == .files ? .input : placeholder == "DIR" ? .outputFolder : .newFile(path.joined(separator: "-"))
+      }
+      return parameter
+    }
+    let arguments = definition.arguments.map { argument in
+      var result = parameter(argument.name, .argument, argument.name, argument.help, argument.completes)
+      (result.isRequired, result.repeats) = (argument.required, argument.repeats)
+      return result
+    }
+    let options = definition.options.filter {
+      Self.omittedOptions[$0.name] == nil && !(isOnBox && Self.omittedOnBox.contains($0.name))
+    }.map { option in
+      var result = parameter(
+        option.name, option.value == nil ? .flag : .option, option.value ?? "", option.help, option.completes)
+      (result.repeats, result.choices) = (option.repeats, option.choices)
+      return result
+    }
+    return Command(path: path, summary: definition.summary, parameters: arguments + options)
+  }
+
+  func run(_ words: [String], in session: CommandSession) {
+    // Commands share the process's streams.
+    guard
+      Terminal.session.withLock({ current in
+        defer { current = current ?? session }
+        return current == nil
+      })
+    else {
+      return session.end(.failed(EaselError(.conflict, .conflict, "another command of this console has not ended yet")))
+    }
+    let end: CommandSession.End
+    do {
+      var invocation = try ArgumentParser(root: rootCommand).parse(words)
+      invocation.site = site
+      let (read, written) = (
+        paths(of: invocation, .files), paths(of: invocation, .newFiles) + (session.outputPath.map { [$0] } ?? [])
+      )
+      if isOnBox,
+        let path = (read + written).first(where: {
+          !$0.hasPrefix("/run/media/") || $0.split(separator: "/").contains("..")
+        })
+      {
+        // The console runs as root there, whatever the user's role.
+        throw EaselError(
+          .refused, .fileUnreadable, "\(path) is on no stick", advice: "on a box, commands use only files on sticks")
+      }
+      let note = try Sticks.using(read + written, writes: !written.isEmpty) {
+        try invocation.command.run?(invocation)
+        guard let path = session.outputPath else { return }
+        try OperatorFile.write(session.output, to: path, mode: 0o600)
+        Terminal.err("written to \(path)")
+      }.note
+      end = .finished(note: note)
+    } catch let proposal as Proposal {
+      end = .proposed(proposal)
+    } catch is Ending {
+      end = .foundProblems
+    } catch {
+      end = .failed(EaselError(wrapping: error))
+    }
+    Terminal.session.withLock { $0 = nil }
+    session.end(end)
+  }
+
+  private func paths(of invocation: Invocation, _ use: Completes) -> [String] {
+    let definition = invocation.command
+    let arguments = zip(definition.arguments, invocation.arguments).filter { $0.0.completes == use }.map(\.1)
+    let values = definition.options.filter { $0.completes == use }.flatMap { option in
+      invocation.all(option.name).map {
+        option.value?.contains("=") == true ? String($0.drop { $0 != "=" }.dropFirst()) : $0
+      }
+    }
+    return (arguments + values).map(OperatorFile.absolute)
+  }
+}
