@@ -1,3 +1,4 @@
+import EaselAppliance
 import EaselClusterAPI
 import EaselModel
 import EaselPlans
@@ -45,7 +46,10 @@ struct FakeServices: Sendable {
   }
   var readFile: @Sendable (String) throws -> String = { _ in throw unavailable }
   var writeFile: @Sendable (String, String) throws -> Void = { _, _ in throw unavailable }
-  var saveFile: @Sendable (String, String) throws -> String = { _, _ in throw unavailable }
+  var storedSticks: @Sendable () -> [Stick] = { [] }
+  var folders: [String: [String]] = ["/home/alice": []]
+  /// Whether clusters have the simulated load and pods.
+  var monitors = false
   var temporaryFile: @Sendable (String, String) throws -> String = { _, _ in throw unavailable }
   var filesNamed: @Sendable (String) -> [String] = { _ in [] }
   var keepDraft: @Sendable (String, String?) -> Void = { _, _ in }
@@ -82,7 +86,7 @@ extension ConsoleEnvironment {
 }
 
 extension FakeServices: UserFiles {
-  func absolute(_ path: String) -> String { path }
+  func absolute(_ path: String) -> String { path == "." || path == "~" ? "/home/alice" : path }
   func kubeconfig(at path: String, context: String?) throws -> SentSecret { throw Self.unavailable }
   func defaultPath(of file: CredentialsFile) -> String? { nil }
   func readCredentials(at path: String) -> String? { try? readFile(path) }
@@ -97,7 +101,18 @@ extension FakeServices: UserFiles {
   func read(path: String) throws -> String { try readFile(path) }
   func write(_ text: String, to path: String) throws { try writeFile(path, text) }
   func write(_ secret: Secret, to path: String) throws { try writeFile(path, secret.text) }
-  func saveLog(_ text: String, named name: String) throws -> String { try saveFile(name, text) }
+  func sticks() -> [Stick] { storedSticks() }
+  func entries(of folder: String) throws -> [String] {
+    guard let names = folders[folder] else { throw Self.unavailable }
+    return names
+  }
+  func using<Value>(_ paths: [String], writes: Bool, _ work: () throws -> Value) throws -> (value: Value, note: String)
+  {
+    (
+      try work(),
+      paths.contains { path in sticks().contains { path.hasPrefix($0.folder) } } ? "You can pull the stick now." : ""
+    )
+  }
   func completions(of prefix: String) -> [String] { filesNamed(prefix) }
   func draft(named name: String) -> String? { draft(name) }
   func saveDraft(_ text: String?, named name: String) { keepDraft(name, text) }

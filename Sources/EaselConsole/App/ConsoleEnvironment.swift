@@ -12,6 +12,8 @@ package struct ConsoleEnvironment: Sendable {
   package var newSiteContent: String?
   var preferences: any Preferences
   var process: any ConsoleProcess
+  /// Nil offers no verbs of the command line.
+  package var commandLine: (any CommandLineRunner)?
   /// Delivers an unsolicited message, only the newest of its kind; nil if there is no receiver.
   package var post: (@Sendable (ConsoleMessage) -> Void)?
   package var clock: @Sendable () -> Timestamp = { .wallClock() }

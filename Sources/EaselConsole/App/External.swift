@@ -3,20 +3,12 @@ internal import EaselTerminal
 
 /// Sends text to the pager, the editor or a file.
 enum External {
-  /// Writes a new file in the working directory.
-  static func save(_ text: String, named name: String, _ surroundings: Surroundings) -> [Request] {
-    let environment = surroundings.environment
-    return [
-      .effect(
-        .perform {
-          await environment.onThread {
-            switch Result(
-              doing: tr("saving \(name)"), { try environment.files.saveLog(text + "\n", named: name) })
-            {
-            case .success(let path): .note(tr("saved to \(path)"), isProblem: false)
-            case .failure(let error): .note(error.message + error.advice.prefixed("; "), isProblem: true)
-            }
-          }
+  /// Asks where to, and writes a new file there.
+  static func save(_ text: String, named name: String) -> [Request] {
+    [
+      .open(
+        FilePicker(.newFile(name.replacing("/", with: "-")), title: tr("Save")) {
+          [.write(text.hasSuffix("\n") ? text : text + "\n", to: $0)]
         })
     ]
   }
@@ -43,5 +35,15 @@ enum External {
           })
       ]
     }
+  }
+}
+
+extension External {
+  /// The terminal does not say whether it has taken the text.
+  static func copy(_ text: String) -> [Request] {
+    [
+      .effect(.copy(text)),
+      .say(tr("sent to the terminal's clipboard; if nothing arrives there, use :save"), isProblem: false),
+    ]
   }
 }

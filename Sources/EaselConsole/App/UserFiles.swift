@@ -1,3 +1,4 @@
+package import EaselAppliance
 package import EaselClusterAPI
 package import EaselModel
 package import EaselSiteAPI
@@ -11,8 +12,11 @@ package protocol UserFiles: Sendable {
   func write(_ text: String, to path: String) throws
   /// The same for a file that only the user can read.
   func write(_ secret: Secret, to path: String) throws
-  /// Creates a file in the working directory, numbering the name if it is taken, and returns its path.
-  func saveLog(_ text: String, named name: String) throws -> String
+  func sticks() throws -> [Stick]
+  /// The names in a folder, sorted; those of folders end with a slash.
+  func entries(of folder: String) throws -> [String]
+  /// Does work with paths, of which some may be on sticks. `note` says when those can be pulled; it is empty without any.
+  func using<Value>(_ paths: [String], writes: Bool, _ work: () throws -> Value) throws -> (value: Value, note: String)
   /// The paths that complete a prefix; those of directories end with a slash.
   func completions(of prefix: String) -> [String]
 

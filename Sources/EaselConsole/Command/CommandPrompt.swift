@@ -59,6 +59,7 @@ struct CommandPrompt {
       matches = Destination.matches(meant, surroundings)
       let place = min(scroll.selected, matches.count - 1)
       guard matches.indices.contains(place) else {
+        if let command = Destination.command(text, surroundings) { return .chosen(command) }
         line.begin(text)
         // Similar matches are only suggested; they run after Tab completes them.
         matches = Destination.near(meant, in: Destination.all(surroundings))

@@ -39,8 +39,8 @@ extension Destination {
   /// Why a text has no match in the current state; nil if it never has one.
   static func reason(_ text: String, _ surroundings: Surroundings) -> String? {
     let words = text.split(separator: " ").map { $0.lowercased() }
-    guard let site = surroundings.site, let first = words.first else { return nil }
-    if first == RootTab.content.rawValue, site.isSimulated { return tr("a simulated site needs no content") }
+    guard surroundings.site != nil, let first = words.first else { return nil }
+
     func isVerb(_ verbs: [ObjectVerb]) -> Bool { verbs.contains { $0.word == first } }
     let all = ObjectVerb.cluster + ObjectVerb.host + ObjectVerb.operation + ObjectVerb.machine
     if surroundings.isReadOnly, all.contains(where: { $0.word == first && $0.changes }) {

@@ -6,6 +6,8 @@ struct Destination {
   enum Action {
     case open(() -> any ConsoleScreen)
     case root(RootTab)
+    /// The form of a verb of the command line.
+    case command(CommandCall)
     /// An action on a cluster, by its name in the key map.
     case cluster(ActionID, String?)
     case host(ActionID, String)
@@ -83,7 +85,15 @@ struct Destination {
       ("budget", "budget", tr("cost of each repaint")), ("quit", "quit", tr("operations continue")),
     ]
     for (word, action, detail) in globals { plain(Phrase(word), detail, .global(action)) }
+    guard surroundings.site != nil else { return }
+    for command in surroundings.environment.commandLine?.commands ?? [] where !ownPages.contains(command.name) {
+      let words = command.path + ["", ""]
+      plain(Phrase(words[0], words[1], words[2]), command.summary, .command(CommandCall(command)))
+    }
   }
+
+  /// The verbs whose words open a page of the console's own. Their forms are under All commands.
+  private static let ownPages: Set = ["create cluster", "apply", "events"]
 
   /// Receives the words of a destination and a closure that creates it.
   typealias Taker = (Phrase, () -> Destination?) -> Void
@@ -101,6 +111,11 @@ struct Destination {
           action: .open { ClusterDetailScreen(name, tab: tab.rawValue) })
       }
     }
+    take(Phrase("pods", name)) {
+      Destination(
+        words: "pods \(name)", detail: tr("its workloads"),
+        action: .open { ClusterDetailScreen(name, tab: "workloads") })
+    }
     for verb in ObjectVerb.cluster {
       take(Phrase(verb.word, name)) { verb.destination(name, .cluster(verb.action, name)) }
     }
@@ -112,6 +127,11 @@ struct Destination {
       Destination(
         words: "host \(name)", detail: site.statusPhrase(of: host).text,
         action: .open { HostDetailScreen(name) })
+    }
+    take(Phrase("network", name)) {
+      Destination(
+        words: "network \(name)", detail: tr("check its gateway, DNS, time and peers"),
+        action: .open { HostDetailScreen(name, tab: .network) })
     }
     take(Phrase("units", name)) {
       Destination(
@@ -172,7 +192,7 @@ struct Destination {
       return verb.destination(name, .operation(verb.action, name, item: nil))
     }
     // A node can also be found by its machine's name.
-    let host = site.host(name) ?? site.machine(name)?.host.flatMap { site.host($0.name) }
+    let host = site.host(name) ?? (word == "remove" ? nil : site.machine(name)?.host.flatMap { site.host($0.name) })
     if let verb = ObjectVerb.host.first(where: { $0.word == word }), let host {
       return verb.destination(name, .host(verb.action, host.name))
     }
@@ -196,6 +216,15 @@ struct Destination {
       return text
     }
     return words.joined(separator: " ")
+  }
+
+  /// Any command as it is typed in a shell, if its words mean nothing else here.
+  static func command(_ text: String, _ surroundings: Surroundings) -> Destination? {
+    let words = Array(CommandCall.split(text).trimmingPrefix(["easel"]))
+    guard surroundings.site != nil,
+      let call = CommandCall(words, among: surroundings.environment.commandLine?.commands ?? [])
+    else { return nil }
+    return Destination(words: text, detail: call.command.summary, action: .command(call))
   }
 
   /// A verb with a free argument: a file, a filter, a column. Nil for others.

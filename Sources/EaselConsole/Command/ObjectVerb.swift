@@ -9,24 +9,25 @@ struct ObjectVerb: Sendable {
   var help: String
   var changes: Bool
 
-  static let cluster = verbs("cluster", of: ClusterDetailScreen.keys)
-  static let host = verbs("host", of: HostDetailScreen.keys)
+  static let cluster = verbs("cluster", of: Shortcut.adding(to: ClusterDetailScreen.keys))
+  static let host = verbs("host", of: Shortcut.adding(to: HostDetailScreen.keys))
   static let operation = verbs("operation", of: OperationDetailScreen.keys)
   /// Nodes are cordoned and drained by the verbs for hosts, which also accept machine names.
   static let machine = verbs("node", of: ClusterDetailScreen.keys).filter { verb in
-    !host.contains { $0.word == verb.word }
+    !host.contains { $0.word == verb.word && ofNodes.contains($0.action) }
   }
 
   /// Words that differ from the action's name.
   static let words: [ActionID: String] = [
-    "cluster.operation": "latest", "host.cluster": "serves", "host.remove": "forget", "operation.target": "target",
+    "cluster.operation": "latest", "host.cluster": "serves", "cluster.kubeconfig": "import-kubeconfig",
+    "cluster.save-kubeconfig": "kubeconfig", "operation.target": "target",
   ]
 
   /// Verbs for the node on a host.
   static let ofNodes: Set<ActionID> = ["host.cordon", "host.uncordon", "host.drain"]
 
   /// Keys that belong to the page, not to the object.
-  static let ofPages: Set<ActionID> = ["cluster.menu", "operation.log", "operation.follow", "operation.engine"]
+  static let ofPages: Set<ActionID> = ["operation.log", "operation.follow", "operation.engine"]
 
   private static func verbs(_ kind: String, of map: KeyMap) -> [ObjectVerb] {
     map.bindings.filter { $0.action.rawValue.hasPrefix(kind + ".") && !ofPages.contains($0.action) }.map { binding in

@@ -13,6 +13,9 @@ enum FormKeys {
         "form.clear", [.control("r")], tr("Start over; press again to restore your input"), hint: tr("start over"),
         group: tr("Form")),
       Binding(
+        "form.browse", [.control("o")], tr("Choose the path on a stick or in a folder"), hint: tr("browse"),
+        group: tr("Form")),
+      Binding(
         "form.versions", [.control("f")], tr("Look for newer versions to download"), hint: tr("newer versions"),
         group: tr("Form")),
     ])
@@ -24,6 +27,7 @@ enum FormKeys {
       switch $0 {
       case "form.previous": steps.hasPrevious
       case "form.clear": screen.draft != nil
+      case "form.browse": screen.plainForm?.focused?.path != nil
       case "form.versions": (screen as? any VersionForm)?.offer.canLook == true
       default: true
       }
@@ -123,7 +127,7 @@ struct FieldPaths {
 }
 
 /// A validation error, as shown on a form.
-struct EaselErrorText {
+struct EaselErrorText: Error {
   var path: String
   var text: String
 }

@@ -31,10 +31,15 @@ struct RequestScreen: FormScreen {
     }
     isSending = true
     let texts = Dictionary(uniqueKeysWithValues: form.fields.map { ($0.id, $0.text.trimmed) }).filter { !$1.isEmpty }
+    let paths = form.fields.filter { $0.path != nil }.compactMap { texts[$0.id] }
+    let writes = form.fields.contains { $0.path != nil && $0.path != .input }
     return [
       .perform { [send] environment in
         var command = ""
-        let result = Result { try send(texts, environment, &command) }.mapError(EaselError.init(wrapping:))
+        let result = Result {
+          try environment.files.using(paths, writes: writes) { try send(texts, environment, &command) }
+        }
+        .map { $0.value + $0.note.prefixed(". ") }.mapError(EaselError.init(wrapping:))
         return .done(result, command: command)
       }
     ]
@@ -55,48 +60,5 @@ struct RequestScreen: FormScreen {
     form.draw(
       below: 1, saying: isSending ? tr("submitting ...") : problem?.description ?? "", isProblem: problem != nil,
       most: 4, on: canvas)
-  }
-}
-
-/// The actions that requests declare.
-enum RequestActions {
-  private static func id(_ request: any CommandRequest.Type) -> ActionID {
-    ActionID(rawValue: "site." + request.command.path.joined(separator: "-"))
-  }
-  private static func translated(_ text: String) -> String { tr(Phrase(stringLiteral: text)) }
-
-  static func request(of action: ActionID) -> (any CommandRequest.Type)? {
-    SiteRequests.commands.first { id($0) == action }
-  }
-
-  static func adding(to map: KeyMap) -> KeyMap {
-    let bindings = SiteRequests.commands.filter { $0.command.screen == map.name }.map {
-      Binding(id($0), [.character($0.command.key)], translated($0.command.summary), group: tr("Site"), changes: true)
-    }
-    return map.followed(by: KeyMap(map.name, bindings))
-  }
-
-  static func screen<Sent: CommandRequest>(_ request: Sent.Type, tab: RootTab) -> RequestScreen {
-    let arguments = request.command.arguments
-    let fields = arguments.map {
-      Field($0.name, translated($0.label), .text(TextField("", limit: 4096)), help: translated($0.help))
-    }
-    return RequestScreen(
-      title: translated(request.command.summary), tab: tab, form: Form(fields),
-      required: arguments.filter { $0.form == .required || $0.form == .repeated }.map(\.name)
-    ) { texts, environment, command in
-      var values: [String: [String]] = [:]
-      for argument in arguments {
-        guard let text = texts[argument.name] else { continue }
-        values[argument.name] = argument.form == .repeated ? text.split(separator: " ").map(String.init) : [text]
-      }
-      command = try Sent(values: values).commandText
-      for argument in arguments where argument.value != .text {
-        values[argument.name] = values[argument.name]?.map {
-          argument.value == .path ? environment.files.absolute($0) : (try? environment.files.read(path: $0)) ?? $0
-        }
-      }
-      return try environment.client.send(Sent(values: values))
-    }
   }
 }

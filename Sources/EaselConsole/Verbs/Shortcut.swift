@@ -1,0 +1,143 @@
+internal import EaselModel
+internal import EaselTerminal
+
+/// The object that a screen shows, or has selected.
+struct Subject: Sendable {
+  let kind: Kind
+  let name: String
+}
+
+/// An action that is a command with some of its values filled in. Verbs without one are under All commands.
+struct Shortcut: Sendable {
+  let binding: Binding
+  /// The names of the key maps that have it.
+  let screens: [String]
+  let role: UserRole
+  /// The words after `easel`. `{name}` is the subject, `{path}` comes from the picker, a word in capitals is asked for, and `>` saves the output.
+  let line: String
+  /// What the picker is for; `{name}` and `{date}` are replaced in a proposed name.
+  let path: PathUse?
+
+  private init(
+    _ action: ActionID, _ key: Character? = nil, _ label: String, hint: String = "", on screens: String,
+    as role: UserRole = .administrator,
+    _ line: String, path: PathUse? = nil
+  ) {
+    binding = Binding(
+      action, key.map { [.character($0)] } ?? [], label, hint: hint, group: tr("More"), changes: role > .viewer)
+    (self.screens, self.role, self.line, self.path) = (screens.split(separator: " ").map(String.init), role, line, path)
+  }
+
+  static let all = [
+    Shortcut(
+      "cluster.save-kubeconfig", "K", tr("Save the administrator's kubeconfig"), hint: tr("kubeconfig"),
+      on: "overview clusters cluster operation",
+      "kubeconfig {name} --file {path}", path: .newFile("{name}.kubeconfig")),
+    Shortcut(
+      "cluster.bundle", nil, tr("Save a support bundle"), on: "overview clusters cluster diagnosis", as: .viewer,
+      "diagnose cluster/{name} --bundle {path}", path: .newFile("{name}-support-{date}.tar.gz")),
+    Shortcut(
+      "cluster.forget", nil, tr("Forget it, and change nothing on its hosts"), on: "clusters cluster",
+      "forget cluster {name}"),
+    Shortcut(
+      "site.backup", nil, tr("Back up the site"), on: "overview settings", "site backup {path}",
+      path: .newFile("site-{date}.backup")),
+    Shortcut(
+      "site.backup-every", nil, tr("Change the schedule of backups"), on: "cluster settings",
+      "site set --backup-every HOURS"),
+    Shortcut(
+      "site.history", nil, tr("Change how long operations are kept"), on: "operations settings",
+      "site set --keep-operations N --keep-days D"),
+    Shortcut("site.doctor", "C", tr("Check the site and its machine"), on: "settings", as: .viewer, "doctor"),
+    Shortcut(
+      "site.adopt-cluster", nil, tr("Adopt a cluster of another site"), on: "overview clusters",
+      "adopt cluster NAME --via HOST --user USER"),
+    Shortcut(
+      "site.adopt-host", nil, tr("Adopt a host of another site"), on: "hosts",
+      "adopt host NAME --address IP --user USER"),
+    Shortcut(
+      "site.management", nil, tr("Add a management cluster"), on: "clusters accounts",
+      "management init NAME --environment NAME --host HOST --kubeconfig FILE"),
+    Shortcut(
+      "host.trust", nil, tr("Confirm its new key after a reinstallation"), on: "hosts host", "host trust {name}"),
+    Shortcut("host.install-key", nil, tr("Install the site's key on it"), on: "hosts host", "host key install {name}"),
+    Shortcut(
+      "host.factory-reset", nil, tr("Reset a box to its factory state"), on: "hosts host", "host reset {name} --factory"
+    ),
+    Shortcut(
+      "host.bundle", nil, tr("Save a support bundle"), on: "hosts host diagnosis", as: .viewer,
+      "diagnose host/{name} --bundle {path}",
+      path: .newFile("{name}-support-{date}.tar.gz")),
+    Shortcut("site.host-reject", nil, tr("Refuse a host that has registered itself"), on: "hosts", "host reject NAME"),
+    Shortcut("site.host-revoke", nil, tr("End an invitation"), on: "invite", "host revoke INVITATION"),
+    Shortcut(
+      "audit.verify", "C", tr("Verify that no record was changed"), hint: tr("verify"), on: "audit", as: .viewer,
+      "audit verify"),
+    Shortcut(
+      "audit.export", ">", tr("Export all records"), hint: tr("export"), on: "audit", as: .viewer, "audit export >",
+      path: .newFile("audit-{date}.jsonl")),
+    Shortcut(
+      "content.wanted", ">", tr("Save what the site lacks, for a connected machine"), hint: tr("wanted"), on: "content",
+      as: .viewer,
+      "content wanted --version VERSION --profile NAME >", path: .newFile("wanted.json")),
+    Shortcut(
+      "site.content-remove", "D", tr("Remove a Kubernetes version or a system image"), on: "content",
+      "content remove VERSION"),
+    Shortcut("site.content-trust-add", nil, tr("Trust a key"), on: "content", "content trust add KEY --name NAME"),
+    Shortcut("site.content-trust-remove", nil, tr("Stop trusting a key"), on: "content", "content trust remove NAME"),
+    Shortcut(
+      "site.content-trust-allow", nil, tr("Allow unsigned content from a host"), on: "content",
+      "content trust allow HOST"),
+    Shortcut(
+      "site.content-trust-deny", nil, tr("Stop allowing unsigned content from a host"), on: "content",
+      "content trust deny HOST"),
+  ]
+
+  static func named(_ action: ActionID) -> Shortcut? { all.first { $0.binding.action == action } }
+
+  static func adding(to map: KeyMap) -> KeyMap {
+    map.followed(by: KeyMap(map.name, all.filter { $0.screens.contains(map.name) }.map(\.binding)))
+  }
+
+  func applies(to subject: Subject?) -> Bool {
+    !line.contains("{name}")
+      || subject.map { binding.action.rawValue.hasPrefix($0.kind.rawValue.lowercased() + ".") } == true
+  }
+
+  func requests(for subject: Subject?, _ surroundings: Surroundings) -> [Request] {
+    guard applies(to: subject) else {
+      return [
+        .say(
+          binding.action.rawValue.hasPrefix("host.") ? tr("no host is selected") : tr("no cluster is selected"),
+          isProblem: false)
+      ]
+    }
+    let (name, title, date) = (
+      subject?.name ?? "", binding.help, TimeWords.current.date(surroundings.environment.clock())
+    )
+    let words = line.split(separator: " ").filter { $0 != ">" }.map { String($0.replacing("{name}", with: name)) }
+    func run(_ path: String?) -> [Request] {
+      Self.open(words, title: title, path: path, savesOutput: line.hasSuffix(">"), surroundings).map { [.open($0)] }
+        ?? [.say(tr("this console runs no commands"), isProblem: true)]
+    }
+    guard case .newFile(let proposal)? = path else { return run(nil) }
+    return [
+      .open(
+        FilePicker(
+          .newFile(proposal.replacing("{name}", with: name).replacing("{date}", with: date)), title: title, then: run))
+    ]
+  }
+
+  /// The page of a command that asks for its values in capitals; nil if there is no such verb.
+  static func open(
+    _ words: [String], title: String? = nil, path: String? = nil, savesOutput: Bool = false,
+    _ surroundings: Surroundings
+  ) -> CommandScreen? {
+    guard var call = CommandCall(words, among: surroundings.environment.commandLine?.commands ?? []) else { return nil }
+    let asked = call.values.filter { $1.contains { !$0.isEmpty && $0.allSatisfy(\.isUppercase) } }.keys
+    for (name, values) in call.values {
+      call.values[name] = asked.contains(name) ? [] : values.map { $0 == "{path}" ? path ?? "" : $0 }
+    }
+    return CommandScreen(call, title: title, asked: Set(asked), outputPath: savesOutput ? path : nil, surroundings.site)
+  }
+}
