@@ -8,7 +8,8 @@ enum ActionRoles {
   private static let operators: Set<ActionID> = [
     "cluster.scale", "cluster.upgrade", "cluster.change-profile", "host.reboot", "host.cordon", "host.uncordon",
     "host.drain", "host.maintenance",
-    "host.upgrade-agent", "node.cordon", "node.drain", "node.remove", "node.replace", "operation.retry",
+    "host.upgrade-agent", "node.cordon", "node.uncordon", "node.drain", "node.remove", "node.replace",
+    "operation.retry",
     "operation.skip", "operation.abort",
     "operation.engine", "profile.rollout",
   ]
@@ -19,7 +20,7 @@ enum ActionRoles {
   /// An action that changes something is the administrator's, unless it is known to need less.
   static func role(of action: ActionID) -> UserRole {
     if let verb = WorkflowActions.verb(of: action), let command = WorkflowCommand.of(verb) { return command.role }
-    if let request = RequestActions.request(of: action) { return request.role }
+    if let shortcut = Shortcut.named(action) { return shortcut.role }
     return operators.contains(action) ? .operator : changing.contains(action) ? .administrator : .viewer
   }
 }

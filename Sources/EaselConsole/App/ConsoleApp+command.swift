@@ -15,6 +15,7 @@ extension ConsoleApp {
       .operation(let action, _, _) where refuses(action):
       return []
     case .open(let screen): return open(screen())
+    case .command(let call): return open(CommandScreen(call, surroundings.site))
     case .root(let tab): return root(tab)
     case .cluster(let action, let name):
       return run(
@@ -59,7 +60,7 @@ extension ConsoleApp {
   private mutating func ask(for verb: String) {
     var screen = top
     switch verb {
-    case "save": prompt.begin(verb + " ", wanted: tr("enter a file name"))
+    case "save": prompt.begin(verb + " ", wanted: tr("enter a file name, or . to choose a folder or a stick"))
     case "filter":
       guard screen.narrow("") else {
         note = (tr("this page is not a list: there is nothing to filter"), true)
@@ -81,12 +82,22 @@ extension ConsoleApp {
   private mutating func save(to path: String) -> [ConsoleEffect] {
     var screen = top
     let text = screen.lines(surroundings).map(\.text).joined(separator: "\n") + "\n"
+    return path.trimmed == "." ? run(External.save(text, named: "page.txt"), from: 0) : write(text, to: path)
+  }
+
+  /// Only the user can read the file: a page or a log may hold what others must not see.
+  func write(_ text: String, to path: String) -> [ConsoleEffect] {
     let environment = environment
     return [
       .perform {
         await environment.onThread {
-          switch Result(doing: tr("writing \(path)"), { try environment.files.write(text, to: path) }) {
-          case .success: .note(tr("wrote \(path)"), isProblem: false)
+          let files = environment.files
+          return
+            switch Result(
+              doing: tr("writing \(path)"),
+              { try files.using([path], writes: true) { try files.write(Secret(text), to: path) } })
+          {
+          case .success(let result): .note(tr("wrote \(path)") + result.note.prefixed(". "), isProblem: false)
           case .failure(let error): .note(error.message + error.advice.prefixed("; "), isProblem: true)
           }
         }

@@ -10,14 +10,10 @@ extension ConsoleApp {
   private mutating func drawFrame(on canvas: Canvas) {
     guard canvas.height > 3, canvas.width > 19 else { return drawSmall(on: canvas) }
     drawTop(on: canvas.part(Rect(width: canvas.width, height: 1)))
-    let hasTabLine = canvas.height > 7 && (tabs != nil || stack.count > 1)
-    if hasTabLine { drawTabs(on: canvas.part(Rect(y: 1, width: canvas.width, height: 1))) }
-    bodyTop = hasTabLine ? 2 : 1
     let messages = messageLines(width: canvas.width)
     let reserved = canvas.height >= 16 ? max(1, messages.count) : messages.count
-    let bottom = min(reserved + 1, canvas.height - bodyTop - 1)
-    let body = canvas.part(Rect(y: bodyTop, width: canvas.width, height: canvas.height - bodyTop - bottom))
-    drawBody(on: body)
+    let bottom = min(reserved + 1, canvas.height - (canvas.height > 7 ? 4 : 2))
+    drawBody(on: drawChrome(on: canvas, height: canvas.height - bottom))
     for (index, message) in messages.prefix(bottom - 1).enumerated() {
       drawMessage(message, on: canvas.part(Rect(y: canvas.height - bottom + index, width: canvas.width, height: 1)))
     }
@@ -43,7 +39,8 @@ extension ConsoleApp {
     }
     // A long menu scrolls rather than hide that the data is stale.
     let staleRows = stale != nil && canvas.height > 9 ? bottom - 1 : 0
-    menu?.draw(on: over.part(Rect(width: over.width, height: over.height - staleRows)))
+    let belowTabs = canvas.height >= 16 ? 1 : 0
+    menu?.draw(on: over.part(Rect(y: belowTabs, width: over.width, height: over.height - staleRows - belowTabs)))
     question?.dialog.draw(on: over)
   }
 
@@ -119,22 +116,6 @@ extension ConsoleApp {
 
   private func waiting(_ phases: Set<Operation.Phase>) -> Span {
     phases.contains(.stopped) ? Span(tr("needs attention"), .critical) : Span(tr("blocked"), .warning)
-  }
-
-  func tabBarTitles(_ titles: [String]) -> [String] { titles.enumerated().map { "\($0 + 1) \($1)" } }
-
-  private func drawTabs(on canvas: Canvas) {
-    if let tabs {
-      var x = 0
-      if top.tabs != nil {
-        let room = canvas.width / 3
-        x = canvas.text(" \(top.title) ", x: 0, .title, width: room)
-      }
-      TabBar(tabBarTitles(tabs.titles), selected: tabs.selected)
-        .draw(on: canvas.part(Rect(x: x, width: canvas.width - x, height: 1)))
-    } else {
-      canvas.text(" \(top.title)", .title)
-    }
   }
 
   private enum MessageLine {
@@ -219,6 +200,11 @@ extension ConsoleApp {
     for index in hints.indices { hints[index].isDimmed = hints[index].action.flatMap(surroundings.missingRole) != nil }
     // What the user may do comes first, where the line is too short for all.
     hints = hints.filter { !$0.isDimmed } + hints.filter(\.isDimmed)
+    // The menu has all the keys that do not fit.
+    if let index = hints.firstIndex(where: { $0.action == "actions" }) {
+      let hint = hints.remove(at: index)
+      if !top.isTyping, !top.isFlow { hints.insert(hint, at: min(index, stack.count > 1 ? 2 : 1)) }
+    }
     // The help key is more important than one more other key.
     let help =
       prompt.isOpen ? nil : (top.takesText ? book["global"].untyped : book["global"]).keys(for: "help").first?.label

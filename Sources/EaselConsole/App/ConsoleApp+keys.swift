@@ -16,23 +16,9 @@ extension ConsoleApp {
       if let requests = top.handle(key, surroundings) { return run(requests, from: number) }
       if key.typed != nil, top.takesText { return [] }
     }
-    if let digit = key.typed?.wholeNumberValue, digit > 0, !top.isTyping, let tabs {
-      guard tabs.titles.indices.contains(digit - 1) else {
-        note = (tr("there is no tab \(digit)"), false)
-        return []
-      }
-      return openTab(digit - 1)
-    }
     if let action = keys.action(for: key) {
       if refuses(action) { return [] }
-      return noticed(key, action) { app in
-        let own = app.book[app.top.keyMap.name].bindings.contains { $0.action == action }
-        if let request = RequestActions.request(of: action) {
-          return app.open(RequestActions.screen(request, tab: app.top.tab))
-        }
-        if !own, let effects = app.global(action) { return effects }
-        return app.run(app.top.perform(action, surroundings), from: number)
-      }
+      return noticed(key, action) { $0.perform(action) }
     }
     if book.effective(top.keyMap.name).action(for: key) != nil {
       note = (tr("this console is read-only"), true)
@@ -50,6 +36,47 @@ extension ConsoleApp {
     }
   }
 
+  /// Runs an action of a key or of a menu.
+  private mutating func perform(_ action: ActionID) -> [ConsoleEffect] {
+    let (number, surroundings) = (stack[stack.count - 1].number, surroundings)
+    if let shortcut = Shortcut.named(action) {
+      return run(shortcut.requests(for: top.subject, surroundings), from: number)
+    }
+    if action == "form.browse" {
+      guard let field = top.plainForm?.focused, let use = field.path else { return [] }
+      return open(FilePicker(use, title: field.label) { [.fill($0)] })
+    }
+    let isOwn = book[top.keyMap.name].bindings.contains { $0.action == action }
+    if !isOwn, let effects = global(action) { return effects }
+    return run(top.perform(action, surroundings), from: number)
+  }
+
+  /// The actions of the current screen, also those without a key.
+  private var actionMenu: Menu {
+    let (top, surroundings) = (top, surroundings)
+    let own = FormKeys.of(book[top.keyMap.name], top).bindings.filter { binding in
+      !["open", "tab.", "list."].contains(where: binding.action.rawValue.hasPrefix)
+    }
+    let items = own.compactMap { binding -> Menu.Item? in
+      let obstacle = top.obstacle(to: binding.action, surroundings)
+      guard obstacle != nil || offers(binding.action) else { return nil }
+      return Menu.Item(
+        binding.action, binding.help, key: binding.keys.first,
+        disabledReason: binding.changes && environment.isReadOnly ? tr("read-only") : obstacle)
+    }
+    let hasVerbs = environment.commandLine != nil && environment.hasSite && !top.isFlow
+    return Menu(
+      top.subject.map { tr("Actions on \($0.name)") } ?? tr("Actions"),
+      items + (hasVerbs ? [Menu.Item("verbs", tr("All commands ..."), key: .character(":"))] : []) + [
+        Menu.Item("help", tr("Help"), key: book["global"].keys(for: "help").first)
+      ])
+  }
+
+  /// Whether an action of the current screen has an effect now.
+  func offers(_ action: ActionID) -> Bool {
+    Shortcut.named(action)?.applies(to: top.subject) ?? true && top.offers(action)
+  }
+
   /// Says so if the user's role does not allow an action.
   mutating func refuses(_ action: ActionID) -> Bool {
     guard let refusal = surroundings.refusal(of: action) else { return false }
@@ -57,13 +84,12 @@ extension ConsoleApp {
     return true
   }
 
-  /// On a page without tabs, numbers open main tabs, except while a change is being edited.
+  /// Numbers open the main tabs, except while a change is being edited.
   private mutating func mainTab(_ key: Key) -> [ConsoleEffect] {
-    let shown = RootTab.shown(feed?.view)
-    guard environment.hasSite, !top.isFlow, let number = key.typed?.wholeNumberValue,
-      shown.indices.contains(number - 1)
-    else { return unknown(key) }
-    return root(shown[number - 1])
+    guard environment.hasSite, !top.isFlow, let number = key.typed?.wholeNumberValue, number < 10 else {
+      return unknown(key)
+    }
+    return root(RootTab.allCases[(number + 9) % 10])
   }
 
   /// Runs an action. If it has no visible effect, a message says why: no key is silent.
@@ -157,6 +183,8 @@ extension ConsoleApp {
       return []
     case "help":
       return open(HelpScreen(about: top, keys: book, hasTabs: tabs != nil))
+    case "actions": return run([.menu(actionMenu)], from: 0)
+    case "verbs": return open(CommandListScreen(about: top.subject, on: top.tab, surroundings))
     case "commands": return open(CommandLogScreen())
     case "mouse":
       var settings = environment.settings
@@ -173,9 +201,10 @@ extension ConsoleApp {
   var tabs: (titles: [String], selected: Int)? {
     if let own = top.tabs { return own }
     guard environment.hasSite, stack.count == 1 else { return nil }
-    let shown = RootTab.shown(feed?.view)
-    return (shown.map(\.title), shown.firstIndex(of: top.tab) ?? 0)
+    return (mainTabs.map(\.title), mainTabs.firstIndex(of: top.tab) ?? 0)
   }
+
+  var mainTabs: [RootTab] { RootTab.shown(feed?.view, open: stack[0].screen.tab) }
 
   mutating func openTab(_ index: Int) -> [ConsoleEffect] {
     guard let tabs, tabs.titles.indices.contains(index) else { return [] }
@@ -183,7 +212,7 @@ extension ConsoleApp {
       top.openTab(index, surroundings)
       return begin()
     }
-    return root(RootTab.shown(feed?.view)[index])
+    return root(mainTabs[index])
   }
 
   private mutating func cycleTab(_ step: Int) -> [ConsoleEffect] {
@@ -196,7 +225,7 @@ extension ConsoleApp {
     var screen = top
     let text = screen.lines(surroundings).map(\.text).joined(separator: "\n")
     let count = text.utf8.count
-    note = (tr(count, one: "copied \(count) byte", other: "copied \(count) bytes"), false)
+    note = (tr("sent \(count) bytes to the terminal's clipboard; if nothing arrives there, use :save"), false)
     return [.copy(text)]
   }
 
@@ -220,8 +249,7 @@ extension ConsoleApp {
     let outcome = open.handle(book.movement(key) == .left ? .escape : key)
     menu = outcome == .open ? open : nil
     guard case .chosen(let action) = outcome else { return [] }
-    let number = stack[stack.count - 1].number
-    return run(top.perform(action, surroundings), from: number)
+    return perform(action)
   }
 
   private mutating func handlePrompt(_ key: Key) -> [ConsoleEffect] {
@@ -253,16 +281,14 @@ extension ConsoleApp {
 
   mutating func handle(_ mouse: Mouse) -> [ConsoleEffect] {
     guard question == nil, menu == nil, !prompt.isOpen else { return [] }
-    if mouse.position.y == 1, bodyTop > 1, mouse.action == .press, let tabs {
-      guard
-        let hit = TabBar(tabBarTitles(tabs.titles), selected: tabs.selected).hit(x: mouse.position.x, width: size.width)
-      else { return [] }
-      return openTab(hit)
+    if mouse.action == .press, let bar = regions.tabBars.first(where: { $0.area.contains(mouse.position) }) {
+      guard let hit = bar.tabs.hit(x: mouse.position.x - bar.area.x, width: bar.area.width) else { return [] }
+      return !bar.isMain ? openTab(hit) : top.isFlow ? [] : root(mainTabs[hit])
     }
-    guard mouse.position.y >= bodyTop else { return [] }
+    guard regions.body.contains(mouse.position) else { return [] }
     let number = stack[stack.count - 1].number
     var moved = mouse
-    moved.position.y -= bodyTop
+    moved.position = Point(x: mouse.position.x - regions.body.x, y: mouse.position.y - regions.body.y)
     return run(top.handle(moved, surroundings), from: number)
   }
 }

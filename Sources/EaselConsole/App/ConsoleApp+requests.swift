@@ -37,6 +37,10 @@ extension ConsoleApp {
         effects += look()
         for screen in screens { effects += open(screen) }
       case .startEngine: effects += startEngine()
+      case .write(let text, let path): effects += write(text, to: path)
+      case .fill(let text):
+        for key in [Key.end, .control("u")] { _ = top.handle(key, surroundings) }
+        top.paste(text)
       case .transfer(let source): environment.transfers.start(source, environment)
       }
     }

@@ -52,8 +52,7 @@ package struct ConsoleApp: Application {
   var timing: [String: [PlanPreview.Timing]] = [:]
   /// The progress bars of running operations, by name: they never move back.
   var reached: [String: Double] = [:]
-  /// Where the body was last drawn, for the mouse.
-  var bodyTop = 2
+  var regions = Regions()
 
   package init(_ environment: ConsoleEnvironment) {
     self.environment = environment
@@ -128,8 +127,8 @@ package struct ConsoleApp: Application {
   /// The keys with an effect in the current state, for the hints. Global keys are always included.
   var offeredKeys: KeyMap {
     let top = top
-    let own = Set(top.keyMap.bindings.map(\.action))
-    return keys.filtered { !own.contains($0) || top.offers($0) }.hinted { top.hint($0) }
+    let own = Set(book[top.keyMap.name].bindings.map(\.action))
+    return keys.filtered { !own.contains($0) || offers($0) }.hinted { top.hint($0) }
   }
 
   private var silence: String {
@@ -316,6 +315,7 @@ package struct ConsoleApp: Application {
       guard let index = stack.firstIndex(where: { $0.number == number }) else { return [] }
       let requests = stack[index].screen.receive(reply, surroundings)
       return run(requests, from: number)
+    case .openTab(let index): return openTab(index)
     case .themeChanged(let name): return themeChanged(name)
     case .select(let row, let marks, let number):
       guard let index = stack.firstIndex(where: { $0.number == number }) else { return [] }

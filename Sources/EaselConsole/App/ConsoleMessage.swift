@@ -1,3 +1,5 @@
+package import EaselAgentProtocol
+package import EaselAppliance
 package import EaselClusterAPI
 package import EaselModel
 package import EaselPlans
@@ -21,6 +23,8 @@ package enum ConsoleMessage: Sendable {
   case submitted(Result<[Submission], EaselError>, command: String, from: Int)
   /// A reply for a screen, addressed by its number on the stack.
   case reply(Reply, to: Int)
+  /// In linear mode, one of the current screen's own tabs.
+  case openTab(Int)
   /// A theme's file was written.
   case themeChanged(String)
   /// In linear mode, the selected row of a screen and the marked rows for the next action.
@@ -50,6 +54,13 @@ package enum Reply: Sendable {
   /// A file with definitions and its text.
   case definitions(Result<(text: String, reading: DefinitionReading), EaselError>)
   case profileFolder(Result<CreatedProfileFolder, EaselError>)
+  case sticks(Result<[Stick], EaselError>)
+  /// The names in a folder.
+  case entries(Result<[String], EaselError>, of: String)
+  case workloads(Result<Workloads, EaselError>)
+  /// A cluster was polled on request; nil if that worked.
+  case polled(EaselError?)
+  case network(Result<[NetworkCheck], EaselError>)
   /// The completions of a path.
   case files([String], for: String)
   /// The Cluster API objects of a cluster.

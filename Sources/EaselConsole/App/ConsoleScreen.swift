@@ -52,6 +52,10 @@ enum Request {
   /// The site was created.
   case connect(then: [any ConsoleScreen])
   case startEngine
+  /// Writes a new file.
+  case write(String, to: String)
+  /// Replaces the text of the focused field on the current screen.
+  case fill(String)
   /// Begins to bring content into the site's store.
   case transfer(ContentTransfer.Source)
 }
@@ -100,6 +104,12 @@ protocol ConsoleScreen {
 
   /// Whether an action has an effect in the current state. Other keys explain why not, but are not hinted.
   func offers(_ action: ActionID) -> Bool
+  /// Why an action has no effect, for the menu; nil leaves it out there.
+  func obstacle(to action: ActionID, _ surroundings: Surroundings) -> String?
+  /// What the shortcuts of its key map act on.
+  var subject: Subject? { get }
+  /// What a wide terminal shows beside its list.
+  func detail(_ surroundings: Surroundings) -> (title: String, lines: [[Span]])?
   /// The hint for an action in the current state; nil uses the hint of its binding.
   func hint(_ action: ActionID) -> String?
   /// The full text of the selected line, for the message line.
@@ -162,6 +172,9 @@ extension ConsoleScreen {
   func offers(_ action: ActionID) -> Bool { true }
   func hint(_ action: ActionID) -> String? { nil }
   var footnote: String? { nil }
+  func obstacle(to action: ActionID, _ surroundings: Surroundings) -> String? { nil }
+  var subject: Subject? { nil }
+  func detail(_ surroundings: Surroundings) -> (title: String, lines: [[Span]])? { plainList?.detail }
   var plainForm: Form? { nil }
   var steps: FormSteps { FormSteps() }
   var plainIntro: String? { nil }
@@ -236,49 +249,6 @@ struct PlainLine {
 
   init(choice: Int?, identity: (() -> String)?, text: @escaping () -> String) {
     (self.choice, name, say) = (choice, identity, text)
-  }
-}
-
-/// The main tabs, in order.
-enum RootTab: String, CaseIterable, Sendable {
-  case overview, clusters, hosts, operations, profiles, events, audit, settings, content, accounts
-
-  /// The visible main tabs.
-  static func shown(_ site: SiteView?) -> [RootTab] {
-    // Simulated hosts need no content.
-    let stages = site?.isSimulated == false
-    let hasAccounts = site.map { !$0.snapshot.accounts.isEmpty || !$0.snapshot.managements.isEmpty } ?? false
-    return allCases.filter { ($0 != .content || stages) && ($0 != .accounts || hasAccounts) }
-  }
-
-  var title: String {
-    switch self {
-    case .overview: tr("Overview")
-    case .clusters: tr("Clusters")
-    case .hosts: tr("Hosts")
-    case .operations: tr("Operations")
-    case .profiles: tr("Profiles")
-    case .events: tr("Events")
-    case .audit: tr("Audit")
-    case .settings: tr("Settings")
-    case .content: tr("Content")
-    case .accounts: tr("Accounts")
-    }
-  }
-
-  var screen: any ConsoleScreen {
-    switch self {
-    case .overview: OverviewScreen()
-    case .clusters: ClustersScreen()
-    case .hosts: HostsScreen()
-    case .operations: OperationsScreen()
-    case .profiles: ProfilesScreen()
-    case .events: EventsScreen()
-    case .audit: AuditScreen()
-    case .settings: SettingsScreen()
-    case .content: ContentScreen()
-    case .accounts: AccountsScreen()
-    }
   }
 }
 

@@ -3,6 +3,9 @@ internal import EaselTerminal
 /// The global keys, the movement keys, and all key maps with the user's changes.
 struct KeyBook: Sendable {
   private var maps: [String: KeyMap]
+  /// By screen, the keys that the user has given to its actions. A global action does not have them there.
+  private var shadowed: [String: [Key]] = [:]
+  private var changed: Set<ActionID> = []
   /// The errors in the user's key file, for the message line.
   private(set) var problems: [String] = []
 
@@ -29,6 +32,7 @@ struct KeyBook: Sendable {
       Binding("history.forward", [.character("]")], tr("Forward in the history"), group: tr("Go")),
       Binding("tab.next", [.tab], tr("Next tab"), group: tr("Go")),
       Binding("tab.previous", [.backTab], tr("Previous tab"), group: tr("Go")),
+      Binding("actions", [.character("a")], tr("All actions of this page"), hint: tr("actions"), group: tr("Console")),
       Binding(
         "command", [.character(":")], tr("Command line: open any page, run any action"), hint: tr("go to"),
         group: tr("Console")),
@@ -48,6 +52,11 @@ struct KeyBook: Sendable {
     maps = [:]
     problems = found
     for map in [Self.move, Self.global] + Self.screens { maps[map.name] = map }
+    var changes = changes
+    // Its earlier name.
+    if let keys = changes.removeValue(forKey: "cluster.menu"), keys != ["a"] {
+      changes["actions"] = changes["actions"] ?? keys
+    }
     for (action, names) in changes.sorted(by: { $0.key < $1.key }) {
       let keys = names.compactMap { Key(name: $0) }
       if keys.count != names.count {
@@ -59,10 +68,28 @@ struct KeyBook: Sendable {
       for name in maps.keys where maps[name]?.rebind(ActionID(rawValue: action), to: keys) == true { known = true }
       if !known { problems.append(tr("keys: unknown action \(action)")) }
     }
+    yieldDefaults(to: Set(changes.keys.map(ActionID.init(rawValue:))))
     for map in maps.values.sorted(by: { $0.name < $1.name }) {
       problems += effective(map.name).problems.map { "keys: \($0)" }
     }
     problems += movementConflicts
+  }
+
+  /// A key that the user has given to an action is taken from the one that has it by default, so a file outlasts changes of the defaults.
+  private mutating func yieldDefaults(to changed: Set<ActionID>) {
+    guard !changed.isEmpty else { return }
+    self.changed = changed
+    func claimed(in name: String) -> [Key] {
+      self[name].bindings.filter { changed.contains($0.action) }.flatMap(\.keys)
+    }
+    let everywhere = claimed(in: "global")
+    for name in maps.keys where name != "move" {
+      let taken = claimed(in: name) + everywhere
+      for binding in self[name].bindings where !changed.contains(binding.action) {
+        _ = maps[name]?.rebind(binding.action, to: binding.keys.filter { !taken.contains($0) })
+      }
+      shadowed[name] = claimed(in: name)
+    }
   }
 
   /// Keys that the user assigned to a movement override a screen's default.
@@ -97,14 +124,17 @@ struct KeyBook: Sendable {
     CommandLogScreen.keys,
     SettingsScreen.keys, ThemeScreen.keys, ContentScreen.keys, ContentFilesScreen.keys, CompareScreen.keys,
     CompareScreen.changeKeys, EditScreen.keys, ApplyScreen.keys, PlanStepsScreen.keys, TextScreen.keys,
-  ].map(RequestActions.adding)
+    CommandScreen.keys, CommandListScreen.keys, FilePicker.keys, PodLogScreen.keys, ClusterSectionsScreen.keys,
+    PodScreen.keys,
+  ].map(Shortcut.adding)
 
   subscript(_ name: String) -> KeyMap { maps[name] ?? KeyMap(name, []) }
 
   /// The keys of a screen, then the global ones.
   func effective(_ name: String) -> KeyMap {
     if name == "global" || name == "move" { return self[name] }
-    return self[name].followed(by: self["global"])
+    let defaults = (shadowed[name] ?? []).filter { self["global"].action(for: $0).map(changed.contains) == false }
+    return self[name].followed(by: defaults.reduce(self["global"]) { $0.without($1) })
   }
 
   /// The standard form of a movement key.

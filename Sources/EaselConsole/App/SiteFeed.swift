@@ -15,7 +15,8 @@ package struct SiteFeed: Sendable {
     let known = last?.position ?? FeedPosition()
     let update = try site.send(GetSnapshot(feed: known))
     let details = SiteView.Details(
-      user: update.user, leader: update.leader, content: update.content, writeError: update.writeError)
+      user: update.user, leader: update.leader, content: update.content, writeError: update.writeError,
+      monitoring: update.monitoring ?? last?.view.details.monitoring ?? Monitoring())
     if let last, update.events.isEmpty, update.audit.isEmpty, last.view.snapshot.isSame(as: update.snapshot),
       last.view.details == details
     {
@@ -25,8 +26,9 @@ package struct SiteFeed: Sendable {
       update.snapshot, events: Array((update.events.reversed() + (last?.view.events ?? [])).prefix(keptEvents)),
       audit: Array((update.audit.reversed() + (last?.view.audit ?? [])).prefix(keptEvents)), after: last?.view)
     view.details = details
-    let position = FeedPosition(
+    var position = FeedPosition(
       event: update.events.last?.sequence ?? known.event, audit: update.audit.last?.sequence ?? known.audit)
+    position.monitoring = update.monitoringVersion
     return SiteFeed(view: view, position: position, serial: (last?.serial ?? 0) + 1)
   }
 

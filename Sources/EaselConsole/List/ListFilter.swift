@@ -1,6 +1,6 @@
 internal import EaselTerminal
 
-/// The filter after `/`: words that must all occur, `column:text` for one column, `~regex` for a pattern. `!` negates.
+/// The filter after `/`: words that must all occur, `column:text` for one column, `column:=text` for all of its text, `~regex` for a pattern. `!` negates.
 struct ListFilter {
   private enum Test {
     case text(bytes: [UInt8], column: String?)
@@ -55,7 +55,10 @@ struct ListFilter {
           candidates = texts(nil)
           return candidates.contains { Self.contains($0, whole) } == wanted
         }
-        return candidates.contains { Self.contains($0, needle) } == wanted
+        let isWhole = column != nil && needle.first == UInt8(ascii: "=")
+        return candidates.contains {
+          isWhole ? $0.lowercased().utf8.elementsEqual(needle.dropFirst()) : Self.contains($0, needle)
+        } == wanted
       case .pattern(let regex):
         return texts(nil).contains { (try? regex.firstMatch(in: $0)) != nil } == wanted
       }

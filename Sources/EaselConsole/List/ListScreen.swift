@@ -12,6 +12,8 @@ protocol ListScreen: ConsoleScreen {
   func open(_ row: Row, _ surroundings: Surroundings) -> [Request]
   /// Whether one of its actions has an effect on the selected row; nil if the list is empty.
   func offers(_ action: ActionID, _ row: Row?) -> Bool
+  /// What a wide terminal shows of the selected row; nil for its columns.
+  func detail(of row: Row, _ site: SiteView) -> (title: String, lines: [[Span]])?
   /// Its actions.
   mutating func act(_ action: ActionID, _ surroundings: Surroundings) -> [Request]
 }
@@ -46,6 +48,11 @@ extension ListScreen {
   }
 
   func offers(_ action: ActionID, _ row: Row?) -> Bool { true }
+  func detail(of row: Row, _ site: SiteView) -> (title: String, lines: [[Span]])? { nil }
+
+  func detail(_ surroundings: Surroundings) -> (title: String, lines: [[Span]])? {
+    surroundings.site.flatMap { site in list.selected.flatMap { detail(of: $0, site) } } ?? list.detail
+  }
 
   mutating func paste(_ text: String) { list.filter.paste(text) }
 

@@ -73,7 +73,7 @@ struct ListColumn<Row>: Sendable {
     var layout = layout
     let times = TimeWords.current
     layout.short = Column.Short(
-      time == .real && times.isSimulated ? tr("REAL") : title,
+      time == .real ? layout.title : title,
       width: time == .date ? TimeWords.dateWidth : times.clockWidth)
     layout.title = "\(title) (\(times.zoneName))"
     layout.minimum = times.momentWidth
@@ -99,6 +99,13 @@ protocol FilterableList {
   /// The identity of a visible row by index.
   func identity(at place: Int) -> String?
   var columnNames: [String] { get }
+  /// All columns of the selected row, in full.
+  var detail: (title: String, lines: [[Span]])? { get }
+  func lines() -> [PlainLine]
+  mutating func draw(on canvas: Canvas)
+  mutating func handle(_ key: Key) -> Bool
+  /// Whether the selected row was clicked.
+  mutating func click(_ mouse: Mouse) -> Bool
   mutating func perform(_ action: ActionID) -> Bool
   mutating func clearFilter() -> Bool
   mutating func narrow(_ text: String)
@@ -234,7 +241,7 @@ struct ObjectList<Row>: FilterableList {
   static var bindings: [Binding] {
     [
       Binding(
-        "list.filter", [.character("/")], tr("Filter: text, !not, ~regex or column:text; Tab completes"),
+        "list.filter", [.character("/")], tr("Filter: text, !not, ~regex, column:text or column:=all; Tab completes"),
         hint: tr("filter"), group: tr("List")),
       Binding("list.sort", [.character("s")], tr("Sort by the next column"), group: tr("List")),
       Binding("list.reverse", [.character("S")], tr("Reverse the order"), group: tr("List")),
@@ -308,6 +315,8 @@ struct ObjectList<Row>: FilterableList {
     narrow("")
     return true
   }
+
+  mutating func click(_ mouse: Mouse) -> Bool { handle(mouse) != nil }
 
   /// Returns the row that was clicked.
   mutating func handle(_ mouse: Mouse) -> Row? {
