@@ -63,7 +63,7 @@ package struct WorkflowArgument: Sendable {
 
 /// A workflow in the console. Its texts are in the catalogue of translations; `{1}` stands for the subject's name.
 package struct WorkflowAction: Sendable {
-  /// Its key on the page of a cluster; nil where a screen opens it by another action.
+  /// Its key on the page of a cluster; nil if it is only in the menu, or a screen opens it by another action.
   package var key: Character?
   /// In the menu and in help.
   package let label: String

@@ -11,7 +11,7 @@ extension Workflow {
       .acceptChanges,
       summary: "Keep the files and objects that were changed or deleted by hand, instead of repairing them",
       action: WorkflowAction(
-        key: "K", label: "Accept changes made by hand", title: "Accept the changes in {1}", confirm: "Accept")),
+        label: "Accept changes made by hand", title: "Accept the changes in {1}", confirm: "Accept")),
     admit: { try $0.admitAcceptance() },
     steps: [
       WorkflowStep(

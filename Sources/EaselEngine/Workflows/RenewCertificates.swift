@@ -12,7 +12,7 @@ extension Workflow {
       .renewCertificates,
       summary: "Renew the certificates of control planes and kubelets, also after they have expired", role: .operator,
       action: WorkflowAction(
-        key: "N", label: "Renew the certificates", title: "Renew the certificates of {1}", confirm: "Renew")),
+        label: "Renew the certificates", title: "Renew the certificates of {1}", confirm: "Renew")),
     // The restarts of a healthy cluster's components are no failure.
     phase: {
       $0.repair?.stillFailing != nil || $0.joinedMachines.contains(where: $0.hasExpiredCertificate) ? nil : .running

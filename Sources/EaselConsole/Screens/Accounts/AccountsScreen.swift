@@ -34,7 +34,7 @@ struct AccountsScreen: ListScreen {
   var tab: RootTab { .accounts }
   var keyMap: KeyMap { Self.keys }
   var list = ObjectList<Row>(
-    Self.columns, empty: tr("No accounts yet. Press a to add the first one."),
+    Self.columns, empty: tr("No accounts yet. Press c to add the first one."),
     identity: { ($0.account == nil ? "management/" : "account/") + $0.name })
 
   static let keys = KeyMap(
@@ -42,12 +42,12 @@ struct AccountsScreen: ListScreen {
     [
       Binding("open", [.enter], tr("Show the clusters that use it"), hint: tr("clusters"), group: tr("Account")),
       Binding(
-        "account.add", [.character("a")], tr("Add an account"), hint: tr("add"), group: tr("Account"), changes: true),
+        "account.add", [.character("c")], tr("Add an account"), hint: tr("add"), group: tr("Account"), changes: true),
       Binding(
         "account.renew", [.character("e")], tr("Replace its credentials"), hint: tr("credentials"),
         group: tr("Account"), changes: true),
       Binding(
-        "account.check", [.character("t")], tr("Ask the environment about its credentials"), hint: tr("check"),
+        "account.check", [.character("C")], tr("Ask the environment about its credentials"), hint: tr("check"),
         group: tr("Account")),
       Binding(
         "account.remove", [.character("D")], tr("Remove the account or the management cluster"), hint: tr("remove"),

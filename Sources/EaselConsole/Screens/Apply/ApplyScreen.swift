@@ -35,7 +35,7 @@ struct ApplyScreen: ConsoleScreen {
             All of it is planned together; nothing changes until you confirm the plan.
             """
           ),
-        placeholder: importsProfile ? "/home/you/shop" : "/home/you/edge.yaml", completes: true)
+        placeholder: importsProfile ? "/home/you/shop" : "/home/you/edge.yaml", completes: true, path: .input)
     ])
   }
 
@@ -51,7 +51,7 @@ struct ApplyScreen: ConsoleScreen {
     "apply",
     [
       Binding("apply.again", [.character("r")], tr("Reload the file"), hint: tr("reload"), group: tr("Apply")),
-      Binding("apply.file", [.character("f")], tr("Another file"), hint: tr("another file"), group: tr("Apply")),
+      Binding("apply.file", [.character("<")], tr("Another file"), hint: tr("another file"), group: tr("Apply")),
     ])
 
   mutating func begin(_ surroundings: Surroundings) -> [Request] {
@@ -187,8 +187,11 @@ extension Request {
   static func readDefinitions(at path: String, named name: String) -> Request {
     .run(
       {
-        let text = try $0.files.read(path: path)
-        return (text, $0.files.parse(text, file: name))
+        let files = $0.files
+        return try files.using([path], writes: false) {
+          let text = try files.read(path: path)
+          return (text, files.parse(text, file: name))
+        }.value
       }, then: Reply.definitions)
   }
 }

@@ -65,7 +65,7 @@ struct CompareScreen: ConsoleScreen {
 
   private static let pageKeys = [
     Binding(
-      "compare.all", [.character("a")], tr("Show all fields, or only those that differ"), hint: tr("all"),
+      "compare.all", [.character("*")], tr("Show all fields, or only those that differ"), hint: tr("all"),
       group: tr("Compare")),
     Binding("page.pager", [.character("p")], tr("Open the page in $PAGER"), group: tr("Compare")),
   ]
@@ -74,7 +74,7 @@ struct CompareScreen: ConsoleScreen {
     "compare",
     [
       Binding(
-        "compare.older", [.character("o")], tr("Previous change"), hint: tr("older"), group: tr("Compare")),
+        "compare.older", [.character("N")], tr("Previous change"), hint: tr("older"), group: tr("Compare")),
       Binding(
         "compare.newer", [.character("n")], tr("Next change"), hint: tr("newer"), group: tr("Compare")),
     ] + pageKeys)

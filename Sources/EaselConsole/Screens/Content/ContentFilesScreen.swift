@@ -27,9 +27,9 @@ struct ContentFilesScreen: ConsoleScreen {
     "content-files",
     [
       Binding(
-        "content.verify", [.character("v")], tr("Verify the digest of every file"), hint: tr("verify"),
+        "content.verify", [.character("C")], tr("Verify the digest of every file"), hint: tr("verify"),
         group: tr("Content")),
-      Binding("content.stop", [.character("x")], tr("Stop comparing"), group: tr("Content")),
+      Binding("content.stop", [.character("A")], tr("Stop comparing"), group: tr("Content")),
     ] + ObjectList<ContentRow>.bindings)
 
   var isTyping: Bool { list.filter.isEditing }
@@ -95,6 +95,9 @@ struct ContentFilesScreen: ConsoleScreen {
     case "open":
       return list.selected.map { [.say("sha256 \($0.item.sha256)  \($0.item.path)", isProblem: false)] } ?? []
     case "content.verify":
+      guard content.path.hasPrefix("/") || surroundings.site?.isSimulated != true else {
+        return [.say(content.path, isProblem: false)]
+      }
       guard queue == nil else { return [.say(tr("the files are already being verified"), isProblem: false)] }
       queue = items.reversed()
       return next(surroundings)

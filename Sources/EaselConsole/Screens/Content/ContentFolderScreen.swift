@@ -26,7 +26,7 @@ struct ContentFolderScreen: FormScreen {
         "folder", tr("Folder"), .text(TextField(now, limit: 4096)),
         help: tr(
           "A folder on this machine: content.json, and the Kubernetes binaries and images that it lists."),
-        placeholder: example)
+        placeholder: example, path: .input)
     ])
   }
 
@@ -51,7 +51,14 @@ struct ContentFolderScreen: FormScreen {
       isReading = true
       problem = nil
 
-      return [.send(GetContent(folder: surroundings.files.absolute(folder)), then: Reply.content)]
+      let path = surroundings.files.absolute(folder)
+      return [
+        .run(
+          { environment in
+            try environment.files.using([path], writes: false) { try environment.client.send(GetContent(folder: path)) }
+              .value
+          }, then: Reply.content)
+      ]
     default: return []
     }
   }

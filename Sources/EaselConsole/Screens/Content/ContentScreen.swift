@@ -25,17 +25,17 @@ struct ContentScreen: ConsoleScreen {
     "content",
     [
       Binding(
-        "content.download", [.character("d")], tr("Download a Kubernetes version"), hint: tr("download"),
+        "content.download", [.character("c")], tr("Download a Kubernetes version"), hint: tr("download"),
         group: tr("Content"), changes: true),
       Binding(
-        "content.import", [.character("i")], tr("Import content from a stick or a folder"), hint: tr("import"),
+        "content.import", [.character("<")], tr("Import content from a stick or a folder"), hint: tr("import"),
         group: tr("Content"), changes: true),
       Binding(
-        "content.halt", [.character("x")], tr("Stop the running transfer"), hint: tr("stop"), group: tr("Content")),
-      Binding("content.files", [.character("f")], tr("All files, with their digests"), group: tr("Content")),
+        "content.halt", [.character("A")], tr("Stop the running transfer"), hint: tr("stop"), group: tr("Content")),
+      Binding("content.files", [.character("*")], tr("All files, with their digests"), group: tr("Content")),
       Binding("content.again", [.character("r")], tr("Reload the index"), group: tr("Content")),
       Binding(
-        "content.folder", [.character("c")], tr("Set another folder that hosts install from"), hint: tr("folder"),
+        "content.folder", [], tr("Set another folder that hosts install from"), hint: tr("folder"),
         group: tr("Content"), changes: true),
     ] + ObjectList<ContentVersion>.bindings)
 
@@ -86,6 +86,12 @@ struct ContentScreen: ConsoleScreen {
 
   mutating func receive(_ reply: Reply, _ surroundings: Surroundings) -> [Request] {
     switch reply {
+    case .content(.success(let found)) where found.index.items.isEmpty && surroundings.site?.isSimulated == true:
+      (content, problem) = (
+        SiteContent(
+          path: tr("simulated: these files do not exist"), index: .synthetic(versions: VersionCatalog.simulatedVersions)
+        ), nil
+      )
     case .content(.success(let found)): (content, problem) = (found, nil)
     case .content(.failure(let error)): (content, problem) = (nil, error)
     case .contentSettings(.success(let settings)):
@@ -112,7 +118,7 @@ struct ContentScreen: ConsoleScreen {
       return [.open(ContentFilesScreen(content, of: version))]
     case "content.files": return content.map { [.open(ContentFilesScreen($0))] } ?? []
     case "content.download", "content.import":
-      if isMoving { return [.say(tr("a transfer is already running: x stops it"), isProblem: false)] }
+      if isMoving { return [.say(tr("a transfer is already running: A stops it"), isProblem: false)] }
       return [.open(action == "content.import" ? ContentFolderScreen(.bringIn) : ContentDownloadScreen())]
     case "content.halt":
       surroundings.environment.transfers.current.withLock { $0?.isCancelled = true }
@@ -155,7 +161,7 @@ struct ContentScreen: ConsoleScreen {
     return surroundings.isReadOnly
       ? tr("Easel downloads what a cluster needs when you create it.")
       : tr(
-        "Easel downloads what a cluster needs when you create it. Press d to download it earlier, or i to import it.")
+        "Easel downloads what a cluster needs when you create it. Press c to download it earlier, or < to import it.")
   }
 
   mutating func draw(on canvas: Canvas, _ surroundings: Surroundings) {

@@ -34,11 +34,18 @@ final class Transfers: Sendable {
         switch source {
         case .version(let version):
           try environment.client.send(PullContent(ContentSelection(versions: [version])), observer: observe).summary
-        case .folder(let path): try environment.client.send(AddContent(from: path), observer: observe).summary
+        case .folder(let path): try add(path, environment)
         }
       }
       current.withLock { $0?.end = end.mapError(EaselError.init(wrapping:)) }
     }
+  }
+
+  private func add(_ path: String, _ environment: ConsoleEnvironment) throws -> String {
+    let (added, note) = try environment.files.using([path], writes: false) {
+      try environment.client.send(AddContent(from: path), observer: observe)
+    }
+    return added.summary + note.prefixed(". ")
   }
 
   @Sendable private func observe(_ event: RequestEvent) -> Bool? {

@@ -39,7 +39,7 @@ struct EditScreen: ConsoleScreen {
     [
       Binding("open", [.enter, .character("e")], tr("Edit again"), hint: tr("edit again"), group: tr("Edit")),
       Binding(
-        "edit.restart", [.character("n")], tr("Start over from the current definition"), hint: tr("start over"),
+        "edit.restart", [.character("r")], tr("Start over from the current definition"), hint: tr("start over"),
         group: tr("Edit")),
     ])
 

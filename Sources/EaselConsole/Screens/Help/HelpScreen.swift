@@ -85,7 +85,9 @@ struct HelpScreen: ConsoleScreen {
       ]
     }
     lines.append([])
-    if form == nil, hasTabs { lines.append([Span(tr("Numbers open the tabs on the second line."), .muted)]) }
+    if form == nil, hasSite {
+      lines.append([Span(tr("Numbers open the main tabs. Actions without a key are in the menu of actions."), .muted)])
+    }
     if !hasSite, form == nil { lines.append([Span(tr("Numbers select by position."), .muted)]) }
     lines.append([Span(tr("Ctrl-L redraws, Ctrl-Z suspends, Ctrl-C twice quits."), .muted)])
     if hasSite {

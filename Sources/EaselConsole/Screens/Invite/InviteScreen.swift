@@ -23,7 +23,7 @@ struct InviteScreen: ConsoleScreen {
     [
       Binding("open", [.enter], tr("Accept the selected host"), hint: tr("accept"), group: tr("Invitation")),
       Binding(
-        "invite.new", [.character("n")], tr("Create an invitation for one host"), hint: tr("new code"),
+        "invite.new", [.character("c")], tr("Create an invitation for one host"), hint: tr("new code"),
         group: tr("Invitation"),
         changes: true),
       Binding(
@@ -90,7 +90,7 @@ struct InviteScreen: ConsoleScreen {
     problem = nil
     if action == "invite.new" { return [Self.ask { try $0.send(Invite()) }] }
     if action == "invite.copy", let issued {
-      return [.effect(.copy(issued.command)), .say(tr("copied"), isProblem: false)]
+      return External.copy(issued.command)
     }
     guard let registration else {
       return [.say(tr("no host is waiting"), isProblem: false)]

@@ -10,11 +10,12 @@ enum WorkflowActions {
   }
 
   static let all: [Entry] = WorkflowCommand.all.compactMap { command in
-    guard command.subject == .cluster, let action = command.action, let key = action.key else { return nil }
+    guard command.subject == .cluster, let action = command.action else { return nil }
     let id = ActionID(rawValue: "cluster.\(command.path[0])")
     return Entry(
       verb: command.verb,
-      binding: Binding(id, [.character(key)], translated(action.label), group: tr("Cluster"), changes: true))
+      binding: Binding(
+        id, action.key.map { [.character($0)] } ?? [], translated(action.label), group: tr("Cluster"), changes: true))
   }
 
   /// Whether a workflow may start although an operation has not ended; its plan says what becomes of that.

@@ -9,6 +9,7 @@ struct WorkflowScreen: FormScreen {
   var form: Form
   let plan: @Sendable (_ arguments: [String: String]) -> PlanScreen
   var tab: RootTab { .clusters }
+  var steps: FormSteps { .only(tr("plan")) }
 
   /// Every choice is valid.
   mutating func validate() {}
