@@ -124,6 +124,11 @@ extension PlainConsole {
       await press(.control("p"))
       return .changes
     case "again": return .page
+    case "browse" where form.fields.contains { $0.path != nil }:
+      let index = form.focused?.path != nil ? form.focus : form.fields.firstIndex { $0.path != nil } ?? 0
+      await press(
+        Array(repeating: index < form.focus ? .backTab : .tab, count: abs(index - form.focus)) + [.control("o")])
+      return .page
     default: break
     }
     guard words.isDigits else {

@@ -21,12 +21,13 @@ extension PlainConsole {
       "open", "list.mark", "list.unmark", "leave", "help", "quit",
     ])
     if !app.environment.hasTerminal { hidden.formUnion(Self.ofPrograms) }
-    let own = Set(app.top.keyMap.bindings.map(\.action))
+    let own = Set(app.book[app.top.keyMap.name].bindings.map(\.action))
     return app.keys.bindings.filter { binding in
       let action = binding.action
-      if hidden.contains(action) { return false }
+      // One without a key is in the menu.
+      if hidden.contains(action) || binding.keys.isEmpty { return false }
       if app.top.actsOnRow(action) { return page.count > 0 }
-      return !own.contains(action) || app.top.offers(action)
+      return !own.contains(action) || app.offers(action)
     }
   }
 
@@ -45,7 +46,7 @@ extension PlainConsole {
     if word.count == 1, let key = word.first {
       return bindings.first { $0.keys.contains(.character(key)) }
     }
-    let own = Set(user.app.top.keyMap.bindings.map(\.action))
+    let own = Set(user.app.book[user.app.top.keyMap.name].bindings.map(\.action) + ["actions"])
     return bindings.first { binding in
       guard own.contains(binding.action), !binding.keys.isEmpty else { return false }
       return Self.word(of: binding.action) == word.lowercased()

@@ -8,8 +8,11 @@ extension PlainConsole {
     let words = text.hasPrefix(":") ? String(text.dropFirst()) : text
     let surroundings = user.app.surroundings
     let meant = Destination.brief(words)
-    if Destination.typed(meant, surroundings) != nil { return await hand(words) }
     let found = Destination.matches(meant, surroundings)
+    if Destination.typed(meant, surroundings) != nil || found.isEmpty && Destination.command(words, surroundings) != nil
+    {
+      return await hand(words)
+    }
     if let destination = Self.meaning(of: meant, among: found) {
       if case .global(let action) = destination.action, let refusal = refusal(of: action, destination.words) {
         return refusal

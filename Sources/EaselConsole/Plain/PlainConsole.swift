@@ -204,10 +204,9 @@ package final class PlainConsole {
     if let form = app.top.plainForm { return await answer(form, words) }
     if words.isDigits { return await open(words) }
     if let outcome = await act(words.split(separator: " ").map(String.init)) { return outcome }
-    if let tabs = app.tabs, let index = tabs.titles.firstIndex(where: { $0.lowercased() == words.lowercased() }),
-      index < 9
-    {
-      await press(.character(Character("\(index + 1)")))
+    if let tabs = app.tabs, let index = tabs.titles.firstIndex(where: { $0.lowercased() == words.lowercased() }) {
+      user.mailbox.post(.openTab(index))
+      await user.settle()
       return .changes
     }
     return await go(words)

@@ -216,6 +216,7 @@ extension PlainConsole {
       let words =
         (app.top.steps.hasPrevious ? ["previous"] : [])
         + (app.top.draft != nil && app.top.offers("form.clear") ? ["clear"] : [])
+        + (app.top.plainForm?.fields.contains { $0.path != nil } == true ? ["browse"] : [])
       return ([tr("a number to fill in a field"), "next"] + words + ["again", leave]).joined(separator: ", ")
     }
     var words = page.count == 0 ? [] : [tr("a number opens")]

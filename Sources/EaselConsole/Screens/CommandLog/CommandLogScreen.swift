@@ -31,10 +31,7 @@ struct CommandLogScreen: ConsoleScreen {
 
   mutating func perform(_ action: ActionID, _ surroundings: Surroundings) -> [Request] {
     guard action == "commands.copy" else { return [] }
-    return [
-      .effect(.copy(surroundings.commands.map(\.command).joined(separator: "\n"))),
-      .say(tr("copied"), isProblem: false),
-    ]
+    return External.copy(surroundings.commands.map(\.command).joined(separator: "\n"))
   }
 
   mutating func lines(_ surroundings: Surroundings) -> [PlainLine] {

@@ -92,7 +92,7 @@ struct LogScreen: ConsoleScreen {
     case "log.previous": return find(backward: true)
     case "log.follow": pager.follows.toggle()
     case "log.wrap": pager.wraps.toggle()
-    case "log.copy": return [.effect(.copy(texts.joined(separator: "\n"))), .say(tr("copied"), isProblem: false)]
+    case "log.copy": return External.copy(texts.joined(separator: "\n"))
     case "log.pager": return External.show(texts.joined(separator: "\n"), named: "log.txt", surroundings)
     default: break
     }

@@ -93,7 +93,7 @@ struct PlanScreen: ConsoleScreen {
         "plan.again", [.character("r")], tr("Refresh the plan for the current state"), hint: tr("refresh"),
         group: tr("Plan")),
       Binding(
-        "plan.steps", [.character("s")], tr("Show the steps of each task on each host"), hint: tr("steps"),
+        "plan.steps", [.character("*")], tr("Show the steps of each task on each host"), hint: tr("steps"),
         group: tr("Plan")),
       Binding("plan.compare", [.character("=")], tr("Compare with the current definition"), group: tr("Plan")),
       Binding("plan.pager", [.character("p")], tr("Open the plan in $PAGER"), group: tr("Plan")),
@@ -167,6 +167,7 @@ struct PlanScreen: ConsoleScreen {
 
   private func compose(_ surroundings: Surroundings) -> [[Span]] {
     var lines = preface
+    if case .success(let plans) = plans, plans.count == 1 { lines = PlanLines.head(plans[0]) + preface }
     if let stale {
       let why = tr("This plan is stale: \(stale.words).")
       let next =
@@ -179,7 +180,9 @@ struct PlanScreen: ConsoleScreen {
     case .success(let plans):
       for (number, plan) in plans.enumerated() {
         let learnt = surroundings.site.map { LearntTimes(plan.operation, in: $0.snapshot.operations) }
-        if plans.count > 1 { lines.append([Span(tr("Change \(number + 1) of \(plans.count)"), .muted)]) }
+        if plans.count > 1 {
+          lines += [[Span(tr("Change \(number + 1) of \(plans.count)"), .muted)]] + PlanLines.head(plan)
+        }
         lines += PlanLines.lines(plan, learnt: learnt)
         if number < plans.count - 1, lines.last?.isEmpty == false { lines.append([]) }
       }
@@ -266,9 +269,7 @@ struct PlanScreen: ConsoleScreen {
     case "plan.pager":
       return External.show(lines.map(\.plainText).joined(separator: "\n"), named: "plan.txt", surroundings)
     case "plan.copy":
-      return [
-        .effect(.copy(lines.map(\.plainText).joined(separator: "\n"))), .say(tr("copied the plan"), isProblem: false),
-      ]
+      return External.copy(lines.map(\.plainText).joined(separator: "\n"))
     case "plan.command":
       let command = CommandText.text(
         changes, site: surroundings.site?.snapshot, definition: surroundings.files.definition)
@@ -316,7 +317,12 @@ struct PlanScreen: ConsoleScreen {
     }
     Pager(lines).draw(&pager, on: text)
     let bottom = canvas.part(Rect(x: 1, y: text.height, width: canvas.width - 1, height: canvas.height - text.height))
-    if bottom.height > 1 { bottom.rule(y: 0) }
+    if bottom.height > 1 {
+      bottom.rule(y: 0)
+      let more = tr(
+        pager.linesBelow, one: " \(pager.linesBelow) more line: PgDn ", other: " \(pager.linesBelow) more lines: PgDn ")
+      if pager.linesBelow > 0 { bottom.text(more, x: max(0, bottom.width - CellText.width(of: more) - 2), .accent) }
+    }
     if let typed, bottom.height > 2 {
       let place = names.count > 1 ? " (\(namesTyped + 1)/\(names.count))" : ""
       let end = bottom.text(tr("Type \(typed) to confirm: ") + place, y: 1, .heading, width: bottom.width * 2 / 3)

@@ -43,7 +43,7 @@ struct PlanStepsScreen: ConsoleScreen {
         "open", [.enter], tr("Show the task's full plan: files, commands, checks"), hint: tr("full plan"),
         group: tr("Steps")),
       Binding("steps.fold", [.space], tr("Expand or collapse"), hint: tr("expand"), group: tr("Steps")),
-      Binding("steps.all", [.character("a")], tr("Expand or collapse all"), hint: tr("all"), group: tr("Steps")),
+      Binding("steps.all", [.character("*")], tr("Expand or collapse all"), hint: tr("all"), group: tr("Steps")),
     ])
 
   private static func items(_ plan: PlanPreview, number: Int, isOneOfMany: Bool) -> [TreeItem] {

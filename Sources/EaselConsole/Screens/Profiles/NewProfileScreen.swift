@@ -1,3 +1,4 @@
+internal import struct EaselClusterAPI.Environment
 internal import EaselModel
 internal import EaselTerminal
 
@@ -19,7 +20,15 @@ struct NewProfileScreen: FormScreen {
     base = nil
     var packs: [Pack] = []
     do { packs = try surroundings.files.packs() } catch { problem = EaselError(wrapping: error) }
-    let options = packs.map { Option($0.name, $0.name, detail: $0.description) }
+    // What works only in one environment comes last.
+    let clouds = Set(Environment.all.flatMap(\.packs)).filter { name in
+      !Environment.all.allSatisfy { $0.packs.contains(name) }
+    }
+    let options =
+      packs.filter { !clouds.contains($0.name) }.map { Option($0.name, $0.name, detail: $0.description) }
+      + packs.filter { clouds.contains($0.name) }.map {
+        Option($0.name, $0.name, detail: tr("cloud: \($0.description)"))
+      }
     form = Form([
       Field("name", tr("Name"), .text(TextField("", limit: 40)), help: tr("The profile's name."), placeholder: "shop"),
       Field(

@@ -8,7 +8,7 @@ enum ProfileActions {
       "profile.version", [.character("e")], tr("Edit its values as a new version"), hint: tr("edit"),
       group: tr("Profile"), changes: true),
     Binding(
-      "profile.rollout", [.character("r")], tr("Roll this version out to the profile's clusters"), hint: tr("roll out"),
+      "profile.rollout", [.character("u")], tr("Roll this version out to the profile's clusters"), hint: tr("roll out"),
       group: tr("Profile"), changes: true),
   ]
 

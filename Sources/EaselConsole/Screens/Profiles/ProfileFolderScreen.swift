@@ -26,7 +26,7 @@ struct ProfileFolderScreen: ConsoleScreen {
       Binding(
         "open", [.enter, .character("e")], tr("Edit the file in $EDITOR"), hint: tr("edit"), group: tr("Profile")),
       Binding(
-        "profile.add", [.character("a")], tr("Check the folder and add it to the site"), hint: tr("add to the site"),
+        "profile.add", [.character("c")], tr("Check the folder and add it to the site"), hint: tr("add to the site"),
         group: tr("Profile"), changes: true),
     ])
 

@@ -41,10 +41,10 @@ struct ProfilesScreen: ListScreen {
     [
       Binding("open", [.enter], tr("Show the profile"), hint: tr("open"), group: tr("Profile")),
       Binding(
-        "profile.create", [.character("n")], tr("Build a profile from packs"), hint: tr("new"), group: tr("Profile"),
+        "profile.create", [.character("c")], tr("Build a profile from packs"), hint: tr("new"), group: tr("Profile"),
         changes: true),
       Binding(
-        "profile.import", [.character("i")], tr("Import a folder, or an export of Palette"), hint: tr("import"),
+        "profile.import", [.character("<")], tr("Import a folder, or an export of Palette"), hint: tr("import"),
         group: tr("Profile"),
         changes: true),
     ] + ProfileActions.bindings + [
@@ -52,7 +52,7 @@ struct ProfilesScreen: ListScreen {
         "profile.compare", [.character("=")], tr("Compare the two marked profiles"), hint: tr("compare"),
         group: tr("Profile")),
       Binding(
-        "profile.clusters", [.character("c")], tr("Clusters that use it"), hint: tr("clusters"), group: tr("Profile")),
+        "profile.clusters", [.character("t")], tr("Clusters that use it"), hint: tr("clusters"), group: tr("Profile")),
     ]
       + ObjectList<Row>.markBindings)
 

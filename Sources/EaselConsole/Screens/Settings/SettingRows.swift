@@ -60,6 +60,8 @@ enum SettingRows {
         "settings.hosts", tr("Hosts"), "\(site.snapshot.hosts.count)",
         tr("\(site.capacity.free) free"), hint: tr("Enter lists them"))
       engine(site, surroundings, &rows)
+      choice("site.backup-every", tr("Backups of clusters"), BackupRow.schedule(site), hint: tr("Enter changes it"))
+      choice("site.backup", tr("Backup of the site"), tr("keys, secrets and snapshots"), hint: tr("Enter saves one"))
       if !site.isSimulated {
         choice(
           "settings.content", tr("Content"), site.details.content?.folder ?? "",
@@ -106,12 +108,12 @@ enum SettingRows {
         SettingRow(
           label: tr("Lease epoch"), value: "\(lease.epoch)", note: tr("increases with each new leader")))
     } else if surroundings.isReadOnly {
-      rows.append(SettingRow(label: tr("Engine"), value: tr("none running"), style: .muted))
+      rows.append(SettingRow(label: tr("Engine"), value: tr("idle"), style: .muted))
     } else {
       let waits = site.unfinished.count(where: \.status.phase.isMoving)
       rows.append(
         SettingRow(
-          label: tr("Engine"), value: tr("none running"),
+          label: tr("Engine"), value: waits == 0 ? tr("idle") : tr("none running"),
           note: waits == 0 ? tr("starts with the next change") : "", hint: tr("Enter starts one"),
           style: waits == 0 ? .muted : .critical, action: "settings.engine"))
     }

@@ -17,10 +17,10 @@ struct SettingsScreen: ConsoleScreen {
         "open", [.enter], tr("Change or open the selected setting"), hint: tr("change"),
         group: tr("Settings")),
       Binding(
-        "settings.theme", [.character("t")], tr("Choose a theme, with a preview"), hint: tr("theme"),
+        "settings.theme", [], tr("Choose a theme, with a preview"), hint: tr("theme"),
         group: tr("Settings")),
       Binding(
-        "settings.time", [.character("z")], tr("Time in UTC, local or both"), hint: tr("time"), group: tr("Settings")),
+        "settings.time", [], tr("Time in UTC, local or both"), hint: tr("time"), group: tr("Settings")),
     ])
 
   /// The selectable indices of `rows`.
@@ -47,7 +47,7 @@ struct SettingsScreen: ConsoleScreen {
       guard choices.indices.contains(scroll.selected), let chosen = rows[choices[scroll.selected]].action else {
         return []
       }
-      return perform(chosen, surroundings)
+      return Shortcut.named(chosen)?.requests(for: nil, surroundings) ?? perform(chosen, surroundings)
     case "settings.theme": return [.open(ThemeScreen(surroundings))]
     case "settings.time":
       return [
@@ -126,6 +126,7 @@ struct SettingsScreen: ConsoleScreen {
       let said = row.note + (row.note.isEmpty ? row.hint : row.hint.prefixed("; "))
       let note = said.isEmpty || canvas.width < 60 ? [] : [Span("  \(said)", .muted)]
       canvas.spans([Span(row.value, row.style)] + note, x: labels + 2, y: y)
+      if isSelected { canvas.restyle(Rect(y: y, width: canvas.width, height: 1), .selection) }
     }
   }
 

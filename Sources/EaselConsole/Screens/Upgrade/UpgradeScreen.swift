@@ -39,7 +39,7 @@ struct UpgradeScreen: VersionForm {
       )
     if isChoice {
       let count = behind.count
-      let options = ([unfinished].compactMap { $0 } + reachable).map { version in
+      let options = ([unfinished].compactMap { $0 } + reachable.reversed()).map { version in
         if version == unfinished {
           return Option(
             version.description, version.description,
