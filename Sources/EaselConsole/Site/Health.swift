@@ -24,7 +24,10 @@ extension Condition {
   }
 
   /// The message, or the reason in words.
-  var said: String { message.isEmpty ? Words.reason(reason) : message }
+  var said: String {
+    guard message.isEmpty else { return Words.prose(message) }
+    return reason == "Answers" ? tr("responds") : reason == "NoAnswer" ? tr("no response") : Words.reason(reason)
+  }
 
   /// The status as a word next to the type.
   var word: String {
@@ -63,7 +66,7 @@ struct EtcdHealth: Sendable {
     case ..<0: tr("quorum is lost: \(healthy) of \(voters) members respond, \(needed) are needed")
     case 0 where voters <= 1: tr("a single member: its loss stops the cluster")
     case 0: tr("no further member may fail")
-    default: tr(margin, one: "\(margin) more member may fail", other: "\(margin) more members may fail")
+    default: tr(margin, one: "tolerates the loss of \(margin) member", other: "tolerates the loss of \(margin) members")
     }
   }
 }

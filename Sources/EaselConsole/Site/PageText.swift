@@ -16,7 +16,7 @@ struct PageText {
   mutating func fact(_ label: String, _ value: String, _ style: Style = .plain, permanent: Bool = false) {
     lines.append(
       [Span("  "), .padded(label, labelWidth, .muted), Span(" "), Span(value.isEmpty ? "-" : value, style)]
-        + (permanent ? [Span("  " + tr("permanent"), .warning)] : []))
+        + (permanent ? [Span("  " + tr("permanent"), .muted)] : []))
   }
 
   /// The age of an observation; marked if older than `Words.oldAfter`.

@@ -41,6 +41,19 @@ enum Words {
   /// `2026-01-31 09:41:07 UTC`.
   static func momentAndZone(_ time: Timestamp?) -> String { time.map(TimeWords.current.momentAndZone) ?? "-" }
 
+  /// A text of the engine, with its times (`2026-01-31T09:41:07.300Z`) in the chosen time zone.
+  static func prose(_ text: String) -> String {
+    guard text.utf8.contains(UInt8(ascii: "Z")) else { return text }
+    return text.split(separator: " ", omittingEmptySubsequences: false).map { word in
+      guard let start = word.firstIndex(where: \.isNumber), let end = word.lastIndex(of: "Z"), start < end,
+        let time = Timestamp(String(word[start...end]))
+      else {
+        return String(word)
+      }
+      return word[..<start] + momentAndZone(time) + word[end...].dropFirst()
+    }.joined(separator: " ")
+  }
+
   /// A size in binary units: `512 MiB`, `15.6 GiB`.
   static func bytes(_ count: Int64) -> String {
     let units = ["B", "KiB", "MiB", "GiB", "TiB", "PiB"]

@@ -41,7 +41,7 @@ struct EventsScreen: ListScreen {
     ListColumn(Column("object", tr("OBJECT"), min: 8, ideal: 14, flex: 1)) { TableCell($0.object.name) },
     ListColumn(Column("severity", "", min: 1, ideal: 1)) { TableCell($0.severity == .warning ? "!" : "", .warning) },
     ListColumn(Column("message", tr("WHAT"), min: 32, ideal: 44, flex: 3)) {
-      TableCell($0.message, $0.severity == .warning ? .warning : .plain)
+      TableCell(Words.prose($0.message), $0.severity == .warning ? .warning : .plain)
     },
     ListColumn(Column("operation", tr("OPERATION"), min: 16, ideal: 18, drop: 3)) {
       TableCell($0.operation ?? "", .muted)

@@ -1,3 +1,4 @@
+internal import EaselAgentProtocol
 internal import EaselModel
 internal import EaselPlans
 internal import EaselSiteAPI
@@ -5,7 +6,7 @@ internal import EaselTerminal
 
 /// One host: live usage, conditions, inventory, units with live logs, tasks and definition.
 struct HostDetailScreen: ListTabsScreen {
-  enum Tab: String, CaseIterable { case overview, hardware, units, logs, tasks, events, yaml }
+  enum Tab: String, CaseIterable { case overview, hardware, network, units, logs, tasks, events, yaml }
 
   struct TaskRow {
     var task: DurableTask
@@ -32,6 +33,7 @@ struct HostDetailScreen: ListTabsScreen {
   private var wantedUnit: String?
   private var polling = Polling()
   private var usage = UsagePoller()
+  private var network: Result<[NetworkCheck], EaselError>?
   private var now = Timestamp.zero
   private var tasks = ObjectList<TaskRow>(
     Self.taskColumns, empty: tr("No recent tasks on this host."), identity: { $0.task.name })
@@ -50,7 +52,7 @@ struct HostDetailScreen: ListTabsScreen {
   var keyMap: KeyMap { open == .logs ? Self.logKeys : Self.keys }
   var tabs: (titles: [String], selected: Int)? {
     (
-      [tr("Overview"), tr("Hardware"), tr("Units"), tr("Logs"), tr("Tasks"), tr("Events"), tr("YAML")],
+      [tr("Overview"), tr("Hardware"), tr("Network"), tr("Units"), tr("Logs"), tr("Tasks"), tr("Events"), tr("YAML")],
       Tab.allCases.firstIndex(of: open) ?? 0
     )
   }
@@ -79,7 +81,8 @@ struct HostDetailScreen: ListTabsScreen {
     default: nil
     }
   }
-  var wantsTicks: Bool { open == .overview && host != nil || open == .units || open == .logs }
+  var wantsTicks: Bool { open == .overview && host != nil || open == .units || open == .logs || open == .network }
+  var subject: Subject? { Subject(kind: .host, name: name) }
 
   static let keys = KeyMap("host", hostBindings + HostActions.repairs + ObjectList<TaskRow>.bindings)
 
@@ -92,7 +95,7 @@ struct HostDetailScreen: ListTabsScreen {
     Binding("host.uncordon", [.character("X")], tr("Uncordon its node"), group: tr("Host"), changes: true),
     Binding(
       "host.drain", [.character("d")], tr("Drain its node"), hint: tr("drain"), group: tr("Host"), changes: true),
-    Binding("host.reboot", [.character("R")], tr("Reboot it"), hint: tr("reboot"), group: tr("Host"), changes: true),
+    Binding("host.reboot", [.character("b")], tr("Reboot it"), hint: tr("reboot"), group: tr("Host"), changes: true),
     Binding(
       "host.shutdown", [.character("P")], tr("Shut it down, or power on a simulated host"), hint: tr("power"),
       group: tr("Host"), changes: true),
@@ -100,18 +103,18 @@ struct HostDetailScreen: ListTabsScreen {
       "host.reset", [.character("Z")], tr("Reset it: remove what a cluster left on a free host"), group: tr("Host"),
       changes: true),
     Binding(
-      "host.upgrade-agent", [.character("V")], tr("Upgrade the agent to this build"), group: tr("Host"), changes: true),
+      "host.upgrade-agent", [.character("u")], tr("Upgrade the agent to this build"), group: tr("Host"), changes: true),
     Binding(
       "host.remove", [.character("D")], tr("Remove it from the site, when it is free"), group: tr("Host"), changes: true
     ),
     Binding(
-      "host.cluster", [.character("c")], tr("Go to its cluster"), hint: tr("cluster"), group: tr("Host")),
+      "host.cluster", [.character("t")], tr("Go to its cluster"), hint: tr("cluster"), group: tr("Host")),
     Binding("host.logs", [.character("L")], tr("Live logs of its units"), hint: tr("logs"), group: tr("Host")),
   ]
 
   static let logKeys = KeyMap(
     "unit-log",
-    [Binding("unit.choose", [.character("u")], tr("Choose another unit"), hint: tr("unit"), group: tr("Log"))]
+    [Binding("unit.choose", [.character("L")], tr("Choose another unit"), hint: tr("unit"), group: tr("Log"))]
       + UnitLog.bindings + hostBindings.filter { $0.action != "host.logs" })
 
   static let taskColumns: [ListColumn<TaskRow>] = [
@@ -163,6 +166,7 @@ struct HostDetailScreen: ListTabsScreen {
     guard let host else { return }
     switch open {
     case .overview: lines = HostPages.overview(host, site, usage: usage.results[name])
+    case .network: lines = NetworkPage.lines(network, host: name)
     case .hardware: lines = HostPages.hardware(host, site)
     case .events: events.update(site.events(about: name, kind: .host))
     case .yaml: lines = Pager(text: surroundings.files.manifest(of: Record(host))).lines
@@ -186,6 +190,7 @@ struct HostDetailScreen: ListTabsScreen {
     }
     guard wantsTicks, host != nil, polling.isDue() else { return [] }
 
+    if open == .network { return [.send(CheckNetwork(host: name), then: Reply.network)] }
     if open == .logs, let log {
       // By its name, a container's log continues after a restart; its file does not.
       let unit = log.unit.state == "container" ? log.unit.shortName : log.unit.name
@@ -199,6 +204,11 @@ struct HostDetailScreen: ListTabsScreen {
     case .usage(let result, let host):
       usage.take(result, of: host, at: surroundings.environment.clock())
       if open == .overview { refresh(surroundings) }
+      return []
+    case .network(let result):
+      network = result
+      polling.end(pause: open == .network ? 20 : 0)
+      refresh(surroundings)
       return []
     case .units(let result):
       units.take(result, at: now)
@@ -255,9 +265,10 @@ struct HostDetailScreen: ListTabsScreen {
       if open == .events { return EventsScreen.operation(of: events.selected) }
       guard open == .tasks, let row = tasks.selected else { return [] }
       return [.open(LogScreen(task: row.task.name, title: "\(name): \(row.task.title)"))]
-    case "host.logs":
-      openTab(Tab.allCases.firstIndex(of: .logs) ?? 0, surroundings)
-      return begin(surroundings)
+    case "host.logs", "host.check":
+      openTab(Tab.allCases.firstIndex(of: action == "host.logs" ? .logs : .network) ?? 0, surroundings)
+      refresh(surroundings)
+      return begin(surroundings) + [.effect(.startTimer("tick", after: .milliseconds(500)))]
     case "unit.choose":
       if units.units.isEmpty { return [.say(tr("\(name) has not reported its units"), isProblem: true)] }
       let items = units.units.enumerated().map { index, unit in

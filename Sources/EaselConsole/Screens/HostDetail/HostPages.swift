@@ -3,7 +3,9 @@ internal import EaselTerminal
 
 /// The text tabs of a host.
 enum HostPages {
-  static func overview(_ host: Host, _ site: SiteView, usage: Result<HostUsage, EaselError>?) -> [[Span]] {
+  static func overview(_ host: Host, _ site: SiteView, usage: Result<HostUsage, EaselError>?, isAsking: Bool = true)
+    -> [[Span]]
+  {
     var page = PageText()
     page.heading(tr("State"))
     page.fact(tr("Status"), site.statusPhrase(of: host).text, site.statusPhrase(of: host).style)
@@ -28,7 +30,7 @@ enum HostPages {
     }
     page.fact(tr("Agent"), host.status.agentVersion ?? tr("not installed"))
     if let warning = host.duplicateMachineID(among: site.snapshot.hosts) { page.text(warning, .warning) }
-    UsageText.add(usage, of: host, to: &page)
+    if usage != nil || isAsking { UsageText.add(usage, of: host, to: &page) }
     page.heading(tr("Conditions"))
     page.conditions(host.status.conditions, at: site.now)
     page.heading(tr("Connection"))

@@ -147,7 +147,7 @@ struct UnitLog {
     Binding("log.filter", [.character("/")], tr("Filter: text, ~regex or !not"), hint: tr("filter"), group: tr("Log")),
     Binding("log.follow", [.character("f")], tr("Follow new lines, or stop"), hint: tr("follow"), group: tr("Log")),
     Binding("log.wrap", [.character("w")], tr("Wrap long lines"), hint: tr("wrap"), group: tr("Log")),
-    Binding("log.save", [.character("S")], tr("Save to a file"), hint: tr("save"), group: tr("Log")),
+    Binding("log.save", [.character(">")], tr("Save to a folder or a stick"), hint: tr("save"), group: tr("Log")),
     Binding("log.pager", [.character("p")], tr("Open in $PAGER"), hint: tr("pager"), group: tr("Log")),
     Binding("log.copy", [.character("y")], tr("Copy to the clipboard"), group: tr("Log")),
   ]
@@ -163,9 +163,9 @@ struct UnitLog {
           pager.follows ? tr("following") : tr("no longer following; new lines still arrive"), isProblem: false)
       ]
     case "log.wrap": pager.wraps.toggle()
-    case "log.copy": return [.effect(.copy(text)), .say(tr("copied"), isProblem: false)]
+    case "log.copy": return External.copy(text)
     case "log.pager": return External.show(text, named: "\(owner)-\(unit.shortName).log", surroundings)
-    case "log.save": return External.save(text, named: "\(owner)-\(unit.shortName).log", surroundings)
+    case "log.save": return External.save(text, named: "\(owner)-\(unit.shortName).log")
     default: break
     }
     return []

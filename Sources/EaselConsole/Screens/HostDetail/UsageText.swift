@@ -30,7 +30,7 @@ enum UsageText {
       if let memory = usage.memory {
         add(tr("Memory"), memory, to: &page)
       } else {
-        page.fact(tr("CPU and memory"), tr("not reported by this agent: upgrade it (V)"), .muted)
+        page.fact(tr("CPU and memory"), tr("not reported by this agent: upgrade it (u)"), .muted)
       }
       // The hardware tab has all of them.
       for disk in usage.disks.sorted(by: { $0.usage.fraction > $1.usage.fraction }).prefix(3) {

@@ -6,21 +6,24 @@ internal import EaselTerminal
 enum HostActions {
   static let repairs = [
     Binding("host.diagnose", [.character("i")], tr("Diagnose it: causes, evidence and remedies"), group: tr("Host")),
+    Binding("host.check", [.character("C")], tr("Check its network"), group: tr("Host")),
     Binding(
       "host.set-address", [.character("I")], tr("Set the address that it has now"), group: tr("Host"), changes: true),
     Binding(
-      "host.power-off", [.character("F")], tr("Cause a failure: cut the power of a simulated host"), group: tr("Host"),
+      "host.power-off", [.character("!")], tr("Cause a failure: cut the power of a simulated host"), group: tr("Host"),
       changes: true),
   ]
 
   /// Whether an action has an effect on a host in its current state.
   static func offers(_ action: ActionID, _ host: Host?) -> Bool {
-    if action == "host.add" || action == "host.invite" { return true }
+    if action == "host.add" || action == "host.invite" || !action.rawValue.hasPrefix("host.") { return true }
     guard let host else { return false }
     switch action {
     case "host.cordon", "host.uncordon", "host.drain", "host.cluster": return host.status.machine != nil
     case "host.reset", "host.remove": return host.status.cluster == nil
     case "host.reboot": return host.status.absence == nil
+    case "host.factory-reset": return host.appliance != nil
+    case "host.trust", "host.install-key": return host.spec.transport == .ssh
     case "host.power-off": return host.spec.transport == .simulated && host.status.phase == .ready
     // Easel can power on only simulated hosts.
     case "host.shutdown": return !host.isOff || host.canBePoweredOn
@@ -85,7 +88,8 @@ enum HostActions {
       }
       return together(hosts) { [.open(HostPlanPages.reset(first))] }
     case "host.logs": return [.open(HostDetailScreen(first.name, tab: .logs))]
-    default: return []
+    case "host.check": return [.open(HostDetailScreen(first.name, tab: .network))]
+    default: return Shortcut.named(action)?.requests(for: Subject(kind: .host, name: first.name), surroundings) ?? []
     }
   }
 

@@ -1,3 +1,4 @@
+internal import EaselSiteAPI
 internal import EaselModel
 internal import EaselTerminal
 
@@ -15,14 +16,14 @@ struct HostsScreen: ListScreen {
   var tab: RootTab { .hosts }
   var keyMap: KeyMap { Self.keys }
   var list = ObjectList<Row>(
-    Self.columns, empty: tr("No hosts yet. Press a to add the first one."), hasMarks: true, identity: { $0.host.name })
+    Self.columns, empty: tr("No hosts yet. Press c to add the first one."), hasMarks: true, identity: { $0.host.name })
 
   static let keys = KeyMap(
     "hosts",
     [
       Binding("open", [.enter], tr("Open the selected one"), hint: tr("open"), group: tr("Host")),
       Binding(
-        "host.add", [.character("a")], tr("Add a host over SSH"), hint: tr("add"), group: tr("Host"), changes: true),
+        "host.add", [.character("c")], tr("Add a host over SSH"), hint: tr("add"), group: tr("Host"), changes: true),
       Binding(
         "host.invite", [.character("J")], tr("Invite a box or another host, and accept it"), hint: tr("invite"),
         group: tr("Host"), changes: true),
@@ -33,7 +34,7 @@ struct HostsScreen: ListScreen {
       Binding("host.uncordon", [.character("X")], tr("Uncordon the nodes"), group: tr("Host"), changes: true),
       Binding("host.drain", [.character("d")], tr("Drain the nodes"), group: tr("Host"), changes: true),
       Binding(
-        "host.reboot", [.character("R")], tr("Reboot, one after another"), hint: tr("reboot"), group: tr("Host"),
+        "host.reboot", [.character("b")], tr("Reboot, one after another"), hint: tr("reboot"), group: tr("Host"),
         changes: true),
       Binding(
         "host.shutdown", [.character("P")], tr("Shut down, or power a simulated one on"), group: tr("Host"),
@@ -42,12 +43,12 @@ struct HostsScreen: ListScreen {
         "host.reset", [.character("Z")], tr("Reset a free host: remove what a cluster left on it"), group: tr("Host"),
         changes: true),
       Binding(
-        "host.upgrade-agent", [.character("V")], tr("Upgrade the agent to this build"), group: tr("Host"), changes: true
+        "host.upgrade-agent", [.character("u")], tr("Upgrade the agent to this build"), group: tr("Host"), changes: true
       ),
       Binding("host.logs", [.character("L")], tr("Live logs of its units"), hint: tr("logs"), group: tr("Host")),
       Binding(
         "host.remove", [.character("D")], tr("Remove a free host from the site"), group: tr("Host"), changes: true),
-      Binding("host.cluster", [.character("c")], tr("Go to its cluster"), group: tr("Host")),
+      Binding("host.cluster", [.character("t")], tr("Go to its cluster"), group: tr("Host")),
     ] + HostActions.repairs + ObjectList<Row>.markBindings)
 
   static let columns: [ListColumn<Row>] = [
@@ -61,7 +62,7 @@ struct HostsScreen: ListScreen {
     },
     ListColumn(Column("role", tr("ROLE"), min: 13, ideal: 13, flex: 1, drop: 5)) { TableCell($0.role) },
     ListColumn(
-      Column("cpu", tr("CPU"), min: 3, ideal: 3, align: .right, drop: 3),
+      Column("cpu", tr("CORES"), min: 5, ideal: 5, align: .right, drop: 3),
       key: { .number(Double($0.host.status.inventory?.cpuCount ?? -1)) }
     ) { TableCell($0.host.status.inventory.map { "\($0.cpuCount)" } ?? "-") },
     ListColumn(
@@ -69,7 +70,8 @@ struct HostsScreen: ListScreen {
       key: { .number(Double($0.host.status.inventory?.memoryBytes ?? -1)) }
     ) { TableCell($0.host.status.inventory.map { Words.bytes($0.memoryBytes) } ?? "-") },
     ListColumn(
-      Column("disk", tr("DISK"), min: 4, ideal: 5, align: .right, drop: 4), key: { .number($0.host.fullestDisk ?? -1) }
+      Column("disk", tr("DISK USED"), min: 9, ideal: 9, align: .right, drop: 4),
+      key: { .number($0.host.fullestDisk ?? -1) }
     ) { row in
       guard let used = row.host.fullestDisk else { return TableCell("-") }
       return TableCell("\(Int(used * 100))%", used > 0.9 ? .warning : .plain)
@@ -95,6 +97,17 @@ struct HostsScreen: ListScreen {
   }
 
   func open(_ row: Row, _ surroundings: Surroundings) -> [Request] { [.open(HostDetailScreen(row.host.name))] }
+
+  var subject: Subject? { list.selected.map { Subject(kind: .host, name: $0.host.name) } }
+
+  func detail(of row: Row, _ site: SiteView) -> (title: String, lines: [[Span]])? {
+    let usage = row.host.status.machine.flatMap { site.details.monitoring.nodes[$0]?.usage }
+    return (
+      row.host.name,
+      HostPages.overview(row.host, site, usage: usage.map { .success($0) }, isAsking: false) + [[]]
+        + HostPages.hardware(row.host, site)
+    )
+  }
 
   func hint(_ action: ActionID) -> String? { HostActions.hint(action, list.selected?.host) }
 
