@@ -4,6 +4,8 @@ internal import EaselTerminal
 
 /// Details of an operation's state: whether it is being aborted, and its current step.
 extension Operation {
+  var hasCreatedCluster: Bool { spec.verb == .createCluster && status.phase == .succeeded }
+
   /// It is being aborted.
   var isAborting: Bool { abortedAt != nil && !status.phase.isFinal }
 

@@ -10,6 +10,9 @@ struct OperationDetailScreen: ConsoleScreen {
   private var standstill: Standstill?
   /// Whether the selection follows the running step; moving it stops that.
   private var follows = true
+  /// The steps that were folded when they had finished; the user may open them again.
+  private var folded: Set<String> = []
+  private var site: SiteView?
 
   init(_ name: String) { self.name = name }
 
@@ -24,7 +27,7 @@ struct OperationDetailScreen: ConsoleScreen {
         "operation.retry", [.character("r")], tr("Retry the stopped steps"), hint: tr("retry"), group: tr("Operation"),
         changes: true),
       Binding(
-        "operation.skip", [.character("x")], tr("Skip the step for the selected host"), hint: tr("skip"),
+        "operation.skip", [.character("z")], tr("Skip the step for the selected host"), hint: tr("skip"),
         group: tr("Operation"),
         changes: true),
       Binding(
@@ -35,7 +38,7 @@ struct OperationDetailScreen: ConsoleScreen {
         "operation.log", [.character("L")], tr("Log of the selected host's step"), hint: tr("log"),
         group: tr("Operation")),
       Binding(
-        "operation.target", [.character("c")], tr("Go to the cluster or host that it changes"), hint: tr("target"),
+        "operation.target", [.character("t")], tr("Go to the cluster or host that it changes"), hint: tr("target"),
         group: tr("Operation")
       ),
       Binding(
@@ -46,7 +49,14 @@ struct OperationDetailScreen: ConsoleScreen {
       Binding("operation.follow", [.character("f")], tr("Follow the running step"), group: tr("Operation")),
     ])
 
+  var subject: Subject? { operation.map { Subject(kind: $0.spec.target.kind, name: $0.spec.target.name) } }
+
+  func hint(_ action: ActionID) -> String? {
+    action != "operation.target" ? nil : subject?.kind == .host ? tr("host") : tr("cluster")
+  }
+
   func offers(_ action: ActionID) -> Bool {
+    if action == "cluster.save-kubeconfig" { return operation?.hasCreatedCluster == true }
     if action == "operation.engine" { return standstill != nil }
     if action == "operation.follow" { return operation?.status.phase.isFinal == false }
     if action == "operation.log" { return line?.item.map { item in task(of: item) != nil } ?? false }
@@ -65,6 +75,15 @@ struct OperationDetailScreen: ConsoleScreen {
     standstill = Standstill(of: operation, site)
     let kept = tree.selected(in: items)?.id
     items = OperationOutline.items(operation, site: site)
+    self.site = site
+    // Linear mode has no keys to unfold them.
+    for step in operation.status.steps
+    where !surroundings.environment.isLinear && step.state == .done
+      && step.items.allSatisfy({ $0.message.isEmpty && $0.state == .done })
+    {
+      if kept?.hasPrefix(step.name + "/") == true, !follows { continue }
+      if folded.insert(step.name).inserted { tree.closed.insert(step.name) }
+    }
     let shown = tree.shown(items)
     if follows, !operation.status.phase.isFinal, let step = operation.currentStep {
       let item = step.items.first { $0.state != .done && $0.state != .waiting && $0.state != .skipped }
@@ -121,7 +140,16 @@ struct OperationDetailScreen: ConsoleScreen {
         tr("Operation \(name) no longer exists."), .muted)
       return
     }
-    let head = OperationHead.draw(operation, surroundings, on: canvas)
+    var head = OperationHead.draw(operation, surroundings, on: canvas)
+    let lanes = site.map { Timeline.lanes(operation, $0, width: canvas.width - 3) } ?? []
+    if case let room = (canvas.height - head) / 2 - 1, room > 1, !lanes.isEmpty {
+      let more = lanes.count > room ? [[Span(tr("and \(lanes.count - room + 1) more"), .muted)]] : []
+      for lane in lanes.prefix(room - more.count) + more {
+        canvas.spans(lane, x: 2, y: head)
+        head += 1
+      }
+      head += 1
+    }
     Tree(items, empty: tr("Its steps are not known yet.")).draw(
       &tree, on: canvas.part(Rect(y: head, width: canvas.width, height: canvas.height - head)))
   }
@@ -134,6 +162,7 @@ struct OperationDetailScreen: ConsoleScreen {
     let share = operation.status.phase.isMoving ? "\(Int(progress.fraction * 10) * 10)%" : progress.share
     var lines = [PlainLine("\(state), \(progress.given ?? share)")]
     if let standstill { lines.append(PlainLine(standstill.sentence)) }
+    if let offer = OperationHead.offer(after: operation, surroundings) { lines.append(PlainLine(offer)) }
     if !operation.status.message.isEmpty { lines.append(PlainLine(operation.status.message)) }
     for (index, item) in tree.shown(items).enumerated() {
       let state = item.trailing.plainText.split(separator: " ").joined(separator: " ")
@@ -206,6 +235,16 @@ enum OperationHead {
     if let standstill = Standstill(of: operation, site) { paragraph(standstill.sentence, .critical) }
     let message = operation.status.message
     if !message.isEmpty, operation.status.phase != .running { paragraph(message, operation.status.phase.style) }
+    if let offer = offer(after: operation, surroundings) { paragraph(offer, .accent) }
     return row + 1
+  }
+
+  /// What to do with a cluster that has just been created.
+  static func offer(after operation: Operation, _ surroundings: Surroundings) -> String? {
+    guard operation.hasCreatedCluster, surroundings.site?.isSimulated == false,
+      surroundings.missingRole(for: "cluster.save-kubeconfig") == nil
+    else { return nil }
+    let key = surroundings.keys["operation"].keys(for: "cluster.save-kubeconfig").first?.label ?? ":kubeconfig"
+    return tr("\(operation.spec.target.name) is ready. Press \(key) to save its kubeconfig to a folder or a stick.")
   }
 }

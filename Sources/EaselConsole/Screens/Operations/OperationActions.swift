@@ -128,7 +128,7 @@ enum OperationActions {
     let target = operation.spec.target
     let isThere = target.kind == .cluster ? site?.cluster(target.name) != nil : site?.host(target.name) != nil
     return isThere
-      ? tr("\(text). To request the change again, open \(target.name) with c") : tr("\(text). Request it again")
+      ? tr("\(text). To request the change again, open \(target.name) with t") : tr("\(text). Request it again")
   }
 
   /// The effect of an abort on this kind of target.

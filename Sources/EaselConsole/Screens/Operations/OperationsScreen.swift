@@ -35,7 +35,7 @@ struct OperationsScreen: ListScreen {
         group: tr("Operation"),
         changes: true),
       Binding(
-        "operation.target", [.character("c")], tr("Go to the cluster or host that it changes"), group: tr("Operation")),
+        "operation.target", [.character("t")], tr("Go to the cluster or host that it changes"), group: tr("Operation")),
       Binding(
         "operation.compare", [.character("=")], tr("Compare the definition before and after"), group: tr("Operation")),
     ] + ObjectList<Row>.markBindings)
@@ -74,6 +74,16 @@ struct OperationsScreen: ListScreen {
 
   func open(_ row: Row, _ surroundings: Surroundings) -> [Request] {
     [.open(OperationDetailScreen(row.operation.name))]
+  }
+
+  func detail(of row: Row, _ site: SiteView) -> (title: String, lines: [[Span]])? {
+    let steps = OperationOutline.items(row.operation, site: site).filter { $0.depth == 0 }.map {
+      $0.trailing + [Span("  ")] + $0.spans
+    }
+    return (
+      row.operation.name,
+      (list.detail?.lines ?? []) + [[]] + Timeline.lanes(row.operation, site, width: 52).prefix(12) + [[]] + steps
+    )
   }
 
   func offers(_ action: ActionID, _ row: Row?) -> Bool { OperationActions.offers(action, row?.operation) }
