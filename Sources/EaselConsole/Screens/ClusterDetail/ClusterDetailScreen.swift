@@ -2,9 +2,11 @@ internal import EaselEngine
 internal import EaselModel
 internal import EaselTerminal
 
-/// One cluster: overview, nodes, etcd, current operation, events, certificates and definition.
+/// One cluster: overview, nodes, workloads, etcd, backups, current operation, events, certificates and definition.
 struct ClusterDetailScreen: ListTabsScreen {
-  enum Tab: String, CaseIterable { case overview, nodes, etcd, profile, progress, events, certificates, yaml }
+  enum Tab: String, CaseIterable {
+    case overview, nodes, workloads, etcd, backups, profile, progress, events, certificates, yaml
+  }
 
   let name: String
   private var open: Tab
@@ -17,17 +19,29 @@ struct ClusterDetailScreen: ListTabsScreen {
     EventsScreen.columns, empty: tr("Nothing has happened yet."), identity: { "\($0.sequence)" })
   private var certificates = CertificateRow.list
   private var progress: OperationDetailScreen?
+  private var backups = BackupRow.list
+  private var workloads: WorkloadsTab
 
   init(_ name: String, tab: String = "overview") {
     self.name = name
     open = Tab(rawValue: tab) ?? .overview
+    workloads = WorkloadsTab(name)
   }
 
   var title: String { name }
   var tab: RootTab { .clusters }
   var keyMap: KeyMap { Self.keys }
   var footnote: String? {
-    open == .events ? EventsScreen.footnote(events) : open == .nodes ? nodes.selected?.usageSummary : nil
+    switch open {
+    case .events: EventsScreen.footnote(events)
+    case .nodes: nodes.selected?.usageSummary
+    case .workloads: workloads.footnote
+    default: nil
+    }
+  }
+  var subject: Subject? { Subject(kind: .cluster, name: name) }
+  func detail(_ surroundings: Surroundings) -> (title: String, lines: [[Span]])? {
+    open == .workloads ? workloads.detail : open == .events ? events.detail : nil
   }
   var isTyping: Bool { isFiltering }
 
@@ -37,6 +51,8 @@ struct ClusterDetailScreen: ListTabsScreen {
       case .nodes: nodes
       case .events: events
       case .certificates: certificates
+      case .backups: backups
+      case .workloads: workloads.list
       default: nil
       }
     }
@@ -44,11 +60,16 @@ struct ClusterDetailScreen: ListTabsScreen {
       if let changed = newValue as? ObjectList<NodeRow> { nodes = changed }
       if let changed = newValue as? ObjectList<EaselModel.Event> { events = changed }
       if let changed = newValue as? ObjectList<CertificateRow> { certificates = changed }
+      if let changed = newValue as? ObjectList<BackupRow> { backups = changed }
+      if let newValue, open == .workloads { workloads.list = newValue }
     }
   }
   var tabs: (titles: [String], selected: Int)? {
     (
-      [tr("Overview"), tr("Nodes"), "etcd", tr("Profile"), tr("Progress"), tr("Events"), tr("Certs"), tr("YAML")],
+      [
+        tr("Overview"), tr("Nodes"), tr("Workloads"), "etcd", tr("Backups"), tr("Profile"), tr("Progress"),
+        tr("Events"), tr("Certs"), tr("YAML"),
+      ],
       Tab.allCases.firstIndex(of: open) ?? 0
     )
   }
@@ -61,56 +82,66 @@ struct ClusterDetailScreen: ListTabsScreen {
       Binding("open", [.enter], tr("Open the selected one"), hint: tr("open"), group: tr("Cluster")),
       // These come first so that they are hinted on their tab.
       Binding(
-        "node.cordon", [.character("x")], tr("Cordon or uncordon the selected or marked nodes"), hint: tr("cordon"),
+        "node.cordon", [.character("x")], tr("Cordon the selected or marked nodes"), hint: tr("cordon"),
+        group: tr("Node"), changes: true),
+      Binding(
+        "node.uncordon", [.character("X")], tr("Uncordon the selected or marked nodes"), hint: tr("uncordon"),
         group: tr("Node"), changes: true),
       Binding(
         "node.drain", [.character("d")], tr("Drain the selected or marked nodes"), hint: tr("drain"),
         group: tr("Node"), changes: true),
       Binding(
-        "node.remove", [.character("R")], tr("Remove the selected machine; in controller mode, replace it"),
+        "node.remove", [.character("-")], tr("Remove the selected machine; in controller mode, replace it"),
         hint: tr("remove"), group: tr("Node"), changes: true),
       Binding(
-        "node.replace", [.character("W")], tr("Replace the selected machine by a new one"), hint: tr("replace"),
+        "node.replace", [.character("R")], tr("Replace the selected machine by a new one"), hint: tr("replace"),
         group: tr("Node"), changes: true),
       Binding(
         "list.mark", [.space], tr("Mark, to act on several at once"), hint: tr("mark"), group: tr("Node")),
-      Binding("addon.logs", [.character("L")], tr("Live logs of an add-on"), hint: tr("logs"), group: tr("Cluster")),
-      ClusterActions.diagnose,
-    ] + ClusterActions.changes + workflowBindings + [
       Binding(
-        "cluster.export", [.character("X")], tr("Export a backup for etcd's own tools"), group: tr("Cluster"),
-        changes: true),
-      Binding(
-        "cluster.pause", [.character("Z")], tr("Pause or resume Cluster API's work on its machines"),
-        group: tr("Cluster"), changes: true),
-      Binding(
-        "cluster.kubeconfig", [.character("I")], tr("Import a new kubeconfig for the site"), group: tr("Cluster"),
-        changes: true),
-      Binding("cluster.personal-kubeconfig", [.character("H")], tr("Save a personal kubeconfig"), group: tr("Cluster")),
-      Binding("cluster.objects", [.character("O")], tr("Its Cluster API objects"), group: tr("Cluster")),
-      Binding(
-        "cluster.operation", [.character("o")], tr("Its latest operation"), hint: tr("operation"),
+        "addon.logs", [.character("L")], tr("Log of the selected pod, or of an add-on"), hint: tr("logs"),
         group: tr("Cluster")),
-      Binding(
-        "cluster.menu", [.character("a")], tr("All actions on the cluster or the selected node"), hint: tr("actions"),
-        group: tr("Cluster")),
-      Binding(
-        "operation.retry", [.character("r")], tr("Retry the operation that stopped"), group: tr("Cluster"),
-        changes: true),
-      Binding(
-        "operation.abort", [.character("A")], tr("Abort the running operation"), group: tr("Cluster"), changes: true),
-      Binding(
-        "operation.engine", [.character("E")], tr("Start an engine if none is running"), hint: tr("start engine"),
-        group: tr("Cluster"), changes: true),
-      Binding(
-        "cluster.edit", [.character("e")], tr("Edit its definition in $EDITOR"), group: tr("Cluster"), changes: true),
-      Binding("cluster.compare", [.character("=")], tr("Compare with the previous definition"), group: tr("Cluster")),
-      Binding("page.pager", [.character("p")], tr("Open the page in $PAGER"), group: tr("Cluster")),
-    ] + ObjectList<NodeRow>.markBindings.filter { $0.action != "list.mark" })
+    ] + WorkloadsTab.bindings + [ClusterActions.diagnose, ClusterActions.workloads] + ClusterActions.changes
+      + workflowBindings + [
+        Binding(
+          "cluster.export", [], tr("Export a backup for etcd's own tools"), group: tr("Cluster"),
+          changes: true),
+        Binding(
+          "cluster.pause", [], tr("Pause or resume Cluster API's work on its machines"),
+          group: tr("Cluster"), changes: true),
+        Binding(
+          "cluster.kubeconfig", [], tr("Import a new kubeconfig for the site"), group: tr("Cluster"),
+          changes: true),
+        Binding(
+          "cluster.personal-kubeconfig", [.character("H")], tr("Save a personal kubeconfig"), group: tr("Cluster")),
+        Binding("cluster.objects", [.character("O")], tr("Its Cluster API objects"), group: tr("Cluster")),
+        Binding(
+          "cluster.operation", [.character("o")], tr("Its latest operation"), hint: tr("operation"),
+          group: tr("Cluster")),
+
+        Binding(
+          "operation.retry", [.character("r")], tr("Retry the operation that stopped"), group: tr("Cluster"),
+          changes: true),
+        Binding(
+          "operation.abort", [.character("A")], tr("Abort the running operation"), group: tr("Cluster"), changes: true),
+        Binding(
+          "operation.engine", [.character("E")], tr("Start an engine if none is running"), hint: tr("start engine"),
+          group: tr("Cluster"), changes: true),
+        Binding(
+          "cluster.edit", [.character("e")], tr("Edit its definition in $EDITOR"), group: tr("Cluster"), changes: true),
+        Binding("cluster.compare", [.character("=")], tr("Compare with the previous definition"), group: tr("Cluster")),
+        Binding("page.pager", [.character("p")], tr("Open the page in $PAGER"), group: tr("Cluster")),
+      ] + ObjectList<NodeRow>.markBindings.filter { $0.action != "list.mark" })
 
   func offers(_ action: ActionID) -> Bool {
     if action == "node.replace", replaces { return false }
     if action == "cluster.diagnose", open == .progress { return false }
+    if action.rawValue.hasPrefix("workloads.") { return open == .workloads }
+    if action == "cluster.workloads" { return open != .workloads && open != .progress }
+    if open == .workloads, action == "addon.logs" || action == "open" { return workloads.pod != nil }
+    if action == "node.cordon" || action == "node.uncordon", undoesCordon != (action == "node.uncordon") {
+      return false
+    }
     if action.rawValue.hasPrefix("node.") || action == "list.mark" { return open == .nodes && nodes.selected != nil }
     if action == "addon.logs" { return open == .profile && !addOns.isEmpty }
     if action == "open" {
@@ -126,7 +157,8 @@ struct ClusterDetailScreen: ListTabsScreen {
 
   func hint(_ action: ActionID) -> String? {
     switch action {
-    case "node.cordon" where undoesCordon: tr("uncordon")
+    case "open" where open == .backups: tr("restore")
+    case "cluster.backup" where open == .backups: tr("back up")
     case "node.remove" where replaces: tr("replace")
     default: nil
     }
@@ -136,7 +168,8 @@ struct ClusterDetailScreen: ListTabsScreen {
   private var undoesCordon: Bool { nodes.chosen.allSatisfy { $0.node?.cordoned == true } }
 
   func actsOnRow(_ action: ActionID) -> Bool {
-    open == .nodes && (action == "list.mark" || action == "cluster.menu" || action.rawValue.hasPrefix("node."))
+    open == .nodes && (action == "list.mark" || action.rawValue.hasPrefix("node."))
+      || open == .workloads && action == "addon.logs"
   }
 
   mutating func openTab(_ index: Int, _ surroundings: Surroundings) {
@@ -146,9 +179,10 @@ struct ClusterDetailScreen: ListTabsScreen {
     progress = nil
   }
 
-  var wantsTicks: Bool { open == .nodes && cluster?.spec.has(.hosts) == true }
+  var wantsTicks: Bool { open == .workloads || open == .nodes && cluster?.spec.has(.hosts) == true }
 
   mutating func begin(_ surroundings: Surroundings) -> [Request] {
+    if open == .workloads { return workloads.begin(surroundings) }
     guard wantsTicks else { return [] }
     let shown = usage.results.count
     let requests = usage.requests(for: nodes.sampledHosts, surroundings.environment)
@@ -157,6 +191,7 @@ struct ClusterDetailScreen: ListTabsScreen {
   }
 
   mutating func receive(_ reply: Reply, _ surroundings: Surroundings) -> [Request] {
+    if case .workloads(let result) = reply { workloads.take(result) }
     guard case .usage(let result, let host) = reply else { return [] }
     usage.take(result, of: host, at: surroundings.environment.clock())
     if open == .nodes { refresh(surroundings) }
@@ -173,6 +208,8 @@ struct ClusterDetailScreen: ListTabsScreen {
     case .profile: lines = ClusterPages.profile(cluster, site)
     case .events: events.update(site.events(about: name, kind: .cluster))
     case .certificates: certificates.update(CertificateRow.rows(cluster, site))
+    case .backups: backups.update(BackupRow.rows(cluster, site))
+    case .workloads: workloads.refresh(at: site.now)
     case .yaml: lines = Pager(text: surroundings.files.manifest(of: Record(cluster))).lines
     case .nodes: nodes.update(NodeRow.rows(cluster, site, usage: usage))
     case .progress:
@@ -183,10 +220,8 @@ struct ClusterDetailScreen: ListTabsScreen {
   }
 
   mutating func handle(_ key: Key, _ surroundings: Surroundings) -> [Request]? {
+    if let isUsed = list?.handle(key) { return isUsed ? [] : nil }
     switch open {
-    case .nodes: return nodes.handle(key) ? [] : nil
-    case .events: return events.handle(key) ? [] : nil
-    case .certificates: return certificates.handle(key) ? [] : nil
     case .progress: return progress?.handle(key, surroundings)
     default:
       if key == .left, pager.left == 0 { return nil }
@@ -196,8 +231,28 @@ struct ClusterDetailScreen: ListTabsScreen {
 
   mutating func perform(_ action: ActionID, _ surroundings: Surroundings) -> [Request] {
     if list?.perform(action) == true { return [] }
+    if open == .workloads, ["open", "addon.logs"].contains(action) || action.rawValue.hasPrefix("workloads.") {
+      return workloads.perform(action)
+    }
     switch action {
+    case "cluster.workloads" where open == .workloads: return []
+    case _ where action == "cluster.workloads" || action.rawValue.hasPrefix("workloads."):
+      if open == .nodes, let node = nodes.selected { workloads.show(node: node.machine.spec.nodeName) }
+      open = .workloads
+      refresh(surroundings)
+      return begin(surroundings) + [.effect(.startTimer("tick", after: .milliseconds(500)))]
     case "open":
+      if open == .backups, let backup = backups.selected?.backup,
+        let (title, confirm) = WorkflowActions.words(of: .restoreCluster, on: name)
+      {
+        if surroundings.isReadOnly { return [.say(tr("read-only"), isProblem: true)] }
+        return [
+          .open(
+            PlanScreen(
+              .run(.restoreCluster, cluster: name, arguments: ["from": backup.name]), title: title, confirm: confirm,
+              tab: tab))
+        ]
+      }
       if open == .events { return EventsScreen.operation(of: events.selected) }
       if open == .nodes { return nodes.selected?.machine.host.map { [.open(HostDetailScreen($0.name))] } ?? [] }
       if open == .certificates, let node = certificates.selected?.certificate.node {
@@ -217,7 +272,7 @@ struct ClusterDetailScreen: ListTabsScreen {
         return [.say(tr("no operation is changing \(name)"), isProblem: false)]
       }
       return OperationActions.requests(action, operation: operation, line: nil, surroundings)
-    case "cluster.menu": return menu(surroundings)
+
     case "addon.logs":
       let addOns = addOns
       if addOns.isEmpty { return [.say(tr("\(name) has reported no add-ons yet"), isProblem: false)] }
@@ -229,7 +284,7 @@ struct ClusterDetailScreen: ListTabsScreen {
       return [.menu(Menu(tr("Log of"), items))]
     case _ where action.rawValue.hasPrefix("addon:"):
       return [.open(AddOnLogScreen(String(action.rawValue.dropFirst(6)), of: name))]
-    case "node.cordon", "node.drain", "node.remove", "node.replace": return node(action, surroundings)
+    case "node.cordon", "node.uncordon", "node.drain", "node.remove", "node.replace": return node(action, surroundings)
     default: return ClusterActions.requests(action, cluster: cluster, surroundings)
     }
   }
@@ -242,7 +297,7 @@ struct ClusterDetailScreen: ListTabsScreen {
   private func node(_ action: ActionID, _ surroundings: Surroundings) -> [Request] {
     guard open == .nodes, let row = nodes.selected else {
       let place =
-        surroundings.environment.isLinear ? tr("go to nodes first") : tr("open the Nodes tab (2) and select one")
+        surroundings.environment.isLinear ? tr("go to nodes first") : tr("open the Nodes tab with Tab, and select one")
       return [.say(place, isProblem: false)]
     }
     guard let cluster, let site = surroundings.site else { return [] }
@@ -261,7 +316,7 @@ struct ClusterDetailScreen: ListTabsScreen {
       return [.say(tr("the host of \(row.machine.name) is no longer part of this site"), isProblem: true)]
     }
     return HostActions.requests(
-      action == "node.drain" ? "host.drain" : undoesCordon ? "host.uncordon" : "host.cordon", hosts: hosts,
+      action == "node.drain" ? "host.drain" : action == "node.uncordon" ? "host.uncordon" : "host.cordon", hosts: hosts,
       surroundings)
   }
 
@@ -270,7 +325,8 @@ struct ClusterDetailScreen: ListTabsScreen {
     guard nodes.chosen.count == 1, let machine = nodes.chosen.first?.machine.name else {
       return [.say(tr("in controller mode, nodes are cordoned and drained one at a time"), isProblem: true)]
     }
-    let verb: Operation.Verb = action == "node.drain" ? .drainMachine : undoesCordon ? .uncordonMachine : .cordonMachine
+    let verb: Operation.Verb =
+      action == "node.drain" ? .drainMachine : action == "node.uncordon" ? .uncordonMachine : .cordonMachine
     return WorkflowActions.open(verb, on: cluster, machine: machine, site)
   }
 
@@ -283,72 +339,18 @@ struct ClusterDetailScreen: ListTabsScreen {
     return tr("not yet in \(Words.word(cluster.spec.mode)) mode")
   }
 
-  private func menu(_ surroundings: Surroundings) -> [Request] {
-    let busy = cluster?.status.operation.map { tr("\($0) is running") }
-    let locked = surroundings.isReadOnly ? tr("read-only") : nil
-    let chosen = open == .nodes ? nodes.chosen : []
-    var items = [
-      Menu.Item("cluster.scale", tr("Scale ..."), key: .character("+"), disabledReason: locked ?? busy),
-      Menu.Item("cluster.upgrade", tr("Upgrade Kubernetes ..."), key: .character("u"), disabledReason: locked ?? busy),
-      Menu.Item(
-        "cluster.change-profile", tr("Upgrade the profile ..."), key: .character("P"),
-        disabledReason: locked ?? busy ?? missing(.changeProfile)),
-      Menu.Item("cluster.edit", tr("Edit the definition ..."), key: .character("e"), disabledReason: locked ?? busy),
-      Menu.Item("cluster.compare", tr("Compare with the previous definition"), key: .character("=")),
-      Menu.Item("cluster.operation", tr("Latest operation"), key: .character("o")),
-      Menu.Item("cluster.diagnose", tr("Diagnose"), key: .character("i")),
-      Menu.Item("cluster.personal-kubeconfig", tr("Save a personal kubeconfig ..."), key: .character("H")),
-    ]
-    items += WorkflowActions.all.map { entry in
-      Menu.Item(
-        entry.binding.action, "\(entry.binding.help) ...", key: entry.binding.keys.first,
-        disabledReason: locked ?? (WorkflowActions.supersedes(entry.verb) ? nil : busy) ?? missing(entry.verb))
-    }
-    if let cluster, cluster.spec.has(.clusterAPI) {
-      items += [
-        Menu.Item("cluster.objects", tr("Cluster API objects"), key: .character("O")),
-        Menu.Item("cluster.kubeconfig", tr("Import a kubeconfig ..."), key: .character("I"), disabledReason: locked),
-        Menu.Item(
-          "cluster.pause", cluster.isPaused ? tr("Resume ...") : tr("Pause ..."), key: .character("Z"),
-          disabledReason: locked ?? busy),
-      ]
-    }
-    items.append(
-      Menu.Item(
-        "cluster.export", tr("Export a backup ..."), key: .character("X"),
-        disabledReason: locked ?? missing(.backupCluster)))
-    items.append(Menu.Item("cluster.delete", tr("Delete ..."), key: .character("D"), disabledReason: locked ?? busy))
-    guard let first = chosen.first else { return [.menu(Menu(tr("Actions on \(name)"), items))] }
-    let isOne = chosen.count == 1
-    let which = isOne ? first.machine.spec.nodeName : tr("\(chosen.count) nodes")
-    items += [
-      Menu.Item(
-        "node.cordon", undoesCordon ? tr("Uncordon \(which) ...") : tr("Cordon \(which) ..."), key: .character("x"),
-        disabledReason: locked ?? missing(.cordonMachine)),
-      Menu.Item(
-        "node.drain", tr("Drain \(which) ..."), key: .character("d"), disabledReason: locked ?? missing(.drainMachine)),
-      Menu.Item(
-        "node.remove",
-        replaces
-          ? tr("Replace machine ...")
-          : isOne ? tr("Remove machine \(first.machine.name) ...") : tr("Remove machine ..."),
-        key: .character("R"), disabledReason: locked ?? busy ?? (isOne ? nil : tr("one at a time"))),
-    ]
-    if !replaces {
-      items.append(
-        Menu.Item(
-          "node.replace", tr("Replace machine ..."), key: .character("W"),
-          disabledReason: locked ?? busy ?? (isOne ? nil : tr("one at a time"))))
-    }
-    return [.menu(Menu(tr("Actions on \(name) and \(which)"), items))]
+  func obstacle(to action: ActionID, _ surroundings: Surroundings) -> String? {
+    WorkflowActions.verb(of: action).flatMap(missing) ?? ClusterActions.obstacle(to: action, cluster)
+  }
+
+  private func schedule(_ surroundings: Surroundings) -> String {
+    tr("Backups are taken \(surroundings.site.map(BackupRow.schedule) ?? ""). The actions (a) change that.")
   }
 
   mutating func paste(_ text: String) { list?.filter.paste(text) }
 
   mutating func handle(_ mouse: Mouse, _ surroundings: Surroundings) -> [Request] {
-    if open == .nodes { return nodes.handle(mouse) == nil ? [] : perform("open", surroundings) }
-    if open == .events { return events.handle(mouse) == nil ? [] : perform("open", surroundings) }
-    if open == .certificates { return certificates.handle(mouse) == nil ? [] : perform("open", surroundings) }
+    if let isOpened = list?.click(mouse) { return isOpened ? perform("open", surroundings) : [] }
     return scroll(mouse, surroundings)
   }
 
@@ -358,9 +360,11 @@ struct ClusterDetailScreen: ListTabsScreen {
       return
     }
     switch open {
-    case .nodes: nodes.draw(on: canvas)
-    case .events: events.draw(on: canvas)
-    case .certificates: certificates.draw(on: canvas)
+    case .nodes, .events, .certificates: list?.draw(on: canvas)
+    case .workloads: workloads.draw(on: canvas)
+    case .backups:
+      canvas.text(schedule(surroundings), x: 1, .muted)
+      backups.draw(on: canvas.part(Rect(y: 1, width: canvas.width, height: canvas.height - 1)))
     case .progress:
       if progress == nil {
         _ = canvas.part(canvas.bounds.inset(horizontal: 2)).paragraph(tr("Nothing has been changed here yet."), .muted)
@@ -372,9 +376,9 @@ struct ClusterDetailScreen: ListTabsScreen {
 
   mutating func lines(_ surroundings: Surroundings) -> [PlainLine] {
     switch open {
-    case .nodes: return nodes.lines()
-    case .events: return events.lines()
-    case .certificates: return certificates.lines()
+    case .nodes, .events, .certificates: return list?.lines() ?? []
+    case .workloads: return workloads.lines
+    case .backups: return [PlainLine(schedule(surroundings))] + backups.lines()
     case .progress: return progress?.lines(surroundings) ?? [PlainLine(tr("Nothing has been changed here yet."))]
     default: return lines.map { PlainLine($0.plainText) }
     }

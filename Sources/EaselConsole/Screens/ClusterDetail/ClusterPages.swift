@@ -1,3 +1,4 @@
+internal import EaselSiteAPI
 internal import EaselEngine
 internal import EaselModel
 internal import EaselTerminal
@@ -47,6 +48,11 @@ enum ClusterPages {
     } else {
       page.fact(tr("API"), tr("not seen yet"), .muted)
     }
+    if let pods = site.details.monitoring.pods[cluster.name]?.total {
+      page.fact(tr("Pods"), tr("\(pods.pods), \(pods.failing) failing"), pods.failing == 0 ? .ok : .warning)
+    }
+    let backup = BackupRow.latest(of: cluster, site)
+    page.fact(tr("Last good backup"), backup.text, backup.style)
     page.heading(tr("Conditions"))
     page.conditions(cluster.status.conditions, at: site.now)
     page.heading(tr("Definition"))

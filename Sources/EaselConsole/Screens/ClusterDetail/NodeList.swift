@@ -53,7 +53,9 @@ struct NodeRow {
       TableCell($0.machine.name)
     },
     ListColumn(Column("name", tr("NODE"), min: 8, ideal: 10, flex: 2, truncate: .middle)) {
-      TableCell($0.machine.spec.nodeName)
+      row in
+      let (node, host) = (row.machine.spec.nodeName, row.machine.host?.name)
+      return TableCell(host == nil || host == node ? node : tr("\(node) on \(host ?? "")"))
     },
     ListColumn(Column("role", tr("ROLE"), min: 13, ideal: 13, flex: 1, drop: 5)) {
       TableCell($0.machine.spec.pool ?? Words.word($0.machine.spec.role))
@@ -76,9 +78,7 @@ struct NodeRow {
     ListColumn(Column("version", tr("KUBELET"), min: 9, ideal: 9, drop: 3)) {
       TableCell($0.node?.kubeletVersion ?? $0.machine.status.kubeletVersion?.description ?? "-")
     },
-    ListColumn(Column("host", tr("HOST"), min: 12, ideal: 14, flex: 1, drop: 7)) {
-      TableCell($0.machine.host?.name ?? "-", .muted)
-    },
+
     ListColumn(Column("address", tr("ADDRESS"), min: 15, ideal: 15, drop: 8)) {
       TableCell($0.machine.address, .muted)
     },

@@ -9,7 +9,7 @@ extension RequestScreen {
       Field(
         "file", tr("File"), .text(TextField("", limit: 4096)),
         help: tr("For example /etc/kubernetes/admin.conf of a control plane. It is tried first, and stored encrypted."),
-        placeholder: "/media/stick/admin.conf"),
+        placeholder: "/media/stick/admin.conf", path: .input),
       Field(
         "context", tr("Context"), .text(TextField("", limit: 253)),
         help: tr("Leave it empty for the file's current context.")),
@@ -29,7 +29,8 @@ extension RequestScreen {
     let form = Form([
       Field(
         "file", tr("File"), .text(TextField("", limit: 4096)),
-        help: tr("A new file on this machine, which only you can read."), standard: "\(cluster).kubeconfig"),
+        help: tr("A new file on this machine, which only you can read."), standard: "\(cluster).kubeconfig",
+        path: .newFile("\(cluster).kubeconfig")),
       Field(
         "ttl", tr("Valid for"), .text(TextField("", limit: 20)),
         help: tr("From 10m to 24h. It has your name, and the rights of your role."), standard: "8h"),
@@ -60,7 +61,7 @@ extension RequestScreen {
       Field(
         "directory", tr("Directory"), .text(TextField("", limit: 4096)),
         help: tr("The files are not encrypted: whoever reads them can administer the cluster."),
-        placeholder: "/media/stick/backup"),
+        placeholder: "/media/stick/backup", path: .outputFolder),
     ])
     return RequestScreen(
       title: tr("Export a backup of \(cluster.name)"), tab: .clusters, form: form, required: ["directory"]

@@ -7,6 +7,10 @@ enum ClusterActions {
     "cluster.diagnose", [.character("i")], tr("Diagnose it: causes, evidence and remedies"), hint: tr("diagnose"),
     group: tr("Cluster"))
 
+  static let workloads = Binding(
+    "cluster.workloads", [.character("W")], tr("Its pods, warning events and claims"), hint: tr("workloads"),
+    group: tr("Cluster"))
+
   static let changes = [
     Binding(
       "cluster.scale", [.character("+")], tr("Scale the cluster"), hint: tr("scale"), group: tr("Cluster"),
@@ -15,7 +19,10 @@ enum ClusterActions {
       "cluster.upgrade", [.character("u")], tr("Upgrade Kubernetes"), hint: tr("upgrade"), group: tr("Cluster"),
       changes: true),
     Binding(
-      "cluster.change-profile", [.character("P")], tr("Upgrade its profile, or change its add-on profiles"),
+      "cluster.change-profile", [], tr("Upgrade its profile, or change its add-on profiles"),
+      group: tr("Cluster"), changes: true),
+    Binding(
+      "cluster.settings", [.character(",")], tr("Change its pools, registries, proxy and other settings"),
       group: tr("Cluster"), changes: true),
     Binding(
       "cluster.delete", [.character("D")], tr("Delete the cluster"), hint: tr("delete"), group: tr("Cluster"),
@@ -27,12 +34,22 @@ enum ClusterActions {
     if action == "cluster.create" || action == "cluster.apply" { return true }
     guard let cluster else { return false }
     switch action {
-    case "cluster.scale", "cluster.upgrade", "cluster.change-profile", "cluster.edit", "cluster.pause",
+    case "cluster.objects", "cluster.kubeconfig": return cluster.spec.has(.clusterAPI)
+    case "cluster.pause": return cluster.spec.has(.clusterAPI) && cluster.status.operation == nil
+    case "cluster.scale", "cluster.upgrade", "cluster.change-profile", "cluster.edit", "cluster.settings",
       "cluster.delete":
       return cluster.status.operation == nil
     default:
       return cluster.status.operation == nil || WorkflowActions.verb(of: action).map(WorkflowActions.supersedes) ?? true
     }
+  }
+
+  /// The operation that an action has to wait for.
+  static func obstacle(to action: ActionID, _ cluster: Cluster?) -> String? {
+    guard var idle = cluster, let operation = idle.status.operation.take(), !offers(action, cluster),
+      offers(action, idle)
+    else { return nil }
+    return tr("\(operation) is running")
   }
 
   static func requests(_ action: ActionID, cluster: Cluster?, _ surroundings: Surroundings) -> [Request] {
@@ -50,11 +67,13 @@ enum ClusterActions {
         guard let screen = UpgradeProfileScreen(cluster, site) else {
           let name = cluster.spec.profile.name
           return [
-            .say(tr("there is no other version of \(name) here: add one with easel apply -f DIR"), isProblem: false)
+            .say(tr("there is no other version of \(name) here: add one on the Profiles tab"), isProblem: false)
           ]
         }
         return [.open(screen)]
       }
+    case "cluster.workloads": return [.open(ClusterDetailScreen(cluster.name, tab: "workloads"))]
+    case "cluster.settings": return whenIdle(cluster, site) { [.open(ClusterSectionsScreen(cluster))] }
     case "cluster.edit": return whenIdle(cluster, site) { [.open(EditScreen(cluster.name))] }
     case "cluster.compare":
       if SpecHistory.versions(of: cluster, site: site).count < 2 {
@@ -86,7 +105,9 @@ enum ClusterActions {
       }
       return [.open(OperationDetailScreen(name))]
     default:
-      guard let verb = WorkflowActions.verb(of: action) else { return [] }
+      guard let verb = WorkflowActions.verb(of: action) else {
+        return Shortcut.named(action)?.requests(for: Subject(kind: .cluster, name: cluster.name), surroundings) ?? []
+      }
       if WorkflowActions.supersedes(verb) { return WorkflowActions.open(verb, on: cluster, site) }
       return whenIdle(cluster, site) { WorkflowActions.open(verb, on: cluster, site) }
     }

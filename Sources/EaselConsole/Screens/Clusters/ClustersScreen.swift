@@ -43,13 +43,13 @@ struct ClustersScreen: ListScreen {
         "cluster.create", [.character("c")], tr("Create a cluster"), hint: tr("create"), group: tr("Cluster"),
         changes: true),
     ] + ClusterActions.changes + [
-      ClusterActions.diagnose,
+      ClusterActions.diagnose, ClusterActions.workloads,
       Binding("cluster.operation", [.character("o")], tr("Its latest operation"), group: tr("Cluster")),
       Binding(
         "cluster.edit", [.character("e")], tr("Edit its definition in $EDITOR"), group: tr("Cluster"), changes: true),
       Binding("cluster.compare", [.character("=")], tr("Compare with the previous definition"), group: tr("Cluster")),
       Binding(
-        "cluster.apply", [.character("f")], tr("Create or change from a file"), group: tr("Cluster"), changes: true),
+        "cluster.apply", [.character("<")], tr("Create or change from a file"), group: tr("Cluster"), changes: true),
     ] + ObjectList<Row>.bindings)
 
   static let columns: [ListColumn<Row>] = [
@@ -108,6 +108,14 @@ struct ClustersScreen: ListScreen {
   func open(_ row: Row, _ surroundings: Surroundings) -> [Request] { [.open(ClusterDetailScreen(row.cluster.name))] }
 
   func offers(_ action: ActionID, _ row: Row?) -> Bool { ClusterActions.offers(action, row?.cluster) }
+
+  var subject: Subject? { list.selected.map { Subject(kind: .cluster, name: $0.cluster.name) } }
+  func obstacle(to action: ActionID, _ surroundings: Surroundings) -> String? {
+    ClusterActions.obstacle(to: action, list.selected?.cluster)
+  }
+  func detail(of row: Row, _ site: SiteView) -> (title: String, lines: [[Span]])? {
+    (row.cluster.name, ClusterPages.overview(row.cluster, site))
+  }
 
   mutating func act(_ action: ActionID, _ surroundings: Surroundings) -> [Request] {
     ClusterActions.requests(action, cluster: list.selected?.cluster, surroundings)
