@@ -1,3 +1,5 @@
+internal import EaselModel
+package import EaselSiteAPI
 package import EaselAppliance
 package import EaselTerminal
 
@@ -22,6 +24,20 @@ package enum Console {
     environment.post = { mailbox.post(newest: $0, topic: "site") }
     environment.preferences.watchThemes { mailbox.post(.themeChanged($0)) }
     return try UILoop.run(ConsoleApp(environment), mailbox: mailbox, options: options).status
+  }
+
+  /// The overview as text, for `easel status`.
+  package static func overview(of update: SiteUpdate, _ monitoring: Monitoring, width: Int, isUnicode: Bool) -> String {
+    var site = SiteView(update.snapshot, events: update.events.reversed())
+    site.details.monitoring = monitoring
+    let lines = OverviewLayout.joined(OverviewPanes(site: site).column(width: width)).map { line in
+      // Without the keys of the console.
+      OverviewLine(spans: line.spans, trailing: line.trailing.filter { $0.style != .key })
+    }
+    let grid = Grid(size: Size(width: width, height: lines.count), glyphs: isUnicode ? .unicode : .ascii)
+    OverviewScreen.draw(lines, on: grid.canvas)
+    return grid.text.split(separator: "\n", omittingEmptySubsequences: false).map { $0.dropFirst() }.joined(
+      separator: "\n")
   }
 
   /// Runs the console of a box; see `BoxApp.init`.

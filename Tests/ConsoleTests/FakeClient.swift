@@ -1,3 +1,4 @@
+import EaselSite
 import EaselModel
 import EaselSimulation
 import EaselSiteAPI
@@ -65,6 +66,9 @@ final class FakeClient: SiteClient {
       error.intentIndex = index
       return error
     }
+    func machines(_ cluster: Cluster, _ site: SiteSnapshot) -> [Machine] {
+      site.machines.filter { $0.spec.cluster.uid == cluster.uid }
+    }
     if let request = request as? CreateSite {
       let created = try fake.createSite(request)
       site.withLock { $0 = created }
@@ -81,7 +85,18 @@ final class FakeClient: SiteClient {
       update.user = SiteUser(actor, role: fake.role)
       update.content = StoredVersions(
         folder: fake.contentFolder(update.snapshot), kubernetes: fake.versions(update.snapshot), images: OSImage.demos)
+      if fake.monitors {
+        let site = update.snapshot
+        update.monitoring = SimulatedMonitoring.of(site.clusters.map { ($0, machines($0, site)) }, in: site)
+      }
       return update
+    case let request as ListWorkloads:
+      let (site, cluster) = (try site.snapshot(), try site.snapshot().require(Cluster.self, request.cluster))
+      return SimulatedMonitoring.workloads(of: cluster, machines: machines(cluster, site), in: site)
+    case let request as GetPodLog:
+      let pod = try send(ListWorkloads(cluster: request.cluster)).pods.first { $0.name == request.pod }
+      return try pod.map { SimulatedMonitoring.log(of: $0, after: request.cursor, at: try site.snapshot().now) }
+    case is PollCluster: return Done()
     case is GetSummary: return try site.summary() as Any
     case let request as ExportBackup:
       throw EaselError(.refused, reported: "NoBackupFiles", "this site has no files of backup \(request.backup)")

@@ -26,6 +26,7 @@ struct Attention: Sendable, Hashable {
     /// The plan of its remedy.
     case finding(String, cluster: String)
     case operation(String)
+    case pod(Pod, cluster: String)
     case engine
     case settings
   }
@@ -43,6 +44,7 @@ struct Attention: Sendable, Hashable {
   var key: String {
     if case .operation = place, urgency == .critical { return tr("r retry") }
     if case .host = place, powersOn != nil { return tr("P power on") }
+    if case .pod = place { return tr("L logs") }
     return tr("Enter")
   }
 
@@ -67,6 +69,22 @@ struct Attention: Sendable, Hashable {
     }
     return found.sorted {
       ($0.urgency, $0.since ?? .zero, $0.subject, $0.text) < ($1.urgency, $1.since ?? .zero, $1.subject, $1.text)
+    }
+  }
+
+  /// The failing pods, by cluster.
+  static func pods(_ monitoring: Monitoring) -> [Attention] {
+    monitoring.pods.sorted { $0.key < $1.key }.flatMap { cluster, summary in
+      let rest = summary.total.failing - summary.failing.count
+      let text = tr(rest, one: "\(rest) more pod fails", other: "\(rest) more pods fail")
+      return summary.failing.map {
+        Attention(
+          urgency: .warning, subject: cluster, text: $0.summary, since: $0.unreadySince,
+          place: .pod($0, cluster: cluster))
+      }
+        + (rest > 0
+          ? [Attention(urgency: .warning, subject: cluster, text: text, place: .cluster(cluster, tab: "workloads"))]
+          : [])
     }
   }
 

@@ -13,6 +13,7 @@ struct SiteView: Sendable {
     var content: StoredVersions?
     /// Why it is a read-only copy.
     var writeError: EaselError?
+    var monitoring = Monitoring()
   }
 
   private(set) var snapshot: SiteSnapshot
@@ -22,7 +23,13 @@ struct SiteView: Sendable {
   /// Newest first.
   let audit: [AuditRecord]
   /// The problems, most urgent first.
-  let attention: [Attention]
+  var attention: [Attention] {
+    let urgent = problems.prefix { $0.urgency != .notice }
+    return details.monitoring.pods.isEmpty
+      ? problems : urgent + Attention.pods(details.monitoring) + problems.dropFirst(urgent.count)
+  }
+  /// Those of the site's own objects.
+  private let problems: [Attention]
   /// The capacity of the hosts, and how much of it is in clusters.
   let capacity: HostCapacity
   private let busyHosts: Set<UID>
@@ -78,7 +85,7 @@ struct SiteView: Sendable {
       learnt = Dictionary(uniqueKeysWithValues: verbs.map { ($0, LearntTimes($0, in: snapshot.operations)) })
     }
     let (members, all) = (machinesByCluster, snapshot.machines)
-    attention = Attention.list(snapshot) { (members[$0.uid] ?? []).map { all[$0] } }
+    problems = Attention.list(snapshot) { (members[$0.uid] ?? []).map { all[$0] } }
   }
 
   private static func cordoned(_ snapshot: SiteSnapshot, _ machines: [UID: [Int]]) -> Set<UID> {

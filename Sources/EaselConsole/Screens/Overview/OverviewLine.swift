@@ -1,14 +1,10 @@
 internal import EaselModel
 internal import EaselTerminal
 
-/// A line of the overview: text or a bar, possibly with a link.
+/// A line of the overview, possibly with a link.
 struct OverviewLine {
-  enum Body {
-    case text([Span], trailing: [Span])
-    case bar(label: String, fraction: Double, note: String)
-  }
-
-  var body: Body
+  var spans: [Span]
+  var trailing: [Span] = []
   /// The page that Enter opens; lines without one cannot be selected.
   var place: Attention.Place?
   /// The full text, if it may be truncated.
@@ -16,14 +12,22 @@ struct OverviewLine {
   /// A host that Easel can power on.
   var powersOn: String?
   /// Identifies the line after an update.
-  var identity: String
+  var identity = ""
+}
 
-  static func heading(_ text: String, _ note: String = "") -> OverviewLine {
-    let spans = [Span(text, .heading)] + (note.isEmpty ? [] : [Span("  \(note)", .muted)])
-    return OverviewLine(body: .text(spans, trailing: []), identity: text)
+/// Lines under a title: framed on a large terminal, and one below the other on a small one.
+struct OverviewPane {
+  enum Kind { case attention, operations, clusters, cpu, memory, selected, namespaces, hosts, events }
+
+  let kind: Kind
+  let title: [Span]
+  var lines: [OverviewLine]
+
+  init(_ kind: Kind, _ title: String, _ note: String = "", style: Style = .heading, _ lines: [OverviewLine] = []) {
+    (self.kind, self.title, self.lines) = (
+      kind, [Span(title, style)] + (note.isEmpty ? [] : [Span("  \(note)", .muted)]), lines
+    )
   }
-
-  static var blank: OverviewLine { OverviewLine(body: .text([], trailing: []), identity: "") }
 }
 
 extension Span {

@@ -1,4 +1,5 @@
 internal import EaselModel
+internal import EaselSiteAPI
 internal import EaselTerminal
 
 /// The first page: problems with the key to press, then the state of the site.
@@ -6,26 +7,29 @@ struct OverviewScreen: ConsoleScreen {
   var title: String { tr("Overview") }
   var tab: RootTab { .overview }
   var keyMap: KeyMap { Self.keys }
-  private var selected: String?
-  private var place = 0
-  private var top = 0
-  /// Problems and state; from `sideStart` on, capacity and recent events.
-  private var lines: [OverviewLine] = []
-  private var sideStart = 0
-  /// The page size for which the lines were created.
-  private var page = Size(width: 80, height: 20)
-  /// The width of the left part, if there are two.
-  private var split = 80
 
-  private var isWide: Bool { page.width >= 120 }
+  private var layout: OverviewLayout?
+  /// The page size for which it was made.
+  private var page = Size(width: 80, height: 20)
+  /// The lines that can be selected.
+  private var choices: [(pane: Int, line: Int)] = []
+  private var place = 0
+  /// The identity of the selected line. Until the user moves, the selection stays on the most urgent one.
+  private var kept: String?
+  /// The first visible line of each pane.
+  private var tops: [OverviewPane.Kind: Int] = [:]
+  /// The pane about the selected line, until that or the site changes.
+  private var detail: OverviewPane?
 
   static let keys = KeyMap(
     "overview",
     [
       Binding("open", [.enter], tr("Open what is selected"), hint: tr("open"), group: tr("Overview")),
+      PodScreen.logs,
       Binding(
         "overview.diagnose", [.character("i")], tr("Diagnose the selected cluster or host"), hint: tr("diagnose"),
         group: tr("Overview")),
+      ClusterActions.workloads,
       Binding(
         "operation.retry", [.character("r")], tr("Retry the selected operation"), group: tr("Overview"), changes: true),
       Binding(
@@ -34,234 +38,164 @@ struct OverviewScreen: ConsoleScreen {
       Binding(
         "cluster.create", [.character("c")], tr("Create a cluster"), hint: tr("create cluster"), group: tr("Overview"),
         changes: true),
-      Binding("overview.clusters", [.character("C")], tr("All clusters"), group: tr("Overview")),
-      Binding("overview.hosts", [.character("H")], tr("All hosts"), group: tr("Overview")),
-      Binding("overview.operations", [.character("o")], tr("All operations"), group: tr("Overview")),
+      Binding("overview.clusters", [], tr("All clusters"), group: tr("Overview")),
+      Binding("overview.hosts", [], tr("All hosts"), group: tr("Overview")),
+      Binding("overview.operations", [], tr("All operations"), group: tr("Overview")),
     ])
 
-  /// The full text of the selected line, if truncated.
-  var footnote: String? {
-    guard let place = chosen, let full = lines[place].full, case .text(let spans, let trailing) = lines[place].body
-    else { return nil }
-    let width = !isWide ? page.width : place < sideStart ? split : page.width - split - 1
-    return spans.cellWidth > width - Self.indent - room(trailing, width) ? full : nil
+  private func line(_ choice: (pane: Int, line: Int)) -> OverviewLine? {
+    layout?.panes[choice.pane].pane.lines[choice.line]
   }
+  private var chosen: OverviewLine? { choices.indices.contains(place) ? line(choices[place]) : nil }
+  var subject: Subject? { chosen?.place?.subject }
 
-  private static let indent = 2
-
-  private func room(_ trailing: [Span], _ width: Int) -> Int { min(trailing.cellWidth, width / 3) }
-
-  /// The selected line; nil if there is none.
-  private var chosen: Int? {
-    let choices = choices
-    return choices.indices.contains(place) ? choices[place] : nil
+  /// The full text of the selected line, if it is truncated and no pane has it.
+  var footnote: String? {
+    guard let chosen, layout?.isFramed == false else { return nil }
+    return chosen.spans.cellWidth > page.width - 1 - min(chosen.trailing.cellWidth, page.width / 3) ? chosen.full : nil
   }
 
   func offers(_ action: ActionID) -> Bool {
-    switch action {
-    case "open": chosen != nil
-    case "host.shutdown": chosen.flatMap { lines[$0].powersOn } != nil
-    case "overview.diagnose": diagnosis != nil
+    switch (action, chosen?.place) {
+    case ("pod.logs", .pod?), ("operation.retry", .operation?): true
+    case ("pod.logs", _), ("operation.retry", _), ("open", nil): false
+    case ("host.shutdown", _): chosen?.powersOn != nil
+    case ("overview.diagnose", _): subject != nil
+    case ("cluster.workloads", _): subject?.kind == .cluster
     default: true
     }
   }
 
   func actsOnRow(_ action: ActionID) -> Bool {
-    ["operation.retry", "host.shutdown", "overview.diagnose"].contains(action)
+    ["operation.retry", "host.shutdown", "overview.diagnose", "pod.logs"].contains(action)
+      || action != "cluster.create" && action.rawValue.hasPrefix("cluster.")
   }
 
-  private var diagnosis: DiagnosisScreen? {
-    switch chosen.flatMap({ lines[$0].place }) {
-    case .finding(let summary, let cluster): DiagnosisScreen(.cluster(cluster), selecting: summary)
-    case .cluster(let name, _): DiagnosisScreen(.cluster(name))
-    case .host(let name): DiagnosisScreen(.host(name))
-    default: nil
+  mutating func refresh(_ surroundings: Surroundings) { compose(surroundings) }
+
+  private mutating func compose(_ surroundings: Surroundings) {
+    guard let site = surroundings.site else { return }
+    let source = OverviewPanes(
+      site: site, mayChange: !surroundings.isReadOnly, hasCharts: !surroundings.environment.isLinear)
+    let layout = OverviewLayout(source, size: page)
+    (self.layout, detail) = (layout, nil)
+    choices = layout.panes.enumerated().flatMap { pane, placed in
+      placed.pane.lines.indices.filter { placed.pane.lines[$0].place != nil }.map { (pane, $0) }
     }
-  }
-
-  private var choices: [Int] { lines.indices.filter { lines[$0].place != nil } }
-
-  mutating func refresh(_ surroundings: Surroundings) {
-    if let site = surroundings.site { compose(site, surroundings) }
-  }
-
-  private mutating func compose(_ site: SiteView, _ surroundings: Surroundings) {
-    let left = isWide ? page.width * 3 / 5 : page.width
-    lines = OverviewRows.main(site, width: left, surroundings)
-    sideStart = lines.count
-    let side = OverviewRows.side(
-      site, events: isWide ? max(0, page.height - 8) : 8, width: isWide ? page.width - left : page.width)
-    split = isWide ? Self.split(page.width, lines, side) : page.width
-    lines += side
-    let choices = choices
-    if let selected, let index = choices.firstIndex(where: { lines[$0].identity == selected }) { place = index }
+    if let kept, let index = choices.firstIndex(where: { line($0)?.identity == kept }) { place = index }
     place = max(0, min(place, choices.count - 1))
-    selected = chosen.map { lines[$0].identity }
   }
 
-  /// The width of the left part: three fifths, or less if the right part needs more space, or more if it needs less.
-  /// Changes in steps, to keep the layout stable.
-  private static func split(_ width: Int, _ main: [OverviewLine], _ side: [OverviewLine]) -> Int {
-    func needed(_ lines: [OverviewLine]) -> Int {
-      let widest =
-        lines.map { line in
-          if case .text(let spans, let trailing) = line.body { spans.cellWidth + trailing.cellWidth } else { 0 }
-        }.max() ?? 0
-      return (widest + indent + 1 + 9) / 10 * 10
-    }
-    let (left, right) = (needed(main), needed(side))
-    let usual = width * 3 / 5
-    if left < usual { return max(left, min(usual, width - right), width * 2 / 5) }
-    return max(usual, min(left, width - right))
+  private mutating func move(to index: Int) {
+    (place, detail) = (index, nil)
+    kept = index == 0 ? nil : chosen?.identity
   }
 
   mutating func handle(_ key: Key, _ surroundings: Surroundings) -> [Request]? {
-    let choices = choices
     var scroll = Scroll(selected: place)
     scroll.fit(count: choices.count, height: 10)
     guard scroll.handle(key, count: choices.count) else { return nil }
     // Moving down from the last selectable line scrolls.
-    if key == .down, place == choices.count - 1, !isWide { top += 1 }
-    place = scroll.selected
-    selected = chosen.map { lines[$0].identity }
+    if key == .down, place == choices.count - 1, layout?.isFramed == false { tops[.clusters, default: 0] += 1 }
+    move(to: scroll.selected)
     return []
   }
 
   mutating func perform(_ action: ActionID, _ surroundings: Surroundings) -> [Request] {
-    switch action {
-    case "open":
-      guard let chosen, let target = lines[chosen].place else {
-        return [.say(tr("nothing is selected: there is nothing to open yet"), isProblem: false)]
+    switch (action, chosen?.place) {
+    case ("open", let target?): return target.requests(surroundings)
+    case ("open", nil): return [.say(tr("nothing is selected: there is nothing to open yet"), isProblem: false)]
+    case ("pod.logs", .pod(let pod, let cluster)?): return [.open(PodLogScreen(pod, of: cluster))]
+    case ("pod.logs", _): return [.say(tr("select a pod that fails; W lists all pods of a cluster"), isProblem: false)]
+    case ("overview.diagnose", .finding(let summary, let cluster)?):
+      return [.open(DiagnosisScreen(.cluster(cluster), selecting: summary))]
+    case ("overview.diagnose", _):
+      guard let subject else { return [.say(tr("select a cluster or a host"), isProblem: false)] }
+      return [.open(DiagnosisScreen(subject.kind == .host ? .host(subject.name) : .cluster(subject.name)))]
+    case ("operation.retry", let target):
+      guard case .operation(let name)? = target, let operation = surroundings.site?.operation(name) else {
+        return [.say(tr("select an operation that has stopped"), isProblem: false)]
       }
-      return target.requests(surroundings)
-    case "overview.diagnose":
-      return [diagnosis.map { .open($0) } ?? .say(tr("select a cluster or a host"), isProblem: false)]
-    case "operation.retry":
-      guard let chosen, case .operation(let name) = lines[chosen].place,
-        let operation = surroundings.site?.operation(name)
-      else { return [.say(tr("select an operation that has stopped"), isProblem: false)] }
       return OperationActions.requests(action, operation: operation, line: nil, surroundings)
-    case "host.shutdown":
-      guard let chosen, let name = lines[chosen].powersOn,
-        let host = surroundings.site?.host(name)
-      else { return [.say(tr("select a host that is shut down and can be powered on from here"), isProblem: false)] }
+    case ("host.shutdown", _):
+      guard let host = chosen?.powersOn.flatMap({ surroundings.site?.host($0) }) else {
+        return [.say(tr("select a host that is shut down and can be powered on from here"), isProblem: false)]
+      }
       return HostActions.requests(action, hosts: [host], surroundings)
-    case "overview.clusters": return [.root(.clusters)]
-    case "overview.hosts": return [.root(.hosts)]
-    case "overview.operations": return [.root(.operations)]
-    default: return ClusterActions.requests(action, cluster: nil, surroundings)
+    case ("overview.clusters", _): return [.root(.clusters)]
+    case ("overview.hosts", _): return [.root(.hosts)]
+    case ("overview.operations", _): return [.root(.operations)]
+    default:
+      return ClusterActions.requests(
+        action, cluster: subject.flatMap { $0.kind == .cluster ? surroundings.site?.cluster($0.name) : nil },
+        surroundings)
     }
   }
 
   mutating func handle(_ mouse: Mouse, _ surroundings: Surroundings) -> [Request] {
-    switch mouse.action {
-    case .press:
-      let isSide = isWide && mouse.position.x >= split
-      let row = mouse.position.y + (isSide ? sideStart : top)
-      guard isSide || !isWide || row < sideStart, let index = choices.firstIndex(of: row) else { return [] }
-      if index == place { return perform("open", surroundings) }
-      place = index
-      selected = lines[row].identity
-      return []
-    default: return scroll(mouse, surroundings)
-    }
+    guard mouse.action == .press else { return scroll(mouse, surroundings) }
+    guard let panes = layout?.panes, let pane = panes.firstIndex(where: { $0.area.contains(mouse.position) }),
+      let index = choices.firstIndex(where: {
+        $0 == (pane, mouse.position.y - panes[pane].area.y + tops[panes[pane].pane.kind, default: 0])
+      })
+    else { return [] }
+    if index == place { return perform("open", surroundings) }
+    move(to: index)
+    return []
   }
 
   mutating func draw(on canvas: Canvas, _ surroundings: Surroundings) {
-    guard let site = surroundings.site else { return }
-    page = Size(width: canvas.width, height: canvas.height)
-    compose(site, surroundings)
-    let end = isWide ? sideStart : lines.count
-    let first = fit(end, canvas.height)
-    draw(first..<end, on: canvas.part(Rect(width: split, height: canvas.height)))
-    guard isWide else { return }
-    draw(
-      sideStart..<lines.count,
-      on: canvas.part(Rect(x: split + 1, width: canvas.width - split - 1, height: canvas.height)))
-  }
-
-  /// The first visible line, so that the selection and its heading are visible.
-  private mutating func fit(_ end: Int, _ height: Int) -> Int {
-    top = max(0, min(top, end - height))
-    guard let line = chosen, line < end else { return top }
-    if place == 0, line < height { top = 0 }
-    if line < top { top = max(0, line - 1) }
-    if line >= top + height { top = line - height + 1 }
-    return top
-  }
-
-  private func draw(_ part: Range<Int>, on canvas: Canvas) {
-    for (y, place) in part.enumerated() where y < canvas.height {
-      let line = lines[place]
-      switch line.body {
-      case .text(let spans, let trailing):
-        let room = room(trailing, canvas.width)
-        let x = line.place == nil ? 1 : Self.indent
-        canvas.spans(spans, x: x, y: y, width: canvas.width - Self.indent - room)
-        canvas.spans(trailing, x: canvas.width - room, y: y, width: room)
-        if place == chosen {
-          select(spans, y: y, on: canvas.part(Rect(width: canvas.width - room, height: canvas.height)))
-        }
-      case .bar(let label, let fraction, let note):
-        canvas.text(label, x: Self.indent, y: y, width: 8)
-        let bar = max(10, min(36, canvas.width / 2 - 10))
-        ProgressBar(fraction).draw(x: Self.indent + 8, y: y, width: bar, on: canvas)
-        canvas.text(note, x: Self.indent + 9 + bar, y: y, .muted)
+    if case let size = Size(width: canvas.width, height: canvas.height), size != page || layout == nil {
+      page = size
+      compose(surroundings)
+    }
+    guard let layout, let site = surroundings.site else { return }
+    for (index, placed) in layout.panes.enumerated() {
+      var (pane, area) = (placed.pane, placed.area)
+      if pane.kind == .selected {
+        pane = detail ?? OverviewPanes(site: site).selected(chosen, width: area.width)
+        detail = pane
+      }
+      if layout.isFramed {
+        _ = canvas.part(Rect(x: area.x - 1, y: area.y - 1, width: area.width + 2, height: area.height + 2)).pane(
+          pane.title)
+      }
+      let selected = choices.indices.contains(place) && choices[place].pane == index ? choices[place].line : nil
+      var top = max(0, min(tops[pane.kind] ?? 0, pane.lines.count - area.height))
+      // With the line above it, which may be its title.
+      if let selected {
+        top = max(min(top, place == 0 && selected < area.height ? 0 : max(0, selected - 1)), selected - area.height + 1)
+      }
+      tops[pane.kind] = top
+      Self.draw(pane.lines, from: top, selected: selected, indent: layout.isFramed ? 2 : 1, on: canvas.part(area))
+      if layout.isFramed, pane.kind != .selected, case let below = pane.lines.count - top - area.height, below > 0 {
+        let more = " " + tr("\(below) more") + " "
+        canvas.text(more, x: area.right - CellText.width(of: more) - 1, y: area.bottom, .muted)
       }
     }
   }
 
-  /// Highlights the selected line up to its name; on a wide page, also marks its end.
-  private func select(_ spans: [Span], y: Int, on canvas: Canvas) {
-    canvas.put(.selected, x: 0, y: y)
-    var name = Array(spans.prefix(2)).plainText[...]
-    while name.last == " " { name.removeLast() }
-    canvas.restyle(Rect(y: y, width: Self.indent + CellText.width(of: String(name)), height: 1), .selection)
-    let end = Self.indent + spans.cellWidth + 1
-    if isWide, end < canvas.width { canvas.put(.selectedEnd, x: end, y: y, .selection) }
+  static func draw(_ lines: [OverviewLine], from top: Int = 0, selected: Int? = nil, indent: Int = 1, on canvas: Canvas)
+  {
+    for (y, line) in lines.dropFirst(top).prefix(max(0, canvas.height)).enumerated() {
+      let room = min(line.trailing.cellWidth, canvas.width / 3)
+      let right = canvas.width - (indent - 1) - room
+      canvas.spans(line.spans, x: indent, y: y, width: right - indent)
+      canvas.spans(line.trailing, x: right, y: y, width: room)
+      guard top + y == selected else { continue }
+      canvas.put(.selected, x: 0, y: y)
+      canvas.restyle(Rect(y: y, width: canvas.width, height: 1), .selection)
+    }
   }
 
   mutating func lines(_ surroundings: Surroundings) -> [PlainLine] {
     guard let site = surroundings.site else { return [] }
-    page = Size(width: 80, height: 20)
-    compose(site, surroundings)
+    let source = OverviewPanes(site: site, mayChange: !surroundings.isReadOnly, hasCharts: false)
     var number = -1
-    return lines.map { line in
+    return OverviewLayout.joined(source.column(width: 80)).map { line in
       if line.place != nil { number += 1 }
-      switch line.body {
-      case .text(let spans, let trailing):
-        let words = (spans + trailing).plainText.split(separator: " ").joined(separator: " ")
-        return PlainLine(words, choice: line.place == nil ? nil : number, identity: line.identity)
-      case .bar(let label, let fraction, let note): return PlainLine("\(label): \(Int(fraction * 100))%, \(note)")
-      }
-    }
-  }
-}
-
-extension Attention.Place {
-  /// The page of an event: its operation, or its object; nil if there is none.
-  init?(_ event: EaselModel.Event) {
-    if let operation = event.operation {
-      self = .operation(operation)
-      return
-    }
-    switch event.object.kind {
-    case .cluster: self = .cluster(event.object.name, tab: "overview")
-    case .host: self = .host(event.object.name)
-    case .operation: self = .operation(event.object.name)
-    default: return nil
-    }
-  }
-
-  /// The requests that open it.
-  func requests(_ surroundings: Surroundings) -> [Request] {
-    switch self {
-    case .finding(let summary, let cluster): RemedyPage.open(summary, of: cluster, surroundings)
-    case .cluster(let name, let tab): [.open(ClusterDetailScreen(name, tab: tab))]
-    case .host(let name): [.open(HostDetailScreen(name))]
-    case .operation(let name): [.open(OperationDetailScreen(name))]
-    case .engine: [.startEngine]
-    case .settings: [.root(.settings)]
+      let words = (line.spans + line.trailing).plainText.split(separator: " ").joined(separator: " ")
+      return PlainLine(words, choice: line.place == nil ? nil : number, identity: line.identity)
     }
   }
 }

@@ -1,0 +1,42 @@
+internal import EaselSiteAPI
+internal import EaselModel
+
+extension Attention.Place {
+  /// The page of an event: its operation, or its object; nil if there is none.
+  init?(_ event: EaselModel.Event) {
+    if let operation = event.operation {
+      self = .operation(operation)
+      return
+    }
+    switch event.object.kind {
+    case .cluster: self = .cluster(event.object.name, tab: "overview")
+    case .host: self = .host(event.object.name)
+    case .operation: self = .operation(event.object.name)
+    default: return nil
+    }
+  }
+
+  /// The same for a pod whose state has changed.
+  var identity: String { if case .pod(let pod, _) = self { pod.id } else { "\(self)" } }
+
+  var subject: Subject? {
+    switch self {
+    case .finding(_, let name), .cluster(let name, _), .pod(_, let name): Subject(kind: .cluster, name: name)
+    case .host(let name): Subject(kind: .host, name: name)
+    case .operation, .engine, .settings: nil
+    }
+  }
+
+  /// The requests that open it.
+  func requests(_ surroundings: Surroundings) -> [Request] {
+    switch self {
+    case .finding(let summary, let cluster): RemedyPage.open(summary, of: cluster, surroundings)
+    case .cluster(let name, let tab): [.open(ClusterDetailScreen(name, tab: tab))]
+    case .host(let name): [.open(HostDetailScreen(name))]
+    case .operation(let name): [.open(OperationDetailScreen(name))]
+    case .pod(let pod, let cluster): [.open(PodScreen(pod, of: cluster))]
+    case .engine: [.startEngine]
+    case .settings: [.root(.settings)]
+    }
+  }
+}
