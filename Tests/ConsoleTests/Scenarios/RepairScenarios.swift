@@ -27,6 +27,11 @@ struct RepairScenarios {
     return player
   }
 
+  private func choose(_ command: String, _ player: Player) async {
+    for _ in 0..<9 where !player.shows(command) { await player.press(.down) }
+    await player.press(.enter)
+  }
+
   private func confirm(_ name: String, _ player: Player) async {
     await player.type(name)
     await player.press(.enter, .enter)
@@ -35,11 +40,12 @@ struct RepairScenarios {
     #expect(player.shows("Succeeded"), "\(player.screen)")
   }
 
-  @Test func `a dead host is one whole row, and Enter leads to the plan that replaces it`() async throws {
+  @Test func `a dead host is one whole row, and its remedies have the plan that replaces it`() async throws {
     let player = try await play(killing: "sim-1")
     #expect(
       player.shows("Needs attention  1") && player.shows("sim-1 does not respond (control plane)"), "\(player.screen)")
     await player.press(.enter)
+    await choose("easel replace machine", player)
     #expect(player.shows("Replace edge-cp-1"), "\(player.screen)")
     await confirm("edge-cp-1", player)
     #expect(try site.snapshot().machines.map(\.host?.name) == ["sim-2", "sim-3", "sim-4"])
@@ -51,9 +57,10 @@ struct RepairScenarios {
       player.shows("Needs attention  1") && player.shows("quorum is lost without sim-1, sim-2")
         && player.shows("Quorum lost"), "\(player.screen)")
     await player.press(.c("i"))
-    #expect(
-      player.shows("easel recover cluster edge") && player.shows("etcd runs on sim-3, but has no leader"),
-      "\(player.screen)")
+    for _ in 0..<9 where !player.shows("easel recover") { await player.press(.down) }
+    #expect(player.shows("easel recover cluster edge"))
+    await player.press(.pageDown)
+    #expect(player.shows("etcd runs on sim-3, but has no leader"), "\(player.screen)")
     await player.press(.enter)
     await confirm("edge", player)
   }

@@ -4,34 +4,43 @@ internal import EaselTerminal
 
 /// What is wrong with a cluster or a host: each cause with its evidence and its remedy.
 struct DiagnosisScreen: ConsoleScreen {
-  enum Subject: Sendable, Hashable {
+  enum Target: Sendable, Hashable {
     case cluster(String)
     case host(String)
   }
 
-  private let subject: Subject
+  private let target: Target
   private var diagnosis: Diagnosis?
   /// The summary of the selected finding.
   private var selection: String?
+  /// Its selected remedy.
+  private var remedy = 0
   private var pager = PagerState(wraps: true)
   private var now = Timestamp.zero
   /// Of the data that was diagnosed; time alone does not change the remedies.
   private var serial: Int?
 
-  init(_ subject: Subject, selecting summary: String? = nil) { (self.subject, selection) = (subject, summary) }
+  init(_ target: Target, selecting summary: String? = nil) { (self.target, selection) = (target, summary) }
 
-  var title: String {
-    switch subject {
-    case .cluster(let name), .host(let name): tr("Diagnosis of \(name)")
+  var subject: Subject? {
+    switch target {
+    case .cluster(let name): Subject(kind: .cluster, name: name)
+    case .host(let name): Subject(kind: .host, name: name)
     }
   }
-  var tab: RootTab { if case .cluster = subject { .clusters } else { .hosts } }
+
+  var title: String {
+    tr("Diagnosis of \(subject?.name ?? "")")
+  }
+  var tab: RootTab { if case .cluster = target { .clusters } else { .hosts } }
   var keyMap: KeyMap { Self.keys }
 
   static let keys = KeyMap(
     "diagnosis",
     [
-      Binding("open", [.enter], tr("Show the plan of the remedy"), hint: tr("plan the remedy"), group: tr("Diagnosis")),
+      Binding(
+        "open", [.enter], tr("Continue with the selected remedy; a change shows its plan first"),
+        hint: tr("use the remedy"), group: tr("Diagnosis")),
       Binding(
         "diagnosis.copy", [.character("y")], tr("Copy the command"), hint: tr("copy command"), group: tr("Diagnosis")),
     ])
@@ -40,8 +49,16 @@ struct DiagnosisScreen: ConsoleScreen {
   private var index: Int { findings.firstIndex { $0.summary == selection } ?? 0 }
   private var selected: Diagnosis.Entry? { findings.dropFirst(index).first }
 
-  func offers(_ action: ActionID) -> Bool { action == "open" ? selected?.intent != nil : selected != nil }
-  func actsOnRow(_ action: ActionID) -> Bool { true }
+  private var option: Diagnosis.Option? {
+    selected.flatMap { $0.remedies.dropFirst(remedy).first ?? $0.remedies.first }
+  }
+  /// The remedies of all findings.
+  private var choices: [(finding: Int, remedy: Int)] {
+    findings.indices.flatMap { finding in findings[finding].remedies.indices.map { (finding, $0) } }
+  }
+
+  func offers(_ action: ActionID) -> Bool { selected != nil || action.rawValue.hasSuffix(".bundle") }
+  func actsOnRow(_ action: ActionID) -> Bool { !action.rawValue.hasSuffix(".bundle") }
 
   mutating func refresh(_ surroundings: Surroundings) {
     guard let site = surroundings.site else { return }
@@ -49,22 +66,24 @@ struct DiagnosisScreen: ConsoleScreen {
     now = site.now
     guard serial != surroundings.serial || isOld else { return }
     serial = surroundings.serial
-    switch subject {
+    switch target {
     case .cluster(let name): diagnosis = site.cluster(name).map { Diagnosis(of: $0, in: site.snapshot) }
     case .host(let name): diagnosis = site.host(name).map { Diagnosis(of: $0, in: site.snapshot) }
     }
   }
 
   mutating func handle(_ key: Key, _ surroundings: Surroundings) -> [Request]? {
+    let (choices, index) = (choices, index)
+    let place = choices.firstIndex { $0 == (index, remedy) } ?? choices.firstIndex { $0.finding == index } ?? 0
     let next: Int? =
       switch key {
-      case .up: index - 1
-      case .down: index + 1
+      case .up: place - 1
+      case .down: place + 1
       case .home: 0
       default: nil
       }
-    if let next, findings.indices.contains(next) {
-      (selection, pager.top) = (findings[next].summary, 0)
+    if let next, choices.indices.contains(next) {
+      (selection, remedy, pager.top) = (findings[choices[next].finding].summary, choices[next].remedy, 0)
       return []
     }
     return key != .left && pager.handle(key) ? [] : nil
@@ -73,14 +92,15 @@ struct DiagnosisScreen: ConsoleScreen {
   mutating func handle(_ mouse: Mouse, _ surroundings: Surroundings) -> [Request] { scroll(mouse, surroundings) }
 
   mutating func perform(_ action: ActionID, _ surroundings: Surroundings) -> [Request] {
-    guard let selected else { return [.say(tr("there is nothing to repair"), isProblem: false)] }
-    if action == "diagnosis.copy" {
-      return [.effect(.copy(selected.command)), .say(tr("copied the command"), isProblem: false)]
-    }
-    guard let plan = RemedyPage.plan(for: selected) else {
-      return [.say(tr("run it in a shell: \(selected.command)"), isProblem: false)]
-    }
-    return surroundings.isReadOnly ? [.say(tr("read-only"), isProblem: true)] : [.open(plan)]
+    guard let selected, let option else { return [.say(tr("there is nothing to repair"), isProblem: false)] }
+    return action == "diagnosis.copy"
+      ? External.copy(option.command)
+      : RemedyPage.requests(option, for: selected, cluster: diagnosis?.cluster, surroundings)
+  }
+
+  mutating func receive(_ reply: Reply, _ surroundings: Surroundings) -> [Request] {
+    guard case .polled(let error) = reply else { return [] }
+    return [.say(error?.message ?? tr("checked; the findings are current"), isProblem: error != nil)]
   }
 
   private var heading: [Span] {
@@ -100,36 +120,49 @@ struct DiagnosisScreen: ConsoleScreen {
     return [[Span(tr("Shown to work"), .heading)]] + shown.map { [Span("  "), Span($0)] }
   }
 
-  private func details(of finding: Diagnosis.Entry) -> [[Span]] {
-    [
-      [Span(tr("Remedy"), .heading)], [Span("  "), Span(finding.command, .accent)], [Span("  "), Span(finding.advice)],
-      [],
-    ]
-      + [[Span(tr("Evidence"), .heading)]] + finding.evidence.map { [Span("  "), Span($0)] }
+  private func details(of option: Diagnosis.Option) -> [[Span]] {
+    [[Span("  "), Span(Words.prose(option.advice))], [Span("  "), Span(option.command, .accent)]]
+  }
+
+  private func evidence(of finding: Diagnosis.Entry) -> [[Span]] {
+    [[Span(tr("Evidence"), .heading)]] + finding.evidence.map { [Span("  "), Span(Words.prose($0))] }
   }
 
   mutating func draw(on canvas: Canvas, _ surroundings: Surroundings) {
     canvas.spans(heading, x: 1)
-    guard let selected else {
+    guard let selected, let option else {
       return Pager(verified).draw(
         &pager, on: canvas.part(Rect(x: 1, y: 2, width: canvas.width - 1, height: max(0, canvas.height - 2))))
     }
-    let height = max(1, min(findings.count, canvas.height / 3))
-    let first = max(0, index - height + 1)
-    for (row, finding) in findings.dropFirst(first).prefix(height).enumerated() {
+    var (rows, chosen) = ([OverviewLine](), 0)
+    for finding in findings {
       let (mark, style) = Attention.Urgency(finding.severity).mark
-      canvas.spans([Span(mark, style), Span(finding.summary, style)], x: 2, y: row + 1, width: canvas.width - 2)
-      if first + row == index { canvas.put(.selected, x: 0, y: row + 1) }
+      rows.append(OverviewLine(spans: [Span(mark, style), Span(Words.prose(finding.summary), style)]))
+      for (number, other) in finding.remedies.enumerated() {
+        if finding.summary == selected.summary, other.command == option.command { chosen = rows.count }
+        rows.append(OverviewLine(spans: [Span("   \(number + 1). ", .muted), Span(RemedyPage.label(of: other))]))
+      }
     }
+    let height = max(1, min(rows.count, canvas.height / 2 - 1))
+    OverviewScreen.draw(
+      rows, from: max(0, chosen - height + 1), selected: chosen, indent: 2,
+      on: canvas.part(Rect(y: 1, width: canvas.width, height: height)))
     let rest = Rect(x: 1, y: height + 2, width: canvas.width - 1, height: max(0, canvas.height - height - 2))
-    Pager(details(of: selected)).draw(&pager, on: canvas.part(rest))
+    Pager([[Span(tr("Remedy"), .heading)]] + details(of: option) + [[]] + evidence(of: selected)).draw(
+      &pager, on: canvas.part(rest))
   }
 
   mutating func lines(_ surroundings: Surroundings) -> [PlainLine] {
-    ([heading] + (findings.isEmpty ? verified : [])).map { PlainLine($0.plainText) }
-      + findings.enumerated().flatMap { number, finding in
-        [PlainLine(finding.summary, choice: number, identity: finding.summary)]
-          + details(of: finding).filter { !$0.isEmpty }.map { PlainLine($0.plainText) }
+    var number = -1
+    return ([heading] + (findings.isEmpty ? verified : [])).map { PlainLine($0.plainText) }
+      + findings.flatMap { finding in
+        [PlainLine(Words.prose(finding.summary))] + evidence(of: finding).map { PlainLine($0.plainText) }
+          + finding.remedies.map { option in
+            number += 1
+            return PlainLine(
+              "\(RemedyPage.label(of: option)) (\(option.command))", choice: number,
+              identity: finding.summary + option.command)
+          }
       }
   }
 }
