@@ -1,3 +1,4 @@
+import FoundationEssentials
 internal import EaselModel
 internal import EaselTerminal
 
@@ -147,37 +148,37 @@ extension Intent {
 }
 
 extension Cluster.Spec {
+  var json: JSON { (try? JSON(parsing: JSONWriter.encode(self))) ?? .null }
+
+  init(json: JSON) throws { self = try JSONDecoder().decode(Self.self, from: Data(json.text.utf8)) }
+
   /// Applies the differences between `old` and this to `new`.
   func moved(from old: Cluster.Spec, onto new: Cluster.Spec) -> Cluster.Spec {
-    func take<Value: Equatable>(_ field: WritableKeyPath<Cluster.Spec, Value>, _ spec: inout Cluster.Spec) {
-      if self[keyPath: field] != old[keyPath: field] { spec[keyPath: field] = self[keyPath: field] }
-    }
-    var spec = new
-    take(\.profile, &spec)
-    take(\.addOnProfiles, &spec)
-    take(\.kubernetesVersion, &spec)
-    take(\.controlPlane.replicas, &spec)
-    take(\.controlPlane.hosts, &spec)
-    let before = Dictionary(old.pools.map { ($0.name, $0) }, uniquingKeysWith: { first, _ in first })
-    let wanted = Dictionary(pools.map { ($0.name, $0) }, uniquingKeysWith: { first, _ in first })
-    spec.pools = new.pools.compactMap { pool in
-      guard let was = before[pool.name] else { return wanted[pool.name] ?? pool }
-      return wanted[pool.name]?.moved(from: was, onto: pool)
-    }
-    let known = Set(new.pools.map(\.name))
-    spec.pools += pools.filter { !known.contains($0.name) && before[$0.name] != $0 }
-    return spec
+    (try? Cluster.Spec(json: json.moved(from: old.json, onto: new.json))) ?? self
   }
 }
 
-extension Cluster.Pool {
-  fileprivate func moved(from old: Cluster.Pool, onto new: Cluster.Pool) -> Cluster.Pool {
-    var pool = new
-    if size != old.size { pool.size = size }
-    if hosts != old.hosts { pool.hosts = hosts }
-    if labels != old.labels { pool.labels = labels }
-    if taints != old.taints { pool.taints = taints }
-    if rollout != old.rollout { pool.rollout = rollout }
-    return pool
+extension JSON {
+  /// Objects are merged by field, and lists of named entries by entry. Any other value that has changed replaces the new one.
+  fileprivate func moved(from old: JSON, onto new: JSON) -> JSON {
+    if self == old { return new }
+    if new == old { return self }
+    func name(_ entry: JSON) -> JSON { entry.name == .null ? entry.host : entry.name }
+    let versions = [self, old, new]
+    if new != .null, versions.allSatisfy({ $0 == .null || $0.object != nil }) {
+      // An entry that was removed stays removed; an empty group is not written.
+      if self == .null, name(old) != .null { return .null }
+      return Set(versions.flatMap { $0.object ?? [:] }.map(\.key)).reduce(into: JSON.object([:])) {
+        $0[$1] = self[$1].moved(from: old[$1], onto: new[$1])
+      }
+    }
+    let entries = [new, self].flatMap { $0.array ?? [] }
+    guard !entries.isEmpty, entries.allSatisfy({ name($0) != .null }) else { return self }
+    var listed: Set<JSON> = []
+    return .array(
+      entries.map(name).filter { listed.insert($0).inserted }.map { key in
+        let each = versions.map { $0.array?.first { name($0) == key } ?? .null }
+        return each[0].moved(from: each[1], onto: each[2])
+      }.filter { $0 != .null })
   }
 }
