@@ -150,7 +150,9 @@ struct CreateWizardScreen: VersionForm {
   private mutating func next(_ surroundings: Surroundings) -> [Request] {
     if choices.step == WizardForms.basics, choices.version.isEmpty, offer.canLook { return offer.look(surroundings) }
     for field in form.fields { touched.insert(field.id) }
+    let files = files
     choices.readCredentials(site, with: files, again: true)
+    choices.settings?.readCertificates(with: files)
     validate()
     if let wrong = form.fields.first(where: { $0.error != nil }) {
       form.focus(on: wrong.id)

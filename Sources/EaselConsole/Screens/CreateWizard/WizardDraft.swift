@@ -28,6 +28,10 @@ struct WizardDraft: Codable, Sendable, Hashable {
   }
   /// Nil in drafts of earlier versions.
   private var place: WizardEnvironment?
+  /// Nil until something is typed.
+  var settings: WizardSettings?
+  /// `site=plant-7 tier=edge`
+  var labels: String?
   /// The values of the profile's variables that are not the defaults.
   var variables: [String: String] = [:]
   /// Those of masked ones, which are not saved.
@@ -114,6 +118,7 @@ struct WizardDraft: Codable, Sendable, Hashable {
     }
     var spec = request.spec
     spec.addOnProfiles = addOns(site)
+    if let settings, !environment.isUsed { spec.settings = settings.result.settings }
     return spec
   }
 
@@ -143,9 +148,12 @@ struct WizardDraft: Codable, Sendable, Hashable {
       ).version
   }
 
+  private var labelPairs: (pairs: [String: String], wrong: [String]) { Pool(labels: labels ?? "").labelPairs }
+
   func changes(_ site: SiteSnapshot?) -> ChangeSet {
-    var changes = ChangeSet(.createCluster(name: name, spec: spec(site), labels: [:]))
-    changes.secrets = secrets.values.sealed(for: name)
+    var changes = ChangeSet(.createCluster(name: name, spec: spec(site), labels: labelPairs.pairs))
+    changes.secrets = secrets.values.merging(environment.isUsed ? [:] : settings?.result.secrets ?? [:]) { $1 }.sealed(
+      for: name)
     if let account = environment.newAccount(site) {
       changes.intents.insert(account.intent, at: 0)
       changes.secrets.merge(account.secrets) { $0.merging($1) { $1 } }
@@ -167,7 +175,10 @@ struct WizardDraft: Codable, Sendable, Hashable {
     for (index, pool) in pools.enumerated() { found += pool.errors("spec.pools[\(index)]") }
     let spec = spec(site)
     if let site { found += hostErrors(spec, site) + AddOnProfileField.errors(spec, site.profiles) }
-    found += environment.errors(site)
+    found += environment.errors(site) + (environment.isUsed ? [] : settings?.result.errors ?? [])
+    if let wrong = labelPairs.wrong.first {
+      found.append(EaselErrorText(path: "metadata.labels", text: tr("\(wrong) is not a label: enter name=value")))
+    }
     let free = site?.freeHosts.count ?? 0
     if !environment.isUsed, spec.machineCount > free, pools.allSatisfy({ Int($0.machines) != nil }) {
       let text = tr(

@@ -53,7 +53,7 @@ extension WizardEnvironment {
       EaselTerminal.Field(
         "credentialsFile", tr("Credentials"), .text(TextField(credentialsFile, limit: 400)),
         help: tr("The path of \(needed.file.title). The credentials are stored encrypted."),
-        standard: defaultPath ?? ""))
+        standard: defaultPath ?? "", path: .input))
     for key in needed.file.canBeTyped ? needed.keys : [] {
       fields.append(
         EaselTerminal.Field(

@@ -33,13 +33,14 @@ enum WizardForms {
     return pool < draft.pools.count ? paths(pool: pool) : VariableFields.paths(variables(draft, site))
   }
 
-  private static let paths = FieldPaths(fields: [
-    ("metadata.name", "name"), ("spec.profile", "profile"), ("spec.kubernetesVersion", "version"),
-    ("spec.network.podCIDR", "podCIDR"), ("spec.network.serviceCIDR", "serviceCIDR"),
-    ("spec.controlPlane.endpoint", "endpoint"), ("spec.controlPlane.hosts", "controlHosts"),
-    ("spec.controlPlane.replicas", "controlPlane"), ("spec.controlPlane.virtualIP", "virtualIP"),
-    (AddOnProfileField.path, AddOnProfileField.id),
-  ])
+  private static let paths = FieldPaths(
+    fields: [
+      ("metadata.name", "name"), ("spec.profile", "profile"), ("spec.kubernetesVersion", "version"),
+      ("spec.network.podCIDR", "podCIDR"), ("spec.network.serviceCIDR", "serviceCIDR"),
+      ("spec.controlPlane.endpoint", "endpoint"), ("spec.controlPlane.hosts", "controlHosts"),
+      ("spec.controlPlane.replicas", "controlPlane"), ("spec.controlPlane.virtualIP", "virtualIP"),
+      (AddOnProfileField.path, AddOnProfileField.id), ("metadata.labels", "clusterLabels"),
+    ] + WizardSettings.paths)
 
   /// The fields of a pool's page for its errors.
   private static func paths(pool index: Int) -> FieldPaths {
@@ -56,7 +57,7 @@ enum WizardForms {
     if path.hasPrefix("spec.infrastructure") { return environment(draft, site) }
     if path.hasPrefix("spec.variables") { return firstPool + draft.pools.count }
     if path.hasPrefix("spec.network") || path.hasPrefix("spec.controlPlane.endpoint") { return 2 }
-    if path.hasPrefix("spec.controlPlane.virtualIP") { return 2 }
+    if path.hasPrefix("spec.controlPlane.virtualIP") || path.hasPrefix("spec.settings") { return 2 }
     if path.hasPrefix("spec.controlPlane") { return 3 }
     guard path.hasPrefix("spec.pools") else { return basics }
     let index = path.dropFirst("spec.pools[".count).prefix { $0.isNumber }
@@ -105,7 +106,11 @@ enum WizardForms {
         help: tr("Later upgrades go one minor version at a time; a downgrade is not possible."), placeholder: "v1.31.4"),
     ]
     let addOns = site.flatMap { AddOnProfileField.field($0.profiles, chosen: draft.addOns($0)) }
-    return Form(fields + [addOns].compactMap(\.self))
+    let labels = Field(
+      "clusterLabels", tr("Labels"), .text(TextField(draft.labels ?? "", limit: 400)),
+      help: tr("Optional. Labels of the cluster itself, such as site=plant-7. Separate them with commas."),
+      isPermanent: true)
+    return Form(fields + [addOns, labels].compactMap(\.self))
   }
 
   /// A list of the known versions; a text field if there are none.
@@ -120,7 +125,7 @@ enum WizardForms {
     var versions = Set(offer.catalog.all.filter { draft.environment.supportedMinors?.contains($0) ?? true })
     if let proposed = draft.proposedVersion(offer.catalog, site) { versions.insert(proposed) }
     if versions.isEmpty { return .text(TextField(draft.version, limit: 40)) }
-    return .choice(Choice(versions.sorted().map { offer.option($0) }, chosen: [draft.version]))
+    return .choice(Choice(versions.sorted(by: >).map { offer.option($0) }, chosen: [draft.version]))
   }
 
   private static func network(_ draft: WizardDraft) -> Form {
@@ -154,7 +159,8 @@ enum WizardForms {
           "Optional. A free address of the control planes' subnet: the API responds there when any one of them fails.")),
     ]
     // An environment provides the endpoint.
-    return Form(draft.environment.isUsed ? Array(fields.dropLast(2)) : fields)
+    return Form(
+      draft.environment.isUsed ? Array(fields.dropLast(2)) : fields + (draft.settings ?? WizardSettings()).fields)
   }
 
   private static func hosts(_ draft: WizardDraft, _ site: SiteSnapshot?, chosen: [String], without taken: [String])
@@ -234,7 +240,7 @@ enum WizardForms {
         help: tr("Only pods that tolerate them are scheduled here. Effects: NoSchedule, PreferNoSchedule, NoExecute."),
         placeholder: "dedicated=web:NoSchedule"),
       Field(
-        "maxUnavailable", tr("Unavailable"), .text(TextField(pool.maxUnavailable, limit: 4)),
+        "maxUnavailable", tr("Max unavailable"), .text(TextField(pool.maxUnavailable, limit: 4)),
         help: tr("Rollout: how many machines of the pool may be unavailable at the same time during an upgrade."),
         standard: "\(draft.defaultMaxUnavailable)"),
       Field(
@@ -278,6 +284,7 @@ enum WizardForms {
       switch field.id {
       case "name": draft.name = text
       case "version": draft.version = text
+      case "clusterLabels": draft.labels = text.isEmpty ? nil : text
       case "podCIDR": draft.podCIDR = text
       case "serviceCIDR": draft.serviceCIDR = text
       case "endpoint": draft.endpoint = field.typed
@@ -291,7 +298,10 @@ enum WizardForms {
       case "taints": pool.taints = text
       case "maxUnavailable": pool.maxUnavailable = field.typed
       case "drainSeconds": pool.drainSeconds = text
-      default: break
+      default:
+        var settings = draft.settings ?? WizardSettings()
+        settings.take(field)
+        draft.settings = settings == WizardSettings() ? nil : settings
       }
     }
   }
