@@ -30,6 +30,9 @@ private final class FakeBox: BoxService {
         throw EaselError(.refused, reported: "WrongPassword", "the password is wrong")
       case .logIn, .stay: return ""
       case .showRecoveryKey: return "recovery-key"
+      case .findBackups: return "/run/media/sda1/new.backup\n/run/media/sda1/old.backup"
+      case .checkNetwork:
+        return #"[{"subject": "gateway", "verdict": "failed", "message": "192.0.2.1 does not respond"}]"#
       case .setPassword(let password): (box.password, box.status.hasPassword) = (password, true)
       case .startSite: box.status.role = .site([])
       case .putUser(let user, _): box.status.users = box.status.users.filter { $0.name != user.name } + [user]
@@ -87,7 +90,7 @@ struct BoxTests {
     box.state.withLock { $0.password = "long enough" }
     let user = await open(box)
     for text in ["shop: Running", "does not verify", "no TPM"] { #expect(user.screen.contains(text)) }
-    for key in "sujnpk!RPZl" {
+    for key in "sujtCnpk!bPZl" {
       await answer(user, "\(key)", "\(key)")
       user.press(.escape)
     }
@@ -120,13 +123,41 @@ struct BoxTests {
     for key in "unUk!PZ" { user.press(.character(key)) }
     await user.settle()
     #expect(box.actions.count == 2 && user.programs.isEmpty && user.screen.contains("Log out"))
-    user.type("R")
+    user.type("b")
     #expect(user.screen.contains("Reboot box-1?"))
 
     box.state.withLock { _ = $0.status.users.removeLast() }
     user.advance(by: .seconds(6))
     await user.settle()
     #expect(user.screen.contains("log in") && !user.screen.contains("Reboot"))
+  }
+
+  @Test(arguments: [false, true])
+  func `a member checks its network, and takes over from a backup or, as a control plane, by adoption`(
+    isControlPlane: Bool
+  ) async {
+    let box = FakeBox {
+      ($0.hasPassword, $0.isControlPlane, $0.role) = (
+        true, isControlPlane, .member(message: "no response", isProblem: true)
+      )
+    }
+    box.state.withLock { $0.password = "long enough" }
+    let user = await open(box)
+    await answer(user, "", "long enough")
+    user.type("C")
+    await user.settle()
+    #expect(user.screen.contains("FAILED") && user.screen.contains("192.0.2.1 does not respond"))
+    await answer(user, "", "")
+    user.type("ts")
+    await user.settle()
+    await answer(user, "2", "secret", "", "")
+    #expect(box.actions == [.restoreSite(file: "/run/media/sda1/old.backup", passphrase: "secret")])
+    user.type("ta")
+    #expect(user.screen.contains(isControlPlane ? "Adopt this box's cluster?" : "only on a control plane"))
+    guard isControlPlane else { return }
+    user.press(.tab)
+    await answer(user, "")
+    #expect(box.actions.last == .adoptCluster)
   }
 
   @Test func `the installer erases a disk only after a typed word`() async {
@@ -210,7 +241,7 @@ struct BoxTests {
     invitation.registrations = [Registration(name: "shop-2", address: "192.0.2.2", key: "k", fingerprint: "SHA256:abc")]
     let player = Player(PlaySite(hosts: 1)) { $0.fake.storedInvitations = [invitation] }
     await player.user.settle()
-    await player.press(.c("3"), .c("J"), .c("n"))
+    await player.press(.c("3"), .c("J"), .c("c"))
     #expect(player.shows("192.0.2.1/K3QF") && player.shows("SHA256:abc"))
     await player.press(.enter)
     #expect(player.shows("Accept shop-2"))

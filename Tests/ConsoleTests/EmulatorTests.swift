@@ -7,8 +7,8 @@ import Testing
 /// The built program on terminals of all kinds, and on bad ones. In the name of the suite, "Cycle" has it run alone.
 @Suite(.serialized) struct EmulatorTerminalCycleTests {
   private static let normal = Size(width: 80, height: 24)
-  /// On the start page: a simulated site of six hosts, and yes.
-  private static let make = "\r\r\t\r"
+  /// On the start page: a simulated site of six hosts without the sample, and yes.
+  private static let make = "\r6\t \r\t\r"
 
   private func open(
     term: String = "xterm-256color", size: Size = normal, environment: [String: String] = [:], hasInput: Bool = true,
@@ -28,7 +28,7 @@ import Testing
   /// What a terminal of this name shows, as the console draws it in memory.
   static let terms: [(term: String, tier: ColourTier, glyphs: GlyphSet)] = [
     ("xterm-256color", .indexed, .unicode), ("xterm", .eight, .unicode), ("linux", .eight, .console),
-    ("tmux-256color", .indexed, .unicode), ("vt100", .mono, .unicode), ("screen", .eight, .unicode),
+    ("tmux-256color", .indexed, .unicode), ("vt100", .mono, .ascii), ("screen", .eight, .unicode),
   ]
 
   @Test(arguments: terms.map(\.term))

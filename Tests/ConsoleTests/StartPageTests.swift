@@ -26,7 +26,9 @@ struct StartPageTests {
       }
       environment.fake.createSite = { request in
         asked.choices.withLock {
-          $0.append(request.simulation == nil ? .overSSH : .simulated(hosts: request.simulatedHosts))
+          $0.append(
+            request.simulation == nil
+              ? .overSSH : .simulated(hosts: request.simulatedHosts, withSample: request.withSample == true))
         }
         return PlaySite(hosts: hosts, isSimulated: isSimulated)
       }
@@ -41,12 +43,12 @@ struct StartPageTests {
     #expect(player.shows("from 1 to 60"))
     await player.press(.backspace, .backspace)
     await player.type("12")
-    await player.press(.enter)
+    await player.press(.enter, .enter)
     #expect(player.shows("12 hosts, in memory") && player.shows("The state is stored in /var/lib/easel."))
     await player.press(.enter)
     #expect(asked.none, "Cancel has the focus")
     await player.press(.enter, .tab, .enter)
-    #expect(asked.choices.withLock { $0 } == [.simulated(hosts: 12)])
+    #expect(asked.choices.withLock { $0 } == [.simulated(hosts: 12, withSample: true)])
     #expect(player.shows("SIMULATED"))
     #expect(player.shows("6 ready, 6 free") && !player.shows("Creating the site"))
   }
@@ -80,7 +82,7 @@ struct StartPageTests {
 
   @Test func `a site that cannot be made is told`() async {
     let player = Player(nil)
-    await player.press(.enter, .enter, .tab, .enter)
+    await player.press(.enter, .control("n"), .tab, .enter)
     #expect(player.shows("That failed"))
   }
 }

@@ -30,6 +30,38 @@ struct TerminalCycleTests {
     try #require(seen == text, sourceLocation: place)
   }
 
+  @Test func `a site is backed up and its audit log is verified by keys, and another console restores it`() throws {
+    let file = FileManager.default.temporaryDirectory.appending(path: "easel-\(UUID().uuidString).backup").path
+    defer { try? FileManager.default.removeItem(atPath: file) }
+    func answer(_ terminal: TmuxTerminal, _ question: String, _ text: String) throws {
+      try expect(terminal, question)
+      try terminal.press("C-u")
+      try terminal.type(text)
+      try terminal.press("Enter")
+    }
+    try open(
+      "backup", command: { "\($0) site init --simulated 6 --sample >/dev/null 2>&1; \($0)" }, first: "CrashLoopBackOff"
+    ) { terminal in
+      try terminal.press("7", "C")
+      try expect(terminal, "none changed")
+      try terminal.press("1", "a", "End", "Up", "Up", "Up", "Enter")
+      try expect(terminal, "Save to where?")
+      try terminal.press("e")
+      try answer(terminal, "Esc returns to the list", file)
+      try answer(terminal, "Passphrase", "open sesame")
+      try answer(terminal, "Repeat it", "open sesame")
+      try expect(terminal, "Done.")
+    }
+    try open("restore") { terminal in
+      try terminal.press("4", "Enter")
+      try expect(terminal, "Load from where?")
+      try terminal.press("e")
+      try answer(terminal, "Esc returns to the list", file)
+      try answer(terminal, "Passphrase", "open sesame")
+      try expect(terminal, "CrashLoopBackOff")
+    }
+  }
+
   private func create(_ terminal: TmuxTerminal) throws {
     try terminal.press("c", "Enter")
     try expect(terminal, "Step 2 of 5")
@@ -43,7 +75,7 @@ struct TerminalCycleTests {
 
   @Test func `a simulated site is made and a cluster created, watched and deleted by keys`() throws {
     try open("cycle") { terminal in
-      try terminal.press("Enter", "Enter", "Tab", "Enter")
+      try terminal.press("Enter", "6", "Tab", "Space", "Enter", "Tab", "Enter")
       try expect(terminal, "6 ready")
       try create(terminal)
       try expect(terminal, "Succeeded", seconds: 240)
@@ -62,14 +94,14 @@ struct TerminalCycleTests {
 
   @Test func `what was left running goes on, is named, and is found again`() throws {
     try open("again", command: { "\($0); echo WAS LEFT; read -r line; \($0)" }) { terminal in
-      try terminal.press("Enter", "Enter", "Tab", "Enter")
+      try terminal.press("Enter", "6", "Tab", "Space", "Enter", "Tab", "Enter")
       try expect(terminal, "6 ready")
       try create(terminal)
       try terminal.press("Q")
       try expect(terminal, "operation create-edge-1 continues")
       try expect(terminal, "WAS LEFT")
       try terminal.press("Enter")
-      try expect(terminal, "[1 Overview]")
+      try expect(terminal, "[1Overview]")
       try terminal.press("4")
       try expect(terminal, "create-edge-1")
       try terminal.press("Enter")
@@ -82,7 +114,8 @@ struct TerminalCycleTests {
   @Test func `in lines a cluster is created with words and numbers`() throws {
     try open("plain", height: 60, command: { $0 + " --plain" }, first: "Try it: a simulated site") { terminal in
       for (line, answer) in [
-        ("1", "1. Hosts: 6"), ("next", "yes: Create it"), ("yes", "6 ready"), ("create cluster", "1. It runs on"),
+        ("1", "1. Hosts: 8"), ("next", "yes: Create it"), ("yes", "CrashLoopBackOff"),
+        ("create cluster", "1. It runs on"),
         ("next", "1. Name"),
         ("1", "are derived from it."), ("edge", "(permanent): edge"),
         ("next", "Pod network"), ("next", "1. Machines: 1"), ("next", "1. Pool: workers"), ("next", "yes to confirm"),
@@ -108,12 +141,12 @@ struct TerminalCycleTests {
 
   @Test func `the window changes its size and the console follows`() throws {
     try open("size") { terminal in
-      try terminal.press("Enter", "Enter", "Tab", "Enter")
+      try terminal.press("Enter", "6", "Tab", "Space", "Enter", "Tab", "Enter")
       try expect(terminal, "6 ready")
       for (width, height) in [(40, 10), (10, 2), (200, 50), (1, 1), (80, 24)] {
         try terminal.resize(width: width, height: height)
       }
-      try expect(terminal, "[1 Overview]")
+      try expect(terminal, "[1Overview]")
       try terminal.press("C-c", "C-c")
       try expect(terminal, "ENDED WITH 0")
     }

@@ -39,6 +39,10 @@ extension BoxApp {
     case .busy(let text):
       body.paragraph((text.isEmpty ? tr("working") : text) + " ...", .info)
       hints = []
+    case .report(let title, let lines, var pager):
+      body.text(title, .heading)
+      Pager(lines).draw(&pager, on: body.part(Rect(y: 2, width: body.width, height: body.height - 2)))
+      (page, hints) = (.report(title, lines, pager), [KeyHint(key: "Enter", text: tr("continue"))])
     case .recoveryKey(let key):
       body.text(tr("Recovery key"), .heading)
       body.paragraph(key, y: 2, .accent)

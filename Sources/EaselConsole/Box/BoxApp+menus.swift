@@ -17,17 +17,33 @@ extension BoxApp {
     case .none, .member:
       if status.role == .none || status.isJoining { add("start", "s", tr("Start a site here")) }
       add("join", "j", status.role == .none ? tr("Join a site") : tr("Join with another code"))
+      add("take-over", "t", tr("Take over a site whose box is lost"))
     }
+    add("check", "C", tr("Check the network"), for: .viewer)
     add("network", "n", tr("Name, network and time"))
     add("password", "p", tr("Change the password"), for: .viewer)
     add("users", "U", tr("Users and their SSH keys"))
     if status.system?.encrypted == true { add("key", "k", tr("Show the recovery key")) }
     if status.hasShell { add("shell", "!", tr("Open a shell")) }
-    add("reboot", "R", tr("Reboot"), for: BoxAction.reboot.role)
+    add("reboot", "b", tr("Reboot"), for: BoxAction.reboot.role)
     add("off", "P", tr("Shut down"))
     add("reset", "Z", tr("Factory reset"))
     add("logout", "l", tr("Log out"), for: .viewer)
     return Menu(status.hostname, items)
+  }
+
+  private static func takeOverMenu(_ status: BoxStatus) -> Menu {
+    Menu(
+      tr("Take over a site whose box is lost"),
+      [
+        Menu.Item("restore", tr("From a site backup on a stick"), key: .character("s")),
+        Menu.Item(
+          "adopt", tr("Without a backup: adopt the cluster"), key: .character("a"),
+          disabledReason: status.isControlPlane ? nil : tr("only on a control plane")),
+        Menu.Item(
+          "follow", tr("Follow the site to another box"), key: .character("f"),
+          disabledReason: status.role == .none ? tr("it has joined no site") : nil),
+      ])
   }
 
   static func diskMenu(_ disks: [BoxStatus.Disk]) -> Menu {
@@ -57,6 +73,17 @@ extension BoxApp {
     case "sticks": return perform(.addSticks)
     case "start": return perform(.startSite)
     case "join": page = .form(.join)
+    case "take-over": page = .menu(Self.takeOverMenu(status))
+    case "restore": return perform(.findBackups)
+    case "adopt":
+      confirm(
+        tr("Adopt this box's cluster?"),
+        tr(
+          "This box becomes a new site. The old site's history, backups and other clusters are not in it, and the members refuse its changes from then on."
+        ),
+        tr("Adopt"), .adoptCluster)
+    case "follow": page = .form(.follow)
+    case "check": return perform(.checkNetwork)
     case "network": page = .form(.network(status))
     case "password": page = .form(.newPassword)
     case "key": return perform(.showRecoveryKey)

@@ -1,3 +1,5 @@
+import FoundationEssentials
+internal import EaselAgentProtocol
 package import EaselAppliance
 package import EaselModel
 package import EaselTerminal
@@ -19,6 +21,8 @@ package struct BoxApp: Application {
     case confirmation(Dialog, BoxAction)
     case busy(String)
     case recoveryKey(String)
+    /// Lines to read, under a title.
+    case report(String, [[Span]], PagerState)
   }
 
   /// Seconds without a key after which a login ends, in the site's console too.
@@ -114,6 +118,8 @@ package struct BoxApp: Application {
     case .recoveryKey:
       guard key == .enter || key == .escape else { break }
       page = isSettingUp ? .form(.network(status)) : nil
+    case .report(let title, let lines, var pager):
+      page = key != .enter && pager.handle(key) ? .report(title, lines, pager) : nil
     case .busy: break
     }
     return []
@@ -193,7 +199,14 @@ package struct BoxApp: Application {
     case .addSticks: note = (text + " " + tr("To update a cluster, open the site and press u on it."), false)
     case .install, .bootInstalled, .reboot, .factoryReset: page = .busy(tr("rebooting"))
     case .powerOff: page = .busy(tr("shutting down"))
-    case .join, .stay: break
+    case .findBackups: page = .form(.restore(text.split(separator: "\n").map(String.init)))
+    case .restoreSite, .adoptCluster: page = .report(tr("Taken over"), [[Span(text)]], PagerState(wraps: true))
+    case .checkNetwork:
+      let checks = Result(doing: tr("reading the checks")) {
+        try JSONDecoder().decode([NetworkCheck].self, from: Data(text.utf8))
+      }
+      page = .report(tr("Network"), NetworkPage.lines(checks, host: status.hostname), PagerState(wraps: true))
+    case .join, .followSite, .stay: break
     }
     return []
   }

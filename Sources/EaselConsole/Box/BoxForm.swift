@@ -5,7 +5,7 @@ internal import EaselTerminal
 /// A form of a box's console.
 struct BoxForm {
   private enum Kind {
-    case login, newPassword, network, join
+    case login, newPassword, network, join, follow, restore
     case user(BoxUser?, taken: [String])
     case key(of: BoxUser)
   }
@@ -67,9 +67,25 @@ struct BoxForm {
       fields: Form([secret("password", tr("Password"), help: help), secret("again", tr("Repeat it"), help: help)]))
   }
 
-  static var join: BoxForm {
+  /// - Parameter files: the site backups that were found.
+  static func restore(_ files: [String]) -> BoxForm {
+    let options = files.map { Option($0, $0.split(separator: "/").dropFirst(3).joined(separator: "/")) }
+    return BoxForm(
+      kind: .restore, title: tr("Take over from a site backup"),
+      fields: Form([
+        Field(
+          "file", tr("Backup"), .choice(Choice(options, chosen: Set(files.prefix(1)))),
+          help: tr("Make sure that the old site's box stays off.")),
+        secret("passphrase", tr("Passphrase"), help: tr("The one that was typed when the backup was saved.")),
+      ]))
+  }
+
+  static var join: BoxForm { code(.join, tr("Join a site")) }
+  static var follow: BoxForm { code(.follow, tr("Follow the site to another box")) }
+
+  private static func code(_ kind: Kind, _ title: String) -> BoxForm {
     BoxForm(
-      kind: .join, title: tr("Join a site"),
+      kind: kind, title: title,
       fields: Form([
         Field(
           "code", tr("Code"), .text(TextField(limit: 350)),
@@ -124,6 +140,10 @@ struct BoxForm {
       let name = fields.text(of: "name").trimmed.lowercased()
       action = .logIn(name: name.isEmpty ? BoxUser.first.name : name, password: password)
     case .join: action = .join(code: fields.text(of: "code"))
+    case .follow: action = .followSite(code: fields.text(of: "code"))
+    case .restore:
+      errors["passphrase"] = fields.text(of: "passphrase").isEmpty ? tr("required") : nil
+      action = .restoreSite(file: fields.text(of: "file"), passphrase: fields.text(of: "passphrase"))
     case .newPassword:
       errors["password"] = BoxSettings.passwordProblem(password)
       action = .setPassword(password)

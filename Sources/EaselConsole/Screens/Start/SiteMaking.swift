@@ -3,7 +3,7 @@ internal import EaselSiteAPI
 internal import EaselTerminal
 
 /// The kinds of site on the start page.
-enum SiteChoice: Sendable, Hashable { case simulated(hosts: Int), thisMachine, overSSH }
+enum SiteChoice: Sendable, Hashable { case simulated(hosts: Int, withSample: Bool), thisMachine, overSSH }
 
 /// Creates the first site after a confirmation.
 struct SiteMaking {
@@ -13,7 +13,7 @@ struct SiteMaking {
   static func requests(_ site: SiteChoice, _ environment: ConsoleEnvironment) -> [Request] {
     var body: [[Span]] =
       switch site {
-      case .simulated(let hosts):
+      case .simulated(let hosts, _):
         [
           [
             Span(
@@ -42,8 +42,10 @@ struct SiteMaking {
 
   private static func create(_ choice: SiteChoice, _ environment: ConsoleEnvironment) throws -> String {
     let client = environment.client
-    if case .simulated(let hosts) = choice {
-      return try client.send(CreateSite(simulation: Site.Simulation(), simulatedHosts: hosts))
+    if case .simulated(let hosts, let withSample) = choice {
+      var request = CreateSite(simulation: Site.Simulation(), simulatedHosts: hosts)
+      request.withSample = withSample
+      return try client.send(request)
     }
     let path = try client.send(CreateSite(content: environment.newSiteContent))
     guard choice == .thisMachine else { return path }

@@ -8,7 +8,8 @@ struct StartScreen: ConsoleScreen {
       Option(
         "simulated", tr("Try it: a simulated site"), detail: tr("hosts in memory; no real host is touched")),
       Option("local", tr("This machine"), detail: tr("a cluster on the machine that you are on")),
-      Option("ssh", tr("Hosts over SSH"), detail: tr("machines you reach with ssh; added next")),
+      Option("ssh", tr("Hosts over SSH"), detail: tr("machines you reach with ssh; or adopt a cluster")),
+      Option("restore", tr("Restore a site"), detail: tr("from a site backup on a stick or in a folder")),
     ], chosen: ["simulated"])
   private var making = SiteMaking()
 
@@ -31,6 +32,16 @@ struct StartScreen: ConsoleScreen {
     guard action == "open", let kind = choice.chosen.first else { return [] }
     switch kind {
     case "simulated": return [.open(SimulatedSiteScreen())]
+    case "restore":
+      func restore(_ path: String) -> [Request] {
+        guard
+          var page = Shortcut.open(
+            ["site", "restore", "{path}"], title: tr("Restore a site"), path: path, surroundings)
+        else { return [] }
+        page.onSuccess = [.connect(then: [])]
+        return [.open(page)]
+      }
+      return [.open(FilePicker(.input, title: tr("Choose the site backup"), then: restore))]
     case "local": return SiteMaking.requests(.thisMachine, surroundings.environment)
     default: return SiteMaking.requests(.overSSH, surroundings.environment)
     }
@@ -51,8 +62,8 @@ struct StartScreen: ConsoleScreen {
     }
     var shown = choice
     if body.width < 60 { for index in shown.options.indices { shown.options[index].detail = "" } }
-    shown.draw(hasFocus: true, on: body.part(Rect(y: row, width: body.width, height: 3)))
-    row += 4
+    shown.draw(hasFocus: true, on: body.part(Rect(y: row, width: body.width, height: 4)))
+    row += 5
     if let problem = making.problem {
       _ = body.paragraph(tr("That failed: \(problem.description)"), y: row, .critical)
     } else if body.height > row + 1 {
