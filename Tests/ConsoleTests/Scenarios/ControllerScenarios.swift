@@ -107,7 +107,7 @@ struct ControllerScenarios {
     for isPaused in [true, false] {
       await player.look()
       await player.go("cluster cloud")
-      await player.press(.character("Z"))
+      await player.act("cluster.pause")
       await player.confirmPlan()
       site.finish()
       #expect(try site.cluster("cloud")?.isPaused == isPaused, "\(player.screen)")

@@ -133,7 +133,7 @@ struct FrameScenarios {
     let text = try #require(player.user.copied.first)
     #expect(text.contains("sim-3") && text.contains("Unknown"))
     #expect(!text.contains("│") && !text.contains("14:21:07 UTC"))
-    #expect(player.shows("copied"))
+    #expect(player.shows("to the terminal"))
   }
 
   @Test func `a plan and a log are copied whole`() async throws {
@@ -313,7 +313,8 @@ struct FrameScenarios {
   }
 
   @Test(arguments: [
-    (["cluster.create": ["D"]], "cluster.delete"), (["help": ["j"]], "j"), (["quit": ["ctrl-s"]], "ctrl-s"),
+    (["cluster.create": ["D"], "cluster.delete": ["D"]], "cluster.delete"), (["help": ["j"]], "j"),
+    (["quit": ["ctrl-s"]], "ctrl-s"),
     (["cluster.delete": ["ctrl-x"]], "ctrl-x"), (["quit": ["shift-banana"]], "banana"),
     (["nonsense": ["x"]], "nonsense"),
   ])

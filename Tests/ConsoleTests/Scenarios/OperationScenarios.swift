@@ -83,7 +83,7 @@ struct OperationScenarios {
     // Up to the first part of a step above.
     for _ in 0..<20 { await player.press(.up) }
     for _ in 0..<20 where !player.shows("has not stopped at") {
-      await player.press(.down)
+      await player.press(.right)
       await player.act("operation.skip")
       if player.user.app.question != nil { await player.press(.escape) }
     }

@@ -11,15 +11,26 @@ extension Player {
   /// The plan that is shown; nil on any other screen.
   var plan: PlanScreen? { open as? PlanScreen }
 
-  /// Presses the key that does each action here.
+  /// Presses the key that does each action here, or takes it from the menu.
   func act(_ actions: ActionID..., at place: SourceLocation = #_sourceLocation) async {
     for action in actions {
       guard let key = user.app.keys.keys(for: action).first else {
+        if await chooseInMenu(action) { continue }
         Issue.record("no key does \(action.rawValue) on \"\(open.title)\"", sourceLocation: place)
         return
       }
       await press(key)
     }
+  }
+
+  private func chooseInMenu(_ action: ActionID) async -> Bool {
+    guard let key = user.app.keys.keys(for: "actions").first else { return false }
+    await press(key)
+    guard let index = user.app.menu?.items.firstIndex(where: { $0.action == action }) else { return false }
+    await press(.home)
+    for _ in 0..<index { await press(.down) }
+    await press(.enter)
+    return true
   }
 
   /// Moves in a list or a text by an action of the movement map.
@@ -37,7 +48,8 @@ extension Player {
       Issue.record("there is no tab \(title) here", sourceLocation: place)
       return
     }
-    await press(.c(Character("\(index + 1)")))
+    guard open.tabs != nil else { return await press(.c(Character("\((index + 1) % 10)"))) }
+    for _ in 0..<abs(index - tabs.selected) { await act(index > tabs.selected ? "tab.next" : "tab.previous") }
   }
 
   /// Answers the question that lies over the screen with its other button than Cancel.
@@ -142,7 +154,8 @@ extension Player {
       "alt-\($0)"
     }
     let names =
-      letters + "äöüéèàçñáíóúâêîôûëïåøæ".map { "alt-\($0)" } + (2...24).map { "f\($0)" } + (2...24).map { "alt-f\($0)" }
+      letters + "äöüéèàçñáíóúâêîôûëïåøæαβγδεζηθικλμνξοπρστυφχψωабвгдежзиклмнопрстуфхцчшщыэюя".map { "alt-\($0)" }
+      + (2...24).map { "f\($0)" } + (2...24).map { "alt-f\($0)" }
     var changes: [String: [String]] = [:]
     for map in [KeyBook.move, KeyBook.global] + KeyBook.screens {
       for binding in map.bindings where changes[binding.action.rawValue] == nil {

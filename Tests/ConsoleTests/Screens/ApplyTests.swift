@@ -88,7 +88,7 @@ struct ApplyTests {
     #expect(player.shows(#"$ easel apply -f '/tmp/it'\''s all.yaml'"#), "\(player.screen)")
     await player.press(.c("="))
     #expect(player.shows("~ changed   pools[workers].replicas"), "\(player.screen)")
-    await player.press(.escape, .c("s"))
+    await player.press(.escape, .c("*"))
     #expect(player.shows("Steps on each host") && player.shows("sim-9"), "\(player.screen)")
     await player.press(.escape, .tab, .enter)
     let operations = try site.snapshot().operations.filter { !$0.status.phase.isFinal }
@@ -133,7 +133,7 @@ struct ApplyTests {
     desk.put(player.user.app.environment.fake.definition(edge), at: "/tmp/same.yaml")
     await player.go("apply /tmp/same.yaml")
     #expect(player.shows("There is nothing to do") && player.shows("cluster edge"), "\(player.screen)")
-    await player.press(.c("f"))
+    await player.press(.c("<"))
     #expect(player.shows("YAML or JSON"), "another file can be named")
     await player.press(.escape)
     await player.go("apply /tmp/none.yaml")

@@ -28,7 +28,7 @@ struct CommandLineTests {
     await first.go("audit")
     let second = await player(drafts: drafts)
     await second.press(.c(":"), .up, .up, .enter)
-    #expect(second.shows("[3 Hosts]"))
+    #expect(second.shows("[3Hosts]"))
   }
 
   @Test func `a page is written to a file`() async {
@@ -46,7 +46,7 @@ struct CommandLineTests {
     await player.go("filter cluster:edge")
     #expect(player.shows("3 of 6"))
     await player.press(.escape)
-    #expect(player.shows("sim-6") && player.shows("[3 Hosts]"))
+    #expect(player.shows("sim-6") && player.shows("[3Hosts]"))
     await player.go("sort name down")
     let lines = player.screen.split(separator: "\n")
     #expect((lines.firstIndex { $0.contains("sim-6") } ?? 99) < (lines.firstIndex { $0.contains("sim-1") } ?? 0))
@@ -77,7 +77,7 @@ struct CommandLineTests {
     let player = Player(site, size: Size(width: 200, height: 60))
     await player.user.settle()
     for (words, said) in [
-      ("retry", "there is no operation to retry now"), ("content", "a simulated site needs no content"),
+      ("retry", "there is no operation to retry now"),
       ("reboot mars", "there is no host mars"), ("scale", "there are no clusters yet"),
       ("frobnicate", "nothing has that name"),
     ] {

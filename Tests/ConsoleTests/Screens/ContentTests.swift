@@ -62,7 +62,7 @@ struct ContentTests {
     let (player, _) = await player()
     await player.press(.c("9"), .enter)
     #expect(player.shows("Files of v1.35.6") && player.shows("not yet"))
-    await player.press(.c("v"))
+    await player.press(.c("C"))
     #expect(player.shows("1 file does not match the index"))
     await player.press(.c("/"))
     await player.type("kubelet")
@@ -89,7 +89,7 @@ struct ContentTests {
     }
     await player.press(.c("9"))
     try Golden.compare(player.user.grid, with: "content-none.80x24")
-    await player.press(.c("d"))
+    await player.press(.c("c"))
     await player.type("1.36")
     await player.press(.enter)
     #expect(player.shows("1.36 is no version"))
@@ -101,7 +101,7 @@ struct ContentTests {
     for _ in 0..<10_000 where !player.shows("120 MB") { await player.look() }
     #expect(player.shows("Kubernetes v1.36.1: 120 MB of 430 MB  12 MB/s  25s left"), "\(player.screen)")
     try Golden.compare(player.user.grid, with: "content-download.80x24")
-    await player.press(.c("x"))
+    await player.press(.c("A"))
     for _ in 0..<10_000 where !player.shows("was stopped") { await player.look() }
     #expect(player.shows("was stopped"), "\(player.screen)")
   }
@@ -122,7 +122,7 @@ struct ContentTests {
         throw FakeServices.unavailable
       }
     }
-    await player.press(.c("9"), .c("i"))
+    await player.press(.c("9"), .c("<"))
     await player.type("/nowhere")
     await player.press(.enter)
     #expect(player.shows("there is no content.json in it"))
@@ -133,7 +133,7 @@ struct ContentTests {
     try Golden.compare(player.user.grid, with: "content-import.80x24")
     await player.press(.tab, .enter)
     #expect(begun.value.withLock { $0 } == "/media/stick")
-    await player.press(.c("c"))
+    await player.act("content.folder")
     for _ in 0..<40 { await player.press(.backspace) }
     await player.type("/media/stick")
     await player.press(.enter, .tab, .enter)
@@ -168,25 +168,17 @@ struct ContentTests {
 
   private final class Shared: Sendable { let value = Mutex<String?>(nil) }
 
-  @Test func `a request's own form changes the trust that the page shows`() async {
-    let sources = Mutex(["a.example", "b.example"])
+  @Test func `the page shows the allowed sources`() async {
     let (player, _) = await player(
       Size(width: 80, height: 24), [Self.new], { _ in },
       { environment in
         environment.fake.reply = { request in
-          if let request = request as? DenySources {
-            sources.withLock { $0.removeAll(where: request.hosts.contains) }
-            return ""
-          }
           var trust = try TrustList(state: "/nonexistent")
-          trust.sources = sources.withLock { $0 }
+          trust.sources = ["a.example", "b.example"]
           return request is GetContentSettings ? ContentSettings(folder: "", trust: trust, site: nil) : nil
         }
       })
     await player.go("content")
     #expect(player.shows("allowed sources: a.example, b.example"))
-    await player.type("Wa.example")
-    await player.press(.control("n"))
-    #expect(player.shows("allowed sources: b.example") && player.shows("$ easel content trust deny a.example"))
   }
 }

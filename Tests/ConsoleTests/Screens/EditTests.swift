@@ -61,7 +61,7 @@ struct EditTests {
     #expect(player.shows("Your earlier draft was kept."))
     await player.press(.c("e"))
     #expect(desk.shown[1] == "spec: [")
-    await player.press(.c("n"))
+    await player.press(.c("r"))
     #expect(desk.shown[2].contains("# The definition of cluster edge"))
   }
 

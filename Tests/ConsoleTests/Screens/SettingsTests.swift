@@ -10,7 +10,9 @@ struct SettingsTests {
     let desk = Desk()
     let player = await Player.atDesk(FrozenSite(Fixture.site), desk)
     #expect(player.shows("14:21:07 UTC"))
-    await player.press(.c("8"), .c("z"), .c("l"))
+    await player.press(.c("8"))
+    await player.act("settings.time")
+    await player.press(.c("l"))
     #expect(player.shows("15:21:07 CET"))
     #expect(desk.settings?.time == .local)
     await player.press(.c("6"))
@@ -26,7 +28,8 @@ struct SettingsTests {
   @Test func `a theme is seen before it is kept, and leaving puts the old one back`() async {
     let desk = Desk()
     let player = await Player.atDesk(FrozenSite(Fixture.site), desk)
-    await player.press(.c("8"), .c("t"))
+    await player.press(.c("8"))
+    await player.act("settings.theme")
     let before = player.user.theme?.name
     await player.press(.down)
     let seen = player.user.theme?.name
@@ -34,7 +37,8 @@ struct SettingsTests {
     #expect(desk.settings == nil, "nothing is kept by looking")
     await player.press(.escape)
     #expect(player.user.theme?.name != seen)
-    await player.press(.c("t"), .down, .enter)
+    await player.act("settings.theme")
+    await player.press(.down, .enter)
     #expect(player.user.theme?.name == seen)
     #expect(desk.settings?.theme != nil)
   }
@@ -42,7 +46,8 @@ struct SettingsTests {
   @Test func `the menu of times starts on what is set and marks it`() async {
     let player = await Player.atDesk(FrozenSite(Fixture.site), Desk())
     await player.go("time both")
-    await player.press(.c("8"), .c("z"))
+    await player.press(.c("8"))
+    await player.act("settings.time")
     #expect(player.user.app.menu?.scroll.selected == 2 && player.shows("(*) both"), "\(player.screen)")
     await player.press(.enter)
     #expect(player.user.app.environment.settings.time == .both)
@@ -50,7 +55,9 @@ struct SettingsTests {
 
   @Test func `what a theme is for is said in full, beside a selected row`() async {
     let player = await Player.atDesk(FrozenSite(Fixture.site), Desk())
-    await player.press(.c("8"), .c("t"), .home)
+    await player.press(.c("8"))
+    await player.act("settings.theme")
+    await player.press(.home)
     let words = player.screen.split { " \n".contains($0) }.joined(separator: " ")
     #expect(words.contains("instead of green, yellow and red; for dark backgrounds"), "\(player.screen)")
     #expect(player.shows("the selected row"))
@@ -65,11 +72,10 @@ struct SettingsTests {
     #expect(player.shows("Mouse                 on"))
   }
 
-  @Test func `the content tab is there only where there is content`() async {
+  @Test func `the content tab is there on a simulated site too`() async {
     let player = await Player.atDesk(FrozenSite(Fixture.site), Desk())
     await player.press(.c("9"))
-    #expect(player.shows("[1 Overview]"))
-    #expect(!player.shows("Content"))
+    #expect(player.open is ContentScreen)
   }
 
   @Test func `a settings file is read and written without loss of its comments`() {
