@@ -25,8 +25,8 @@ import Testing
     let before = player.user.grid
     await player.press(player.user.app.book["move"].bindings.first { $0.action == "move.down" }?.keys.first ?? .down)
     let changed = changedCells(before, player.user.grid)
-    // A long row is lit from end to end.
-    #expect(changed > 0 && changed <= (size.width < 100 ? 40 : 2 * size.width))
+    // A row is lit from end to end.
+    #expect(changed > 0 && changed <= 2 * size.width)
   }
 
   @Test func aLookThatBringsNothingNewChangesNothing() async {

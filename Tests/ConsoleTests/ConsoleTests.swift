@@ -24,7 +24,10 @@ struct ConsoleTests {
     #expect(book["clusters"].action(for: .c("n")) == "cluster.create")
     #expect(book.problems.contains("keys: unknown action no.such"))
     #expect(book.problems.contains { $0.contains("no such key") })
-    #expect(KeyBook(changes: ["cluster.create": ["D"]]).problems.contains { $0.contains("cluster.delete") })
+    #expect(
+      KeyBook(changes: ["cluster.create": ["D"], "cluster.delete": ["D"]]).problems.contains {
+        $0.contains("cluster.delete")
+      })
     let (player, _) = await player { $0.keys = ["quit": ["f9"]] }
     await player.press(.c("Q"))
     #expect(player.user.status == nil)
@@ -169,7 +172,7 @@ struct ConsoleTests {
     await player.press(key)
     #expect(player.shows("Needs attention"))
     await player.press(.c("]"))
-    #expect(player.shows("[1 Overview] 2 Hardware"))
+    #expect(player.shows("[Overview] Hardware"))
   }
 
   @Test func `the command line goes to a thing by its name alone`() async {
@@ -177,7 +180,7 @@ struct ConsoleTests {
     await player.go("edge")
     #expect(player.shows("api.edge.easel.internal"))
     await player.go("sim-3")
-    #expect(player.shows("2 Hardware"))
+    #expect(player.shows("Hardware"))
     await player.go("no-such-thing")
     #expect(player.shows("nothing has that name"))
     await player.press(.escape)
@@ -193,7 +196,7 @@ struct ConsoleTests {
     let (player, _) = await player()
     await player.go("hosts")
     await player.press(.c(":"), .up, .enter)
-    #expect(player.shows("[3 Hosts]"))
+    #expect(player.shows("[3Hosts]"))
   }
 
   @Test(arguments: [
@@ -261,9 +264,7 @@ struct ConsoleTests {
   @Test func `the history goes through main tabs too`() async {
     let (player, _) = await player()
     await player.go("host sim-6")
-    await player.press(.c("8"), .c("3"), .c("8"))
-    #expect(player.open is HostDetailScreen, "numbers are its own tabs")
-    await player.go("settings")
+    await player.press(.c("8"))
     await player.go("hosts")
     await player.press(.down, .c("["))
     #expect(player.open is SettingsScreen)
@@ -282,7 +283,7 @@ struct ConsoleTests {
 
   @Test func `a key that does nothing says so in short`() async {
     let (player, _) = await player()
-    for key in [Key.control("n"), .control("p"), .c("9"), .c("0"), .left, .function(7)] {
+    for key in [Key.control("n"), .control("p"), .left, .function(7)] {
       await player.press(key)
       #expect(player.user.app.note != nil, "\(key.label)")
       #expect(!player.shows("changes nothing here"))

@@ -16,7 +16,7 @@ struct FormStandardTests {
       }
     }
     await player.user.settle()
-    await player.press(.c("3"), .c("a"))
+    await player.press(.c("3"), .c("c"))
     await player.type("box")
     await player.press(.tab)
     await player.type("10.1.2.3")

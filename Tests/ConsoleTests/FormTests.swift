@@ -264,7 +264,7 @@ struct FormTests {
       environment.fake.fetchHostKey = { _ in "SHA256:abcdefghijklmnopqrstuvwxyz0123456789ABCDEFG" }
     }
     await player.user.settle()
-    await player.press(.c("3"), .c("a"))
+    await player.press(.c("3"), .c("c"))
     await player.type("box")
     await player.press(.tab)
     await player.type("10.1.2.3")
@@ -319,7 +319,7 @@ struct FormTests {
     #expect(player.user.app.prompt.isOpen)
     await player.press(.escape)
     let chosen = player.open.plainForm?.text(of: "version")
-    await player.press(.c("k"))
+    await player.press(.c("j"))
     #expect(player.open.plainForm?.text(of: "version") != chosen, "letters move where nothing is typed")
     await player.press(.c("x"))
     #expect(player.shows("x does nothing here"))

@@ -15,6 +15,9 @@ struct GoldenTests {
     ("clusters", { await $0.press(.c("2")) }),
     ("cluster-overview", { await $0.go("cluster edge") }),
     ("cluster-nodes", { await $0.go("cluster edge nodes") }),
+    ("cluster-workloads", { await $0.press(.c("2"), .c("W")) }),
+    ("cluster-settings", { await $0.go("settings edge") }),
+    ("picker", { await $0.go("kubeconfig edge") }),
     ("cluster-etcd", { await $0.go("cluster edge etcd") }),
     ("cluster-progress", { await $0.go("cluster lab progress") }),
     ("cluster-events", { await $0.go("cluster lab events") }),
@@ -32,7 +35,7 @@ struct GoldenTests {
       "host-hardware",
       { player in
         await player.go("host sim-3")
-        await player.press(.c("2"))
+        await player.tab("Hardware")
       }
     ),
     ("host-units", { await $0.go("units sim-2") }),
@@ -50,7 +53,7 @@ struct GoldenTests {
       "host-logs-units",
       { player in
         await player.go("logs sim-2")
-        await player.press(.c("u"))
+        await player.press(.c("L"))
       }
     ),
     ("host-reboot", { await $0.go("reboot sim-2") }),
@@ -60,7 +63,7 @@ struct GoldenTests {
       "host-tasks",
       { player in
         await player.go("host sim-5")
-        await player.press(.c("5"))
+        await player.tab("Tasks")
       }
     ),
     ("operations", { await $0.press(.c("4")) }),
@@ -110,7 +113,8 @@ struct GoldenTests {
     (
       "settings-theme",
       { player in
-        await player.press(.c("8"), .c("t"))
+        await player.press(.c("8"))
+        await player.act("settings.theme")
       }
     ),
     ("cluster-profile", { await $0.go("cluster edge profile") }),
@@ -119,10 +123,10 @@ struct GoldenTests {
       "plan-steps",
       { player in
         await player.go("upgrade edge")
-        await player.press(.control("n"), .c("s"))
+        await player.press(.control("n"), .c("*"))
       }
     ),
-    ("apply", { await $0.press(.c("2"), .c("f")) }),
+    ("apply", { await $0.press(.c("2"), .c("<")) }),
     ("create-place", { await $0.go("create cluster") }),
     (
       "create-basics",
@@ -240,7 +244,7 @@ struct GoldenTests {
     }
   }
 
-  @Test func `the first page offers three kinds of site`() async throws {
+  @Test func `the first page offers each kind of site`() async throws {
     for size in Self.sizes {
       let player = Player(nil, size: size)
       try Golden.compare(player.user.grid, with: "start.\(size.width)x\(size.height)")
@@ -254,6 +258,6 @@ struct GoldenTests {
     await player.press(.c("2"))
     #expect(player.shows("Press c to create"))
     await player.press(.c("3"))
-    #expect(player.shows("Press a to add"))
+    #expect(player.shows("Press c to add"))
   }
 }

@@ -234,17 +234,14 @@ struct HostScenarioTests {
     let site = PlaySite(hosts: 4)
     let saved = Mutex<[String: String]>([:])
     let player = try await play(site) { environment in
-      environment.fake.saveFile = { name, text in
-        saved.withLock { $0[name] = text }
-        return "/somewhere/\(name)"
-      }
+      environment.fake.writeFile = { path, text in saved.withLock { $0[path] = text } }
       environment.pager = []
     }
     await player.go("logs sim-2")
     let map = HostDetailScreen.logKeys
-    await player.press(try key("log.save", in: map))
-    #expect(player.shows("saved to /somewhere/sim-2-kubelet.log"))
-    #expect(saved.withLock { $0["sim-2-kubelet.log"] }?.contains("is registered") == true)
+    await player.press(try key("log.save", in: map), .enter, .enter)
+    #expect(player.shows("/home/alice/sim-2-kubelet.log"))
+    #expect(saved.withLock { $0["/home/alice/sim-2-kubelet.log"] }?.contains("is registered") == true)
     await player.press(try key("log.pager", in: map))
     #expect(player.shows("$PAGER is not set"))
     await player.press(try key("log.follow", in: map))

@@ -172,9 +172,9 @@ struct HostileTests {
     await player.user.settle()
     await player.go("hosts")
     let grid = player.user.grid
-    let header = (0..<grid.size.width).map { grid[$0, 2].glyph.text }.joined()
+    let header = (0..<grid.size.width).map { grid[$0, 3].glyph.text }.joined()
     let x = try #require(header.indices.first { header[$0...].hasPrefix("STATUS") }).utf16Offset(in: header)
-    let rows = (3..<9).map { y in (x..<(x + 5)).map { grid[$0, y].glyph.text }.joined() }
+    let rows = (4..<10).map { y in (x..<(x + 5)).map { grid[$0, y].glyph.text }.joined() }
     #expect(rows == ["Ready", "Ready", "Unkno", "Ready", "Ready", "Ready"], "\(player.screen)")
   }
 

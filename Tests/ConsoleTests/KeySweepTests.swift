@@ -61,21 +61,20 @@ struct KeySweepTests {
   @Test(arguments: GoldenTests.places.map(\.name))
   func `each number on the tab line opens its tab`(name: String) async throws {
     let first = try #require(await GoldenTests.player(in: name))
-    guard let tabs = first.user.app.tabs, !first.open.isTyping, first.user.app.menu == nil,
-      first.user.app.question == nil, !first.user.app.prompt.isOpen
+    guard !first.open.isFlow, !(first.open is ThemeScreen), !first.open.isTyping, first.user.app.menu == nil,
+      first.user.app.question == nil,
+      !first.user.app.prompt.isOpen
     else { return }
-    for (index, title) in tabs.titles.enumerated() {
-      let player = try #require(await GoldenTests.player(in: name))
-      await player.press(.c(Character("\(index + 1)")))
-      #expect(player.user.app.tabs?.selected == index, "\(title)")
-      #expect(player.shows("[\(index + 1) \(title)]"), "\(player.screen)")
+    for (index, tab) in first.user.app.mainTabs.enumerated() {
+      await first.press(.c(Character("\(index + 1)")))
+      #expect(first.open.tab == tab && first.shows("[\(index + 1)"), "\(first.screen)")
     }
   }
 
   @Test func `a number leads to its main tab from a page without tabs, but not out of a plan`() async throws {
     let player = try #require(await GoldenTests.player(in: "operation"))
     await player.press(.c("3"))
-    #expect(player.shows("[3 Hosts]"))
+    #expect(player.shows("[3Hosts]"))
     let plan = try #require(await GoldenTests.player(in: "plan"))
     await plan.press(.c("3"))
     #expect(plan.plan != nil && plan.shows("3 does nothing here"))

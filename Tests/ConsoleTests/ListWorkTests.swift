@@ -112,8 +112,8 @@ struct ListOrderTests {
     #expect(player.shows("There is no column bogus here; the columns are: name, status, cluster"), "\(player.screen)")
   }
 
-  @Test func `a long selected row is marked at both ends, a short one by its name`() async {
-    for (width, lit) in [(80, 6), (200, 7)] {
+  @Test func `the whole selected row is marked`() async {
+    for (width, lit) in [(80, 80), (120, 120)] {
       let player = Player(FrozenSite(Fixture.site), size: Size(width: width, height: 24))
       await player.user.settle()
       await player.tab("Hosts")
@@ -154,16 +154,16 @@ struct ListOrderTests {
     #expect(player.user.app.question != nil, "\(player.screen)")
   }
 
-  @Test func `the page of nodes hints at what can be done with one, and its menu names it`() async {
+  @Test func `the page of nodes hints at what can be done with one, and so does its menu`() async {
     let player = Player(FrozenSite(Fixture.site), size: Size(width: 100, height: 24))
     await player.user.settle()
     await player.go("cluster edge nodes")
-    for hint in ["Enter open", "x cordon", "d drain", "R remove", "Space mark"] {
+    for hint in ["Enter open", "x cordon", "d drain", "- remove", "Space mark"] {
       #expect(player.shows(hint), "\(hint)")
     }
-    await player.act("cluster.menu")
-    #expect(player.shows("Actions on edge and sim-1") && player.shows("Cordon sim-1 ..."), "\(player.screen)")
-    await player.press(.escape, .c("1"))
+    await player.act("actions")
+    #expect(player.shows("Actions on edge") && player.shows("Cordon the selected"), "\(player.screen)")
+    await player.press(.escape, .backTab)
     #expect(!player.shows("x cordon"))
   }
 
@@ -225,6 +225,8 @@ struct ObjectVerbTests {
         let parts = binding.action.rawValue.split(separator: ".").map(String.init)
         guard ["cluster", "host", "node", "operation"].contains(parts[0]), !ObjectVerb.ofPages.contains(binding.action)
         else { continue }
+        // It is a verb of the command line, and has those words.
+        if Shortcut.named(binding.action) != nil { continue }
         let word = ObjectVerb.words[binding.action] ?? parts[1]
         #expect(verbs.contains(word), "\(binding.action.rawValue) (\(binding.help)) has no word")
         // A word for a change is hidden in a read-only console as its key is.
@@ -259,7 +261,7 @@ struct ObjectVerbTests {
   @Test(arguments: [
     ("drain sim-6", "sim-6 is in no cluster"), ("uncordon sim-2", "sim-2 is not cordoned"),
     ("reset sim-1", "remove that machine first"),
-    ("forget sim-1", "is a member of edge"), ("retry create-edge-1", "create-edge-1 has ended"),
+    ("remove sim-1", "is a member of edge"), ("retry create-edge-1", "create-edge-1 has ended"),
     ("abort create-edge-1", "create-edge-1 has ended"), ("scale lab", "upgrade-lab-2 has stopped"),
   ])
   func `a verb that can do nothing now says why`(words: String, said: String) async {
@@ -268,12 +270,12 @@ struct ObjectVerbTests {
     #expect(player.shows(said), "\(player.screen)")
   }
 
-  @Test func `a machine is removed and a host forgotten by name`() async {
+  @Test func `a machine is removed and a host too, by name`() async {
     let player = await player()
     await player.go("remove lab-workers-1")
     #expect(player.shows("Removing lab-workers-1 from lab cannot be undone"))
     await player.press(.escape)
-    await player.go("forget sim-6")
+    await player.go("remove sim-6")
     #expect(player.shows("The site removes sim-6"))
   }
 }
@@ -283,8 +285,10 @@ struct HostTaskListTests {
   @Test func `tasks of a host are filtered and sorted, and Escape shows all again`() async throws {
     let (player, _) = try await Player.withCluster(workers: 1)
     await player.go("host sim-2")
-    await player.press(.c("5"))
-    #expect(player.shows("prepare edge-workers-1") && player.shows("join edge-workers-1") && player.shows("/ filter"))
+    await player.tab("Tasks")
+    #expect(
+      player.shows("prepare edge-workers-1") && player.shows("join edge-workers-1") && player.open.offers("list.filter")
+    )
     await player.act("list.filter")
     await player.type("step:prepare")
     await player.press(.enter)

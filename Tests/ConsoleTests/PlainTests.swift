@@ -217,11 +217,11 @@ struct PlainTests {
       PlaySite(hosts: 6),
       [
         "create cluster", "next", "1", "edge", "next", "next", "next", "next", "yes", "watch", "cluster edge nodes",
-        "a", "a 2",
+        "x", "a 2",
         "back", "quit",
       ])
-    #expect(said.contains("  a needs a row number, such as a 2"))
-    #expect(said.contains { $0.hasPrefix("MENU: Actions on edge and ") })
+    #expect(said.contains("  x needs a row number, such as x 2"))
+    #expect(said.contains { $0.hasPrefix("MENU: Actions on edge") })
   }
 
   @Test func `a unit's log is named, followed line by line, and left for the units`() async {

@@ -29,7 +29,15 @@ struct RoleTests {
       for key in [.escape] + keys { await player.press(key) }
       for binding in try #require(KeyBook.screens.first { $0.name == name }).bindings
       where ActionRoles.role(of: binding.action) > role {
-        await player.press(binding.keys[0])
+        guard let key = binding.keys.first else {
+          await player.act("actions")
+          #expect(
+            player.user.app.menu?.items.allSatisfy { $0.action != binding.action || $0.disabledReason != nil } == true,
+            "\(binding.action)")
+          await player.press(.escape)
+          continue
+        }
+        await player.press(key)
         #expect(
           player.shows("this \(ActionRoles.role(of: binding.action).requirement); you are alice"), "\(binding.action)")
         refused += 1

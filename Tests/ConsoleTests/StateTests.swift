@@ -23,7 +23,7 @@ struct StateTests {
   @Test func `a stopped operation hints at what can be said to it, one that has ended at none of that`() async {
     let player = await player()
     await player.go("operation upgrade-lab-2")
-    for hint in ["r retry", "x skip", "A abort", "L log"] { #expect(hints(player).contains(hint), "\(hint)") }
+    for hint in ["r retry", "z skip", "A abort", "L log"] { #expect(hints(player).contains(hint), "\(hint)") }
     await player.go("operation create-edge-1")
     for hint in ["retry", "skip", "abort", "L log"] { #expect(!hints(player).contains(hint), "\(hint)") }
     await player.press(.c("r"))
@@ -73,7 +73,7 @@ struct StateTests {
     #expect(OperationProgress(snapshot.operations[1], site: site).given == "ended with 2 of 4 steps done")
   }
 
-  @Test(arguments: ["r", "x", "A"] as [Character])
+  @Test(arguments: ["r", "z", "A"] as [Character])
   func `what has ended says so to whatever is asked of it`(key: Character) async {
     let player = await player { $0.operations[1].status.phase = .aborted }
     await player.go("operation upgrade-lab-2")
@@ -126,7 +126,7 @@ struct StateTests {
     #expect(hints(player).contains("c create"))
     for hint in ["open", "scale", "upgrade", "delete", "filter"] { #expect(!hints(player).contains(hint), "\(hint)") }
     await player.press(.c("3"))
-    #expect(hints(player).contains("a add") && !hints(player).contains("reboot") && !hints(player).contains("open"))
+    #expect(hints(player).contains("c add") && !hints(player).contains("reboot") && !hints(player).contains("open"))
   }
 
   @Test func `a cluster that is being changed hints at no second change`() async {
@@ -186,12 +186,12 @@ struct StateTests {
   @Test func `while a name is typed no letter is hinted at as a key`() async {
     let player = await player()
     await player.go("delete edge")
-    #expect(!hints(player).contains("s steps") && !hints(player).contains("$ as command"))
+    #expect(!hints(player).contains("* steps") && !hints(player).contains("$ as command"))
     #expect(hints(player).contains("Tab choose"))
     await player.press(.tab)
-    #expect(hints(player).contains("s steps"))
+    #expect(hints(player).contains("* steps"))
     await player.press(.escape, .c("3"), .c("/"))
-    #expect(!hints(player).contains("a add") && hints(player).contains("Tab complete"), "\(hints(player))")
+    #expect(!hints(player).contains("c add") && hints(player).contains("Tab complete"), "\(hints(player))")
   }
 
   @Test func `the engine's line says which process leads and since when`() async {
@@ -216,7 +216,7 @@ struct StateTests {
     }
     await player.user.settle()
     #expect(
-      player.shows("engine           the engine runs Easel 0.0.9 (build aa), this is 0.1.0 (build bb)"),
+      player.shows("engine  the engine runs Easel 0.0.9 (build aa), this is 0.1.0 (build bb)"),
       "\(player.screen)")
     await player.press(.c("8"))
     #expect(player.shows("0.0.9 (build aa)  to replace it: kill 4711"), "\(player.screen)")
@@ -299,9 +299,9 @@ struct WayOutTests {
     let player = Player(FrozenSite(SiteView(snapshot)))
     await player.user.settle()
     await player.go("host sim-6")
-    #expect(player.shows("P power") && !player.shows("R reboot"), "\(player.screen)")
+    #expect(player.shows("P power") && !player.shows("b reboot"), "\(player.screen)")
     await player.go("host sim-5")
-    #expect(player.shows("P power") && player.shows("R reboot"))
+    #expect(player.shows("P power") && player.shows("b reboot"))
   }
 
   @Test func `what an event says is read in full below the list`() async {

@@ -43,7 +43,7 @@ struct UsageScreenTests {
 
   @Test func `the list of nodes has the usage of their hosts`() async throws {
     let player = try await play(PlaySite(hosts: 2))
-    await player.press(.c("2"), .enter, .c("2"))
+    await player.press(.c("2"), .enter, .tab)
     await wait(player, seconds: 1)
     #expect(player.shows("sim-1: CPU") && player.shows("of 8 GiB, disk / 20%"))
   }

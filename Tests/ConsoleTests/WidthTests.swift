@@ -28,7 +28,8 @@ struct WidthTests {
   @Test(arguments: lists) func `no row has a gap that the eye loses`(place: String) async throws {
     let player = try await player(place, 200, 60)
     for line in player.screen.split(separator: "\n").dropFirst(2).dropLast(2) {
-      let text = line.drop { $0 == " " }
+      // Of each pane.
+      let text = line.split(separator: "│").map { String($0).trimmed }.joined()
       #expect(!text.contains(String(repeating: " ", count: 45)), "\(line)")
     }
   }
@@ -65,7 +66,7 @@ struct WidthTests {
       let player = Player(FrozenSite(SiteView(snapshot)), size: Size(width: width, height: 24))
       await player.user.settle()
       await player.go("host sim-5")
-      await player.press(.c("5"))
+      await player.tab("Tasks")
       let titles = snapshot.tasks.map(\.title)
       #expect(titles.contains { player.shows("\($0) ") }, "\(titles) \(player.screen)")
     }
