@@ -12,10 +12,10 @@ struct EaselBench {
     ("cluster", { try ClusterBench.run() }),
     ("content", { try ContentBench.run() }),
     ("moves", { try MoveBench.run() }),
-    ("looks", { try LookBench.run() }),
+    ("looks", { try LookBench.run() }), ("pods", { try PodBench.run() }),
   ]
   /// They need API servers or hosts, so they run only when they are asked for.
-  private static let special = ["cluster", "content", "moves", "looks"]
+  private static let special = ["cluster", "content", "moves", "looks", "pods"]
 
   static func main() {
     let asked = CommandLine.arguments.dropFirst()

@@ -55,6 +55,21 @@ final class TerminalProcess {
     return monotonicSeconds() - started
   }
 
+  /// Seconds from the start until the program has written a text.
+  @discardableResult
+  func wait(for text: String) throws -> Double {
+    var (seen, block) = ([UInt8](), [UInt8](repeating: 0, count: 1 << 16))
+    while seen.firstRange(of: Array(text.utf8)) == nil {
+      guard monotonicSeconds() < started + 120, csys_poll(terminal, Int32(CSYS_READABLE), 60_000) > 0,
+        case let count = read(terminal, &block, block.count), count > 0
+      else {
+        throw BenchError("the program did not show \(text)")
+      }
+      seen = seen.suffix(text.utf8.count) + block[..<count]
+    }
+    return monotonicSeconds() - started
+  }
+
   func press(_ key: String) { _ = key.withCString { write(terminal, $0, strlen($0)) } }
 
   /// The first bytes after a key, and when they came; nil when none came in time.
@@ -92,6 +107,13 @@ final class TerminalProcess {
     return Usage(processor: processor, firstThread: ticks("task/\(pid)/stat"), wakeups: wakeups)
   }
 
+  /// With the processes that it has started and that still run.
+  var residentBytesWithChildren: Int64 {
+    let children = folder("/proc/\(pid)/task").flatMap {
+      (try? readFile("/proc/\(pid)/task/\($0)/children"))?.split(separator: " ") ?? []
+    }
+    return children.reduce(residentBytes) { $0 + Int64(number("VmRSS:", in: "../\($1)/status")) * 1024 }
+  }
   var residentBytes: Int64 { Int64(number("VmRSS:", in: "status")) * 1024 }
   /// The part that is no copy of a file's pages: what one more of the same program costs.
   var privateBytes: Int64 { Int64(number("RssAnon:", in: "status")) * 1024 }

@@ -27,9 +27,13 @@ log_in() {
   see "$1" 'Enter log in' "$BOOT_LIMIT" && answer "$1" "" && see "$1" Password && answer "$1" "$PASSWORD" && see "$1" 'Log out'
 }
 log_out() { press "$1" Q && see "$1" 'Enter menu' && answer "$1" "" && see "$1" 'Log out' && press "$1" l; }
-open_site() { log_in box1 && press box1 s && see box1 '2 Clusters' 120; }
+open_site() { log_in box1 && press box1 s && see box1 '2 ?Clusters' 120; }
 open_clusters() { open_site && press box1 2 && see box1 "> $CLUSTER " 120; }
-confirm_plan() { see box1 "\(operation .*> Cancel < \[ $1 \]" 180 && press box1 Tab && see box1 "> $1 <" && press box1 Enter; }
+# confirm_plan BUTTON [BOX]
+confirm_plan() {
+  local box=${2:-box1}
+  see "$box" "\(operation .*> Cancel < \[ $1 \]" 180 && press "$box" Tab && see "$box" "> $1 <" && press "$box" Enter
+}
 
 # --- data ----------------------------------------------------------------------------------------------------------------
 
@@ -94,7 +98,7 @@ second_box_installed() {
 
 joined() {
   local code fingerprint
-  open_site && press box1 3 J && see box1 'for a code' && press box1 n && see box1 'type this code' 120 || return 1
+  open_site && press box1 3 J && see box1 'for a code' && press box1 c && see box1 'type this code' 120 || return 1
   code=$(screen_of box1 | grep -oE '[0-9.]+/[0-9A-Z-]{34}')
   log_in box2 && press box2 j && see box2 Code && answer box2 "${code,,}" && see box2 'waiting to be accepted as box2' 300 || return 1
   fingerprint=$(screen_of box2 | grep -oE 'SHA256:\S+')

@@ -9,6 +9,10 @@ set -uo pipefail
 . "$here/settings.sh"
 # shellcheck source=disasters.sh
 . "$here/disasters.sh"
+# shellcheck source=timing.sh
+. "$here/timing.sh"
+# shellcheck source=dashboard.sh
+. "$here/dashboard.sh"
 
 # --- phases --------------------------------------------------------------------------------------------------------------
 
@@ -322,6 +326,8 @@ phase "four hosts added over ssh" hosts_added
 phase "content carried to a site without a network" content_carried
 phase "cluster created, 1 + 1, a pod runs" created
 phase "a pod resolves a service, settings hold" settings_hold
+phase "a crashing pod and its log in the console" crash_shown
+phase "pods listed as kubectl prints them" pods_as_kubectl_prints_them
 long phase "site restored, the same drain evicts again" drained_after_restore "$FIRST"
 long phase "older site restored, cluster adopted" adopted_after_restore
 phase "agents upgraded" agents_upgraded

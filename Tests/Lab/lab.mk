@@ -97,6 +97,11 @@ lab-bench: bench-packages build ## Create clusters and copy content, by Easel an
 recovery-bench: test-packages build ## Time the diagnosis and replacement of a dead host, and a restore, beside a join and a restore by hand
 	@$(LAB_DIR)/recovery-bench.sh
 
+.PHONY: dashboard-bench
+dashboard-bench: test-packages build ## Time a crashing pod's way to the screen, and list 5,000 pods beside k9s
+	@$(RELEASE) --product easel-bench
+	@$(LAB_DIR)/dashboard-bench.sh $(OPTIMIZED)/release/easel-bench
+
 .PHONY: health-bench
 health-bench: test-packages build ## Time a cause's way to the screen and the check, and measure what polling costs a control plane
 	@$(LAB_DIR)/health-bench.sh
@@ -104,12 +109,15 @@ health-bench: test-packages build ## Time a cause's way to the screen and the ch
 upgrade-test: build ## Continue, with this build, a site that released builds have set up on the lab's hosts
 	@$(LAB_DIR)/upgrade-test.sh
 
-.PHONY: appliance-test appliance-test-short appliance-bench invite-test
+.PHONY: appliance-test appliance-test-short takeover-test appliance-bench invite-test
 appliance-test: build ## Build, install, update and break boxes in virtual machines (PHASES="built installed" for some)
 	@$(LAB_DIR)/appliance-test.sh $(PHASES)
 
 appliance-test-short: build ## Build an image, install it with Trusted Boot, and start a site on the box
 	@$(LAB_DIR)/appliance-test.sh $(or $(PHASES),built installed set_up)
+
+takeover-test: build ## By keys in two virtual machines: save to a stick, destroy the site's box, and take over on the other
+	@$(LAB_DIR)/takeover-test.sh $(PHASES)
 
 appliance-bench: build ## Time a build beside mkosi and staging beside systemd-sysupdate, and measure an idle box's memory
 	@$(LAB_DIR)/appliance-bench.sh

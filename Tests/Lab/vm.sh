@@ -80,9 +80,9 @@ vm_is_off() { ! vm_tmux has-session -t "$1" 2>/dev/null && [[ ! -S $WORK/$1/tpm.
 
 vm_monitor() { echo "${*:2}" | socat - "unix-connect:$WORK/$1/monitor" >/dev/null; }
 
-# vm_plug NAME FILE: inserts a stick into the running box.
+# vm_plug NAME FILE [writable]: inserts a stick into the running box.
 vm_plug() {
-  vm_monitor "$1" "drive_add 0 if=none,id=stick,format=raw,readonly=on,file=$2"
+  vm_monitor "$1" "drive_add 0 if=none,id=stick,format=raw,readonly=$([[ -n ${3:-} ]] && echo off || echo on),file=$2"
   vm_monitor "$1" "device_add usb-storage,id=stick,drive=stick,removable=on"
 }
 # The firmware would start the installer before each boot.

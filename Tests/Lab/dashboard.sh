@@ -1,0 +1,40 @@
+# dashboard.sh: the console and `easel get pods` with real pods; sourced after timing.sh.
+# shellcheck shell=bash
+
+# pod NAME JQ: a pod of busybox that sleeps, changed by the filter.
+pod() {
+  jq -n --arg name "$1" --arg image "$BUSYBOX" '{apiVersion: "v1", kind: "Pod", metadata: {name: $name, labels: {dashboard: "yes"}},
+    spec: {terminationGracePeriodSeconds: 0, containers: [{name: "main", image: $image, imagePullPolicy: "Never", command: ["sleep", "9999"]}]}} | '"$2" |
+    kubectl apply -f - >/dev/null
+}
+pods_deleted() { kubectl delete pods -l dashboard=yes >/dev/null; }
+
+crash_on_screen() {
+  pod crashing '.spec.containers[0].command = ["sh", "-c", "echo no database; exit 3"]' && eventually 120 "the pod on the Overview" screen_shows "pod default/crashing"
+}
+log_on_screen() { console send-keys Home L && eventually 60 "its log" screen_shows "no database"; }
+
+crash_shown() {
+  local status=0
+  console new-session -d -x 80 -y 24 "$EASEL --state $WORK/site"
+  eventually 120 "the pods and the load" eval "console capture-pane -p | tr -d '\\n' | grep -qE 'pods [0-9]+/[0-9]+.* [0-9]+% '" &&
+    timed crash crash_on_screen && console capture-pane -p && log_on_screen || status=1
+  [[ $status == 0 ]] || console capture-pane -p
+  console kill-server
+  pods_deleted && return "$status"
+}
+
+pod_columns() { awk 'NR > 1 { print $1, $2, $3, $4, $5 }' | sort; }
+pods_agree() {
+  kubectl get pods -A | pod_columns >"$WORK/pods" && (($(grep -cE 'Completed|ErrImageNeverPull|Init:(Error|0/1)|unplaced.*Pending|sidecar 2/2' "$WORK/pods") == 6)) &&
+    easel get pods --cluster "$CLUSTER" | pod_columns | diff "$WORK/pods" -
+}
+
+pods_as_kubectl_prints_them() {
+  local init='.spec.initContainers = [.spec.containers[0] | .name = "init"]'
+  pod completed '.spec.restartPolicy = "Never" | .spec.containers[0].command = ["true"]' && pod no-image '.spec.containers[0].image += "-missing"' &&
+    pod unplaced '.spec.nodeSelector = {zone: "none"}' && pod waiting "$init" && pod sidecar "$init"' | .spec.initContainers[0].restartPolicy = "Always"' &&
+    pod init-failed "$init"' | .spec.restartPolicy = "Never" | .spec.initContainers[0].command = ["false"]' || return 1
+  eventually 120 "the same table" pods_agree || { pods_agree; cat "$WORK/pods"; return 1; }
+  pods_deleted && easel check host lab4 | grep -E 'ok +member'
+}
