@@ -161,7 +161,7 @@ lives: test-build ## Let LIVES=N clusters in controller mode live among faults, 
 texts: packages ## Write assets/easel.pot, the list of the console's texts for translators, anew
 	@EASEL_UPDATE_TEXTS=1 swift test $(SWIFTPM) --filter LanguageTests >/dev/null && ls assets/easel.pot
 
-docs: packages ## Write docs/keys.md, docs/cli.md, docs/errors.md, docs/screens.md and the screens in the README anew
+docs: packages ## Write the pages and pictures in docs/ that are made from the code
 	@swift build --build-tests $(SWIFTPM)
 	@EASEL_UPDATE_DOCS=1 swift test --skip-build $(SWIFTPM) --filter DocsTests >/dev/null && ls docs
 

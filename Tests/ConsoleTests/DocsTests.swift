@@ -35,7 +35,9 @@ struct DocsTests {
         "| --- | --- | --- |",
       ]
       for binding in book[map.name].bindings {
-        let keys = binding.keys.map { "`\($0.label)`".replacing("|", with: "\\|") }.joined(separator: " ")
+        let keys =
+          binding.keys.isEmpty
+          ? "in the menu" : binding.keys.map { "`\($0.label)`".replacing("|", with: "\\|") }.joined(separator: " ")
         lines.append("| \(keys) | \(binding.help) | `\(binding.action.rawValue)` |")
       }
       lines.append("")
@@ -69,9 +71,10 @@ struct DocsTests {
   /// The verbs that a help text lists.
   private static func verbs(in help: String) -> [String] {
     let lines = help.split(separator: "\n", omittingEmptySubsequences: false)
-    guard let start = lines.firstIndex(of: "verbs:") else { return [] }
-    return lines[(start + 1)...].prefix { $0.hasPrefix("  ") }.compactMap {
-      $0.split(separator: " ").first.map(String.init)
+    return lines.indices.filter { lines[$0].hasPrefix("verbs") && lines[$0].hasSuffix(":") }.flatMap { start in
+      lines[(start + 1)...].prefix { $0.hasPrefix("  ") }.filter { !$0.hasPrefix("   ") }.compactMap {
+        $0.split(separator: " ").first.map(String.init)
+      }
     }
   }
 
@@ -112,41 +115,43 @@ struct DocsTests {
     try compare(lines.joined(separator: "\n") + "\n", with: "docs/screens.md")
   }
 
-  /// The two pictures of the README: a cluster that is being made, and the overview when it is there.
-  private func readme() async throws -> [String: String] {
-    let site = PlaySite(hosts: 6)
-    let player = Player(site)
-    await player.user.settle()
-    await player.planCluster()
+  /// The sample cluster with its crashing pod, while a second cluster is being created.
+  private func dashboard(theme: String) async throws -> String {
+    let (player, site) = try await Player.withSample(size: Size(width: 160, height: 52), hosts: 10)
+    await player.planCluster("north")
     await player.confirmPlan()
-    var pictures: [String: String] = [:]
-    for _ in 0..<400 {
+    for _ in 0..<400
+    where !player.screen.contains("write the kubeadm configuration") || !player.screen.contains("Join workers  0/2") {
       site.advance()
       await player.look()
-      if player.screen.contains("Join workers  0/2"), player.screen.contains("write the kubeadm configuration") {
-        break
-      }
     }
-    pictures["operation"] = player.screen
-    site.finish()
-    await player.look()
     await player.go("overview")
-    pictures["overview"] = player.screen
-    return pictures
+    await player.press(.down, .home)
+    return Picture.svg(of: player.user.grid, theme: try ThemeLibrary(directories: []).load(theme))
   }
 
-  @Test func `the screens in the README are what the console draws`() async throws {
-    let pictures = try await readme()
-    let again = try await readme()
-    #expect(pictures == again, "the same story is drawn alike")
-    var text = String(
-      decoding: try #require(FileManager.default.contents(atPath: Self.root + "README.md")), as: UTF8.self)
-    for (name, picture) in pictures {
-      let (start, end) = ("<!-- screen: \(name) -->\n", "<!-- end of screen -->")
-      let from = try #require(text.range(of: start), "the README has a place for \(name)")
-      let to = try #require(text.range(of: end, range: from.upperBound..<text.endIndex))
-      text.replaceSubrange(from.upperBound..<to.lowerBound, with: block(picture).joined(separator: "\n") + "\n")
+  @Test(arguments: ["dark", "light"])
+  func `the picture of the dashboard is what the console draws`(theme: String) async throws {
+    try compare(try await dashboard(theme: theme), with: "docs/dashboard-\(theme).svg")
+  }
+
+  @Test func `the reference of a cluster's fields is what the forms say`() throws {
+    let actions = Dictionary(KeyBook.screens.flatMap(\.bindings).map { ($0.action, $0) }) { first, _ in first }
+    let rows = ClusterField.all.sorted { $0.path < $1.path }.map { field in
+      let place =
+        switch field.editor {
+        case .action(let action): action.flatMap { actions[$0]?.help } ?? "Easel sets it"
+        case .form(let section, _, _): "`,` and \(section.title)"
+        }
+      return "| `\(field.path)` | \(field.help)\(field.isPermanent ? " It cannot be changed later." : "") | \(place) |"
     }
-    try compare(text, with: "README.md")
+    let head = [
+      "# The fields of a cluster", "",
+      "These are the fields below `spec` in a cluster's definition. `make docs` writes this page from the table that the console's forms use.",
+      "`[]` stands for an entry of a list. Only `profile` and `kubernetesVersion` are required. Controller mode refuses `settings`, and only it has",
+      "`infrastructure`. [Cluster settings](cluster-settings.md) has a whole example.", "",
+      "| field | meaning | action in the console |", "| --- | --- | --- |",
+    ]
+    try compare((head + rows).joined(separator: "\n") + "\n", with: "docs/cluster-fields.md")
   }
 }
