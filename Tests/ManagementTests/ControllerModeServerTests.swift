@@ -172,6 +172,8 @@ struct ControllerModeServerTests {
             "containers": [["name": "web", "image": "web"]],
           ]
         ]))
+    #expect(try await easel("get", "pods", "--cluster", "sky").contains(/default +web +0\/1 +Pending/))
+    #expect(try await easel("status").contains("pods 1/1"))
     try await easel("drain", machine.name, "--yes", "--wait", "--timeout", "90")
     #expect(try await own.controllers.list(.pod).objects.isEmpty)
     #expect(try await own.controllers.get(.node, machine.name).spec.unschedulable == true)

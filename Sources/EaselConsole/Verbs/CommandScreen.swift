@@ -104,7 +104,9 @@ struct CommandScreen: ConsoleScreen {
     return [.effect(.startTimer("tick", after: .milliseconds(100)))]
   }
 
-  private var text: String { "easel " + call.words.map(\.shellWord).joined(separator: " ") + (outputPath.map { " > \($0.shellWord)" } ?? "") }
+  private var text: String {
+    (["easel"] + call.words.map(\.shellWord) + (outputPath.map { [">", $0.shellWord] } ?? [])).joined(separator: " ")
+  }
 
   private mutating func end(_ end: CommandSession.End, _ surroundings: Surroundings) -> [Request] {
     let text = text
