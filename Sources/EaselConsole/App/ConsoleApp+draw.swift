@@ -161,7 +161,7 @@ extension ConsoleApp {
   }
 
   private func drawHints(on canvas: Canvas) {
-    var hints = offeredKeys.hints
+    var hints = offeredHints
     if prompt.isOpen {
       hints = [
         KeyHint(key: Key.enter.label, text: tr("go")), KeyHint(key: Key.tab.label, text: tr("complete")),

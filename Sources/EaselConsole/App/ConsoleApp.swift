@@ -124,11 +124,12 @@ package struct ConsoleApp: Application {
     return environment.isReadOnly ? map.readOnly : map
   }
 
-  /// The keys with an effect in the current state, for the hints. Global keys are always included.
-  var offeredKeys: KeyMap {
-    let top = top
-    let own = Set(book[top.keyMap.name].bindings.map(\.action))
-    return keys.filtered { !own.contains($0) || offers($0) }.hinted { top.hint($0) }
+  /// The hints of the keys with an effect in the current state. Global keys are always included.
+  var offeredHints: [KeyHint] {
+    let (top, own) = (top, book[top.keyMap.name].bindings)
+    return keys.hinted { top.hint($0) }.hints.filter { hint in
+      hint.action.map { action in !own.contains { $0.action == action } || offers(action) } ?? true
+    }
   }
 
   private var silence: String {

@@ -93,7 +93,9 @@ struct Shortcut: Sendable {
       "content trust deny HOST"),
   ]
 
-  static func named(_ action: ActionID) -> Shortcut? { all.first { $0.binding.action == action } }
+  private static let byAction = Dictionary(uniqueKeysWithValues: all.map { ($0.binding.action, $0) })
+
+  static func named(_ action: ActionID) -> Shortcut? { byAction[action] }
 
   static func adding(to map: KeyMap) -> KeyMap {
     map.followed(by: KeyMap(map.name, all.filter { $0.screens.contains(map.name) }.map(\.binding)))

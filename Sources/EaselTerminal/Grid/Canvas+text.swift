@@ -50,6 +50,10 @@ extension Canvas {
     var column = x
     let fits = spans.cellWidth <= room
     for span in spans {
+      if fits, let end = plainText(span.text, x: column, y: y, span.style, room: room, align: .left) {
+        column = end
+        continue
+      }
       let cells = CellText.cells(of: span.text)
       let left = x + room - column
       if !fits, cells.cellWidth >= left {
@@ -101,6 +105,6 @@ extension Canvas {
 
   /// Draws a horizontal line.
   package func rule(y: Int, _ style: Style = .border) {
-    for x in 0..<width { put(.horizontal, x: x, y: y, style) }
+    fill(Rect(y: y, width: width, height: 1), style, with: TextCell(base: Glyph.horizontal.scalar(in: glyphs).value))
   }
 }

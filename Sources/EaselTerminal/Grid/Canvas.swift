@@ -70,9 +70,7 @@ package struct Canvas {
     let area = rect ?? bounds
     let seen = Rect(x: frame.x + area.x, y: frame.y + area.y, width: area.width, height: area.height)
       .intersection(visible)
-    for y in seen.y..<seen.bottom {
-      for x in seen.x..<seen.right { grid.put(glyph, style, x: x, y: y) }
-    }
+    for y in seen.y..<seen.bottom { grid.put(glyph, count: seen.width, style, x: seen.x, y: y) }
   }
 
   /// Changes the style of existing cells.

@@ -62,6 +62,17 @@ package final class Grid {
     }
   }
 
+  /// Repeats a narrow character; the caller has clipped it.
+  func put(_ glyph: TextCell, count: Int, _ style: Style, x: Int, y: Int) {
+    guard count > 0 else { return }
+    let index = y * size.width + x
+    clearHalves(index, x)
+    clearHalves(index + count - 1, x + count - 1)
+    cells.withUnsafeMutableBufferPointer {
+      $0[index..<index + count].update(repeating: Cell(glyph: glyph, style: style))
+    }
+  }
+
   private func clearHalves(_ index: Int, _ x: Int) {
     if cells[index].glyph.width == 0, x > 0 { cells[index - 1].glyph = CellText.blank }
     if cells[index].glyph.width == 2, x + 1 < size.width { cells[index + 1].glyph = CellText.blank }

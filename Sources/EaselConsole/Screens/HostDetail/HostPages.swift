@@ -3,7 +3,7 @@ internal import EaselTerminal
 
 /// The text tabs of a host.
 enum HostPages {
-  static func overview(_ host: Host, _ site: SiteView, usage: Result<HostUsage, EaselError>?, isAsking: Bool = true)
+  static func overview(_ host: Host, _ site: SiteView, usage: Result<HostUsage, EaselError>?, isPreview: Bool = false)
     -> [[Span]]
   {
     var page = PageText()
@@ -29,8 +29,9 @@ enum HostPages {
           ? tr("cluster \(owner) of another site: reset it (Z)") : tr("a former member: reset it (Z)"), .warning)
     }
     page.fact(tr("Agent"), host.status.agentVersion ?? tr("not installed"))
-    if let warning = host.duplicateMachineID(among: site.snapshot.hosts) { page.text(warning, .warning) }
-    if usage != nil || isAsking { UsageText.add(usage, of: host, to: &page) }
+    // It searches all hosts, which is too slow for each move in their list.
+    if !isPreview, let warning = host.duplicateMachineID(among: site.snapshot.hosts) { page.text(warning, .warning) }
+    if usage != nil || !isPreview { UsageText.add(usage, of: host, to: &page) }
     page.heading(tr("Conditions"))
     page.conditions(host.status.conditions, at: site.now)
     page.heading(tr("Connection"))

@@ -104,7 +104,7 @@ struct HostsScreen: ListScreen {
     let usage = row.host.status.machine.flatMap { site.details.monitoring.nodes[$0]?.usage }
     return (
       row.host.name,
-      HostPages.overview(row.host, site, usage: usage.map { .success($0) }, isAsking: false) + [[]]
+      HostPages.overview(row.host, site, usage: usage.map { .success($0) }, isPreview: true) + [[]]
         + HostPages.hardware(row.host, site)
     )
   }

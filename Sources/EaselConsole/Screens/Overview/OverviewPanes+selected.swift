@@ -25,7 +25,7 @@ extension OverviewPanes {
       )
     case .host(let name)? where line?.full == nil:
       (title, page) = (
-        name, site.host(name).map { Array(HostPages.overview($0, site, usage: nil, isAsking: false).dropFirst()) } ?? []
+        name, site.host(name).map { Array(HostPages.overview($0, site, usage: nil, isPreview: true).dropFirst()) } ?? []
       )
     default: page = [[Span(line?.full ?? "")]]
     }
