@@ -51,15 +51,18 @@ extension KubeClient {
 
   /// Tells of every change of the objects of a kind, beginning with those that are there. Parameters as for `list`.
   ///
-  /// - Parameter metadataOnly: the server leaves out all other fields.
+  /// - Parameters:
+  ///   - metadataOnly: the server leaves out all other fields.
+  ///   - omitsManagedFields: the first list leaves them empty, which halves the work of reading it.
   package func watch(
     _ kind: KubeKind, in namespace: String? = nil, labels: String? = nil, fields: String? = nil, pageSize: Int = 250,
-    metadataOnly: Bool = false
+    metadataOnly: Bool = false, omitsManagedFields: Bool = false
   ) -> Watch {
     Watch(
       client: self,
       selection: Selection(
-        kind: kind, namespace: namespace, labels: labels, fields: fields, pageSize: pageSize, metadataOnly: metadataOnly
+        kind: kind, namespace: namespace, labels: labels, fields: fields, pageSize: pageSize,
+        metadataOnly: metadataOnly, omitsManagedFields: omitsManagedFields
       ))
   }
 
@@ -95,6 +98,7 @@ struct Selection: Sendable {
   var fields: String?
   var pageSize = 250
   var metadataOnly = false
+  var omitsManagedFields = false
 
   func headers(forList isList: Bool) -> [String] {
     metadataOnly ? ["Accept: application/json;as=PartialObjectMetadata\(isList ? "List" : "");g=meta.k8s.io;v=v1"] : []
@@ -143,7 +147,8 @@ package struct ObjectList: AsyncSequence, Sendable {
             "fieldSelector": selection.fields,
           ])
         let list = try await client.json(
-          Request(path: path, headers: selection.headers(forList: true)), "listing \(selection.kind)s")
+          Request(path: path, headers: selection.headers(forList: true)), "listing \(selection.kind)s",
+          preparing: selection.omitsManagedFields ? ManagedFields.emptied : { $0 })
         resourceVersion = list.metadata.resourceVersion.string ?? ""
         self.rest = list.metadata["continue"].string.flatMap { $0.isEmpty ? nil : $0 }
         page = (list.items.array ?? []).reversed()

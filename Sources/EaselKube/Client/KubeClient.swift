@@ -57,8 +57,10 @@ package final class KubeClient: Sendable {
     }
   }
 
-  func json(_ request: Request, _ doing: String, isRepeatable: Bool = true) async throws -> JSON {
-    let body = try await send(request, doing, isRepeatable: isRepeatable).body()
+  func json(
+    _ request: Request, _ doing: String, isRepeatable: Bool = true, preparing: @Sendable ([UInt8]) -> [UInt8] = { $0 }
+  ) async throws -> JSON {
+    let body = preparing(try await send(request, doing, isRepeatable: isRepeatable).body())
     do { return try JSON(parsing: body) } catch {
       throw EaselError(.failed, .invalidAnswer, "\(doing): the server's answer is \(error)")
     }

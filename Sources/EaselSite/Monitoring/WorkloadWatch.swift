@@ -1,3 +1,4 @@
+import CSys
 import EaselKube
 import EaselModel
 import EaselSiteAPI
@@ -32,7 +33,11 @@ final class WorkloadWatch: Sendable {
         try await connect { [self] client in
           state.withLock { $0.client = client }
           try await withThrowingTaskGroup(of: Void.self) { group in
-            group.addTask { try await self.follow(client.watch(.pod, pageSize: 500), Pod.init) { $1(&$0.pods) } }
+            group.addTask {
+              try await self.follow(client.watch(.pod, pageSize: 500, omitsManagedFields: true), Pod.init) {
+                $1(&$0.pods)
+              }
+            }
             group.addTask {
               try await self.follow(client.watch(.persistentVolumeClaim), Workloads.Claim.init) { $1(&$0.claims) }
             }
@@ -77,7 +82,10 @@ final class WorkloadWatch: Sendable {
         }
         if listed == nil { change { access(&$0, edit) } } else { edit(&listed) }
       case .current:
-        if let all = listed.take() { change { access(&$0) { $0 = all } } }
+        guard let all = listed.take() else { break }
+        change { access(&$0) { $0 = all } }
+        // The pages of a long list took several times the memory of what is kept.
+        if all.count > 500 { csys_trim_memory() }
       // Another control plane may respond.
       case .stale(let error): throw error
       }
