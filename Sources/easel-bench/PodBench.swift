@@ -2,7 +2,7 @@ import Glibc
 
 /// The Workloads tab beside k9s, on the cluster that Tests/Lab/dashboard-bench.sh has filled with pods.
 enum PodBench {
-  private static let runs = 5
+  private static let runs = 3
   private static let idleSeconds = 20.0
 
   static func run() throws -> Report {
@@ -22,7 +22,8 @@ enum PodBench {
     report.header("median of \(runs), in turns", ["easel", "k9s", "ratio", "goal"])
     let rows: [(String, (Double) -> String, String)] = [
       ("start to the first list of pods", seconds, "0.5"),
-      ("resident memory, with child processes", { mebibytes(Int64($0)) }, "0.25"),
+      ("resident memory", { mebibytes(Int64($0)) }, "0.25"),
+      ("proportional memory, with the engine and ssh", { mebibytes(Int64($0)) }, "0.25"),
       ("idle: bytes a minute", { short($0) }, "below 1"),
     ]
     for (index, (title, text, goal)) in rows.enumerated() {
@@ -41,15 +42,22 @@ enum PodBench {
   }
 
   private static func measure(_ arguments: [String], keys: String, _ home: String) throws -> [Double] {
-    let program = try TerminalProcess(arguments, size: TerminalProcess.Size(columns: 200, rows: 50), home: home)
+    // k9s needs a controlling terminal, which a session's leader gets by opening one.
+    let program = try TerminalProcess(
+      ["sh", "-c", #"exec <>"$(tty)" && exec "$@""#, "sh"] + arguments,
+      size: TerminalProcess.Size(columns: 200, rows: 50), home: home)
     defer { program.end() }
     if !keys.isEmpty {
       try program.wait(for: "Running")
       program.press(keys)
     }
-    let time = try program.wait(for: "bench-10")
+    // The first list of k9s may have only some of the pods; that of the console has all.
+    let time = try program.wait(for: "bench-")
     _ = program.watch(seconds: 3)
     let bytes = program.watch(seconds: idleSeconds).bytes
-    return [time, Double(program.residentBytesWithChildren), Double(bytes) * 60 / idleSeconds]
+    return [
+      time, Double(program.residentBytes), Double(program.proportionalBytesWithChildren),
+      Double(bytes) * 60 / idleSeconds,
+    ]
   }
 }

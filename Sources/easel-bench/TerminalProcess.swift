@@ -107,12 +107,15 @@ final class TerminalProcess {
     return Usage(processor: processor, firstThread: ticks("task/\(pid)/stat"), wakeups: wakeups)
   }
 
-  /// With the processes that it has started and that still run.
-  var residentBytesWithChildren: Int64 {
-    let children = folder("/proc/\(pid)/task").flatMap {
-      (try? readFile("/proc/\(pid)/task/\($0)/children"))?.split(separator: " ") ?? []
+  /// With all processes below it. A page that several share counts once among them.
+  var proportionalBytesWithChildren: Int64 {
+    func total(_ process: String) -> Int64 {
+      let children = folder("/proc/\(process)/task").flatMap {
+        (try? readFile("/proc/\(process)/task/\($0)/children"))?.split(separator: " ") ?? []
+      }
+      return children.reduce(Int64(number("Pss:", in: "../\(process)/smaps_rollup")) * 1024) { $0 + total(String($1)) }
     }
-    return children.reduce(residentBytes) { $0 + Int64(number("VmRSS:", in: "../\($1)/status")) * 1024 }
+    return total("\(pid)")
   }
   var residentBytes: Int64 { Int64(number("VmRSS:", in: "status")) * 1024 }
   /// The part that is no copy of a file's pages: what one more of the same program costs.

@@ -88,22 +88,27 @@ pod_runs() {
 }
 
 # From the ISO, with the answers on a stick, as Windows saves them.
-second_box_installed() {
-  printf '%s\r\n' "disk: auto" "password: $PASSWORD" "hostname: box2" "address: $(vm_address box2)/24" >"$WORK/box.yaml"
-  stick_of "$WORK/answers.img" "$WORK/box.yaml" && vm_create box2 && rm -r "$WORK/box2/tpm" && touch "$WORK/box2/plain" &&
-    vm_start box2 "$WORK/out-1/shop-os-1.iso" "$WORK/answers.img" && see box2 "Address $(vm_address box2).*Enter log in" $((2 * BOOT_LIMIT)) &&
-    see box2 'off: the firmware does not verify.*no TPM' && ! grep -a 'Error opening boot entry' "$WORK/box2/serial.log" &&
-    vm_remove_media box2
+box_installed() {
+  local box=$1
+  mkdir -p "$WORK/answers-$box"
+  printf '%s\r\n' "disk: auto" "password: $PASSWORD" "hostname: $box" "address: $(vm_address "$box")/24" >"$WORK/answers-$box/box.yaml"
+  stick_of "$WORK/answers-$box.img" "$WORK/answers-$box/box.yaml" && vm_create "$box" && rm -r "$WORK/$box/tpm" && touch "$WORK/$box/plain" &&
+    vm_start "$box" "$WORK/out-1/shop-os-1.iso" "$WORK/answers-$box.img" && see "$box" "Address $(vm_address "$box").*Enter log in" $((2 * BOOT_LIMIT)) &&
+    see "$box" 'off: the firmware does not verify.*no TPM' && ! grep -a 'Error opening boot entry' "$WORK/$box/serial.log" &&
+    vm_remove_media "$box"
 }
 
-joined() {
-  local code fingerprint
+second_box_installed() { box_installed box2; }
+
+joined() { box_joined box2; }
+box_joined() {
+  local box=$1 code fingerprint
   open_site && press box1 3 J && see box1 'for a code' && press box1 c && see box1 'type this code' 120 || return 1
   code=$(screen_of box1 | grep -oE '[0-9.]+/[0-9A-Z-]{34}')
-  log_in box2 && press box2 j && see box2 Code && answer box2 "${code,,}" && see box2 'waiting to be accepted as box2' 300 || return 1
-  fingerprint=$(screen_of box2 | grep -oE 'SHA256:\S+')
-  see box1 'box2 .*SHA256' 120 && screen_of box1 | grep -qF "$fingerprint" && answer box1 "" && confirm_plan Accept &&
-    see box1 'add host box2 Succeeded' "$BOOT_LIMIT" && see box2 'connected to the site' && log_out box1
+  log_in "$box" && press "$box" j && see "$box" Code && answer "$box" "${code,,}" && see "$box" "waiting to be accepted as $box" 300 || return 1
+  fingerprint=$(screen_of "$box" | grep -oE 'SHA256:\S+')
+  see box1 "$box .*SHA256" 120 && screen_of box1 | grep -qF "$fingerprint" && answer box1 "" && confirm_plan Accept &&
+    see box1 "add host $box Succeeded" "$BOOT_LIMIT" && see "$box" 'connected to the site' && log_out box1
 }
 
 scaled() {

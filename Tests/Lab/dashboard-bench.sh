@@ -27,10 +27,7 @@ many_pods() {
     kubectl apply --server-side --validate=false --subresource=status -f "$WORK/pods.json" >/dev/null
 }
 
-compared() {
-  easel kubeconfig "$CLUSTER" | sed "s|server: .*|server: https://$(control_plane_addresses):6443\\n    tls-server-name: $ENDPOINT|" >"$WORK/k9s.kubeconfig" &&
-    in_lab env "KUBECONFIG=$WORK/k9s.kubeconfig" "EASEL_BENCH_SITE=$WORK/site" "$1" pods
-}
+compared() { in_lab env "KUBECONFIG=$WORK/kubeconfig" "EASEL_BENCH_SITE=$WORK/site" "$1" pods; }
 
 begin_scenario
 [[ -d $WORK/site ]] || phase "1 + 1 created" two_nodes_created

@@ -116,7 +116,7 @@ appliance-test: build ## Build, install, update and break boxes in virtual machi
 appliance-test-short: build ## Build an image, install it with Trusted Boot, and start a site on the box
 	@$(LAB_DIR)/appliance-test.sh $(or $(PHASES),built installed set_up)
 
-takeover-test: build ## By keys in two virtual machines: save to a stick, destroy the site's box, and take over on the other
+takeover-test: build ## By keys in virtual machines: save to a stick, destroy the site's box, and take over on another
 	@$(LAB_DIR)/takeover-test.sh $(PHASES)
 
 appliance-bench: build ## Time a build beside mkosi and staging beside systemd-sysupdate, and measure an idle box's memory
