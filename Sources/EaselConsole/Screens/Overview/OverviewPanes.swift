@@ -86,11 +86,12 @@ struct OverviewPanes {
     let nameWidth = CellText.widest(of: all.map { "\($0.cluster)/\($0.name)" }, least: 10, most: 32)
     let lines = all.map { cluster, name, count in
       let (good, bad) = (
-        (count.pods - count.failing) * min(most, 20) / most, min(20, (count.failing * min(most, 20) + most - 1) / most)
+        ((count.pods - count.failing) * min(most, 20) + most - 1) / most,
+        min(20, (count.failing * min(most, 20) + most - 1) / most)
       )
       let cells = [
         Span(String(repeating: "▆", count: bad), .warning),
-        .padded(String(repeating: "▆", count: good), max(0, min(most, 20) - bad), .ok),
+        .padded(String(repeating: "▆", count: min(good, min(most, 20) - bad)), min(most, 20) - bad, .ok),
       ]
       return OverviewLine(
         spans: [.padded("\(cluster)/\(name)", nameWidth), Span("  ")] + cells + [
