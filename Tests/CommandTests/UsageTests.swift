@@ -21,7 +21,7 @@ import Testing
   }
 
   @Test func `an error is an object on standard error when objects are asked for`() async throws {
-    let run = try await TestSite().easel("get", "pods", "-o", "json")
+    let run = try await TestSite().easel("get", "gadgets", "-o", "json")
     let error = try JSON(run.errors)
     #expect(error["kind"] == .string("Error"))
     #expect(error["error.code"] == .string("UnknownType"))

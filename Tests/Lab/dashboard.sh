@@ -36,7 +36,7 @@ pods_as_kubectl_prints_them() {
     pod unplaced '.spec.nodeSelector = {zone: "none"}' && pod waiting "$init" && pod sidecar "$init"' | .spec.initContainers[0].restartPolicy = "Always"' &&
     pod init-failed "$init"' | .spec.restartPolicy = "Never" | .spec.initContainers[0].command = ["false"]' || return 1
   eventually 120 "the same table" pods_agree || { pods_agree; cat "$WORK/pods"; return 1; }
-  pods_deleted && easel check host lab4 | grep -E 'ok +member' || return 1
+  pods_deleted && easel check host lab4 | tee "$WORK/network" && grep -qE 'member lab. +ok' "$WORK/network" || return 1
   # In controller mode, the load is read from these fields.
   kubectl get --raw /api/v1/nodes/lab4/proxy/stats/summary |
     jq -e '.node | [.cpu.usageNanoCores, .memory.workingSetBytes, .memory.availableBytes, .fs.capacityBytes, .fs.availableBytes] | all(. > 0)'
