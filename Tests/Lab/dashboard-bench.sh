@@ -10,6 +10,7 @@ for part in settings timing dashboard; do
 done
 command -v k9s >/dev/null || die "k9s is not on the PATH; conda-forge has it"
 
+# shellcheck disable=SC2119 # without options
 two_nodes_created() {
   easel site init --name lab && add_hosts && easel content pull "$FIRST" --image "$BUSYBOX" &&
     easel create cluster "$CLUSTER" --workers 1 --worker-hosts lab4 --version "$FIRST" --image "$BUSYBOX" --yes --wait && members_are 1 1 "$FIRST"
