@@ -76,7 +76,7 @@ third_box_follows() { box3_responds; }
 # As a box that does not know where the others are.
 third_box_follows_a_code() {
   local code
-  on box3 "systemctl stop easel-join && rm /var/lib/easel-join/peers && sed -i 's/$(vm_address box2)/$(vm_address box1)/' /etc/easel-join/site" &&
+  on box3 "systemctl stop easel-join && rm -f /var/lib/easel-join/peers && sed -i 's/$(vm_address box2)/$(vm_address box1)/' /etc/easel-join/site" &&
     see box2 'box3 Not ready' "$BOOT_LIMIT" && press box2 J && see box2 'for a code' && press box2 c && see box2 'type this code' 120 || return 1
   code=$(screen_of box2 | grep -oE '[0-9.]+/[0-9A-Z-]{34}')
   press box2 Escape && menu_of box3 && press box3 t f && see box3 Code && answer box3 "$code" && box3_responds
