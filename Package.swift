@@ -133,7 +133,7 @@ let package = Package(
     library("EaselManagement", ["EaselClusterAPI", "EaselClusterAgent", "EaselKube", "EaselModel"], small),
     library("EaselStore", ["EaselModel", "CSQLite", "CSodium", "CSys"]),
     library("EaselYAML", ["EaselModel", "CYAML"], small),
-    library("EaselModel", [], hot),
+    library("EaselModel", ["CVersions"], hot),
     library("EaselHostPlan", ["COpenSSL"], small),
     library("EaselAgentProtocol", ["EaselHostPlan", "EaselProcess"], small),
     library(
@@ -143,6 +143,7 @@ let package = Package(
     .target(name: "CSys"),
     .target(name: "CNcurses", linkerSettings: [.linkedLibrary("ncursesw"), .linkedLibrary("tinfo")]),
     .target(name: "CAssets", cSettings: [.unsafeFlags(["-Wno-c23-extensions"])]),
+    .target(name: "CVersions", cSettings: [.unsafeFlags(["-Wno-c23-extensions"])]),
     .systemLibrary(name: "CSQLite"),
     .systemLibrary(name: "CYAML"),
     .systemLibrary(name: "CSodium"),

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""kubernetes-schemas.py OPENAPI...: adds the fields of Kubernetes' stable kinds to assets/kubernetes-schemas.txt.
+"""kubernetes-schemas.py OPENAPI...: adds the fields of Kubernetes' stable kinds to assets/kubernetes-versions.json.
 
 OPENAPI is the output of `kubectl get --raw /openapi/v2`. Fields that a release has dropped stay, for older clusters.
 """
@@ -10,11 +10,7 @@ import sys
 from pathlib import Path
 from typing import Any
 
-TABLE = Path(__file__).parent.parent / "assets/kubernetes-schemas.txt"
-HEADER = """\
-# The types of Kubernetes' stable kinds, one per line: NAME FIELD:TYPE... []T is a list, {}T a map.
-# Written by packaging/kubernetes-schemas.py from the OpenAPI documents of The Kubernetes Authors (Apache-2.0).
-"""
+TABLE = Path(__file__).parent.parent / "assets/kubernetes-versions.json"
 # These have JSON forms of their own.
 CUSTOM = {"Quantity": "quantity", "IntOrString": "scalar", "JSONSchemaProps": "any"}
 
@@ -57,13 +53,15 @@ def add_release(definitions: dict[str, Schema], table: Table) -> None:
 
 
 def main(paths: list[str]) -> None:
-    rows = [line.split() for line in TABLE.read_text().splitlines() if not line.startswith("#")]
+    versions = json.loads(TABLE.read_text())
+    rows = [line.split() for line in versions["schemas"]]
     table = {name: dict(field.split(":") for field in fields) for name, *fields in rows}
     for path in paths:
         document = json.loads(Path(path).read_text())
         add_release(document.get("definitions") or document["$defs"], table)
     lines = (" ".join([name, *(f"{k}:{v}" for k, v in sorted(table[name].items()))]) for name in sorted(table))
-    TABLE.write_text(HEADER + "\n".join(lines) + "\n")
+    versions["schemas"] = list(lines)
+    TABLE.write_text(json.dumps(versions, indent=2) + "\n")
 
 
 if __name__ == "__main__":

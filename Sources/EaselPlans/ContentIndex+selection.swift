@@ -76,7 +76,7 @@ extension ContentIndex {
         if let range = image.firstRange(ofText: "/kube-apiserver:") { return String(image[..<range]) }
       }
     }
-    return KubeadmRules(version: version).defaultImageRepository
+    return KubeadmRules(version: version).imageRepository
   }
 
   /// Converts `uname -m` to the content's name of the architecture; x86-64 if unknown.

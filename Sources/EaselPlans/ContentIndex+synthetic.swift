@@ -5,7 +5,7 @@ extension ContentIndex {
   package static let syntheticVersions: [KubernetesVersion] = {
     let patches: [Int: [Int]] = [
       20: [2, 4], 24: [16, 17], 28: [5, 15], 31: [0, 4, 6], 32: [0, 1, 3], 33: [0, 2, 5], 34: [0, 1, 2], 35: [0, 1],
-      36: [0, 2],
+      36: [0, 2], 37: [0, 2], 38: [0],
     ]
     return KubernetesMinor.known.flatMap { minor in
       (patches[minor.number] ?? [0, 3]).map { KubernetesVersion(major: 1, minor: minor.number, patch: $0) }
@@ -24,7 +24,7 @@ extension ContentIndex {
     add("binary", "etcdctl", "v3.6.6", path: "bin/etcdctl", size: 18_000_000)
     for plugin in networkPlugins { add("cni", plugin, "v1.5.1", path: "cni/\(plugin)", size: 4_000_000) }
     for version in Set(versions).sorted() {
-      let repository = KubeadmRules(version: version).defaultImageRepository
+      let repository = KubeadmRules(version: version).imageRepository
       for name in versionedBinaries {
         add("binary", name, "\(version)", path: "bin/\(version)/\(name)", size: 60_000_000)
       }

@@ -2,7 +2,6 @@ name: argo-cd
 description: Deploys applications from Git repositories
 kind: addon
 versions: ["10.1.1"]
-kubernetes: v1.32-v1.35
 namespace: argocd
 repository: https://argoproj.github.io/argo-helm
 chart: argo-cd

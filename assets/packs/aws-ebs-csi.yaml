@@ -2,7 +2,6 @@ name: aws-ebs-csi
 description: Volumes in AWS
 kind: storage
 versions: ["2.64.0"]
-kubernetes: v1.33-v1.36
 namespace: kube-system
 repository: https://kubernetes-sigs.github.io/aws-ebs-csi-driver
 chart: aws-ebs-csi-driver

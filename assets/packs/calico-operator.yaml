@@ -3,7 +3,6 @@ description: Calico over VXLAN, managed by its operator
 kind: network
 provides: pod network
 versions: [v3.32.1]
-kubernetes: v1.33-v1.36
 manifests:
   - https://raw.githubusercontent.com/projectcalico/calico/{version}/manifests/operator-crds.yaml
   - https://raw.githubusercontent.com/projectcalico/calico/{version}/manifests/tigera-operator.yaml

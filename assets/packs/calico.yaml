@@ -3,7 +3,6 @@ description: A routed pod network with network policies
 kind: network
 provides: pod network
 versions: [v3.32.1]
-kubernetes: v1.33-v1.36
 # calico-node takes the pods' network from kubeadm's ConfigMap.
 manifests:
   - https://raw.githubusercontent.com/projectcalico/calico/{version}/manifests/calico.yaml

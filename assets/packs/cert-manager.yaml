@@ -2,7 +2,6 @@ name: cert-manager
 description: Issues and renews certificates
 kind: addon
 versions: [v1.21.1]
-kubernetes: v1.33-v1.36
 namespace: cert-manager
 chart: oci://quay.io/jetstack/charts/cert-manager
 values: |

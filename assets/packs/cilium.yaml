@@ -3,7 +3,6 @@ description: A pod network with eBPF, network policies and Hubble
 kind: network
 provides: pod network
 versions: ["1.20.0"]
-kubernetes: v1.33-v1.36
 namespace: kube-system
 repository: https://helm.cilium.io
 chart: cilium

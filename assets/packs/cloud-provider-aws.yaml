@@ -3,7 +3,6 @@ description: Nodes and load balancers in AWS
 kind: network
 provides: cloud provider
 versions: ["0.0.11"]
-kubernetes: v1.33-v1.36
 namespace: kube-system
 repository: https://kubernetes.github.io/cloud-provider-aws
 chart: aws-cloud-controller-manager

@@ -3,7 +3,6 @@ description: Nodes and load balancers in Azure
 kind: network
 provides: cloud provider
 versions: ["1.36.0"]
-kubernetes: v1.33-v1.36
 namespace: kube-system
 repository: https://raw.githubusercontent.com/kubernetes-sigs/cloud-provider-azure/master/helm/repo
 chart: cloud-provider-azure

@@ -3,7 +3,6 @@ description: Nodes and load balancers in Google Cloud
 kind: network
 provides: cloud provider
 versions: ["v35.0.8"]
-kubernetes: v1.33-v1.36
 namespace: kube-system
 manifests:
   - https://raw.githubusercontent.com/kubernetes/cloud-provider-gcp/{version}/deploy/packages/default/manifest.yaml

@@ -3,7 +3,6 @@ description: Nodes in Nutanix
 kind: network
 provides: cloud provider
 versions: ["0.6.2"]
-kubernetes: v1.33-v1.36
 namespace: kube-system
 repository: https://nutanix.github.io/helm
 chart: nutanix-cloud-provider

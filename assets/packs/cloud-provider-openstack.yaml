@@ -3,7 +3,6 @@ description: Nodes and load balancers in OpenStack
 kind: network
 provides: cloud provider
 versions: ["2.35.0"]
-kubernetes: v1.33-v1.36
 namespace: kube-system
 repository: https://kubernetes.github.io/cloud-provider-openstack
 chart: openstack-cloud-controller-manager

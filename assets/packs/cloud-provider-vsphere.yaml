@@ -3,7 +3,6 @@ description: Nodes in vSphere
 kind: network
 provides: cloud provider
 versions: ["1.35.1"]
-kubernetes: v1.33-v1.36
 namespace: kube-system
 repository: https://kubernetes.github.io/cloud-provider-vsphere
 chart: vsphere-cpi

@@ -3,7 +3,6 @@ description: Scales pools with a range, in controller mode
 kind: addon
 versions: ["9.59.0"]
 # Each minor of Kubernetes has its own image: for another one, change this range and image.tag.
-kubernetes: v1.35
 namespace: kube-system
 repository: https://kubernetes.github.io/autoscaler
 chart: cluster-autoscaler

@@ -3,7 +3,6 @@ description: A simple pod network over VXLAN, without network policies
 kind: network
 provides: pod network
 versions: [v0.28.9]
-kubernetes: v1.30-v1.36
 namespace: kube-flannel
 repository: https://flannel-io.github.io/flannel
 chart: flannel

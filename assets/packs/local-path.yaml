@@ -2,7 +2,6 @@ name: local-path
 description: Volumes in a folder on the node, without replicas
 kind: storage
 versions: [v0.0.37]
-kubernetes: v1.30-v1.36
 manifests:
   - https://raw.githubusercontent.com/rancher/local-path-provisioner/{version}/deploy/local-path-storage.yaml
 # The helper pod, which a ConfigMap defines.

@@ -2,7 +2,6 @@ name: longhorn
 description: Replicated block storage on the nodes' disks
 kind: storage
 versions: ["1.12.1"]
-kubernetes: v1.30-v1.36
 namespace: longhorn-system
 repository: https://charts.longhorn.io
 chart: longhorn

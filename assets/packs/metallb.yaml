@@ -2,7 +2,6 @@ name: metallb
 description: Addresses for services of the type LoadBalancer
 kind: addon
 versions: [v0.16.1]
-kubernetes: v1.30-v1.36
 manifests:
   - https://raw.githubusercontent.com/metallb/metallb/{version}/config/manifests/metallb-native.yaml
 objects: |

@@ -2,7 +2,6 @@ name: metrics-server
 description: CPU and memory figures for kubectl top and autoscaling
 kind: addon
 versions: ["3.13.1"]
-kubernetes: v1.31-v1.36
 namespace: kube-system
 repository: https://kubernetes-sigs.github.io/metrics-server
 chart: metrics-server

@@ -2,7 +2,6 @@ name: nutanix-csi
 description: Volumes in Nutanix
 kind: storage
 versions: ["v1.10.3"]
-kubernetes: v1.33-v1.36
 namespace: ntnx-system
 # The driver 3.3.4, as this release of the infrastructure provider ships it.
 manifests:

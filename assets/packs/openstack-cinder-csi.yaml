@@ -2,7 +2,6 @@ name: openstack-cinder-csi
 description: Volumes in OpenStack
 kind: storage
 versions: ["2.35.0"]
-kubernetes: v1.33-v1.36
 namespace: kube-system
 repository: https://kubernetes.github.io/cloud-provider-openstack
 chart: openstack-cinder-csi

@@ -2,7 +2,6 @@ name: traefik
 description: An ingress controller; its service needs a load balancer
 kind: addon
 versions: ["41.3.0"]
-kubernetes: v1.30-v1.36
 namespace: traefik
 repository: https://traefik.github.io/charts
 chart: traefik

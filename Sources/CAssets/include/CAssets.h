@@ -17,5 +17,3 @@ const cassets_file *_Nonnull cassets_appliance(size_t *_Nonnull count);
 /// The files of assets/packs.
 const cassets_file *_Nonnull cassets_packs(size_t *_Nonnull count);
 
-/// The text of assets/kubernetes-schemas.txt.
-const char *_Nonnull cassets_kubernetes_schemas(void);

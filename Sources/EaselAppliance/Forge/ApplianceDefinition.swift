@@ -114,7 +114,7 @@ package struct ApplianceDefinition: Decodable, Sendable, Equatable {
       )
     }
     let isNew = try ApplianceKeys(folder: keys).ensure(name: name, outside: folder)
-    let minor = KubernetesMinor.known.dropLast().last?.number ?? 31
+    let minor = VersionTable.current.defaultMinor - 1
     try makeFolder(folder + "/files")
     let text = ApplianceAssets.text(fileName).replacing("{name}", with: name).replacing(
       "{kubernetes}", with: "v1.\(minor)")

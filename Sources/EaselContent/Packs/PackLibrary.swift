@@ -14,6 +14,9 @@ package struct PackLibrary: Sendable {
   ///   - folders: later ones take precedence; one that does not exist is passed over.
   package init(builtIn: [String: [UInt8]], folders: [String]) throws {
     for (name, bytes) in builtIn { try add(bytes, file: name) }
+    for (index, pack) in packs.enumerated() {
+      packs[index].kubernetes = VersionTable.current.packs["\(pack.name)@\(pack.versions[0])"] ?? pack.kubernetes
+    }
     for folder in folders {
       let names = (try? FileManager.default.contentsOfDirectory(atPath: folder)) ?? []
       for name in names.sorted() where !name.hasPrefix(".") && (name.hasSuffix(".yaml") || name.hasSuffix(".yml")) {

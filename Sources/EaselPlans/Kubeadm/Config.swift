@@ -18,7 +18,7 @@ extension KubeadmPlan {
   func initDocument() -> [String] {
     // kubeadm always creates a token, which expires after a day by default.
     var lines = [
-      "apiVersion: \(rules.configAPI.rawValue)", "kind: InitConfiguration", "bootstrapTokens:", "- ttl: 15m0s",
+      "apiVersion: \(rules.apiVersion)", "kind: InitConfiguration", "bootstrapTokens:", "- ttl: 15m0s",
     ]
     lines += nodeRegistration(taints: nil)
     lines += ["localAPIEndpoint:", "  advertiseAddress: \(member.address)", "  bindPort: 6443"]
@@ -28,7 +28,7 @@ extension KubeadmPlan {
 
   private func clusterDocument() -> [String] {
     var lines = [
-      "apiVersion: \(rules.configAPI.rawValue)", "kind: ClusterConfiguration", "clusterName: \(context.clusterName)",
+      "apiVersion: \(rules.apiVersion)", "kind: ClusterConfiguration", "clusterName: \(context.clusterName)",
       "kubernetesVersion: \(context.version)", "controlPlaneEndpoint: \(context.endpoint)",
       "imageRepository: \(content.imageRepository(for: context.version, arch: architecture))",
       "networking:", "  podSubnet: \(context.clusterPodCIDR)", "  serviceSubnet: \(context.serviceCIDR)",
@@ -42,12 +42,16 @@ extension KubeadmPlan {
   }
 
   private func kubeletDocument() -> [String] {
-    var lines = [
-      "apiVersion: kubelet.config.k8s.io/v1beta1", "kind: KubeletConfiguration",
-      "cgroupDriver: \(usesSystemdCgroups ? "systemd" : "cgroupfs")", "failSwapOn: \(!hasSwap)",
-    ]
+    var lines =
+      ["apiVersion: kubelet.config.k8s.io/v1beta1", "kind: KubeletConfiguration"] + cgroupDriver + [
+        "failSwapOn: \(!hasSwap)"
+      ]
     if rules.hasFailCgroupV1 && !usesSystemdCgroups { lines.append("failCgroupV1: false") }
     return lines
+  }
+
+  private var cgroupDriver: [String] {
+    rules.takesCgroupDriver ? ["cgroupDriver: \(usesSystemdCgroups ? "systemd" : "cgroupfs")"] : []
   }
 
   private func proxyDocument() -> [String] {
@@ -67,7 +71,7 @@ extension KubeadmPlan {
   /// host.
   func joinConfiguration(_ input: JoinInput) -> String {
     var lines = [
-      "apiVersion: \(rules.configAPI.rawValue)", "kind: JoinConfiguration", "discovery:",
+      "apiVersion: \(rules.apiVersion)", "kind: JoinConfiguration", "discovery:",
       "  bootstrapToken: {apiServerEndpoint: \"\(context.endpoint)\", {{secret:\(SecretName.joinToken)}}}",
     ]
     if !rules.hasTimeouts { lines.append("  timeout: 10m0s") }
@@ -84,7 +88,7 @@ extension KubeadmPlan {
   /// kubeadm upgrade, of the first control plane (`apply`) or of any other machine (`node`).
   func upgradeConfiguration(_ command: String) -> String {
     var lines = [
-      "apiVersion: \(rules.configAPI.rawValue)", "kind: UpgradeConfiguration", "\(command):",
+      "apiVersion: \(rules.apiVersion)", "kind: UpgradeConfiguration", "\(command):",
       "  imagePullPolicy: IfNotPresent",
     ]
     if !ignoredUpgradeChecks.isEmpty {
@@ -100,8 +104,8 @@ extension KubeadmPlan {
   func kubeletPatch() -> [PlanStep] {
     guard rules.hasKubeletPatch else { return [] }
     let lines =
-      [
-        "cgroupDriver: \(usesSystemdCgroups ? "systemd" : "cgroupfs")", "failCgroupV1: \(usesSystemdCgroups)",
+      cgroupDriver + [
+        "failCgroupV1: \(usesSystemdCgroups)",
         "failSwapOn: \(!hasSwap)",
       ] + volumePluginSettings
     return volumePluginPatch + [

@@ -8,7 +8,7 @@ extension KubeadmPlan {
   private var runtimePrograms: [ContentIndex.Item] {
     let found = ContentIndex.runtime.compactMap { content.binary($0, for: context.version, arch: architecture) }
     guard found.count == ContentIndex.runtime.count, let own = KubernetesVersion(found[0].version),
-      let least = KubernetesVersion("v\(context.version.knownMinor.containerd).0"), own >= least
+      let least = rules.minimumContainerd, own >= least
     else { return [] }
     return found
   }

@@ -26,7 +26,7 @@ extension KubeadmPlan {
           "the kubelet would keep the old version from a second manifest: move it out of \(Paths.manifests), then retry"
         ))
     }
-    if rules.hasEtcd36 && isControlPlane {
+    if !rules.etcdMinimum.isEmpty && isControlPlane {
       steps.append(
         require(
           "etcd", "etcd can be upgraded to 3.6",
@@ -109,7 +109,7 @@ extension KubeadmPlan {
       [
         ("conntrack", "conntrack"), ("ip", "iproute2"), ("iptables", "iptables"), ("mount", "mount"),
         ("nsenter", "util-linux"), ("socat", "socat"), ("awk", "mawk"), ("sysctl", "procps"),
-      ] + (rules.version.minor < 24 ? [("ebtables", "ebtables")] : [])
+      ] + (rules.hostPrograms.contains("ebtables") ? [("ebtables", "ebtables")] : [])
     let steps = tools.map { tool, package in
       require(
         "tool-\(tool)", "Check that \(tool) is installed", Script(#"command -v "$1" >/dev/null"#).reading([tool]),

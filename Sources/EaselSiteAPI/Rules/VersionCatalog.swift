@@ -70,7 +70,7 @@ package struct VersionCatalog: Sendable {
 
   /// The minor to download when the site's content has no version that fits.
   package static func newestMinor(allowed: KubernetesMinors?) -> Int {
-    min(KubernetesMinor.newest.number, allowed?.last ?? .max)
+    max(min(VersionTable.current.defaultMinor, allowed?.last ?? .max), allowed?.first ?? 0)
   }
 }
 

@@ -9,17 +9,6 @@ struct ManifestRules {
   /// Texts that stand for the values of variables.
   let markers: [String]
 
-  /// The minor that no longer serves a version, from Kubernetes' "Deprecated API Migration Guide".
-  private static let removals = [
-    "extensions/v1beta1": 22, "apps/v1beta1": 16, "apps/v1beta2": 16, "networking.k8s.io/v1beta1 Ingress": 22,
-    "rbac.authorization.k8s.io/v1beta1": 22, "apiextensions.k8s.io/v1beta1": 22, "apiregistration.k8s.io/v1beta1": 22,
-    "admissionregistration.k8s.io/v1beta1 MutatingWebhookConfiguration": 22,
-    "admissionregistration.k8s.io/v1beta1 ValidatingWebhookConfiguration": 22,
-    "scheduling.k8s.io/v1beta1 PriorityClass": 22,
-    "storage.k8s.io/v1beta1 StorageClass": 22, "storage.k8s.io/v1beta1 CSIDriver": 22, "batch/v1beta1": 25,
-    "policy/v1beta1": 25, "autoscaling/v2beta1": 25, "autoscaling/v2beta2": 26,
-  ]
-
   /// No add-on can extend these.
   private static let closedVersions = ["v1", "apps/v1", "batch/v1", "rbac.authorization.k8s.io/v1"]
 
@@ -45,7 +34,8 @@ struct ManifestRules {
       check.add(at: place, "an object has no \(field)", "every object needs apiVersion, kind and a name, as texts")
     }
     guard check.problems.isEmpty else { return (check.problems, []) }
-    if let minor = Self.removals[apiVersion] ?? Self.removals["\(apiVersion) \(kind)"], !isRendered {
+    let removals = VersionTable.current.removedAPIs
+    if let minor = removals[apiVersion] ?? removals["\(apiVersion) \(kind)"], !isRendered {
       check.add(
         "apiVersion", "Kubernetes v1.\(minor) and later do not serve \(kind) in \(apiVersion)",
         "use its current version")

@@ -1,4 +1,3 @@
-internal import CAssets
 internal import EaselModel
 
 /// The fields and types that server-side apply accepts in a value.
@@ -16,13 +15,13 @@ indirect enum Schema: Hashable, Sendable {
   /// The types of all supported Kubernetes releases together. That of a kind is named `APIVERSION/KIND`.
   static let builtIn: [String: Schema] = {
     var types: [String: Schema] = [:]
-    for line in String(cString: cassets_kubernetes_schemas()).split(separator: "\n") where !line.hasPrefix("#") {
+    for line in VersionTable.current.schemas {
       let words = line.split(separator: " ")
       var fields: [String: Schema] = [:]
-      for pair in words.dropFirst().map({ $0.split(separator: ":") }) {
+      for pair in words.dropFirst().map({ $0.split(separator: ":") }) where pair.count == 2 {
         fields[String(pair[0])] = overrides["\(words[0]).\(pair[0])"] ?? Schema(notation: pair[1])
       }
-      types[String(words[0])] = .object(fields)
+      types[String(words.first ?? "")] = .object(fields)
     }
     return types
   }()

@@ -87,7 +87,7 @@ extension KubeadmPlan {
     var cri: JSON = [
       "sandbox_image": .string(
         content.pause(for: context.version, arch: architecture)?.images.first
-          ?? "\(rules.defaultImageRepository)/pause:\(context.version.knownMinor.pause)"),
+          ?? "\(rules.imageRepository)/pause:\(context.version.knownMinor.pause)"),
       "cni": ["bin_dir": .string(Paths.plugins), "conf_dir": "/etc/cni/net.d"],
       "registry": ["config_path": .string(Paths.registries)],
     ]
