@@ -168,6 +168,25 @@ extension Pull {
       return item
     }
 
+    /// Adds the etcd that members run on the way to a version. A mirror may lack it: the upgrade then says whether it is needed.
+    func etcdStep(of version: KubernetesVersion, after images: [String]) throws -> [String] {
+      let tag = version.knownMinor.etcdStep
+      guard !tag.isEmpty, let own = try images.map(ImageReference.init).first(where: { $0.name == "etcd" }) else {
+        return images
+      }
+      let step = "\(own.registry)/\(own.repository):\(tag)"
+      do {
+        for arch in pull.architectures {
+          _ = try Lookup(pull: pull.hasty).download(.image(ImageReference(step), arch, ""))
+        }
+        return images + [step]
+      } catch let error as EaselError where error.is(.downloadFailed) {
+        pull.progress.tell(
+          "warning: an upgrade to \(version) may need \(step), which was not fetched: \(error.message)")
+        return images
+      }
+    }
+
     /// The images of a version, listed by its kubeadm for this machine, which is fetched if necessary.
     func images(of version: KubernetesVersion) throws -> [String] {
       let arch = Pull.ownArchitecture

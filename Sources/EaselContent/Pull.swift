@@ -106,7 +106,9 @@ package struct Pull: Sendable {
     let store = Store(pull: self, writer: writer)
     let before = Set(store.lookup.present().map(\.path))
     // Each version's own kubeadm, for this machine, lists the remaining files.
-    let questions = try threads.map(exact) { version in try store.images(of: version) }
+    let questions = try threads.map(exact) { version in
+      try store.etcdStep(of: version, after: store.images(of: version))
+    }
     var wishes: [Wish] = []
     for (version, images) in zip(exact, questions) {
       for arch in architectures { wishes += try self.wishes(version, images, arch) }
@@ -121,6 +123,8 @@ package struct Pull: Sendable {
     let (likely, skipped) = try lookUpLikelyImages(besides: listed.union(more), threads)
     let missing = (downloads + likely).filter { !store.lookup.isHere($0) }
     for file in profileFiles { try writer.add(file) }
+    let table = VersionTable.current
+    if !exact.isEmpty { try writer.add(table.bytes, as: table.item) }
     try store.checkSpace(missing)
     _ = try threads.map(missing, store.fetch)
 
@@ -131,7 +135,8 @@ package struct Pull: Sendable {
         let items = try self.wishes(version, images, arch).compactMap { found[$0] }.flatMap(\.items)
         releases.append(
           ContentIndex.Release(
-            version: "\(version)", arch: arch, files: Array(Set(items.compactMap(store.lookup.digest)))))
+            version: "\(version)", arch: arch,
+            files: Array(Set(items.compactMap(store.lookup.digest) + [table.item.sha256]))))
       }
     }
     try writer.seal(releases)

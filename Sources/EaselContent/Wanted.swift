@@ -15,11 +15,17 @@ package struct Wanted: Codable, Sendable {
   package var likelyImages: [String]?
   /// Whether a profile has charts; nil for false.
   package var helm: Bool?
+  /// True if the site takes version tables from content. It is stated only for later minors, so that earlier builds can read the list.
+  package var readsVersionTables: Bool?
   /// The existing files.
   package var here: [ContentIndex.Item]
 
+  /// The last minor of the builds without version tables.
+  static let newestBuiltInMinor = 36
+
   package init(versions: [VersionWish], architectures: [String], here: [ContentIndex.Item]) {
     (self.versions, self.architectures, self.here) = (versions.map(\.description), architectures, here)
+    if versions.contains(where: { $0.minor > Self.newestBuiltInMinor }) { readsVersionTables = true }
   }
 
   /// Reads the output of `easel content wanted`.

@@ -19,6 +19,7 @@ let applyCommand = CommandDefinition(
   var manifests = try readManifests(invocation, stores: !invocation.has("dry-run"))
 
   let snapshot = try invocation.snapshot
+  try invocation.site.send(ListVersions()).adoptVersionTable()
   try refuseDefects(of: manifests, in: snapshot)
   let secrets = try RegistryLoginFiles(invocation).attach(to: &manifests, in: snapshot, of: invocation.site)
   let changes = try changes(by: manifests, in: snapshot, format: invocation.format)

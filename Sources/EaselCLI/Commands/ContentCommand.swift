@@ -49,6 +49,9 @@ let contentCommand = CommandDefinition(
         .value(
           "sources", "FILE", "Mirrors and tool versions (default: sources.yaml in ~/.config/easel or /etc/easel)",
           completes: .files),
+        .value(
+          "version-table", "FILE",
+          "The kubernetes-versions.json of a later Easel, for minors that this one does not know", completes: .files),
       ], formats: OutputFormat.structures, run: pullContent),
     contentPushCommand,
     CommandDefinition(

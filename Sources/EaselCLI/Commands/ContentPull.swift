@@ -34,6 +34,7 @@ func pullContent(_ invocation: Invocation) throws {
   request.wanted = try invocation.value("for").map { try Wanted(file: OperatorFile.absolute($0)) }
   (request.providers, request.ipam) = (invocation.all("provider"), invocation.has("ipam"))
   request.sourcesFile = invocation.value("sources").map(OperatorFile.absolute)
+  request.versionTable = try invocation.value("version-table").map { try readText($0) }
   let pulled = try invocation.site.send(request)
   for (image, reason) in (pulled.result.skipped ?? [:]).sorted(by: { $0.key < $1.key }) {
     Terminal.err(

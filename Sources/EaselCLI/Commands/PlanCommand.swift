@@ -25,6 +25,7 @@ let planCommand = CommandDefinition(
   }
   guard invocation.has("filename") else { throw invocation.usage("easel plan needs OPERATION, or -f FILE") }
   let manifests = try readManifests(invocation, stores: false)
+  try invocation.site.send(ListVersions()).adoptVersionTable()
   try refuseDefects(of: manifests, in: snapshot)
   let changes = try changes(by: manifests, in: snapshot)
   let request = PlanChanges(Changes(changes.map(\.intent)), detailed: format == .wide, isDryRun: true)

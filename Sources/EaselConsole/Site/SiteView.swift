@@ -10,7 +10,7 @@ struct SiteView: Sendable {
   struct Details: Equatable {
     var user: SiteUser?
     var leader: EngineLeader?
-    var content: StoredVersions?
+    var content: StoredVersions? { didSet { content?.adoptVersionTable() } }
     /// Why it is a read-only copy.
     var writeError: EaselError?
     var monitoring = Monitoring()

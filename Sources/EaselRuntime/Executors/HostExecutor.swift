@@ -40,7 +40,11 @@ final class HostExecutor {
     (self.store, self.ways, self.content, self.fence, self.logs, self.log) = (store, ways, content, fence, logs, log)
   }
 
-  func update(_ site: Site) { content.use(path: site.spec.contentDirectory) }
+  func update(_ site: Site) {
+    content.use(path: site.spec.contentDirectory)
+    // It may bring a version table, which decisions need too.
+    _ = content.current()
+  }
 
   func watch(_ hosts: [Host]) {
     let present = Set(hosts.map(\.uid))

@@ -1,3 +1,4 @@
+import EaselContent
 import CSys
 import EaselModel
 import Synchronization
@@ -47,6 +48,7 @@ final class ContentSource: Sendable {
       if let folder = known.folder, stamp != nil, stamp == known.stamp { return folder }
       do {
         let folder = try ContentFolder(path: path)
+        VersionTable.adopt(from: path)
         (known.stamp, known.folder) = (stamp, folder)
         return folder
       } catch {

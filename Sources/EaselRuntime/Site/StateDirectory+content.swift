@@ -1,3 +1,4 @@
+import Synchronization
 import EaselContent
 import EaselModel
 import EaselPlans
@@ -29,12 +30,24 @@ extension StateDirectory {
   /// What a site's hosts are supplied from: the folder that it names, or its own store.
   package func contentFolder(of site: Site) -> String { site.spec.contentDirectory ?? ownContent }
 
+  /// Makes the version table of the site's content the current one. The index is read only after it has changed.
+  package func adoptVersionTable(of site: Site) {
+    let folder = contentFolder(of: site)
+    var status = stat()
+    guard stat(folder + "/content.json", &status) == 0 else { return }
+    let stamp = [Int(status.st_ino), status.st_mtim.tv_sec, status.st_mtim.tv_nsec]
+    Self.indexStamps.withLock { if $0.updateValue(stamp, forKey: folder) != stamp { VersionTable.adopt(from: folder) } }
+  }
+
+  private static let indexStamps = Mutex<[String: [Int]]>([:])
+
   package var layers: LayerStore { LayerStore(state: path) }
 
   /// What that folder lists. A store of its own is empty until something is brought there.
   ///
   /// - Throws: what `ContentFolder` throws.
   package func content(of site: Site) throws -> ContentIndex {
+    adoptVersionTable(of: site)
     let folder = contentFolder(of: site)
     if site.spec.contentDirectory == nil, access(folder + "/content.json", F_OK) != 0 { return ContentIndex() }
     return try ContentFolder(path: folder).index

@@ -13,10 +13,21 @@ extension PullContent: HandledRequest {
     let (site, trust) =
       folder == nil ? (try call.existingSnapshot, try TrustList(state: call.directory.path)) : (nil, nil)
     let sources = try Sources(file: sourcesFile, environment: environment)
+    if let table = try versionTable.map({ try VersionTable(bytes: Array($0.utf8)) }) {
+      table.adopt()
+      if table.bytes != VersionTable.current.bytes {
+        call.say(
+          "warning: the version table is not used: it is no later than revision \(VersionTable.current.revision), or lacks a known minor"
+        )
+      }
+    }
     var pull = Pull(
       versions: try (selection.versions + (wanted?.versions ?? [])).map(VersionWish.init),
       architectures: selection.architectures(or: wanted?.architectures ?? site?.architectures), sources: sources,
       environment: environment)
+    for case let warning? in pull.versions.map({ VersionTable.current.warning(for: $0, wanted: wanted) }) {
+      call.say("warning: \(warning)")
+    }
     let files = ProfileSources(upstream: sources, content: [target], log: call.say)
     (files.trust, files.locks) = (trust, true)
     if pull.architectures.contains(Pull.ownArchitecture) { files.helmFolder = target }

@@ -66,9 +66,12 @@ extension Call {
       return known.stored
     }
     let index = (try? directory.content(of: site)) ?? ContentIndex()
-    let stored = StoredVersions(
+    var stored = StoredVersions(
       folder: folder, kubernetes: index.kubernetesVersions.compactMap { KubernetesVersion($0) }.sorted(),
       images: index.osImages)
+    if case let table = VersionTable.current, table.supersedes(.builtIn) {
+      stored.versionTable = String(decoding: table.bytes, as: UTF8.self)
+    }
     handler.session.withLock { $0.versions = (key, stored) }
     return stored
   }

@@ -35,6 +35,7 @@ package final class LocalSite: Sendable {
     return try cache.withLock { cache in
       var snapshot = try store.read { try cache.snapshot(from: $0) }
       snapshot.knownHosts = SSHSettings.knownHosts(inState: directory.path)
+      directory.adoptVersionTable(of: snapshot.site)
       // One that was killed holds its lease for some seconds more, which matters to who waits for it.
       if snapshot.engineRuns, snapshot.isMoving {
         snapshot.engineRuns = snapshot.lease.isLed(in: directory) && snapshot.lease.hindrance(in: directory) == nil

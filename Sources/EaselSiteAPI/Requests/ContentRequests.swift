@@ -13,8 +13,16 @@ package struct StoredVersions: Codable, Sendable, Hashable {
   /// Oldest first.
   package var kubernetes: [KubernetesVersion]
   package var images: [OSImage]
+  /// The text of the site's version table, if content has brought a newer one than the built-in.
+  package var versionTable: String?
   package init(folder: String, kubernetes: [KubernetesVersion], images: [OSImage]) {
     (self.folder, self.kubernetes, self.images) = (folder, kubernetes, images)
+  }
+
+  /// Lets a client that runs in another process judge versions as the site does.
+  package func adoptVersionTable() {
+    guard let bytes = versionTable.map({ Array($0.utf8) }), bytes != VersionTable.current.bytes else { return }
+    try? VersionTable(bytes: bytes).adopt()
   }
 }
 
@@ -123,6 +131,8 @@ package struct PullContent: FolderRequest {
   package var providers: [String] = []
   package var ipam = false
   package var sourcesFile: String?
+  /// The text of a version table to use and to add, if it is newer than the known one.
+  package var versionTable: String?
   package init(_ selection: ContentSelection, folder: String? = nil) {
     (self.selection, self.folder) = (selection, folder)
   }

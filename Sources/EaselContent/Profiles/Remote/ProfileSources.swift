@@ -172,9 +172,6 @@ extension ContentWriter {
       path: "sources/\(name)", sha256: sha256, size: Int64(file.bytes.count), role: "source", name: name, version: "",
       arch: "",
       source: file.key)
-    guard !file.bytes.isEmpty, !index.items.contains(item) || !item.isThere(in: path) else { return }
-    let partial = partial(name)
-    try writeDurably(file.bytes, to: partial.path)
-    try keep(partial, as: item)
+    try add(file.bytes, as: item)
   }
 }
