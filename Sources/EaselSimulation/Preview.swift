@@ -122,7 +122,9 @@ package enum Preview {
       + layerWarnings(plan, of: after.clusters.first(operation.spec.target.uid), in: site, content: content)
       + controllerWarnings(operation, from: site, to: after) + spareMachineWarnings(plan, operation, in: after)
       + boxWarnings(plan, image: after.clusters.first(operation.spec.target.uid)?.spec.image, in: site)
-    let hazards = site.clusters.first(operation.spec.target.uid).map(Diagnosis.hazards) ?? []
+    let hazards =
+      (site.clusters.first(operation.spec.target.uid).map(Diagnosis.hazards) ?? [])
+      + versionWarnings(operation, in: after)
     plan.warnings = warnings.isEmpty && hazards.isEmpty ? nil : warnings + hazards
     return plan
   }

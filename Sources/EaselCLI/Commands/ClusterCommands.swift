@@ -18,6 +18,9 @@ let definitionOptions: [OptionDefinition] = [
   .value("service-cidr", "CIDR", "The services' network; permanent"),
 ]
 
+private let untestedOption = OptionDefinition.flag(
+  "allow-untested", "Try the minor after the newest that Easel knows, by the rules of that one")
+
 let createCommand = CommandDefinition(
   name: "create", summary: "Create a cluster, or the folder of a profile",
   subcommands: [
@@ -54,7 +57,7 @@ let createCommand = CommandDefinition(
         .value(
           "set", "NAME=VALUE", "The value of one of the profile's variables, or of the environment's fields",
           repeats: true),
-        variableOptions[1], patchOption,
+        variableOptions[1], patchOption, untestedOption,
       ] + settingsOptions + clusterChangeOptions, formats: OutputFormat.all
     ) { invocation in
       let snapshot = try invocation.snapshot
@@ -80,6 +83,7 @@ let createCommand = CommandDefinition(
       var spec = request.spec
       try spec.take(values.plain, of: profile, invocation)
       spec.addOnProfiles = addOns
+      spec.takeUntested(of: invocation)
       let logins = try RegistryLoginFiles(invocation)
       try spec.takeSettings(of: invocation, logins: logins)
       let secrets = values.masked.merging(logins.secrets(for: spec.settings)) { $1 }
@@ -204,7 +208,8 @@ let upgradeCommand = CommandDefinition(
           "For a cluster of boxes: their next system, with its Kubernetes; NAME alone for the newest"),
         .value("delete-data", "ADDON", "Also delete the data of an add-on that leaves the profile", repeats: true),
       ]
-        + addOnProfileOptions + variableOptions + [patchOption] + clusterChangeOptions, formats: OutputFormat.all,
+        + addOnProfileOptions + variableOptions + [patchOption, untestedOption] + clusterChangeOptions,
+      formats: OutputFormat.all,
       run: upgrade)
   ])
 
@@ -237,6 +242,7 @@ private func upgrade(_ invocation: Invocation) throws {
     spec.use(try osImage(named: name, invocation))
   } else if invocation.has("version") {
     spec.kubernetesVersion = try kubernetesVersion(invocation, for: spec.profiles)
+    spec.takeUntested(of: invocation)
   }
   let intent = Intent.changeCluster(
     name: cluster.name, spec: spec, expecting: cluster.metadata.generation, deleteData: invocation.all("delete-data"))

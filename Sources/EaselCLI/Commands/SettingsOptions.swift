@@ -30,6 +30,13 @@ let settingsOptions: [OptionDefinition] = [
 ]
 
 extension Cluster.Spec {
+  mutating func takeUntested(of invocation: Invocation) {
+    allowUntested = invocation.has("allow-untested") && !kubernetesVersion.isSupported ? true : nil
+    if allowUntested == true, invocation.has("yes"), let warning = kubernetesVersion.untestedWarning {
+      Terminal.err("warning: \(warning)")
+    }
+  }
+
   /// Takes the values of `settingsOptions`. Admission validates them.
   mutating func takeSettings(of invocation: Invocation, logins: RegistryLoginFiles) throws {
     func list(_ option: String) -> [String] {

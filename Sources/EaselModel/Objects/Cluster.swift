@@ -109,6 +109,8 @@ package struct Cluster: Resource {
     }
     private var givenAddOnProfiles: [ProfileReference]?
     package var kubernetesVersion: KubernetesVersion
+    /// True lets `kubernetesVersion` be of the minor after the newest known one.
+    package var allowUntested: Bool?
     package var network: Network
     package var controlPlane: ControlPlane
     package var pools: [Pool]
@@ -128,7 +130,7 @@ package struct Cluster: Resource {
     private enum CodingKeys: String, CodingKey {
       case mode, infrastructure, image, profile
       case givenAddOnProfiles = "addOnProfiles"
-      case kubernetesVersion, network, controlPlane, pools
+      case kubernetesVersion, allowUntested, network, controlPlane, pools
       case filledVariables = "variables"
       case givenSettings = "settings"
     }
@@ -156,6 +158,7 @@ package struct Cluster: Resource {
       infrastructure = try fields.decodeIfPresent(Infrastructure.self, forKey: .infrastructure)
       image = try fields.decodeIfPresent(OSImage.Reference.self, forKey: .image)
       addOnProfiles = try fields.decodeIfPresent([ProfileReference].self, forKey: .givenAddOnProfiles) ?? []
+      allowUntested = try fields.decodeIfPresent(Bool.self, forKey: .allowUntested)
       network = try fields.decodeIfPresent(Network.self, forKey: .network) ?? network
       controlPlane = try fields.decodeIfPresent(ControlPlane.self, forKey: .controlPlane) ?? controlPlane
       pools = try fields.decodeIfPresent([GivenPool].self, forKey: .pools)?.map(completed) ?? pools

@@ -80,6 +80,8 @@ extension Cluster.Spec {
       if profile.name == Profile.builtInName, standing.profile.name == builtIn { spec.profile = standing.profile }
     }
     if spec.image == nil { spec.image = standing.image }
+    // It holds for the minor that it was given for.
+    if spec.kubernetesVersion.minor == standing.kubernetesVersion.minor { spec.allowUntested = standing.allowUntested }
     if spec.profile.version.isEmpty { spec.profile.version = standing.profile.version }
     for (index, reference) in addOnProfiles.enumerated() where reference.version.isEmpty {
       spec.addOnProfiles[index] = standing.addOnProfiles.first { $0.name == reference.name } ?? reference

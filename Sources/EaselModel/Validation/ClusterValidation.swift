@@ -59,11 +59,15 @@ package enum ClusterValidation {
         "the profile \(profile.stack) has no version \"\(wanted.version)\"",
         advice: "use version \(profile.spec.version)")
     }
-    if !spec.kubernetesVersion.isSupported {
+    if !spec.kubernetesVersion.isSupported, !(spec.kubernetesVersion.isNextMinor && spec.allowUntested == true) {
       findings.add(
         "spec.kubernetesVersion", .versionNotAllowed,
         "\(spec.kubernetesVersion) is not supported by this build of Easel",
-        advice: "use a version from \(KubernetesMinor.range)")
+        advice: Advice(
+          "use a version from \(KubernetesMinor.range)"
+            + (spec.kubernetesVersion > .init(major: 1, minor: KubernetesMinor.newest.number, patch: 0)
+              ? ", or add content that a later Easel has pulled" : "")
+            + (spec.kubernetesVersion.isNextMinor ? ", or try it with --allow-untested (allowUntested: true)" : "")))
     } else if let minors = profile.spec.minors, !minors.contains(spec.kubernetesVersion) {
       findings.add(
         "spec.kubernetesVersion", .versionNotAllowed,

@@ -63,4 +63,11 @@ extension KubernetesVersion {
 
   /// Whether it is of the minor after the newest known one, which can be tried with that one's rules.
   package var isNextMinor: Bool { major == 1 && minor == KubernetesMinor.newest.number + 1 }
+
+  /// Nil unless it is of that minor.
+  package var untestedWarning: String? {
+    isNextMinor
+      ? "Easel does not know v1.\(minor), and applies the rules of v1.\(minor - 1): the operation may fail, and Kubernetes cannot be downgraded"
+      : nil
+  }
 }

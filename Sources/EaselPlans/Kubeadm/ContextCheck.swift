@@ -19,7 +19,7 @@ enum ContextCheck {
   }
 
   static func check(_ version: KubernetesVersion) throws(EaselError) {
-    guard version.isSupported else {
+    guard version.isSupported || version.isNextMinor else {
       throw EaselError(
         .refused, .versionUnsupported, "this build knows kubeadm from \(KubernetesMinor.range), not \(version)",
         advice: "choose a version in that range", field: "version")
