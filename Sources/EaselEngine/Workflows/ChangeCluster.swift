@@ -19,7 +19,7 @@ extension Workflow {
       .restartDNS,
       .upgradeHostAgents(while: \.isUpgradeBackupDue),
       .backupEtcd,
-      .stageContent,
+      .stageContent, .stepEtcd,
       .upgradeControlPlanes,
       .upgradeWorkers,
       .preflight,

@@ -14,7 +14,7 @@ extension Workflow {
       .checkCluster,
       .upgradeHostAgents(while: \.isUpgradeBackupDue),
       .backupEtcd,
-      .stageContent,
+      .stageContent, .stepEtcd,
       .upgradeControlPlanes,
       .upgradeWorkers,
       .restoreCordons,

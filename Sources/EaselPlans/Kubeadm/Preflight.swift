@@ -26,14 +26,7 @@ extension KubeadmPlan {
           "the kubelet would keep the old version from a second manifest: move it out of \(Paths.manifests), then retry"
         ))
     }
-    if !rules.etcdMinimum.isEmpty && isControlPlane {
-      steps.append(
-        require(
-          "etcd", "etcd can be upgraded to 3.6",
-          Self.etcdCanLeave35.reading(layout.etcdctl(["endpoint", "status", "--cluster", "-w", "json"])), "EtcdTooOld",
-          "etcd 3.6, which comes with Kubernetes v1.34, may refuse the members that an etcd before 3.5.24 leaves: "
-            + "upgrade to the newest patch of v1.33 first, which brings that"))
-    }
+    steps += etcdVersionChecks
     if rules.mayRefuseImages {
       steps.append(
         require(
@@ -59,7 +52,7 @@ extension KubeadmPlan {
   /// On a host that is already prepared for this cluster, existing files and ports belong to it.
   private var isOurs: StepCheck { .contains(path: Paths.member, text: "\"\(context.clusterUID)\"") }
 
-  private func require(
+  func require(
     _ name: String, _ title: String, _ command: Command, _ code: String, _ message: String, check: StepCheck = .none
   ) -> PlanStep {
     PlanStep(
@@ -266,15 +259,6 @@ extension KubeadmPlan {
     file=/etc/resolv.conf
     if systemctl is-active -q systemd-resolved.service; then file=/run/systemd/resolve/resolv.conf; fi
     ! grep -HE '^nameserver +127\.' "$file" >&2
-    """#)
-
-  static let etcdCanLeave35 = Script(
-    #"""
-    versions=$("$@" | grep -oE '"version":"[0-9.]+"' | cut -d '"' -f 4)
-    test -n "$versions" || { echo "etcd does not respond" >&2; exit 1; }
-    for version in $versions; do
-      test "$(printf '%s\n' 3.5.24 "$version" | sort -V | head -n 1)" = 3.5.24 || { echo "etcd is $version" >&2; exit 1; }
-    done
     """#)
 
   /// At least `$1` KiB are free on the file system of `$2`.

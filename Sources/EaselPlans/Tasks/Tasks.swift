@@ -28,7 +28,7 @@ extension TaskType {
     TaskDefinition.installAgent.type,
     TaskDefinition.stage.type,
     TaskDefinition.backup.type,
-    TaskDefinition.upgradeComponents.type,
+    TaskDefinition.stepEtcd.type, TaskDefinition.upgradeComponents.type,
     TaskDefinition.upgradeKubelet.type,
     TaskDefinition.cordon.type,
     TaskDefinition.uncordon.type,
