@@ -35,9 +35,20 @@ extension Pull {
     func download(_ wish: Wish) throws -> Download {
       switch wish {
       case .kubernetes(let name, let version, let arch): try download(Publication.kubernetes(name, version, arch))
-      case .tool(let name, let version, let arch): try download(Publication.tool(name, version, arch))
+      case .tool(let name, let version, let arch): try download(tool: name, version, arch)
       case .image(let reference, let arch, let release): try download(reference, arch, release)
       }
+    }
+
+    /// From 2.3 on, containerd's usual build needs glibc 2.35, which RHEL 9 lacks. A mirror may have only that build.
+    private func download(tool name: String, _ version: String, _ arch: String) throws -> Download {
+      if name == "containerd", let number = KubernetesVersion(version), (number.major, number.minor) >= (2, 3),
+        let found = try? Lookup(pull: pull.hasty, present: present).download(
+          Publication.tool(name, version, arch, isStatic: true))
+      {
+        return found
+      }
+      return try download(Publication.tool(name, version, arch))
     }
 
     private func download(_ reference: ImageReference, _ arch: String, _ release: String) throws -> Download {

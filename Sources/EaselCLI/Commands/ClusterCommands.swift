@@ -206,6 +206,9 @@ let upgradeCommand = CommandDefinition(
         .value(
           "image", "NAME@NUMBER",
           "For a cluster of boxes: their next system, with its Kubernetes; NAME alone for the newest"),
+        .flag(
+          "tools",
+          "Only containerd, runc and the CNI plugins, to those that the site's content has for the cluster's version"),
         .value("delete-data", "ADDON", "Also delete the data of an add-on that leaves the profile", repeats: true),
       ]
         + addOnProfileOptions + variableOptions + [patchOption, untestedOption] + clusterChangeOptions,
@@ -215,6 +218,12 @@ let upgradeCommand = CommandDefinition(
 
 private func upgrade(_ invocation: Invocation) throws {
   let changes = ["version", "image", "profile", "addon-profile", "remove-addon-profile", "set", "set-file", "patch"]
+  if invocation.has("tools") {
+    if let other = changes.first(where: invocation.has) {
+      throw invocation.usage("--tools cannot be combined with --\(other)")
+    }
+    return try invocation.perform(.run(.upgradeTools, cluster: invocation.named(Cluster.self).name))
+  }
   let usage = invocation.usage(
     "\(invocation.path) needs --version or --profile, or --image for boxes; for example --version v1.35")
   // Only someone who reads the plan may leave the version to Easel.

@@ -21,7 +21,7 @@ struct Publication: Sendable {
   }
 
   /// One of `Toolset.names`.
-  static func tool(_ name: String, _ version: String, _ arch: String) -> Publication {
+  static func tool(_ name: String, _ version: String, _ arch: String, isStatic: Bool = false) -> Publication {
     let plain = version.dropFirst()
     func release(_ repository: String, _ file: String) -> String {
       "github.com/\(repository)/releases/download/\(version)/\(file)"
@@ -32,7 +32,8 @@ struct Publication: Sendable {
     }
     switch name {
     case "containerd":
-      let place = release("containerd/containerd", "containerd-\(plain)-linux-\(arch).tar.gz")
+      let place = release(
+        "containerd/containerd", "containerd-\(isStatic ? "static-" : "")\(plain)-linux-\(arch).tar.gz")
       return archive(place, place + ".sha256sum", ["containerd", "containerd-shim-runc-v2", "ctr"])
     case "cni-plugins":
       let place = release("containernetworking/plugins", "cni-plugins-linux-\(arch)-\(version).tgz")

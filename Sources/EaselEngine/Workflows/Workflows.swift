@@ -7,7 +7,7 @@ extension Workflow {
     .changeCluster,
     .upgradeCluster,
     .changeProfile,
-    .upgradeAgent,
+    .upgradeAgent, .upgradeTools,
     .renewCertificates,
     .backupCluster,
     .restoreCluster,

@@ -24,8 +24,10 @@ extension KubeadmPlan {
 
   /// containerd is restarted only when the running one was started with another configuration or is another program: the stamp holds
   /// both.
-  func containerd() -> [PlanStep] {
-    let own = Self.hasOwnContainerd.check([context.version.knownMinor.containerd])
+  ///
+  /// - Parameter least: the oldest containerd of the host's own that is kept; nil for the oldest that Kubernetes accepts.
+  func containerd(keeping least: String? = nil) -> [PlanStep] {
+    let own = Self.hasOwnContainerd.check([least ?? rules.containerd])
     var steps = runtimePrograms.map { item in
       var step = place(item, at: "\(Paths.runtime)/\(item.name)", step: "place-\(item.name)")
       step.check = own
@@ -74,6 +76,16 @@ extension KubeadmPlan {
         .run(Script(stamp + #"write_stamp "$1""#).command([Paths.containerdStamp])),
         check: Script(stamp + #"stamp | cmp -s "$1" -"#).check([Paths.containerdStamp])),
     ] + checkContainerdSettings()
+  }
+
+  /// Containers keep running, with the shim and runc that started them.
+  func upgradeTools() throws -> [PlanStep] {
+    try requireContent()
+    let version = runtimePrograms.first.flatMap { KubernetesVersion($0.version)?.digits }
+    return containerdChecks(least: version ?? rules.containerd) + containerd(keeping: version) + networkPlugins()
+      + (try place(binaries: ContentIndex.tools)) + [
+        waitForNode(kubectl: isControlPlane ? kubectl([]) : layout.kubectlAsNode([]))
+      ]
   }
 
   func networkPlugins() -> [PlanStep] {

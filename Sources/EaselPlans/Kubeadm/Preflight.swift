@@ -15,9 +15,8 @@ extension KubeadmPlan {
       [
         require(
           "disk", "Check the free disk space", Self.freeKilobytes.reading(["\(needed)", "/var/lib"]), "DiskFull",
-          "staging \(context.version) needs \(needed / 1000) MB free below /var/lib: free space, then retry"),
-        containerdCheck,
-      ] + glibcChecks
+          "staging \(context.version) needs \(needed / 1000) MB free below /var/lib: free space, then retry")
+      ] + containerdChecks(least: rules.containerd)
     if isControlPlane {
       steps.append(
         require(
@@ -109,19 +108,19 @@ extension KubeadmPlan {
         "ToolMissing",
         "the kubelet or kube-proxy needs \(tool): install the package \(package) on the host")
     }
-    return steps + glibcChecks + [
-      containerdCheck,
+    return steps + containerdChecks(least: rules.containerd) + [
       require(
         "containers", "Check that containerd runs no other containers", Self.noContainers.reading(), "ContainerdInUse",
         "containerd runs containers of other programs, and creating a cluster changes its configuration: move them, or use "
-          + "another host", check: isOurs),
+          + "another host", check: isOurs)
     ]
   }
 
   /// The host's own containerd will do, or the content's can take its place.
-  private var containerdCheck: PlanStep {
-    let least = context.version.knownMinor.containerd
-    return require(
+  func containerdChecks(least: String) -> [PlanStep] { [containerdCheck(least)] + glibcChecks(least) }
+
+  private func containerdCheck(_ least: String) -> PlanStep {
+    require(
       "containerd", "containerd is new enough\(bringsContainerd ? ", or can be replaced" : "")",
       Self.containerdWillDo.reading([least, bringsContainerd ? "yes" : "no"]), "ContainerdTooOld",
       "Kubernetes \(context.version) needs containerd \(least) or later: "
@@ -130,13 +129,13 @@ extension KubeadmPlan {
           : "upgrade the host's package containerd, or bring one with: easel content pull \(context.version)"))
   }
 
-  private var glibcChecks: [PlanStep] {
+  private func glibcChecks(_ least: String) -> [PlanStep] {
     guard containerdNeedsNewGlibc else { return [] }
-    let least = context.version.knownMinor.containerd
+
     return [
       require(
         "glibc", "The content's containerd can run on this system", Self.hasGlibc.reading(["2.35"]), "GlibcTooOld",
-        "containerd's release binaries need glibc 2.35: install a package of containerd \(least) or later, or upgrade the system",
+        "the content's containerd needs glibc 2.35: bring its static build with: easel content pull \(context.version)",
         check: Self.hasOwnContainerd.check([least]))
     ]
   }

@@ -129,7 +129,7 @@ extension KubeadmPlan {
   func upgradeKubelet() throws -> [PlanStep] {
     try requireContent()
     let client = isControlPlane ? kubectl([]) : layout.kubectlAsNode([])
-    let placed = try place(binaries: ["kubelet", "kubectl", "kubeadm"])
+    let placed = try networkPlugins() + place(binaries: ContentIndex.tools + ["kubelet", "kubectl", "kubeadm"])
     return containerd() + writeKubeletSettings() + placed + [
       PlanStep("reload-units", "Reload systemd units", .reloadUnits),
       PlanStep(

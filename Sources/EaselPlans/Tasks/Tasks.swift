@@ -29,7 +29,7 @@ extension TaskType {
     TaskDefinition.stage.type,
     TaskDefinition.backup.type,
     TaskDefinition.stepEtcd.type, TaskDefinition.upgradeComponents.type,
-    TaskDefinition.upgradeKubelet.type,
+    TaskDefinition.upgradeKubelet.type, TaskDefinition.upgradeTools.type,
     TaskDefinition.cordon.type,
     TaskDefinition.uncordon.type,
     TaskDefinition.drain.type,

@@ -58,7 +58,12 @@ struct ApplianceAdmission: PlatformAdmission {
   func prepare(_ verb: Operation.Verb, on cluster: Cluster, about machine: Machine?, _ rules: IntentRules) throws
     -> Cluster
   {
-    try hosts.prepare(verb, on: cluster, about: machine, rules)
+    guard verb != .upgradeTools else {
+      throw EaselError(
+        .refused, .notApplicable, "boxes get their tools with their image",
+        advice: "build a new image, then: \(easel: "upgrade cluster \(cluster.name) --image NAME")")
+    }
+    return try hosts.prepare(verb, on: cluster, about: machine, rules)
   }
 
   var fallbackAdvice: Advice { hosts.fallbackAdvice }
