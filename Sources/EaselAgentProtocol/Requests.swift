@@ -248,6 +248,10 @@ package struct InventoryReply: Codable, Sendable, Hashable {
   package var installPrefix: String?
   /// The status file of a box; nil on other hosts.
   package var appliance: String?
+  /// Names of `HostRequirement`; nil from a member, and from agents up to Easel 0.2.
+  package var missing: [String]?
+  package var packageManager: String?
+  package var securityModule: String?
 
   package init() {}
 }

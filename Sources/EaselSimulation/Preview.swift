@@ -118,7 +118,10 @@ package enum Preview {
     plan.permanent += lostManagements(operation, in: site)
     let warnings =
       plan.hosts.compactMap { site.hosts.first(named: $0) }.filter { $0.status.cluster == nil }
-      .compactMap { $0.duplicateMachineID(among: site.hosts) }
+      .flatMap {
+        [$0.duplicateMachineID(among: site.hosts)].compactMap(\.self)
+          + HostNeeds($0.status.inventory).warnings(host: $0.name)
+      }
       + layerWarnings(plan, of: after.clusters.first(operation.spec.target.uid), in: site, content: content)
       + controllerWarnings(operation, from: site, to: after) + spareMachineWarnings(plan, operation, in: after)
       + boxWarnings(plan, image: after.clusters.first(operation.spec.target.uid)?.spec.image, in: site)

@@ -34,7 +34,7 @@ extension SimulatedWorld {
     }
     var outcome = DurableTask.Outcome()
     switch task.verb {
-    case .adopt, .upgradeHostAgent: outcome.host = host.observation
+    case .adopt, .upgradeHostAgent, .installPackages: outcome.host = host.observation
     case .takeOver:
       if host.running.contains(where: { $0.site != task.site }) {
         return .failure(

@@ -41,6 +41,10 @@ package struct HostInventory: Sendable {
     }
     reply.installPrefix = InstallLayout.ofKubernetes(isMember: reply.member != nil).rawValue
     reply.appliance = Files.text("/run/easel-box/status")
+    let survey = SystemSurvey()
+    (reply.packageManager, reply.securityModule) = (survey.packageManager, survey.securityModule)
+    // A member has passed the checks, and is polled often.
+    if reply.member == nil { reply.missing = survey.missing(kernel: names.release) }
     return reply
   }
 

@@ -26,11 +26,12 @@ let hostCommand = CommandDefinition(
         .value(
           "host-key", "SHA256:...", "The host's key, if it is not in known_hosts; once for each host", repeats: true),
         .flag("site-key", "Also install the site's own key, to start the agent: protect it like root's key"),
+        .flag("install-packages", "Also install what the host lacks for Kubernetes, with its own package manager"),
         .flag("ask-sudo-password", "Ask for the sudo password once; it is never stored"),
         .flag("sudo-password-stdin", "Read the sudo password from standard input"),
         .value("label", "KEY=VALUE", "A label of the host", short: "l", repeats: true),
       ] + changeOptions, formats: OutputFormat.all, run: addHosts),
-    hostSetCommand, hostKeyCommand, hostUpgradeCommand,
+    hostSetCommand, hostKeyCommand, hostUpgradeCommand, installPackagesCommand,
     CommandDefinition(name: "list", aliases: ["ls"], summary: "List hosts", formats: OutputFormat.all) { invocation in
       let snapshot = try invocation.snapshot
       try printObjects(
@@ -189,6 +190,7 @@ private func addHosts(_ invocation: Invocation) throws {
         try installWithPassword(name, spec, invocation)
       }
     })
+  try reportNeeds(ofNewHosts: names, invocation)
 }
 
 /// The definition of a host as far as the command line says it; without an address the host is asked for it.

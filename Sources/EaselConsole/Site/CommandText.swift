@@ -60,7 +60,7 @@ enum CommandText {
     case .setMaintenance(let host, let on): "easel host maintenance \(host) \(on ? "on" : "off")"
     case .host(let action, let names):
       switch action {
-      case .reboot, .shutDown, .reset, .powerOn, .powerOff, .upgrade:
+      case .reboot, .shutDown, .reset, .powerOn, .powerOff, .upgrade, .installPackages:
         "easel host \(action == .shutDown ? "shutdown" : action.rawValue) \(names.joined(separator: " "))"
       case .factoryReset: "easel host reset \(names.joined(separator: " ")) --factory"
       case .cordon, .uncordon, .drain: "easel \(action.rawValue) \(machines(names, site))"

@@ -20,7 +20,7 @@ extension Workflow {
     .removeMachine,
     .deleteCluster,
     .addHost,
-    .upgradeHost,
+    .upgradeHost, .installPackages,
     .removeHost,
     .cordonMachine,
     .uncordonMachine,

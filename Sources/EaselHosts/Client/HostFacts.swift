@@ -28,6 +28,10 @@ package struct HostFacts: Sendable, Hashable {
       },
       clockSkewSeconds: Double(skew) / 1000)
     inventory.installPrefix = reply.installPrefix.map(word)
+    inventory.missing = reply.missing.flatMap { $0.isEmpty ? nil : $0.prefix(UntrustedHostText.most).map(word) }
+    (inventory.packageManager, inventory.securityModule) = (
+      reply.packageManager.map(word), reply.securityModule.map(word)
+    )
     inventory.appliance = reply.appliance.flatMap(ApplianceStatus.init(lines:))
     bootID = word(reply.bootID)
     ownerCluster = reply.member.map { UID(word($0.cluster)) }

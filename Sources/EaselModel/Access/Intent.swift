@@ -100,6 +100,8 @@ package enum HostAction: String, Codable, Sendable, Hashable, CaseIterable, Spok
   case factoryReset = "factory-reset"
   /// Replaces the agent of one host, free or not.
   case upgrade
+  /// Installs what a free host lacks for a node, with its own package manager.
+  case installPackages = "install-packages"
   case cordon, uncordon, drain
 }
 

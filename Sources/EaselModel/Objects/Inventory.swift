@@ -44,6 +44,12 @@ package struct Inventory: Codable, Sendable, Hashable {
   package var installPrefix: String?
   /// Nil unless the host is a box.
   package var appliance: ApplianceStatus?
+  /// The programs and kernel modules that a node may need and the host lacks; nil for none, on a member, and from an older agent.
+  package var missing: [String]?
+  /// `apt-get`, `dnf`, `yum` or `zypper`; nil for none of them.
+  package var packageManager: String?
+  /// `SELinux enforcing`, `SELinux permissive`, `AppArmor`, or `AppArmor stacking` where it adds a second label to containers.
+  package var securityModule: String?
 
   /// Without prefix lengths, and without those of the loopback interface and the pods' bridge.
   package var addresses: [String] {

@@ -5,7 +5,7 @@ internal import EaselModel
 extension KubeadmPlan {
   func preflight() throws -> [PlanStep] {
     try requireSupportedLayout()
-    return platformChecks() + toolChecks() + networkChecks() + stateChecks()
+    return toolChecks() + platformChecks() + networkChecks() + stateChecks()
   }
 
   /// What an upgrade needs of a member, beyond its content.
@@ -97,17 +97,15 @@ extension KubeadmPlan {
   }
 
   private func toolChecks() -> [PlanStep] {
-    let tools =
-      [
-        ("conntrack", "conntrack"), ("ip", "iproute2"), ("iptables", "iptables"), ("mount", "mount"),
-        ("nsenter", "util-linux"), ("socat", "socat"), ("awk", "mawk"), ("sysctl", "procps"),
-      ] + (rules.hostPrograms.contains("ebtables") ? [("ebtables", "ebtables")] : [])
-    let steps = tools.map { tool, package in
+    let needs = HostNeeds.requirements(of: context.version)
+    let programs = needs.filter { $0.kind != .module && $0.kind != .optionalProgram }.map(\.name)
+    let steps = [
       require(
-        "tool-\(tool)", "Check that \(tool) is installed", Script(#"command -v "$1" >/dev/null"#).reading([tool]),
-        "ToolMissing",
-        "the kubelet or kube-proxy needs \(tool): install the package \(package) on the host")
-    }
+        "tools", "Check that the host has the programs and kernel modules of a node",
+        Self.hasRequirements.reading(
+          [programs.joined(separator: " ")] + needs.filter { $0.kind == .module }.map(\.name)), "ToolMissing",
+        "install the packages with what the host lacks, then retry")
+    ]
     return steps + containerdChecks(least: rules.containerd) + [
       require(
         "containers", "Check that containerd runs no other containers", Self.noContainers.reading(), "ContainerdInUse",
@@ -139,6 +137,16 @@ extension KubeadmPlan {
         check: Self.hasOwnContainerd.check([least]))
     ]
   }
+
+  static let hasRequirements = Script(
+    #"""
+    programs=$1; shift; missing=
+    for program in $programs; do command -v "$program" >/dev/null || missing="$missing $program"; done
+    if [ -d "/lib/modules/$(uname -r)" ]; then
+      for module in "$@"; do modprobe -nq "$module" 2>/dev/null || missing="$missing $module.ko"; done
+    fi
+    test -z "$missing" || { echo "it lacks$missing" >&2; exit 1; }
+    """#)
 
   static let hasGlibc = Script(
     """

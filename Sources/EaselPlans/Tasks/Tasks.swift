@@ -6,7 +6,7 @@ extension TaskType {
     TaskDefinition.upgradeHostAgent.type,
     TaskDefinition.dismiss.type,
     TaskDefinition.fetchContent.type,
-    TaskDefinition.preflight.type,
+    TaskDefinition.installPackages.type, TaskDefinition.preflight.type,
     TaskDefinition.prepare.type,
     TaskDefinition.initialize.type,
     TaskDefinition.mintJoinSecrets.type,

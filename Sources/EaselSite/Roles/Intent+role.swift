@@ -21,7 +21,7 @@ extension Intent {
     case .host(let action, _):
       switch action {
       case .reboot, .cordon, .uncordon, .drain, .upgrade, .powerOn: return .operator
-      case .shutDown, .powerOff, .reset, .factoryReset: return .administrator
+      case .shutDown, .powerOff, .reset, .factoryReset, .installPackages: return .administrator
       }
     case .createCluster, .deleteCluster, .addHost, .removeHost, .adoptCluster, .adoptObjects, .adoptHost,
       .forgetCluster, .setSiteKey,

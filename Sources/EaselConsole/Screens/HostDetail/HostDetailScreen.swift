@@ -104,6 +104,7 @@ struct HostDetailScreen: ListTabsScreen {
       changes: true),
     Binding(
       "host.upgrade-agent", [.character("u")], tr("Upgrade the agent to this build"), group: tr("Host"), changes: true),
+    Binding("host.install-packages", [], tr("Install the packages that it lacks"), group: tr("Host"), changes: true),
     Binding(
       "host.remove", [.character("D")], tr("Remove it from the site, when it is free"), group: tr("Host"), changes: true
     ),

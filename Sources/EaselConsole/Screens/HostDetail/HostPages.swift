@@ -1,3 +1,4 @@
+internal import EaselPlans
 internal import EaselModel
 internal import EaselTerminal
 
@@ -72,6 +73,10 @@ enum HostPages {
       tr("Swap"), inventory.swapBytes == 0 ? tr("off") : Words.bytes(inventory.swapBytes),
       inventory.swapBytes == 0 ? .plain : .warning)
     page.fact("cgroups", inventory.cgroupMode)
+    if let module = inventory.securityModule { page.fact(tr("Security module"), module) }
+    if case let names = HostNeeds(inventory).names, !names.isEmpty {
+      page.fact(tr("Missing"), names.joined(separator: ", "), .warning)
+    }
     if let skew = inventory.clockSkewSeconds {
       let tenths = Double(Int(skew * 10)) / 10
       page.fact(tr("Clock offset"), "\(tenths)s", abs(skew) > 1 ? .warning : .plain)

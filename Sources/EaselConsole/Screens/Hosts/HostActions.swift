@@ -45,6 +45,12 @@ enum HostActions {
     switch action {
     case "host.maintenance": return maintenance(hosts, on: !first.spec.maintenance)
     case "host.upgrade-agent": return upgradeAgents(hosts)
+    case "host.install-packages":
+      let changes = ChangeSet(hosts.map { .host(.installPackages, names: [$0.name]) })
+      return [
+        .open(
+          PlanScreen(changes, title: tr("Install packages on \(names(hosts))"), confirm: tr("Install"), tab: .hosts))
+      ]
     case "host.diagnose": return [.open(DiagnosisScreen(.host(first.name)))]
     case "host.set-address": return [.open(AddressScreen(first))]
     case "host.power-off":

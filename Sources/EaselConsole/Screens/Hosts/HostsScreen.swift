@@ -45,6 +45,7 @@ struct HostsScreen: ListScreen {
       Binding(
         "host.upgrade-agent", [.character("u")], tr("Upgrade the agent to this build"), group: tr("Host"), changes: true
       ),
+      Binding("host.install-packages", [], tr("Install the packages that it lacks"), group: tr("Host"), changes: true),
       Binding("host.logs", [.character("L")], tr("Live logs of its units"), hint: tr("logs"), group: tr("Host")),
       Binding(
         "host.remove", [.character("D")], tr("Remove a free host from the site"), group: tr("Host"), changes: true),

@@ -139,11 +139,11 @@ extension KubeadmPlan {
       """
   }
 
-  /// A datagram to the discard port makes the kernel ask who has the address. The host's own addresses have no such entry.
+  /// A packet to the address makes the kernel ask who has the address. The host's own addresses have no such entry.
   private static let isUnused = Script(
     #"""
     ip -4 neighbour flush to "$1"
-    echo | socat -u - "UDP4-SENDTO:$1:9" 2>/dev/null
+    { ping -c 1 -w 1 "$1" || bash -c 'echo >"/dev/udp/$0/9"' "$1"; } >/dev/null 2>&1
     sleep 2
     ! ip -4 neighbour show to "$1" | grep lladdr >&2
     """#)

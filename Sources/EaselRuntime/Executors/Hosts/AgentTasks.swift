@@ -17,6 +17,12 @@ extension HostTask {
     return (result, observed)
   }
 
+  static let installPackages = HostTask(verb: .installPackages) { run in
+    var completion = try await run.runPlan()
+    completion.outcome.host = try await HostAccess.observe(run.session.client())
+    return completion
+  }
+
   static let takeOver = direct(.takeOver) { run in
     run.log(["adopt the host and read the inventory"])
     let observed = try await run.session.ways.adopt(

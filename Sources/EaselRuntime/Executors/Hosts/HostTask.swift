@@ -14,7 +14,8 @@ struct HostTask: Sendable {
   let perform: @Sendable (TaskRun) async throws -> Completion
 
   private static let all: [HostTask] = [
-    .adopt, .takeOver, .upgradeAgent, .dismiss, .backup, .upgradeKubelet, .reset, .stageSnapshot, .stageImage,
+    .adopt, .installPackages, .takeOver, .upgradeAgent, .dismiss, .backup, .upgradeKubelet, .reset, .stageSnapshot,
+    .stageImage,
   ]
 
   static func of(_ verb: TaskVerb) -> HostTask {

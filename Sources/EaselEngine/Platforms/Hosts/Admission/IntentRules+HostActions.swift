@@ -21,7 +21,9 @@ extension IntentRules {
     if action == .powerOff || action == .powerOn && first.status.absence?.isOff != true {
       return try free(hosts, action, operationUID: operationUID)
     }
-    guard let claim = claims[0], action != .upgrade else { return try free(hosts, action, operationUID: operationUID) }
+    guard let claim = claims[0], action != .upgrade, action != .installPackages else {
+      return try free(hosts, action, operationUID: operationUID)
+    }
     if let index = claims.firstIndex(where: { $0?.cluster != claim.cluster }) {
       let other = hosts[index].status.cluster.map { "a member of \($0)" } ?? "free"
       throw EaselError(
@@ -102,7 +104,7 @@ extension IntentRules {
       case .uncordon: .uncordonMachine
       case .drain: .drainMachine
       case .powerOn: .powerOnMachines
-      case .cordon, .reset, .factoryReset, .upgrade, .powerOff: .cordonMachine
+      case .cordon, .reset, .factoryReset, .upgrade, .installPackages, .powerOff: .cordonMachine
       }
     let operation = makeOperation(
       verb, action.rawValue, on: ObjectReference(cluster), subjects: machines.map { ObjectReference($0) },
@@ -149,6 +151,7 @@ extension IntentRules {
     case .reset: verb = .resetHost
     case .factoryReset: verb = .factoryResetHost
     case .upgrade: verb = .upgradeHost
+    case .installPackages: verb = .installPackages
     case .powerOn: verb = .powerOnHost
     case .powerOff: verb = .powerOffHost
     case .cordon, .uncordon, .drain:
@@ -164,6 +167,14 @@ extension IntentRules {
       return nothing(reference, action.rawValue, "host \(host.name) is already off")
     }
     if action != .powerOn { try requireAnswer(host, action) }
+    if action == .installPackages, case let needs = HostNeeds(host.status.inventory), needs.installation == nil {
+      guard let report = needs.report(host: host.name) else {
+        return nothing(reference, action.rawValue, "host \(host.name) is not known to lack anything")
+      }
+      throw EaselError(
+        .refused, .toolMissing, "\(report), and has no package manager that Easel can use",
+        advice: "add them to its system")
+    }
     let operation = makeOperation(
       verb, action.rawValue, on: reference, generation: host.metadata.generation, uid: operationUID)
     // Written as it is: an engine that is about to give the host to a cluster decides again.
@@ -207,6 +218,7 @@ extension IntentRules {
     case .powerOff: "cut the power of"
     case .factoryReset: "erase"
     case .upgrade: "upgrade the agent on"
+    case .installPackages: "install missing packages on"
     default: action.rawValue
     }
   }

@@ -99,7 +99,7 @@ extension WorkflowStep {
         ? Array($0.orderedMachines.filter { $0.isControlPlane && $0.status.phase != .deleting }.prefix(1)) : []
     },
     [
-      .preflightSeed, .prepare, .stageSnapshot,
+      .installPackages, .preflightSeed, .prepare, .stageSnapshot,
       .task("initialize", "restoring the control plane") { state, machine in
         state.request(.initializeFromSnapshot, state.etcdInput(machine), on: machine)
       },

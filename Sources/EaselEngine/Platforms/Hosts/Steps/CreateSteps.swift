@@ -5,8 +5,7 @@ internal import EaselPlans
 extension WorkflowStep {
   static let preflight = WorkflowStep(
     "preflight", "Check hosts", items: { $0.newcomers("preflight") }, lane: { state, _ in .parallel(state) },
-    expected: \.grows,
-    [.preflight])
+    expected: \.grows, [.installPackages, .preflight])
 
   /// The first control plane has the network and the site's processor to itself: all others wait for its API anyway.
   static let prepareHosts = WorkflowStep(

@@ -1,0 +1,54 @@
+internal import EaselHostPlan
+package import EaselModel
+
+/// What a host lacks for a Kubernetes version, and how to get it.
+package struct HostNeeds: Sendable {
+  private let missing: [HostRequirement]
+  private let inventory: Inventory?
+
+  /// - Parameter version: nil for the default one.
+  package init(_ inventory: Inventory?, for version: KubernetesVersion? = nil) {
+    self.inventory = inventory
+    let names = inventory?.missing ?? []
+    let version = version ?? KubernetesVersion(major: 1, minor: VersionTable.current.defaultMinor, patch: 0)
+    missing = names.isEmpty ? [] : Self.requirements(of: version).filter { names.contains($0.name) }
+  }
+
+  static func requirements(of version: KubernetesVersion) -> [HostRequirement] {
+    HostRequirement.all.filter {
+      $0.kind != .programOfSomeVersions || version.knownMinor.hostPrograms.contains($0.name)
+    }
+  }
+
+  package var names: [String] { missing.map { $0.kind == .module ? "the module \($0.name)" : $0.name } }
+
+  /// Whether the host cannot be a node as it is.
+  package var blocksJoining: Bool { missing.contains { $0.kind != .optionalProgram } }
+
+  /// Nil if nothing is missing, or the host has no package manager that Easel knows.
+  package var installation: PackagesInput? {
+    guard let inventory, inventory.appliance == nil, let manager = inventory.packageManager, !missing.isEmpty else {
+      return nil
+    }
+    let input = PackagesInput(
+      manager: manager, packages: Set(missing.map { $0.package(for: manager, kernel: inventory.kernel) }).sorted())
+    return (try? input.validate()).map { input }
+  }
+
+  /// Nil if nothing is missing.
+  package func report(host: String) -> String? {
+    guard !missing.isEmpty else { return nil }
+    return "\(host) lacks \(names.joined(separator: ", "))"
+      + (installation.map { "; as root there: \($0.commandLine)" } ?? "")
+  }
+
+  /// What may go wrong on the host although a cluster can be created.
+  package func warnings(host: String) -> [String] {
+    guard inventory?.securityModule == "AppArmor stacking" else { return [] }
+    let setting = "kernel.apparmor_restrict_unprivileged_unconfined=0"
+    return [
+      "AppArmor on \(host) may deny signals inside containers, which crashes nslookup and others. To lift that restriction for the "
+        + "whole host, as root there: echo \(setting) >/etc/sysctl.d/99-containers.conf && sysctl \(setting)"
+    ]
+  }
+}
