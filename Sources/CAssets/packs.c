@@ -69,6 +69,9 @@ static const unsigned char metallb[] = {
 static const unsigned char metrics_server[] = {
 #embed "../../assets/packs/metrics-server.yaml"
 };
+static const unsigned char network_policies[] = {
+#embed "../../assets/packs/network-policies.yaml"
+};
 static const unsigned char nutanix_csi[] = {
 #embed "../../assets/packs/nutanix-csi.yaml"
 };
@@ -106,6 +109,7 @@ static const cassets_file files[] = {
     {"longhorn.yaml", longhorn, sizeof longhorn},
     {"metallb.yaml", metallb, sizeof metallb},
     {"metrics-server.yaml", metrics_server, sizeof metrics_server},
+    {"network-policies.yaml", network_policies, sizeof network_policies},
     {"nutanix-csi.yaml", nutanix_csi, sizeof nutanix_csi},
     {"openstack-cinder-csi.yaml", openstack_cinder_csi, sizeof openstack_cinder_csi},
     {"traefik.yaml", traefik, sizeof traefik},

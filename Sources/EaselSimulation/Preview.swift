@@ -115,7 +115,7 @@ package enum Preview {
     plan.machineChanges = machineChanges(operation, from: site, to: after)
     describeRollout(operation, in: &plan, copy.handedOut, from: site, to: after)
     plan.permanent += replacements(operation, from: site, to: after)
-    plan.permanent += lostManagements(operation, in: site)
+    plan.permanent += lostManagements(operation, in: site) + networkLimits(operation, in: after)
     let warnings =
       plan.hosts.compactMap { site.hosts.first(named: $0) }.filter { $0.status.cluster == nil }
       .flatMap {

@@ -228,7 +228,7 @@ struct DefectDiagnosis {
       (finding.summary, finding.fixes) = ("pods cannot reach pods on other nodes", [(.restoreHost, named.map(\.name))])
       finding.remedies = [
         repair(
-          "applies the network settings again; if that does not help, a firewall drops packets with the pods' addresses"
+          "applies the network settings again; if that does not help, a firewall drops packets with the pods' addresses, or VXLAN on UDP port 4789"
         )
       ]
     case .largePackets:

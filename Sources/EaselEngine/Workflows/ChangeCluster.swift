@@ -23,6 +23,7 @@ extension Workflow {
       .upgradeControlPlanes,
       .upgradeWorkers,
       .preflight,
+      .probeNetwork,
       .prepareHosts,
       .joinControlPlanes,
       .joinWorkers,

@@ -21,6 +21,7 @@ extension Workflow {
       .fetchContent,
       .chooseHosts,
       .preflight,
+      .probeNetwork,
       .prepareHosts,
       .initializeControlPlane,
       .joinControlPlanes,

@@ -16,6 +16,7 @@ extension Workflow {
       removal("remove-failed", "Remove the old machine first", isFirst: true),
       .chooseHosts,
       .preflight,
+      .probeNetwork,
       .prepareHosts,
       .joinControlPlanes,
       .joinWorkers,

@@ -12,6 +12,7 @@ extension Workflow {
     steps: [
       .chooseHosts,
       .preflight,
+      .probeNetwork,
       .prepareHosts,
       .joinControlPlanes,
       .chooseRemovals,

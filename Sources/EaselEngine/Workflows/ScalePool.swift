@@ -11,6 +11,7 @@ extension Workflow {
     steps: [
       .chooseHosts,
       .preflight,
+      .probeNetwork,
       .prepareHosts,
       .joinWorkers,
       .chooseRemovals,

@@ -51,9 +51,9 @@ package struct Inventory: Codable, Sendable, Hashable {
   /// `SELinux enforcing`, `SELinux permissive`, `AppArmor`, or `AppArmor stacking` where it adds a second label to containers.
   package var securityModule: String?
 
-  /// Without prefix lengths, and without those of the loopback interface and the pods' bridge.
+  /// Without prefix lengths, and without those of the loopback interface and the pod network.
   package var addresses: [String] {
-    interfaces.filter { $0.name != "lo" && $0.name != "cni0" }.flatMap(\.addresses).map {
+    interfaces.filter { !["lo", "cni0", "easel-vxlan"].contains($0.name) }.flatMap(\.addresses).map {
       String($0.prefix { $0 != "/" })
     }
   }

@@ -49,6 +49,16 @@ package struct Machine: Resource {
     case failed = "Failed"
   }
 
+  /// How the built-in network connects its pods, as a probe has found before it joined.
+  package struct Link: Codable, Sendable, Hashable {
+    /// Whether packets with pod addresses do not pass between it and the others. Two members use VXLAN if either says so.
+    package var tunnel: Bool
+    /// The largest packet that passes, in bytes; nil if it was not measured.
+    package var mtu: Int?
+
+    package init(tunnel: Bool, mtu: Int? = nil) { (self.tunnel, self.mtu) = (tunnel, mtu) }
+  }
+
   package struct Status: ObjectStatus {
     package var phase: Phase
     package var conditions: [Condition]
@@ -80,6 +90,8 @@ package struct Machine: Resource {
     package var hasStaleAddress: Bool?
     /// The digests of the settings that its host was last given (`NodeSettings.digests`); nil for the defaults.
     package var settings: [String: String]?
+    /// Nil with a network layer, and for a member that joined without a probe: it has direct routes.
+    package var link: Link?
 
     package init() { self.init(phase: .pending) }
 

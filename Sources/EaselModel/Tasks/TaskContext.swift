@@ -6,6 +6,7 @@ package struct TaskContext: Codable, Sendable, Hashable {
     package var address: String
     package var podCIDR: String
     package var role: Machine.Role
+    package var link: Machine.Link?
 
     package init(nodeName: String, address: String, podCIDR: String, role: Machine.Role) {
       (self.nodeName, self.address, self.podCIDR, self.role) = (nodeName, address, podCIDR, role)

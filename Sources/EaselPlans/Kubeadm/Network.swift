@@ -25,7 +25,7 @@ extension KubeadmPlan {
           "bridge": "cni0",
           "isGateway": true,
           "ipMasq": false,
-          "hairpinMode": true,
+          "hairpinMode": true,\(podMTU.map { "\n      \"mtu\": \($0)," } ?? "")
           "ipam": {
             "type": "host-local",
             "ranges": [[{"subnet": "\(member.podCIDR)"}]],

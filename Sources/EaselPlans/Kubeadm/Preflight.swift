@@ -155,7 +155,7 @@ extension KubeadmPlan {
     """)
 
   private func networkChecks() -> [PlanStep] {
-    let members = context.others.map(\.address)
+
     var steps = [
       require(
         "firewall", "The host's firewall lets the cluster's traffic through",
@@ -165,14 +165,6 @@ extension KubeadmPlan {
           + "--add-source=NETWORK-OF-THE-HOSTS && firewall-cmd --reload; for ufw: ufw allow from each of them, and "
           + "ufw route allow from \(context.clusterPodCIDR)")
     ]
-    if !members.isEmpty {
-      steps.append(
-        require(
-          "subnet", "The other members are in the host's own subnet", Self.areNeighbours.reading(members),
-          "SubnetDiffers",
-          "the built-in pod network reaches only members of one subnet, without a router in between: use hosts of one "
-            + "subnet"))
-    }
     if hasCoreDNS && settings.values.dns.upstreams.isEmpty {
       steps.append(
         require(
@@ -249,15 +241,6 @@ extension KubeadmPlan {
     if command -v ufw >/dev/null && ufw status | grep -q '^Status: active'; then
       ufw status | grep -qF -e "$1" || { echo "ufw is active" >&2; exit 1; }
     fi
-    """#)
-
-  static let areNeighbours = Script(
-    #"""
-    far=
-    for address in "$@"; do
-      if ip -4 route get "$address" | grep -qw via; then far="$far $address"; fi
-    done
-    test -z "$far" || { echo "behind a router are$far" >&2; exit 1; }
     """#)
 
   /// kubeadm gives pods the file of systemd-resolved where that runs.

@@ -93,6 +93,13 @@ extension KubeadmPlan {
         .run(Command(["ip", "-4", "route", "flush"] + routes)),
         check: Script.printsNothing.check(["ip", "-4", "route", "show"] + routes)),
       PlanStep(
+        "remove-probe", "Remove the address and the routes of a probe",
+        .run(
+          Script(
+            #"ip -4 route flush proto \#(Self.probeRouteProtocol); ip address del "$1/32" dev lo 2>/dev/null; true"#
+          ).command([member.networkAddress])),
+        check: .idempotent(because: "it removes only what is there")),
+      PlanStep(
         "remove-service-route", "Remove the route to the Services",
         .run(Command(["ip", "-4", "route", "flush", "proto", Self.serviceRouteProtocol])),
         check: Script.printsNothing.check(["ip", "-4", "route", "show", "proto", Self.serviceRouteProtocol])),
@@ -226,11 +233,12 @@ extension KubeadmPlan {
     true
     """#)
 
-  private static let podLinks = "ls -1 /sys/class/net | grep -xE 'cni0|kube-ipvs0|flannel\\.1|kube-bridge'; true"
+  private static let podLinks =
+    "ls -1 /sys/class/net | grep -xE 'cni0|easel-vxlan|kube-ipvs0|flannel\\.1|kube-bridge'; true"
 
   private static let removeLinks = Script(
     #"""
-    for link in cni0 kube-ipvs0 flannel.1 kube-bridge; do
+    for link in cni0 easel-vxlan kube-ipvs0 flannel.1 kube-bridge; do
       if [ -e "/sys/class/net/$link" ]; then ip link delete "$link" || exit 1; fi
     done
     for path in /run/netns/cni-*; do

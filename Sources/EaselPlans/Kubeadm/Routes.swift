@@ -13,9 +13,7 @@ extension KubeadmPlan {
 
   /// Applied now, at each boot and whenever one is missing; routes of former members are removed.
   func routes() -> [PlanStep] {
-    let peers = context.networkLayer == nil ? context.others.filter { $0.nodeName != member.nodeName } : []
-    let lines = peers.sorted { $0.nodeName < $1.nodeName }
-      .map { "route replace \($0.podCIDR) via \($0.address) proto \(Self.routeProtocol)\n" }
+    let lines = peers.map(route)
     return [
       PlanStep(
         "write-routes", "Write the routes to \(lines.count) other machine\(lines.count == 1 ? "" : "s")",
@@ -53,7 +51,7 @@ extension KubeadmPlan {
     # Applies this member's routes and network settings; with `watch`, restores them whenever one is missing. Written by easel.
     routes=${0%/*}/routes
 
-    # Prints the missing routes as commands for ip.
+    \(tunnelFunctions)# Prints the missing routes as commands for ip.
     missing() {
       ip -4 route show proto \(Self.routeProtocol) | awk -v file="$routes" '
         { have[$1 " " $3] = 1 }
@@ -72,7 +70,7 @@ extension KubeadmPlan {
         read -r value <"/proc/sys/$name" # dash gets the first byte of such a file, and then reports its end
         [ "$value" = 0 ] && echo 1 >"/proc/sys/$name" && echo "the kernel parameter ${name##*/}"
       done 2>/dev/null
-    \(context.networkLayer == nil ? packetFilter + bridge : "")  return $status
+    \(context.networkLayer == nil ? packetFilter + bridge + tunnelRepair : "")  return $status
     }
 
     status=0
@@ -98,13 +96,19 @@ extension KubeadmPlan {
       exit 1
     fi
 
-    missing | ip -force -batch - || status=1
+    ip -4 route flush proto \(Self.probeRouteProtocol) 2>/dev/null
+    \(tunnelFunctions.isEmpty ? "" : "tunnel || status=1\n")missing | ip -force -batch - || status=1
     ip -4 route show proto \(Self.routeProtocol) | while read -r net rest; do
       grep -qF -e "route replace $net via" "$routes" || ip -4 route del "$net" proto \(Self.routeProtocol)
     done
     settings >/dev/null
 
     """
+  }
+
+  private var tunnelRepair: String {
+    tunnelFunctions.isEmpty
+      ? "" : "  has_tunnel 2>/dev/null || { tunnel && echo \"the tunnel \(Self.tunnelDevice)\"; }\n"
   }
 
   /// The route to the member's own pods, once the bridge is up.

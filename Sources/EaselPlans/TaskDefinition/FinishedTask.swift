@@ -84,6 +84,7 @@ extension TaskContext {
     for member in others {
       mix(member.address)
       mix(member.podCIDR)
+      if member.link?.tunnel == true { mix("tunnel") }
     }
     return String(hash, radix: 16)
   }

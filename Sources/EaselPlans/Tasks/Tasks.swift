@@ -7,7 +7,7 @@ extension TaskType {
     TaskDefinition.dismiss.type,
     TaskDefinition.fetchContent.type,
     TaskDefinition.installPackages.type, TaskDefinition.preflight.type,
-    TaskDefinition.prepare.type,
+    TaskDefinition.expectProbes.type, TaskDefinition.probeNetwork.type, TaskDefinition.prepare.type,
     TaskDefinition.initialize.type,
     TaskDefinition.mintJoinSecrets.type,
     TaskDefinition.join.type,

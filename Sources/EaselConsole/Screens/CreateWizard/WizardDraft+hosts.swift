@@ -6,7 +6,7 @@ extension WizardDraft {
   /// The engine's rule for a cluster with these members.
   func eligibility(members: [String], _ site: SiteSnapshot) -> HostEligibility {
     HostEligibility(
-      spec: spec(site), profile: stored(site), busyHosts: site.busyHosts,
+      spec: spec(site), busyHosts: site.busyHosts,
       members: members.compactMap { site.hosts.first(named: $0) })
   }
 
@@ -55,7 +55,7 @@ extension HostEligibility {
     case .maintenance: tr("in maintenance")
     case .notReady: host.statusPhrase(isCordoned: false).text.lowercased()
     case .overlap(let network): tr("its address is inside \(network.description)")
-    case .subnetDiffers: tr("in another subnet")
+    case .notIPv4: tr("has no IPv4 address")
     case .systemDiffers:
       host.appliance.map { tr("a box with \($0.image.description)") } ?? tr("not a box")
     case .leftovers: tr("has leftovers of another cluster")

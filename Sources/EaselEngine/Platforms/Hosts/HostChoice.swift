@@ -6,7 +6,7 @@ internal import EaselPlans
 /// The order is fixed, so that a plan can show it: for the control plane first, then for each pool in the order of the spec, the hosts
 /// that the spec names in the order of naming; then free hosts by name (digits compared as numbers) that are Ready, not in
 /// maintenance, named by no other part of the spec, with an address outside of the cluster's own networks, and of the same
-/// architecture and in the same subnet as the cluster's other machines.
+/// architecture as the cluster's other machines.
 struct HostChoice {
   let state: DecisionState
   let missing: [MissingMachines]
@@ -17,7 +17,7 @@ struct HostChoice {
     var taken: Set<UID> = Set(state.claims.map(\.host))
     let named = Set(cluster.spec.controlPlane.hosts + cluster.spec.pools.flatMap(\.hosts))
     var eligibility = HostEligibility(
-      spec: cluster.spec, profile: state.before.profile, busyHosts: state.before.busyHosts,
+      spec: cluster.spec, busyHosts: state.before.busyHosts,
       members: state.orderedMachines.compactMap { state.host(of: $0) })
     var free = state.before.freeHosts.compactMap { state.hosts[$0] }
       .filter { !named.contains($0.name) && !taken.contains($0.uid) }
@@ -55,7 +55,7 @@ struct HostChoice {
     if !short.isEmpty {
       let needed = missing.reduce(0) { $0 + $1.count }
       let blocks = free.compactMap { eligibility.blocker(of: $0, claimedBy: nil)?.block(for: $0) }
-      let reasons = ["SystemDiffers", "Overlap", "SubnetDiffers"].compactMap { reason in
+      let reasons = ["SystemDiffers", "Overlap", "InvalidAddress"].compactMap { reason in
         blocks.first { $0.reason == reason }?.message
       }
       let which = short.map { "\($0.1) for \($0.0)" }.joined(separator: ", ")
@@ -119,7 +119,7 @@ extension HostEligibility.Blocker {
         "Overlap",
         "host \(host.name) cannot be a member: its address \(host.spec.address) is inside the cluster's own network \(network)",
         needsOperator: true)
-    case .subnetDiffers(let message): Block("SubnetDiffers", message, needsOperator: true)
+    case .notIPv4(let message): Block("InvalidAddress", message, needsOperator: true)
     case .systemDiffers(let message): Block("SystemDiffers", message, needsOperator: true)
     case .leftovers: nil
     }

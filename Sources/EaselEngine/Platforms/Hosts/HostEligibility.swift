@@ -11,8 +11,8 @@ package struct HostEligibility {
     case notReady
     /// Its address is inside the cluster's pod or service network.
     case overlap(CIDR)
-    /// The built-in pod network cannot connect it to the other members.
-    case subnetDiffers(message: String)
+    /// Its address is not one that a node can have.
+    case notIPv4(message: String)
     /// It is a box and the cluster is not in appliance mode, or the reverse; or it cannot be updated to the cluster's image.
     case systemDiffers(message: String)
     /// It has files of an earlier cluster.
@@ -20,21 +20,16 @@ package struct HostEligibility {
   }
 
   private let spec: Cluster.Spec
-  private let networkLayer: Profile.Layer?
   private let busyHosts: Set<UID>
-  /// The first member whose subnet is known.
-  private var neighbour: Host?
   private var architecture: String?
 
-  package init(spec: Cluster.Spec, profile: Profile?, busyHosts: Set<UID>, members: [Host]) {
+  package init(spec: Cluster.Spec, busyHosts: Set<UID>, members: [Host]) {
     (self.spec, self.busyHosts) = (spec, busyHosts)
-    networkLayer = profile?.spec.networkLayer
     for member in members { add(member) }
   }
 
-  /// Records a member. The first ones determine the cluster's subnet and architecture.
+  /// Records a member. The first one determines the cluster's architecture.
   mutating func add(_ member: Host) {
-    if neighbour == nil, member.subnet != nil { neighbour = member }
     if architecture == nil { architecture = member.status.inventory?.architecture }
   }
 
@@ -46,7 +41,7 @@ package struct HostEligibility {
     if host.status.phase != .ready { return .notReady }
     if let message = host.systemMismatch(with: spec) { return .systemDiffers(message: message) }
     if let (_, network) = ClusterValidation.ownNetwork(of: spec, holding: host) { return .overlap(network) }
-    if let message = host.farness(from: neighbour, networkLayer) { return .subnetDiffers(message: message) }
+    if let message = host.addressProblem { return .notIPv4(message: message) }
     return host.status.leftover == nil ? nil : .leftovers
   }
 
@@ -69,13 +64,8 @@ extension Host {
     }
   }
 
-  /// Why it and another host cannot be members of one cluster: the built-in pod network has no way through a router.
-  ///
-  /// - Parameter layer: of the profile, which connects the pods instead.
-  func farness(from other: Host?, _ layer: Profile.Layer?) -> String? {
-    guard layer == nil, let other, let there = other.subnet, let here = subnet, here != there else { return nil }
-    return
-      "host \(name) is in the subnet \(here) and \(other.name) in \(there), and the built-in pod network joins hosts of "
-      + "one subnet only"
+  var addressProblem: String? {
+    guard IPAddress(spec.address)?.family == .v6 else { return nil }
+    return "host \(name) has the IPv6 address \(spec.address), and nodes need IPv4: easel host set \(name) --address IP"
   }
 }

@@ -13,9 +13,11 @@ extension DecisionState {
   }
 
   func member(_ machine: Machine) -> TaskContext.Member {
-    TaskContext.Member(
+    var member = TaskContext.Member(
       nodeName: machine.spec.nodeName, address: machine.address, podCIDR: machine.podCIDR,
       role: machine.spec.role)
+    member.link = machine.status.link
+    return member
   }
 
   /// Every other machine that is or becomes a member, sorted by node name.
@@ -23,11 +25,16 @@ extension DecisionState {
     // A host that has not followed a move of the site cannot be a gateway.
     let subnet = repair == nil ? nil : host(of: machine)?.subnet
     return machines.values.filter { other in
-      let isBehind = subnet.map { IPAddress(other.address).map($0.contains) == false && isLeftOut(other) } ?? false
+      let isBehind =
+        subnet.map {
+          IPAddress(other.address).map($0.contains) == false && isLeftOut(other) && !isTunneled(machine, other)
+        } ?? false
       return other.uid != machine.uid && other.status.phase != .deleting && !isBehind
     }.map(member)
       .sorted { $0.nodeName < $1.nodeName }
   }
+
+  private func isTunneled(_ machines: Machine...) -> Bool { machines.contains { $0.status.link?.tunnel == true } }
 
   /// What a machine should know of the cluster's members now, in one short word.
   func memberDigest(for machine: Machine) -> String {

@@ -21,10 +21,6 @@ extension IntentRules {
         pool.element.hosts.enumerated().map { ("spec.pools[\(pool.offset)].hosts[\($0.offset)]", $0.element) }
       }
     let claims = paths.isEmpty ? [:] : site.claims
-    let layer = site.profiles.first(spec.profile)?.spec.networkLayer
-    var neighbour = cluster.flatMap { cluster in
-      site.hosts.first { claims[$0.uid]?.cluster == cluster.uid && $0.subnet != nil }
-    }
     for (path, name) in paths {
       guard let host = site.hosts.first(named: name) else {
         throw EaselError(
@@ -40,10 +36,7 @@ extension IntentRules {
       if claims[host.uid] == nil, let message = host.systemMismatch(with: spec) {
         throw EaselError(.refused, .systemDiffers, message, advice: "choose another host", field: path)
       }
-      if let far = host.farness(from: neighbour, layer) {
-        throw EaselError(.refused, .subnetDiffers, far, advice: "name hosts of one subnet", field: path)
-      }
-      if neighbour == nil, host.subnet != nil { neighbour = host }
+      if let problem = host.addressProblem { throw EaselError(.refused, .invalidAddress, problem, field: path) }
       if cluster == nil, let (field, network) = ClusterValidation.ownNetwork(of: spec, holding: host) {
         throw EaselError(
           .refused, .overlap, "\(network) contains the address \(host.spec.address) of host \(name)",

@@ -16,6 +16,7 @@ extension [WorkflowStep] {
     .reconcileObjects,
     .chooseHosts,
     .preflight,
+    .probeNetwork,
     .prepareHosts,
     .joinControlPlanes,
     .joinWorkers,
@@ -99,7 +100,7 @@ extension WorkflowStep {
         ? Array($0.orderedMachines.filter { $0.isControlPlane && $0.status.phase != .deleting }.prefix(1)) : []
     },
     [
-      .installPackages, .preflightSeed, .prepare, .stageSnapshot,
+      .installPackages, .preflightSeed, .assumeLink, .prepare, .stageSnapshot,
       .task("initialize", "restoring the control plane") { state, machine in
         state.request(.initializeFromSnapshot, state.etcdInput(machine), on: machine)
       },

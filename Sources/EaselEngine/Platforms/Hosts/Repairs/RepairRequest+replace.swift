@@ -68,7 +68,7 @@ extension RepairRequest {
       case .maintenance: "host \(named.name) is in maintenance"
       case .notReady: named.silence
       case .overlap(let network): "the address of host \(named.name) is inside the cluster's own network \(network)"
-      case .subnetDiffers(let message), .systemDiffers(let message): message
+      case .notIPv4(let message), .systemDiffers(let message): message
       case .leftovers:
         "host \(named.name) has the data of a former member; remove that first: easel host reset \(named.name)"
       }

@@ -76,7 +76,7 @@ struct RepairRequest {
   /// A cluster whose hosts are all lost can come back in another subnet.
   var eligibility: HostEligibility {
     HostEligibility(
-      spec: cluster.spec, profile: rules.site.profiles.first(cluster.spec.profile), busyHosts: rules.site.busyHosts,
+      spec: cluster.spec, busyHosts: rules.site.busyHosts,
       members: machines.compactMap(host(of:)).filter { !$0.isDown })
   }
 }
