@@ -156,15 +156,7 @@ extension KubeadmPlan {
 
   private func networkChecks() -> [PlanStep] {
 
-    var steps = [
-      require(
-        "firewall", "The host's firewall lets the cluster's traffic through",
-        Self.firewallIsOpen.reading([context.clusterPodCIDR]), "FirewallActive",
-        "pods and members could not reach each other through the host's firewall. Trust their networks, here for "
-          + "firewalld: firewall-cmd --permanent --zone=trusted --add-source=\(context.clusterPodCIDR) "
-          + "--add-source=NETWORK-OF-THE-HOSTS && firewall-cmd --reload; for ufw: ufw allow from each of them, and "
-          + "ufw route allow from \(context.clusterPodCIDR)")
-    ]
+    var steps = [firewallCheck]
     if hasCoreDNS && settings.values.dns.upstreams.isEmpty {
       steps.append(
         require(
@@ -230,17 +222,6 @@ extension KubeadmPlan {
       if [ -n "$(ctr -n "$namespace" containers ls -q)" ]; then found="$found $namespace"; fi
     done
     test -z "$found" || { echo "there are some in the namespace$found" >&2; exit 1; }
-    """#)
-
-  /// Only the two firewalls that distributions switch on; who writes rules by hand knows them.
-  static let firewallIsOpen = Script(
-    #"""
-    if systemctl is-active -q firewalld.service; then
-      firewall-cmd --zone=trusted --list-sources | grep -qwF -e "$1" || { echo "firewalld is active" >&2; exit 1; }
-    fi
-    if command -v ufw >/dev/null && ufw status | grep -q '^Status: active'; then
-      ufw status | grep -qF -e "$1" || { echo "ufw is active" >&2; exit 1; }
-    fi
     """#)
 
   /// kubeadm gives pods the file of systemd-resolved where that runs.
