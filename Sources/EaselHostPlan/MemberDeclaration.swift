@@ -54,12 +54,12 @@ package enum MemberDeclaration {
       [
         "kubelet.service", "kubelet.service.d/10-kubeadm.conf", "kubelet.service.d/20-easel.conf",
         "easel-routes.service",
-        "containerd.service.d/90-easel-proxy.conf",
+        "containerd.service.d/90-easel-proxy.conf", "containerd.service.d/90-easel-config.conf",
       ] + ["kubelet", "easel-routes", "containerd"].map { "multi-user.target.wants/\($0).service" }
     let others = [
       "/etc/easel", "/etc/kubernetes/kubelet.conf", "/etc/kubernetes/super-admin.conf", "\(manifests)/kube-vip.yaml",
       "/etc/containerd/config.toml", "/etc/cni/net.d/00-easel.conflist", "/etc/sysctl.d/90-easel.conf",
-      "/etc/modules-load.d/easel.conf",
+      "/etc/modules-load.d/easel.conf", "/etc/NetworkManager/conf.d/90-easel.conf",
     ]
     return controlPlaneFiles + programs + others + kubelet.map { "/var/lib/kubelet/\($0)" }
       + units.map { "/etc/systemd/system/\($0)" }

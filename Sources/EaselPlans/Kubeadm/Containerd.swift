@@ -57,6 +57,11 @@ extension KubeadmPlan {
           Paths.containerdConfig, Paths.containerdSaved,
         ])),
     ]
+    steps.append(
+      PlanStep(
+        "name-containerd-config", "Let containerd's unit use \(Paths.containerdConfig)",
+        .run(Self.overrideConfigPath.command([Paths.containerdConfigDropIn, Paths.containerdConfig])),
+        check: Self.readsConfig.check([Paths.containerdConfig]), undo: .remove([Paths.containerdConfigDropIn])))
     return steps + writeContainerdSettings() + [
       recordChecksums(containerdFiles),
       PlanStep(
@@ -114,6 +119,20 @@ extension KubeadmPlan {
     version=$(containerd --version | awk '{print $3}')
     test "$(printf '%s\\n' "$1" "${version#v}" | sort -V | head -n 1)" = "$1"
     """)
+
+  /// Flatcar's unit names a file below /usr, by a variable or directly.
+  static let readsConfig = Script(
+    #"""
+    start=$(systemctl show -p ExecStart --value containerd.service)
+    case $start in *"$1"*) exit 0 ;; *" --config"* | *" -c "*) exit 1 ;; esac
+    """#)
+
+  private static let overrideConfigPath = Script(
+    #"""
+    program=$(systemctl show -p ExecStart --value containerd.service | sed -n 's/.*argv\[\]=\(.*containerd\) \(--config\|-c \).*/\1/p')
+    mkdir -p "${1%/*}" &&
+      printf '# Written by easel.\n[Service]\nExecStart=\nExecStart=%s --config %s\n' "${program:-$(command -v containerd)}" "$2" >"$1"
+    """#)
 
   private var containerdUnit: String {
     """

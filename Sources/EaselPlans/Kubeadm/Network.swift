@@ -10,7 +10,20 @@ extension KubeadmPlan {
     [
       PlanStep(
         "write-network", "Write the CNI configuration",
-        .write(FileSpec(path: Paths.network, text: networkConfiguration)), undo: .remove([Paths.network]))
+        .write(FileSpec(path: Paths.network, text: networkConfiguration)), undo: .remove([Paths.network])),
+      PlanStep(
+        "exempt-interfaces", "Keep NetworkManager away from the pods' interfaces",
+        .write(
+          FileSpec(
+            path: Paths.networkManager,
+            text:
+              "# Written by easel.\n[device-easel]\nmatch-device=interface-name:cni0;interface-name:\(Self.tunnelDevice)\nmanaged=0\n"
+          )),
+        check: .absent("/etc/NetworkManager/conf.d"), undo: .remove([Paths.networkManager])),
+      PlanStep(
+        "reload-network-manager", "Let NetworkManager read that",
+        .run(Command(["systemctl", "reload", "NetworkManager.service"])),
+        check: Script("! systemctl is-active -q NetworkManager.service").check()),
     ]
   }
 

@@ -48,6 +48,9 @@ enum Paths {
   /// containerd uses the first file by name, and others may have left theirs.
   static let network = "/etc/cni/net.d/00-easel.conflist"
 
+  static let networkManager = "/etc/NetworkManager/conf.d/90-easel.conf"
+  /// For a containerd whose unit names another configuration file.
+  static let containerdConfigDropIn = "/etc/systemd/system/containerd.service.d/90-easel-config.conf"
   static let adminConfig = "/etc/kubernetes/admin.conf"
   static let kubeletConfig = "/etc/kubernetes/kubelet.conf"
   static let manifests = "/etc/kubernetes/manifests"
