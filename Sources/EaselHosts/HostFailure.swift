@@ -73,7 +73,7 @@ package enum HostFailure: String, Sendable, Hashable, CaseIterable {
     case .sudoPasswordNeeded:
       return EaselError(
         .failed, .sudoPasswordNeeded, "sudo on \(host) asks for a password\(why)",
-        advice: "enter the credentials for \(host) in a terminal")
+        advice: "enter the credentials for \(host) in a terminal; to add it, give --ask-sudo-password")
     case .sudoPasswordWrong:
       return EaselError(.failed, .sudoPasswordWrong, "sudo on \(host) did not accept the password\(why)")
     case .sudoNotAllowed:
@@ -94,7 +94,7 @@ package enum HostFailure: String, Sendable, Hashable, CaseIterable {
 
   /// Classifies a closed connection by the exit status and messages of ssh or the agent.
   ///
-  /// The messages are those of OpenSSH (sshconnect.c, sshconnect2.c), sudo and the shells, in the C locale.
+  /// The messages are those of OpenSSH (sshconnect.c, sshconnect2.c), sudo, sudo-rs and the shells, in the C locale.
   package static func classify(_ status: ExitStatus, _ said: String) -> HostFailure {
     func has(_ words: String...) -> Bool { words.contains { said.contains($0) } }
     if has("REMOTE HOST IDENTIFICATION HAS CHANGED") { return .hostKeyChanged }
@@ -102,9 +102,20 @@ package enum HostFailure: String, Sendable, Hashable, CaseIterable {
     if has("Permission denied (", "Too many authentication failures", "no more authentication methods") {
       return .authenticationFailed
     }
-    if has("incorrect password attempt", "Sorry, try again") { return .sudoPasswordWrong }
-    if has("a password is required", "a terminal is required", "no tty present") { return .sudoPasswordNeeded }
-    if has("is not in the sudoers file", "is not allowed to execute", "may not run sudo") { return .sudoNotAllowed }
+    if has(
+      "incorrect password attempt", "Sorry, try again", "ncorrect authentication attempt",
+      "Authentication failed, try again")
+    {
+      return .sudoPasswordWrong
+    }
+    if has(
+      "a password is required", " terminal is required", "no tty present", "interactive authentication is required")
+    {
+      return .sudoPasswordNeeded
+    }
+    if has("is not in the sudoers file", "is not allowed to execute", "may not run ", "I'm afraid I can't do that") {
+      return .sudoNotAllowed
+    }
     if has("Exec format error", "cannot execute binary file") { return .wrongArchitecture }
     if has("No space left on device", "Disk quota exceeded") { return .diskFull }
     // The agent's message for an unknown subcommand.

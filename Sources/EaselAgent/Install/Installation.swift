@@ -33,7 +33,9 @@ package struct Installation: Sendable {
 
     [Service]
     Type=exec
-    ExecStart=\(layout.agent) runner
+    # SELinux lets a service leave the domain of systemd only through a program of the system, which env is.
+    ExecStart=/usr/bin/env \(layout.agent) runner
+    SyslogIdentifier=easel-agent
     Restart=always
     RestartSec=1
     # SIGTERM goes only to the runner: it finishes the running step and continues with the next one after a restart.

@@ -98,7 +98,7 @@ package struct AgentInstaller: Sendable {
     machine: String, user: String, address: String, digest: String, layout: InstallLayout
   ) {
     let script = """
-      echo machine=$(uname -m); echo user=$(id -un); echo address=$(echo $SSH_CONNECTION | cut -d ' ' -f 3); \
+      echo machine=$(uname -m); echo user=$(id -un); \(Self.printAddress); \
       echo digest=$(sha256sum \(path(.standard)) \(path(.readOnlyUsr)) 2>/dev/null | tail -n 1 | cut -c1-64); \
       if [ -e \(path(.readOnlyUsr)) ]; then echo prefix=\(InstallLayout.readOnlyUsr.rawValue); fi
       """
@@ -116,6 +116,14 @@ package struct AgentInstaller: Sendable {
       InstallLayout(prefix: values["prefix"])
     )
   }
+
+  /// Nodes need IPv4: after a login over IPv6, that of the same interface, or the host's first.
+  static let printAddress = #"""
+    PATH=$PATH:/usr/sbin:/sbin; reached=$(echo $SSH_CONNECTION | cut -d ' ' -f 3); other=; \#
+    case $reached in *:*) link=$(ip -o -6 address show to "${reached%\%*}" 2>/dev/null | awk '{print $2; exit}'); \#
+    other=$({ ip -o -4 address show dev "$link" | awk '{print $4}'; hostname -I | tr ' ' '\n'; } 2>/dev/null | grep -m 1 '^[0-9]*\.' | cut -d / -f 1) ;; esac; \#
+    echo address=${other:-$reached}
+    """#
 
   /// Returns the path of the copy on the host.
   private func upload(_ bytes: Data, _ digest: String) async throws -> String {
