@@ -123,6 +123,10 @@ extension KubeadmPlan {
     if [ -e "$upstreams" ]; then echo "KUBELET_RESOLVER_ARGS=--resolv-conf=$upstreams" >"$out/environment"; exit; fi
     file=$(sed -n 's/^resolvConf: *\(\/.*\)$/\1/p' "$kubelet/config.yaml")
     if grep -qsE '^[[:space:]]*nameserver[[:space:]]+[0-9a-fA-F:]' "${file:-$standard}"; then exit 0; fi
+    # The cluster's configuration names the first control plane's file, which this host may not have.
+    if grep -sE '^[[:space:]]*nameserver[[:space:]]+[0-9a-fA-F:]' "$standard" | grep -qvE '[[:space:]](127\.|::1$)'; then
+      echo "KUBELET_RESOLVER_ARGS=--resolv-conf=$standard" >"$out/environment"; exit
+    fi
     # CoreDNS does not start without a name server. The node refuses its queries at once, so only outside names fail.
     address=$(sed -n 's/.*--node-ip=\([0-9.]*\).*/\1/p' "$kubelet/kubeadm-flags.env")
     test -n "$address" && echo "nameserver $address" >"$out/resolv.conf" &&
