@@ -13,7 +13,7 @@ let applyCommand = CommandDefinition(
     .value(
       "filename", "FILE", "A YAML or JSON file, or a profile's folder; - is standard input", short: "f", repeats: true,
       completes: .files),
-    registryLoginOption,
+    registryLoginOption, proxyLoginOption,
   ] + clusterChangeOptions, formats: OutputFormat.all
 ) { invocation in
   var manifests = try readManifests(invocation, stores: !invocation.has("dry-run"))

@@ -8,6 +8,10 @@ let registryLoginOption = OptionDefinition.value(
   "A registry's login, from a file with USER:PASSWORD; - is standard input, or asks for it",
   repeats: true, completes: .files)
 
+let proxyLoginOption = OptionDefinition.value(
+  "proxy-login", "FILE", "The proxy's login, from a file with USER:PASSWORD; - is standard input, or asks for it",
+  completes: .files)
+
 /// The common settings of a new cluster. A file has all of them: docs/cluster-settings.md.
 let settingsOptions: [OptionDefinition] = [
   .value(
@@ -20,7 +24,7 @@ let settingsOptions: [OptionDefinition] = [
   .value("registry-mirror", "HOST=URL", "A mirror to try before a registry, such as docker.io", repeats: true),
   .value(
     "registry-ca", "HOST=FILE", "The certificate authority of a registry or a mirror", repeats: true, completes: .files),
-  registryLoginOption,
+  registryLoginOption, proxyLoginOption,
   .value(
     "image", "IMAGE", "An image that every node gets from the site's content; or the system of boxes, as NAME@NUMBER",
     repeats: true),
@@ -62,7 +66,7 @@ extension Cluster.Spec {
       }
       settings[registry: host].ca = PEM.text(of: certificates)
     }
-    for host in logins.byHost.keys.sorted() { settings[registry: host].login = true }
+    for host in logins.byHost.keys.sorted() { settings[login: host].login = true }
     settings.images = invocation.all("image").filter { OSImage.Reference($0) == nil }
     settings.apiServer.certSANs = list("cert-san")
     settings.kubelet.extraArgs = try pairs(invocation, "kubelet-arg")
@@ -76,9 +80,10 @@ struct RegistryLoginFiles {
 
   init(_ invocation: Invocation) throws {
     // Not `pairs`, nor the error of `readFile`: they would repeat a password that was given in the place of the file.
-    for value in invocation.all("registry-login") {
+    let proxy = Cluster.Settings.Proxy.loginHost
+    for value in invocation.all("registry-login") + invocation.all("proxy-login").map({ "\(proxy)=\($0)" }) {
       let parts = value.split(separator: "=", maxSplits: 1).map(String.init)
-      guard parts.count == 2, WebAddress.isHost(parts[0]), byHost[parts[0]] == nil else {
+      guard parts.count == 2, WebAddress.isHost(parts[0]) || parts[0] == proxy, byHost[parts[0]] == nil else {
         throw invocation.usage("--registry-login takes HOST=FILE, once for each registry")
       }
       let (host, file) = (parts[0], parts[1])
@@ -86,7 +91,8 @@ struct RegistryLoginFiles {
       guard let text = typed ?? (try? readFile(file)).map({ String(decoding: $0, as: UTF8.self).withoutByteOrderMark })
       else {
         throw EaselError(
-          .notFound, .fileUnreadable, "the file of --registry-login for \(host) cannot be read",
+          .notFound, .fileUnreadable,
+          "the file of \(host == proxy ? "--proxy-login" : "--registry-login for \(host)") cannot be read",
           advice: "give a file that contains USER:PASSWORD, or - to type it")
       }
       let login = text.split(whereSeparator: \.isNewline).filter { !$0.allSatisfy(\.isWhitespace) }.joined(
@@ -102,7 +108,7 @@ struct RegistryLoginFiles {
 
   /// Those that the settings use, by the name of their secret.
   func secrets(for settings: Cluster.Settings) -> [String: Secret] {
-    let used = settings.registries.filter(\.login).compactMap { registry in
+    let used = settings.logins.compactMap { registry in
       byHost[registry.host].map { (registry.loginSecret, $0) }
     }
     return Dictionary(used) { first, _ in first }
@@ -119,20 +125,25 @@ struct RegistryLoginFiles {
     for index in manifests.indices {
       guard var cluster = manifests[index].record.as(Cluster.self) else { continue }
       let known = snapshot.clusters.first(named: cluster.name)
-      for registry in cluster.spec.settings.registries where registry.login {
+      for registry in cluster.spec.settings.logins {
         guard let login = byHost[registry.host] else { continue }
         unused.remove(registry.host)
         sealed[cluster.name, default: [:]][registry.loginSecret] = login
-        guard let known, known.spec.settings[registry: registry.host].login else { continue }
+        guard let known, known.spec.settings[login: registry.host].login else { continue }
         if try site.send(MatchesLogin(cluster: known.name, name: registry.loginSecret, login: SentSecret(login))) {
           continue
         }
-        let revision = max(registry.loginRevision, known.spec.settings[registry: registry.host].loginRevision)
-        cluster.spec.settings[registry: registry.host].loginRevision = revision + 1
+        let revision = max(registry.loginRevision, known.spec.settings[login: registry.host].loginRevision)
+        cluster.spec.settings[login: registry.host].loginRevision = revision + 1
       }
       manifests[index].record = Record(cluster)
     }
     guard let host = unused.min() else { return sealed }
+    if host == Cluster.Settings.Proxy.loginHost {
+      throw EaselError(
+        .usage, .unknownRegistry, "--proxy-login is given, and no cluster in the files has a login for its proxy",
+        advice: "add to its spec.settings.proxy: login: true")
+    }
     throw EaselError(
       .usage, .unknownRegistry, "--registry-login names \(host), for which no cluster in the files has a login",
       advice: "add to its spec.settings.registries: {host: \"\(host)\", login: true}")

@@ -30,6 +30,13 @@ extension IntentRules {
         advice: "give it with: \(easel: "apply -f FILE --registry-login \(registry.host)=LOGIN-FILE")",
         field: "spec.settings.registries[\(index)].login")
     }
+    if reachesHosts != false, case let proxy = spec.settings[login: Cluster.Settings.Proxy.loginHost], proxy.login,
+      cluster.status.secrets[proxy.loginSecret] == nil
+    {
+      throw EaselError(
+        .refused, .loginMissing, "this site has no login for the proxy",
+        advice: "give it with: \(easel: "apply -f FILE --proxy-login LOGIN-FILE")", field: "spec.settings.proxy.login")
+    }
     // An abort returns to the former definition.
     let kept = used + (old?.settings.loginSecrets ?? [])
     let unused = cluster.status.secrets.keys.filter {

@@ -45,6 +45,12 @@ extension Cluster.Settings {
     package var http = ""
     package var https = ""
     package var noProxy: [String] = []
+    /// Whether it needs a login, and how often that was replaced, as for a registry.
+    package var login = false
+    package var loginRevision = 0
+
+    /// Stands for the proxy among the logins. No registry can have this name.
+    package static let loginHost = "PROXY"
 
     package init() {}
   }
@@ -109,5 +115,22 @@ extension Cluster.Settings {
     }
   }
 
-  package var loginSecrets: [String] { registries.filter(\.login).map(\.loginSecret) }
+  /// The login of a registry, or of the proxy in the form of one.
+  package subscript(login host: String) -> Registry {
+    get {
+      guard host == Proxy.loginHost else { return self[registry: host] }
+      var entry = Registry(host: host)
+      (entry.login, entry.loginRevision) = (proxy.login, proxy.loginRevision)
+      return entry
+    }
+    set {
+      guard host == Proxy.loginHost else { return self[registry: host] = newValue }
+      (proxy.login, proxy.loginRevision) = (newValue.login, newValue.loginRevision)
+    }
+  }
+
+  /// The registries and the proxy, as far as they need a login.
+  package var logins: [Registry] { (registries + [self[login: Proxy.loginHost]]).filter(\.login) }
+
+  package var loginSecrets: [String] { logins.map(\.loginSecret) }
 }

@@ -78,7 +78,7 @@ extension Cluster.Settings.Registry: Codable {
 }
 
 extension Cluster.Settings.Proxy: Codable {
-  private enum CodingKeys: String, CodingKey { case http, https, noProxy }
+  private enum CodingKeys: String, CodingKey { case http, https, noProxy, login, loginRevision }
 
   package init(from decoder: any Decoder) throws {
     let fields = try decoder.container(keyedBy: CodingKeys.self)
@@ -86,6 +86,8 @@ extension Cluster.Settings.Proxy: Codable {
     try fields.read(.http, into: &http)
     try fields.read(.https, into: &https)
     try fields.read(.noProxy, into: &noProxy)
+    try fields.read(.login, into: &login)
+    try fields.read(.loginRevision, into: &loginRevision)
   }
 
   package func encode(to encoder: any Encoder) throws {
@@ -93,6 +95,8 @@ extension Cluster.Settings.Proxy: Codable {
     try fields.write(.http, http, unless: "")
     try fields.write(.https, https, unless: "")
     try fields.write(.noProxy, noProxy, unless: [])
+    try fields.write(.login, login, unless: false)
+    try fields.write(.loginRevision, loginRevision, unless: 0)
   }
 }
 

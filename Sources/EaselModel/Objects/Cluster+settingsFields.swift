@@ -26,6 +26,9 @@ extension Cluster.Spec {
       fields.append(("settings.proxy.\(name)", url))
     }
     add("settings.proxy.noProxy", settings.proxy.noProxy)
+    if settings.proxy.login {
+      fields.append(("settings.proxy.login", "secret, revision \(settings.proxy.loginRevision)"))
+    }
     add("settings.dns.upstreams", settings.dns.upstreams)
     add("settings.kubelet.config", JSON.object(settings.kubelet.config))
     add("settings.kubelet.extraArgs", JSON.object(settings.kubelet.extraArgs.mapValues(JSON.string)))

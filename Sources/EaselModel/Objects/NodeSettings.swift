@@ -61,7 +61,7 @@ package struct NodeSettings: Codable, Sendable, Hashable {
       let registries = values.registries.map { list([$0.host, $0.ca, "\($0.plainHTTP)"] + $0.mirrors) }
       let proxy = list([values.proxy.http, values.proxy.https] + values.proxy.noProxy)
       return [.array(registries), proxy, .object(values.containerd.config)]
-    case .logins: return list(values.registries.filter(\.login).map { "\($0.host) \($0.loginRevision)" })
+    case .logins: return list(values.logins.map { "\($0.host) \($0.loginRevision)" })
     case .images: return list(images(for: role))
     case .kubelet: return [.object(values.kubelet.config), flags(values.kubelet.extraArgs)]
     case .dns: return list(values.dns.upstreams)

@@ -89,9 +89,9 @@ extension Cluster.Spec {
     if spec.controlPlane.schedulable == nil || NodeSettings(spec).schedulable == NodeSettings(standing).schedulable {
       spec.controlPlane.schedulable = standing.controlPlane.schedulable
     }
-    for (index, registry) in spec.settings.registries.enumerated() where registry.login {
-      let revision = standing.settings[registry: registry.host].loginRevision
-      spec.settings.registries[index].loginRevision = max(registry.loginRevision, revision)
+    for entry in spec.settings.logins {
+      spec.settings[login: entry.host].loginRevision = max(
+        entry.loginRevision, standing.settings[login: entry.host].loginRevision)
     }
     return spec
   }

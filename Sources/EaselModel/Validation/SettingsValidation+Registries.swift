@@ -41,7 +41,16 @@ extension SettingsValidation {
     for (name, url) in [("http", proxy.http), ("https", proxy.https)] where !url.isEmpty {
       checkURL(
         "spec.settings.proxy.\(name)", url, example: "http://proxy.example.com:3128",
-        login: "let the proxy admit the hosts by their addresses", &findings)
+        login: "give it with --proxy-login FILE; in a file also set spec.settings.proxy.login", &findings)
+    }
+    if proxy.login, proxy.http.isEmpty, proxy.https.isEmpty {
+      findings.add(
+        "spec.settings.proxy.login", .missingValue, "there is no proxy to log in to", advice: "give its URL too")
+    }
+    if !(0...1_000_000).contains(proxy.loginRevision) {
+      findings.add(
+        "spec.settings.proxy.loginRevision", .invalidValue, "\(proxy.loginRevision) is not a number from 0 to 1000000",
+        advice: "leave it out: --proxy-login sets it")
     }
     for (index, entry) in proxy.noProxy.enumerated() {
       let name = String(entry.dropFirst(entry.hasPrefix("*.") ? 2 : entry.hasPrefix(".") ? 1 : 0))

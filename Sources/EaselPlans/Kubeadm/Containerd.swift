@@ -107,6 +107,7 @@ extension KubeadmPlan {
       cat \(Paths.containerdConfig)
       if [ -e \(Paths.runtime)/containerd ]; then \(Paths.runtime)/containerd --version; fi
       if [ -e \(Paths.containerdProxy) ]; then cat \(Paths.containerdProxy); fi
+      if [ -e \(Paths.proxyEnvironment) ]; then cat \(Paths.proxyEnvironment); fi
     }
     write_stamp() { rm -f "$1" && (umask 077 && stamp >"$1"); }
 

@@ -18,7 +18,7 @@ extension KubeadmPlan {
         .write(FileSpec(path: Paths.member, text: memberFile)), undo: .remove([Paths.member])),
     ]
     steps += kernel()
-    steps += [writeLogins()] + containerd() + networkPlugins()
+    steps += writeLogins() + containerd() + networkPlugins()
     steps += try place(binaries: ContentIndex.versionedBinaries + ContentIndex.tools)
     steps += writeKubeletSettings() + kubeletUnit()
     steps += try importExtraImages() + importImages(for: layout.program("kubeadm"))

@@ -119,6 +119,10 @@ struct ClusterField: Sendable {
       "settings.proxy.noProxy", .form(.network, tr("No proxy for"), .list),
       tr("Hosts, domains and networks that are reached without the proxy.")),
     ClusterField(
+      "settings.proxy.login", .form(.network, tr("Proxy needs a login"), .flag),
+      tr("Whether the proxy needs a login, which is a secret of the site.")),
+    ClusterField("settings.proxy.loginRevision", .action(nil), tr("Easel raises it when the login is replaced.")),
+    ClusterField(
       "settings.dns.upstreams", .form(.network, tr("DNS servers"), .list),
       tr("Up to three addresses that CoreDNS forwards to. The default is the host's resolv.conf.")),
     ClusterField(

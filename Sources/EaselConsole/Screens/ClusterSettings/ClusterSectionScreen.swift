@@ -28,7 +28,7 @@ struct ClusterSectionScreen: FormScreen {
         keys: field.syntax.hint, placeholder: field.syntax == .file && value != .null ? tr("unchanged") : "",
         path: field.syntax == .file ? .input : nil)
     }
-    if section.kind == .registry { fields.append(RegistryLogin.field("")) }
+    if section.kind == .registry || section.kind == .network { fields.append(RegistryLogin.field("")) }
     if section.index != nil, !isNew {
       // Another name would be another entry.
       fields.removeFirst()
@@ -64,7 +64,8 @@ struct ClusterSectionScreen: FormScreen {
     let isRemoved = form.text(of: "remove") == "yes"
     guard var spec = try? section.applying(isRemoved ? nil : values, to: cluster.spec) else {
       throw EaselErrorText(
-        path: section.fields.last { $0.syntax == .json && values[$0.path] != nil }?.path ?? "",
+        path: section.fields.last { ($0.syntax == .json || $0.path.hasSuffix(".role")) && values[$0.path] != nil }?.path
+          ?? "",
         text: tr("this value does not have the form of the field"))
     }
     var secrets: [String: String] = [:]
@@ -74,6 +75,13 @@ struct ClusterSectionScreen: FormScreen {
         throw EaselErrorText(path: RegistryLogin.id, text: tr("required"))
       }
       secrets = try RegistryLogin.take(login, for: &spec.settings.registries[index], isReplacement: !isNew)
+    }
+    if section.kind == .network {
+      let (login, proxy) = (form.text(of: RegistryLogin.id), Cluster.Settings.Proxy.loginHost)
+      if login.isEmpty, spec.settings.proxy.login, values["settings.proxy.login"] != nil {
+        throw EaselErrorText(path: RegistryLogin.id, text: tr("required"))
+      }
+      secrets = try RegistryLogin.take(login, for: &spec.settings[login: proxy], isReplacement: true)
     }
     guard spec != cluster.spec else { throw EaselErrorText(path: "", text: tr("nothing has changed")) }
     if let error = ClusterValidation.check(
@@ -122,7 +130,7 @@ enum RegistryLogin {
   static func field(_ text: String) -> Field {
     Field(
       id, tr("Login"), .text(TextField(text, limit: 8192, isSecret: true)),
-      help: tr("USER:PASSWORD for the registry. It is stored encrypted and never shown."))
+      help: tr("USER:PASSWORD for the registry or proxy. It is stored encrypted and never shown."))
   }
 
   /// - Returns: the secret by its name; nothing for an empty text.

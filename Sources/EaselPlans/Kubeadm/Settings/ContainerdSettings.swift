@@ -26,13 +26,26 @@ extension KubeadmPlan {
         ])),
       removeRegistries(except: registriesWithFiles.map(\.host)),
     ] + registriesWithFiles.enumerated().flatMap { writeRegistry($1, number: $0 + 1) } + [
+      writeProxyEnvironment,
       .file("proxy", "containerd's proxy settings", at: Paths.containerdProxy, text: proxyDropIn),
       PlanStep("reload-proxy", "Reload systemd units", .reloadUnits),
     ]
   }
 
+  /// The secrets, which only a change of the logins needs.
+  func writeLogins() -> [PlanStep] {
+    let proxy = settings.values[login: Cluster.Settings.Proxy.loginHost]
+    guard proxy.login else { return [writeRegistryLogins()] }
+    let file = FileSpec(
+      path: Paths.proxyLogin, mode: 0o600, text: "{{secret:\(proxy.loginSecret)}}", secrets: [proxy.loginSecret])
+    return [
+      writeRegistryLogins(),
+      PlanStep("write-proxy-login", "Write the login for the proxy", .write(file), undo: .remove([Paths.proxyLogin])),
+    ]
+  }
+
   /// The store has each login as base64 of `user:password`, which is what `auth` takes.
-  func writeLogins() -> PlanStep {
+  private func writeRegistryLogins() -> PlanStep {
     let registries = settings.values.registries.filter(\.login)
     guard !registries.isEmpty else {
       return PlanStep("remove-logins", "Remove the registry logins, if any", .remove([Paths.containerdLogins]))
@@ -55,8 +68,11 @@ extension KubeadmPlan {
   func configureContainerd(_ input: SettingsInput) -> [PlanStep] {
     let rollback = Rollback(
       component: "containerd",
-      files: [Paths.containerdConfig, Paths.containerdBase, Paths.containerdLogins, Paths.containerdProxy])
-    return [saveHandEdits(containerdFiles), rollback.snapshot] + (input.parts.contains(.logins) ? [writeLogins()] : [])
+      files: [
+        Paths.containerdConfig, Paths.containerdBase, Paths.containerdLogins, Paths.containerdProxy, Paths.proxyLogin,
+        Paths.proxyEnvironment,
+      ])
+    return [saveHandEdits(containerdFiles), rollback.snapshot] + (input.parts.contains(.logins) ? writeLogins() : [])
       + writeContainerdSettings() + rollback.activate(Self.restartContainerd, timeLimitSeconds: 300)
       + [recordChecksums(containerdFiles)]
   }
@@ -148,7 +164,36 @@ extension KubeadmPlan {
     ]
     return Self.marker + "[Service]\n"
       + variables.filter { !$1.isEmpty }.map { "Environment=\"\($0)=\($1)\"\n" }.joined()
+      + (proxy.login ? "EnvironmentFile=\(Paths.proxyEnvironment)\n" : "")
   }
+
+  /// A unit's own variables can be read by every user, so the addresses with the login lie in a file.
+  private var writeProxyEnvironment: PlanStep {
+    let proxy = settings.values.proxy
+    guard proxy.login else {
+      return PlanStep(
+        "remove-proxy-login", "Remove the login for the proxy, if any",
+        .remove([Paths.proxyLogin, Paths.proxyEnvironment]))
+    }
+    return PlanStep(
+      "write-proxy-environment", "Add the login to the proxy's addresses",
+      .run(
+        Self.addProxyLogin.command([
+          Paths.proxyLogin, Paths.proxyEnvironment, "HTTP_PROXY=\(proxy.http)", "HTTPS_PROXY=\(proxy.https)",
+        ])),
+      check: .idempotent(because: "the same login gives the same file"))
+  }
+
+  /// Every byte is percent-encoded, except the colon after the user's name.
+  static let addProxyLogin = Script(
+    #"""
+    umask 077
+    login=$(base64 -d "$1" | od -An -v -tx1 | tr -d '\n' | sed 's/  */%/g; s/%3a/:/') && test -n "$login" || exit 1
+    file=$2; shift 2
+    for variable in "$@"; do
+      case $variable in *://*) printf '%s://%s@%s\n' "${variable%%://*}" "$login" "${variable#*://}" ;; esac
+    done >"$file.new" && mv -f "$file.new" "$file"
+    """#)
 
   // MARK: - Scripts
 

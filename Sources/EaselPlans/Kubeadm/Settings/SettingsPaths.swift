@@ -8,6 +8,8 @@ extension Paths {
   static let containerdBase = "\(settings)/containerd.toml"
   static let containerdLogins = "\(settings)/containerd-logins.toml"
   static let containerdProxy = "/etc/systemd/system/containerd.service.d/90-easel-proxy.conf"
+  static let proxyLogin = "\(settings)/proxy-login"
+  static let proxyEnvironment = "\(settings)/proxy.env"
   static let registries = "/etc/containerd/certs.d"
 
   static let kubeletConfiguration = "/var/lib/kubelet/config.yaml"
