@@ -25,6 +25,10 @@ package struct SettingsChange: Sendable, Hashable {
     case .kubelet: (.restart, "the kubelet restarts; containers keep running")
     case .dns: (.restart, "the kubelet restarts, then the pods of CoreDNS are replaced")
     case .certificate: (.reload, "the API server gets a new certificate; \(section)")
+    case .controllerManager, .scheduler, .etcd:
+      (.restart, "it restarts, and its section in the ConfigMap kubeadm-config is replaced")
+    case .kubeProxy: (.reload, "its ConfigMap and its pods are replaced")
+    case .files: (.reload, "listed files are written; for others, what they replaced is put back")
     case .apiServer: (.restart, "the API server restarts; \(section)")
     case .virtualIP:
       (
@@ -50,6 +54,11 @@ extension NodeSettings.Part {
     case .dns: "upstream DNS"
     case .certificate: "certificate names"
     case .apiServer: "API server settings"
+    case .controllerManager: "controller manager settings"
+    case .scheduler: "scheduler settings"
+    case .etcd: "etcd settings"
+    case .kubeProxy: "kube-proxy settings"
+    case .files: "files on hosts"
     case .virtualIP: "virtual IP"
     case .scheduling: "workloads on control planes"
     }

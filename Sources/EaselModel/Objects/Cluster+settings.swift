@@ -7,7 +7,12 @@ extension Cluster {
     package var dns = DNS()
     package var kubelet = Kubelet()
     package var apiServer = APIServer()
+    package var controllerManager = Component()
+    package var scheduler = Component()
+    package var etcd = Component()
+    package var kubeProxy = KubeProxy()
     package var containerd = Containerd()
+    package var files: [File] = []
     /// Images that every node gets from the site's content.
     package var images: [String] = []
 
@@ -79,6 +84,44 @@ extension Cluster.Settings {
     package var certSANs: [String] = []
 
     package init() {}
+  }
+
+  /// A static pod of the control planes.
+  package struct Component: Sendable, Hashable {
+    /// Flags, without their dashes.
+    package var extraArgs: [String: String] = [:]
+
+    package init() {}
+  }
+
+  package struct KubeProxy: Sendable, Hashable {
+    /// Fields of KubeProxyConfiguration.
+    package var config: [String: JSON] = [:]
+
+    package init() {}
+  }
+
+  /// A text file on the hosts. A component whose flag names it gets it mounted.
+  package struct File: Codable, Sendable, Hashable {
+    package var path: String
+    package var content: String
+    /// Octal digits; nil for 0644.
+    package var mode: String?
+    /// Nil for all hosts.
+    package var role: Machine.Role?
+
+    package init(path: String, content: String, mode: String? = nil, role: Machine.Role? = nil) {
+      (self.path, self.content, self.mode, self.role) = (path, content, mode, role)
+    }
+
+    /// Nil unless `mode` is three octal digits, with or without a zero before them.
+    package var permissions: UInt32? {
+      let digits = mode ?? "644"
+      guard digits.count == 3 || digits.count == 4 && digits.hasPrefix("0"), digits.allSatisfy(\.isNumber) else {
+        return nil
+      }
+      return UInt32(digits, radix: 8)
+    }
   }
 
   /// A path of the control-plane hosts that the API server sees.

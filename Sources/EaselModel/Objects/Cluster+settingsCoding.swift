@@ -27,7 +27,10 @@ extension JSON {
 }
 
 extension Cluster.Settings: Codable {
-  private enum CodingKeys: String, CodingKey { case registries, proxy, dns, kubelet, apiServer, containerd, images }
+  private enum CodingKeys: String, CodingKey {
+    case registries, proxy, dns, kubelet, apiServer, containerd, images, controllerManager, scheduler, etcd, kubeProxy,
+      files
+  }
 
   package init(from decoder: any Decoder) throws {
     let fields = try decoder.container(keyedBy: CodingKeys.self)
@@ -38,6 +41,11 @@ extension Cluster.Settings: Codable {
     try fields.read(.kubelet, into: &kubelet)
     try fields.read(.apiServer, into: &apiServer)
     try fields.read(.containerd, into: &containerd)
+    try fields.read(.controllerManager, into: &controllerManager)
+    try fields.read(.scheduler, into: &scheduler)
+    try fields.read(.etcd, into: &etcd)
+    try fields.read(.kubeProxy, into: &kubeProxy)
+    try fields.read(.files, into: &files)
     try fields.read(.images, into: &images)
   }
 
@@ -49,6 +57,11 @@ extension Cluster.Settings: Codable {
     try fields.write(.kubelet, kubelet, unless: Kubelet())
     try fields.write(.apiServer, apiServer, unless: APIServer())
     try fields.write(.containerd, containerd, unless: Containerd())
+    try fields.write(.controllerManager, controllerManager, unless: Component())
+    try fields.write(.scheduler, scheduler, unless: Component())
+    try fields.write(.etcd, etcd, unless: Component())
+    try fields.write(.kubeProxy, kubeProxy, unless: KubeProxy())
+    try fields.write(.files, files, unless: [])
     try fields.write(.images, images, unless: [])
   }
 }
@@ -173,6 +186,37 @@ extension Cluster.Settings.Volume: Codable {
 }
 
 extension Cluster.Settings.Containerd: Codable {
+  private enum CodingKeys: String, CodingKey { case config }
+
+  package init(from decoder: any Decoder) throws {
+    let fields = try decoder.container(keyedBy: CodingKeys.self)
+    self.init()
+    try fields.read(.config, into: &config)
+    config = config.mapValues(\.withWholeNumbers)
+  }
+
+  package func encode(to encoder: any Encoder) throws {
+    var fields = encoder.container(keyedBy: CodingKeys.self)
+    try fields.write(.config, config, unless: [:])
+  }
+}
+
+extension Cluster.Settings.Component: Codable {
+  private enum CodingKeys: String, CodingKey { case extraArgs }
+
+  package init(from decoder: any Decoder) throws {
+    let fields = try decoder.container(keyedBy: CodingKeys.self)
+    self.init()
+    try fields.read(.extraArgs, into: &extraArgs)
+  }
+
+  package func encode(to encoder: any Encoder) throws {
+    var fields = encoder.container(keyedBy: CodingKeys.self)
+    try fields.write(.extraArgs, extraArgs, unless: [:])
+  }
+}
+
+extension Cluster.Settings.KubeProxy: Codable {
   private enum CodingKeys: String, CodingKey { case config }
 
   package init(from decoder: any Decoder) throws {

@@ -38,6 +38,17 @@ extension Cluster.Spec {
       fields.append(("settings.apiServer.extraVolumes[\(volume.name)]", value))
     }
     add("settings.apiServer.certSANs", settings.apiServer.certSANs)
+    for (name, component) in [
+      ("controllerManager", settings.controllerManager), ("scheduler", settings.scheduler), ("etcd", settings.etcd),
+    ] {
+      add("settings.\(name).extraArgs", JSON.object(component.extraArgs.mapValues(JSON.string)))
+    }
+    add("settings.kubeProxy.config", JSON.object(settings.kubeProxy.config))
+    for file in settings.files {
+      let value =
+        "\(file.content.utf8.count) bytes (\(NodeSettings.digest(file.content).prefix(8))), mode \(file.mode ?? "0644")"
+      fields.append(("settings.files[\(file.path)]", value + (file.role.map { ", on \($0.words) hosts" } ?? "")))
+    }
     add("settings.containerd.config", JSON.object(settings.containerd.config))
     add("settings.images", settings.images)
     return fields

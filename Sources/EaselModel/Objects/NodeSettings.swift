@@ -3,9 +3,10 @@ package struct NodeSettings: Codable, Sendable, Hashable {
   /// What is applied separately. The raw values are stored in `status.settings` of machines.
   package enum Part: String, Codable, Sendable, Hashable, CaseIterable {
     case containerd, logins, images, kubelet, dns, certificate, apiServer, virtualIP, scheduling
+    case files, controllerManager, scheduler, etcd, kubeProxy
 
     package func applies(to role: Machine.Role) -> Bool {
-      role == .controlPlane || [.containerd, .logins, .images, .kubelet, .dns].contains(self)
+      role == .controlPlane || [.containerd, .logins, .images, .kubelet, .dns, .files].contains(self)
     }
   }
 
@@ -39,11 +40,14 @@ package struct NodeSettings: Codable, Sendable, Hashable {
     for part in Part.allCases where part.applies(to: role) {
       let value = value(of: part, for: role)
       guard value != standard.value(of: part, for: role) else { continue }
-      // FNV-1a
-      let hash = value.text.utf8.reduce(UInt64(0xcbf2_9ce4_8422_2325)) { ($0 ^ UInt64($1)) &* 0x100_0000_01b3 }
-      digests[part.rawValue] = String(hash, radix: 16)
+      digests[part.rawValue] = Self.digest(value.text)
     }
     return digests.isEmpty ? nil : digests
+  }
+
+  /// FNV-1a.
+  static func digest(_ text: String) -> String {
+    String(text.utf8.reduce(UInt64(0xcbf2_9ce4_8422_2325)) { ($0 ^ UInt64($1)) &* 0x100_0000_01b3 }, radix: 16)
   }
 
   /// The parts that a node with the given digests lacks.
@@ -63,12 +67,19 @@ package struct NodeSettings: Codable, Sendable, Hashable {
       return [.array(registries), proxy, .object(values.containerd.config)]
     case .logins: return list(values.logins.map { "\($0.host) \($0.loginRevision)" })
     case .images: return list(images(for: role))
-    case .kubelet: return [.object(values.kubelet.config), flags(values.kubelet.extraArgs)]
+    case .kubelet:
+      let named = files(for: role).filter { values.kubelet.extraArgs.values.contains($0.path) }.map {
+        JSON.string($0.content)
+      }
+      return .array([.object(values.kubelet.config), flags(values.kubelet.extraArgs)] + named)
     case .dns: return list(values.dns.upstreams)
     case .certificate: return list(certificateNames)
-    case .apiServer:
-      let volumes = values.apiServer.extraVolumes.map { list([$0.name, $0.hostPath, $0.mountPath, "\($0.readOnly)"]) }
-      return [flags(values.apiServer.extraArgs), .array(volumes)]
+    case .apiServer, .controllerManager, .scheduler, .etcd:
+      let component = component(part)
+      let volumes = component.extraVolumes.map { list([$0.name, $0.hostPath, $0.mountPath, "\($0.readOnly)"]) }
+      return [flags(component.extraArgs), .array(volumes)]
+    case .kubeProxy: return .object(values.kubeProxy.config)
+    case .files: return .array(files(for: role).map { list([$0.path, $0.content, "\($0.permissions ?? 0)"]) })
     case .virtualIP: return .string(virtualIP ?? "")
     case .scheduling: return .bool(schedulable)
     }

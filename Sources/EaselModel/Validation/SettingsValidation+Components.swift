@@ -55,6 +55,29 @@ extension SettingsValidation {
     }
   }
 
+  static func checkOtherComponents(_ settings: Cluster.Settings, _ findings: inout Findings) {
+    let shared = ["kubeconfig", "authentication-kubeconfig", "authorization-kubeconfig", "secure-port"]
+    let etcd = [
+      "name", "data-dir", "initial-cluster", "initial-cluster-state", "initial-advertise-peer-urls",
+      "advertise-client-urls", "listen-client-urls", "listen-peer-urls", "force-new-cluster", "cert-file", "key-file",
+      "trusted-ca-file",
+    ]
+    for (name, component, own) in [
+      (
+        "controllerManager", settings.controllerManager,
+        shared + ["allocate-node-cidrs", "cluster-cidr", "service-cluster-ip-range"]
+      ),
+      ("scheduler", settings.scheduler, shared), ("etcd", settings.etcd, etcd),
+    ] {
+      checkFlags("spec.settings.\(name).extraArgs", component.extraArgs, reserved: reserved(own), &findings)
+    }
+    let field = "spec.settings.kubeProxy.config"
+    checkTree(field, .object(settings.kubeProxy.config), &findings)
+    for name in ["apiVersion", "clusterCIDR", "kind"] where settings.kubeProxy.config[name] != nil {
+      refuse("\(field).\(name)", easelSetsIt, &findings)
+    }
+  }
+
   static func checkContainerd(_ containerd: Cluster.Settings.Containerd, _ findings: inout Findings) {
     let field = "spec.settings.containerd.config"
     let config = JSON.object(containerd.config)
@@ -89,7 +112,7 @@ extension SettingsValidation {
     findings.add(field, .reservedSetting, "it cannot be set: \(reason)", advice: "remove it")
   }
 
-  private static func isOneLine(_ text: String) -> Bool {
+  static func isOneLine(_ text: String) -> Bool {
     !text.unicodeScalars.contains { $0.drivesTerminals || [0xfeff, 0xfffe, 0xffff].contains($0.value) }
   }
 

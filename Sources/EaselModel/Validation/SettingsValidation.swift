@@ -10,6 +10,8 @@ package enum SettingsValidation {
     checkKubelet(values.kubelet, &findings)
     checkAPIServer(values.apiServer, &findings)
     checkContainerd(values.containerd, &findings)
+    checkOtherComponents(values, &findings)
+    checkFiles(values.files, &findings)
     for (index, image) in values.images.enumerated()
     where !((try? ImageReference(image)).map { WebAddress.isHost($0.registry) } ?? false) {
       findings.add(

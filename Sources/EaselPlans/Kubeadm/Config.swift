@@ -27,18 +27,14 @@ extension KubeadmPlan {
   }
 
   private func clusterDocument() -> [String] {
-    var lines = [
+    let lines = [
       "apiVersion: \(rules.apiVersion)", "kind: ClusterConfiguration", "clusterName: \(context.clusterName)",
       "kubernetesVersion: \(context.version)", "controlPlaneEndpoint: \(context.endpoint)",
       "imageRepository: \(content.imageRepository(for: context.version, arch: architecture))",
       "networking:", "  podSubnet: \(context.clusterPodCIDR)", "  serviceSubnet: \(context.serviceCIDR)",
       "  dnsDomain: cluster.local",
     ]
-    lines += apiServerSection
-    guard context.networkLayer == nil else { return lines }
-    // The site's store assigns the pod networks; the controller must not assign others.
-    return lines + ["controllerManager:", "  extraArgs:"]
-      + extraArguments([("allocate-node-cidrs", "false")], indent: "  ")
+    return lines + configuredPods.flatMap(section)
   }
 
   private func kubeletDocument() -> [String] {
@@ -52,19 +48,6 @@ extension KubeadmPlan {
 
   private var cgroupDriver: [String] {
     rules.takesCgroupDriver ? ["cgroupDriver: \(usesSystemdCgroups ? "systemd" : "cgroupfs")"] : []
-  }
-
-  private func proxyDocument() -> [String] {
-    var lines = [
-      "apiVersion: kubeproxy.config.k8s.io/v1alpha1", "kind: KubeProxyConfiguration", "mode: iptables",
-      "clusterCIDR: \(context.clusterPodCIDR)",
-    ]
-    if leavesConntrackAlone {
-      lines += [
-        "conntrack:", "  maxPerCore: 0", "  min: 0", "  tcpCloseWaitTimeout: 0s", "  tcpEstablishedTimeout: 0s",
-      ]
-    }
-    return lines
   }
 
   /// kubeadm join: the token, the hash of the CA and (for a control plane) the certificate key are inserted on the

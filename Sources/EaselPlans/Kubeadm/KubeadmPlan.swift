@@ -34,6 +34,15 @@ struct KubeadmPlan: Sendable {
     layout.kubectl(arguments, at: member.address, timeoutSeconds: timeoutSeconds)
   }
 
+  /// Without any credentials kubectl asks for a user name; servers since 1.19 take basic credentials for none at all.
+  func anonymousKubectl(_ server: String, _ arguments: [String]) -> [String] {
+    [
+      layout.program("kubectl"), "--kubeconfig=/dev/null", "--server=https://\(server)",
+      "--insecure-skip-tls-verify=true", "--username=nobody", "--password=none", "--cache-dir=\(Paths.kubectlCache)",
+      "--request-timeout=10s",
+    ] + arguments
+  }
+
   // MARK: - Rules that look at the host
 
   /// The systemd driver needs cgroups v2; the cgroupfs driver also works with v1 and hybrid hierarchies.

@@ -17,7 +17,7 @@ extension KubeadmPlan {
         "write-member", "Record the cluster that the host belongs to",
         .write(FileSpec(path: Paths.member, text: memberFile)), undo: .remove([Paths.member])),
     ]
-    steps += kernel()
+    steps += kernel() + (settings.files(for: member.role).isEmpty ? [] : writeFiles())
     steps += writeLogins() + containerd() + networkPlugins()
     steps += try place(binaries: ContentIndex.versionedBinaries + ContentIndex.tools)
     steps += writeKubeletSettings() + kubeletUnit()

@@ -9,6 +9,11 @@ extension TaskVerb {
   package static let issueCertificate = TaskVerb("issue-certificate")
   package static let configureAPIServer = TaskVerb("configure-api-server")
   package static let configureVirtualIP = TaskVerb("configure-virtual-ip")
+  package static let writeFiles = TaskVerb("write-files")
+  package static let configureControllerManager = TaskVerb("configure-controller-manager")
+  package static let configureScheduler = TaskVerb("configure-scheduler")
+  package static let configureEtcd = TaskVerb("configure-etcd")
+  package static let configureKubeProxy = TaskVerb("configure-kube-proxy")
   package static let configureScheduling = TaskVerb("configure-scheduling")
 }
 
@@ -47,12 +52,29 @@ extension TaskDefinition<SettingsInput, SettingsResult> {
     .configureAPIServer, "configure the API server of", .servicesRestart, seconds: 45, limit: 1500,
     pause: { item, planes in
       planes == 1 ? (45, "the API is unavailable for about 45 s while the API server of \(item) restarts") : nil
-    }, steps: { plan, _ in plan.configureAPIServer() })
+    }, steps: { plan, _ in plan.configure(.apiServer) })
 
   package static let configureVirtualIP = applying(
     .configureVirtualIP, "configure the virtual IP on", .settingsChange, seconds: 10
   ) { $0.configureVirtualIP($1) }
 
+  package static let writeFiles = applying(
+    .writeFiles, "write the definition's files on", .settingsChange, seconds: 1, steps: { plan, _ in plan.writeFiles() }
+  )
+  package static let configureControllerManager = applying(
+    .configureControllerManager, "configure the controller manager of", .servicesRestart, seconds: 20, limit: 1500,
+    steps: { plan, _ in plan.configure(.controllerManager) })
+  package static let configureScheduler = applying(
+    .configureScheduler, "configure the scheduler of", .servicesRestart, seconds: 20, limit: 1500,
+    steps: { plan, _ in plan.configure(.scheduler) })
+  package static let configureEtcd = applying(
+    .configureEtcd, "configure etcd on", .servicesRestart, seconds: 25, limit: 1800,
+    pause: { item, planes in
+      planes < 3 ? (25, "the API is unavailable for about 25 s while etcd restarts on \(item)") : nil
+    }, steps: { plan, _ in plan.configure(.etcd) })
+  package static let configureKubeProxy = applying(
+    .configureKubeProxy, "configure kube-proxy from", .settingsChange, seconds: 10, limit: 1200,
+    steps: { $0.configureKubeProxy($1) })
   package static let configureScheduling = applying(
     .configureScheduling, "update the taint of", .settingsChange, seconds: 1
   ) { plan, _ in plan.configureScheduling() }

@@ -20,6 +20,8 @@ extension TaskType {
     TaskDefinition.issueCertificate.type,
     TaskDefinition.configureAPIServer.type,
     TaskDefinition.configureVirtualIP.type,
+    TaskDefinition.writeFiles.type, TaskDefinition.configureControllerManager.type,
+    TaskDefinition.configureScheduler.type, TaskDefinition.configureEtcd.type, TaskDefinition.configureKubeProxy.type,
     TaskDefinition.configureScheduling.type,
     TaskDefinition.repairDNS.type,
     TaskDefinition.publish.type,

@@ -154,6 +154,30 @@ struct ClusterField: Sendable {
       "settings.apiServer.extraVolumes[].readOnly", .form(.volume, tr("Read-only"), .flag),
       tr("Whether the API server can only read it. Then the path must exist.")),
     ClusterField(
+      "settings.scheduler.extraArgs", .form(.components, tr("Scheduler flags"), .pairs),
+      tr("Flags of the schedulers, without their dashes.")),
+    ClusterField(
+      "settings.controllerManager.extraArgs", .form(.components, tr("Controller manager flags"), .pairs),
+      tr("Flags of the controller managers, without their dashes.")),
+    ClusterField(
+      "settings.etcd.extraArgs", .form(.components, tr("etcd flags"), .pairs),
+      tr("Flags of etcd's members, without their dashes.")),
+    ClusterField(
+      "settings.kubeProxy.config", .form(.components, tr("kube-proxy config"), .json),
+      tr("Fields of KubeProxyConfiguration.")),
+    ClusterField(
+      "settings.files[].path", .form(.file, tr("Path"), .text),
+      tr("The absolute path of a text file on the hosts. A component whose flag names it gets it mounted.")),
+    ClusterField(
+      "settings.files[].content", .form(.file, tr("Content from"), .file),
+      tr("Its text, which is no secret. The console reads it from a local file.")),
+    ClusterField(
+      "settings.files[].mode", .form(.file, tr("Mode"), .text),
+      tr("Three octal digits, in quotes. The default is 0644.")),
+    ClusterField(
+      "settings.files[].role", .form(.file, tr("Only on"), .text),
+      tr("control-plane or worker. The default is all hosts.")),
+    ClusterField(
       "variables", .form(.variables, tr("Variables"), .pairs),
       tr("The values of the profile's variables, except masked ones, which are secrets of the site.")),
     ClusterField(

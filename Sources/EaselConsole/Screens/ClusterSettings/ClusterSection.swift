@@ -4,7 +4,7 @@ internal import EaselTerminal
 /// The fields of a cluster that share a form: a group, or an entry of a list.
 struct ClusterSection {
   enum Kind: CaseIterable {
-    case controlPlane, pool, registry, network, nodes, apiServer, volume, variables, environment
+    case controlPlane, pool, registry, network, nodes, apiServer, volume, components, file, variables, environment
 
     var title: String {
       switch self {
@@ -15,6 +15,8 @@ struct ClusterSection {
       case .nodes: tr("Kubelet, containerd and images")
       case .apiServer: tr("API server")
       case .volume: tr("API server volume")
+      case .components: tr("Scheduler, controller manager, etcd and kube-proxy")
+      case .file: tr("File on hosts")
       case .variables: tr("Variables")
       case .environment: tr("Environment")
       }

@@ -8,7 +8,7 @@ extension KubeadmPlan {
     let authorities = PlanStep(
       "restore-keys", "Restore the certificate authorities and the key of service accounts",
       .run(Command(["tar", "-C", "/etc/kubernetes", "-xf", archive] + ClusterKeys.files)), check: isDone)
-    let files = ClusterKeys.files(of: settings.values.apiServer).map(\.path)
+    let files = ClusterKeys.files(of: settings.component(.apiServer)).map(\.path)
     guard !files.isEmpty else { return [authorities] + checkVolumes() }
     return [
       authorities,
@@ -20,7 +20,8 @@ extension KubeadmPlan {
 
   /// Without the keys of its time, the API server could not read the restored secrets.
   func checkEncryptionKeys(of archive: String, backup: String) -> [PlanStep] {
-    ClusterKeys.files(of: settings.values.apiServer).filter { $0.flag == "encryption-provider-config" }.map { _, path in
+    ClusterKeys.files(of: settings.component(.apiServer)).filter { $0.flag == "encryption-provider-config" }.map {
+      _, path in
       PlanStep(
         "check-encryption", "Check that the host has the backup's encryption keys",
         .require(

@@ -6,7 +6,7 @@ extension KubeadmPlan {
   /// The copies contain the cluster's keys, so only root can read the directory.
   func backup(_ input: BackupInput) -> [PlanStep] {
     let etcdctl = layout.etcdctl([])
-    let configured = ClusterKeys.files(of: settings.values.apiServer).flatMap { [$0.flag, $0.path] }
+    let configured = ClusterKeys.files(of: settings.component(.apiServer)).flatMap { [$0.flag, $0.path] }
     let tool = "\(repairTools)/etcdutl-backup"
     var steps = [
       PlanStep("make-backups", "Create the backup directory", .directory(path: Paths.backups, mode: 0o700)),

@@ -123,7 +123,7 @@ extension KubeadmPlan {
       PlanStep(
         "set-version", "Record the version that the control plane runs", .run(Self.setVersion.command(kubectl([]))),
         check: .idempotent(because: "it changes only a version that differs"), timeLimitSeconds: 120),
-    ]
+    ] + uploadSettings()
   }
 
   /// Defines `set_members NAME=URL,...`.

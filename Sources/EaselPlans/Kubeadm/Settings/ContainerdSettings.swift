@@ -244,7 +244,7 @@ extension KubeadmPlan {
 
 extension JSON {
   /// Objects are merged field by field; otherwise the other value wins.
-  fileprivate func merging(_ other: JSON) -> JSON {
+  func merging(_ other: JSON) -> JSON {
     guard let own = object, let others = other.object else { return other }
     return .object(own.merging(others) { $0.merging($1) })
   }

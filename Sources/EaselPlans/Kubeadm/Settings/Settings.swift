@@ -11,13 +11,18 @@ extension KubeadmPlan {
   /// In a reset, once the containers are gone.
   func removeSettings() -> [PlanStep] {
     [
-      releaseVirtualIP(), removeRegistries(),
+      releaseVirtualIP(), removeRegistries(), keepFiles([]),
       PlanStep("remove-settings", "Remove the cluster's settings", .remove([Paths.containerdProxy, Paths.settings])),
     ]
   }
 }
 
 extension PlanStep {
+  /// For a task that turns out to have nothing to do on its host.
+  static func nothing(_ title: String) -> PlanStep {
+    PlanStep("nothing", title, .wait(.reading(["true"]), everySeconds: 1))
+  }
+
   /// Writes a file; without a text, makes sure that it does not exist.
   static func file(_ name: String, _ what: String, at path: String, text: String?) -> PlanStep {
     guard let text else { return PlanStep("remove-\(name)", "Remove \(what), if any", .remove([path])) }

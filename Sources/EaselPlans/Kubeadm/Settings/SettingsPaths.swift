@@ -10,6 +10,7 @@ extension Paths {
   static let containerdProxy = "/etc/systemd/system/containerd.service.d/90-easel-proxy.conf"
   static let proxyLogin = "\(settings)/proxy-login"
   static let proxyEnvironment = "\(settings)/proxy.env"
+  static let replacedFiles = "\(settings)/files"
   static let registries = "/etc/containerd/certs.d"
 
   static let kubeletConfiguration = "/var/lib/kubelet/config.yaml"

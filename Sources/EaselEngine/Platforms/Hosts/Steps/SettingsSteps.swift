@@ -57,10 +57,14 @@ extension Stage {
   /// flags in the cluster, so it follows the task that tries them.
   fileprivate static let settingsTasks:
     [(task: TaskDefinition<SettingsInput, SettingsResult>, parts: [NodeSettings.Part], title: String)] = [
+      (.writeFiles, [.files], "writing the files"),
       (.configureContainerd, [.containerd, .logins], "configuring containerd"),
       (.importExtraImages, [.images], "importing images"),
       (.configureKubelet, [.kubelet, .dns], "configuring the kubelet"),
       (.configureAPIServer, [.apiServer], "configuring the API server"),
+      (.configureControllerManager, [.controllerManager], "configuring the controller manager"),
+      (.configureScheduler, [.scheduler], "configuring the scheduler"), (.configureEtcd, [.etcd], "configuring etcd"),
+      (.configureKubeProxy, [.kubeProxy], "configuring kube-proxy"),
       (.issueCertificate, [.certificate], "issuing the API server's certificate"),
       (.configureVirtualIP, [.virtualIP], "configuring the virtual IP"),
       (.configureScheduling, [.scheduling], "updating the taint"),
