@@ -27,6 +27,9 @@ package struct SettingsChange: Sendable, Hashable {
     case .certificate: (.reload, "the API server gets a new certificate; \(section)")
     case .controllerManager, .scheduler, .etcd:
       (.restart, "it restarts, and its section in the ConfigMap kubeadm-config is replaced")
+    case .encryptionKey: (.reload, "every control plane gets a new key")
+    case .encryption:
+      (.restart, "the API servers restart again, and every Secret is stored anew; this cannot be turned off")
     case .kubeProxy: (.reload, "its ConfigMap and its pods are replaced")
     case .files: (.reload, "listed files are written; for others, what they replaced is put back")
     case .apiServer: (.restart, "the API server restarts; \(section)")
@@ -59,6 +62,8 @@ extension NodeSettings.Part {
     case .etcd: "etcd settings"
     case .kubeProxy: "kube-proxy settings"
     case .files: "files on hosts"
+    case .encryptionKey: "key for Secrets"
+    case .encryption: "encryption of Secrets"
     case .virtualIP: "virtual IP"
     case .scheduling: "workloads on control planes"
     }

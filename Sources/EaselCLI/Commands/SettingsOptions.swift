@@ -17,6 +17,9 @@ let settingsOptions: [OptionDefinition] = [
   .value(
     "schedulable", "BOOL", "Whether workloads run on control planes (default: only without workers)",
     choices: ["true", "false"]),
+  .value(
+    "encrypt-secrets", "BOOL", "Whether Secrets are encrypted in etcd (default true); it cannot be turned off later",
+    choices: ["true", "false"]),
   .value("virtual-ip", "ADDRESS", "A free address of the control planes' subnet that survives any one of them"),
   .value("dns", "ADDRESS", "A name server that CoreDNS forwards to (default: those of the host)", repeats: true),
   .value("proxy", "URL", "The proxy for pulling images"),
@@ -48,6 +51,7 @@ extension Cluster.Spec {
     }
     controlPlane.schedulable = invocation.value("schedulable").map { $0 == "true" }
     controlPlane.virtualIP = invocation.value("virtual-ip")
+    settings.encryptSecrets = invocation.value("encrypt-secrets").map { $0 == "true" }
     settings.dns.upstreams = list("dns")
     if let url = invocation.value("proxy") { (settings.proxy.http, settings.proxy.https) = (url, url) }
     settings.proxy.noProxy = list("no-proxy")

@@ -102,6 +102,10 @@ extension DecisionState {
     // Settings stand only when every member has them.
     if let before = operation?.spec.before, standing.contains(where: { !missingParts(of: $0).isEmpty }) {
       spec.takeNodeSettings(of: before)
+      // An API server may have written encrypted Secrets already.
+      if standing.contains(where: { $0.status.settings?[NodeSettings.Part.encryption.rawValue] != nil }) {
+        spec.settings.encryptSecrets = true
+      }
     }
     return spec
   }

@@ -14,7 +14,7 @@ extension Workflow {
       .fetchContent,
       .chooseHosts,
       .checkCluster,
-      .configureControlPlanes,
+      .configureControlPlanes, .encryptSecrets,
       .configureWorkers,
       .restartDNS,
       .upgradeHostAgents(while: \.isUpgradeBackupDue),

@@ -13,6 +13,8 @@ extension Cluster {
     package var kubeProxy = KubeProxy()
     package var containerd = Containerd()
     package var files: [File] = []
+    /// Whether Secrets are encrypted in etcd. Nil for no; a new cluster gets true. It cannot be turned off again.
+    package var encryptSecrets: Bool?
     /// Images that every node gets from the site's content.
     package var images: [String] = []
 

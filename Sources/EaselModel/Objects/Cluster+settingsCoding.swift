@@ -29,7 +29,7 @@ extension JSON {
 extension Cluster.Settings: Codable {
   private enum CodingKeys: String, CodingKey {
     case registries, proxy, dns, kubelet, apiServer, containerd, images, controllerManager, scheduler, etcd, kubeProxy,
-      files
+      files, encryptSecrets
   }
 
   package init(from decoder: any Decoder) throws {
@@ -46,6 +46,7 @@ extension Cluster.Settings: Codable {
     try fields.read(.etcd, into: &etcd)
     try fields.read(.kubeProxy, into: &kubeProxy)
     try fields.read(.files, into: &files)
+    try fields.read(.encryptSecrets, into: &encryptSecrets)
     try fields.read(.images, into: &images)
   }
 
@@ -62,6 +63,7 @@ extension Cluster.Settings: Codable {
     try fields.write(.etcd, etcd, unless: Component())
     try fields.write(.kubeProxy, kubeProxy, unless: KubeProxy())
     try fields.write(.files, files, unless: [])
+    try fields.write(.encryptSecrets, encryptSecrets, unless: nil)
     try fields.write(.images, images, unless: [])
   }
 }

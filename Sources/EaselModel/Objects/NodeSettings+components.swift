@@ -1,5 +1,11 @@
 /// What the components get: the definition's own values, and those that other settings imply.
 extension NodeSettings {
+  package static let encryptionFlag = "encryption-provider-config"
+  /// Beside the cluster's other keys: the API server sees that folder, and every backup has it.
+  package static let encryptionFile = "/etc/kubernetes/pki/encryption.yaml"
+
+  package var encryptsSecrets: Bool { values.encryptSecrets == true }
+
   package func files(for role: Machine.Role) -> [Cluster.Settings.File] {
     values.files.filter { ($0.role ?? role) == role }
   }
@@ -9,6 +15,7 @@ extension NodeSettings {
     var component = part == .apiServer ? values.apiServer : Cluster.Settings.APIServer()
     let own = [Part.controllerManager: values.controllerManager, .scheduler: values.scheduler, .etcd: values.etcd][part]
     component.extraArgs.merge(own?.extraArgs ?? [:]) { $1 }
+    if part == .apiServer, encryptsSecrets { component.extraArgs[Self.encryptionFlag] = Self.encryptionFile }
     // kubeadm gives etcd no further volumes. A volume is named after the content, so a new content restarts the pod.
     for file in files(for: .controlPlane) where part != .etcd && component.extraArgs.values.contains(file.path) {
       guard !component.extraVolumes.contains(where: { $0.mountPath == file.path }) else { continue }

@@ -4,6 +4,8 @@ package struct NodeSettings: Codable, Sendable, Hashable {
   package enum Part: String, Codable, Sendable, Hashable, CaseIterable {
     case containerd, logins, images, kubelet, dns, certificate, apiServer, virtualIP, scheduling
     case files, controllerManager, scheduler, etcd, kubeProxy
+    /// The API server can read encrypted Secrets, and it writes them.
+    case encryptionKey, encryption
 
     package func applies(to role: Machine.Role) -> Bool {
       role == .controlPlane || [.containerd, .logins, .images, .kubelet, .dns, .files].contains(self)
@@ -78,6 +80,7 @@ package struct NodeSettings: Codable, Sendable, Hashable {
       let component = component(part)
       let volumes = component.extraVolumes.map { list([$0.name, $0.hostPath, $0.mountPath, "\($0.readOnly)"]) }
       return [flags(component.extraArgs), .array(volumes)]
+    case .encryptionKey, .encryption: return .bool(encryptsSecrets)
     case .kubeProxy: return .object(values.kubeProxy.config)
     case .files: return .array(files(for: role).map { list([$0.path, $0.content, "\($0.permissions ?? 0)"]) })
     case .virtualIP: return .string(virtualIP ?? "")

@@ -89,6 +89,11 @@ extension Cluster.Spec {
     if spec.controlPlane.schedulable == nil || NodeSettings(spec).schedulable == NodeSettings(standing).schedulable {
       spec.controlPlane.schedulable = standing.controlPlane.schedulable
     }
+    if spec.settings.encryptSecrets == nil
+      || NodeSettings(spec).encryptsSecrets == NodeSettings(standing).encryptsSecrets
+    {
+      spec.settings.encryptSecrets = standing.settings.encryptSecrets
+    }
     for entry in spec.settings.logins {
       spec.settings[login: entry.host].loginRevision = max(
         entry.loginRevision, standing.settings[login: entry.host].loginRevision)

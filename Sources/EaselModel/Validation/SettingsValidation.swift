@@ -12,6 +12,11 @@ package enum SettingsValidation {
     checkContainerd(values.containerd, &findings)
     checkOtherComponents(values, &findings)
     checkFiles(values.files, &findings)
+    if settings.encryptsSecrets, values.apiServer.extraArgs[NodeSettings.encryptionFlag] != nil {
+      findings.add(
+        "spec.settings.apiServer.extraArgs.\(NodeSettings.encryptionFlag)", .reservedSetting,
+        "it cannot be set together with encryptSecrets", advice: "remove one of them")
+    }
     for (index, image) in values.images.enumerated()
     where !((try? ImageReference(image)).map { WebAddress.isHost($0.registry) } ?? false) {
       findings.add(
@@ -67,6 +72,11 @@ package enum SettingsValidation {
         "spec.settings.containerd.config.root", .permanent,
         "it cannot be changed after creation: containerd would lose its images and containers",
         advice: "restore the former value")
+    }
+    if old.settings.encryptSecrets == true, new.settings.encryptSecrets == false {
+      findings.add(
+        "spec.settings.encryptSecrets", .permanent,
+        "it cannot be turned off: the stored Secrets would become unreadable", advice: "restore true")
     }
     // Settings are applied before an upgrade.
     if old.kubernetesVersion != new.kubernetesVersion {

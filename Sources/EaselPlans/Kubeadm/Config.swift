@@ -156,4 +156,6 @@ enum SecretName {
   static let joinToken = "join-token"
   static let certificateKey = "certificate-key"
   static let kubeconfig = "kubeconfig"
+  /// The whole EncryptionConfiguration.
+  static let encryption = "encryption-config"
 }

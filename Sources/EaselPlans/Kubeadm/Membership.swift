@@ -26,6 +26,9 @@ extension KubeadmPlan {
         undo: .remove([Paths.kubeadmConfig])),
       waitIfComplete(kubectl(["get", "--raw", "/readyz"])),
       clearHalfMade(initialized),
+    ]
+    steps += createEncryptionKey()
+    steps += [
       PlanStep(
         "init", "Initialize the first control plane", .run(Command(arguments)), check: initialized.check,
         undo: .run(Command(resetCommand)), timeLimitSeconds: 900),
@@ -56,6 +59,9 @@ extension KubeadmPlan {
           .reading(anonymousKubectl(context.endpoint, ["get", "--raw", "/readyz"])), everySeconds: 5),
         timeLimitSeconds: 300),
       clearHalfMade(joined),
+    ]
+    steps += receiveEncryptionKey(unless: joined.check)
+    steps += [
       PlanStep(
         "write-config", "Write the kubeadm configuration",
         .write(FileSpec(path: Paths.joinConfig, mode: 0o600, text: joinConfiguration(input), secrets: secrets)),

@@ -27,7 +27,7 @@ extension KubeadmPlan {
         check: .idempotent(because: "each run encrypts them with a new key, and the copy expires after two hours"),
         timeLimitSeconds: 120),
       PlanStep("remove-config", "Remove the configuration", .remove([Paths.mintConfig])),
-    ]
+    ] + captureEncryptionKey()
   }
 
   func readCredentials() -> [PlanStep] {

@@ -34,6 +34,7 @@ struct TaskOutput {
     // The plan may have taken minutes since the first secret was created.
     let end = now.adding(seconds: KubeadmPlan.secretSeconds - 300)
     outcome.secrets = [SecretName.joinToken: end, SecretName.certificateKey: end]
+    keepEncryptionKey()
     return JoinSecretsResult(caCertHash: join.hash)
   }
 

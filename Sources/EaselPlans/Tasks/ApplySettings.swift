@@ -14,6 +14,8 @@ extension TaskVerb {
   package static let configureScheduler = TaskVerb("configure-scheduler")
   package static let configureEtcd = TaskVerb("configure-etcd")
   package static let configureKubeProxy = TaskVerb("configure-kube-proxy")
+  package static let distributeEncryptionKey = TaskVerb("distribute-encryption-key")
+  package static let encryptSecrets = TaskVerb("encrypt-secrets")
   package static let configureScheduling = TaskVerb("configure-scheduling")
 }
 
@@ -22,6 +24,8 @@ package struct SettingsInput: TaskInput {
   package var parts: [NodeSettings.Part]
   /// Whether no other member has them yet.
   package var isFirst: Bool
+  /// True if all other control planes have them; only for `encrypt-secrets`.
+  package var isLast: Bool?
 
   package init(parts: [NodeSettings.Part], isFirst: Bool) { (self.parts, self.isFirst) = (parts, isFirst) }
 }
@@ -75,6 +79,14 @@ extension TaskDefinition<SettingsInput, SettingsResult> {
   package static let configureKubeProxy = applying(
     .configureKubeProxy, "configure kube-proxy from", .settingsChange, seconds: 10, limit: 1200,
     steps: { $0.configureKubeProxy($1) })
+  package static let distributeEncryptionKey = applying(
+    .distributeEncryptionKey, "write the key for Secrets on", .settingsChange, seconds: 1,
+    steps: { $0.distributeEncryptionKey($1) })
+  package static let encryptSecrets = applying(
+    .encryptSecrets, "begin to encrypt Secrets on", .servicesRestart, seconds: 20, limit: 2700,
+    pause: { item, planes in
+      planes == 1 ? (20, "the API is unavailable for about 20 s while the API server of \(item) restarts again") : nil
+    }, steps: { $0.encryptSecrets($1) })
   package static let configureScheduling = applying(
     .configureScheduling, "update the taint of", .settingsChange, seconds: 1
   ) { plan, _ in plan.configureScheduling() }
@@ -87,7 +99,10 @@ extension TaskDefinition<SettingsInput, SettingsResult> {
     Self(
       verb, words: words, impact: impact, timeLimitSeconds: limit, simulation: Simulation((seconds, 2)),
       plan: Plan(title: { context, _ in "\(words) \(context.here)" }, steps: steps),
-      read: { SettingsResult(savedEdits: $0.savedEdits) }, pause: pause,
+      read: { output in
+        output.keepEncryptionKey()
+        return SettingsResult(savedEdits: output.savedEdits)
+      }, pause: pause,
       succeeded: { task, site in
         site.noteSavedEdits(task.result?.savedEdits)
         site.updateMachine { machine in

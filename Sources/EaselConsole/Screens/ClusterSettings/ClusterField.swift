@@ -178,6 +178,9 @@ struct ClusterField: Sendable {
       "settings.files[].role", .form(.file, tr("Only on"), .text),
       tr("control-plane or worker. The default is all hosts.")),
     ClusterField(
+      "settings.encryptSecrets", .form(.security, tr("Encrypt Secrets"), .flag),
+      tr("Whether Secrets are encrypted in etcd. A new cluster has it; it can be turned on later, but not off.")),
+    ClusterField(
       "variables", .form(.variables, tr("Variables"), .pairs),
       tr("The values of the profile's variables, except masked ones, which are secrets of the site.")),
     ClusterField(

@@ -4,18 +4,20 @@ internal import EaselTerminal
 /// The fields of a cluster that share a form: a group, or an entry of a list.
 struct ClusterSection {
   enum Kind: CaseIterable {
-    case controlPlane, pool, registry, network, nodes, apiServer, volume, components, file, variables, environment
+    case controlPlane, pool, security, registry, network, nodes, apiServer, volume, components, file, variables,
+      environment
 
     var title: String {
       switch self {
       case .controlPlane: tr("Control plane")
       case .pool: tr("Pool")
+      case .security: tr("Security")
       case .registry: tr("Registry")
       case .network: tr("Proxy and DNS")
       case .nodes: tr("Kubelet, containerd and images")
       case .apiServer: tr("API server")
       case .volume: tr("API server volume")
-      case .components: tr("Scheduler, controller manager, etcd and kube-proxy")
+      case .components: tr("Scheduler, etcd and others")
       case .file: tr("File on hosts")
       case .variables: tr("Variables")
       case .environment: tr("Environment")

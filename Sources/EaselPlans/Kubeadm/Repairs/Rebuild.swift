@@ -55,7 +55,7 @@ extension KubeadmPlan {
               work + "/data/member", Self.etcdMember,
             ])),
           check: isComplete, timeLimitSeconds: 600)
-      ], at: index)
+      ], at: steps.firstIndex { $0.name == "create-encryption-key" } ?? index)
     return steps + [removeWorkDirectories]
   }
 

@@ -8,6 +8,11 @@ struct HostAdmission: PlatformAdmission {
     if cluster == nil, spec.controlPlane.endpoint == nil {
       spec.controlPlane.endpoint = "api.\(name).easel.internal:6443"
     }
+    if cluster == nil, spec.settings.encryptSecrets == nil,
+      spec.settings.apiServer.extraArgs[NodeSettings.encryptionFlag] == nil
+    {
+      spec.settings.encryptSecrets = true
+    }
     if cluster == nil, spec.controlPlane.schedulable == nil, spec.pools.allSatisfy({ $0.replicas == 0 }) {
       spec.controlPlane.schedulable = true
     }

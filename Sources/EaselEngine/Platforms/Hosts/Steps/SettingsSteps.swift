@@ -16,6 +16,19 @@ extension WorkflowStep {
       return Lane(name: pool?.name ?? "", limit: max(1, pool?.rollout.maxUnavailable ?? 1))
     }, expected: { !$0.settingsItems("configure-workers") { !$0.isControlPlane }.isEmpty }, Stage.settings())
 
+  /// Only once every API server can read what the first one writes: a control plane that was skipped holds it back.
+  static let encryptSecrets = WorkflowStep(
+    "encrypt-secrets", "Encrypt Secrets, one control plane after another",
+    items: { state in
+      let allCanRead = state.standingControlPlanes.allSatisfy {
+        !state.missingParts(of: $0).contains(where: [.encryptionKey, .apiServer].contains)
+      }
+      return allCanRead
+        ? state.settingsItems("encrypt-secrets") { state.missingParts(of: $0).contains(.encryption) } : []
+    },
+    expected: { state in state.joinedMachines.contains { state.missingParts(of: $0).contains(.encryption) } },
+    [Stage.applying([.encryption], by: .encryptSecrets, title: "encrypting Secrets")])
+
   static let restartDNS = restartingDNS("restart-dns", after: TaskVerb.configureKubelet.rawValue)
 
   /// In an abort, after the spec has returned to the former settings: the members that were given others follow it.
@@ -61,6 +74,7 @@ extension Stage {
       (.configureContainerd, [.containerd, .logins], "configuring containerd"),
       (.importExtraImages, [.images], "importing images"),
       (.configureKubelet, [.kubelet, .dns], "configuring the kubelet"),
+      (.distributeEncryptionKey, [.encryptionKey], "writing the key for Secrets"),
       (.configureAPIServer, [.apiServer], "configuring the API server"),
       (.configureControllerManager, [.controllerManager], "configuring the controller manager"),
       (.configureScheduler, [.scheduler], "configuring the scheduler"), (.configureEtcd, [.etcd], "configuring etcd"),
@@ -71,15 +85,20 @@ extension Stage {
     ]
 
   fileprivate static func settings(prefix: String = "") -> [Stage] {
-    settingsTasks.map { task, parts, title in
-      Stage(
-        name: prefix + task.verb.rawValue, title: title,
-        skip: .item("the machine's settings stay as they are until the definition is applied again"),
-        isDone: { state, item in state[item].map { !state.missingParts(of: $0).contains(where: parts.contains) } ?? true
-        },
-        gate: { state, item in state.hostGate(item, needsOperator: true) },
-        act: { state, item in state[item].map { state.apply(parts, to: $0, by: task) } ?? .done })
-    }
+    settingsTasks.map { applying($1, by: $0, title: $2, prefix: prefix) }
+  }
+
+  fileprivate static func applying(
+    _ parts: [NodeSettings.Part], by task: TaskDefinition<SettingsInput, SettingsResult>, title: String,
+    prefix: String = ""
+  ) -> Stage {
+    Stage(
+      name: prefix + task.verb.rawValue, title: title,
+      skip: .item("the machine's settings stay as they are until the definition is applied again"),
+      isDone: { state, item in state[item].map { !state.missingParts(of: $0).contains(where: parts.contains) } ?? true
+      },
+      gate: { state, item in state.hostGate(item, needsOperator: true) },
+      act: { state, item in state[item].map { state.apply(parts, to: $0, by: task) } ?? .done })
   }
 }
 
@@ -126,9 +145,15 @@ extension DecisionState {
     // An upgrade in the same change comes later.
     if let version = machine.status.componentVersion { placement.context?.version = version }
     let isFirst = standingControlPlanes.allSatisfy { missingParts(of: $0).contains(where: parts.contains) }
-    return .task(
-      TaskRequest(
-        task, SettingsInput(parts: parts, isFirst: isFirst), on: placement,
-        secrets: parts.contains(.logins) ? loginSecrets : []))
+    var input = SettingsInput(parts: parts, isFirst: isFirst)
+    if parts == [.encryption] {
+      input.isLast = standingControlPlanes.allSatisfy {
+        $0.uid == machine.uid || !missingParts(of: $0).contains(.encryption)
+      }
+    }
+    let key =
+      parts == [.encryptionKey] && !isFirst
+      ? nodeSettings.joinSecrets(for: .controlPlane).map(machine.spec.cluster.secret) : []
+    return .task(TaskRequest(task, input, on: placement, secrets: parts.contains(.logins) ? loginSecrets : key))
   }
 }
