@@ -29,7 +29,12 @@ package struct SettingsChange: Sendable, Hashable {
       (.restart, "it restarts, and its section in the ConfigMap kubeadm-config is replaced")
     case .encryptionKey: (.reload, "every control plane gets a new key")
     case .encryption:
-      (.restart, "the API servers restart again, and every Secret is stored anew; this cannot be turned off")
+      (.restart, "the API servers restart again, and every Secret is stored again; this cannot be turned off")
+    case .permissions:
+      (
+        .reload,
+        new.values.hardened ? "only root can read the files of Kubernetes" : "the modes of files stay as they are"
+      )
     case .kubeProxy: (.reload, "its ConfigMap and its pods are replaced")
     case .files: (.reload, "listed files are written; for others, what they replaced is put back")
     case .apiServer: (.restart, "the API server restarts; \(section)")
@@ -62,6 +67,7 @@ extension NodeSettings.Part {
     case .etcd: "etcd settings"
     case .kubeProxy: "kube-proxy settings"
     case .files: "files on hosts"
+    case .permissions: "permissions of files"
     case .encryptionKey: "key for Secrets"
     case .encryption: "encryption of Secrets"
     case .virtualIP: "virtual IP"

@@ -20,6 +20,7 @@ let settingsOptions: [OptionDefinition] = [
   .value(
     "encrypt-secrets", "BOOL", "Whether Secrets are encrypted in etcd (default true); it cannot be turned off later",
     choices: ["true", "false"]),
+  .flag("hardened", "Add the audit log and the other settings of the CIS benchmark"),
   .value("virtual-ip", "ADDRESS", "A free address of the control planes' subnet that survives any one of them"),
   .value("dns", "ADDRESS", "A name server that CoreDNS forwards to (default: those of the host)", repeats: true),
   .value("proxy", "URL", "The proxy for pulling images"),
@@ -51,6 +52,7 @@ extension Cluster.Spec {
     }
     controlPlane.schedulable = invocation.value("schedulable").map { $0 == "true" }
     controlPlane.virtualIP = invocation.value("virtual-ip")
+    settings.hardened = invocation.has("hardened")
     settings.encryptSecrets = invocation.value("encrypt-secrets").map { $0 == "true" }
     settings.dns.upstreams = list("dns")
     if let url = invocation.value("proxy") { (settings.proxy.http, settings.proxy.https) = (url, url) }

@@ -15,6 +15,8 @@ extension Cluster {
     package var files: [File] = []
     /// Whether Secrets are encrypted in etcd. Nil for no; a new cluster gets true. It cannot be turned off again.
     package var encryptSecrets: Bool?
+    /// Adds the audit log and the other settings of the CIS benchmark that harm no workload.
+    package var hardened = false
     /// Images that every node gets from the site's content.
     package var images: [String] = []
 

@@ -29,7 +29,7 @@ extension JSON {
 extension Cluster.Settings: Codable {
   private enum CodingKeys: String, CodingKey {
     case registries, proxy, dns, kubelet, apiServer, containerd, images, controllerManager, scheduler, etcd, kubeProxy,
-      files, encryptSecrets
+      files, encryptSecrets, hardened
   }
 
   package init(from decoder: any Decoder) throws {
@@ -47,6 +47,7 @@ extension Cluster.Settings: Codable {
     try fields.read(.kubeProxy, into: &kubeProxy)
     try fields.read(.files, into: &files)
     try fields.read(.encryptSecrets, into: &encryptSecrets)
+    try fields.read(.hardened, into: &hardened)
     try fields.read(.images, into: &images)
   }
 
@@ -64,6 +65,7 @@ extension Cluster.Settings: Codable {
     try fields.write(.kubeProxy, kubeProxy, unless: KubeProxy())
     try fields.write(.files, files, unless: [])
     try fields.write(.encryptSecrets, encryptSecrets, unless: nil)
+    try fields.write(.hardened, hardened, unless: false)
     try fields.write(.images, images, unless: [])
   }
 }

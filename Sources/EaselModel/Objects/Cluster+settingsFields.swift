@@ -51,6 +51,7 @@ extension Cluster.Spec {
     }
     add("settings.containerd.config", JSON.object(settings.containerd.config))
     add("settings.images", settings.images)
+    if settings.hardened { fields.append(("settings.hardened", "true")) }
     if settings.encryptSecrets == true { fields.append(("settings.encryptSecrets", "true")) }
     return fields
   }

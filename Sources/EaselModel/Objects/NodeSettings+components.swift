@@ -7,7 +7,7 @@ extension NodeSettings {
   package var encryptsSecrets: Bool { values.encryptSecrets == true }
 
   package func files(for role: Machine.Role) -> [Cluster.Settings.File] {
-    values.files.filter { ($0.role ?? role) == role }
+    (hardenedFiles + values.files).filter { ($0.role ?? role) == role }
   }
 
   /// The flags and volumes of a static pod: `apiServer`, `controllerManager`, `scheduler` or `etcd`.
@@ -15,6 +15,7 @@ extension NodeSettings {
     var component = part == .apiServer ? values.apiServer : Cluster.Settings.APIServer()
     let own = [Part.controllerManager: values.controllerManager, .scheduler: values.scheduler, .etcd: values.etcd][part]
     component.extraArgs.merge(own?.extraArgs ?? [:]) { $1 }
+    if values.hardened { harden(&component, part) }
     if part == .apiServer, encryptsSecrets { component.extraArgs[Self.encryptionFlag] = Self.encryptionFile }
     // kubeadm gives etcd no further volumes. A volume is named after the content, so a new content restarts the pod.
     for file in files(for: .controlPlane) where part != .etcd && component.extraArgs.values.contains(file.path) {

@@ -6,9 +6,11 @@ package struct NodeSettings: Codable, Sendable, Hashable {
     case files, controllerManager, scheduler, etcd, kubeProxy
     /// The API server can read encrypted Secrets, and it writes them.
     case encryptionKey, encryption
+    /// The modes and owners of a hardened cluster's files.
+    case permissions
 
     package func applies(to role: Machine.Role) -> Bool {
-      role == .controlPlane || [.containerd, .logins, .images, .kubelet, .dns, .files].contains(self)
+      role == .controlPlane || [.containerd, .logins, .images, .kubelet, .dns, .files, .permissions].contains(self)
     }
   }
 
@@ -73,7 +75,7 @@ package struct NodeSettings: Codable, Sendable, Hashable {
       let named = files(for: role).filter { values.kubelet.extraArgs.values.contains($0.path) }.map {
         JSON.string($0.content)
       }
-      return .array([.object(values.kubelet.config), flags(values.kubelet.extraArgs)] + named)
+      return .array([.object(kubeletConfig), flags(values.kubelet.extraArgs)] + named)
     case .dns: return list(values.dns.upstreams)
     case .certificate: return list(certificateNames)
     case .apiServer, .controllerManager, .scheduler, .etcd:
@@ -81,6 +83,7 @@ package struct NodeSettings: Codable, Sendable, Hashable {
       let volumes = component.extraVolumes.map { list([$0.name, $0.hostPath, $0.mountPath, "\($0.readOnly)"]) }
       return [flags(component.extraArgs), .array(volumes)]
     case .encryptionKey, .encryption: return .bool(encryptsSecrets)
+    case .permissions: return .bool(values.hardened)
     case .kubeProxy: return .object(values.kubeProxy.config)
     case .files: return .array(files(for: role).map { list([$0.path, $0.content, "\($0.permissions ?? 0)"]) })
     case .virtualIP: return .string(virtualIP ?? "")

@@ -88,7 +88,13 @@ package enum SettingsValidation {
   private static func checkVersion(
     _ version: KubernetesVersion, takes settings: Cluster.Settings, _ findings: inout Findings
   ) {
-    guard version.knownMinor.configAPI != .v1beta4, !settings.kubelet.config.isEmpty else { return }
+    guard version.knownMinor.configAPI != .v1beta4 else { return }
+    if settings.hardened {
+      findings.add(
+        "spec.settings.hardened", .versionTooOld, "it needs Kubernetes v1.31 or later, not \(version)",
+        advice: "upgrade first")
+    }
+    guard !settings.kubelet.config.isEmpty else { return }
     findings.add(
       "spec.settings.kubelet.config", .versionTooOld, "it needs Kubernetes v1.31 or later, not \(version)",
       advice: "use kubelet.extraArgs, or upgrade first")

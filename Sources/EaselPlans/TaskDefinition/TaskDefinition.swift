@@ -29,7 +29,9 @@ package struct TaskDefinition<Input: TaskInput, Output: TaskData>: Sendable {
         let input = try Self.input(stored, of: verb)
         try input.validate()
         return try HostPlan(
-          title: plan.title(builder.context, input), readOnly: isReadOnly, steps: try plan.steps(builder, input))
+          title: plan.title(builder.context, input), readOnly: isReadOnly,
+          steps: try plan.steps(builder, input)
+            + ([.joins, .servicesRestart].contains(impact) ? builder.restrictPermissions() : []))
       }
     }
     type = TaskType(

@@ -16,6 +16,7 @@ extension TaskVerb {
   package static let configureKubeProxy = TaskVerb("configure-kube-proxy")
   package static let distributeEncryptionKey = TaskVerb("distribute-encryption-key")
   package static let encryptSecrets = TaskVerb("encrypt-secrets")
+  package static let restrictPermissions = TaskVerb("restrict-permissions")
   package static let configureScheduling = TaskVerb("configure-scheduling")
 }
 
@@ -87,6 +88,11 @@ extension TaskDefinition<SettingsInput, SettingsResult> {
     pause: { item, planes in
       planes == 1 ? (20, "the API is unavailable for about 20 s while the API server of \(item) restarts again") : nil
     }, steps: { $0.encryptSecrets($1) })
+  package static let restrictPermissions = applying(
+    .restrictPermissions, "restrict the permissions of files on", .settingsChange, seconds: 1,
+    steps: { plan, _ in
+      plan.settings.values.hardened ? plan.restrictPermissions() : [.nothing("Keep the modes as they are")]
+    })
   package static let configureScheduling = applying(
     .configureScheduling, "update the taint of", .settingsChange, seconds: 1
   ) { plan, _ in plan.configureScheduling() }

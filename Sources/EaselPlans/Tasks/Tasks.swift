@@ -23,7 +23,7 @@ extension TaskType {
     TaskDefinition.writeFiles.type, TaskDefinition.configureControllerManager.type,
     TaskDefinition.configureScheduler.type, TaskDefinition.configureEtcd.type, TaskDefinition.configureKubeProxy.type,
     TaskDefinition.distributeEncryptionKey.type, TaskDefinition.encryptSecrets.type,
-    TaskDefinition.configureScheduling.type,
+    TaskDefinition.restrictPermissions.type, TaskDefinition.configureScheduling.type,
     TaskDefinition.repairDNS.type,
     TaskDefinition.publish.type,
     TaskDefinition.packAgent.type,

@@ -31,6 +31,9 @@ struct ClusterField: Sendable {
       "addOnProfiles", .action("cluster.change-profile"),
       tr("Profiles whose layers are installed after those of profile, in order.")),
     ClusterField(
+      "allowUntested", .action(nil),
+      tr("Lets kubernetesVersion be of the minor after the newest known one. --allow-untested sets it.")),
+    ClusterField(
       "kubernetesVersion", .action("cluster.upgrade"),
       tr("An exact version such as v1.34.2. It rises by at most one minor version at a time.")),
     ClusterField(
@@ -180,6 +183,9 @@ struct ClusterField: Sendable {
     ClusterField(
       "settings.encryptSecrets", .form(.security, tr("Encrypt Secrets"), .flag),
       tr("Whether Secrets are encrypted in etcd. A new cluster has it; it can be turned on later, but not off.")),
+    ClusterField(
+      "settings.hardened", .form(.security, tr("Hardened"), .flag),
+      tr("Adds the audit log and the other settings of the CIS benchmark.")),
     ClusterField(
       "variables", .form(.variables, tr("Variables"), .pairs),
       tr("The values of the profile's variables, except masked ones, which are secrets of the site.")),

@@ -19,7 +19,7 @@ extension KubeadmPlan {
   }
 
   var kubeletSettingsPatch: PlanStep {
-    let config = settings.values.kubelet.config
+    let config = settings.kubeletConfig
     return .file(
       "kubelet-config", "the cluster's kubelet settings", at: Paths.kubeletSettingsPatch,
       text: config.isEmpty ? nil : JSON.object(config).text + "\n")
@@ -49,7 +49,7 @@ extension KubeadmPlan {
 
   /// After init or join: the kubelet starts in spite of a misspelt field.
   func checkKubeletSettings() -> [PlanStep] {
-    guard !settings.values.kubelet.config.isEmpty else { return [] }
+    guard !settings.kubeletConfig.isEmpty else { return [] }
     return [
       PlanStep(
         "check-kubelet-settings", "Check that the kubelet knows the fields of its settings",

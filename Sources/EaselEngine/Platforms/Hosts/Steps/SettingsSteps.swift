@@ -21,7 +21,7 @@ extension WorkflowStep {
     "encrypt-secrets", "Encrypt Secrets, one control plane after another",
     items: { state in
       let allCanRead = state.standingControlPlanes.allSatisfy {
-        !state.missingParts(of: $0).contains(where: [.encryptionKey, .apiServer].contains)
+        !state.missingParts(of: $0).contains { $0 == .encryptionKey || $0 == .apiServer }
       }
       return allCanRead
         ? state.settingsItems("encrypt-secrets") { state.missingParts(of: $0).contains(.encryption) } : []
@@ -82,6 +82,7 @@ extension Stage {
       (.issueCertificate, [.certificate], "issuing the API server's certificate"),
       (.configureVirtualIP, [.virtualIP], "configuring the virtual IP"),
       (.configureScheduling, [.scheduling], "updating the taint"),
+      (.restrictPermissions, [.permissions], "restricting permissions"),
     ]
 
   fileprivate static func settings(prefix: String = "") -> [Stage] {
