@@ -77,9 +77,11 @@ extension Pull {
       try pull.patience.read(file.title, from: pull.sources.addresses(of: file.place), sink: { _ in }) {
         address, _, _ in
         let response = try pull.http.send(HTTPClient.Request(url: address, isHead: true))
-        // Some signed addresses allow only GET: then the length is unknown.
+        // Some signed addresses and proxies allow only GET: then the length is unknown.
         let failure = HTTPFailure(url: address, response)
-        if !response.isSuccess, failure.isTransient || response.status == 404 { throw failure }
+        if !response.isSuccess, failure.isTransient && response.status != 501 || response.status == 404 {
+          throw failure
+        }
         length = response.isSuccess ? response.length : nil
       }
       return Download(source: .file(file, sha256: sha256, size: length), items: items)

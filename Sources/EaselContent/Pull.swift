@@ -40,7 +40,7 @@ package struct Pull: Sendable {
   ) {
     self.init(
       versions: versions, architectures: architectures, sources: sources,
-      http: HTTPClient(certificates: sources.certificates), logins: RegistryLogins(environment: environment))
+      http: sources.client, logins: RegistryLogins(environment: environment))
   }
 
   /// - Parameter item: one of the step `fetch-content`.
@@ -124,7 +124,7 @@ package struct Pull: Sendable {
     let missing = (downloads + likely).filter { !store.lookup.isHere($0) }
     for file in profileFiles { try writer.add(file) }
     let table = VersionTable.current
-    if !exact.isEmpty { try writer.add(table.bytes, as: table.item) }
+    if !exact.isEmpty, !here.contains(table.item) { try writer.add(table.bytes, as: table.item) }
     try store.checkSpace(missing)
     _ = try threads.map(missing, store.fetch)
 
@@ -251,6 +251,9 @@ package struct Pull: Sendable {
         try sink(part)
       }
       guard response.isSuccess else { throw HTTPFailure(url: address, response) }
+      if response.isWebPage, String(decoding: bytes, as: UTF8.self).trimmed.hasPrefix("<") {
+        throw HTTPFailure.webPage(address)
+      }
     }
     return String(decoding: bytes, as: UTF8.self)
   }

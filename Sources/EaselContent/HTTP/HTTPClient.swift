@@ -19,6 +19,19 @@ package final class HTTPClient: Sendable {
     }
   }
 
+  /// Takes the place of the environment's.
+  package struct Proxy: Sendable {
+    var url: String
+    /// Hosts and domains that are reached directly.
+    var exceptions: [String]
+
+    /// Empty, which means none to libcurl, for an exception.
+    func url(for address: String) -> String {
+      let name = "." + host(of: address).prefix { $0 != ":" }
+      return exceptions.contains { name.hasSuffix("." + $0.drop { $0 == "*" || $0 == "." }) } ? "" : url
+    }
+  }
+
   package struct Request {
     package var url: String
     package var headers: [String] = []
@@ -40,6 +53,7 @@ package final class HTTPClient: Sendable {
     var isHead = false
     /// What of the file is there already; the rest is delivered, also by servers that know no ranges.
     var offset: Int64 = 0
+    fileprivate var proxy: String?
 
     package init(url: String) { self.url = url }
 
@@ -52,24 +66,32 @@ package final class HTTPClient: Sendable {
     package var status = 0
     /// By their names in lower case; the last one of a name, except for several `www-authenticate`, which are joined.
     package var headers: [String: String] = [:]
+    /// The address that answered, if a redirect led to another server.
+    var redirectedTo: String?
+
     package var isSuccess: Bool { (200..<300).contains(status) }
+    /// A login portal, or a proxy that blocks, sends a page whatever was asked for.
+    var isWebPage: Bool { headers["content-type"]?.hasPrefix("text/html") == true }
     var length: Int64? { headers["content-length"].flatMap { Int64($0) } }
   }
 
   private let limits: Limits
   private let certificates: String?
+  private let proxy: Proxy?
   /// Connections that nobody uses now.
   private let idle = Mutex<[Connection]>([])
 
   /// - Parameter certificates: a file of trusted certificates instead of the host's.
-  package init(certificates: String? = nil, limits: Limits = Limits()) {
-    (self.certificates, self.limits) = (certificates, limits)
+  package init(certificates: String? = nil, proxy: Proxy? = nil, limits: Limits = Limits()) {
+    (self.certificates, self.proxy, self.limits) = (certificates, proxy, limits)
   }
 
   /// Sends a request. `sink` takes the bytes of the answer; what it throws ends the request and is thrown on.
   ///
   /// - Returns: the answer's status and headers, whatever the status.
   package func send(_ request: Request, sink: (UnsafeRawBufferPointer) throws -> Void = { _ in }) throws -> Response {
+    var request = request
+    request.proxy = proxy?.url(for: request.url)
     let connection = try idle.withLock { $0.popLast() } ?? Connection()
     defer { idle.withLock { $0.append(connection) } }
     return try withoutActuallyEscaping(sink) { sink in
@@ -135,7 +157,9 @@ private final class Connection: @unchecked Sendable {
     _ request: HTTPClient.Request, _ certificates: String?, _ limits: HTTPClient.Limits, _ exchange: Exchange,
     _ body: (inout ccurl_request) -> Result
   ) -> Result? {
-    let texts = [request.url, certificates, request.login, request.signature, request.body, request.upload?.method]
+    let texts = [
+      request.url, certificates, request.login, request.signature, request.body, request.upload?.method, request.proxy,
+    ]
     return withCStrings(texts.map { $0 ?? "" }) { values in
       withCStrings(request.headers) { headers in
         func text(_ index: Int) -> UnsafePointer<CChar>? { texts[index] == nil ? nil : UnsafePointer(values[index]) }
@@ -153,6 +177,7 @@ private final class Connection: @unchecked Sendable {
               Exchange.from(context)?.body(UnsafeRawBufferPointer(start: bytes, count: count)) ?? false
             })
           (call.route.insecure, call.route.any_name) = (request.isInsecure, request.acceptsAnyName)
+          call.route.proxy = text(6)
           guard let upload = request.upload else { return body(&call) }
           return upload.bytes.withUnsafeBytes { bytes in
             (call.body, call.body_size) = (bytes.baseAddress, Int64(bytes.count))
@@ -186,7 +211,9 @@ private final class Exchange {
     let line = String(decoding: bytes, as: UTF8.self).trimmed
     if line.hasPrefix("HTTP/") {
       // Each redirect brings headers of its own.
+      let target = response.headers["location"].flatMap { $0.contains("://") ? $0 : nil } ?? response.redirectedTo
       response = HTTPClient.Response(status: line.split(separator: " ").dropFirst().first.flatMap { Int($0) } ?? 0)
+      response.redirectedTo = target
       surplus = response.status == 200 ? offset : 0
       return true
     }

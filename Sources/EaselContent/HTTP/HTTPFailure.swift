@@ -15,6 +15,36 @@ struct HTTPFailure: Error, CustomStringConvertible {
     (self.url, self.reason, self.isTransient) = (url, reason, isTransient)
   }
 
+  static let webPageReason = "a web page came instead"
+
+  static func webPage(_ url: String) -> HTTPFailure { HTTPFailure(url: url, reason: webPageReason, isTransient: false) }
+
+  /// What to do about it; nil where the cause is not known.
+  var advice: Advice? {
+    let server = host(of: url)
+    switch status {
+    case 403 where server == "api.github.com", 429 where server == "api.github.com":
+      return
+        "GitHub answers only some requests an hour: repeat the command later, set EASEL_GITHUB_TOKEN, or name a mirror in sources.yaml"
+    case 401:
+      return isRegistry
+        ? "log in with: docker login \(server)" : "put the login into the mirror's address in sources.yaml"
+    case 407: return "put the login into the proxy's address: proxy: http://USER:PASSWORD@HOST:PORT in sources.yaml"
+    case 429:
+      return
+        "\(server) limits its requests: \(isRegistry ? "log in with docker login, " : "")name a mirror in sources.yaml, or wait"
+    default: break
+    }
+    if reason == Self.webPageReason {
+      return "a login portal or a proxy has answered: open \(server) in a browser to see what it wants"
+    }
+    guard status == nil, reason.lowercased().contains("certificate") else { return nil }
+    return
+      "if a proxy inspects TLS, or the server has a private authority, name its certificate with certificates: FILE in sources.yaml"
+  }
+
+  private var isRegistry: Bool { url.contains("/v2/") || url.contains("scope=") }
+
   /// An answer that is no success.
   init(url: String, _ response: HTTPClient.Response) {
     let status = response.status

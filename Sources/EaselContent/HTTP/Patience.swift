@@ -70,13 +70,11 @@ struct Patience: Sendable {
 
   private static func error(_ what: String, _ failures: [HTTPFailure]) -> EaselError {
     let isNetwork = failures.allSatisfy(\.isTransient)
-    let isLimited = failures.contains { host(of: $0.url) == "api.github.com" && [403, 429].contains($0.status) }
     return EaselError(
       .failed, .downloadFailed, "fetching \(what): " + failures.map(\.description).joined(separator: "; "),
-      advice: isLimited
-        ? "GitHub answers only some requests an hour: repeat the command later, set EASEL_GITHUB_TOKEN, or name a mirror in sources.yaml"
-        : isNetwork
-          ? "check network and proxy (https_proxy), then repeat the command: it resumes where it stopped"
-          : "check the version, and the addresses in sources.yaml")
+      advice: failures.lazy.compactMap(\.advice).first
+        ?? (isNetwork
+          ? "check the network and the proxy (https_proxy, or proxy: in sources.yaml), then repeat the command: it resumes where it stopped"
+          : "check the version, and the addresses in sources.yaml"))
   }
 }

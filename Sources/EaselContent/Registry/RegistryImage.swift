@@ -36,6 +36,7 @@ struct RegistryImage: Sendable {
           }
           try sink(part)
         }
+        if response.isWebPage { throw HTTPFailure.webPage(address) }
         type = response.headers["content-type"].map { String($0.prefix { $0 != ";" }).trimmed } ?? ""
       }
       let found = "sha256:" + SHA256.hex(bytes)

@@ -9,6 +9,8 @@ package struct Sources: Sendable {
     var mirrors: [String: [String]]?
     var tools: [String: String]?
     var certificates: String?
+    var proxy: String?
+    var noProxy: [String]?
   }
 
   /// The mirrors of a host, or of a path on it, in order; no other address is used.
@@ -18,11 +20,17 @@ package struct Sources: Sendable {
   /// A file of trusted certificates in PEM format, instead of the host's.
   private(set) var certificates: String?
 
+  private(set) var proxy: HTTPClient.Proxy?
+
   package init() {}
+
+  /// The engine has its own environment under a unit, so only the file's proxy is sure to apply.
+  var client: HTTPClient { HTTPClient(certificates: certificates, proxy: proxy) }
 
   /// Reads the given file, or the first that exists of `$XDG_CONFIG_HOME/easel/sources.yaml` and
   /// `/etc/easel/sources.yaml`.
   package init(file given: String?, environment: [String: String]) throws {
+    certificates = environment["SSL_CERT_FILE"].flatMap { $0.isEmpty ? nil : $0 }
     let home = environment["HOME"] ?? "/root"
     let config = environment["XDG_CONFIG_HOME"].flatMap { $0.hasPrefix("/") ? $0 : nil } ?? home + "/.config"
     let usual = ["\(config)/easel/sources.yaml", "/etc/easel/sources.yaml"]
@@ -31,7 +39,13 @@ package struct Sources: Sendable {
       throw EaselError(.notFound, .sourcesUnreadable, "it does not exist or cannot be read", file: file)
     }
     guard let read = try YAMLReader.value(File.self, bytes: data, file: file) else { return }
-    (mirrors, tools, certificates) = (read.mirrors ?? [:], read.tools ?? [:], read.certificates)
+    (mirrors, tools, certificates) = (read.mirrors ?? [:], read.tools ?? [:], read.certificates ?? certificates)
+    proxy = read.proxy.map { HTTPClient.Proxy(url: $0, exceptions: read.noProxy ?? []) }
+    if let url = read.proxy, WebAddress(url.withoutLogin) == nil {
+      throw EaselError(
+        .usage, .invalidURL, "the proxy is not an http or https URL",
+        advice: "for example: proxy: http://proxy.example.com:3128", field: "proxy", file: file)
+    }
     for (name, version) in tools where !Toolset.names.contains(name) || KubernetesVersion(version) == nil {
       throw EaselError(
         .usage, .invalidValue, "\(name): \(version) is not a known tool with a version such as v1.2.3",

@@ -57,7 +57,10 @@ struct Upstream: Sendable {
       }
       let estimate = try estimate(item, images)
       if estimate.size == 0 { return "\(what): all of it is here" }
-      return "\(what): about \(megabytes(estimate.size)) from \(estimate.hosts.joined(separator: ", "))"
+      let redirects =
+        estimate.hosts.contains(where: ["dl.k8s.io", "github.com", "registry.k8s.io"].contains)
+        ? ", and the hosts that these redirect to" : ""
+      return "\(what): about \(megabytes(estimate.size)) from \(estimate.hosts.joined(separator: ", "))\(redirects)"
     }
   }
 

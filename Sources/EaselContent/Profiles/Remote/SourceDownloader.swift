@@ -96,7 +96,9 @@ struct SourceDownloader {
           url.hasPrefix("\(repository.url.prefix { $0 != ":" })://") && host(of: url) == host(of: repository.url)
         if isSameServer || repository.passesLogin { request.login = repository.login }
         if isSameServer { request.isInsecure = repository.isInsecure }
-        if isSameServer, let certificates = repository.certificates { http = HTTPClient(certificates: certificates) }
+        if isSameServer, let certificates = repository.certificates {
+          http = HTTPClient(certificates: certificates, proxy: pull.sources.proxy)
+        }
       }
       let response = try http.send(request, sink: sink)
       guard response.isSuccess || response.status == 416 else { throw HTTPFailure(url: address, response) }
