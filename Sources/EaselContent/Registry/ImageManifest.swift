@@ -6,6 +6,12 @@ struct ImageManifest: Decodable {
     struct Platform: Codable, Hashable {
       var architecture: String
       var os: String
+      var variant: String?
+
+      /// Whether containerd on any processor of an architecture takes it.
+      func isBaseline(of arch: String) -> Bool {
+        os == "linux" && architecture == arch && ["", "v1", "v8"].contains(variant ?? "")
+      }
     }
 
     var mediaType: String?

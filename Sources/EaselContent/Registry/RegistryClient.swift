@@ -73,6 +73,17 @@ final class RegistryClient: Sendable {
       }
       let response = try http.send(request, sink: sink)
       if response.isSuccess || response.status == status { return response }
+      // libcurl gives another server no header of ours, so one that wants a token of its own is asked directly.
+      if response.status == 401, let target = response.redirectedTo, !target.hasPrefix(origin + "/"),
+        let challenge = response.headers["www-authenticate"],
+        let answer = try answer(
+          challenge, EaselContent.host(of: target) + place.dropFirst(host.count), isSecure: scheme == "https://")
+      {
+        (request.url, request.headers) = (target, given.headers + ["Authorization: " + answer])
+        let second = try http.send(request, sink: sink)
+        guard second.isSuccess || second.status == status else { throw HTTPFailure(url: target, second) }
+        return second
+      }
       // The token has expired, or there was none yet.
       guard response.status == 401, isFirst, let challenge = response.headers["www-authenticate"],
         let answer = try answer(challenge, String(place), isSecure: scheme == "https://")

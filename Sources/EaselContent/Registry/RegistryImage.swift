@@ -53,19 +53,33 @@ struct RegistryImage: Sendable {
     }
 
     let top = try manifest(reference.version)
-    var image = top
-    var small = [top.bytes]
-    if let platforms = top.manifest.manifests {
-      guard let found = platforms.first(where: { $0.platform?.architecture == arch && $0.platform?.os == "linux" })
-      else {
-        let known = Set(platforms.compactMap(\.platform?.architecture)).subtracting(["unknown"]).sorted()
+    var images = [top]
+    if let entries = top.manifest.manifests {
+      // containerd's import needs every entry that it matches, such as one with gzip and one with zstd.
+      var digests: Set<String> = []
+      let found = entries.filter { $0.platform?.isBaseline(of: arch) == true && digests.insert($0.digest).inserted }
+      guard !found.isEmpty else {
+        let known = Set(entries.compactMap(\.platform).map { $0.architecture + ($0.variant.map { "/" + $0 } ?? "") })
+          .subtracting(["unknown"]).sorted()
         throw wrong("it is not available for \(arch)", advice: "available: \(known.joined(separator: ", "))")
       }
-      image = try manifest(found.digest)
-      small.append(image.bytes)
+      images = try found.map { try manifest($0.digest) }
+    } else if let config = top.manifest.config, config.size <= 4 << 20 {
+      var bytes: [UInt8] = []
+      try patience.read("\(reference)", from: addresses, sink: { if bytes.count < config.size { bytes += $0 } }) {
+        address, _, sink in
+        bytes = []
+        _ = try registry.get(address, "blobs/\(config.digest)", sink: sink)
+      }
+      if let own = try? JSON(parsing: bytes).architecture.string, own != arch {
+        throw wrong("it is not available for \(arch)", advice: "available: \(own)")
+      }
     }
-    guard let config = image.manifest.config, let layers = image.manifest.layers else {
-      throw wrong("it has no layers", advice: "check that this is a container image")
+    let blobs = try images.flatMap { image in
+      guard let config = image.manifest.config, let layers = image.manifest.layers else {
+        throw wrong("it has no layers", advice: "check that this is a container image")
+      }
+      return [config] + layers
     }
     self.reference = reference
     digest = "sha256:" + SHA256.hex(top.bytes)
@@ -81,9 +95,9 @@ struct RegistryImage: Sendable {
       reference: reference,
       top: ImageManifest.Descriptor(
         mediaType: top.type, digest: digest, size: Int64(top.bytes.count)))
-    for bytes in small { archive.add(bytes) }
+    for bytes in [top.bytes] + (top.manifest.manifests == nil ? [] : images.map(\.bytes)) { archive.add(bytes) }
     var there: Set<String> = []
-    for blob in [config] + layers where there.insert(blob.digest).inserted {
+    for blob in blobs where there.insert(blob.digest).inserted {
       guard let sha256 = blob.sha256, blob.size >= 0 else {
         throw wrong("the digest \(blob.digest) uses an unknown algorithm", advice: "push the image again")
       }
