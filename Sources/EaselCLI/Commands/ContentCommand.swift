@@ -79,6 +79,10 @@ let contentCommand = CommandDefinition(
       arguments: [directoryArgument],
       options: [.value("key", "KEY", "The public key that must have signed it, or its file", completes: .files)],
       formats: OutputFormat.structures, run: verify),
+    CommandDefinition(
+      name: "sbom", summary: "Print the programs and images of a folder as SPDX, for a scanner",
+      arguments: [directoryArgument], formats: [.json]
+    ) { try printValue(index(of: $0).billOfMaterials(created: .wallClock()), format: .json) },
     CommandDefinition(RemoveContent.self),
     CommandDefinition(
       name: "keygen", summary: "Create a key to sign content with",
@@ -118,10 +122,13 @@ private func add(_ invocation: Invocation) throws {
   try invocation.print(added.result) { Terminal.out(added.summary) }
 }
 
-private func list(_ invocation: Invocation) throws {
-  let index =
-    try contentFolder(invocation.argument(0)).map { try ContentDirectory(path: $0).index }
+private func index(of invocation: Invocation) throws -> ContentIndex {
+  try contentFolder(invocation.argument(0)).map { try ContentDirectory(path: $0).index }
     ?? invocation.site.send(GetContent()).index
+}
+
+private func list(_ invocation: Invocation) throws {
+  let index = try index(of: invocation)
   if invocation.format.isStructured { return try printValue(index, format: invocation.format) }
   var table = Table(["VERSION", "ARCH", "FILES", "SIZE", "COMPLETE"])
   for release in (index.releases ?? []) {
