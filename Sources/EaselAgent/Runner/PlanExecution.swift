@@ -208,6 +208,7 @@ actor PlanExecution {
 
   private func wait(_ command: Command, _ seconds: Int, _ step: PlanStep) async throws {
     var said: [String] = []
+    let started = csys_boot_milliseconds()
     while true {
       let lines = Mutex<[String]>([])
       var runner = commands
@@ -222,7 +223,9 @@ actor PlanExecution {
       if now != said { for line in now { task.say(line) } }
       said = now
       if outcome.succeeded(command) { return }
-      let pause = min(PlanExecution.milliseconds(seconds), deadline - csys_boot_milliseconds())
+      // The interval is the longest pause: most waits end within seconds.
+      let time = csys_boot_milliseconds()
+      let pause = min(PlanExecution.milliseconds(seconds), max(250, (time - started) / 8), deadline - time)
       guard pause > 0, !outcome.timedOut else { throw timedOut(command, step, said.last) }
       if stop.isRaised { throw Interrupted() }
       try await stop.sleep(milliseconds: pause)

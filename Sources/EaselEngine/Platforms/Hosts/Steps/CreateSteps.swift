@@ -45,10 +45,15 @@ extension WorkflowStep {
       state.lacking(.controlPlane) > (state.cluster?.status.initializedAt == nil ? 1 : 0)
     }, [.join, .voting])
 
-  static let joinWorkers = WorkflowStep(
-    "join-workers", "Join workers",
-    items: { state in state.newcomers("join-workers").filter { state[$0]?.isControlPlane == false } },
-    lane: { state, _ in .parallel(state) }, expected: { $0.lacking(.worker) > 0 }, [.join])
+  /// Workers need only the first control plane, so they join while the others do.
+  static let joinWorkers = {
+    var step = WorkflowStep(
+      "join-workers", "Join workers",
+      items: { state in state.newcomers("join-workers").filter { state[$0]?.isControlPlane == false } },
+      lane: { state, _ in .parallel(state) }, expected: { $0.lacking(.worker) > 0 }, [.join])
+    step.canBeginEarly = { $0.operation?.spec.verb == .createCluster && $0.cluster?.status.initializedAt != nil }
+    return step
+  }()
 
   static let connectMembers = WorkflowStep(
     "connect-members", "Update the routes between members",
