@@ -56,12 +56,16 @@ extension ContentIndex {
   }
 
   /// The image archives for a host's role, in a fixed order, without missing ones.
-  func images(for role: Machine.Role, version: KubernetesVersion, arch: String) -> [Item] {
+  ///
+  /// - Parameter isUpgrade: also the etcd that members run on the way to the version.
+  func images(for role: Machine.Role, version: KubernetesVersion, arch: String, isUpgrade: Bool = false) -> [Item] {
     var found: [Item] = []
     if let pause = pause(for: version, arch: arch) { found.append(pause) }
     let names = ["kube-proxy", "coredns"] + (role == .controlPlane ? Self.controlPlaneImages : [])
     for name in names { found += items(role: "image", name: name, for: version, arch: arch) }
-    return found
+    let step = version.knownMinor.etcdStep
+    guard !isUpgrade, !step.isEmpty, found.count(where: { $0.name == "etcd" }) > 1 else { return found }
+    return found.filter { $0.name != "etcd" || !$0.hasTag(step) }
   }
 
   /// Whether the index contains CoreDNS. Without it, the add-on is skipped and its checks are ignored.

@@ -1,3 +1,4 @@
+import CSys
 import EaselHostPlan
 
 /// What a host's own system lacks for a node, and what confines programs there.

@@ -14,13 +14,14 @@ extension KubeadmPlan {
 
   /// The archives are imported while whatever runs keeps running; one that containerd has already is not even copied. At the end the
   /// version's kubeadm says whether all is there that it wants.
-  func importImages(for kubeadm: String) -> [PlanStep] {
-    let images = images.map { item in
-      (
-        item: item, archive: "\(Paths.archives)/\(item.name)-\(item.sha256.prefix(12)).tar",
-        isImported: Self.isImported.check([item.sha256] + item.images)
-      )
-    }
+  func importImages(for kubeadm: String, isUpgrade: Bool = false) -> [PlanStep] {
+    let images = content.images(for: member.role, version: context.version, arch: architecture, isUpgrade: isUpgrade)
+      .map { item in
+        (
+          item: item, archive: "\(Paths.archives)/\(item.name)-\(item.sha256.prefix(12)).tar",
+          isImported: Self.isImported.check([item.sha256] + item.images)
+        )
+      }
     var steps = images.map { item, archive, isImported in
       PlanStep(
         "place-image-\(item.name)\(item.version.isEmpty ? "-" + item.sha256.prefix(6) : "")",

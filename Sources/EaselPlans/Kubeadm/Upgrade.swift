@@ -13,7 +13,7 @@ extension KubeadmPlan {
     for name in layout == .image ? ["kubeadm"] : ContentIndex.versionedBinaries {
       steps.append(place(try binary(name), at: "\(stagedDirectory)/\(name)", step: "stage-\(name)"))
     }
-    return steps + importImages(for: "\(stagedDirectory)/kubeadm")
+    return steps + importImages(for: "\(stagedDirectory)/kubeadm", isUpgrade: true)
   }
 
   // MARK: - Components
