@@ -82,7 +82,9 @@ package struct ContentReceiver: Sendable {
   }
 
   private func copy(_ input: Int32, to fd: Int32, _ path: String, from start: Int64, _ hash: inout SHA256) throws {
-    var offset = start
+    var (offset, flushed) = (start, start)
+    // F_SETPIPE_SZ: with a larger pipe, sshd and this process take turns less often.
+    _ = fcntl(input, 1031, 1 << 20)
     while offset < size {
       let piece = try Files.readPiece(input, "the content", Int(min(1 << 20, size - offset)))
       if piece.isEmpty {
@@ -92,6 +94,10 @@ package struct ContentReceiver: Sendable {
       try Files.write(fd, piece, path)
       hash.update(piece)
       offset += Int64(piece.count)
+      guard offset - flushed >= 8 << 20 else { continue }
+      // Starts to write back without waiting, so that little is left for the flush at the end.
+      _ = posix_fadvise(fd, off_t(flushed), off_t(offset - flushed), POSIX_FADV_DONTNEED)
+      flushed = offset
     }
     guard try Files.readPiece(input, "the content", 1).isEmpty else {
       _ = unlink(path)

@@ -161,7 +161,7 @@ package struct AgentInstaller: Sendable {
 
   private func run(_ command: String, input: [UInt8]) async throws -> String {
     let marked = "echo \(Self.marker); echo \(Self.marker) >&2; \(command)"
-    let process = try await HostProcess(try settings.launch(target, [], marked), host: target.host)
+    let process = try await HostProcess(settings.launch(target, marked), host: target.host)
     let writer = Task.detached {
       // If the script stops reading, the reason is in its last message.
       try? await process.input.write(input)

@@ -149,7 +149,7 @@ package struct SiteKeyInstaller: Sendable {
   private func run(_ command: String, _ target: SSHTarget) async throws -> (ExitStatus, said: String, printed: String) {
     var settings = settings
     settings.controlFolder = nil
-    let process = try await HostProcess(try settings.launch(target, [], command), host: target.host)
+    let process = try await HostProcess(settings.launch(target, command), host: target.host)
     process.input.close()
     var printed: [UInt8] = []
     while let bytes = try? await process.output.read(), !bytes.isEmpty { printed = (printed + bytes).suffix(16_384) }

@@ -42,10 +42,11 @@ package struct SSHSettings: Sendable, Hashable {
     return options.flatMap { ["-o", $0] }
   }
 
-  func launch(_ target: SSHTarget, _ extra: [String], _ command: String) throws -> ChildProcess.Launch {
+  func launch(_ target: SSHTarget, _ command: String) async throws -> ChildProcess.Launch {
     try target.check()
+    let ciphers = await CipherOrder.options(for: target, program: program)
     var launch = ChildProcess.Launch(
-      [program, "-T"] + extra + options(target) + target.credentials + target.selection + [
+      [program, "-T"] + ciphers + options(target) + target.credentials + target.selection + [
         "--", target.destination, command,
       ])
     launch.environment = SSHSettings.environment()

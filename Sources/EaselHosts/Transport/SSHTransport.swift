@@ -48,7 +48,7 @@ package struct SSHTransport: HostTransport {
         "sh", "-c", "test -x \(ShellWord.quote(preferred)) && exec \(command(preferred)); exec \(line)",
       ])
     }
-    let launch = try settings.launch(target, [], line)
+    let launch = try await settings.launch(target, line)
     return try await HostProcess(launch, host: host, first: password)
   }
 
