@@ -55,6 +55,13 @@ END
 version=$(version_of containerd)
 release containerd/containerd "$version" "containerd-$version-linux-$arch.tar.gz" "containerd-$version-linux-$arch.tar.gz.sha256sum" \
   "$base"/usr/bin/{containerd,containerd-shim-runc-v2,ctr}
+# And containerd 2, for the tests that name it in sources.yaml.
+runtime=$tools
+[[ ! -d $kubernetes/runtime ]] || runtime=$kubernetes/runtime
+version=$("$runtime/containerd" --version | grep -oE '[0-9]+\.[0-9]+\.[0-9]+' | head -n 1)
+echo "v$version" >"$out/containerd-2"
+release containerd/containerd "$version" "containerd-$version-linux-$arch.tar.gz" "containerd-$version-linux-$arch.tar.gz.sha256sum" \
+  "$runtime"/{containerd,containerd-shim-runc-v2,ctr}
 version=$(version_of cni-plugins)
 release containernetworking/plugins "$version" "cni-plugins-linux-$arch-v$version.tgz" "cni-plugins-linux-$arch-v$version.tgz.sha256" \
   "$base"/usr/lib/cni/{bridge,host-local,loopback,portmap}
@@ -103,6 +110,9 @@ push_images() {
   with_libraries "$tools/etcd" "$work/etcd" usr/local/lib/etcd
   install -D "$here/stand-ins/etcd" "$work/etcd/usr/local/bin/etcd"
 
+  # The release that members run on the way to Kubernetes 1.34.
+  image etcd:3.5.32-0 "$work/etcd" etcd
+
   cp -r "$work/busybox" "$work/coredns"
   with_libraries "$tools/coredns" "$work/coredns" usr/local/lib/coredns
   install "$here/stand-ins/coredns" "$work/coredns/"
@@ -128,7 +138,9 @@ push_images() {
       case $component in
         pause) stand_in pause "$name" ;;
         coredns/coredns) image "$name" "$work/coredns" /coredns ;;
-        etcd) image "$name" "$work/etcd" etcd ;;
+        etcd)
+          [[ ! -e $kubernetes/$version/etcd ]] || with_libraries "$kubernetes/$version/etcd" "$work/etcd" usr/local/lib/etcd
+          image "$name" "$work/etcd" etcd ;;
         kube-proxy)
           cp "$kubernetes/$version/kube-proxy" "$proxy/usr/local/bin/"
           image "$name" "$proxy" kube-proxy ;;

@@ -1,5 +1,5 @@
 #!/bin/bash
-# build-tools.sh OUT: etcd and its tools from Debian unstable, as an upgrade to Kubernetes 1.34 needs 3.5.24, and helm and CoreDNS from conda-forge, in OUT/.
+# build-tools.sh OUT: etcd and its tools from Debian unstable, as an upgrade to Kubernetes 1.34 needs 3.5.24, its containerd 2, and helm and CoreDNS from conda-forge, in OUT/.
 set -euo pipefail
 out=$1 work=$1/.work
 mkdir -p "$work"/{lists/partial,cache/archives/partial}
@@ -10,9 +10,9 @@ echo "deb [signed-by=/usr/share/keyrings/debian-archive-keyring.gpg] ${mirror:-h
 options=(-oDir::Etc::SourceList="$work/sources.list" -oDir::Etc::SourceParts=/dev/null -oDir::State::Lists="$work/lists"
   -oDir::Cache="$work/cache" -oAPT::Sandbox::User=root)
 apt-get "${options[@]}" update -q >/dev/null
-(cd "$work" && apt-get "${options[@]}" download -q etcd-server etcd-client >/dev/null)
+(cd "$work" && apt-get "${options[@]}" download -q etcd-server etcd-client containerd >/dev/null)
 for package in "$work"/*.deb; do dpkg-deb -x "$package" "$work/debian"; done
-cp "$work"/debian/usr/bin/{etcd,etcdctl,etcdutl} "$out/"
+cp "$work"/debian/usr/bin/{etcd,etcdctl,etcdutl,containerd,containerd-shim-runc-v2,ctr} "$out/"
 
 MAMBA_ROOT_PREFIX=$work micromamba create --yes --quiet --no-deps --no-rc --prefix "$work/helm" --channel conda-forge kubernetes-helm=4.2.0 \
   coredns=1.8.4 >/dev/null

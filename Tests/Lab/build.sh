@@ -28,7 +28,7 @@ base_key() {
   part_key base "$1" "$(dpkg --print-architecture)" "${LAB_BASE_PACKAGES[*]}" "$(package_versions "${LAB_BASE_PACKAGES[@]}")" \
     "$LAB_DIR"/build-base.sh "$LAB_DIR"/host/*
 }
-kubernetes_key() { part_key kubernetes "${LAB_VERSIONS[*]}" "$LAB_DIR/build-kubernetes.sh"; }
+kubernetes_key() { part_key kubernetes "${LAB_VERSIONS[*]}" "$LAB_DIR/build-kubernetes.sh" ${EASEL_LAB_PROGRAMS:+"$EASEL_LAB_PROGRAMS"/*/*}; }
 tools_key() { part_key tools "$LAB_DIR/build-tools.sh"; }
 mirror_key() {
   part_key mirror "$(base_key bookworm)" "$(kubernetes_key)" "$(tools_key)" "$(package_versions busybox-static docker-registry)" \
@@ -70,6 +70,11 @@ build_all() {
     build_part base "$(base_key "$suite")" build-base.sh "$suite" "${LAB_BASE_PACKAGES[@]}"
     LAB_BASES[$suite]=$LAB_BASE
   done
+  if is_minimal; then
+    install_missing nft:nftables
+    build_part minimal "$(part_key "$(base_key trixie)" "$LAB_DIR/build-minimal.sh")" build-minimal.sh
+    LAB_BASES[minimal]=$LAB_MINIMAL
+  fi
   [[ -d $LAB_CACHE/mirror/$mirror ]] || install_missing "${LAB_BUILD_COMMANDS[@]}"
   build_part mirror "$mirror" build-mirror.sh "${LAB_BASES[bookworm]}" "$LAB_KUBERNETES" "$LAB_TOOLS" "${LAB_VERSIONS[@]}"
 }

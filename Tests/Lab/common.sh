@@ -17,10 +17,13 @@ LAB_SUBNET=10.79.0.0/24
 LAB_GATEWAY=10.79.0.1
 LAB_INTERNET=10.79.0.10                # where the lab finds what Kubernetes' projects publish
 LAB_HOSTS=(lab1 lab2 lab3 lab4)
-LAB_VERSIONS=(1.33.4 1.34.3)           # Kubernetes: where the tests begin, and what they upgrade to
+read -ra LAB_VERSIONS <<<"${EASEL_LAB_VERSIONS:-1.33.4 1.34.3}"   # Kubernetes: where the tests begin, and what they upgrade to
 
-lab_suite() { case $1 in lab4) echo trixie ;; *) echo bookworm ;; esac; }  # the Debian that a host has
-lab_address() { echo "10.79.0.2${1#lab}"; }
+# With EASEL_LAB_MINIMAL the hosts have a bare system, and lab3 and lab4 lie behind a router, in the upper half of the lab's network.
+is_minimal() { [[ -n ${EASEL_LAB_MINIMAL:-} ]]; }
+is_far() { is_minimal && [[ $1 == lab[34] ]]; }
+lab_suite() { if is_minimal; then echo minimal; elif [[ $1 == lab4 ]]; then echo trixie; else echo bookworm; fi; }  # the Debian that a host has
+lab_address() { if is_far "$1"; then echo "10.79.0.22${1#lab}"; else echo "10.79.0.2${1#lab}"; fi; }
 lab_host_netns() { echo "$LAB_PREFIX-$1"; }
 lab_host_dir() { echo "$LAB_STATE/hosts/$1"; }
 

@@ -70,7 +70,7 @@ wait_ready() {
   local host deadline=$((SECONDS + 90))
   for host in "$@"; do
     until in_lab ssh -F "$LAB_STATE/ssh_config" -o BatchMode=yes -o ConnectTimeout=2 "$host" \
-      systemctl is-active --quiet containerd 2>/dev/null; do
+      systemctl is-active --quiet "$(is_minimal && echo ssh || echo containerd)" 2>/dev/null; do
       host_running "$host" || { tail -n 20 "$(lab_host_dir "$host")/console.log" >&2; die "$host ended while starting; its console is above"; }
       ((SECONDS < deadline)) || { tail -n 20 "$(lab_host_dir "$host")/console.log" >&2; die "$host is not reachable by ssh after 90 s"; }
       sleep 0.2

@@ -25,7 +25,7 @@ write_client_files() {
   : >"$LAB_STATE/known_hosts.empty"
   {
     echo "# Only for clients inside the namespace $LAB_NETNS."
-    printf 'Host %s\n  User root\n' "${LAB_HOSTS[*]} 10.79.0.2?"
+    printf 'Host %s\n  User root\n' "${LAB_HOSTS[*]} 10.79.0.2? 10.79.0.22?"
     printf '  IdentityFile %s\n  IdentitiesOnly yes\n' "$LAB_STATE/id_ed25519"
     printf '  UserKnownHostsFile %s\n  StrictHostKeyChecking yes\n' "$LAB_STATE/known_hosts"
     for host in "${LAB_HOSTS[@]}"; do printf 'Host %s\n  HostName %s\n' "$host" "$(lab_address "$host")"; done

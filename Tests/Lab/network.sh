@@ -63,22 +63,43 @@ bridge_up() {
   ip -n "$LAB_NETNS" link add br0 type bridge
   ip -n "$LAB_NETNS" addr add "$LAB_GATEWAY/24" dev br0
   ip -n "$LAB_NETNS" link set br0 up
+  if is_minimal; then cloud_network_up; fi
+}
+
+# A second subnet behind a router that passes 1400 bytes, and bridges that drop foreign addresses, as clouds do.
+cloud_network_up() {
+  ip -n "$LAB_NETNS" link add br1 up type bridge
+  ip -n "$LAB_NETNS" addr add 10.79.0.129/25 dev br1 noprefixroute
+  ip -n "$LAB_NETNS" route add 10.79.0.128/25 dev br1 mtu lock 1400
+  ip -n "$LAB_NETNS" route add 10.79.0.0/25 dev br0 mtu lock 1400
+  in_lab sysctl -qw net.ipv4.ip_forward=1
+  in_lab nft -f - <<END
+table bridge filter {
+  chain prerouting {
+    type filter hook prerouting priority -300;
+    ip saddr != $LAB_SUBNET drop
+    ip daddr != $LAB_SUBNET drop
+  }
+}
+END
 }
 
 # Both ends of the cable are made inside the namespaces: the machine's own never has a link to the lab.
 host_network_up() {
-  local host=$1 netns port=v${1#lab}
+  local host=$1 netns port=v${1#lab} bridge=br0 gateway=$LAB_GATEWAY length=24
+  if is_minimal; then length=25; fi
+  if is_far "$host"; then bridge=br1 gateway=10.79.0.129; fi
   netns=$(lab_host_netns "$host")
   netns_exists "$netns" || ip netns add "$netns"
   ip -n "$netns" link show eth0 >/dev/null 2>&1 && return 0
   ip -n "$netns" link set lo up
   # the address of the card stays the same over a reboot, as a real one's does: nobody's neighbour table goes stale
   ip -n "$LAB_NETNS" link add "$port" type veth peer name eth0 address "02:00:0a:4f:00:0${host#lab}" netns "$netns"
-  ip -n "$LAB_NETNS" link set "$port" master br0 up
-  ip -n "$netns" addr add "$(lab_address "$host")/24" dev eth0
+  ip -n "$LAB_NETNS" link set "$port" master "$bridge" up
+  ip -n "$netns" addr add "$(lab_address "$host")/$length" dev eth0
   ip -n "$netns" link set eth0 up
   # leads to the bridge's namespace and ends there; without it a host could not even route to a service address
-  ip -n "$netns" route add default via "$LAB_GATEWAY"
+  ip -n "$netns" route add default via "$gateway"
 }
 
 # The cable goes first, and at once: the kernel takes a namespace apart later, when it has time, and until then the name of the port
