@@ -59,6 +59,16 @@ pack-bench: build ## Measure five large packs beside Helm, large profiles and la
 	@$(call add_ons,bin/easel) Tests/AddOns/packs.py bench $(abspath $(MIRROR))
 	@$(call add_ons,bin/easel) Tests/AddOns/packs.py growth $(abspath $(MIRROR))
 
+.PHONY: systems-test security-test versions-test
+systems-test: build ## Run a cluster on minimal hosts in two subnets that drop pod addresses, and restore it on a new host
+	@$(LAB_DIR)/systems-test.sh
+
+security-test: build ## Turn on encryption and hardening later, with settings for every component
+	@$(LAB_DIR)/security-test.sh
+
+versions-test: build ## Create and upgrade with programs that conda-forge lacks (PROGRAMS=DIR VERSIONS="1.34.3 1.35.6 1.36.3")
+	@$(LAB_DIR)/versions-test.sh $(abspath $(PROGRAMS)) $(VERSIONS)
+
 .PHONY: hosts-test
 hosts-test: build ## Run a cluster on hosts with printing shells, lost+found, no default route and flapping links
 	@$(LAB_DIR)/hosts-test.sh

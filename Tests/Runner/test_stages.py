@@ -56,5 +56,6 @@ class StageTests(unittest.TestCase):
     def test_every_test_target_has_a_stage(self) -> None:
         text = (CHECKOUT / "Makefile").read_text() + (CHECKOUT / "Tests/Lab/lab.mk").read_text()
         suites = {line.split(":")[0] for line in text.splitlines() if "-test:" in line.split(" ")[0]}
-        # pack-test needs a mirror that only its caller has, and package-test runs binary-test.
-        self.assertEqual(suites - set(self.run_ci("--release")[1]), {"release-test", "pack-test", "binary-test"})
+        # pack-test and versions-test need files that only their caller has, and package-test runs binary-test.
+        manual = {"release-test", "pack-test", "binary-test", "versions-test"}
+        self.assertEqual(suites - set(self.run_ci("--release")[1]), manual)
