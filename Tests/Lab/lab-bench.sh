@@ -1,7 +1,8 @@
 #!/bin/bash
-# lab-bench.sh BENCH: creates 1 control plane + 2 workers on the lab's hosts, by Easel and by the same kubeadm commands run by hand, and
-# prints both. Each run starts on fresh hosts; each ends when three nodes are Ready. Adding the hosts is not counted. Then the program
-# BENCH copies content to them.
+# lab-bench.sh BENCH [create|upgrade|content]...: creates 1 control plane + 2 workers, and upgrades 3 + 1, on the lab's hosts, by Easel and
+# by the same kubeadm commands run by hand, and prints both. Each run starts on fresh hosts, and ends when all nodes are Ready. Adding the
+# hosts is not counted. The program BENCH copies content to them.
+# shellcheck disable=SC2016 # what is in single quotes expands on the hosts
 set -euo pipefail
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 # A lab of its own, so that one that is up is not touched.
@@ -14,6 +15,7 @@ done
 EASEL=${EASEL:-$LAB_CHECKOUT/bin/easel}
 RUNS=${LAB_RUNS:-3}
 VERSION=v${LAB_VERSIONS[0]}
+NEXT=v${LAB_VERSIONS[1]}
 HOSTS=(lab1 lab2 lab3)
 ENDPOINT=api.edge.easel.internal
 
@@ -26,7 +28,7 @@ fresh_lab() {
   WORK=$LAB_STATE/bench
   rm -rf "$WORK"
   mkdir -p "$WORK"
-  in_lab "$EASEL" content pull "$VERSION" --sources "$LAB_SOURCES" --to "$WORK/content" 2>/dev/null
+  in_lab "$EASEL" content pull "$VERSION" "$@" --sources "$LAB_SOURCES" --to "$WORK/content" 2>/dev/null
 }
 seconds_of() {                          # runs a command quietly and prints how long it took
   local started=$EPOCHREALTIME
@@ -46,6 +48,7 @@ add_hosts() {
   done
 }
 create_by_easel() { easel create cluster edge --control-plane 1 --workers 2 --version "$VERSION" --yes --wait; }
+upgrade_by_easel() { easel upgrade cluster edge --version "$NEXT" --yes --wait; }
 
 # --- by hand -------------------------------------------------------------------------------------------------------------
 
@@ -76,29 +79,74 @@ create_by_hand() {
   done
 }
 
+# The new programs and images go to all hosts at once; then one node follows the other, as in kubeadm's documentation.
+stage_by_hand() {
+  local names=(kube-proxy coredns pause)
+  [[ $1 == lab4 ]] || names+=(etcd kube-{apiserver,controller-manager,scheduler})
+  # shellcheck disable=SC2046
+  tar -C "$WORK/next" -cf - $(cd "$WORK/next" && printf '%s\n' bin/*/kube* &&
+    printf 'images/*/%s-*\n' "${names[@]}" | while read -r image; do compgen -G "$image"; done) |
+    on "$1" 'mkdir -p /root/next && cd /root/next && tar -xf - && for image in images/*/*.tar; do ctr -n k8s.io images import $image; done'
+}
+upgrade_by_hand() {
+  local host pids=() pid verb="apply $NEXT --yes" api='kubectl --kubeconfig /etc/kubernetes/admin.conf'
+  for host in "${HOSTS[@]}"; do stage_by_hand "$host" & pids+=($!); done
+  on lab1 'etcdctl --cacert /etc/kubernetes/pki/etcd/ca.crt --cert /etc/kubernetes/pki/etcd/server.crt \
+    --key /etc/kubernetes/pki/etcd/server.key snapshot save /root/before.db' || return
+  for pid in "${pids[@]}"; do wait "$pid" || return; done
+  for host in "${HOSTS[@]}"; do
+    on "$host" "install /root/next/bin/*/kubeadm-* /usr/local/bin/kubeadm && kubeadm upgrade $verb --ignore-preflight-errors=all" &&
+      on lab1 "$api drain $host --ignore-daemonsets --delete-emptydir-data" &&
+      on "$host" 'for name in kubelet kubectl; do install /root/next/bin/*/$name-* /usr/local/bin/$name; done; systemctl restart kubelet' &&
+      on lab1 "$api wait node/$host --for=jsonpath={.status.nodeInfo.kubeletVersion}=$NEXT --timeout=5m &&
+        $api wait node/$host --for=condition=Ready --timeout=5m && $api uncordon $host" || return
+    verb=node
+  done
+}
+
 # --- report --------------------------------------------------------------------------------------------------------------
 
-median() { sort -n | awk '{ v[NR] = $1 } END { print NR % 2 ? v[(NR + 1) / 2] : (v[NR / 2] + v[NR / 2 + 1]) / 2 }'; }
+median() { printf '%s\n' "$@" | sort -n | awk '{ v[NR] = $1 } END { print NR % 2 ? v[(NR + 1) / 2] : (v[NR / 2] + v[NR / 2 + 1]) / 2 }'; }
+compare() {                             # compare VERB TITLE: runs before_VERB, and times VERB_by_easel and VERB_by_hand in turns
+  local by_easel=() by_hand=() run
+  for ((run = 1; run <= RUNS; run++)); do
+    "before_$1"
+    by_easel+=("$(seconds_of "$1_by_easel")")
+    cp "$WORK/output" "${LAB_BENCH_LOG:-/dev/null}"     # for a look at where the time goes
+    "before_$1" by-hand
+    by_hand+=("$(seconds_of "$1_by_hand")")
+  done
+  echo
+  echo "Lab: $2 (median of $RUNS runs on fresh hosts)"
+  echo "  by Easel                     $(median "${by_easel[@]}") s  (${by_easel[*]})"
+  echo "  the same commands by hand    $(median "${by_hand[@]}") s  (${by_hand[*]})"
+  awk -v a="$(median "${by_easel[@]}")" -v b="$(median "${by_hand[@]}")" 'BEGIN { printf "  ratio                        %.2f    goal 0.8\n", a / b }'
+}
+before_create() {
+  fresh_lab
+  [[ ${1-} ]] || seconds_of add_hosts >/dev/null
+}
+before_upgrade() {
+  fresh_lab "$NEXT"
+  in_lab "$EASEL" content pull "$NEXT" --sources "$LAB_SOURCES" --to "$WORK/next" 2>/dev/null
+  seconds_of add_hosts >/dev/null
+  seconds_of easel create cluster edge --control-plane 3 --workers 1 --version "$VERSION" --yes --wait >/dev/null
+}
+
+bench_create() { compare create "create 1 control plane + 2 workers, $VERSION"; }
+bench_upgrade() {
+  local HOSTS=(lab1 lab2 lab3 lab4)
+  compare upgrade "upgrade 3 control planes + 1 worker, $VERSION to $NEXT"
+}
+bench_content() {
+  before_create ""
+  in_lab env EASEL_BENCH_CONTENT="$WORK/content" EASEL_BENCH_SSH_CONFIG="$LAB_SSH_CONFIG" EASEL_BENCH_HOSTS="${HOSTS[*]}" "$bench" content
+}
 
 [[ $EUID == 0 ]] || die "the lab needs root (user id 0), this is user id $EUID"
 [[ -x $EASEL ]] || die "there is no $EASEL; run 'make build' first"
 trap '"$here/lab.sh" down >/dev/null' EXIT
-by_easel=() by_hand=()
-for ((run = 1; run <= RUNS; run++)); do
-  fresh_lab
-  seconds_of add_hosts >/dev/null
-  by_easel+=("$(seconds_of create_by_easel)")
-  fresh_lab
-  by_hand+=("$(seconds_of create_by_hand)")
-done
-easel_median=$(printf '%s\n' "${by_easel[@]}" | median)
-hand_median=$(printf '%s\n' "${by_hand[@]}" | median)
-echo
-echo "Lab: create 1 control plane + 2 workers, $VERSION (median of $RUNS runs on fresh hosts)"
-echo "  by Easel                     $easel_median s  (${by_easel[*]})"
-echo "  the same commands by hand    $hand_median s  (${by_hand[*]})"
-awk -v a="$easel_median" -v b="$hand_median" 'BEGIN { printf "  ratio                        %.2f    goal 0.9\n", a / b }'
-
-fresh_lab
-seconds_of add_hosts >/dev/null
-in_lab env EASEL_BENCH_CONTENT="$WORK/content" EASEL_BENCH_SSH_CONFIG="$LAB_SSH_CONFIG" EASEL_BENCH_HOSTS="${HOSTS[*]}" "$1" content
+bench=$1
+shift
+(($#)) || set -- create upgrade content
+for part; do "bench_$part"; done
