@@ -37,6 +37,27 @@ import TestServers
     try Data(text.utf8).write(to: URL(filePath: "\(folder.path)/\(name)"))
   }
 
+  @Test func `signed content brings a site a minor that its Easel does not know`() throws {
+    let next = KubernetesMinor.newest.number + 1
+    let upstream = try Upstream(releases: ["v1.\(next).0"], newest: [:], architectures: ["amd64"])
+    try put("sources.yaml", upstream.sourcesText)
+    var table = try JSON(parsing: VersionTable.builtIn.bytes)
+    (table["revision"], table["minors"]) = (9000, .array((table.minors.array ?? []) + [["minor": .int(next)]]))
+    try put("table.json", "\u{feff}" + table.text)
+    let (pull, create) = (
+      "content pull v1.\(next).0 --sources sources.yaml --arch amd64",
+      "create cluster edge --version v1.\(next).0 --dry-run"
+    )
+    #expect(try easel("\(pull) --to plain").contains("only with --allow-untested"))
+    #expect(try !easel("\(pull) --to stick --version-table table.json").contains("warning"))
+    for words in [
+      "site init", "content keygen key --no-password", "content trust add key.pub", "content sign --key key stick",
+    ] { _ = try easel(words) }
+    #expect(try easel(create, status: 3).contains("is not supported"))
+    _ = try easel("content add stick")
+    #expect(try !easel(create).contains("does not know"))
+  }
+
   @Test func `content is pulled, signed, carried to a site and taken there`() throws {
     let upstream = try Upstream()
     try folder.run("mkdir -p .config/easel")

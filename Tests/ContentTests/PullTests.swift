@@ -64,7 +64,7 @@ import Testing
   @Test func `several architectures lie side by side, and kubeadm is asked where it can run`() throws {
     let upstream = try Upstream()
     _ = try upstream.pull("v1.35.6", architectures: ["arm64"]).run(to: stick)
-    #expect(try Set(ContentDirectory(path: stick).index.items.map(\.arch)) == ["arm64"])
+    #expect(try Set(ContentDirectory(path: stick).index.items.map(\.arch)) == ["arm64", ""])
     #expect(!folder.files("stick").contains { $0.hasPrefix("partial") })
     _ = try upstream.pull("v1.35.6", architectures: ["amd64", "arm64"]).run(to: stick)
     let index = try ContentDirectory(path: stick).index

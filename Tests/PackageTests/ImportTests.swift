@@ -6,6 +6,7 @@ private let table = packageRows((try? Checkout.text("Package.swift")) ?? "")
 
 private let cTargets: Set<String> = [
   "CSys", "CNcurses", "CAssets", "CSQLite", "CYAML", "CSodium", "COpenSSL", "CCurl", "CArchive", "CLibcrypto", "CTLS",
+  "CVersions",
 ]
 private let everywhere: Set<String> = ["FoundationEssentials", "Synchronization"]
 

@@ -42,11 +42,13 @@ struct VersionCatalogTests {
     Cluster.Spec(profile: Cluster.ProfileReference(name: "kubeadm", version: "1"), kubernetesVersion: version)
   }
 
-  @Test func `a new cluster gets the newest local version that fits, otherwise the newest minor that fits`() throws {
+  @Test func `a new cluster gets the newest local version that fits, otherwise the minor nearest to the default`()
+    throws
+  {
     for seed in UInt64(1)...1000 {
       let sample = Sample(seed: seed)
       let minors = (0...99).filter { sample.fits(KubernetesVersion(major: 1, minor: $0, patch: 0)) }
-      let minor = try #require(minors.last)
+      let minor = try #require(minors.last { $0 <= VersionTable.current.defaultMinor } ?? minors.first)
       let version = sample.local.filter(sample.fits).max() ?? sample.downloadable.filter { $0.minor == minor }.max()
       let expected: VersionCatalog.Selection = version.map { .version($0) } ?? .lookup(minor: minor)
       try #require(sample.catalog.proposal(allowed: sample.allowed) == expected, "seed \(seed)")

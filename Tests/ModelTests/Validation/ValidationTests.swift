@@ -73,7 +73,7 @@ struct ValidationTests {
     #expect(found { $0.profile.version = "2.0.0" } == ["spec.profile.version UnknownProfile"])
     #expect(
       ClusterValidation.check(name: "edge", spec: good, profile: nil).map(\.field) == ["spec.profile.name"])
-    for version in ["v1.19.16", "v1.37.0", "v2.31.0"] {
+    for version in ["v1.19.16", "v1.\(KubernetesMinor.newest.number + 1).0", "v2.31.0"] {
       #expect(
         found { $0.kubernetesVersion = KubernetesVersion(version)! } == ["spec.kubernetesVersion VersionNotAllowed"])
     }
