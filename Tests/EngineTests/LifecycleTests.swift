@@ -93,7 +93,8 @@ import Testing
       }
     ).operation!.name
     let wanted = [
-      "choose-hosts", "check-cluster", "preflight", "prepare-hosts", "join-control-planes", "join-workers",
+      "choose-hosts", "check-cluster", "preflight", "probe-network", "prepare-hosts", "join-control-planes",
+      "join-workers",
       "connect-members", "wait-ready", "publish-definition", "check-workloads",
     ]
     var seen: Set<String> = []

@@ -57,7 +57,7 @@ import Testing
     #expect(Set(try scene.machines().compactMap { $0.host?.name }) == ["h3", "h5"])
   }
 
-  @Test func hostsBehindARouterAreRefusedByNameAndNotTakenUnasked() throws {
+  @Test func onlyAHostBehindARouterGetsATunnel() throws {
     let scene = try Scene(hosts: 3)
     for (name, network) in [("h1", "192.168.77.1/24"), ("h2", "192.168.77.2/25"), ("h3", "192.168.77.3/24")] {
       var host = try scene.host(name)
@@ -66,16 +66,8 @@ import Testing
       host.status.inventory = inventory
       try scene.site.store.write(epoch: nil) { _ = try $0.put(host, expecting: nil) }
     }
-    var spec = scene.spec(1, 1)
-    spec.controlPlane.hosts = ["h1"]
-    spec.pools[0].hosts = ["h2"]
-    let error = #expect(throws: EaselError.self) {
-      try scene.site.submit(.createCluster(name: "edge", spec: spec, labels: [:]))
-    }
-    #expect(error?.code == "SubnetDiffers" && error?.field == "spec.pools[0].hosts[0]")
-    spec.pools[0].hosts = []
-    try scene.run(.createCluster(name: "edge", spec: spec, labels: [:]))
-    #expect(Set(try scene.machines().compactMap { $0.host?.name }) == ["h1", "h3"])
+    try scene.run(.createCluster(name: "edge", spec: scene.spec(1, 2), labels: [:]))
+    #expect(try scene.machines().map(\.status.link?.tunnel) == [false, true, false])
   }
 
   private static let inventory = Inventory(

@@ -11,6 +11,13 @@ import Testing
     }
   }
 
+  /// Those of a new cluster, which encrypts its Secrets.
+  private func hasDefaults(_ scene: Scene) throws -> Bool {
+    var settings = NodeSettings()
+    settings.values.encryptSecrets = true
+    return try scene.machines().allSatisfy { $0.missingParts(of: settings).isEmpty }
+  }
+
   private func lacking(_ scene: Scene) throws -> [String] {
     try scene.site.snapshot().lackingSettings(scene.cluster()).map(\.name)
   }
@@ -44,7 +51,7 @@ import Testing
     #expect(try scene.run(dns).status.phase == .succeeded)
     #expect(try lacking(scene) == [])
     #expect(try scene.run(scene.change { $0.settings = Cluster.Settings() }).status.phase == .succeeded)
-    #expect(try scene.machines().allSatisfy { $0.status.settings == nil })
+    #expect(try hasDefaults(scene))
   }
 
   @Test func `the plan says what changes and what will be noticed`() throws {
@@ -78,7 +85,7 @@ import Testing
     let scene = try Scene(hosts: 3)
     try scene.create(1, 2)
     let submission = try scene.site.submit(scene.change { $0.settings.kubelet.extraArgs = ["max-pods": "200"] })
-    try #require(try scene.runUntil { try scene.machines()[0].status.settings != nil })
+    try #require(try scene.runUntil { try scene.machines()[0].status.settings?["kubelet"] != nil })
     scene.site.world.kill(try scene.host("h3").uid)
     let operation = try scene.site.run(try #require(submission.operation).name, limit: 900)
     try #require(operation.status.phase == .stopped)
@@ -92,7 +99,7 @@ import Testing
     try scene.site.submit(.abort(operation: operation.name))
     _ = try scene.runUntil { try scene.operation(operation.name).status.phase.isFinal }
     #expect(try scene.operation(operation.name).status.phase == .aborted)
-    #expect(try scene.cluster().spec.settings.isEmpty && scene.machines().allSatisfy { $0.status.settings == nil })
+    #expect(try scene.cluster().spec.settings.kubelet.extraArgs.isEmpty && hasDefaults(scene))
   }
 
   @Test func `a machine that was skipped gets the settings when the same definition is applied again`() throws {

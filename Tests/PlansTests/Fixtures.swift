@@ -4,8 +4,10 @@ import EaselModel
 @testable import EaselPlans
 
 /// The fifth is the one whose plans are written down whole.
-let goldenVersions = ["v1.20.2", "v1.24.17", "v1.28.5", "v1.31.4", "v1.34.0", "v1.30.3", "v1.35.1", "v1.36.2"]
-  .compactMap { KubernetesVersion($0) }
+let goldenVersions = [
+  "v1.20.2", "v1.24.17", "v1.28.5", "v1.31.4", "v1.34.0", "v1.30.3", "v1.35.1", "v1.36.2", "v1.38.0",
+]
+.compactMap { KubernetesVersion($0) }
 let agent = ClusterAgentSpec(
   image: "easel.dev/easel:0.1.0-aabbccdd", images: ["easel.dev/easel:0.1.0-aabbccdd", "registry.example/web:1"],
   definition: ClusterAgentSpec.Definition(
@@ -71,6 +73,8 @@ func input(for verb: TaskVerb, role: Machine.Role = .controlPlane, about subject
   case .bootImage: BootImageInput(image: OSImage.demos[1].reference, trial: "trial-1", bootID: "boot-1")
   case .importImages, .installAgent: AgentInput(agent: agent)
   case .backup: BackupInput(members: ["one"], requiresQuorum: true)
+  case .installPackages: PackagesInput(manager: "apt-get", packages: ["iptables"])
+  case .expectProbes, .probeNetwork: ProbeInput(peers: [subject])
   case .fence: FenceInput(servingSeconds: 600)
   case .stopControlPlane, .rebuildEtcd: etcdInput(usesOwnData: true)
   case .initializeFromSnapshot: etcdInput(usesOwnData: false)

@@ -17,7 +17,7 @@ import Testing
     arguments: [(20, "v1beta2"), (21, "v1beta2"), (22, "v1beta3"), (30, "v1beta3"), (31, "v1beta4"), (35, "v1beta4")])
   func apiVersion(minor: Int, api: String) throws {
     let version = KubernetesVersion(major: 1, minor: minor, patch: 0)
-    #expect(KubeadmRules(version: version).configAPI.rawValue == "kubeadm.k8s.io/\(api)")
+    #expect(KubeadmRules(version: version).apiVersion == "kubeadm.k8s.io/\(api)")
   }
 
   @Test("extra arguments are a map before v1beta4 and a list from then on")
@@ -49,7 +49,7 @@ import Testing
     let container = try text(
       .initialize, goldenVersions[3], host: server(cgroupMode: "hybrid", kernelModules: false, swap: 1))
     #expect(container.contains("cgroupDriver: cgroupfs\nfailSwapOn: false\nfailCgroupV1: false"))
-    #expect(container.contains("maxPerCore: 0") && container.contains("  - Swap\n"))
+    #expect(container.contains(#""maxPerCore":0"#) && container.contains("  - Swap\n"))
   }
 
   @Test("a pool's taints are there from the node's first moment")

@@ -268,7 +268,8 @@ import Testing
     let status = #"[{"Endpoint":"a","Status":{"version":"3.6.5"}},{"Endpoint":"b","Status":{"version":"\#(version)"}}]"#
     let stage = try Stage([("endpoint status", status, 0)])
     defer { stage.remove() }
-    #expect(try stage.run(KubeadmPlan.etcdCanLeave35, stage.client + ["endpoint", "status"]) == (mayGo ? 0 : 1))
+    #expect(
+      try stage.run(KubeadmPlan.etcdIsAtLeast, ["3.5.24"] + stage.client + ["endpoint", "status"]) == (mayGo ? 0 : 1))
     #expect(stage.errors.contains(version) == !mayGo)
   }
 

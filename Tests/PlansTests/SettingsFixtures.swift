@@ -23,13 +23,20 @@ let allSettings = {
   settings.values.apiServer.certSANs = ["*.plant.example"]
   settings.values.containerd.config = ["plugins": ["io.containerd.grpc.v1.cri": ["max_concurrent_downloads": 6]]]
   settings.values.images = ["busybox:1.37"]
+  settings.values.scheduler.extraArgs = ["config": "/etc/kubernetes/scheduler.yaml"]
+  settings.values.controllerManager.extraArgs = ["node-monitor-grace-period": "30s"]
+  settings.values.etcd.extraArgs = ["heartbeat-interval": "200"]
+  settings.values.kubeProxy.config = ["mode": "nftables"]
+  settings.values.files = [.init(path: "/etc/kubernetes/scheduler.yaml", content: "a: $(b)\n", mode: "600")]
+  (settings.values.encryptSecrets, settings.values.hardened, settings.values.proxy.login) = (true, true, true)
   return settings
 }()
 
 let settingsVerbs: [TaskVerb] = [
   .configureContainerd, .importExtraImages, .configureKubelet, .issueCertificate, .configureAPIServer,
   .configureVirtualIP,
-  .configureScheduling,
+  .configureScheduling, .writeFiles, .configureControllerManager, .configureScheduler, .configureEtcd,
+  .configureKubeProxy, .distributeEncryptionKey, .encryptSecrets, .restrictPermissions,
 ]
 
 /// A directory in which scripts run with real files.

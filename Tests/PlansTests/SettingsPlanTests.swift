@@ -28,7 +28,7 @@ import Testing
     throws
   {
     let logins = try plan(verb, version).secretNames().filter { $0.hasSuffix(Cluster.Settings.Registry.loginSuffix) }
-    #expect(logins == ([.prepare, .configureContainerd].contains(verb) ? ["mirror.example:5443.registry-login"] : []))
+    #expect(logins == ([.prepare, .configureContainerd].contains(verb) ? Set(allSettings.values.loginSecrets) : []))
   }
 
   @Test func `a new machine, a change and an upgrade write the same files`() throws {

@@ -94,7 +94,9 @@ import Testing
 
   @Test func `only the API server's section of kubeadm's configuration is replaced`() throws {
     let stored = try folder.write("stored", "apiServer:\n  certSANs:\n  - old\napiVersion: v\netcd:\n  local: {}\n")
-    let arguments = [try folder.write("section", "apiServer: {}\n"), "\(folder.path)/config", "\(folder.path)/saved"]
+    let arguments = [
+      try folder.write("section", "apiServer: {}\n"), "\(folder.path)/config", "\(folder.path)/saved", "apiServer",
+    ]
     try folder.run(KubeadmPlan.compose, arguments + ["sh", "-c", #"cat "$0""#, stored])
     #expect(folder.read("config") == "apiVersion: v\netcd:\n  local: {}\napiServer: {}\n")
     #expect(

@@ -1,0 +1,46 @@
+import EaselEngine
+import EaselModel
+import EaselPlans
+import EaselSimulation
+import Testing
+
+@Suite struct EncryptionTests {
+  private func unencrypted() throws -> Scene {
+    let scene = try Scene(hosts: 3)
+    var spec = scene.spec(3, 0)
+    spec.settings.encryptSecrets = false
+    try scene.run(.createCluster(name: "edge", spec: spec, labels: [:]))
+    return scene
+  }
+
+  @Test func `a new cluster encrypts, and only its control planes get the key`() throws {
+    let scene = try Scene(hosts: 4)
+    let intent = Intent.createCluster(name: "edge", spec: scene.spec(3, 1), labels: [:])
+    let steps = try Preview.of(intent, as: Actor(name: "test"), in: scene.site.snapshot()).steps
+    #expect(steps.filter { $0.secrets.contains("encryption-config") }.map(\.item) == ["edge-cp-2", "edge-cp-3"])
+    try scene.run(intent)
+    #expect(try scene.cluster().spec.settings.encryptSecrets == true)
+    #expect(throws: EaselError.self) { try scene.run(scene.change { $0.settings.encryptSecrets = false }) }
+  }
+
+  @Test func `every API server can read before one writes`() throws {
+    let scene = try unencrypted()
+    let steps = try Preview.of(
+      scene.change { $0.settings.encryptSecrets = true }, as: Actor(name: "test"), in: scene.site.snapshot()
+    ).steps
+    let round: [TaskVerb] = [.distributeEncryptionKey, .configureAPIServer]
+    #expect(
+      steps.map(\.verb).prefix(9) == (round + round + round + [.encryptSecrets, .encryptSecrets, .encryptSecrets])[...])
+    #expect(steps.filter { $0.inside.contains("Store every Secret again") }.map(\.item) == ["edge-cp-3"])
+  }
+
+  @Test(arguments: [NodeSettings.Part.encryptionKey, .encryption])
+  func `an abort keeps the key once something may be encrypted`(reached: NodeSettings.Part) throws {
+    let scene = try unencrypted()
+    let name = try #require(try scene.site.submit(scene.change { $0.settings.encryptSecrets = true }).operation).name
+    #expect(try scene.runUntil { try scene.machines()[0].status.settings?[reached.rawValue] != nil })
+    try scene.site.submit(.abort(operation: name))
+    #expect(try scene.runUntil { try scene.operation(name).status.phase.isFinal })
+    #expect(try scene.cluster().spec.settings.encryptSecrets == (reached == .encryption))
+  }
+}

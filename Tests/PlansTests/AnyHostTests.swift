@@ -1,0 +1,134 @@
+import EaselHostPlan
+import EaselModel
+import Foundation
+import TestFiles
+import Testing
+
+@testable import EaselPlans
+
+@Suite struct AnyHostTests {
+  private let folder = ScriptFolder()
+  private let version = KubernetesVersion(major: 1, minor: 36, patch: 2)
+
+  /// Runs a script with stand-ins for programs, and returns what it printed on both streams.
+  private func run(_ script: Script, _ arguments: [String], programs: [String: String]) throws -> String {
+    try folder.write("bin/.keep", "")
+    for (name, text) in programs { writeTestFile("\(folder.path)/bin/\(name)", "#!/bin/sh\n\(text)\n", mode: 0o755) }
+    let wrapped = Script("PATH=\(folder.path)/bin:$PATH\n(\n\(script.text)\n) 2>&1; true")
+    return try folder.run(wrapped, arguments)?.joined(separator: "\n") ?? ""
+  }
+
+  @Test func `a host is told only what its version needs, in its own package names`() {
+    var inventory = server()
+    (inventory.missing, inventory.kernel) = (["conntrack", "ebtables", "ip", "br_netfilter"], "6.12.0-55.el10.x86_64")
+    inventory.packageManager = "dnf"
+    #expect(
+      HostNeeds(inventory, for: version).installation?.commandLine
+        == "dnf install -y iproute kernel-modules-extra-6.12.0-55.el10.x86_64")
+    #expect(
+      HostNeeds(inventory, for: .init(major: 1, minor: 31, patch: 0)).installation?.packages.first == "conntrack-tools")
+    inventory.kernel = "6; reboot"
+    #expect(HostNeeds(inventory).installation == nil && HostNeeds(inventory).blocksJoining)
+    inventory.missing = ["ping"]
+    #expect(!HostNeeds(inventory).blocksJoining)
+  }
+
+  @Test func `the check names all that is missing`() throws {
+    #expect(
+      try run(KubeadmPlan.hasRequirements, ["sh no-such-a no-such-b"], programs: [:]) == "it lacks no-such-a no-such-b")
+  }
+
+  @Test(arguments: [
+    (
+      "",
+      "firewall-cmd --permanent --zone=trusted --add-source=10.244.0.0/16 --add-source=192.0.2.0/24 && firewall-cmd --reload"
+    ),
+    ("10.244.0.0/16", "firewall-cmd --permanent --zone=trusted --add-source=192.0.2.0/24 && firewall-cmd --reload"),
+    (
+      "10.244.0.0/24 192.0.2.2",
+      "firewall-cmd --permanent --zone=trusted --add-source=10.244.0.0/16 && firewall-cmd --reload"
+    ),
+    ("10.0.0.0/8 192.0.0.0/16", ""),
+  ])
+  func `the advice for firewalld names the networks that it does not trust`(trusted: String, advice: String) throws {
+    let programs = [
+      "systemctl": "true", "ufw": "false",
+      "firewall-cmd": "case $* in *list-sources) echo \(trusted) ;; *) exit 1 ;; esac",
+    ]
+    #expect(
+      try run(KubeadmPlan.firewallIsOpen, ["10.244.0.0/16", "192.0.2.2=192.0.2.0/24"], programs: programs) == advice)
+  }
+
+  @Test(arguments: [1280, 1281, 1399, 1450, 1499, 1500])
+  func `the probe finds the largest packet that passes`(mtu: Int) throws {
+    let programs = [
+      "ip":
+        #"case $* in *"link show"*) echo "2: eth0: <UP> mtu 1500 qdisc" ;; *"route get"*) echo "192.0.2.1 dev eth0 src" ;; *) echo route ;; esac"#,
+      "ping": #"while [ $# -gt 0 ]; do [ "$1" != -s ] || exit $(($2 + 28 > \#(mtu))); shift; done"#,
+    ]
+    let said = try run(
+      KubeadmPlan.measurePath, ["192.0.2.2", "192.0.2.1", "10.244.1.0", "10.244.0.0"], programs: programs)
+    #expect(said == "routes \(mtu)")
+  }
+
+  @Test func `two members agree on how they reach each other, and old members keep their routes`() throws {
+    let links: [Machine.Link?] = [
+      nil, .init(tunnel: false, mtu: 1500), .init(tunnel: false, mtu: 9000), .init(tunnel: true, mtu: 1400),
+    ]
+    func route(_ own: Machine.Link?, _ other: Machine.Link?) throws -> [Substring] {
+      var (place, peer) = (context(version), subject)
+      (place.member.link, peer.link) = (own, other)
+      place.others = [peer]
+      return try KubeadmPlan(context: place, inventory: server(), content: fullContent).route(to: peer).split(
+        separator: " ")
+    }
+    for (one, other) in links.flatMap({ one in links.map { (one, $0) } }) {
+      let (there, back) = (try route(one, other), try route(other, one))
+      #expect(there.contains("onlink") == (one?.tunnel == true || other?.tunnel == true))
+      if one != nil, other != nil { #expect(there.drop { $0 != "mtu" } == back.drop { $0 != "mtu" }) }
+    }
+    #expect(try route(nil, nil).joined(separator: " ") == "route replace 10.244.2.0/24 via 192.0.2.2 proto 73\n")
+  }
+
+  @Test func `a member without the first control plane's resolver file uses its own`() throws {
+    try folder.write("kubelet/config.yaml", "resolvConf: \(folder.path)/resolved.conf\n")
+    let own = try folder.write("resolv.conf", "nameserver 192.0.2.53\n")
+    try folder.run(KubeadmPlan.chooseResolver, ["out", "upstreams", "kubelet"].map { "\(folder.path)/\($0)" } + [own])
+    #expect(folder.read("out/environment") == "KUBELET_RESOLVER_ARGS=--resolv-conf=\(own)\n")
+  }
+
+  @Test func `what a file of the definition has replaced returns when it leaves`() throws {
+    let (top, old, new) = ("\(folder.path)/state", try folder.write("etc/a b", "original"), "\(folder.path)/etc/new")
+    for _ in 1...2 {
+      try folder.run(KubeadmPlan.trackFiles, [top, old, new])
+      for name in ["etc/a b", "etc/new"] { try folder.write(name, "ours") }
+    }
+    try folder.run(KubeadmPlan.trackFiles, [top, new])
+    #expect(folder.read("etc/a b") == "original" && folder.read("etc/new") == "ours")
+    try folder.run(KubeadmPlan.trackFiles, [top])
+    #expect(folder.read("etc/new") == nil && !FileManager.default.fileExists(atPath: top))
+  }
+
+  @Test func `a new key is only read with at first, and stays the same when it encrypts`() throws {
+    let file = "\(folder.path)/pki/encryption.yaml"
+    try folder.run(KubeadmPlan.generateKey, [file])
+    let before = try #require(folder.read("pki/encryption.yaml"))
+    try folder.run(KubeadmPlan.moveIdentityLast, [file])
+    let after = try #require(folder.read("pki/encryption.yaml"))
+    #expect(
+      before.contains("providers:\n  - identity") && after.contains("providers:\n  - secretbox")
+        && after.hasSuffix("- identity: {}\n"))
+    #expect(before.split(separator: "\n").sorted() == after.split(separator: "\n").sorted())
+  }
+
+  @Test func `a restored key is in place before a new one could be made`() throws {
+    var place = context(version)
+    place.settings = NodeSettings()
+    place.settings?.values.encryptSecrets = true
+    let input = EtcdInput(stamp: "a", usesOwnData: false, revision: 1, renewsCertificates: false)
+    let steps = try KubeadmPlan(context: place, inventory: server(), content: fullContent).initializeFromSnapshot(input)
+      .map(\.name)
+    let order = ["clear-half-made", "restore-files", "create-encryption-key", "init"]
+    #expect(steps.filter(order.contains) == order)
+  }
+}
