@@ -68,7 +68,7 @@ import Testing
   func `completion knows every verb`(shell: String) async throws {
     let run = try await TestSite().easel("completion", shell)
     for verb in ["get", "create", "upgrade", "kubeconfig", "doctor"] { #expect(run.output.contains(verb)) }
-    #expect(!run.output.contains("bench"))
+    #expect(!run.output.replacing("benchmark", with: "").contains("bench"))
   }
 
   @Test(arguments: [["profiles"], ["profile"], ["profile", "kubeadm"], ["profile/kubeadm"]])

@@ -31,7 +31,7 @@ import Testing
     #expect(proposal(of: wizard) == expected, "\(wizard.output)")
   }
 
-  @Test func `without content both ask upstream for the newest supported minor`() async throws {
+  @Test func `without content both ask upstream for the default minor`() async throws {
     let upstream = try TestServer { request in
       let minor = request.path.split(separator: ".").dropLast().last ?? ""
       return TestServer.Answer(body: Array("v1.\(minor).7".utf8))
@@ -50,7 +50,7 @@ import Testing
       child.input?.close()
       return try await TestSite.end(of: child)
     }
-    let expected = "v1.\(KubernetesMinor.newest.number).7"
+    let expected = "v1.\(VersionTable.current.defaultMinor).7"
     _ = try await run(["--plain"], input: "create cluster\nnext\n")
     #expect(upstream.requests.isEmpty, "opening the wizard sends no request")
     let wizard = try await run(["--plain"], input: "create cluster\nnext\nnext\nagain\n")

@@ -35,6 +35,7 @@ struct ClusterFieldTests {
       pools: [.init(name: "a", replicas: 1)])
     spec.infrastructure = .init(environment: "aws", account: "a")
     spec.settings.registries = [.init(host: "docker.io")]
+    spec.settings.files = [.init(path: "/etc/a", content: "a")]
     spec.settings.apiServer.extraVolumes = [.init(name: "a", hostPath: "/a", mountPath: "/a")]
     #expect(paths(of: spec, at: "").sorted() == ClusterField.all.map(\.path).sorted())
     let actions = Set(KeyBook.screens.flatMap(\.bindings).map(\.action))
@@ -54,7 +55,8 @@ struct ClusterFieldTests {
       kubernetesVersion: KubernetesVersion(major: 1, minor: 34, patch: 0))
     if kind == .environment { spec.infrastructure = .init(environment: "aws", account: "a") }
     let section = try #require(ClusterSection.all(of: spec).first { $0.kind == kind })
-    let texts = section.fields.map { $0.path.hasSuffix("patches") ? #"[{"a":1}]"# : examples[$0.syntax] ?? "" }
+    let special = ["infrastructure.patches": #"[{"a":1}]"#, "settings.files[].role": "worker"]
+    let texts = section.fields.map { special[$0.path] ?? examples[$0.syntax] ?? "" }
     let values = try zip(section.fields, texts).map { ($0.path, try $0.syntax.value(of: $1) { _ in "PEM" }) }
     let changed = try section.applying(Dictionary(uniqueKeysWithValues: values), to: spec)
     for (field, text) in zip(section.fields, texts) {
@@ -82,7 +84,7 @@ struct ClusterFieldTests {
   @Test func `a registry with a login is added by its form, and a mistake is named at its field`() async throws {
     let (player, site) = try await Player.withCluster()
     await player.go("settings edge")
-    await player.press(.down, .down, .down, .enter)
+    await player.press(.down, .down, .down, .down, .enter)
     await player.fill("settings.registries[].host", "registry.example")
     await player.fill("settings.registries[].mirrors", "no-url")
     await player.fill("login", "anna:secret")
