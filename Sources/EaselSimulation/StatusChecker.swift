@@ -29,7 +29,11 @@ struct StatusChecker: Sendable {
       }
       found.append("\(cluster.name) says \(type) is \(status.rawValue)")
     }
-    compare("EtcdQuorum", with: world.hasQuorum(truth))
+    // A host that went down on request counts as down until it responds, which one that is cut off cannot.
+    let mayBeBack = site.leader.state.hosts.contains {
+      $0.status.absence != nil && world.hosts[$0.uid]?.partitioned == true
+    }
+    if !mayBeBack || !world.hasQuorum(truth) { compare("EtcdQuorum", with: world.hasQuorum(truth)) }
     // A site cannot know of an API server on a host that it cannot reach.
     if !world.hosts.values.contains(where: \.partitioned) || !world.servesAPI(truth) {
       compare("APIServing", with: world.servesAPI(truth))
