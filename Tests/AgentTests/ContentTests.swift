@@ -38,6 +38,19 @@ import Testing
     #expect(try await receive(digest, bytes.count, []) == ["offset 300000", "ok"])
   }
 
+  @Test func `a file in a box's image is not missing, and is placed from there`() throws {
+    var store = ContentStore(StateFolder(folder("agent")))
+    store.preloaded = folder("sha256")
+    let (digest, other) = (SHA256.hex(bytes), SHA256.hex([1]))
+    try Files.makeDirectories(store.preloaded)
+    try Files.replace(folder("bridge"), mode: 0o644, bytes: bytes)
+    #expect(symlink("../bridge", folder("sha256/\(digest)")) == 0 && symlink("../gone", folder("sha256/\(other)")) == 0)
+    #expect(store.missing(digest) == nil && store.missing(other) == 0)
+    let reference = ContentReference(sha256: digest, size: Int64(bytes.count), name: "bridge")
+    #expect(try WriteFiles(secrets: [:], content: store).place(reference, folder("bin/bridge"), 0o755) { false })
+    #expect(try Files.read(folder("bin/bridge")) == bytes)
+  }
+
   @Test func `wrong bytes and wrong sizes are refused and not kept`() async throws {
     let digest = SHA256.hex(bytes)
     var wrong = bytes

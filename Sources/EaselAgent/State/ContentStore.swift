@@ -7,6 +7,8 @@ import Glibc
 /// was verified and flushed.
 package struct ContentStore: Sendable {
   let state: StateFolder
+  /// Links by digest to the content in a box's image, which counts as received.
+  var preloaded = "/usr/share/easel/sha256"
 
   package init(_ state: StateFolder) { self.state = state }
 
@@ -17,9 +19,13 @@ package struct ContentStore: Sendable {
   func path(_ digest: String) -> String { "\(state.content)/\(digest)" }
   func partialPath(_ digest: String) -> String { "\(state.partial)/\(digest)" }
 
+  private func isPreloaded(_ digest: String) -> Bool {
+    Files.status("\(preloaded)/\(digest)", followLinks: true)?.is_file == true
+  }
+
   /// The size of a partial file; nil if it is complete.
   func missing(_ digest: String) -> Int64? {
-    if Files.status(path(digest))?.is_file == true { return nil }
+    if Files.status(path(digest))?.is_file == true || isPreloaded(digest) { return nil }
     return Files.status(partialPath(digest))?.size ?? 0
   }
 
@@ -28,7 +34,8 @@ package struct ContentStore: Sendable {
     guard ContentStore.isDigest(reference.sha256) else {
       throw StepFailure("BadDigest", "\(reference.sha256) is not a SHA-256 in lower case", retryable: false)
     }
-    let fd = csys_open_read(path(reference.sha256), false)
+    let digest = reference.sha256
+    let fd = isPreloaded(digest) ? csys_open_read("\(preloaded)/\(digest)", true) : csys_open_read(path(digest), false)
     guard fd >= 0 else {
       throw StepFailure("ContentMissing", "\(reference.name) (\(reference.sha256)) was not copied to this host")
     }

@@ -53,16 +53,24 @@ extension Forge {
     return (version, subset)
   }
 
-  /// The tree with the content for a site on the box. Kubernetes' programs in /usr/bin are the same files.
+  /// The tree with the content for a site on the box. Kubernetes' programs in /usr/bin are the same files, and the agent finds each
+  /// file by a link in /usr/share/easel/sha256.
   func preload(_ content: ContentDirectory, version: KubernetesVersion, signedBy key: Minisign.SecretKey) throws {
     let (tree, stamp) = (work + "/preload", work + "/preload.stamp")
     let folder = tree + "/usr/share/easel/content"
     let inputs = ([key.publicKey.text] + content.index.items.map(\.sha256)).joined(separator: "\n")
-    guard TextFile.read(stamp) != inputs else { return }
+    let links = tree + "/usr/share/easel/sha256"
+    guard TextFile.read(stamp) != inputs || !TextFile.exists(links) else { return }
     progress("Preloading Kubernetes \(version)")
     try Program.run(["rm", "-rf", stamp, tree])
     _ = try Carry(from: content).run(to: folder)
     try ContentDirectory(path: folder).sign(with: key, at: .wallClock())
+    try makeFolder(links)
+    for item in try ContentDirectory(path: folder).index.items where !TextFile.exists("\(links)/\(item.sha256)") {
+      guard symlink("../content/\(item.path)", "\(links)/\(item.sha256)") == 0 else {
+        throw EaselError(.failed, .fileNotWritten, SystemError("link \(item.path)").description)
+      }
+    }
     try makeFolder(tree + "/usr/bin")
     for name in ["kubeadm", "kubelet", "kubectl", "crictl", "etcdctl"] {
       guard let item = content.index.binary(name, for: version, arch: "amd64") else {
