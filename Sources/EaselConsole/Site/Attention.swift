@@ -67,6 +67,11 @@ struct Attention: Sendable, Hashable {
     for host in site.hosts where !explained.contains(host.name) || host.status.absence != nil {
       found += self.host(host)
     }
+    for host in site.hosts {
+      found += (host.appliance?.problems ?? []).map {
+        Attention(urgency: .warning, subject: host.name, text: $0, place: .host(host.name))
+      }
+    }
     return found.sorted {
       ($0.urgency, $0.since ?? .zero, $0.subject, $0.text) < ($1.urgency, $1.since ?? .zero, $1.subject, $1.text)
     }

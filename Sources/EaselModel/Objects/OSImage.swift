@@ -56,6 +56,10 @@ package struct ApplianceStatus: Codable, Sendable, Hashable {
   package var secureBoot = true
   /// Whether the data partition is encrypted to a TPM.
   package var encrypted = true
+  /// The files of the image that the box's own, different ones in /etc hide; nil without any.
+  package var hiddenFiles: [String]?
+  /// The mount points of the data disks that the box could not open; nil without any.
+  package var missingDisks: [String]?
 
   package init(_ running: OSImage) { (image, kubernetesVersion) = (running.reference, running.kubernetesVersion) }
 
@@ -73,13 +77,24 @@ package struct ApplianceStatus: Codable, Sendable, Hashable {
       fields["blessed"] == "yes", fields["secureBoot"] == "yes", fields["encrypted"] == "yes"
     )
     failedVersions = (fields["failed"] ?? "").split(separator: " ").suffix(100).compactMap { Int($0) }.sorted()
+    func paths(_ name: Substring) -> [String]? {
+      let paths = (fields[name] ?? "").split(separator: "\t").prefix(100)
+      return paths.isEmpty ? nil : paths.map { String($0.prefix(300)).escapingControls }
+    }
+    (hiddenFiles, missingDisks) = (paths("hiddenFiles"), paths("missingDisks"))
   }
 
   package var running: OSImage { OSImage(image, kubernetesVersion: kubernetesVersion) }
 
-  /// The parts of Trusted Boot that the box lacks.
+  /// What someone has to resolve on the box's console.
+  package var problems: [String] {
+    (missingDisks ?? []).map { "the data disk of \($0) is missing" }
+      + (hiddenFiles ?? []).map { "the box's own \($0) hides the changed one of its image" }
+  }
+
+  /// Its problems, and the parts of Trusted Boot that it lacks.
   package var warnings: [String] {
-    (secureBoot ? [] : ["Secure Boot is off: the firmware does not verify the image"])
+    problems + (secureBoot ? [] : ["Secure Boot is off: the firmware does not verify the image"])
       + (encrypted ? [] : ["no TPM was found at the first boot: the data is not encrypted"])
   }
 }

@@ -18,6 +18,14 @@ struct OSImageTests {
     }
   }
 
+  @Test func `a box reports hidden files and missing disks, and an earlier image none`() throws {
+    let text = "image=shop-os@2\nkubernetes=v1.33.4\nsecureBoot=yes\nencrypted=yes\n"
+    let status = try #require(ApplianceStatus(lines: text + "hiddenFiles=/etc/a b\t/etc/c\nmissingDisks=/var/mnt/d\n"))
+    #expect(status.hiddenFiles == ["/etc/a b", "/etc/c"] && status.missingDisks == ["/var/mnt/d"])
+    #expect(status.warnings.count == 3)
+    #expect(ApplianceStatus(lines: text + "hiddenFiles=\nmissingDisks=\n") == ApplianceStatus(lines: text))
+  }
+
   @Test func `the image of a cluster and the tunnel of a host are stored`() throws {
     var cluster = Cluster.Spec(
       profile: .init(name: "kubeadm", version: "1.0.0"), kubernetesVersion: OSImage.demos[1].kubernetesVersion)

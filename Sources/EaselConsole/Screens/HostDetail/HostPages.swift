@@ -63,6 +63,7 @@ enum HostPages {
       page.fact(tr("Secure Boot"), box.secureBoot ? tr("on") : tr("off"), box.secureBoot ? .plain : .warning)
       page.fact(
         tr("Data"), box.encrypted ? tr("encrypted to the TPM") : tr("not encrypted"), box.encrypted ? .plain : .warning)
+      for problem in box.problems { page.fact(tr("Problem"), problem, .warning) }
     }
     page.fact(tr("Kernel"), inventory.kernel)
     page.fact(tr("Architecture"), inventory.architecture)
