@@ -13,7 +13,10 @@ extension Invite: HandledRequest {
         .refused, .simulatedSite, "real hosts cannot join a simulated site",
         advice: "add a simulated one: \(easel: "host add NAME")")
     }
-    guard let address = address ?? ThisMachine.address() else {
+    // A box may have a second interface, which is not the one of its node.
+    let box = try call.snapshot.hosts.first { $0.spec.transport == .local && $0.appliance != nil }
+    let own = ThisMachine.addresses()
+    guard let address = address ?? own.first(where: { $0 == box?.spec.address }) ?? own.first else {
       throw EaselError(
         .refused, .noAddress, "this machine has no address that hosts could dial", advice: "connect it to a network")
     }
