@@ -23,13 +23,15 @@ make_box() {
   mount -t overlay -o "lowerdir=$1,upperdir=$WORK/upper,workdir=$WORK/work" overlay "$BOX"
   for name in dev sys run; do mount -t tmpfs tmpfs "$BOX/$name"; done
   mount -t proc -o ro proc "$BOX/proc"
-  mkdir -p "$BOX"/{dev/{pts,mapper},sys/{block,dev/block,class/block,bus/scsi/devices},run/{easel-box,udev/data,cryptsetup},usr/lib/easel}
+  mkdir -p "$BOX"/{dev/{pts,mapper},sys/{block,dev/block,class/block,bus/scsi/devices},run/{easel-box,udev/data,cryptsetup},usr/{lib,share}/easel}
   cp -a /dev/{null,zero,random,urandom} "$BOX/dev/"
   mount -t devpts -o newinstance devpts "$BOX/dev/pts"
   ln -s pts/ptmx "$BOX/dev/ptmx"
   ln -s /proc/self/fd "$BOX/dev/fd"
   install -m 644 "$2/common.sh" "$BOX/usr/lib/easel/"
-  for name in open-data install sticks; do install "$2/$name.sh" "$BOX/usr/lib/easel/$name"; done
+  for name in "$2"/*.sh; do install "$name" "$BOX/usr/lib/easel/$(basename "$name" .sh)"; done
+  echo IMAGE_VERSION=1 >>"$BOX/usr/lib/os-release"
+  tar --create --file "$BOX/usr/share/easel/var.tar" --files-from /dev/null
   # shellcheck disable=SC2016
   stand_in /usr/bin/udevadm '[[ $1 == settle ]] || exec udevadm.real "$@"'
   stand_in /usr/sbin/modprobe
@@ -68,6 +70,7 @@ add_disk() {
   add_node "$name" "$loop" "$parent/block/$name"
   echo 0 >"$BOX/sys/$parent/block/$name/removable"
   if [[ $2 == SD || $2 == MMC ]]; then echo "$2"; else echo 0; fi >"$BOX/sys/$parent/type"
+  ln -s /sys/bus/scsi "$BOX/sys/$parent/subsystem"
   ln -s "../../../$address" "$BOX/sys/$parent/block/$name/device"
   ln -s "../$parent/block/$name" "$BOX/sys/block/$name"
   ln -s "../../../$parent" "$BOX/sys/bus/scsi/devices/$address"

@@ -1,5 +1,5 @@
 #!/bin/bash
-# box-scripts-test.sh [CASE...]: runs a box's scripts open-data, sticks and install on loop devices, with a software TPM and the image's
+# box-scripts-test.sh [CASE...]: runs a box's scripts on loop devices, with a software TPM and the image's
 # systemd, cryptsetup and util-linux. It needs root. BOX_SCRIPTS names another folder of scripts to test.
 # shellcheck disable=SC2016 # the stand-ins expand their own arguments
 set -euo pipefail
@@ -11,10 +11,16 @@ set -euo pipefail
 . "$LAB_DIR/build.sh"
 # shellcheck source=box-sandbox.sh
 . "$LAB_DIR/box-sandbox.sh"
+# shellcheck source=box-scripts-cases.sh
+. "$LAB_DIR/box-scripts-cases.sh"
 
 CASES=(cleared_tpm_needs_the_key_once changed_secure_boot_needs_the_key_once absent_tpm_keeps_the_seal silent_tpm_keeps_the_seal
   only_sticks_are_mounted sticks_are_not_written stick_in_use_stays_writable answers_come_from_sticks answers_come_from_the_installer
-  a_stick_is_written_on_request disks_have_serials_and_stable_names install_follows_a_stable_name install_refuses_an_unclear_name)
+  a_stick_is_written_on_request disks_have_serials_and_stable_names install_follows_a_stable_name install_refuses_an_unclear_name
+  install_refuses_a_disk_that_could_not_boot another_installation_can_be_erased data_disk_is_mounted_at_each_boot
+  data_disk_never_takes_what_is_in_use data_disk_is_erased_by_removal_and_reset answers_come_from_a_seed changed_files_are_not_hidden_unnoticed
+  box_of_an_earlier_image_reports_its_changes packages_get_their_folders_and_an_identity data_partition_fills_a_larger_disk
+  recovery_prompt_names_the_box_and_uses_no_boot updates_follow_their_table)
 SCRIPTS=/usr/lib/easel
 
 # expect WHAT EXPECTED ACTUAL
@@ -23,19 +29,24 @@ checksum() { sync "$BOX/dev/$1" && cksum <"$WORK/$1.img"; }
 
 # MARK: Unlocking
 
+add_esp() {
+  mkdir -p "$BOX/esp/EFI/Linux"
+  stand_in /usr/sbin/mount.vfat 'mount --bind /esp "$2"'
+}
+
 # The test needs no device mapper and no FAT in the kernel. So the real programs test a key or unseal it, and another disk then stands in
 # for the decrypted one.
 install_box() {
   add_disk sda ata 64M $'size=1M,type=uefi,name=esp\nsize=1M,name=easel_1\nname=easel-new'
   add_disk sdz ata 32M
   echo /dev/sda2 >"$BOX/run/easel-box/root-device"
-  stand_in /usr/sbin/mount.vfat 'mount -t tmpfs tmpfs "$2"'
+  add_esp
   stand_in /usr/sbin/cryptsetup '[[ $1 == open ]] || exec cryptsetup.real "$@"' \
     'cryptsetup.real "${@:1:$#-1}" --test-passphrase' 'ln -s ../sdz "/dev/mapper/${!#}"'
   stand_in /usr/bin/systemd-cryptsetup 'cryptsetup open --token-only --token-type systemd-tpm2 "$3" "$2" </dev/null'
   # A person at the screen, who types the key whenever the box asks for it.
-  stand_in /usr/bin/technician 'while read -r -d : text; do' \
-    '  if [[ $text == *"Recovery key" ]]; then echo >>/run/prompts; cat /run/recovery-key; fi' 'done'
+  stand_in /usr/bin/technician 'while read -r -d : text; do' '  echo "$text" >>/run/screen' \
+    '  if [[ $text == *"Recovery key" ]]; then echo >>/run/prompts; ls /esp/EFI/Linux >/run/entries; cat /run/recovery-key; fi' 'done'
   in_box socat pty,link=/dev/tty1,rawer exec:technician &
   await "$BOX/dev/tty1"
   start_tpm
@@ -188,6 +199,7 @@ add_medium() {
   add_disk sdx virtio 32M ,
   mkdir -p "$WORK"/medium/easel/esp "$BOX/run/easel-box/medium"
   touch "$WORK/medium/easel/boot.efi"
+  echo "roothash=$(printf '1%.0s' {1..32})$(printf '2%.0s' {1..32})" >"$WORK/medium/easel/roothash"
   echo sdx1 >"$WORK/medium/$1"
   mkfs.ext4 -q -L EASEL -d "$WORK/medium" "$BOX/dev/sdx1"
   udev_record sdx1 E:ID_FS_TYPE=ext4 E:ID_FS_LABEL_ENC=EASEL
@@ -231,9 +243,9 @@ disks_have_serials_and_stable_names() {
   add_targets
   add_disk vda virtio 16M name=easel-data
   expect "the disks" "$(printf '%s\n' \
-    "/dev/sda|$((18 << 30))|used|Some SSD|S a|/dev/disk/by-id/ata-a /dev/disk/by-id/wwn-0 /dev/disk/by-path/pci-a" \
-    "/dev/sdb|$((18 << 30))|empty|Some SSD|S b|/dev/disk/by-id/ata-b /dev/disk/by-id/wwn-0 /dev/disk/by-path/pci-b" \
-    "/dev/vda|$((16 << 20))|installed|||")" "$(in_box $SCRIPTS/install disks | sort | tr '\t' '|')"
+    "/dev/sda|$((18 << 30))|used|Some SSD|S a|/dev/disk/by-id/ata-a /dev/disk/by-id/wwn-0 /dev/disk/by-path/pci-a|scsi|" \
+    "/dev/sdb|$((18 << 30))|empty|Some SSD|S b|/dev/disk/by-id/ata-b /dev/disk/by-id/wwn-0 /dev/disk/by-path/pci-b|scsi|" \
+    "/dev/vda|$((16 << 20))|installed||||virtio|")" "$(in_box $SCRIPTS/install disks | sort | tr '\t' '|')"
   rm "$BOX/dev/sdb"
   expect "a disk that cannot be read" "/dev/sda used /dev/sdb used /dev/vda installed" "$(contents)"
 }
@@ -245,9 +257,7 @@ prepare_to_write() {
   touch "$BOX/dev/sdb"
   mount --bind "$WORK/sdb.img" "$BOX/dev/sdb"
   head -c 1M /dev/urandom | tee "$BOX/dev/loop100" >"$BOX/dev/loop101"
-  echo "roothash=$(printf '1%.0s' {1..32})$(printf '2%.0s' {1..32})" >"$WORK/cmdline"
-  mount --bind "$WORK/cmdline" "$BOX/proc/cmdline"
-  echo IMAGE_VERSION=1 >>"$BOX/usr/lib/os-release"
+  mount --bind "$WORK/medium/easel/roothash" "$BOX/proc/cmdline"
   stand_in /usr/bin/sbverify
   stand_in /usr/sbin/veritysetup
   stand_in /usr/bin/efibootmgr 'echo "$*" >>/run/efibootmgr'
@@ -256,7 +266,7 @@ prepare_to_write() {
 install_follows_a_stable_name() {
   prepare_to_write
   echo "hostname: box" >"$BOX/run/box.yaml"
-  in_box $SCRIPTS/install write /dev/disk/by-id/ata-b /run/box.yaml
+  expect "the progress" "checking the stick writing /dev/sdb" "$(in_box $SCRIPTS/install write /dev/disk/by-id/ata-b /run/box.yaml 2>&1 | xargs)"
   expect "the answers on the ESP" "hostname: box" "$(in_box mtype -i /dev/sdb@@1M ::box.yaml)"
   expect "the disks" "/dev/sda used /dev/sdb installed" "$(contents)"
   expect "the other disk" swap "$(blkid -p -o value -s TYPE "$BOX/dev/sda")"
@@ -271,6 +281,36 @@ install_refuses_an_unclear_name() {
     grep -q 'does not name exactly one disk' "$WORK/refusal" || die "'$name': $(<"$WORK/refusal")"
   done
   expect "the disks" "/dev/sda used /dev/sdb empty" "$(contents)"
+}
+
+# drive DEVICE MODULE: a device of the box's /sys is driven by a loaded module.
+drive() {
+  mkdir -p "$BOX/sys/module/$2" "$BOX/sys/$1/driver"
+  echo live >"$BOX/sys/module/$2/initstate"
+  ln -s "/sys/module/$2" "$BOX/sys/$1/driver/module"
+}
+
+install_refuses_a_disk_that_could_not_boot() {
+  prepare_to_write
+  drive devices/ata ufshcd_pci
+  drive "$(realpath --relative-to "$BOX/sys" "$BOX/sys/block/sda/device")" sd_mod
+  echo sd_mod.ko.xz >"$BOX/run/easel-box/initrd-modules"
+  refused 'lacks its driver ufshcd_pci' $SCRIPTS/install write /dev/sda
+  expect "the disk" swap "$(signature sda)"
+  expect "the missing drivers" "ufshcd_pci ufshcd_pci" "$(in_box $SCRIPTS/install disks | cut -f 8 | xargs)"
+  echo ufshcd-pci.ko.xz >>"$BOX/run/easel-box/initrd-modules"
+  expect "those of an initrd that has it" "" "$(in_box $SCRIPTS/install disks | cut -f 8 | xargs)"
+}
+
+another_installation_can_be_erased() {
+  prepare_to_write
+  add_disk vda virtio 32M name=easel-data
+  echo key | in_box cryptsetup luksFormat --batch-mode --pbkdf pbkdf2 --pbkdf-force-iterations 1000 /dev/vda1
+  refused 'has an installation too' $SCRIPTS/install write /dev/sdb
+  refused 'does not name exactly one disk' $SCRIPTS/install erase /dev/sdx
+  expect "what the erasing prints" "" "$(in_box $SCRIPTS/install erase /dev/vda 2>&1)"
+  expect "the disks" "/dev/sda used /dev/sdb empty /dev/vda empty" "$(contents)"
+  expect "its data partition" "" "$(blkid -p -O 1048576 "$WORK/vda.img")"
 }
 
 # MARK: Running

@@ -7,6 +7,8 @@ keys: {keys}
 packages: []                # more packages of Debian 13, such as open-iscsi
 # All that is in the folder files/ beside this file is copied into the root.
 
+# keyboard: us              # the layout of the installer and of new boxes, such as de, fr or gb
+
 # profile: ../shop-stack    # for a site on the box, with its images
 # images: []                # more container images to preload
 # content: [/media/stick]   # folders of "easel content pull" to preload; with Kubernetes in them, none is downloaded

@@ -1,4 +1,5 @@
 import EaselModel
+import EaselYAML
 
 /// What a definition adds to the configuration in assets/appliance.
 extension ApplianceDefinition {
@@ -39,8 +40,10 @@ extension ApplianceDefinition {
       EASEL_KUBERNETES=\(version)
       EASEL_HEALTH_TIMEOUT=\(healthTimeout ?? 600)
       EASEL_SHELL=\(shell == true ? "yes" : "no")
+      EASEL_KEYBOARD=\(keyboard?.text ?? "us")
 
       """,
+      "mkosi.extra/usr/share/easel/keyboards": ApplianceAssets.text("keyboards.txt"),
       "mkosi.extra/usr/share/easel/authorized_keys": (sshKeys ?? []).compactMap(Self.publicKey).map {
         command + $0 + "\n"
       }.joined(),

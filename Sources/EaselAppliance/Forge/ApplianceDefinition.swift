@@ -25,6 +25,8 @@ package struct ApplianceDefinition: Decodable, Sendable, Equatable {
   package var kernelOptions: [String]?
   /// Seconds that an image on trial has to become healthy.
   package var healthTimeout: Int?
+  /// The layout until a box gets another one.
+  package var keyboard: PlainText?
   /// A mirror of Debian.
   package var mirror: String?
 
@@ -82,6 +84,7 @@ package struct ApplianceDefinition: Decodable, Sendable, Equatable {
         Self.publicKey(key) != nil, "sshKeys", "an entry is not the text of a public key, such as: ssh-ed25519 AAAA...")
     }
     check((30...3600).contains(healthTimeout ?? 600), "healthTimeout", "the timeout is 30 to 3600 seconds")
+    if let problem = keyboard.flatMap({ KeyboardLayout.problem($0.text) }) { check(false, "keyboard", problem) }
     if let mirror {
       check(
         WebAddress(mirror) != nil && isWord(mirror, with: "+-._:/~"), "mirror",

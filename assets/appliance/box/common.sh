@@ -46,6 +46,88 @@ with_esp() {
 # disk_of DEVICE: the whole disk that it is on, or itself.
 disk_of() { lsblk -nslpo NAME "$1" | tail -n 1; }
 
+# property DISK COLUMN: lsblk escapes tabs and line ends.
+property() { lsblk -dno "$2" "$1" 2>/dev/null | sed -E 's/^ +| +$//g'; }
+
+# The names that the disk claims. The links themselves would hide that two disks claim the same one.
+stable_names() {
+  udevadm info --query=symlink --root "/sys/block/${1##*/}" | tr ' ' '\n' | grep -E '^/dev/disk/by-(id|path)/' | sort | paste -s -d ' '
+}
+
+# A disk behind a RAID controller has no transport.
+bus_of() { property "$1" TRAN | grep . || basename "$(readlink "/sys/block/${1##*/}/device/subsystem")"; }
+
+# missing_driver DISK: prints a module that drives the disk or a device on the way to it, and that the initrd does not have.
+missing_driver() {
+  local device module
+  device=$(realpath "/sys/block/${1##*/}")
+  while [[ $device == /sys/devices/* ]]; do
+    module=$(basename "$(readlink "$device/driver/module")")
+    # A driver that is built into the kernel has no initstate.
+    if [[ -e /sys/module/$module/initstate ]] && ! grep -qs "^${module//_/[_-]}\.ko" $runtime/initrd-modules; then
+      echo "$module"
+      return
+    fi
+    device=${device%/*}
+  done
+}
+
+# list_disks OWN: a line for each other disk, with tabs between its path, bytes, "installed", "used" or "empty", model, serial number, stable
+# names between blanks, bus, and missing driver.
+list_disks() {
+  local path size type read_only contents signatures
+  udevadm settle --timeout=30 || true
+  lsblk -dnbpo NAME,SIZE,TYPE,RO | while read -r path size type read_only; do
+    [[ $type == disk && $read_only == 0 && $path != "$1" && $path != /dev/zram* && $size != 0 ]] || continue
+    contents=used
+    if signatures=$(wipefs --noheadings "$path" 2>/dev/null) && [[ -z $signatures ]]; then contents=empty; fi
+    [[ $(partitions "$path") != *" easel-"@(data|new)* ]] || contents=installed
+    printf '%s\t%s\t%s\t%s\t%s\t%s\t%s\t%s\n' "$path" "$size" $contents "$(property "$path" MODEL)" "$(property "$path" SERIAL)" \
+      "$(stable_names "$path")" "$(bus_of "$path")" "$(missing_driver "$path")"
+  done
+}
+
+# resolve_disk NAME: prints the path of the one disk among such lines that has that path or stable name.
+resolve_disk() {
+  local found
+  found=$(name=$1 awk -F '\t' '{ count = split($1 " " $6, names, " "); while (count) if (names[count--] == ENVIRON["name"]) print $1 }')
+  [[ -n $found && $found != *$'\n'* ]] || die "$1 does not name exactly one disk of this box"
+  echo "$found"
+}
+
+# erase_disk DISK: destroys the keys and signatures of its partitions, and then its own.
+erase_disk() {
+  local device
+  for device in $(lsblk -nlpo NAME "$1" | tac); do
+    if cryptsetup isLuks "$device"; then cryptsetup erase --batch-mode "$device"; fi
+    wipefs --quiet --all "$device" >/dev/null
+  done
+}
+
+# repair DEVICE: its ext4, without a question.
+repair() { e2fsck -p "$1" >/dev/null || (($? < 4)) || e2fsck -y "$1" || (($? < 4)); }
+
+# define_system WORK SOURCE VERSION ROOT VERITY: writes the partitions of an installed disk to WORK/definitions, for systemd-repart, and the
+# files of its ESP to WORK/esp. SOURCE is the folder easel of the installer's medium.
+define_system() {
+  local work=$1 hash
+  hash=$(root_hash "$2/roothash")
+  mkdir -p "$work"/{definitions,esp/EFI/Linux}
+  cp -r "$2/esp/." "$work/esp/"
+  cp "$2/boot.efi" "$work/esp/EFI/Linux/easel_$3+$tries-0.efi"
+  # The files of a disc are read-only, and the boot loader cannot count the boots of such an entry.
+  chmod -R u+w "$work/esp"
+  define_partition esp esp 1G Format=vfat "CopyFiles=$work/esp:/" >"$work/definitions/00-esp.conf"
+  define_partition root "easel_$3" 4G "CopyBlocks=$4" "UUID=${hash:0:32}" >"$work/definitions/10-root.conf"
+  define_partition root-verity "easel_$3" 64M "CopyBlocks=$5" "UUID=${hash:32}" >"$work/definitions/11-verity.conf"
+  define_partition root _empty 4G >"$work/definitions/12-root.conf"
+  define_partition root-verity _empty 64M >"$work/definitions/13-verity.conf"
+  printf '[Partition]\nType=linux-generic\nLabel=easel-new\nSizeMinBytes=8G\n' >"$work/definitions/20-data.conf"
+}
+
+# define_partition TYPE LABEL SIZE [SETTING...]
+define_partition() { printf '%s\n' '[Partition]' "Type=$1" "Label=$2" "SizeMinBytes=$3" "SizeMaxBytes=$3" "${@:4}"; }
+
 # is_removable DISK: on USB, an SD card, or a drive with a removable medium.
 is_removable() {
   [[ $(lsblk -dno TRAN "$1") == usb ]] || grep -qsx 1 "/sys/block/${1##*/}/removable" || grep -qsx SD "/sys/block/${1##*/}/device/type"

@@ -29,6 +29,7 @@ problem() {
     --command-timeout=20s endpoint health >/dev/null 2>&1 || echo "kubelet: the etcd member does not vote"
 }
 
+systemd-cat --identifier=easel-initrd <$runtime/boot.log || true
 $update start
 if $update is-on-trial; then
   while found=$(problem) && [[ -n $found ]]; do

@@ -48,6 +48,11 @@ find_medium() {
   return 1
 }
 
+# The installer refuses a disk that needs any other.
+find /usr/lib/modules -name '*.ko*' -printf '%f\n' >$runtime/initrd-modules
+missing="found no disk with this system"
+if $is_installer; then missing="found no installer: write its file to the whole stick, as dd does; Ventoy and the like cannot start it"; fi
+
 modprobe --quiet --all dm_verity erofs overlay loop || true
 attempts=0
 # Each driver may reveal more devices.
@@ -57,7 +62,7 @@ until
   if $is_installer; then find_medium; else find_installed; fi
 do
   attempts=$((attempts + 1))
-  [ $attempts -lt 60 ] || fail "found no disk with this system"
+  [ $attempts -lt 60 ] || fail "$missing"
   sleep 1
 done
 echo "$root" >$runtime/root-device

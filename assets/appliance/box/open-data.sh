@@ -34,7 +34,11 @@ create() {
   relabel "$disk" "$number" easel-data
 }
 
-take_answers() { [[ ! -e $esp/box.yaml ]] || cp $esp/box.yaml $state/answers.yaml; }
+# A disk image has no answers, and takes them from a seed.
+take_answers() {
+  [[ ! -e $esp/box.yaml ]] || cp $esp/box.yaml $state/answers.yaml
+  [[ ! -e $esp/disk-image ]] || touch $state/disk-image
+}
 
 # They may contain a password, and the ESP is not encrypted.
 remove_answers() { [[ ! -e $esp/box.yaml ]] || shred --iterations=1 --remove $esp/box.yaml; }
@@ -56,16 +60,43 @@ ask() {
 # call of its own, but only once the TPM has answered: one that failed during this boot may unseal it at the next.
 seal_again() { enroll_tpm tpm2 && systemd-cryptenroll --wipe-slot=tpm2 "$partition" && enroll_tpm tpm2; } >&2
 
+# add_boots NUMBER: to those that the running image has left, if it is blessed. One on trial must use them up.
+add_boots() {
+  local version entry left
+  version=$(release_field IMAGE_VERSION)
+  grep -qsx "$version" $esp/blessed || return 0
+  for entry in "$esp/EFI/Linux/easel_$version"+*-*.efi; do
+    left=${entry##*+} left=${left%-*}
+    mv "$entry" "${entry%+*}+$((left + $1))-${entry##*-}"
+  done
+}
+
+# The ESP is not signed, so its text could be anything.
+box_name() { head -c 63 $esp/hostname 2>/dev/null | tr -dc 'a-z0-9-'; }
+
 unlock() {
   if has_tpm && systemd-cryptsetup attach easel-data "$partition" - tpm2-device=auto,headless,discard; then return; fi
   modprobe --quiet --all atkbd usbhid hid_generic hyperv_keyboard || true
-  local prompt=$'The TPM did not unlock the data: has the firmware or Secure Boot changed?\nRecovery key:'
+  local name prompt is_refunded=true
+  name=$(with_esp box_name) || true
+  prompt="The TPM did not unlock the data${name:+ of $name}: has the firmware or Secure Boot changed?"$'\nRecovery key:'
+  # A power cycle at the prompt is no failed boot.
+  with_esp add_boots 1 || is_refunded=false
   until ask "$prompt" | tr -dc 'a-zA-Z' | tr '[:upper:]' '[:lower:]' | sed -E 's/.{8}/&-/g; s/-$//' >$key &&
     cryptsetup open --allow-discards --key-file $key "$partition" easel-data; do
     prompt="That is not the key. Recovery key:"
   done
+  ! $is_refunded || with_esp add_boots -1 || true
   # The console shows it. If the key is sealed, the next boot needs nobody.
   if has_tpm && seal_again; then echo sealed; else echo unsealed; fi >$runtime/recovered
+}
+
+# A disk image is written to a larger disk, and a virtual disk can be enlarged.
+grow() {
+  local unused=$(($(blockdev --getsz "$disk") - $(<"/sys/class/block/${partition##*/}/start") - $(blockdev --getsz "$partition")))
+  ((unused > 64 << 11)) || return 0
+  # partx resizes a partition that is open. Any other it removes and adds again.
+  echo ,+ | sfdisk --quiet --no-reread --no-tell-kernel -N "$number" "$disk" && partx --update --nr "$number" "$disk" <"$partition"
 }
 
 open_partition() {
@@ -73,13 +104,15 @@ open_partition() {
   read -r partition number _ label < <(partitions "$disk" | grep -E ' easel-(data|new)$') || die "$disk has no data partition"
   # The kernel would ask the initrd for these, which does not have them.
   modprobe --quiet --all dm_crypt xts aesni_intel ext4 || true
+  grow || true
   if [[ $label == easel-new ]]; then
     create
   else
     local device=$partition
     if cryptsetup isLuks "$partition"; then unlock; device=$unlocked; fi
-    e2fsck -p "$device" >/dev/null || (($? < 4)) || e2fsck -y "$device" || (($? < 4))
+    repair "$device"
     mount -t ext4 "$device" /var
+    resize2fs "$device" &>/dev/null || true
   fi
   rm -f $key
   if [[ -e $state/answers.yaml ]]; then with_esp remove_answers; fi
@@ -95,10 +128,4 @@ chmod 1777 /var/tmp
 mount -t overlay -o lowerdir=/etc,upperdir=/var/etc/upper,workdir=/var/etc/work overlay /etc
 mount --bind /var/opt /opt
 mount --bind /var/root /root
-grep -qsE '^[0-9a-f]{32}$' /etc/machine-id || systemd-id128 new | save /etc/machine-id
-[[ -s /etc/hostname ]] || echo "box-$(cut -c 1-6 /etc/machine-id)" | save /etc/hostname
-if [[ ! -s /etc/ssh/ssh_host_ed25519_key.pub && -d $state ]]; then
-  rm -f /etc/ssh/ssh_host_ed25519_key
-  ssh-keygen -q -t ed25519 -N '' -C '' -f /etc/ssh/ssh_host_ed25519_key
-  sync -f /var
-fi
+/usr/lib/easel/populate

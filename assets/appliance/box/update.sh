@@ -5,6 +5,7 @@
 #   result VERSION                   succeeds if it runs and is blessed; otherwise prints why not
 # Checks: is-staged VERSION BOOT_SHA256, is-activated VERSION TOKEN, has-rebooted, is-settled.
 # For easel-health: start (at each boot), is-on-trial, bless, reject.
+# For the console: publish, save-name.
 #
 # Files in $state: staged (version and digest), staged.efi, activation (version, token, boot ID), trial (the version on trial),
 # and failed/VERSION (why it fell back).
@@ -15,8 +16,10 @@ shopt -s nullglob
 running=$(release_field IMAGE_VERSION)
 
 # Writes what the agent and the console report.
-publish() {
-  local failed=("$state"/failed/*[0-9])
+publish() (
+  exec 9>$runtime/status.lock
+  flock 9
+  failed=("$state"/failed/*[0-9])
   {
     echo "image=$(release_field IMAGE_ID)@$running"
     echo "kubernetes=$(release_field EASEL_KUBERNETES)"
@@ -25,9 +28,11 @@ publish() {
     echo "failed=${failed[*]##*/}"
     echo "secureBoot=$(has_secure_boot && echo yes || echo no)"
     echo "encrypted=$([[ -e /dev/mapper/easel-data ]] && echo yes || echo no)"
-  } >$runtime/status.$$
-  mv $runtime/status.$$ $runtime/status
-}
+    echo "hiddenFiles=$(paste -s $runtime/hidden-files 2>/dev/null)"
+    echo "missingDisks=$(paste -s $runtime/missing-disks 2>/dev/null)"
+  } >$runtime/status.new
+  mv $runtime/status.new $runtime/status
+)
 
 remove_other_entries() {
   local entry
@@ -153,6 +158,10 @@ start() {
   publish
 }
 
+# note_on_esp NAME TEXT: for open-data, which needs it before the data is unlocked.
+note_on_esp() { grep -qsxF "$2" "$esp/$1" || echo "$2" >"$esp/$1"; }
+save-name() { with_esp note_on_esp hostname "$(</etc/hostname)"; }
+
 # The entry keeps a counter, so that an image that is damaged later falls back too.
 bless() {
   with_esp name_entry "$running" $tries-0
@@ -161,6 +170,8 @@ bless() {
     sync $state
   fi
   publish
+  with_esp note_on_esp blessed "$running"
+  save-name
 }
 
 # The reason arrives on the standard input.
@@ -171,6 +182,6 @@ reject() {
 }
 
 case ${1:-} in
-  stage | activate | result | is-staged | is-activated | has-rebooted | is-settled | is-on-trial | start | bless | reject) "$@" ;;
+  stage | activate | result | is-staged | is-activated | has-rebooted | is-settled | is-on-trial | start | bless | reject | publish | save-name) "$@" ;;
   *) die "usage: see the start of $0" ;;
 esac

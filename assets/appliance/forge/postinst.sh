@@ -6,7 +6,11 @@ rm /usr/share/easel/os-release
 # kubeadm reads the kernel's configuration, and /boot is not part of the root.
 for file in /boot/config-*; do cp "$file" "/usr/lib/modules/${file#/boot/config-}/config"; done
 # Each box creates its own.
-rm -f /etc/ssh/ssh_host_*
+rm -f /etc/ssh/ssh_host_* /etc/iscsi/initiatorname.iscsi /etc/nvme/{hostnqn,hostid}
+# /var is not part of the root. Each boot adds what is missing of it, except logs and the state of this installation.
+(cd /var && find . -mindepth 1 -regextype egrep -regex '\./(tmp|cache/(apt|debconf|ldconfig)|lib/(apt|dbus|dpkg|systemd|ucf))' -prune \
+  -o -path './log/*' ! -type d -o -print0 | tar --create --file /usr/share/easel/var.tar --no-recursion --null --files-from -)
+while read -r _ keymap _; do loadkeys --quiet --unicode --mktable "$keymap" >/dev/null; done </usr/share/easel/keyboards
 ln -sfn ../run/systemd/resolve/stub-resolv.conf /etc/resolv.conf
 ln -sfn ../lib/easel/easel-agent /usr/bin/easel-agent
 printf '127.0.0.1 localhost\n::1 localhost\n' >/etc/hosts
@@ -25,7 +29,7 @@ initrd=$(mktemp -d)
 mkdir -p "$initrd"/{dev,proc,sys,run,sysroot,usr/{bin,sbin,lib,lib64}} "$ARTIFACTDIR/io.mkosi.initrd"
 ln -s usr/{bin,sbin,lib,lib64} "$initrd/"
 mv /usr/lib/easel/initrd "$initrd/init"
-programs=(/usr/bin/{sh,cat,ln,mkdir,mount,umount,sed,sleep,sort,tail} /usr/sbin/{blkid,chroot,losetup,modprobe,switch_root,veritysetup})
+programs=(/usr/bin/{sh,cat,find,ln,mkdir,mount,umount,sed,sleep,sort,tail} /usr/sbin/{blkid,chroot,losetup,modprobe,switch_root,veritysetup})
 { printf '%s\n' "${programs[@]}"; ldd "${programs[@]}" | grep -oE '/lib(64)?/\S+ ' | sed 's,^,/usr,'; } | sort -u |
   xargs cp --dereference --parents --target-directory "$initrd"
 (cd "$initrd" && find . | sort | cpio --quiet --create --format newc --owner 0:0 | zstd -9 >"$ARTIFACTDIR/io.mkosi.initrd/easel.cpio.zst")
