@@ -15,6 +15,8 @@ package struct Forge: Sendable {
   /// What the profile needs.
   package var profile = ProfileContent()
   package var buildsInstaller = true
+  /// Also builds a disk on which the image is already installed.
+  package var buildsDisk = false
   /// Installs the packages again, in their newest versions.
   package var refreshes = false
   package var progress: @Sendable (String) -> Void = { _ in }
@@ -29,7 +31,7 @@ package struct Forge: Sendable {
     package var image: OSImage.Reference
     package var kubernetesVersion: KubernetesVersion
     package var packageCount: Int
-    /// The list of packages, and the installers.
+    /// The list of packages, the installers, and the installed disk with its certificate.
     package var files: [String]
     /// The public key that has signed the content.
     package var contentKey: String
@@ -61,7 +63,8 @@ package struct Forge: Sendable {
     let name = "\(definition.name)-\(definition.version)"
     let packages = try packageList()
     try TextFile.write(packages.map { $0 + "\n" }.joined(), to: "\(output)/\(name).packages.txt")
-    progress("Writing the content" + (buildsInstaller ? " and the installer" : ""))
+    progress(
+      "Writing the content" + (buildsInstaller ? " and the installer" : "") + (buildsDisk ? " and the disk" : ""))
     let installers = try blocking {
       async let installers = onOwnThread { try buildInstaller(tools, named: name, in: output, signedBy: key) }
       try await onOwnThread {
@@ -131,15 +134,19 @@ package struct Forge: Sendable {
   )
     throws -> [String]
   {
-    guard buildsInstaller else { return [] }
-    let sums = try tools.run(["/forge/installer.sh"], work: work, keys: keys.folder).split(separator: "\n").suffix(2)
-      .map { $0.replacing("installer", with: name) + "\n" }.joined()
-    for ending in ["iso", "raw"] {
-      try OSImageContent.linkOrCopy("\(work)/output/installer.\(ending)", to: "\(output)/\(name).\(ending)")
+    let kinds = (buildsInstaller ? ["installer"] : []) + (buildsDisk ? ["disk"] : [])
+    let endings = (buildsInstaller ? ["iso", "raw"] : []) + (buildsDisk ? ["disk.raw", "cer"] : [])
+    guard !kinds.isEmpty else { return [] }
+    let sums = try tools.run(["/forge/installer.sh"] + kinds, work: work, keys: keys.folder).split(separator: "\n")
+      .suffix(endings.count).map { $0.replacing("installer", with: name) + "\n" }.joined()
+    for ending in endings {
+      // mv keeps the disk's holes, also between file systems.
+      try Program.run(["mv", "-fT", "--", "\(work)/output/installer.\(ending)", "\(output)/\(name).\(ending)"])
+      try Program.run(["sync", "--", "\(output)/\(name).\(ending)"])
     }
     try TextFile.write(sums, to: "\(output)/\(name).sha256")
     try TextFile.write(
       key.sign(Array(sums.utf8), trustedComment: "file:\(name).sha256"), to: "\(output)/\(name).sha256.minisig")
-    return ["\(name).iso", "\(name).raw"]
+    return endings.map { "\(name).\($0)" }
   }
 }

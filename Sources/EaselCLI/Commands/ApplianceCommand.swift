@@ -29,6 +29,7 @@ let applianceCommand = CommandDefinition(
       options: [
         .value("to", "DIR", "The folder to fill (default: out)", completes: .newFiles),
         .flag("no-installer", "Only the content, for an update"),
+        .flag("disk", "Also an installed disk image, for hypervisors and clouds"),
         .flag("refresh", "Install the newest packages instead of the cached ones"),
         .value("sources", "FILE", "Mirrors of Kubernetes' files, as for easel content pull", completes: .files),
         cacheOption,
@@ -78,6 +79,7 @@ private func build(_ invocation: Invocation) throws {
     warn(files.warnings + forge.profile.gaps)
   }
   (forge.buildsInstaller, forge.refreshes) = (!invocation.has("no-installer"), invocation.has("refresh"))
+  forge.buildsDisk = invocation.has("disk")
   let start = Timestamp.wallClock()
   forge.progress = { Terminal.err("[\(Int(Timestamp.wallClock().seconds(since: start))) s] \($0)") }
   forge.transfer = { _ = try $0.run(to: $1, observer: Terminal.show) }
@@ -90,7 +92,7 @@ private func build(_ invocation: Invocation) throws {
 
 private func check(_ invocation: Invocation) throws {
   let (path, format) = (OperatorFile.normalized(invocation.arguments[0]), invocation.format)
-  if [".yaml", ".yml", ".txt"].contains(where: path.lowercased().hasSuffix) {
+  if [".yaml", ".yml", ".txt", "/user-data"].contains(where: path.lowercased().hasSuffix) {
     let answers = try BoxAnswers.read(path, named: path)
     if let warning = answers.warning { Terminal.err("warning: \(warning)") }
     return format.isStructured ? try printValue(answers.settings, format: format) : Terminal.out("\(path) is valid")

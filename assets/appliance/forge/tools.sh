@@ -8,7 +8,7 @@ case $1 in
   setup)
     packages=(mkosi systemd systemd-repart systemd-ukify systemd-boot-tools systemd-boot-efi erofs-utils dosfstools mtools e2fsprogs
       sbsigntool xorriso cryptsetup-bin kmod zstd cpio openssl ca-certificates debian-archive-keyring apt-utils python3-pefile
-      python3-cryptography)
+      python3-cryptography python3-virt-firmware)
     rm -rf --one-file-system "$tree.new"
     mmdebstrap --variant=apt --include="${packages[*]}" trixie "$tree.new" "$3"
     versions="$(chroot "$tree.new" mkosi --version), $(chroot "$tree.new" systemd-repart --version | sed -n 1p)"
