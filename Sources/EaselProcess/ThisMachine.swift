@@ -1,5 +1,16 @@
 import Glibc
 
+/// An IPv4 address of a network interface.
+package struct InterfaceAddress: Sendable, Hashable {
+  package var interface: String
+  package var address: String
+  package var prefixLength: Int
+
+  package init(interface: String, address: String, prefixLength: Int) {
+    (self.interface, self.address, self.prefixLength) = (interface, address, prefixLength)
+  }
+}
+
 /// The machine that this program runs on.
 package enum ThisMachine {
   /// The running program's own file, or the script that started it with a C library of its own (`packaging/start.sh`).
@@ -32,23 +43,30 @@ package enum ThisMachine {
   package static func address() -> String? { addresses().first }
 
   /// All of these.
-  package static func addresses(except interface: String = "") -> [String] {
+  package static func addresses() -> [String] { interfaceAddresses().map(\.address) }
+
+  /// The same with their interfaces.
+  package static func interfaceAddresses() -> [InterfaceAddress] {
     var list: UnsafeMutablePointer<ifaddrs>?
     guard getifaddrs(&list) == 0 else { return [] }
     defer { freeifaddrs(list) }
     var next = list
-    var found: [String] = []
+    var found: [InterfaceAddress] = []
     while let entry = next?.pointee {
       next = entry.ifa_next
       guard let address = entry.ifa_addr, address.pointee.sa_family == sa_family_t(AF_INET),
-        entry.ifa_flags & UInt32(IFF_LOOPBACK) == 0, entry.ifa_flags & UInt32(IFF_UP) != 0,
-        String(cString: entry.ifa_name) != interface
+        entry.ifa_flags & UInt32(IFF_LOOPBACK) == 0, entry.ifa_flags & UInt32(IFF_UP) != 0
       else { continue }
       var text = [CChar](repeating: 0, count: Int(NI_MAXHOST))
       if getnameinfo(
         address, socklen_t(MemoryLayout<sockaddr_in>.size), &text, socklen_t(text.count), nil, 0, NI_NUMERICHOST) == 0
       {
-        found.append(String(decoding: text.prefix { $0 != 0 }.map { UInt8(bitPattern: $0) }, as: UTF8.self))
+        let mask = entry.ifa_netmask.map { UnsafeRawPointer($0).loadUnaligned(as: sockaddr_in.self).sin_addr.s_addr }
+        found.append(
+          InterfaceAddress(
+            interface: String(cString: entry.ifa_name),
+            address: String(decoding: text.prefix { $0 != 0 }.map { UInt8(bitPattern: $0) }, as: UTF8.self),
+            prefixLength: mask?.nonzeroBitCount ?? 32))
       }
     }
     return found

@@ -31,9 +31,13 @@ private final class FakeBox: BoxService {
       case .logIn, .stay: return ""
       case .showRecoveryKey: return "recovery-key"
       case .findBackups: return "/run/media/sda1/new.backup\n/run/media/sda1/old.backup"
+      case .findDisks: return "/dev/sdb\t2000398934016\tused\tHDD\tWD-1\t/dev/disk/by-id/ata-b\tsata"
       case .checkNetwork:
         return #"[{"subject": "gateway", "verdict": "failed", "message": "192.0.2.1 does not respond"}]"#
       case .setPassword(let password): (box.password, box.status.hasPassword) = (password, true)
+      case .setKeyboard(let name): box.status.keyboard = name
+      case .configure(let settings, _): box.status.settings = settings
+      case .addDataDisk(_, let mount): box.status.dataDisks = [.init(mount: mount, serial: "WD-1", isMounted: true)]
       case .startSite: box.status.role = .site([])
       case .putUser(let user, _): box.status.users = box.status.users.filter { $0.name != user.name } + [user]
       case .removeUser(let name): box.status.users.removeAll { $0.name == name }
@@ -90,7 +94,7 @@ struct BoxTests {
     box.state.withLock { $0.password = "long enough" }
     let user = await open(box)
     for text in ["shop: Running", "does not verify", "no TPM"] { #expect(user.screen.contains(text)) }
-    for key in "sujtCnpk!bPZl" {
+    for key in "sujtCnLNdfKpk!bPZl" {
       await answer(user, "\(key)", "\(key)")
       user.press(.escape)
     }
@@ -120,7 +124,7 @@ struct BoxTests {
     user.advance(by: .seconds(BoxApp.idleSeconds + 1))
     await answer(user, "", "anna", "long enough")
     #expect(user.screen.contains("anna (operator)") && user.screen.contains("needs an administrator"))
-    for key in "unUk!PZ" { user.press(.character(key)) }
+    for key in "unNdKUk!PZ" { user.press(.character(key)) }
     await user.settle()
     #expect(box.actions.count == 2 && user.programs.isEmpty && user.screen.contains("Log out"))
     user.type("b")
@@ -193,6 +197,102 @@ struct BoxTests {
     #expect(user.screen.contains(disks[1].serial) && user.screen.contains("/dev/disk/by-path/pci-1"))
     await answer(user, "erase", "")
     #expect(box.actions == [.install(disk: "/dev/disk/by-path/pci-1")])
+  }
+
+  @Test func `the installer refuses a disk that could not boot, and erases another installation`() async {
+    var disks = [BoxStatus.Disk.Contents.installed, .empty].enumerated().map {
+      BoxStatus.Disk(path: "/dev/sd\($0)", bytes: 64 << 30, contents: $1, model: "SSD")
+    }
+    (disks[1].bus, disks[1].missingDriver) = ("sas", "mpi3mr")
+    let box = FakeBox { $0.disks = disks }
+    let user = await open(box)
+    await answer(user, "")
+    #expect(user.screen.contains("(64 GiB sas, empty)  cannot boot: needs mpi3mr"))
+    for _ in 0..<2 { user.press(.down) }
+    await answer(user, "")
+    #expect(user.screen.contains("Choose a disk"))
+    user.press(.down)
+    await answer(user, "", "erase", "")
+    #expect(box.actions == [.erase(disk: "/dev/sd0")])
+  }
+
+  @Test func `the keyboard layout is chosen before the first password`() async {
+    let box = FakeBox()
+    let user = await open(box)
+    user.type("K")
+    user.press(.down)
+    await answer(user, "", "")
+    #expect(box.actions == [.setKeyboard("gb")] && user.screen.contains("the keyboard layout is gb"))
+  }
+
+  /// With the menu open.
+  private func logIn(_ box: FakeBox) async -> ScriptedUser<BoxApp> {
+    box.state.withLock { ($0.status.hasPassword, $0.password) = (true, "long enough") }
+    let user = await open(box)
+    await answer(user, "", "long enough")
+    return user
+  }
+
+  @Test func `a data disk is formatted and removed only after a typed word`() async {
+    let box = FakeBox()
+    let user = await logIn(box)
+    user.type("d")
+    await user.settle()
+    #expect(user.screen.contains("Format /dev/sdb (1.8 TiB sata, has data, S/N WD-1, HDD)"))
+    await answer(user, "", "/var/lib/longhorn", "")
+    #expect(box.actions.isEmpty)
+    await answer(user, "erase")
+    #expect(box.actions == [.addDataDisk(disk: "/dev/disk/by-id/ata-b", mount: "/var/lib/longhorn")])
+    await answer(user, "")
+    user.type("d")
+    await user.settle()
+    user.press(.down)
+    await answer(user, "", "erase", "")
+    #expect(box.actions.last == .removeDataDisk(mount: "/var/lib/longhorn"))
+  }
+
+  @Test func `the lease and the bond have forms that keep each other's values`() async {
+    var settings = BoxSettings()
+    (settings.hostname, settings.interface, settings.address) = ("box-1", "eno1", "192.0.2.5/24")
+    let box = FakeBox { $0.leasedSettings = settings }
+    let user = await logIn(box)
+    await answer(user, "L", "", "", "", "", "", "", "", "")
+    #expect(box.status().settings == settings)
+    await answer(user, "", "Neno1 eno2", "", "eno3", "", "10.0.0.0/8 via 192.0.2.1")
+    (settings.interface, settings.bond, settings.bondMode) = (nil, ["eno1", "eno2"], "active-backup")
+    (settings.secondInterface, settings.routes) = ("eno3", ["10.0.0.0/8 via 192.0.2.1"])
+    #expect(box.status().settings == settings)
+    await answer(user, "", "n", "", "", "", "20", "", "", "", "")
+    settings.vlan = 20
+    #expect(box.status().settings == settings)
+  }
+
+  @Test func `the status names what needs a person, and the menu resolves a hidden file`() async {
+    let box = FakeBox {
+      ($0.isClockUnset, $0.addresses, $0.lostAddress) = (true, ["192.0.2.6"], "192.0.2.5")
+      $0.dataDisks = [BoxStatus.DataDisk(mount: "/var/mnt/data", serial: "WD-1", isMounted: false)]
+      $0.system?.hiddenFiles = ["/etc/shop.conf"]
+    }
+    let screen = await open(box).screen
+    for text in ["not set", "knows it as 192.0.2.5", "/var/mnt/data (S/N WD-1): connect it", "/etc/shop.conf"] {
+      #expect(screen.contains(text))
+    }
+    let user = await logIn(box)
+    await answer(user, "f")
+    user.press(.down)
+    await answer(user, "")
+    user.press(.tab)
+    await answer(user, "")
+    #expect(box.actions == [.keepOwnFile("/etc/shop.conf"), .useImageFile("/etc/shop.conf")])
+  }
+
+  @Test func `the site's overview names a box's problems`() throws {
+    var site = try PlaySite(hosts: 1).snapshot()
+    var host = try #require(site.hosts.first(named: "sim-1"))
+    host.status.inventory?.appliance = ApplianceStatus(OSImage.demos[0])
+    host.status.inventory?.appliance?.missingDisks = ["/var/mnt/data"]
+    site.hosts.put(host)
+    #expect(Attention.list(site) { _ in [] }.map(\.text) == ["the data disk of /var/mnt/data is missing"])
   }
 
   @Test(arguments: [nil, BoxStatus.Recovery.sealed, .unsealed])

@@ -39,6 +39,7 @@ final class BoxFileTests {
     "packages: [\"a\\n[Validation]\"]", "packages: [a b]", "packages: [-o]", "kernel: a,b", "kernelOptions: [a b]",
     "healthTimeout: 1",
     "sshKeys: [~/.ssh/id_ed25519.pub]", "mirror: \"http://a/\\nTrusted: yes\"", "images: [A B]", "pakages: []",
+    "keyboard: \"de\\nA=b\"",
   ])
   func `a value that would become configuration is refused`(line: String) {
     #expect(throws: EaselError.self) { try definition(line) }
@@ -111,7 +112,7 @@ final class BoxFileTests {
     }
     #expect(try target(path, among: "\(path)|BIG|empty|||", "/dev/\(other)|BIG|used|||") == path)
     #expect(try target(path, among: used, "/dev/pmem0|BIG|used|||") == path)
-    #expect(try answers("password: long enough\ndisk: \(path)").warning?.contains("by-id") == true)
+    #expect(try answers("password: long enough\ndisk: \(path)").warnings.first?.contains("by-id") == true)
   }
 
   @Test func `a stable name erases its disk whatever the kernel calls it, unless two disks claim it`() throws {
@@ -125,7 +126,7 @@ final class BoxFileTests {
       for name in [shared, id + "0"] { #expect(try target(name, among: other, meant) == "NoDisk") }
     }
     #expect(try target(id, among: "/dev/sda|1024|used|SSD|2|\(id)") == "NoDisk")
-    #expect(try answers("password: long enough\ndisk: \(id)").warning == nil)
+    #expect(try answers("password: long enough\ndisk: \(id)").warnings.isEmpty)
   }
 
   @Test func `another program's content.json on a stick does not stop an update`() throws {

@@ -3,18 +3,28 @@ import EaselHosts
 import EaselModel
 import EaselYAML
 
-/// box.yaml on a stick: the answers to all that the installer and the first boot would ask.
+/// box.yaml on a stick or a seed: the answers to all that the installer and the first boot would ask.
 package struct BoxAnswers: Decodable, Sendable, Equatable {
-  /// `auto`, a stable name or a kernel name; nil lets the installer ask.
-  package var disk: String?
+  struct DataDisk: Decodable, Sendable, Equatable {
+    var disk: DiskSelector
+    var mount: String
+  }
+
+  /// Nil lets the installer ask.
+  private var disk: DiskSelector?
+  private var dataDisks: [DataDisk]?
   private var password: PlainText?
+  /// Plain, as YAML would read Norway's `no` as false.
+  private var keyboard: PlainText?
   package var site: Bool?
   package var join: String?
   private var hostname, interface, address, gateway, proxy: String?
+  private var bondMode, secondInterface, secondAddress: String?
   private var vlan: Int?
-  private var dns, ntp: [String]?
+  private var dns, ntp, bond, routes: [String]?
 
   package var secret: String { password?.text ?? "" }
+  package var keyboardLayout: String? { keyboard?.text }
 
   package var settings: BoxSettings {
     var settings = BoxSettings()
@@ -22,6 +32,8 @@ package struct BoxAnswers: Decodable, Sendable, Equatable {
       hostname, interface, address, gateway
     )
     (settings.vlan, settings.dns, settings.ntp, settings.proxy) = (vlan, dns, ntp, proxy)
+    (settings.bond, settings.bondMode, settings.routes) = (bond, bondMode, routes)
+    (settings.secondInterface, settings.secondAddress) = (secondInterface, secondAddress)
     return settings
   }
 
@@ -36,7 +48,14 @@ package struct BoxAnswers: Decodable, Sendable, Equatable {
       if let message { problems.append(EaselError(.usage, .invalidSetting, message, field: field)) }
     }
     add("password", BoxSettings.passwordProblem(answers.secret))
-    add("disk", answers.disk.flatMap(diskProblem))
+    add("keyboard", answers.keyboardLayout.flatMap(KeyboardLayout.problem))
+    add("disk", answers.disk?.problem)
+    var mounts: [String] = []
+    for (index, entry) in (answers.dataDisks ?? []).enumerated() {
+      add("dataDisks[\(index)].disk", entry.disk.problem)
+      add("dataDisks[\(index)].mount", BoxStatus.DataDisk.mountProblem(entry.mount, taken: mounts))
+      mounts.append(entry.mount)
+    }
     if answers.site == true, answers.join != nil { add("join", "a box starts a site or joins one, not both") }
     do { _ = try answers.join.map(InvitationCode.init) } catch { add("join", EaselError(wrapping: error).message) }
     for index in problems.indices { problems[index].file = file }
@@ -44,30 +63,11 @@ package struct BoxAnswers: Decodable, Sendable, Equatable {
     return answers
   }
 
-  private static func diskProblem(_ disk: String) -> String? {
-    if disk == "auto" { return nil }
-    guard disk.hasPrefix("/dev/") else { return "\"\(disk)\" is neither auto nor a path in /dev" }
-    let parts = disk.split(separator: "/", omittingEmptySubsequences: false).dropFirst(2)
-    guard let name = parts.last, !name.isEmpty,
-      [[], ["disk", "by-id"], ["disk", "by-path"]].contains(Array(parts.dropLast()))
-    else { return "\"\(disk)\" is not a disk in /dev, /dev/disk/by-id or /dev/disk/by-path" }
-    let digits = name.reversed().prefix(while: \.isNumber).count
-    let isPartition = digits > 0 && name.dropLast(digits).hasSuffix("-part")
-    return isPartition ? "\"\(disk)\" is a partition, and the installer needs a whole disk" : nil
-  }
-
-  /// What the names that one driver hands out in the order of detection start with: `sd` for /dev/sdb, `nvme` for /dev/nvme1n1.
-  private static func family(of path: String) -> Substring {
-    let name = path.dropFirst("/dev/".count)
-    return name.contains(where: \.isNumber) ? name.prefix { !$0.isNumber } : name.prefix(2)
-  }
-
-  /// What is valid, but may stop the installer.
-  package var warning: String? {
-    guard let disk, disk != "auto", !disk.hasPrefix("/dev/disk/") else { return nil }
-    return
-      "\(disk) can be another disk at each boot. If it has data and the box has several such disks, the installer asks: "
-      + "use a name in /dev/disk/by-id or /dev/disk/by-path"
+  /// What is valid, but may stop the installer or lock its user out.
+  package var warnings: [String] {
+    let isTypable = secret.allSatisfy(\.isASCII) || keyboardLayout ?? "us" != "us"
+    return ([disk] + (dataDisks ?? []).map(\.disk)).compactMap { $0?.warning }
+      + (isTypable ? [] : ["the password has characters that a US keyboard cannot type: set keyboard, or change it"])
   }
 
   /// The name of the disk to erase, a stable one if possible; nil if a person must choose.
@@ -76,22 +76,28 @@ package struct BoxAnswers: Decodable, Sendable, Equatable {
   package func target(among disks: [BoxStatus.Disk]) throws -> String? {
     // A stick that was left in must not install again.
     guard let disk, !disks.contains(where: { $0.contents == .installed }) else { return nil }
-    let found = disks.filter {
-      disk == "auto" ? $0.contents == .empty && $0.isLargeEnough : $0.path == disk || $0.stableNames.contains(disk)
-    }
-    guard found.count == 1, let target = found.first, target.isLargeEnough else {
-      let what =
-        disk == "auto"
-        ? "\(found.count) empty disks of 18 GiB or more"
-        : found.count > 1 ? "\(found.count) disks \(disk)" : "no disk \(disk) of 18 GiB or more"
-      throw EaselError(.refused, .noDisk, "box.yaml: the box has \(what)", advice: "choose one here")
-    }
-    let candidates = disks.count { Self.family(of: $0.path) == Self.family(of: target.path) }
-    if disk == target.path, target.contents != .empty, candidates > 1 {
-      throw EaselError(
-        .refused, .ambiguousDisk, "box.yaml: \(disk) has data, and any of \(candidates) disks can get that name",
-        advice: "choose one here, or use a name in /dev/disk/by-id or by-path")
-    }
+    let target = try disk.disk(among: disks, minimumBytes: BoxStatus.Disk.minimumBytes)
     return target.uniqueName(among: disks) ?? target.path
+  }
+
+  /// What adds the data disks that the box does not have yet. All are found before the first is erased.
+  ///
+  /// - Parameter freeDisks: lists the disks that are not in use.
+  package func dataDiskActions(besides existing: [BoxStatus.DataDisk], freeDisks: () throws -> [BoxStatus.Disk]) throws
+    -> [BoxAction]
+  {
+    // A person has chosen a disk after a failure, so an answer that matched several may now match the wrong one.
+    guard Set(existing.map(\.mount)).isSubset(of: (dataDisks ?? []).map(\.mount)) else { return [] }
+    let entries = (dataDisks ?? []).filter { entry in !existing.contains { $0.mount == entry.mount } }
+    let disks = entries.isEmpty ? [] : try freeDisks()
+    var taken: Set<String> = []
+    return try entries.map { entry in
+      let disk = try entry.disk.disk(among: disks, minimumBytes: BoxStatus.DataDisk.minimumBytes)
+      guard taken.insert(disk.path).inserted else {
+        throw EaselError(
+          .refused, .ambiguousDisk, "box.yaml: two data disks are both \(disk.path)", advice: "choose them here")
+      }
+      return .addDataDisk(disk: disk.uniqueName(among: disks) ?? disk.path, mount: entry.mount)
+    }
   }
 }

@@ -17,6 +17,18 @@ package enum BoxAction: Sendable, Hashable {
   case removeUser(String)
   /// With the time to set the clock to, if any.
   case configure(BoxSettings, time: Timestamp?)
+  /// With the name of a `KeyboardLayout`.
+  case setKeyboard(String)
+  /// Its result lists the disks that can become data disks, for `LocalBoxService.disks(in:)`.
+  case findDisks
+  /// Erases and encrypts the disk with that path or stable name, and mounts it at each boot.
+  case addDataDisk(disk: String, mount: String)
+  /// Erases it too.
+  case removeDataDisk(mount: String)
+  /// Replaces the box's own file in /etc with the one of its image.
+  case useImageFile(String)
+  /// Keeps the box's own file, and reports it again only when an image changes it again.
+  case keepOwnFile(String)
   case startSite
   case join(code: String)
   /// Adds the content on all sticks to the box's site.
@@ -38,6 +50,8 @@ package enum BoxAction: Sendable, Hashable {
   /// In the installer: someone is at the console, so it does not leave for the installed system.
   case stay
   case bootInstalled(disk: String)
+  /// In the installer: removes an installation, so that another disk can have one.
+  case erase(disk: String)
 
   /// The least role; nil if it needs no login. A box without a password, and so the installer, asks for none.
   package var role: UserRole? {
@@ -47,7 +61,8 @@ package enum BoxAction: Sendable, Hashable {
     case .reboot: .operator
     case .putUser, .removeUser, .configure, .startSite, .join, .addSticks, .findBackups, .restoreSite, .adoptCluster,
       .followSite, .showRecoveryKey, .powerOff, .factoryReset,
-      .install, .bootInstalled:
+      .setKeyboard, .findDisks, .addDataDisk, .removeDataDisk, .useImageFile, .keepOwnFile, .install, .bootInstalled,
+      .erase:
       .administrator
     }
   }
@@ -75,6 +90,10 @@ package struct BoxStatus: Sendable, Hashable {
     package var serial: String
     /// Its links in /dev/disk/by-id and /dev/disk/by-path. Unlike `path`, they do not depend on the order of detection.
     package var stableNames: [String]
+    /// Such as `nvme`, `sata` or `usb`.
+    package var bus = ""
+    /// In the installer: a driver that the disk needs and the initrd lacks, so that it could not boot.
+    package var missingDriver: String?
 
     package init(
       path: String, bytes: Int64, contents: Contents, model: String, serial: String = "", stableNames: [String] = []
@@ -91,6 +110,29 @@ package struct BoxStatus: Sendable, Hashable {
     }
   }
 
+  /// A disk besides the system's, which is encrypted and mounted at each boot.
+  package struct DataDisk: Sendable, Hashable {
+    package static let minimumBytes: Int64 = 1 << 30
+
+    package var mount: String
+    /// Empty if the disk has none.
+    package var serial: String
+    package var isMounted: Bool
+
+    package init(mount: String, serial: String, isMounted: Bool) {
+      (self.mount, self.serial, self.isMounted) = (mount, serial, isMounted)
+    }
+
+    /// One level of folders keeps the disks from hiding each other, or the box's own state.
+    package static func mountProblem(_ path: String, taken: [String]) -> String? {
+      guard path.hasPrefix("/var/lib/") || path.hasPrefix("/var/mnt/"), case let name = String(path.dropFirst(9)),
+        Syntax.labelProblem(name) == nil
+      else { return "\"\(path)\" is not /var/mnt/NAME or /var/lib/NAME, with lower-case letters, digits and \"-\"" }
+      if path.hasPrefix("/var/lib/easel") { return "\(path) is reserved for the box" }
+      return taken.contains(path) ? "\(path) already has a data disk" : nil
+    }
+  }
+
   /// What became of the TPM's key after this boot needed the recovery key.
   package enum Recovery: String, Sendable { case sealed, unsealed }
 
@@ -99,8 +141,16 @@ package struct BoxStatus: Sendable, Hashable {
   package var system: ApplianceStatus?
   package var addresses: [String] = []
   package var interfaces: [String] = []
+  /// The address of the box's node or site, if it no longer has it.
+  package var lostAddress: String?
   package var now = Timestamp.zero
+  package var isClockUnset = false
   package var settings = BoxSettings()
+  /// The settings that keep the leased address as a static one; nil without a lease.
+  package var leasedSettings: BoxSettings?
+  /// The name of its layout.
+  package var keyboard = "us"
+  package var dataDisks: [DataDisk] = []
   package var role = Role.none
   package var hasPassword = false
   package var users = [BoxUser.first]
@@ -118,4 +168,12 @@ package struct BoxStatus: Sendable, Hashable {
   package var disks: [Disk]?
 
   package init() {}
+
+  /// systemd advances a clock that is behind the image's build or the last shutdown, and leaves the hardware clock as it is. So the two
+  /// differ until a person or a time server sets them. A day allows for a hardware clock in local time.
+  ///
+  /// - Parameter hardwareClock: seconds since 1970; nil without one.
+  package static func isClockUnset(now: Timestamp, hardwareClock: Int64?, isSynchronized: Bool) -> Bool {
+    !isSynchronized && hardwareClock.map { now.milliseconds / 1000 - $0 > 86_400 } ?? false
+  }
 }

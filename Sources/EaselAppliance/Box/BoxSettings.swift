@@ -11,6 +11,18 @@ package struct BoxSettings: Codable, Sendable, Hashable {
   package var dns: [String]?
   package var ntp: [String]?
   package var proxy: String?
+  /// The interfaces that together take the place of `interface`.
+  package var bond: [String]?
+  package var bondMode: String?
+  /// For another network, such as that of the storage. It has no default route, and is never the node's.
+  package var secondInterface: String?
+  /// With its prefix length; nil for DHCP.
+  package var secondAddress: String?
+  /// Each is `NETWORK via GATEWAY`.
+  package var routes: [String]?
+
+  /// The kernel's names; the first is the default.
+  package static let bondModes = ["active-backup", "802.3ad", "balance-xor", "balance-alb"]
 
   package init() {}
 
@@ -26,11 +38,19 @@ package struct BoxSettings: Codable, Sendable, Hashable {
       !text.isEmpty && text.allSatisfy { $0.isASCII && ($0.isLetter || $0.isNumber || signs.contains($0)) }
     }
     check("hostname", [hostname], "a name of lower-case letters, digits and \"-\"") { Syntax.labelProblem($0) == nil }
-    check("interface", [interface], "the name of a network interface") { has($0, only: "-_") && $0.utf8.count <= 15 }
-    check("address", [address], "an IPv4 address with its prefix length, such as 192.0.2.10/24") { text in
-      guard let own = IPAddress(String(text.prefix { $0 != "/" })), own.family == .v4 else { return false }
-      return CIDR.canonical(of: text) != nil && !own.isLoopback && !own.isMulticast && !own.isUnspecified
+    for (field, name) in [("interface", interface), ("secondInterface", secondInterface)]
+      + (bond ?? []).map({ ("bond", $0) })
+    {
+      check(field, [name], "the name of a network interface") { has($0, only: "-_") && $0.utf8.count <= 15 }
     }
+    for (field, text) in [("address", address), ("secondAddress", secondAddress)] {
+      check(field, [text], "an IPv4 address with its prefix length, such as 192.0.2.10/24") { text in
+        guard let own = IPAddress(String(text.prefix { $0 != "/" })), own.family == .v4 else { return false }
+        return CIDR.canonical(of: text) != nil && !own.isLoopback && !own.isMulticast && !own.isUnspecified
+      }
+    }
+    check("bondMode", [bondMode], "one of " + Self.bondModes.joined(separator: ", "), Self.bondModes.contains)
+    check("routes", routes, "a route such as 10.0.0.0/8 via 192.0.2.1") { Self.route($0) != nil }
     let subnet = address.flatMap { CIDR.canonical(of: $0) }
     check("gateway", [gateway], address == nil ? "needed with DHCP" : "an address in the box's network") { text in
       address != nil && IPAddress(text).map { subnet?.contains($0) ?? true } ?? false
@@ -43,32 +63,40 @@ package struct BoxSettings: Codable, Sendable, Hashable {
     check("proxy", [proxy], "an address such as http://192.0.2.2:3128") {
       has($0, only: "-._~:/@%[]") && ($0.hasPrefix("http://") || $0.hasPrefix("https://"))
     }
-    return found
+    return found + conflicts
   }
 
-  /// The files that the settings own below /etc; nil for one that must not exist.
-  ///
-  /// - Parameter firstInterface: gets an address or a VLAN for which no interface is named.
-  package func files(firstInterface: String) -> [String: String?] {
-    let name = interface ?? (address == nil && vlan == nil ? "en* eth*" : firstInterface)
-    var network = address.map { "Address=\($0)\nConfigureWithoutCarrier=yes\n" } ?? "DHCP=ipv4\n"
-    network += (gateway.map { "Gateway=\($0)\n" } ?? "") + (dns ?? []).map { "DNS=\($0)\n" }.joined()
-    network += "\n[DHCPv4]\nClientIdentifier=mac\nUseHostname=no\nUseDNS=\(dns == nil)\nUseNTP=\(ntp == nil)\n"
-    let wired = "[Match]\nName=\(name)\nKind=!*\n\n[Network]\n"
-    let direct = "localhost,127.0.0.1,.easel.internal,10.0.0.0/8,172.16.0.0/12,192.168.0.0/16"
-    let variables = proxy.map { ["http_proxy=\($0)", "https_proxy=\($0)", "no_proxy=\(direct)"] }
-    return [
-      "systemd/network/10-easel.network": wired
-        + (vlan.map { "VLAN=vlan\($0)\nLinkLocalAddressing=no\nIPv6AcceptRA=no\n" } ?? network),
-      "systemd/network/20-easel-vlan.netdev": vlan.map { "[NetDev]\nName=vlan\($0)\nKind=vlan\n\n[VLAN]\nId=\($0)\n" },
-      "systemd/network/20-easel-vlan.network": vlan.map { "[Match]\nName=vlan\($0)\n\n[Network]\n" + network },
-      "systemd/timesyncd.conf.d/easel.conf": ntp.map { "[Time]\nNTP=\($0.joined(separator: " "))\n" },
-      "easel-box/proxy.env": variables?.map { $0 + "\n" }.joined(),
-      // It sorts before the drop-in of a cluster's own proxy, whose variables in capitals take precedence.
-      "systemd/system/containerd.service.d/00-box-proxy.conf": variables.map { variables in
-        "[Service]\n" + variables.map { "Environment=\($0.replacing("%", with: "%%"))\n" }.joined()
-      },
+  /// Values that do not fit each other.
+  private var conflicts: [EaselError] {
+    let (main, second) = (address.flatMap { CIDR.canonical(of: $0) }, secondAddress.flatMap { CIDR.canonical(of: $0) })
+    let unreachable = (routes ?? []).compactMap(Self.route).first {
+      main?.contains($0.gateway) == false && second?.contains($0.gateway) != true
+    }
+    let rules: [(isBroken: Bool, field: String, message: String)] = [
+      (bond != nil && interface != nil, "interface", "the bond takes the place of the interface: name only one"),
+      (bond.map { Set($0).count < 2 } ?? false, "bond", "a bond has at least two different interfaces"),
+      (bondMode != nil && bond == nil, "bondMode", "a mode needs a bond"),
+      (
+        secondInterface.map { $0 == interface || bond?.contains($0) == true } ?? false, "secondInterface",
+        "\(secondInterface ?? "") is already the first interface, or a part of the bond"
+      ),
+      (secondAddress != nil && secondInterface == nil, "secondAddress", "it needs a second interface"),
+      (
+        second.map { main?.overlaps($0) == true } ?? false, "secondAddress",
+        "the second interface is in the same network as the first: use a bond for that"
+      ),
+      (unreachable != nil, "routes", "\(unreachable?.gateway.description ?? "") is in none of the box's networks"),
     ]
+    return rules.filter(\.isBroken).map { EaselError(.usage, .invalidSetting, $0.message, field: $0.field) }
+  }
+
+  /// Reads `NETWORK via GATEWAY`.
+  static func route(_ text: String) -> (destination: CIDR, gateway: IPAddress)? {
+    let words = text.split(separator: " ").map(String.init)
+    guard words.count == 3, words[1] == "via", let destination = CIDR(words[0]), let gateway = IPAddress(words[2]),
+      destination.address.family == .v4, gateway.family == .v4
+    else { return nil }
+    return (destination, gateway)
   }
 
   package static func passwordProblem(_ password: String) -> String? {

@@ -11,13 +11,15 @@ extension LocalBoxService {
     _ = try? Program.run(["udevadm", "settle"])
     let interfaces = wiredInterfaces
     if let problem = EaselError.all(settings.problems) { throw problem }
-    if let name = settings.interface, !interfaces.contains(name) {
+    let named = [settings.interface, settings.secondInterface].compactMap { $0 } + (settings.bond ?? [])
+    if let name = named.first(where: { !interfaces.contains($0) }) {
       throw EaselError(
         .usage, .invalidSetting, "the box has no interface \(name)",
         advice: "it has: \(interfaces.joined(separator: ", "))")
     }
     let old = storedSettings
-    for (name, text) in settings.files(firstInterface: interfaces.first ?? "eth0") {
+    let first = interfaces.first { $0 != settings.secondInterface }
+    for (name, text) in settings.files(firstInterface: first ?? "eth0") {
       if let text { try TextFile.write(text, to: "/etc/\(name)") } else { _ = unlink("/etc/\(name)") }
     }
     try TextFile.write(
@@ -26,8 +28,14 @@ extension LocalBoxService {
     if let name = settings.hostname {
       try TextFile.write(name + "\n", to: "/etc/hostname")
       _ = sethostname(name, name.utf8.count)
+      _ = try? Program.run([Self.scripts + "/update", "save-name"])
     }
-    if let vlan = old.vlan, vlan != settings.vlan { _ = try? Program.run(["ip", "link", "delete", "vlan\(vlan)"]) }
+    // systemd-networkd neither removes a virtual link nor changes its parent or its mode.
+    let hasOtherBond = old.bond != settings.bond || old.bondMode != settings.bondMode
+    if let vlan = old.vlan, vlan != settings.vlan || old.interface != settings.interface || hasOtherBond {
+      _ = try? Program.run(["ip", "link", "delete", "vlan\(vlan)"])
+    }
+    if old.bond != nil, hasOtherBond { _ = try? Program.run(["ip", "link", "delete", BoxSettings.bondName]) }
     try Program.run(["networkctl", "reload"])
     if let time {
       try Program.run(["date", "--set", "@\(time.milliseconds / 1000)"]);

@@ -11,6 +11,10 @@ extension LocalBoxService {
     (status.activity, status.failure) = (
       TextFile.read(Self.runtime + "/activity"), TextFile.read(Self.runtime + "/failure")
     )
+    status.keyboard = TextFile.read(Self.runtime + "/keyboard")?.trimmed ?? status.keyboard
+    status.isClockUnset = BoxStatus.isClockUnset(
+      now: status.now, hardwareClock: TextFile.read("/sys/class/rtc/rtc0/since_epoch").flatMap { Int64($0.trimmed) },
+      isSynchronized: TextFile.exists("/run/systemd/timesync/synchronized"))
     guard !isInstaller else {
       status.system = installerSystem(release)
       let partitions = TextFile.read("/proc/partitions")
@@ -21,8 +25,17 @@ extension LocalBoxService {
       return status
     }
     status.system = TextFile.read(Self.runtime + "/status").flatMap(ApplianceStatus.init(lines:))
-    status.addresses = ThisMachine.addresses(except: "cni0")
-    (status.interfaces, status.settings, status.role) = (wiredInterfaces, storedSettings, role)
+    let (network, site) = (BoxNetwork.current, TextFile.exists(Self.state + "/site") ? snapshot() : nil)
+    status.addresses = network.addresses.map(\.address)
+    (status.interfaces, status.settings, status.role) = (wiredInterfaces, storedSettings, role(site))
+    status.leasedSettings = network.keepingLease(
+      status.settings, resolvers: TextFile.read("/run/systemd/resolve/resolv.conf") ?? "")
+    if let known = kubeletAddress ?? site?.hosts.first(where: { $0.spec.transport == .local })?.spec.address,
+      !status.addresses.isEmpty, !ThisMachine.addresses().contains(known)
+    {
+      status.lostAddress = known
+    }
+    status.dataDisks = dataDisks
     status.hasPassword = TextFile.exists(Self.state + "/password")
     status.users = users.all
     status.isControlPlane = TextFile.exists("/etc/kubernetes/manifests/etcd.yaml")
@@ -55,9 +68,14 @@ extension LocalBoxService {
     return connected + names.filter { !connected.contains($0) }
   }
 
-  private var role: BoxStatus.Role {
+  private var kubeletAddress: String? {
+    TextFile.read("/var/lib/kubelet/kubeadm-flags.env")?.split(separator: "--node-ip=").dropFirst().first
+      .map { String($0.prefix { $0.isNumber || $0 == "." }) }
+  }
+
+  private func role(_ site: SiteSnapshot?) -> BoxStatus.Role {
     if TextFile.exists(Self.state + "/site") {
-      guard let site = snapshot() else { return .site([]) }
+      guard let site else { return .site([]) }
       let clusters = site.clusters.map { cluster in
         let ready = cluster.status.controlPlaneReady + cluster.status.workersReady
         return "\(cluster.name): \(cluster.status.phase.words), \(ready) of \(cluster.spec.machineCount) nodes ready"
@@ -69,22 +87,6 @@ extension LocalBoxService {
     let words = (TextFile.read("/run/easel-join/status")?.trimmed ?? "pending dialling the site").split(
       separator: " ", maxSplits: 1)
     return .member(message: String(words.last ?? ""), isProblem: words.first == "error")
-  }
-
-  func disks() -> [BoxStatus.Disk] {
-    Self.disks(in: (try? Program.run([Self.scripts + "/install", "disks"])) ?? "")
-  }
-
-  /// Reads the output of `install disks`, whose last line may have lost its empty fields to trimming.
-  package static func disks(in text: String) -> [BoxStatus.Disk] {
-    text.split(separator: "\n").compactMap { line in
-      let fields = (line + "\t\t\t").split(separator: "\t", omittingEmptySubsequences: false).map(String.init)
-      guard fields.count >= 6, let bytes = Int64(fields[1]), let contents = BoxStatus.Disk.Contents(rawValue: fields[2])
-      else { return nil }
-      return BoxStatus.Disk(
-        path: fields[0], bytes: bytes, contents: contents, model: fields[3], serial: fields[4],
-        stableNames: fields[5].split(separator: " ").map(String.init))
-    }
   }
 
   private func installerSystem(_ release: [Substring]) -> ApplianceStatus? {

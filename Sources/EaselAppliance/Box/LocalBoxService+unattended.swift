@@ -30,13 +30,26 @@ extension LocalBoxService {
   /// At the first boot. After a failure the next boot tries again, unless a person has set the box up meanwhile.
   package func applyAnswers() throws {
     try reporting { progress in
-      let answers = try BoxAnswers.read(Self.answers)
       let status = status()
-      var actions: [BoxAction] = status.hasPassword ? [] : [.setPassword(answers.secret)]
-      if !TextFile.exists(Self.state + "/settings.json") { actions.append(.configure(answers.settings, time: nil)) }
-      if answers.site == true, status.role == .none || snapshot()?.hosts.isEmpty == true { actions.append(.startSite) }
-      if let code = answers.join, status.role == .none { actions.append(.join(code: code)) }
-      for action in actions { _ = try perform(action, as: BoxUser.first.name, progress: progress) }
+      // A seed may have user data for another system.
+      if status.hasPassword, (try? BoxAnswers.read(Self.answers)) == nil {
+        _ = unlink(Self.answers)
+        return
+      }
+      let answers = try BoxAnswers.read(Self.answers)
+      func run(_ action: BoxAction) throws { _ = try perform(action, as: BoxUser.first.name, progress: progress) }
+      if !status.hasPassword {
+        try answers.keyboardLayout.map { try run(.setKeyboard($0)) }
+        try run(.setPassword(answers.secret))
+      }
+      if !TextFile.exists(Self.state + "/settings.json") { try run(.configure(answers.settings, time: nil)) }
+      if status.role == .none {
+        try answers.dataDiskActions(besides: status.dataDisks) {
+          Self.disks(in: try Program.run([Self.dataDiskScript, "free"]))
+        }.forEach(run)
+      }
+      if answers.site == true, status.role == .none || snapshot()?.hosts.isEmpty == true { try run(.startSite) }
+      if let code = answers.join, status.role == .none { try run(.join(code: code)) }
       _ = unlink(Self.answers)
     }
   }

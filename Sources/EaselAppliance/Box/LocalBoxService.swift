@@ -78,6 +78,13 @@ package final class LocalBoxService: BoxService {
       try users.remove(name)
       try audit("\(name): removed", by: user)
     case .configure(let settings, let time): try configure(settings, time: time)
+    case .setKeyboard(let name): try Program.run([Self.scripts + "/keyboard", name])
+    case .findDisks: return try Program.run([Self.dataDiskScript, "free"])
+    case .addDataDisk(let disk, let mount): try addDataDisk(disk, at: mount, progress: progress)
+    case .removeDataDisk(let mount): try runAndPublish([Self.dataDiskScript, "remove", mount])
+    case .useImageFile(let path): try runAndPublish([Self.scripts + "/etc-changes", "use-image", path])
+    case .keepOwnFile(let path): try runAndPublish([Self.scripts + "/etc-changes", "keep", path])
+    case .erase(let disk): try Program.run([Self.scripts + "/install", "erase", disk])
     case .startSite: try startSite(progress: progress)
     case .join(let code): try join(InvitationCode(code))
     case .addSticks: return try addSticks(as: user, progress: progress)
@@ -101,6 +108,12 @@ package final class LocalBoxService: BoxService {
     return ""
   }
 
+  /// For a command that changes what the box reports to its site.
+  private func runAndPublish(_ command: [String]) throws {
+    try Program.run(command)
+    try Program.run([Self.scripts + "/update", "publish"])
+  }
+
   /// A box's users are also those of the site on it.
   private func audit(_ change: String, by user: BoxUser) throws {
     if snapshot() != nil { try site(user.name).send(RecordUserChange(change)) }
@@ -114,14 +127,20 @@ package final class LocalBoxService: BoxService {
     try Program.run(["env", "SUDO_USER=\(user.name)", ThisMachine.program(), "--state", Self.sitePath] + arguments)
   }
 
+  /// Waits up to 30 seconds for it.
+  private func nodeAddress() throws -> String {
+    for _ in 0..<30 {
+      if let own = BoxNetwork.current.nodeAddress(storedSettings) { return own.address }
+      sleep(1)
+    }
+    throw EaselError(
+      .refused, .noAddress, "the box has no address", advice: "connect it to a network, or give it a static address")
+  }
+
   /// Each step can be repeated after a failure.
   private func startSite(progress: @Sendable (String) -> Void) throws {
     progress("waiting for an address")
-    for _ in 0..<30 where ThisMachine.address() == nil { sleep(1) }
-    guard ThisMachine.address() != nil else {
-      throw EaselError(
-        .refused, .noAddress, "the box has no address", advice: "connect it to a network, or give it a static address")
-    }
+    _ = try nodeAddress()
     try leave()
     if snapshot() == nil { try easel("site", "init", "--name", ThisMachine.hostName()) }
     try addPreloadedContent(progress: progress)
@@ -148,7 +167,7 @@ package final class LocalBoxService: BoxService {
         // A lost box may have had the same name.
         let name =
           ThisMachine.hostName() + (hosts.contains { $0.name == ThisMachine.hostName() } ? "-\(hosts.count + 1)" : "")
-        try easel("host", "add", name, "--local", "--yes", "--wait", "--timeout", "300")
+        try easel("host", "add", name, "--local", "--address", nodeAddress(), "--yes", "--wait", "--timeout", "300")
       }
     } catch {
       _ = unlink(Self.state + "/site")

@@ -94,7 +94,7 @@ private func check(_ invocation: Invocation) throws {
   let (path, format) = (OperatorFile.normalized(invocation.arguments[0]), invocation.format)
   if [".yaml", ".yml", ".txt", "/user-data"].contains(where: path.lowercased().hasSuffix) {
     let answers = try BoxAnswers.read(path, named: path)
-    if let warning = answers.warning { Terminal.err("warning: \(warning)") }
+    for warning in answers.warnings { Terminal.err("warning: \(warning)") }
     return format.isStructured ? try printValue(answers.settings, format: format) : Terminal.out("\(path) is valid")
   }
   let check = try ImageCheck(

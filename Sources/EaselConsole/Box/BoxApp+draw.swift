@@ -24,6 +24,7 @@ extension BoxApp {
     case nil:
       drawStatus(status, on: body)
       hints = status.activity == nil ? [KeyHint(key: "Enter", text: enterHint(status))] : []
+      if status.offersKeyboard { hints.append(KeyHint(key: "K", text: tr("keyboard: \(status.keyboard)"))) }
     case .menu(var menu):
       menu.draw(on: body)
       page = .menu(menu)
@@ -94,6 +95,21 @@ extension BoxApp {
           .critical)
       }
     }
+    for disk in status.dataDisks.filter({ !$0.isMounted }).prefix(3) {
+      fact(tr("Missing disk"), tr("\(disk.summary): connect it, and reboot"), .critical)
+    }
+    if case let mounts = status.dataDisks.filter(\.isMounted).map(\.mount), !mounts.isEmpty {
+      fact(tr("Data disks"), mounts.joined(separator: ", "))
+    }
+    if let files = status.system?.hiddenFiles {
+      let names = files.prefix(3).joined(separator: ", ") + (files.count > 3 ? ", ..." : "")
+      fact(tr("Files"), tr("changed on this box, and hiding newer ones of the image: \(names)"), .warning)
+    }
+    if status.isClockUnset {
+      fact(
+        tr("Clock"), tr("not set: certificates need the right time. Set it, or a time server, with the network"),
+        .warning)
+    }
     if let disks = status.disks {
       if disks.isEmpty { fact(tr("Disks"), tr("none found: connect one, or set its controller to AHCI"), .critical) }
       for (index, disk) in disks.prefix(8).enumerated() { fact(index == 0 ? tr("Disks") : "", disk.summary()) }
@@ -106,6 +122,13 @@ extension BoxApp {
       fact(
         tr("Address"), addresses.isEmpty ? tr("none: check the cable, or set one") : addresses,
         addresses.isEmpty ? .warning : .plain)
+      if let lost = status.lostAddress {
+        fact(
+          "", tr("its site knows it as \(lost): set that address again, or follow the site's diagnosis"),
+          .critical)
+      } else if status.leasedSettings != nil, status.role != .none {
+        fact("", tr("leased, and must not change: reserve it, or keep it in the menu"), .muted)
+      }
       switch status.role {
       case .none: fact(tr("Site"), tr("none yet: start one here, or join one"), .warning)
       case .member(let message, let isProblem): fact(tr("Site"), message, isProblem ? .critical : .plain)

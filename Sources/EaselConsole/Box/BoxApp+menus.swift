@@ -21,6 +21,11 @@ extension BoxApp {
     }
     add("check", "C", tr("Check the network"), for: .viewer)
     add("network", "n", tr("Name, network and time"))
+    if status.leasedSettings != nil { add("lease", "L", tr("Keep the leased address as a static one")) }
+    add("links", "N", tr("Bond, second interface and routes"))
+    add("disks", "d", tr("Data disks"))
+    if status.system?.hiddenFiles != nil { add("hidden", "f", tr("Files that hide the image's")) }
+    add("keyboard", "K", tr("Keyboard layout"))
     add("password", "p", tr("Change the password"), for: .viewer)
     add("users", "U", tr("Users and their SSH keys"))
     if status.system?.encrypted == true { add("key", "k", tr("Show the recovery key")) }
@@ -46,21 +51,21 @@ extension BoxApp {
       ])
   }
 
-  static func diskMenu(_ disks: [BoxStatus.Disk]) -> Menu {
-    let installed = disks.first { $0.contents == .installed }
-    let start = installed.map { [Menu.Item("boot", tr("Start the system on \($0.path)"))] } ?? []
-    let items = disks.map { disk in
-      Menu.Item(
-        ActionID(rawValue: disk.path), tr("Install on \(disk.summary(withSerial: disk.isLargeEnough))"),
-        disabledReason: disk.isLargeEnough ? nil : tr("needs 18 GiB"))
+  static func keyboardMenu(_ status: BoxStatus) -> Menu {
+    let items = KeyboardLayout.all.map {
+      Menu.Item(ActionID(rawValue: "keyboard/\($0.name)"), "\($0.title) (\($0.name))")
     }
-    var menu = Menu(
-      tr("Choose a disk"), start + items + [Menu.Item("back", tr("Back")), Menu.Item("off", tr("Shut down"))])
-    if installed == nil {
-      // Never a disk with data: without an empty one, "Back" is selected.
-      menu.scroll = Scroll(selected: disks.firstIndex { $0.contents == .empty && $0.isLargeEnough } ?? disks.count)
+    return Menu(tr("Keyboard layout"), items, current: ActionID(rawValue: "keyboard/\(status.keyboard)"))
+  }
+
+  static func hiddenFileMenu(_ files: [String]) -> Menu {
+    let items = files.flatMap { path in
+      [
+        Menu.Item(ActionID(rawValue: "keep/\(path)"), tr("Keep the box's own \(path)")),
+        Menu.Item(ActionID(rawValue: "replace/\(path)"), tr("Use the image's \(path)")),
+      ]
     }
-    return menu
+    return Menu(tr("Files that hide the image's"), items)
   }
 
   mutating func choose(_ action: ActionID, _ status: BoxStatus) -> [Effect<Message>] {
@@ -68,6 +73,7 @@ extension BoxApp {
       page = .confirmation(Dialog(title, body: [[Span(text)]], confirm: button, typedName: name), action)
     }
     let undrained = tr("Its pods stop without a drain. To drain them first, use the Hosts tab of its site.")
+    let argument = String(action.rawValue.drop { $0 != "/" }.dropFirst())
     switch action {
     case "site": return openSite()
     case "sticks": return perform(.addSticks)
@@ -85,7 +91,20 @@ extension BoxApp {
     case "follow": page = .form(.follow)
     case "check": return perform(.checkNetwork)
     case "network": page = .form(.network(status))
-    case "password": page = .form(.newPassword)
+    case "lease": page = .form(.network(status, proposal: status.leasedSettings))
+    case "links": page = .form(.links(status))
+    case "disks": return perform(.findDisks)
+    case _ where action.rawValue.hasPrefix("disk/"): return chooseForDisk(action, status)
+    case "hidden": page = .menu(Self.hiddenFileMenu(status.system?.hiddenFiles ?? []))
+    case _ where action.rawValue.hasPrefix("keep/"): return perform(.keepOwnFile(argument))
+    case _ where action.rawValue.hasPrefix("replace/"):
+      confirm(
+        tr("Use the image's \(argument)?"),
+        tr("The box's own file is lost. Programs may need a reboot to read the new one."),
+        tr("Replace"), .useImageFile(argument))
+    case "keyboard": page = .menu(Self.keyboardMenu(status))
+    case _ where action.rawValue.hasPrefix("keyboard/"): return perform(.setKeyboard(argument))
+    case "password": page = .form(.newPassword(status))
     case "key": return perform(.showRecoveryKey)
     case "users": page = .menu(Self.userMenu(status))
     case _ where action.rawValue.hasPrefix("user/"): return chooseForUser(action, status)
@@ -96,21 +115,12 @@ extension BoxApp {
     case "reset":
       confirm(
         tr("Erase all data of \(status.hostname)?"),
-        tr("Its clusters' data, its site, its network settings and its users are lost. The system stays."),
+        tr(
+          "Its clusters' data, its data disks, its site, its network settings and its users are lost. The system stays."
+        ),
         tr("Erase"), typing: status.hostname, .factoryReset)
     case "logout": return logOut()
-    case "back": break
-    case "boot":
-      return status.disks?.first { $0.contents == .installed }.map { perform(.bootInstalled(disk: $0.path)) } ?? []
-    default:
-      guard let disk = status.disks?.first(where: { $0.path == action.rawValue }) else { break }
-      // Another disk can get the path while the dialog is open.
-      let name = disk.uniqueName(among: status.disks ?? [])
-      let lines =
-        [tr("Everything on \(disk.summary()) is lost.")] + (name.map { [tr("Its name in box.yaml: \($0)")] } ?? [])
-      let dialog = Dialog(
-        tr("Erase \(disk.path)?"), body: lines.map { [Span($0)] }, confirm: tr("Erase and install"), typedName: "erase")
-      page = .confirmation(dialog, .install(disk: name ?? disk.path))
+    default: break
     }
     return []
   }
@@ -119,19 +129,4 @@ extension BoxApp {
 extension BoxStatus {
   /// It has dialled a site without success.
   fileprivate var isJoining: Bool { if case .member(_, let isProblem) = role { isProblem } else { false } }
-}
-
-extension BoxStatus.Disk {
-  /// The model comes last, where a narrow screen cuts the line.
-  func summary(withSerial: Bool = true) -> String {
-    let state =
-      switch contents {
-      case .empty: tr("empty")
-      case .used: tr("has data")
-      case .installed: tr("has Easel")
-      }
-    let number = withSerial && !serial.isEmpty ? tr("S/N \(serial)") : ""
-    let facts = [Words.bytes(bytes), state, number, String(model.prefix(20)).trimmed]
-    return "\(path) (\(facts.filter { !$0.isEmpty }.joined(separator: ", ")))"
-  }
 }

@@ -44,6 +44,8 @@ package struct BoxApp: Application {
   /// Whether the questions of the first boot are being asked, one after another.
   var isSettingUp = false
   var note: (text: String, isProblem: Bool)?
+  /// The disks that could become data disks when their menu was opened.
+  var freeDisks: [BoxStatus.Disk] = []
   /// The form to return to if its action fails.
   private var submitted: BoxForm?
   private var isPolling = false
@@ -97,7 +99,9 @@ package struct BoxApp: Application {
     if case .busy = page { return [] }
     note = nil
     switch page {
-    case nil: return key == .enter ? enter(status) : []
+    case nil:
+      if key == .character("K"), status.offersKeyboard { page = .menu(Self.keyboardMenu(status)) }
+      return key == .enter ? enter(status) : []
     case .menu(var menu):
       let outcome = menu.handle(key)
       page = outcome == .open ? .menu(menu) : nil
@@ -129,7 +133,7 @@ package struct BoxApp: Application {
     if status.activity != nil {
       note = (tr("wait until it has finished"), false)
     } else if let disks = status.disks {
-      page = .menu(Self.diskMenu(disks))
+      page = .menu(Self.installerMenu(disks))
       return [
         .begin { [service, blocking] done in
           blocking {
@@ -138,7 +142,7 @@ package struct BoxApp: Application {
         }
       ]
     } else if !status.hasPassword {
-      (page, isSettingUp) = (.form(.newPassword), true)
+      (page, isSettingUp) = (.form(.newPassword(status)), true)
     } else {
       page = user != nil ? .menu(menu(status)) : .form(.login(status))
     }
@@ -206,7 +210,12 @@ package struct BoxApp: Application {
         try JSONDecoder().decode([NetworkCheck].self, from: Data(text.utf8))
       }
       page = .report(tr("Network"), NetworkPage.lines(checks, host: status.hostname), PagerState(wraps: true))
-    case .join, .followSite, .stay: break
+    case .findDisks:
+      freeDisks = LocalBoxService.disks(in: text)
+      page = .menu(dataDiskMenu(status))
+    case .erase: page = status.disks.map { .menu(Self.installerMenu($0)) }
+    case .useImageFile, .keepOwnFile: page = status.system?.hiddenFiles.map { .menu(Self.hiddenFileMenu($0)) }
+    case .join, .followSite, .stay, .setKeyboard, .addDataDisk, .removeDataDisk: break
     }
     return []
   }
@@ -214,4 +223,9 @@ package struct BoxApp: Application {
   func openSite() -> [Effect<Message>] {
     [.stopTimer("idle"), .runProgram(siteConsole + [userName ?? ""]) { .returned($0) }]
   }
+}
+
+extension BoxStatus {
+  /// Until there is a password, the layout in which it is typed can be chosen without a login.
+  var offersKeyboard: Bool { !hasPassword && activity == nil }
 }

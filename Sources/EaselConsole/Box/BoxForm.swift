@@ -4,13 +4,15 @@ internal import EaselTerminal
 
 /// A form of a box's console.
 struct BoxForm {
-  private enum Kind {
-    case login, newPassword, network, join, follow, restore
+  enum Kind {
+    case login, newPassword, join, follow, restore
+    case network(BoxSettings), links(BoxSettings)
+    case dataDisk(String, taken: [String])
     case user(BoxUser?, taken: [String])
     case key(of: BoxUser)
   }
 
-  private let kind: Kind
+  let kind: Kind
   let title: String
   var fields: Form
 
@@ -58,9 +60,9 @@ struct BoxForm {
       ]))
   }
 
-  static var newPassword: BoxForm {
+  static func newPassword(_ status: BoxStatus) -> BoxForm {
     let help = tr(
-      "At least 8 characters; the keyboard is a US one. Without an administrator's password, only a new installation opens the box."
+      "At least 8 characters; the keyboard layout is \(status.keyboard). Without an administrator's password, only a new installation opens the box."
     )
     return BoxForm(
       kind: .newPassword, title: tr("Choose a password"),
@@ -95,35 +97,18 @@ struct BoxForm {
       ]))
   }
 
-  static func network(_ status: BoxStatus) -> BoxForm {
-    let settings = status.settings
-    func field(_ id: String, _ label: String, _ text: String?, _ help: String, standard: String = "") -> Field {
-      Field(id, label, .text(TextField(text ?? "", limit: 250)), help: help, standard: standard)
-    }
-    let interfaces = status.interfaces.joined(separator: ", ")
-    return BoxForm(
-      kind: .network, title: tr("Name, network and time"),
+  /// - Parameter disk: its path or stable name.
+  static func dataDisk(_ disk: String, title: String, _ status: BoxStatus) -> BoxForm {
+    BoxForm(
+      kind: .dataDisk(disk, taken: status.dataDisks.map(\.mount)), title: title,
       fields: Form([
-        field(
-          "hostname", tr("Name"), nil, tr("A site keeps the name under which the box has joined."),
-          standard: status.hostname),
-        field(
-          "interface", tr("Interface"), settings.interface,
-          tr("Empty: all with DHCP, otherwise the first of \(interfaces).")),
-        field(
-          "address", tr("Address"), settings.address,
-          tr("Such as 192.0.2.10/24. Empty: DHCP. A node's address must not change.")),
-        field("gateway", tr("Gateway"), settings.gateway, tr("Only with an address. Empty: none.")),
-        field("vlan", tr("VLAN"), settings.vlan.map(String.init), tr("1 to 4094. Empty: untagged.")),
-        field(
-          "dns", tr("DNS servers"), settings.dns?.joined(separator: " "),
-          tr("Addresses, with spaces between. Empty: from DHCP.")),
-        field(
-          "ntp", tr("Time servers"), settings.ntp?.joined(separator: " "), tr("Empty: from DHCP, otherwise Debian's.")),
-        field("time", tr("Set the clock"), nil, tr("In UTC, such as \(Self.clock(status.now)). Empty: leave it.")),
-        field(
-          "proxy", tr("Proxy"), settings.proxy,
-          tr("For downloads and image pulls, such as http://192.0.2.2:3128. Empty: none.")),
+        Field(
+          "mount", tr("Mount it at"), .text(TextField(limit: 80)),
+          help: tr("/var/mnt/NAME, or an empty folder /var/lib/NAME such as /var/lib/longhorn."),
+          standard: "/var/mnt/data"),
+        Field(
+          "erase", tr("Type erase"), .text(TextField(limit: 20)),
+          help: tr("Everything on the disk is lost. It is encrypted, and only this box can read it.")),
       ]))
   }
 
@@ -158,27 +143,17 @@ struct BoxForm {
       errors["key"] = BoxUser.keyProblem(fields.text(of: "key"))
       user.keys.append(fields.text(of: "key").trimmed)
       action = .putUser(user, password: nil)
-    case .network: action = network(&errors)
+    case .network(let settings): action = network(changing: settings, &errors)
+    case .links(let settings): action = links(changing: settings, &errors)
+    case .dataDisk(let disk, let taken):
+      let mount = fields.text(of: "mount").trimmed
+      errors["mount"] = BoxStatus.DataDisk.mountProblem(mount, taken: taken)
+      errors["erase"] = fields.text(of: "erase").trimmed == "erase" ? nil : tr("type the word erase")
+      action = .addDataDisk(disk: disk, mount: mount)
     }
     for field in fields.fields { fields.setError(errors[field.id], for: field.id) }
     guard let first = fields.fields.first(where: { $0.error != nil }) else { return action }
     fields.focus(on: first.id)
     return nil
-  }
-
-  private func network(_ errors: inout [String: String]) -> BoxAction {
-    func text(_ id: String) -> String? { fields.text(of: id).trimmed.isEmpty ? nil : fields.text(of: id).trimmed }
-    func list(_ id: String) -> [String]? { text(id)?.split { $0 == " " || $0 == "," }.map(String.init) }
-    var settings = BoxSettings()
-    (settings.hostname, settings.interface, settings.address) = (text("hostname"), text("interface"), text("address"))
-    (settings.gateway, settings.dns, settings.ntp, settings.proxy) = (
-      text("gateway"), list("dns"), list("ntp"), text("proxy")
-    )
-    settings.vlan = text("vlan").flatMap { Int($0) }
-    for problem in settings.problems { errors[problem.field ?? ""] = problem.message }
-    if text("vlan") != nil, settings.vlan == nil { errors["vlan"] = tr("enter a number from 1 to 4094") }
-    let time = text("time").flatMap { Timestamp($0.replacing(" ", with: "T") + ($0.count == 16 ? ":00Z" : "Z")) }
-    if text("time") != nil, time == nil { errors["time"] = tr("enter a time such as 2030-01-31 14:05") }
-    return .configure(settings, time: time)
   }
 }
