@@ -12,7 +12,7 @@ package struct BoxNetwork: Sendable {
   package init(addresses: [InterfaceAddress], routeTable: String) {
     let wired = addresses.filter { ["en", "eth", "bond", "vlan"].contains(where: $0.interface.hasPrefix) }
     // The files of an image may configure another kind of link, such as a bridge.
-    self.addresses = wired.isEmpty ? addresses.filter { $0.interface != "cni0" } : wired
+    self.addresses = wired.isEmpty ? addresses.filter { !["cni0", "easel-vxlan"].contains($0.interface) } : wired
     let rows: [[Substring]] = routeTable.split(separator: "\n").map { $0.split(whereSeparator: \.isWhitespace) }
     defaultRoutes = rows.filter { $0.count > 7 && $0[7] == "00000000" }.map { row in
       let bytes = withUnsafeBytes(of: (UInt32(row[2], radix: 16) ?? 0).littleEndian) { $0.map { String($0) } }
