@@ -1,12 +1,15 @@
 #!/bin/bash
 # appliance-test.sh [PHASE...]: the life of boxes in virtual machines, without a network beyond their bridge. box1 runs the site, and
 # is used by keys on its serial line, as the README says. box2 has neither a TPM nor Secure Boot.
-# With LAB_KEEP=1 and then LAB_CONTINUE=1, named phases continue an earlier run.
+# A run that fails or is interrupted switches its boxes off and keeps their disks. LAB_CONTINUE=1 starts them again, and runs the named
+# phases, or else all that have not passed. LAB_KEEP=1 leaves the boxes running.
 set -uo pipefail
 # shellcheck source=boxes.sh
 . "$(dirname "${BASH_SOURCE[0]}")/boxes.sh"
 # shellcheck source=shipped-box.sh
 . "$here/shipped-box.sh"
+# shellcheck source=box-hardware.sh
+. "$here/box-hardware.sh"
 
 easel() { on box1 easel --state /var/lib/easel "$@"; }
 kubectl() { on box1 kubectl --kubeconfig /etc/kubernetes/admin.conf "$@"; }
@@ -26,6 +29,22 @@ ends_as() {
 log_in() {
   see "$1" 'Enter log in' "$BOOT_LIMIT" && answer "$1" "" && see "$1" Password && answer "$1" "$PASSWORD" && see "$1" 'Log out'
 }
+menu_of() {
+  see "$1" 'Enter (log in|menu)' "$BOOT_LIMIT" || return 1
+  if screen_has "$1" 'Enter log in'; then log_in "$1"; else answer "$1" "" && see "$1" 'Log out'; fi
+}
+
+# choose BOX REGEX: moves down to the row, and presses Enter.
+choose() {
+  local count
+  for ((count = 0; count < 40; count++)); do
+    if screen_of "$1" | grep -qE -- "> +.? *$2"; then press "$1" Enter; return; fi
+    press "$1" Down && sleep 1.5
+  done
+  screen_of "$1" >&2
+  fail "$1 has no row '$2'"
+}
+
 log_out() { press "$1" Q && see "$1" 'Enter menu' && answer "$1" "" && see "$1" 'Log out' && press "$1" l; }
 open_site() { log_in box1 && press box1 s && see box1 '2 ?Clusters' 120; }
 open_clusters() { open_site && press box1 2 && see box1 "> $CLUSTER " 120; }
@@ -45,14 +64,16 @@ data_survived() {
 }
 # The API may still have the status from before a reboot, so the runtime is asked too.
 probe_runs() {
-  local running='ctr -n k8s.io tasks ls | grep RUNNING | grep -Ff <(ctr -n k8s.io containers ls -q labels.\"io.kubernetes.container.name\"==pause)'
-  on box1 "$running" || on box2 "$running"
+  local box running='ctr -n k8s.io tasks ls | grep RUNNING | grep -Ff <(ctr -n k8s.io containers ls -q labels.\"io.kubernetes.container.name\"==pause)'
+  for box in box1 box2 box6 box7; do [[ ! -e $WORK/$box/qemu.pid ]] || ! on $box "$running" || return 0; done
+  return 1
 }
 
 # --- phases --------------------------------------------------------------------------------------------------------------
 
 built() {
-  define 1 "$FIRST" && forge 1 && grep -q '^linux-image-amd64 ' "$WORK/out-1/shop-os-1.packages.txt" &&
+  define 1 "$FIRST" && install -D -m 644 /dev/stdin "$WORK/shop-os/files/etc/shop.conf" <<<first && forge 1 --disk &&
+    grep -q '^linux-image-amd64 ' "$WORK/out-1/shop-os-1.packages.txt" &&
     "$EASEL" content verify "$WORK/out-1" --key "$XDG_CONFIG_HOME/easel/appliance/shop-os/content.key.pub" &&
     (cd "$WORK/out-1" && sha256sum --check shop-os-1.sha256) && "$EASEL" appliance check "$WORK/out-1" --cache "$FORGE_CACHE" | tail -n 1
 }
@@ -76,10 +97,18 @@ set_up() {
 
 created() {
   local step
+  screen_has box1 'Hosts 1, 1 ready' || { open_site && see box1 'Hosts 1, 1 ready' "$BOOT_LIMIT"; } || return 1
   press box1 c && see box1 'Step 1 of 5' && press box1 C-n && see box1 'Step 2 of 5' && type_in box1 "$CLUSTER" || return 1
   for step in 3 4 5; do press box1 C-n && see box1 "Step $step of 5" || return 1; done
   press box1 C-n && confirm_plan Create &&
     see box1 "create cluster $CLUSTER (Succeeded|Stopped)" "$STEP_LIMIT" && see box1 Succeeded 1 && log_out box1
+}
+
+# The agent's store has none of the files that the image has, although the node uses them.
+nothing_preloaded_was_sent() {
+  on box1 'ls /usr/share/easel/sha256 | grep -q . && test -x /opt/cni/bin/bridge' &&
+    equal "the files that were sent" "$(on box1 'ls /var/lib/easel-agent/content | grep -xFf <(ls /usr/share/easel/sha256)')" "" &&
+    equal "the files that hide the image's" "$(on box1 '/usr/lib/easel/etc-changes check && cat /run/easel-box/hidden-files')" ""
 }
 
 pod_runs() {
@@ -170,7 +199,7 @@ wrong_key() {
 }
 
 wrong_root() {
-  forge_update 99 && copy_image_files 99 boot.efi verity.raw || return 1
+  forge_update 99 && copy_image_files box1 99 boot.efi verity.raw || return 1
   on box1 'head -c 1M /dev/urandom >/var/tmp/root.raw; ! /usr/lib/easel/update stage 99 /var/tmp/{boot.efi,root.raw,verity.raw} 2>&1' |
     grep 'does not match its signed hash' && ! on box1 test -e /var/lib/easel-box/staged &&
     eventually 60 "the slot closing" on box1 test ! -e /dev/mapper/easel-staged
@@ -180,7 +209,8 @@ cut_power_when() {
   eventually "$STEP_LIMIT" "$1" "${@:2}" && vm_power_cut box1 && vm_start box1 &&
     eventually "$BOOT_LIMIT" "box1 coming back" on box1 true
 }
-has_booted_since() { (($(boots_of box1) > $1)); }
+# has_booted_since BOOTS [BOX]
+has_booted_since() { (($(boots_of "${2:-box1}") > $1)); }
 
 power_cuts() {
   forge_update 6 && rolled_out 6 &&
@@ -189,6 +219,35 @@ power_cuts() {
     cut_power_when "the first boot of the image" has_booted_since "$(boots_of box1)" &&
     cut_power_when "the trial" on box1 'grep -qx blessed=no /run/easel-box/status' &&
     ends_as Succeeded && is_blessed box1 shop-os@6 && data_survived
+}
+
+control_planes_installed() { box_installed box6 && box_installed box7; }
+control_planes_joined() { box_joined box6 && box_joined box7; }
+
+voters() {
+  on box1 'cd /etc/kubernetes/pki/etcd && etcdctl --cacert=ca.crt --cert=healthcheck-client.crt --key=healthcheck-client.key \
+    --endpoints=https://127.0.0.1:2379 --command-timeout=60s member list' | grep -c ', started, .*, false$'
+}
+has_three_control_planes() {
+  [[ $(voters) == 3 && $(kubectl get nodes --no-headers -l node-role.kubernetes.io/control-plane | grep -c ' Ready') == 3 ]]
+}
+
+three_control_planes() {
+  easel scale cluster "$CLUSTER" --control-plane 3 --yes && ends_as Succeeded &&
+    eventually "$BOOT_LIMIT" "three control planes being Ready" has_three_control_planes
+}
+
+three_control_planes_updated() {
+  local box
+  forge_update 7 && rolled_out 7 && STEP_LIMIT=$((3 * STEP_LIMIT)) ends_as Succeeded || return 1
+  for box in box1 box2 box6 box7; do is_blessed $box shop-os@7 || fail "$box has not blessed shop-os@7" || return 1; done
+  eventually "$BOOT_LIMIT" "three control planes being Ready" has_three_control_planes && data_survived
+}
+
+control_plane_lost_power() {
+  vm_power_cut box7 && eventually "$BOOT_LIMIT" "a write without box7" kubectl label --overwrite configmap proof written=yes && vm_start box7 &&
+    eventually $((2 * BOOT_LIMIT)) "box7 coming back" on box7 true &&
+    eventually $((2 * BOOT_LIMIT)) "three control planes being Ready" has_three_control_planes
 }
 
 flipped_bit() {
@@ -232,12 +291,30 @@ deleted() {
     see box2 'none yet.*Enter set up this box' "$BOOT_LIMIT"
 }
 
-run() { phase_start=$SECONDS && "$1"; }
+run() { phase_start=$SECONDS && "$1" && echo "$1" >>"$WORK/passed"; }
+
+boxes_restarted() {
+  local mark box
+  for mark in "$WORK"/box?/was-on; do
+    [[ -e $mark ]] || continue
+    box=$(basename "${mark%/*}")
+    rm "$mark" && vm_start "$box" || return 1
+    # A box whose installation was interrupted shows nothing, and its phase creates it again.
+    see "$box" 'Enter (log in|set up)|Recovery key:' "$BOOT_LIMIT" || true
+  done
+}
 
 [[ ${BASH_SOURCE[0]} == "$0" ]] || return 0
-(($# > 0)) || set -- built installed set_up created pod_runs repaired restored updated image_does_not_boot kubelet_fails wrong_key \
-  wrong_root second_box_installed joined scaled power_cuts flipped_bit recovered_with_the_key deleted proxied \
-  shipped_built shipped_installed shipped_over_ssh shipped_on_vlan shipped_reset
 begin_boxes
+touch "$WORK/passed"
+# shellcheck disable=SC2046 # one word for each phase
+(($# > 0)) || set -- $(printf '%s\n' built disk_image_seeded initrd_has_the_drivers image_has_what_a_node_needs iscsi_works bond_fails_over \
+  keyboard_is_german data_disk_is_encrypted clock_unset disk_enlarged hidden_file_noticed recovery_prompt_uses_no_boot data_disk_reset \
+  installer_refuses_and_erases installed_behind_sas installed set_up created nothing_preloaded_was_sent pod_runs repaired restored updated \
+  image_does_not_boot kubelet_fails wrong_key wrong_root second_box_installed joined scaled power_cuts control_planes_installed \
+  control_planes_joined three_control_planes three_control_planes_updated control_plane_lost_power flipped_bit recovered_with_the_key deleted \
+  proxied shipped_built shipped_installed shipped_over_ssh shipped_on_vlan shipped_reset | grep -vxFf "$WORK/passed")
+resumes=yes
+[[ -z ${LAB_CONTINUE:-} ]] || phase "boxes restarted" boxes_restarted
 for name in "$@"; do phase "${name//_/ }" run "$name"; done
-end_scenario
+end_scenario && resumes=

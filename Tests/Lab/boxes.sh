@@ -6,7 +6,7 @@ for part in requirements build vm; do
   # shellcheck source=/dev/null
   . "$here/$part.sh"
 done
-CLUSTER=shop PASSWORD="lab password" FORGE_CACHE=$LAB_CACHE/forge WORK=$LAB_STATE/boxes
+CLUSTER=shop PASSWORD="lab password" FORGE_CACHE=$LAB_CACHE/forge WORK=$LAB_STATE-boxes
 SSH_OPTIONS=(-F /dev/null -i "$WORK/key" -o BatchMode=yes -o ConnectTimeout=60 -o StrictHostKeyChecking=no -o UserKnownHostsFile=/dev/null
   -o LogLevel=ERROR -o ServerAliveInterval=20)
 # Seconds for a boot, and for an operation: the emulation is 20 to 50 times slower than a box.
@@ -20,7 +20,7 @@ begin_boxes() {
   build_all
   build_part qemu "$(part_key "$LAB_DIR/build-qemu.sh")" build-qemu.sh
   [[ -n ${LAB_CONTINUE:-} ]] || rm -rf "$WORK"
-  mkdir -p "$WORK"
+  mkdir -p "$WORK" "$LAB_STATE"
   export XDG_CONFIG_HOME=$WORK/config
   [[ -e /run/netns/$LAB_NETNS ]] || brought_up=yes
   trap finish_boxes EXIT
@@ -29,14 +29,19 @@ begin_boxes() {
   [[ -e $WORK/key ]] || ssh-keygen -q -t ed25519 -N '' -f "$WORK/key"
 }
 
+# The files of a run that has set `resumes` stay, with a mark on each box that was on.
 finish_boxes() {
   local home
   [[ -z ${LAB_KEEP:-} ]] || return 0
-  for home in "$WORK"/box?; do [[ ! -d $home ]] || vm_power_cut "${home##*/}"; done
+  for home in "$WORK"/box?; do
+    [[ -e $home/qemu.pid ]] || continue
+    [[ -z ${resumes:-} ]] || { touch "$home/was-on" && on "${home##*/}" sync 2>/dev/null; }
+    vm_power_cut "${home##*/}"
+  done
   kill_easel engine >/dev/null 2>&1
   kill_easel ssh >/dev/null 2>&1
   end_gateway
-  rm -rf "$WORK"
+  if [[ -n ${resumes:-} ]]; then say "continue with LAB_CONTINUE=1, or remove $WORK"; else rm -rf "$WORK"; fi
   [[ -z $brought_up ]] || "$here/lab.sh" down
 }
 
@@ -60,7 +65,7 @@ define() {
   cp "$WORK/pristine.yaml" "$file"
   # Address randomization and the mitigations make the emulator translate the same code again and again.
   for line in "version: $1" "kubernetes: $2" "content: [../$2]" "sshKeys: [$(cut -d ' ' -f 1,2 "$WORK/key.pub")]" "shell: true" \
-    "firmware: false" "kernelOptions: [mitigations=off, norandmaps, nomodeset]" "${@:3}"; do
+    "packages: [open-iscsi]" "firmware: false" "kernelOptions: [mitigations=off, norandmaps, nomodeset]" "${@:3}"; do
     sed -i "/^${line%%:*}:/d" "$file"
     echo "$line" >>"$file"
   done
@@ -69,10 +74,10 @@ define() {
 # forge VERSION [OPTION...]: builds the definition into $WORK/out-VERSION. It needs Debian's packages, so it runs outside the lab.
 forge() { "$EASEL" appliance build "$WORK/shop-os" --to "$WORK/out-$1" --cache "$FORGE_CACHE" "${@:2}" 2>&1 | tail -n 5 && ((PIPESTATUS[0] == 0)); }
 
-# copy_image_files VERSION FILE...: into /var/tmp of box1.
+# copy_image_files BOX VERSION FILE...: into its /var/tmp.
 copy_image_files() {
   local file
-  for file in "${@:2}"; do on box1 "cat >/var/tmp/$file && sync" <"$(find "$WORK/out-$1/os" -name "$file")" || return 1; done
+  for file in "${@:3}"; do on "$1" "cat >/var/tmp/$file && sync" <"$(find "$WORK/out-$2/os" -name "$file")" || return 1; done
 }
 
 # stick_of FILE PATH...: a stick with a FAT file system, as people have them.

@@ -33,6 +33,6 @@ shipped_on_vlan() {
 }
 
 shipped_reset() {
-  see box3 'Enter menu' && answer box3 "" && see box3 'Factory reset' && press box3 Z && see box3 'Erase all data of box3' && answer box3 box3 "" &&
+  menu_of box3 && press box3 Z && see box3 'Erase all data of box3' && answer box3 box3 "" &&
     see box3 'encrypted to the TPM.*none yet.*Enter set up this box' $((2 * BOOT_LIMIT)) && ! screen_has box3 box3 && vm_power_cut box3
 }

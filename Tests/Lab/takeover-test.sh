@@ -14,17 +14,6 @@ logged_out() { log_out box1; }
 third_box_joined() { box_joined box3; }
 site_opened() { open_site; }
 
-# choose BOX REGEX: moves down to the row, and presses Enter.
-choose() {
-  local count
-  for ((count = 0; count < 40; count++)); do
-    if screen_of "$1" | grep -qE -- "> +.? *$2"; then press "$1" Enter; return; fi
-    press "$1" Down && sleep 1.5
-  done
-  screen_of "$1" >&2
-  fail "$1 has no row '$2'"
-}
-
 created_on_box2() {
   press box1 c && see box1 'Step 1 of 5' && press box1 C-n && see box1 'Step 2 of 5' && type_in box1 "$CLUSTER" &&
     press box1 C-n C-n && see box1 'Step 4 of 5' && press box1 Tab Down Space && see box1 '\[x\] box2' && press box1 C-n &&
@@ -57,11 +46,6 @@ stick_is_usable() {
 destroyed() {
   vm_power_cut box1 && rm -r "$WORK/box1" && see box2 'the site does not respond' "$BOOT_LIMIT" &&
     vm_monitor box2 stop && cp --sparse=always "$WORK/box2/disk.raw" "$WORK/box2-before.raw" && vm_monitor box2 cont
-}
-
-menu_of() {
-  see "$1" 'Enter (log in|menu)' "$BOOT_LIMIT" || return 1
-  if screen_has "$1" 'Enter log in'; then log_in "$1"; else answer "$1" "" && see "$1" 'Log out'; fi
 }
 
 network_checked() { menu_of box2 && press box2 C && see box2 'FAILED site' 300 && screen_of box2 && answer box2 ""; }

@@ -7,7 +7,7 @@ VM_DILATION=${VM_DILATION:-5}
 VM_FAKETIME=/usr/lib/x86_64-linux-gnu/faketime/libfaketimeMT.so.1
 # shellcheck disable=SC2034 # for install_missing
 VM_COMMANDS=(swtpm:swtpm swtpm_setup:swtpm-tools tmux:tmux
-  socat:socat mcopy:mtools openssl:openssl /usr/sbin/sshd:openssh-server sfdisk:fdisk arping:arping "$VM_FAKETIME:libfaketime")
+  socat:socat mcopy:mtools openssl:openssl /usr/sbin/sshd:openssh-server sfdisk:fdisk arping:arping xorriso:xorriso "$VM_FAKETIME:libfaketime")
 
 vm_tmux() { tmux -u -S "$WORK/tmux" -f /dev/null "$@"; }
 
@@ -20,23 +20,39 @@ vm_address() { echo "10.79.0.3${1#box}"; }
 
 # vm_create NAME: an empty disk, and firmware in setup mode. `NAME` is box1 to box9.
 vm_create() {
+  [[ ! -d $WORK/$1 ]] || vm_power_cut "$1"
   rm -rf "${WORK:?}/$1"
   mkdir -p "$WORK/$1/tpm"
   # With all four banks the firmware hashes the kernel image four times.
   swtpm_setup --tpm2 --tpmstate "$WORK/$1/tpm" --pcr-banks sha256 >/dev/null
   truncate -s 24G "$WORK/$1/disk.raw"
   cp "$LAB_QEMU/usr/share/OVMF/OVMF_VARS_4M.fd" "$WORK/$1/vars.fd"
+  touch "$WORK/$1/devices"
+}
+
+# vm_attach NAME OPTION...: more options of QEMU, for each start.
+vm_attach() { printf '%s\n' "${@:2}" >>"$WORK/$1/devices"; }
+
+# vm_add_interface NAME SLOT: the box calls it enp0sSLOT, and QEMU's monitor slotSLOT.
+vm_add_interface() {
+  vm_attach "$1" -netdev "tap,id=slot$2,ifname=$1-$2,script=no,downscript=no" \
+    -device "virtio-net-pci,netdev=slot$2,romfile=,addr=$(printf %x "$2"),mac=02:00:0a:4f:$2:0${1#box}"
+}
+
+vm_add_tap() {
   in_lab ip link show "$1" >/dev/null 2>&1 && return
   in_lab ip tuntap add "$1" mode tap
   in_lab ip link set "$1" master br0 up
 }
 
 # vm_start NAME [MEDIUM...]: the firmware prefers the media, as many do. Without $WORK/NAME/tpm the box has no TPM, and with
-# $WORK/NAME/plain no Secure Boot.
+# $WORK/NAME/plain no Secure Boot. VM_CLOCK sets its hardware clock.
 vm_start() {
-  local name=$1 home=$WORK/$1 medium index=0 firmware=OVMF_CODE_4M.secboot.fd options=()
+  local name=$1 home=$WORK/$1 tap medium index=0 firmware=OVMF_CODE_4M.secboot.fd options=()
   local libraries=$LAB_QEMU/usr/lib/x86_64-linux-gnu
   shift
+  mapfile -t options <"$home/devices"
+  for tap in "$name" $(grep -oP 'ifname=\K[^,]+' "$home/devices"); do vm_add_tap "$tap"; done
   [[ ! -e $home/plain ]] || firmware=OVMF_CODE_4M.fd
   if [[ -d $home/tpm ]]; then
     swtpm socket --tpm2 --tpmstate "dir=$home/tpm" --ctrl "type=unixio,path=$home/tpm.socket" --terminate --daemon 7>&-
@@ -54,7 +70,7 @@ vm_start() {
   # The emulation is faster without AVX, and with the SHA instructions.
   vm_tmux new-session -d -s "$name" -x 80 -y 24 ip netns exec "$LAB_NETNS" \
     env "FAKETIME=+0 x$(awk "BEGIN { print 1 / $VM_DILATION }")" "$libraries/ld-linux-x86-64.so.2" --library-path "$libraries" \
-    --preload "$VM_FAKETIME" "$LAB_QEMU/usr/bin/qemu-system-x86_64" -rtc "base=$(vm_now)" \
+    --preload "$VM_FAKETIME" "$LAB_QEMU/usr/bin/qemu-system-x86_64" -rtc "base=${VM_CLOCK:-$(vm_now)}" \
     -L "$LAB_QEMU/usr/share/qemu" -L "$LAB_QEMU/usr/share/seabios" -name "$name" -pidfile "$home/qemu.pid" \
     -accel tcg,thread=multi,tb-size=1024 -cpu Westmere,+sha-ni -M q35,smm=on -m 4096 -smp 2 -nodefaults -display none -device VGA,xres=640,yres=480 \
     -uuid "00000000-0000-4000-8000-00000000000${name#box}" -global driver=cfi.pflash01,property=secure,value=on \
