@@ -48,7 +48,9 @@ content_carried() {
 difference_carried() {
   easel content wanted --version "$SECOND" >"$WORK/wanted.json" && rm -r "$WORK/stick" && internet_on || return 1
   easel content pull --for "$WORK/wanted.json" --to "$WORK/stick" && internet_off || return 1
-  equal "the number of images on the stick" "$(find "$WORK/stick/images" -name '*.tar' | wc -l)" "$(comm -13 <(images_of "$FIRST" | sort) <(images_of "$SECOND" | sort) | wc -l)" && easel content add "$WORK/stick"
+  # One more than kubeadm lists: etcd's release in between.
+  equal "the number of images on the stick" "$(find "$WORK/stick/images" -name '*.tar' | wc -l)" \
+    "$(($(comm -13 <(images_of "$FIRST" | sort) <(images_of "$SECOND" | sort) | wc -l) + 1))" && easel content add "$WORK/stick"
 }
 # lab4 is the host with the newer Debian: it stays the worker.
 created() {
