@@ -53,7 +53,9 @@ import Testing
 
   @Test func `no string of the example box.yaml is printed raw`() async throws {
     let lines = try source("assets/appliance/box.yaml").split(separator: "\n").dropFirst()
-    let text = lines.map { $0.trimmingPrefix("# ") }.filter { !$0.hasPrefix("join") }.joined(separator: "\n")
+    // These are alternatives to other lines.
+    let text = lines.map { $0.trimmingPrefix("# ") }
+      .filter { line in !["join", "disk: auto", "interface"].contains { line.hasPrefix($0) } }.joined(separator: "\n")
     try await walk(text.replacing(#""""#, with: "long enough"), with: ["appliance", "check"], in: try TestSite())
   }
 
