@@ -43,7 +43,8 @@ extension KubeadmPlan {
         check: isNewEnough),
       PlanStep(
         "wait-for-image", "Wait until it does",
-        .wait(Self.runsManifestImage.reading([Self.etcdManifest]), everySeconds: 1),
+        .wait(
+          Self.runsManifestImage.reading([Self.etcdManifest, "etcd-\(member.nodeName)"] + kubectl([])), everySeconds: 1),
         timeLimitSeconds: 600),
       PlanStep(
         "wait-for-etcd", "Wait until every member of etcd is healthy",
@@ -77,12 +78,10 @@ extension KubeadmPlan {
     test "$before" != "$(cat "$sum" 2>/dev/null)" || sha256sum <"$1" >"$sum"
     """#)
 
+  /// The kubelet replaces the mirror pod only after the former pod has ended. containerd may know the image by another of its names.
   private static let runsManifestImage = Script(
     #"""
-    image=$(sed -n 's/^ *image: //p' "$1")
-    for id in $(ctr -n k8s.io containers ls -q "image==\"$image\""); do
-      if ctr -n k8s.io tasks ls | grep -q "^$id .*RUNNING"; then exit 0; fi
-    done
-    exit 1
+    image=$(sed -n 's/^ *image: //p' "$1"); pod=$2; shift 2
+    test "$("$@" -n kube-system get pod "$pod" -o 'jsonpath={.spec.containers[0].image}')" = "$image"
     """#)
 }
