@@ -148,5 +148,5 @@ bench_content() {
 trap '"$here/lab.sh" down >/dev/null' EXIT
 bench=$1
 shift
-(($#)) || set -- create upgrade content
+(($#)) || set -- create content upgrade
 for part; do "bench_$part"; done
