@@ -202,7 +202,7 @@ if test -n "$$missing"; then \
   if test "$$(id -u)" != 0; then echo "make: missing packages; as root, run: apt-get install$$missing" >&2; exit 1; fi; \
   echo "installing:$$missing"; \
   export DEBIAN_FRONTEND=noninteractive; \
-  apt-get update -qq && apt-get install -y -qq --no-install-recommends $$missing >/dev/null; fi
+  apt-get update -qq && apt-get install -y -qq -o DPkg::Lock::Timeout=600 --no-install-recommends $$missing >/dev/null; fi
 endef
 
 -include Tests/Lab/lab.mk
