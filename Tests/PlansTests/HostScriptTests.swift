@@ -88,6 +88,29 @@ private func run(_ arguments: [String]) throws -> (status: Int32, output: String
 
   private static let hasNamespaces = (try? run(["unshare", "--net", "ip", "link"]).status) == 0
 
+  /// Two rounds of the watchdog pass with both ports open, and thirty after one of them has closed.
+  @Test(.enabled(if: hasNamespaces, "needs root and iproute2"), arguments: [(6443, 137), (2379, 137), (1, 143)])
+  func `the watchdog ends only an API server that has lost its port or its etcd`(port: Int, status: Int) throws {
+    let result = try inNamespace(
+      plan(),
+      """
+      ln -s /usr/bin/python3 kube-apiserver; mkfifo close closed round; exec 3<>round
+      ./kube-apiserver -c 'import signal, socket
+      ports = {port: socket.create_server(("", port)) for port in (1, 2379, 6443)}
+      open("closed", "w").close()
+      ports[int(open("close").read())].close()
+      open("closed", "w").close()
+      signal.alarm(120); signal.pause()' & pid=$!
+      cat closed; set +e
+      sleep() { echo >>rounds; read -r line <&3; }
+      rounds() { : >rounds; seq "$1" >&3; until [ "$(wc -l <rounds)" -ge "$1" ]; do /bin/sleep 0.05; done; }
+      \(APIServerWatchdog.start)
+      rounds 2; echo \(port) >close; cat closed; rounds 30
+      kill $pid; wait $pid
+      """)
+    #expect(result.status == status, "\(result.output)")
+  }
+
   @Test(.enabled(if: hasNamespaces, "needs root and iproute2")) func `lost routes return by themselves`() throws {
     let result = try inNamespace(
       plan(),

@@ -43,9 +43,8 @@ extension KubeadmPlan {
         check: isNewEnough),
       PlanStep(
         "wait-for-image", "Wait until it does",
-        .wait(
-          Self.runsManifestImage.reading([Self.etcdManifest, "etcd-\(member.nodeName)"] + kubectl([])), everySeconds: 1),
-        timeLimitSeconds: 600),
+        .run(Self.awaitManifestImage.command([Self.etcdManifest, "etcd-\(member.nodeName)"] + kubectl([]))),
+        check: .idempotent(because: "it ends at once if etcd runs that image"), timeLimitSeconds: 600),
       PlanStep(
         "wait-for-etcd", "Wait until every member of etcd is healthy",
         .wait(.reading(layout.etcdctl(["endpoint", "health", "--cluster"])), everySeconds: 1), timeLimitSeconds: 600),
@@ -79,9 +78,10 @@ extension KubeadmPlan {
     """#)
 
   /// The kubelet replaces the mirror pod only after the former pod has ended. containerd may know the image by another of its names.
-  private static let runsManifestImage = Script(
+  private static let awaitManifestImage = Script(
     #"""
+    \#(APIServerWatchdog.start)
     image=$(sed -n 's/^ *image: //p' "$1"); pod=$2; shift 2
-    test "$("$@" -n kube-system get pod "$pod" -o 'jsonpath={.spec.containers[0].image}')" = "$image"
+    until [ "$("$@" -n kube-system get pod "$pod" -o 'jsonpath={.spec.containers[0].image}')" = "$image" ]; do sleep 1; done
     """#)
 }

@@ -94,6 +94,7 @@ extension KubeadmPlan {
 
   static let withWarnings = Script(
     #"""
+    \#(APIServerWatchdog.start)
     api=$1; shift
     "$@" && exit 0
     status=$?

@@ -184,6 +184,7 @@ extension KubeadmPlan {
   /// The logs of a new pod are numbered by restart: the component is given up when it has exited twice.
   private static let restartPod = Rollback.script(
     #"""
+    \#(APIServerWatchdog.start)
     manifest=$1; name=$2; shift 2
     is_ready=$*
     # The kernel keeps 15 characters of a name.
