@@ -123,10 +123,15 @@ extension KubeadmPlan {
   }
 
   /// Traffic between pods keeps its source address; only traffic that leaves the pod network uses the host's.
+  ///
+  /// A pod that starts before kube-proxy, as CoreDNS does, sends to the API's Service address untranslated. The kernel would keep that
+  /// for the connection, which then times out after 30 s. If the packet is dropped instead, its retransmission is translated.
   private var packetFilter: String {
     let masquerade =
       "-s \(member.podCIDR) ! -d \(context.clusterPodCIDR) -m comment --comment easel-masquerade -j MASQUERADE"
     let forward = "\(context.clusterPodCIDR) -m comment --comment easel-forward -j ACCEPT"
+    let api = CIDR(context.serviceCIDR)?.address(at: 1)?.description ?? context.serviceCIDR
+    let untranslated = "-s \(member.podCIDR) -d \(api) -m comment --comment easel-untranslated -j DROP"
     return """
         iptables -w 30 -t nat -C POSTROUTING \(masquerade) 2>/dev/null ||
           { iptables -w 30 -t nat -A POSTROUTING \(masquerade) && echo "the packet filter rule easel-masquerade"; } || status=1
@@ -135,6 +140,8 @@ extension KubeadmPlan {
           iptables -w 30 -C FORWARD "$side" \(forward) 2>/dev/null ||
             { iptables -w 30 -I FORWARD "$side" \(forward) && echo "the packet filter rule easel-forward"; } || status=1
         done
+        iptables -w 30 -C FORWARD \(untranslated) 2>/dev/null ||
+          { iptables -w 30 -I FORWARD \(untranslated) && echo "the packet filter rule easel-untranslated"; } || status=1
 
       """
   }
