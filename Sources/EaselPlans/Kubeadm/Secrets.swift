@@ -27,6 +27,13 @@ extension KubeadmPlan {
         check: .idempotent(because: "each run encrypts them with a new key, and the copy expires after two hours"),
         timeLimitSeconds: 120),
       PlanStep("remove-config", "Remove the configuration", .remove([Paths.mintConfig])),
+      // The controller manager of a new cluster is still starting, and `kubeadm join` would ask only every 5 s.
+      PlanStep(
+        "wait-for-signature", "Wait until the controller manager signs join tokens",
+        .wait(
+          Script(#""$@" | grep -q jws-kubeconfig-"#).reading(
+            kubectl(["get", "--raw", "/api/v1/namespaces/kube-public/configmaps/cluster-info"])), everySeconds: 2),
+        timeLimitSeconds: 90),
     ] + captureEncryptionKey()
   }
 
