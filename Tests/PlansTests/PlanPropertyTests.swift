@@ -36,6 +36,19 @@ import Testing
     }
   }
 
+  /// Only the last part can capture secrets, and a host may wait for long between the two.
+  @Test func `only plans that disturb no workload are split, and they lose no step and no secret`() throws {
+    var verbs: Set<TaskVerb> = []
+    try everyPlan { plan, verb, _ in
+      guard let (first, rest) = plan.splitAfterImport else { return }
+      verbs.insert(verb)
+      #expect(first.steps + rest.steps == plan.steps)
+      #expect(!first.steps.contains { if case .capture(_, _, true) = $0.action { true } else { false } })
+      #expect(rest.steps.contains { $0.name.hasSuffix("-kubeadm") })
+    }
+    #expect(verbs == [.prepare, .stage])
+  }
+
   @Test("a task that was stored and read gives the same plan", arguments: plannedVerbs)
   func storedInput(verb: TaskVerb) throws {
     let context = context(goldenVersions[4])

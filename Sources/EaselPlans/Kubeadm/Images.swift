@@ -1,5 +1,17 @@
-internal import EaselHostPlan
+package import EaselHostPlan
 internal import EaselModel
+
+extension HostPlan {
+  fileprivate static let importStep = "import-images"
+
+  /// The steps up to the import of images, and the rest; nil if the rest needs no content that could arrive meanwhile.
+  package var splitAfterImport: (first: HostPlan, rest: HostPlan)? {
+    guard let index = steps.firstIndex(where: { $0.name == Self.importStep }) else { return nil }
+    var (first, rest) = (self, self)
+    (first.steps, rest.steps) = (Array(steps[...index]), Array(steps[(index + 1)...]))
+    return rest.steps.contains { if case .place = $0.action { true } else { false } } ? (first, rest) : nil
+  }
+}
 
 /// Images on a host: imported from archives under the digest of the archive, and pinned, so that the kubelet's cleaning never takes
 /// one that no registry would give back.
@@ -14,7 +26,9 @@ extension KubeadmPlan {
 
   /// The archives are imported while whatever runs keeps running; one that containerd has already is not even copied. At the end the
   /// version's kubeadm says whether all is there that it wants.
-  func importImages(for kubeadm: String, isUpgrade: Bool = false) -> [PlanStep] {
+  ///
+  /// - Parameter programs: steps that place programs. They follow the import, so that their files can arrive during it.
+  func importImages(for kubeadm: String, isUpgrade: Bool = false, then programs: [PlanStep] = []) -> [PlanStep] {
     let images = content.images(for: member.role, version: context.version, arch: architecture, isUpgrade: isUpgrade)
       .map { item in
         (
@@ -31,7 +45,7 @@ extension KubeadmPlan {
     }
     steps.append(
       PlanStep(
-        "import-images", "Import the images",
+        HostPlan.importStep, "Import the images",
         .run(
           Self.importArchives.command(
             images.map { ([$0.archive, $0.item.sha256] + $0.item.images).joined(separator: " ") })),
@@ -41,7 +55,7 @@ extension KubeadmPlan {
     var names = ["kube-proxy", "pause"] + (hasCoreDNS ? ["coredns"] : [])
     if isControlPlane { names += ContentIndex.controlPlaneImages }
     let repository = content.imageRepository(for: context.version, arch: architecture)
-    return steps + [
+    return steps + programs + [
       PlanStep("remove-archives", "Remove the imported archives", .remove([Paths.archives]), timeLimitSeconds: 60),
       PlanStep(
         "check-images", "Check that all images of kubeadm \(context.version) exist",

@@ -19,9 +19,9 @@ extension KubeadmPlan {
     ]
     steps += kernel() + (settings.files(for: member.role).isEmpty ? [] : writeFiles())
     steps += writeLogins() + containerd() + networkPlugins()
-    steps += try place(binaries: ContentIndex.versionedBinaries + ContentIndex.tools)
+    let programs = try place(binaries: ContentIndex.versionedBinaries + ContentIndex.tools)
+    steps += try importExtraImages() + importImages(for: layout.program("kubeadm"), then: programs)
     steps += writeKubeletSettings() + kubeletUnit()
-    steps += try importExtraImages() + importImages(for: layout.program("kubeadm"))
     if context.networkLayer == nil { steps += network() }
     steps += connect()
     return steps

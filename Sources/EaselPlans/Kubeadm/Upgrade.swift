@@ -9,11 +9,10 @@ extension KubeadmPlan {
   /// one is upgraded, because that changes kube-proxy's image on all nodes.
   func stage() throws -> [PlanStep] {
     try requireContent()
-    var steps = upgradeChecks()
-    for name in layout == .image ? ["kubeadm"] : ContentIndex.versionedBinaries {
-      steps.append(place(try binary(name), at: "\(stagedDirectory)/\(name)", step: "stage-\(name)"))
+    let programs = try (layout == .image ? ["kubeadm"] : ContentIndex.versionedBinaries).map { name in
+      place(try binary(name), at: "\(stagedDirectory)/\(name)", step: "stage-\(name)")
     }
-    return steps + importImages(for: "\(stagedDirectory)/kubeadm", isUpgrade: true)
+    return upgradeChecks() + importImages(for: "\(stagedDirectory)/kubeadm", isUpgrade: true, then: programs)
   }
 
   // MARK: - Components

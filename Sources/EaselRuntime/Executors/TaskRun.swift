@@ -81,8 +81,7 @@ struct TaskRun: Sendable {
       report = try requireSuccess(try await client.query(plan, secrets: plainSecrets, fence: fence))
     } else {
       try await requireMembership(client)
-      try await supply(plan, over: client, with: layerArchives)
-      report = try await send(plan, over: client)
+      report = try await supplyAndSend(plan, over: client)
     }
     let (outcome, values) = try Distributions.named(context.distribution).outcome(
       of: task.spec.verb, context: context, outputs: report.outputs, secretOutputs: AgentClient.decodeSecrets(report),
@@ -94,6 +93,21 @@ struct TaskRun: Sendable {
     return HostTask.Completion(outcome: outcome, secrets: secrets)
   }
 
+  /// The host imports images while it receives the files of the later steps.
+  private func supplyAndSend(_ plan: HostPlan, over client: AgentClient) async throws -> RunReport {
+    guard let (first, rest) = plan.splitAfterImport else {
+      try await supply(plan, over: client, with: layerArchives)
+      return try await send(plan, over: client)
+    }
+    try await supply(first, over: client)
+    async let supplied: Void = supply(rest, over: client)
+    let outputs = try await send(first, part: "/import", over: client).outputs
+    try await supplied
+    var report = try await send(rest, over: client)
+    report.outputs.merge(outputs) { later, _ in later }
+    return report
+  }
+
   /// Those of the definition that the task gives to a cluster's agent.
   private var layerArchives: [ContentPush.File] {
     ((task.input as? AgentInput)?.agent?.definition?.addOns ?? []).compactMap { layer in
@@ -102,11 +116,14 @@ struct TaskRun: Sendable {
   }
 
   /// Runs a plan under the task's key, or attaches to it, and copies its log.
-  func send(_ plan: HostPlan, over client: AgentClient) async throws -> RunReport {
+  ///
+  /// - Parameter part: appended to the key, for a task with several plans.
+  func send(_ plan: HostPlan, part: String = "", over client: AgentClient) async throws -> RunReport {
     let request = RunRequest(
-      key: task.key, digest: try plan.digest(), fence: fence, plan: plan, secrets: AgentClient.encode(plainSecrets))
+      key: task.key + part, digest: try plan.digest(), fence: fence, plan: plan,
+      secrets: AgentClient.encode(plainSecrets))
     let sent = logs.noteSent(request.digest, of: task)
-    let copier = Task { await copyLog(over: client) }
+    let copier = Task { await copyLog(part, over: client) }
     let throttle = ProgressThrottle { note in self.show(note) }
     let end: Result<RunReport, any Error>
     do {
@@ -117,7 +134,7 @@ struct TaskRun: Sendable {
     copier.cancel()
     await copier.value
     let report = try end.get()
-    await copyLines(over: client)
+    await copyLines(part, over: client)
     return try requireSuccess(report)
   }
 
@@ -217,22 +234,22 @@ struct TaskRun: Sendable {
   func log(_ lines: [String]) { logs.append(lines.map { "\(Timestamp.wallClock()) \($0)" }, toTask: task.name) }
 
   /// Copies what the host logs while the task runs: the log stays when the host is gone.
-  private func copyLog(over client: AgentClient) async {
+  private func copyLog(_ part: String, over client: AgentClient) async {
     while !Task.isCancelled {
       try? await Task.sleep(for: .seconds(2))
-      if !Task.isCancelled { await copyLines(over: client) }
+      if !Task.isCancelled { await copyLines(part, over: client) }
     }
   }
 
-  private func copyLines(over client: AgentClient) async {
-    var line = logs.copied(ofTask: task.name)
+  private func copyLines(_ part: String, over client: AgentClient) async {
+    var line = logs.copied(ofTask: task.name + part)
     // A host that has always more to say does not hold up the task's end.
     let end = MonotonicClock.milliseconds() + 20_000
     for _ in 0..<200 where MonotonicClock.milliseconds() < end {
-      guard let reply = try? await client.taskLog(task.key, from: line + 1), !reply.lines.isEmpty else { return }
+      guard let reply = try? await client.taskLog(task.key + part, from: line + 1), !reply.lines.isEmpty else { return }
       logs.append(reply.lines, toTask: task.name)
       line += reply.lines.count
-      logs.noteCopied(line, ofTask: task.name)
+      logs.noteCopied(line, ofTask: task.name + part)
     }
   }
 }

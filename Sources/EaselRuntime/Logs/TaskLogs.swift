@@ -69,8 +69,8 @@ package struct TaskLogs: Sendable {
       unlink(path)
       unlink(path + ".copied")
     }
-    // Their names end with the task's uid.
-    for file in (try? FileManager.default.contentsOfDirectory(atPath: folder)) ?? [] where file.hasSuffix(".log.sent") {
+    // Their names end with the task's uid, or with the part of its plan.
+    for file in (try? FileManager.default.contentsOfDirectory(atPath: folder)) ?? [] where !file.hasSuffix(".log") {
       guard let end = file.lastIndex(of: ","), paths.contains("\(folder)/\(file[..<end]).log") else { continue }
       unlink("\(folder)/\(file)")
     }
