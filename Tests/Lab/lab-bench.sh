@@ -88,12 +88,24 @@ stage_by_hand() {
     printf 'images/*/%s-*\n' "${names[@]}" | while read -r image; do compgen -G "$image"; done) |
     on "$1" 'mkdir -p /root/next && cd /root/next && tar -xf - && for image in images/*/*.tar; do ctr -n k8s.io images import $image; done'
 }
+# etcd's guide for 3.6 asks for this release first.
+step_etcd_by_hand() {
+  on "$1" timeout 600 bash -e <<'END'
+cd /etc/kubernetes
+sed 's|/etcd:.*|/etcd:3.5.32-0|' manifests/etcd.yaml >etcd.new && mv etcd.new manifests/etcd.yaml
+until kubectl --kubeconfig admin.conf -n kube-system get pod "etcd-$HOSTNAME" -o 'jsonpath={.spec.containers[0].image}' | grep -q :3.5.32-0 &&
+  kubectl --kubeconfig admin.conf get --raw /readyz; do sleep 1; done
+END
+}
 upgrade_by_hand() {
   local host pids=() pid verb="apply $NEXT --yes" api='kubectl --kubeconfig /etc/kubernetes/admin.conf'
   for host in "${HOSTS[@]}"; do stage_by_hand "$host" & pids+=($!); done
   on lab1 'etcdctl --cacert /etc/kubernetes/pki/etcd/ca.crt --cert /etc/kubernetes/pki/etcd/server.crt \
     --key /etc/kubernetes/pki/etcd/server.key snapshot save /root/before.db' || return
   for pid in "${pids[@]}"; do wait "$pid" || return; done
+  local started=$SECONDS
+  for host in lab1 lab2 lab3; do step_etcd_by_hand "$host" || return; done
+  echo "of that, etcd's release in between: $((SECONDS - started)) s"
   for host in "${HOSTS[@]}"; do
     on "$host" "install /root/next/bin/*/kubeadm-* /usr/local/bin/kubeadm && kubeadm upgrade $verb --ignore-preflight-errors=all" &&
       on lab1 "$api drain $host --ignore-daemonsets --delete-emptydir-data" &&
@@ -108,24 +120,32 @@ upgrade_by_hand() {
 
 median() { printf '%s\n' "$@" | sort -n | awk '{ v[NR] = $1 } END { print NR % 2 ? v[(NR + 1) / 2] : (v[NR / 2] + v[NR / 2 + 1]) / 2 }'; }
 compare() {                             # compare VERB TITLE: runs before_VERB, and times VERB_by_easel and VERB_by_hand in turns
-  local by_easel=() by_hand=() run
+  local by_easel=() by_hand=() notes=() run
   for ((run = 1; run <= RUNS; run++)); do
     "before_$1"
     by_easel+=("$(seconds_of "$1_by_easel")")
     cp "$WORK/output" "${LAB_BENCH_LOG:-/dev/null}"     # for a look at where the time goes
     "before_$1" by-hand
     by_hand+=("$(seconds_of "$1_by_hand")")
+    notes+=("$("after_$1")")
   done
   echo
   echo "Lab: $2 (median of $RUNS runs on fresh hosts)"
   echo "  by Easel                     $(median "${by_easel[@]}") s  (${by_easel[*]})"
   echo "  the same commands by hand    $(median "${by_hand[@]}") s  (${by_hand[*]})"
+  printf '    %s\n' "${notes[@]}"
   awk -v a="$(median "${by_easel[@]}")" -v b="$(median "${by_hand[@]}")" 'BEGIN { printf "  ratio                        %.2f    goal 0.8\n", a / b }'
 }
 before_create() {
   fresh_lab
   [[ ${1-} ]] || seconds_of add_hosts >/dev/null
 }
+# Easel's time includes this wait, and its check.
+after_create() {
+  echo "and then until CoreDNS is ready: $(seconds_of on lab1 kubectl --kubeconfig /etc/kubernetes/admin.conf -n kube-system \
+    wait deployment/coredns --for=condition=Available --timeout=5m) s"
+}
+after_upgrade() { grep -o 'of that, .*' "$WORK/output"; }
 before_upgrade() {
   fresh_lab "$NEXT"
   in_lab "$EASEL" content pull "$NEXT" --sources "$LAB_SOURCES" --to "$WORK/next" 2>/dev/null
