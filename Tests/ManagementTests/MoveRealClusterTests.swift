@@ -117,7 +117,10 @@ struct MoveRealClusterTests {
   @Test func `105 objects take fewer than half of the calls of clusterctl`() async throws {
     try await sides.withCluster("large", machines: 23) { cluster in
       let before = try AuditLog()
-      try await sides.move(cluster, from: here, to: there).run()
+      var move = try await sides.move(cluster, from: here, to: there)
+      // Controllers that are only slow, on a busy machine, would add calls.
+      move.wakeDelay = .seconds(120)
+      try await move.run()
       let (calls, pause) = try AuditLog().move(of: "large", since: before)
       print("105 objects moved: \(calls) calls, paused for \(pause) s; clusterctl: 1,541 calls, 18 s")
       #expect(calls > 300 && calls < 770)

@@ -22,7 +22,7 @@ extension ClusterMove {
       }
       group.addTask {
         let end = ContinuousClock.now + .seconds(patience)
-        var pause = Duration.seconds(2)
+        var pause = wakeDelay
         while (try? await Task.sleep(until: min(end, .now + pause))) != nil, ContinuousClock.now < end {
           try? await wake(waiting, on: side) {
             $0.isSettled(paused: paused, acknowledges: acknowledging.contains($0.kind))

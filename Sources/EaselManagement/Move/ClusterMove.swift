@@ -23,6 +23,8 @@ package struct ClusterMove: Sendable {
   package let target: ManagementCluster
   /// Seconds for the controllers of a side to acknowledge the pause. After their API server has restarted they need up to a minute.
   package var patience = 300.0
+  /// After this time, objects that no controller has acknowledged are changed to wake it.
+  package var wakeDelay = Duration.seconds(2)
   /// Is told each step as it begins.
   package var report: @Sendable (String) -> Void = { _ in }
 
