@@ -261,6 +261,19 @@ import Testing
     #expect(try stage.run(KubeadmPlan.withWarnings, [client] + stage.client + ["works"]) == 0)
   }
 
+  @Test(arguments: [("CreateJob", 4), ("ControlPlaneNodesReady", 1)])
+  func `kubeadm is repeated only for its test job, and its failed check is named last`(check: String, runs: Int) throws
+  {
+    let stage = try Stage([])
+    defer { stage.remove() }
+    let kubeadm = [
+      "sh", "-c", #"read answer; printf '\t[ERROR %s]: no\nfailed after %s\n' $0 $answer >&2; exit 3"#, check,
+    ]
+    #expect(try stage.run(KubeadmPlan.withWarnings, ["true"] + kubeadm) == 3)
+    #expect(stage.errors.split(separator: "\n").count { $0 == "failed after y" } == runs)
+    #expect(stage.errors.hasSuffix("\n[ERROR \(check)]: no\n"))
+  }
+
   @Test(
     "an etcd before 3.5.24 does not go on to 3.6",
     arguments: [("3.5.21", false), ("3.5.24", true), ("3.6.4", true), ("3.4.30", false)])

@@ -46,9 +46,7 @@ extension KubeadmPlan {
     }
     steps.append(saveHandEdits(kubeadmFiles))
     if isApply {
-      // Not every version takes --yes together with a configuration; all take the answer.
-      var apply = tellingWhy([kubeadm, "upgrade", "apply", "\(context.version)"] + options)
-      apply.input = "y\n"
+      let apply = tellingWhy([kubeadm, "upgrade", "apply", "\(context.version)"] + options)
       steps.append(
         PlanStep(
           "apply", "Upgrade the control plane to \(context.version)", .run(apply),
@@ -91,12 +89,19 @@ extension KubeadmPlan {
       ? Self.withWarnings.command([kubectl([]).joined(separator: " ")] + command) : Command(command)
   }
 
+  /// Not every version takes --yes together with a configuration; all take the answer. kubeadm's check `CreateJob` precedes every change,
+  /// and gives up sooner than the scheduler and the controller manager return from a restart of etcd.
   static let withWarnings = Script(
     #"""
     \#(APIServerWatchdog.start)
     api=$1; shift
-    "$@" && exit 0
-    status=$?
+    for attempt in 1 2 3 4; do
+      { errors=$(echo y | "$@" 2>&1 >&3); status=$?; } 3>&1
+      test -z "$errors" || printf '%s\n' "$errors" >&2
+      test $status != 0 || exit 0
+      case $errors in *"[ERROR CreateJob]"*) ;; *) break ;; esac
+    done
+    printf '%s\n' "$errors" | grep -o '\[ERROR .*' >&2
     $api -n kube-system get events --field-selector type=Warning --sort-by=.metadata.creationTimestamp --no-headers       -o 'custom-columns=NAME:.involvedObject.name,MESSAGE:.message' 2>/dev/null |
       tail -n 3 | cut -c 1-400 | sed 's/  */ /; s/^/Kubernetes warns: /' >&2
     exit $status
