@@ -44,6 +44,26 @@ import Testing
     }
   }
 
+  @Test func `a service's program below /opt is labelled before its unit is written`() throws {
+    var (labelled, programs) = (Set<String>(), Set<String>())
+    var content = fullContent
+    content.items += ContentIndex.runtime.map {
+      .init(path: $0, sha256: String(repeating: "a", count: 64), size: 1, role: "binary", name: $0, version: "v2.3.7")
+    }
+    let context = context(goldenVersions[4])
+    for step in try distribution.plan(for: .prepare, context: context, inventory: host(), content: content).steps {
+      if case .run(let command) = step.action, command.arguments.first == "restorecon" {
+        labelled.formUnion(command.arguments.suffix(1))
+      }
+      guard case .write(let file) = step.action else { continue }
+      for match in file.text.matches(of: #/ExecStart=(/opt\S*)/(\w+)/#) {
+        programs.insert(String(match.2))
+        #expect(labelled.contains(String(match.1)), "\(step.name)")
+      }
+    }
+    #expect(programs == ["containerd", "kubelet"])
+  }
+
   @Test func `another site can read a cluster through such a host`() throws {
     let plans =
       try [distribution.definitionPlan(inventory: host())]

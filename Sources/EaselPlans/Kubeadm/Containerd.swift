@@ -35,6 +35,7 @@ extension KubeadmPlan {
     }
     if !steps.isEmpty {
       steps += [
+        relabel(Paths.runtime, step: "label-runtime"),
         PlanStep(
           "write-containerd-unit", "Write the unit of that containerd",
           .write(FileSpec(path: Paths.containerdUnit, text: containerdUnit)), check: own,

@@ -111,6 +111,14 @@ struct KubeadmPlan: Sendable {
       undo: .remove([path]), timeLimitSeconds: 300)
   }
 
+  /// A new directory has the SELinux label of its parent. With that of /opt, a service stays in systemd's own domain, where it cannot
+  /// start containers. Programs that are placed later get the directory's label.
+  func relabel(_ directory: String, step: String) -> PlanStep {
+    PlanStep(
+      step, "Give \(directory) the SELinux label of programs", .run(Command(["restorecon", "-R", "-i", directory])),
+      check: Script("! test -e /sys/fs/selinux/enforce || ! command -v restorecon >/dev/null").check())
+  }
+
   /// No steps on a box, whose image has them.
   func place(binaries names: [String]) throws -> [PlanStep] {
     guard layout != .image else { return [] }

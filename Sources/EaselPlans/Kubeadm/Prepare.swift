@@ -21,6 +21,7 @@ extension KubeadmPlan {
     steps += writeLogins() + containerd() + networkPlugins()
     let programs = try place(binaries: ContentIndex.versionedBinaries + ContentIndex.tools)
     steps += try importExtraImages() + importImages(for: layout.program("kubeadm"), then: programs)
+    if layout == .readOnlyUsr { steps.append(relabel(layout.binaries, step: "label-programs")) }
     steps += writeKubeletSettings() + kubeletUnit()
     if context.networkLayer == nil { steps += network() }
     steps += connect()
