@@ -59,9 +59,12 @@ pack-bench: build ## Measure five large packs beside Helm, large profiles and la
 	@$(call add_ons,bin/easel) Tests/AddOns/packs.py bench $(abspath $(MIRROR))
 	@$(call add_ons,bin/easel) Tests/AddOns/packs.py growth $(abspath $(MIRROR))
 
-.PHONY: systems-test security-test versions-test
+.PHONY: systems-test selinux-test security-test versions-test
 systems-test: build ## Run a cluster on minimal hosts in two subnets that drop pod addresses, and restore it on a new host
 	@$(LAB_DIR)/systems-test.sh
+
+selinux-test: build ## Run a worker on an emulated Debian with SELinux enforcing, firewalld and NetworkManager
+	@$(LAB_DIR)/selinux-test.sh
 
 security-test: build ## Turn on encryption and hardening later, with settings for every component
 	@$(LAB_DIR)/security-test.sh
