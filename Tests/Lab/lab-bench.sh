@@ -127,25 +127,19 @@ compare() {                             # compare VERB TITLE: runs before_VERB, 
     cp "$WORK/output" "${LAB_BENCH_LOG:-/dev/null}"     # for a look at where the time goes
     "before_$1" by-hand
     by_hand+=("$(seconds_of "$1_by_hand")")
-    notes+=("$("after_$1")")
+    notes+=("$(sed -n 's/.*of that,/of that,/p' "$WORK/output")")
   done
   echo
   echo "Lab: $2 (median of $RUNS runs on fresh hosts)"
   echo "  by Easel                     $(median "${by_easel[@]}") s  (${by_easel[*]})"
   echo "  the same commands by hand    $(median "${by_hand[@]}") s  (${by_hand[*]})"
-  printf '    %s\n' "${notes[@]}"
+  [[ -z ${notes[0]} ]] || printf '    %s\n' "${notes[@]}"
   awk -v a="$(median "${by_easel[@]}")" -v b="$(median "${by_hand[@]}")" 'BEGIN { printf "  ratio                        %.2f    goal 0.8\n", a / b }'
 }
 before_create() {
   fresh_lab
   [[ ${1-} ]] || seconds_of add_hosts >/dev/null
 }
-# Easel's time includes this wait, and its check.
-after_create() {
-  echo "and then until CoreDNS is ready: $(seconds_of on lab1 kubectl --kubeconfig /etc/kubernetes/admin.conf -n kube-system \
-    wait deployment/coredns --for=condition=Available --timeout=5m) s"
-}
-after_upgrade() { grep -o 'of that, .*' "$WORK/output"; }
 before_upgrade() {
   fresh_lab "$NEXT"
   in_lab "$EASEL" content pull "$NEXT" --sources "$LAB_SOURCES" --to "$WORK/next" 2>/dev/null
