@@ -256,9 +256,19 @@ import Testing
     ])
     defer { stage.remove() }
     let client = stage.client.joined(separator: " ")
-    #expect(try stage.run(KubeadmPlan.withWarnings, [client] + stage.client + ["upgrade"]) == 3)
+    #expect(try stage.run(KubeadmPlan.supervisedUpgrade, [client] + stage.client + ["upgrade"]) == 3)
     #expect(stage.errors.hasSuffix("Kubernetes warns: upgrade-health-check Failed to pull image r.io/pause:3.10.2\n"))
-    #expect(try stage.run(KubeadmPlan.withWarnings, [client] + stage.client + ["works"]) == 0)
+    #expect(try stage.run(KubeadmPlan.supervisedUpgrade, [client] + stage.client + ["works"]) == 0)
+  }
+
+  @Test func `kubeadm's errors are logged while it still runs`() throws {
+    let stage = try Stage([])
+    defer { stage.remove() }
+    let kubeadm = [
+      "sh", "-c", #"echo stuck >&2; for n in $(seq 100); do grep -qrx stuck "$0" && exit; sleep .1; done; exit 3"#,
+      stage.directory.path,
+    ]
+    #expect(try stage.run(KubeadmPlan.supervisedUpgrade, ["true"] + kubeadm) == 0)
   }
 
   @Test(arguments: [("CreateJob", 4), ("ControlPlaneNodesReady", 1)])
@@ -269,7 +279,7 @@ import Testing
     let kubeadm = [
       "sh", "-c", #"read answer; printf '\t[ERROR %s]: no\nfailed after %s\n' $0 $answer >&2; exit 3"#, check,
     ]
-    #expect(try stage.run(KubeadmPlan.withWarnings, ["true"] + kubeadm) == 3)
+    #expect(try stage.run(KubeadmPlan.supervisedUpgrade, ["true"] + kubeadm) == 3)
     #expect(stage.errors.split(separator: "\n").count { $0 == "failed after y" } == runs)
     #expect(stage.errors.hasSuffix("\n[ERROR \(check)]: no\n"))
   }

@@ -86,23 +86,26 @@ extension KubeadmPlan {
   /// missing, or that a pod finds no place, stands nowhere else.
   private func tellingWhy(_ command: [String]) -> Command {
     isControlPlane
-      ? Self.withWarnings.command([kubectl([]).joined(separator: " ")] + command) : Command(command)
+      ? Self.supervisedUpgrade.command([kubectl([]).joined(separator: " ")] + command) : Command(command)
   }
 
   /// Not every version takes --yes together with a configuration; all take the answer. kubeadm's check `CreateJob` precedes every change,
   /// and gives up sooner than the scheduler and the controller manager return from a restart of etcd.
-  static let withWarnings = Script(
+  static let supervisedUpgrade = Script(
     #"""
     \#(APIServerWatchdog.start)
     api=$1; shift
+    # Each line is logged at once, as a timeout ends this script too.
+    log_errors() { while IFS= read -r line || test -n "$line"; do printf '%s\n' "$line"; printf '%s\n' "$line" >&2; done; }
     for attempt in 1 2 3 4; do
-      { errors=$(echo y | "$@" 2>&1 >&3); status=$?; } 3>&1
-      test -z "$errors" || printf '%s\n' "$errors" >&2
+      { errors=$({ { echo y | "$@" 2>&1 >&3 4>&-; echo "exit $?" >&4; } | log_errors; } 4>&1); } 3>&1
+      status=$(printf '%s\n' "$errors" | sed -n 's/^exit \([0-9]*\)$/\1/p' | tail -n 1)
       test $status != 0 || exit 0
       case $errors in *"[ERROR CreateJob]"*) ;; *) break ;; esac
     done
     printf '%s\n' "$errors" | grep -o '\[ERROR .*' >&2
-    $api -n kube-system get events --field-selector type=Warning --sort-by=.metadata.creationTimestamp --no-headers       -o 'custom-columns=NAME:.involvedObject.name,MESSAGE:.message' 2>/dev/null |
+    $api -n kube-system get events --field-selector type=Warning --sort-by=.metadata.creationTimestamp --no-headers \
+      -o 'custom-columns=NAME:.involvedObject.name,MESSAGE:.message' 2>/dev/null |
       tail -n 3 | cut -c 1-400 | sed 's/  */ /; s/^/Kubernetes warns: /' >&2
     exit $status
     """#)
