@@ -5,6 +5,7 @@ import EaselModel
 import EaselProcess
 import FoundationEssentials
 import Glibc
+import Synchronization
 import Testing
 
 @testable import EaselAgent
@@ -72,7 +73,10 @@ import Testing
     }
     let client = localClient(folder)
     let push = ContentPush(client)
-    #expect(try await push.push(files + files) == 21)
+    let notes = Mutex<[Int64]>([])
+    #expect(try await push.push(files + files) { sent, size in notes.withLock { $0.append(100 * sent / size) } } == 21)
+    let percentages = notes.withLock { $0 }
+    #expect(percentages == percentages.sorted() && percentages.count { $0 == 100 } == 1)
     #expect(try await push.push(files) == 0)
     #expect(try await client.pruneContent(keeping: [files[0].reference.sha256], fence: site).removed == 1)
     #expect(try await push.push(files) == 11)

@@ -4,6 +4,7 @@ import EaselHostPlan
 import EaselModel
 import EaselProcess
 import Glibc
+import Synchronization
 
 /// Copies files into a host's content store, each over its own channel, resuming earlier transfers.
 package struct ContentPush: Sendable {
@@ -34,8 +35,11 @@ package struct ContentPush: Sendable {
   package init(_ client: AgentClient) { self.client = client }
 
   /// Copies the missing files to the host. Returns the number of bytes sent.
-  package func push(_ files: [File], progress: @escaping @Sendable (Progress) -> Void = { _ in }) async throws -> Int64
-  {
+  ///
+  /// - Parameter progress: gets how many bytes of all the missing files the host has, and their size.
+  package func push(
+    _ files: [File], progress: @escaping @Sendable (_ sent: Int64, _ size: Int64) -> Void = { _, _ in }
+  ) async throws -> Int64 {
     let missing = try await client.missingContent(files.map(\.reference.sha256))
     var seen: Set<String> = []
     let wanted = files.filter {
@@ -48,12 +52,20 @@ package struct ContentPush: Sendable {
       throw HostFailure.diskFull.error(
         client.host, "the files need \(needed) bytes and the content store has \(missing.freeBytes)")
     }
+    let size = wanted.reduce(0) { $0 + $1.reference.size }
+    let offsets = Mutex(wanted.map { $0.part(missing.missing[$0.reference.sha256]) })
+    let report: @Sendable (Int, Int64) -> Void = { index, offset in
+      offsets.withLock {
+        $0[index] = offset
+        progress($0.reduce(0, +), size)
+      }
+    }
     return try await withThrowingTaskGroup(of: Int64.self) { group in
       var sent: Int64 = 0
       for (index, file) in wanted.enumerated() {
         if index >= parallelism { sent += try await group.next() ?? 0 }
         let isPartial = file.part(missing.missing[file.reference.sha256]) > 0
-        group.addTask { try await send(file, isPartial: isPartial, progress) }
+        group.addTask { try await send(file, isPartial: isPartial) { report(index, $0.sent) } }
       }
       for try await more in group { sent += more }
       return sent

@@ -27,6 +27,8 @@ struct TaskRun: Sendable {
   /// The cluster's, for a backup: it has the certificate authority that the backup must have. It is not sent to the host.
   var kubeconfig: Secret?
   let started = Timestamp.wallClock()
+  /// While a plan runs in parts: the number of steps before this part, and in all.
+  var numbering: (offset: Int, count: Int)?
 
   func perform() async {
     var pause = 1.0
@@ -99,11 +101,17 @@ struct TaskRun: Sendable {
       try await supply(plan, over: client, with: layerArchives)
       return try await send(plan, over: client)
     }
-    try await supply(first, over: client)
-    async let supplied: Void = supply(rest, over: client)
-    let outputs = try await send(first, part: "/import", over: client).outputs
+    func run(from offset: Int) -> TaskRun {
+      var run = self
+      run.numbering = (offset, plan.steps.count)
+      return run
+    }
+    let (early, late) = (run(from: 0), run(from: first.steps.count))
+    try await early.supply(first, over: client)
+    async let supplied: Void = late.supply(rest, over: client)
+    let outputs = try await early.send(first, part: "/import", over: client).outputs
     try await supplied
-    var report = try await send(rest, over: client)
+    var report = try await late.send(rest, over: client)
     report.outputs.merge(outputs) { later, _ in later }
     return report
   }
@@ -124,7 +132,7 @@ struct TaskRun: Sendable {
       secrets: AgentClient.encode(plainSecrets))
     let sent = logs.noteSent(request.digest, of: task)
     let copier = Task { await copyLog(part, over: client) }
-    let throttle = ProgressThrottle { note in self.show(note) }
+    let throttle = ProgressThrottle { self.show(step: $0.step, of: $0.stepCount, title: $0.stepTitle, line: $0.line) }
     let end: Result<RunReport, any Error>
     do {
       end = .success(try await client.run(request, sent: sent, patience: .none) { throttle.take($0) })
@@ -170,7 +178,7 @@ struct TaskRun: Sendable {
     }
     guard !files.isEmpty else { return }
     let clock = Mutex(Int64(0))
-    _ = try await ContentPush(client).push(files) { progress in
+    _ = try await ContentPush(client).push(files) { sent, size in
       let now = MonotonicClock.milliseconds()
       let due = clock.withLock { last in
         guard now - last >= 500 else { return false }
@@ -178,11 +186,9 @@ struct TaskRun: Sendable {
         return true
       }
       guard due else { return }
-      self.say(
-        .running,
-        progress: .init(
-          step: 0, count: plan.steps.count, title: "copying \(progress.name)",
-          line: "\(progress.sent >> 20) of \(progress.size >> 20) MiB"))
+      // A command that follows the operation prints each new title.
+      let title = "copying files: \(sent * 10 / max(1, size) * 10)%"
+      self.show(step: 0, of: plan.steps.count, title: title, line: "\(sent >> 20) of \(size >> 20) MiB")
     }
   }
 
@@ -207,10 +213,9 @@ struct TaskRun: Sendable {
 
   // MARK: What is told
 
-  private func show(_ note: ProgressNote) {
-    say(
-      .running,
-      progress: .init(step: note.step, count: note.stepCount, title: note.stepTitle, line: note.line))
+  private func show(step: Int, of count: Int, title: String, line: String) {
+    let (offset, count) = numbering ?? (0, count)
+    say(.running, progress: .init(step: offset + step, count: count, title: title, line: line))
   }
 
   private func say(_ state: DurableTask.State, progress: DurableTask.Progress? = nil) {

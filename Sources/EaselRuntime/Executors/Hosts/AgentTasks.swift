@@ -41,7 +41,7 @@ extension HostTask {
         // It is not installed: it exits with its last connection, and the next one starts this build.
         await client.close()
       } else {
-        _ = try await ContentPush(client).push([upgrade.file]) { _ in }
+        _ = try await ContentPush(client).push([upgrade.file])
         _ = try await run.send(upgrade.plan(for: InstallLayout(run.host.status.inventory)), over: client)
       }
       try await upgrade.waitForRestart(client)
