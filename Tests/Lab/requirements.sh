@@ -35,7 +35,8 @@ probe() {
   LAB_MISSING+=("$privilege")
 }
 
-probe_route() { ip route add unreachable 10.79.255.255/32 && ip route del unreachable 10.79.255.255/32; }
+# The metric keeps the probes of two labs apart.
+probe_route() { ip route add unreachable 10.79.255.255/32 metric $$ && ip route del unreachable 10.79.255.255/32 metric $$; }
 probe_veth() {
   unshare --net sh -c 'ip link add br0 type bridge && ip link add v0 type veth peer name v1 && ip link set v0 master br0'
 }
