@@ -176,7 +176,7 @@ struct ClusterField: Sendable {
       tr("Its text, which is no secret. The console reads it from a local file.")),
     ClusterField(
       "settings.files[].mode", .form(.file, tr("Mode"), .text),
-      tr("Three octal digits, in quotes. The default is 0644.")),
+      tr("Its permissions in octal, by default 0644. In YAML they need quotes.")),
     ClusterField(
       "settings.files[].role", .form(.file, tr("Only on"), .text),
       tr("control-plane or worker. The default is all hosts.")),
