@@ -15,6 +15,18 @@ struct ApplianceTests {
     } catch let error as EaselError { return error.code }
   }
 
+  @Test func `a failed step stays stopped while its gate waits for a newer observation`() throws {
+    let scene = try Scene(hosts: 3, image: .shop(1))
+    try scene.create(3, 0)
+    scene.site.world.breakImage(2, on: "host-1")
+    let name = try scene.upgrade(to: .shop(2, minor: 32)).name
+    try scene.site.settle(seconds: 900)
+    #expect(try scene.operation(name).status.phase == .stopped)
+    scene.site.advance(to: scene.site.now.adding(seconds: 60))
+    try scene.site.replaceLeader()
+    for _ in 0..<20 where try scene.site.step() { #expect(try scene.operation(name).status.phase == .stopped) }
+  }
+
   @Test func `only a retry tries a failed image again`() throws {
     let scene = try Scene(hosts: 3, image: .shop(1))
     try scene.create(1, 1)

@@ -30,15 +30,21 @@ struct Attempts {
       }
       return start(last.spec.attempt + 1)
     }
-    guard last.status.state == .failed, let failure = last.status.failure else { return again() }
+    return afterFailure(item: item, stage: stage, retriedAt: retriedAt) ?? again()
+  }
+
+  /// Nil if no failure holds the next attempt back.
+  func afterFailure(item: String, stage: String, retriedAt: Timestamp?) -> Standing? {
+    let known = state.attempts(item: item, stage: stage)
+    guard let last = known.last, last.status.state == .failed, let failure = last.status.failure else { return nil }
     let ended = last.status.finishedAt ?? .zero
-    if let retriedAt, retriedAt >= ended { return again() }
+    if let retriedAt, retriedAt >= ended { return nil }
     let failures = known.count { task in
       task.status.state == .failed && retriedAt.map { (task.status.finishedAt ?? .zero) > $0 } ?? true
     }
     if !failure.retryable || failures >= state.rules.attempts { return .stopped(failure, last) }
     let until = ended.adding(seconds: backOff(failures))
-    return state.now >= until ? again() : .backingOff(until: until, failure)
+    return state.now >= until ? nil : .backingOff(until: until, failure)
   }
 
   func cancel(_ task: DurableTask) {

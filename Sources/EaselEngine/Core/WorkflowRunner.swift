@@ -188,12 +188,20 @@ struct WorkflowRunner {
         Attempts(state: state).cancel(open)
         if stage.isDone(state, item) { continue }
       }
-      if let block = stage.gate(state, item) { return standing(block, stage) }
+      // Waiting for an observation is no progress for a stage that only a retry can continue.
+      func blocked(by block: Block) -> Standing {
+        guard block.quiet, old.state == .stopped, old.stage == stage.name,
+          case .stopped(_, let task) = Attempts(state: state).afterFailure(
+            item: item.name, stage: stage.name, retriedAt: lastRetry(step, item))
+        else { return standing(block, stage) }
+        return .stopped(stage: stage.name, Block(block.reason, old.message, needsOperator: true), task: task)
+      }
+      if let block = stage.gate(state, item) { return blocked(by: block) }
       switch stage.act(state, item) {
       case .done:
         if stage.isDone(state, item) { continue }
         return .doing(stage: stage.name, task: nil, message: stage.title)
-      case .blocked(let block): return standing(block, stage)
+      case .blocked(let block): return blocked(by: block)
       case .task(let request): return attempt(request, item, stage, step)
       }
     }
