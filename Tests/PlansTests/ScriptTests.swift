@@ -296,6 +296,20 @@ import Testing
     #expect(stage.errors.contains(version) == !mayGo)
   }
 
+  @Test(arguments: [("2 3", true), ("2 2 2 3", true), ("2 1 1 1", false)])
+  func `a member that responds late once does not stop a restart`(healthy: String, mayGo: Bool) throws {
+    let stage = try Stage([])
+    defer { stage.remove() }
+    let etcdctl = #"""
+      case $* in
+      *list) for n in 1 2 3; do echo "$n, started, m$n, peer, client, false"; done ;;
+      *json) echo >>"$0/polls"; yes '"health":true' | head -n "$(echo \#(healthy) | cut -d ' ' -f "$(wc -l <"$0/polls")")" ;;
+      esac
+      """#
+    #expect(
+      try stage.run(KubeadmPlan.othersKeepQuorum, ["sh", "-c", etcdctl, stage.directory.path]) == (mayGo ? 0 : 1))
+  }
+
   @Test func `an etcd that does not list its members has nothing to lose`() throws {
     let stage = try Stage([("member list", "", 1)])
     defer { stage.remove() }

@@ -42,26 +42,28 @@ extension KubeadmPlan {
         .require(
           Self.othersKeepQuorum.reading(layout.etcdctl([], commandTimeoutSeconds: 5)), code: "QuorumAtRisk",
           message: "without this host, etcd would lose its quorum"),
-        check: isDone, timeLimitSeconds: 60)
+        check: isDone, timeLimitSeconds: 120)
     ]
   }
 
   static let newBoot = Script(#"! grep -qxF -e "$1" /proc/sys/kernel/random/boot_id"#)
 
   /// With one or two members quorum cannot be kept, as announced in the plan. If it is already lost, or if this host's
-  /// own member does not respond, this host makes no difference.
+  /// own member does not respond, this host makes no difference. A member that has just started may miss one poll.
   static let othersKeepQuorum = Script(
     #"""
     members=$("$@" member list 2>/dev/null) || exit 0
     voting=$(echo "$members" | awk -F', ' '$2 == "started" && $6 == "false"' | wc -l)
     test "$voting" -gt 2 || exit 0
     "$@" endpoint health >/dev/null 2>&1 || exit 0
-    healthy=$("$@" endpoint health --cluster -w json 2>/dev/null | grep -o '"health":true' | wc -l)
     needed=$((voting / 2 + 1))
-    test "$healthy" -ge "$needed" || exit 0
-    if test $((healthy - 1)) -lt "$needed"; then
-      echo "$healthy of $voting are healthy, $needed are needed" >&2
-      exit 1
-    fi
+    for delay in 0 1 1 1; do
+      sleep $delay
+      healthy=$("$@" endpoint health --cluster -w json 2>/dev/null | grep -o '"health":true' | wc -l)
+      test "$healthy" -le "$needed" || exit 0
+      test "$healthy" = "$needed" || test $delay != 0 || exit 0
+    done
+    echo "$healthy of $voting are healthy, $needed are needed" >&2
+    exit 1
     """#)
 }
