@@ -65,7 +65,7 @@ data_survived() {
 # The API may still have the status from before a reboot, so the runtime is asked too.
 probe_runs() {
   local box running='ctr -n k8s.io tasks ls | grep RUNNING | grep -Ff <(ctr -n k8s.io containers ls -q labels.\"io.kubernetes.container.name\"==pause)'
-  for box in box1 box2 box6 box7; do [[ ! -e $WORK/$box/qemu.pid ]] || ! on $box "$running" || return 0; done
+  for box in box1 box2 box6; do [[ ! -e $WORK/$box/qemu.pid ]] || ! on $box "$running" || return 0; done
   return 1
 }
 
@@ -221,8 +221,13 @@ power_cuts() {
     ends_as Succeeded && is_blessed box1 shop-os@6 && data_survived
 }
 
-control_planes_installed() { box_installed box6 && box_installed box7; }
-control_planes_joined() { box_joined box6 && box_joined box7; }
+third_box_installed() { box_installed box6; }
+third_box_joined() { box_joined box6; }
+
+# box2 becomes a control plane next: two cores cannot emulate a fourth node.
+worker_removed() {
+  easel scale cluster "$CLUSTER" --workers 0 --yes && ends_as Succeeded && equal "the nodes" "$(kubectl get nodes -o name)" node/box1
+}
 
 voters() {
   on box1 'cd /etc/kubernetes/pki/etcd && etcdctl --cacert=ca.crt --cert=healthcheck-client.crt --key=healthcheck-client.key \
@@ -240,13 +245,13 @@ three_control_planes() {
 three_control_planes_updated() {
   local box
   forge_update 7 && rolled_out 7 && STEP_LIMIT=$((3 * STEP_LIMIT)) ends_as Succeeded || return 1
-  for box in box1 box2 box6 box7; do is_blessed $box shop-os@7 || fail "$box has not blessed shop-os@7" || return 1; done
+  for box in box1 box2 box6; do is_blessed $box shop-os@7 || fail "$box has not blessed shop-os@7" || return 1; done
   eventually "$BOOT_LIMIT" "three control planes being Ready" has_three_control_planes && data_survived
 }
 
 control_plane_lost_power() {
-  vm_power_cut box7 && eventually "$BOOT_LIMIT" "a write without box7" kubectl label --overwrite configmap proof written=yes && vm_start box7 &&
-    eventually $((2 * BOOT_LIMIT)) "box7 coming back" on box7 true &&
+  vm_power_cut box6 && eventually "$BOOT_LIMIT" "a write without box6" kubectl label --overwrite configmap proof written=yes && vm_start box6 &&
+    eventually $((2 * BOOT_LIMIT)) "box6 coming back" on box6 true &&
     eventually $((2 * BOOT_LIMIT)) "three control planes being Ready" has_three_control_planes
 }
 
@@ -311,8 +316,8 @@ touch "$WORK/passed"
 (($# > 0)) || set -- $(printf '%s\n' built disk_image_seeded initrd_has_the_drivers image_has_what_a_node_needs iscsi_works bond_fails_over \
   keyboard_is_german data_disk_is_encrypted clock_unset disk_enlarged hidden_file_noticed recovery_prompt_uses_no_boot data_disk_reset \
   installer_refuses_and_erases installed_behind_sas installed set_up created nothing_preloaded_was_sent pod_runs repaired restored updated \
-  image_does_not_boot kubelet_fails wrong_key wrong_root second_box_installed joined scaled power_cuts control_planes_installed \
-  control_planes_joined three_control_planes three_control_planes_updated control_plane_lost_power flipped_bit recovered_with_the_key deleted \
+  image_does_not_boot kubelet_fails wrong_key wrong_root second_box_installed joined scaled power_cuts third_box_installed third_box_joined \
+  worker_removed three_control_planes three_control_planes_updated control_plane_lost_power flipped_bit recovered_with_the_key deleted \
   proxied shipped_built shipped_installed shipped_over_ssh shipped_on_vlan shipped_reset | grep -vxFf "$WORK/passed")
 resumes=yes
 [[ -z ${LAB_CONTINUE:-} ]] || phase "boxes restarted" boxes_restarted
