@@ -90,10 +90,12 @@ stage_by_hand() {
 }
 # etcd's guide for 3.6 asks for this release first.
 step_etcd_by_hand() {
-  on "$1" timeout 600 bash -e <<'END'
+  local tag
+  tag=$(jq -r ".minors[] | select(.minor == $(cut -d . -f 2 <<<"$NEXT")) | .etcdStep" "$LAB_CHECKOUT/assets/kubernetes-versions.json")
+  on "$1" "TAG=$tag" timeout 600 bash -e <<'END'
 cd /etc/kubernetes
-sed 's|/etcd:.*|/etcd:3.5.32-0|' manifests/etcd.yaml >etcd.new && mv etcd.new manifests/etcd.yaml
-until kubectl --kubeconfig admin.conf -n kube-system get pod "etcd-$HOSTNAME" -o 'jsonpath={.spec.containers[0].image}' | grep -q :3.5.32-0 &&
+sed "s|/etcd:.*|/etcd:$TAG|" manifests/etcd.yaml >etcd.new && mv etcd.new manifests/etcd.yaml
+until kubectl --kubeconfig admin.conf -n kube-system get pod "etcd-$HOSTNAME" -o 'jsonpath={.spec.containers[0].image}' | grep -q ":$TAG" &&
   kubectl --kubeconfig admin.conf get --raw /readyz; do sleep 1; done
 END
 }
