@@ -52,11 +52,12 @@ both_checked() { checked && equal "the nodes in the check" "$(easel get cluster 
 
 created() {
   easel retry "$(operation .metadata.name)" --yes --wait && both_checked && is_up &&
-    equal "the pods' bridge" "$(on $VM nmcli -t -f DEVICE,STATE device | grep ^cni0)" cni0:unmanaged
+    equal "the pods' bridge" "$(on $VM nmcli -t -f DEVICE,STATE device | grep ^cni0)" cni0:unmanaged &&
+    equal "the wrong labels in /etc" "$(on $VM restorecon -nvR /etc/hosts /etc/modules-load.d /etc/sysctl.d /etc/NetworkManager)" ""
 }
 
 reloaded() { on $VM 'firewall-cmd --reload && systemctl restart NetworkManager' && eventually 180 "a check" both_checked; }
-restarted() { on $VM sync && vm_power_cut $VM && start && eventually 900 "a check" both_checked; }
+restarted() { on $VM sync && vm_power_cut $VM && start && { eventually 600 "a check" both_checked || fail "$(easel diagnose "$CLUSTER")"; }; }
 removed() { easel delete cluster "$CLUSTER" --yes --wait && ! on $VM pgrep -a kube; }
 
 install_missing "${LAB_COMMANDS[@]}" "${VM_COMMANDS[@]}"

@@ -12,6 +12,8 @@ package struct AgentConfiguration: Sendable {
   package var keptTasks = 50
   /// The owner record.
   package var memberFile = "/etc/easel/member.json"
+  /// Where the files that steps create get their SELinux labels; nil on a host without SELinux.
+  package var relabeledDirectory: String? = Files.status("/sys/fs/selinux/enforce") == nil ? nil : "/etc"
 
   package init(state: StateFolder) { self.state = state }
 }

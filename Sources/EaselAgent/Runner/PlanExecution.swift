@@ -111,6 +111,7 @@ actor PlanExecution {
       task.say("unchanged: \(step.title)")
       return nil
     }
+    let startedAt = time(nil)
     switch step.action {
     case .write(let file): tell(try files.write(file), file.path)
     case .block(let path, let marker, let text): tell(try files.block(path, marker, text), path)
@@ -132,6 +133,12 @@ actor PlanExecution {
         throw StepFailure(code, message + detail, retryable: false)
       }
     case .capture(let command, let name, let secret): return try await capture(command, name, secret, step)
+    }
+    if let directory = configuration.relabeledDirectory,
+      let command = Relabeling.command(after: step, startedAt: startedAt, in: directory)
+    {
+      // A failure is only logged: some systems have SELinux but no restorecon.
+      _ = try? await start(command, step)
     }
     return nil
   }
