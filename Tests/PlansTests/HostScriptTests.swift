@@ -44,6 +44,20 @@ private func run(_ arguments: [String]) throws -> (status: Int32, output: String
     #expect(try FileManager.default.subpathsOfDirectory(atPath: folder) == ["lost+found"])
   }
 
+  @Test func `content must leave 15 percent of the disk free, unless the kubelet has its own thresholds`() throws {
+    let df = "#!/bin/sh\necho Filesystem 1024-blocks Used Available\necho /dev/vda 102400000 81920000 20480000 80% /\n"
+    try df.write(toFile: "\(folder)/df", atomically: true, encoding: .utf8)
+    try run(["chmod", "+x", "\(folder)/df"])
+    func check(addingMebibytes size: Int) throws -> (status: Int32, output: String) {
+      let command = KubeadmPlan.staysAboveEvictionThreshold.reading(["\(size * 1024)", "/images", "\(folder)/config"])
+      return try run(["PATH=\(folder):/usr/bin:/bin"] + command.arguments)
+    }
+    #expect(try check(addingMebibytes: 4999) == (0, ""))
+    #expect(try check(addingMebibytes: 5100) == (1, "free 101 MiB on the disk of /images, then retry\n"))
+    try "evictionHard:\n  imagefs.available: 5%\n".write(toFile: "\(folder)/config", atomically: true, encoding: .utf8)
+    #expect(try check(addingMebibytes: 5100) == (0, ""))
+  }
+
   @Test func `glibc versions are compared as numbers`() throws {
     #expect(try run(KubeadmPlan.hasGlibc.reading(["2.9"]).arguments).status == 0)
     let result = try run(KubeadmPlan.hasGlibc.reading(["2.100"]).arguments)

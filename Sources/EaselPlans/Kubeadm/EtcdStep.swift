@@ -38,6 +38,7 @@ extension KubeadmPlan {
     }
     let isNewEnough = Self.manifestIsAtLeast.check([Self.etcdManifest, rules.etcdStep])
     return quorumCheck(unless: isNewEnough) + [
+      evictionThresholdCheck(unless: isNewEnough),
       PlanStep(
         "replace-image", "Let etcd run \(image)", .run(Self.replaceEtcdImage.command([Self.etcdManifest, image])),
         check: isNewEnough),

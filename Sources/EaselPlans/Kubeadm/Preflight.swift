@@ -15,7 +15,8 @@ extension KubeadmPlan {
       [
         require(
           "disk", "Check the free disk space", Self.freeKilobytes.reading(["\(needed)", "/var/lib"]), "DiskFull",
-          "staging \(context.version) needs \(needed / 1000) MB free below /var/lib: free space, then retry")
+          "staging \(context.version) needs \(needed / 1000) MB free below /var/lib: free space, then retry"),
+        evictionThresholdCheck(addingBytes: contentBytes),
       ] + containerdChecks(least: rules.containerd)
     if isControlPlane {
       steps.append(

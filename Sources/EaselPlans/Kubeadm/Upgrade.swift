@@ -24,7 +24,7 @@ extension KubeadmPlan {
     // A box still runs its old image.
     let kubeadm = layout == .image ? "\(stagedDirectory)/kubeadm" : layout.program("kubeadm")
     var steps = [place(try binary("kubeadm"), at: kubeadm, step: "place-kubeadm")]
-    steps += importImages(for: kubeadm) + kubeletPatch()
+    steps += importImages(for: kubeadm) + (isControlPlane ? [evictionThresholdCheck()] : []) + kubeletPatch()
     var options: [String] = []
     if rules.hasUpgradeConfiguration {
       options = ["--config", Paths.upgradeConfig]
