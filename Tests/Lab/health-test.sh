@@ -55,10 +55,20 @@ node_deleted() {
 
 # --- the network ---------------------------------------------------------------------------------------------------------
 
-has_rules() { [[ $(on lab4 iptables-save | grep -c easel-) == 3 ]]; }
+has_rules() { [[ $(on lab4 iptables-save | grep -c easel-) == 4 ]]; }
 rules_flushed() {
-  on lab4 nft flush ruleset && eventually 30 "the three rules" has_rules && noticed "packet filter rule" &&
-    diagnosed "Restored Restored" lab4 && repaired
+  on lab4 nft flush ruleset && eventually 30 "the four rules" has_rules && noticed "packet filter rule" &&
+    diagnosed "Restored Restored Restored" lab4 && repaired
+}
+# For its first second the connection finds no translation, as if kube-proxy had not started.
+connected_before_kube_proxy() {
+  waiting_pod && kubectl wait pod waiting --for condition=Ready --timeout 3m && on lab4 bash -e <<'END' && waiting_pod_ran
+iptables -t nat -I PREROUTING -d 10.96.0.1 -j ACCEPT
+ip netns exec "$(ip netns | grep -om 1 '^cni-[^ ]*')" timeout 20 bash -c ': </dev/tcp/10.96.0.1/443' &
+sleep 1
+iptables -t nat -D PREROUTING -d 10.96.0.1 -j ACCEPT
+wait $!
+END
 }
 forwards() { [[ $(on lab3 sysctl -n net.ipv4.ip_forward) == 1 ]]; }
 forwarding_off() {
@@ -203,6 +213,7 @@ phase "the DNS Service deleted" dns_service_missing
 phase "keys deleted, the API server killed" keys_missing
 phase "nodes deleted" node_deleted
 phase "packet filter flushed" rules_flushed
+phase "a pod connects before kube-proxy" connected_before_kube_proxy
 phase "forwarding turned off" forwarding_off
 phase "pod addresses leaked" addresses_leaked
 phase "large packets lost" large_packets_lost
