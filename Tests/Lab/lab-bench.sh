@@ -1,7 +1,7 @@
 #!/bin/bash
 # lab-bench.sh BENCH [create|upgrade|content]...: creates 1 control plane + 2 workers, and upgrades 3 + 1, on the lab's hosts, by Easel and
-# by the same kubeadm commands run by hand, and prints both. Each run starts on fresh hosts, and ends when all nodes are Ready. Adding the
-# hosts is not counted. The program BENCH copies content to them.
+# by the same kubeadm commands run by hand, and prints both. Each run starts on fresh hosts, and ends when all nodes are Ready, or for
+# Easel after its check. Adding the hosts is not counted. The program BENCH copies content to them.
 # shellcheck disable=SC2016 # what is in single quotes expands on the hosts
 set -euo pipefail
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
@@ -30,9 +30,12 @@ fresh_lab() {
   mkdir -p "$WORK"
   in_lab "$EASEL" content pull "$VERSION" "$@" --sources "$LAB_SOURCES" --to "$WORK/content" 2>/dev/null
 }
-seconds_of() {                          # runs a command quietly and prints how long it took
-  local started=$EPOCHREALTIME
+processor_seconds() { awk -v hz="$(getconf CLK_TCK)" 'NR == 1 { printf "%d\n", ($2 + $3 + $4 + $7 + $8) / hz }' /proc/stat; }
+seconds_of() {                          # runs a command quietly, prints how long it took, and keeps the machine's processor time
+  local started=$EPOCHREALTIME used
+  used=$(processor_seconds)
   "$@" >"$WORK/output" 2>&1 || { tail -n 30 "$WORK/output" >&2; return 1; }
+  echo $(($(processor_seconds) - used)) >"$WORK/processor"
   awk -v a="$started" -v b="$EPOCHREALTIME" 'BEGIN { printf "%.1f\n", b - a }'
 }
 
@@ -122,13 +125,16 @@ upgrade_by_hand() {
 
 median() { printf '%s\n' "$@" | sort -n | awk '{ v[NR] = $1 } END { print NR % 2 ? v[(NR + 1) / 2] : (v[NR / 2] + v[NR / 2 + 1]) / 2 }'; }
 compare() {                             # compare VERB TITLE: runs before_VERB, and times VERB_by_easel and VERB_by_hand in turns
-  local by_easel=() by_hand=() notes=() run
+  local by_easel=() by_hand=() easel_used=() hand_used=() notes=() run
   for ((run = 1; run <= RUNS; run++)); do
     "before_$1"
     by_easel+=("$(seconds_of "$1_by_easel")")
+    easel_used+=("$(<"$WORK/processor")")
     cp "$WORK/output" "${LAB_BENCH_LOG:-/dev/null}"     # for a look at where the time goes
     "before_$1" by-hand
     by_hand+=("$(seconds_of "$1_by_hand")")
+    hand_used+=("$(<"$WORK/processor")")
+    say "run $run: ${by_easel[-1]} s by Easel, ${by_hand[-1]} s by hand"
     notes+=("$(sed -n 's/.*of that,/of that,/p' "$WORK/output")")
   done
   echo
@@ -136,6 +142,7 @@ compare() {                             # compare VERB TITLE: runs before_VERB, 
   echo "  by Easel                     $(median "${by_easel[@]}") s  (${by_easel[*]})"
   echo "  the same commands by hand    $(median "${by_hand[@]}") s  (${by_hand[*]})"
   [[ -z ${notes[0]} ]] || printf '    %s\n' "${notes[@]}"
+  echo "  processor time, on $(nproc) cores    $(median "${easel_used[@]}") s by Easel, $(median "${hand_used[@]}") s by hand"
   awk -v a="$(median "${by_easel[@]}")" -v b="$(median "${by_hand[@]}")" 'BEGIN { printf "  ratio                        %.2f    goal 0.8\n", a / b }'
 }
 before_create() {
