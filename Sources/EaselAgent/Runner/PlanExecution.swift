@@ -112,6 +112,13 @@ actor PlanExecution {
       return nil
     }
     let startedAt = time(nil)
+    let result: Result<String?, any Error>
+    do { result = .success(try await perform(step)) } catch { result = .failure(error) }
+    await relabel(after: step, startedAt: startedAt)
+    return try result.get()
+  }
+
+  private func perform(_ step: PlanStep) async throws -> String? {
     switch step.action {
     case .write(let file): tell(try files.write(file), file.path)
     case .block(let path, let marker, let text): tell(try files.block(path, marker, text), path)
@@ -134,13 +141,18 @@ actor PlanExecution {
       }
     case .capture(let command, let name, let secret): return try await capture(command, name, secret, step)
     }
-    if let directory = configuration.relabeledDirectory,
-      let command = Relabeling.command(after: step, startedAt: startedAt, in: directory)
-    {
-      // A failure is only logged: some systems have SELinux but no restorecon.
-      _ = try? await start(command, step)
-    }
     return nil
+  }
+
+  /// A failure is only logged: some systems have SELinux but no restorecon.
+  private func relabel(after step: PlanStep, startedAt: Int) async {
+    guard let directory = configuration.relabeledDirectory,
+      let command = Relabeling.command(after: step, startedAt: startedAt, in: directory)
+    else { return }
+    deadline = csys_boot_milliseconds() + PlanExecution.milliseconds(step.timeLimitSeconds)
+    do { _ = try await start(command, step) } catch {
+      task.say("cannot set the SELinux labels in \(directory): \(StepFailure(error).message)")
+    }
   }
 
   private func tell(_ changed: Bool, _ path: String) { task.say(changed ? "wrote \(path)" : "unchanged: \(path)") }
