@@ -70,6 +70,24 @@ struct CycleTests {
     #expect(player.shows("easel delete cluster edge"))
   }
 
+  @Test func `without a newer version, the upgrade screen offers no plan and says where versions come from`() async {
+    let site = PlaySite(hosts: 3)
+    let player = Player(site)
+    await player.user.settle()
+    await player.press(.c("c"), .enter)
+    await player.type("edge")
+    await player.press(.control("n"), .control("n"), .control("n"), .control("n"), .tab, .enter)
+    for _ in 1...8 {
+      await finish(site, player)
+      await player.go("upgrade edge")
+      if player.shows("no newer version") { break }
+      #expect(player.shows("plan  "))
+      await player.press(.control("n"), .tab, .enter)
+    }
+    #expect(player.shows("no newer version") && player.shows("Content tab"))
+    #expect(!player.shows("plan  "))
+  }
+
   @Test func `a step that stops is retried from the overview`() async {
     let site = PlaySite(hosts: 3)
     site.fillDisk("sim-1", true)

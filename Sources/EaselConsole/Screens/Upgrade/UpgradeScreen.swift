@@ -112,13 +112,17 @@ struct UpgradeScreen: VersionForm {
 
   private var hasNoVersions: Bool { isChoice && form["version"]?.optionCount == 0 }
   private static let noVersions = tr("There is no newer version here that it can be upgraded to.")
+  private static let remedy = tr("Download or import one on the Content tab.")
 
-  var plainIntro: String? { head.plainText + (hasNoVersions ? ". " + Self.noVersions : "") }
+  func offers(_ action: ActionID) -> Bool { action != "form.next" || !hasNoVersions }
+
+  var plainIntro: String? { head.plainText + (hasNoVersions ? ". \(Self.noVersions) \(Self.remedy)" : "") }
 
   mutating func draw(on canvas: Canvas, _ surroundings: Surroundings) {
     canvas.spans(head, x: 1)
     if hasNoVersions {
       canvas.text(Self.noVersions, x: 3, y: 2, .muted)
+      canvas.text(Self.remedy, x: 3, y: 3, .muted)
       return
     }
     form.draw(on: canvas.part(Rect(x: 1, y: 2, width: canvas.width - 2, height: canvas.height - 2)))
