@@ -102,27 +102,39 @@ private func run(_ arguments: [String]) throws -> (status: Int32, output: String
 
   private static let hasNamespaces = (try? run(["unshare", "--net", "ip", "link"]).status) == 0
 
-  /// Two rounds of the watchdog pass with both ports open, and thirty after one of them has closed.
-  @Test(.enabled(if: hasNamespaces, "needs root and iproute2"), arguments: [(6443, 137), (2379, 137), (1, 143)])
-  func `the watchdog ends only an API server that has lost its port or its etcd`(port: Int, status: Int) throws {
+  private static let canResetSockets =
+    (try? run([
+      "unshare", "--net", "python3", "-c",
+      "import os, socket; server = socket.create_server(('', 1)); os.system('ss -HltnK sport = :1')",
+    ]).output.hasPrefix("LISTEN")) == true
+
+  /// Each port has a client. Twenty rounds of the watchdog pass after one of the ports has closed.
+  @Test(
+    .enabled(if: canResetSockets, "needs root, iproute2 and CONFIG_INET_DIAG_DESTROY"),
+    arguments: [(6443, "1 2379\n"), (2379, "1 2379\n"), (1, "1 2379 6443\n")])
+  func `the watchdog resets only the connections of an API server that has lost its port or its etcd`(
+    port: Int, connected: String
+  ) throws {
     let result = try inNamespace(
       plan(),
       """
-      ln -s /usr/bin/python3 kube-apiserver; mkfifo close closed round; exec 3<>round
-      ./kube-apiserver -c 'import signal, socket
-      ports = {port: socket.create_server(("", port)) for port in (1, 2379, 6443)}
-      open("closed", "w").close()
-      ports[int(open("close").read())].close()
+      ip link set lo up; mkfifo closed round; exec 3<>round
+      python3 -c 'import signal, socket
+      ports = {port: socket.create_server(("127.0.0.1", port)) for port in (1, 2379, 6443)}
+      connections = [(socket.create_connection(("127.0.0.1", port)), ports[port].accept()) for port in ports]
+      ports[\(port)].close()
       open("closed", "w").close()
       signal.alarm(120); signal.pause()' & pid=$!
-      cat closed; set +e
+      cat closed; set +e; : >rounds; seq 20 >&3
       sleep() { echo >>rounds; read -r line <&3; }
-      rounds() { : >rounds; seq "$1" >&3; until [ "$(wc -l <rounds)" -ge "$1" ]; do /bin/sleep 0.05; done; }
+      {
       \(APIServerWatchdog.start)
-      rounds 2; echo \(port) >close; cat closed; rounds 30
-      kill $pid; wait $pid
+      } >log
+      until [ "$(wc -l <rounds)" -gt 20 ]; do /bin/sleep 0.05; done
+      ss -Htn state established dport le :6443 | sed 's/.*://' | sort -n | xargs
+      kill $pid
       """)
-    #expect(result.status == status, "\(result.output)")
+    #expect(result == (0, connected))
   }
 
   @Test(.enabled(if: hasNamespaces, "needs root and iproute2")) func `lost routes return by themselves`() throws {

@@ -87,6 +87,7 @@ extension KubeadmPlan {
       echo "the data has $size bytes: raising the quota from $quota to $new"
       sed -e '/^ *- --quota-backend-bytes=/d' -e "s|^\( *- \)--data-dir=.*|&\n\1--quota-backend-bytes=$new|" $manifest >/etc/kubernetes/etcd.new &&
         chmod 600 /etc/kubernetes/etcd.new && mv /etc/kubernetes/etcd.new $manifest || exit 1
+      \#(APIServerWatchdog.start)
       until pgrep -f -- "--quota-backend-bytes=$new " >/dev/null && "$@" --command-timeout=3s member list >/dev/null 2>&1; do sleep 1; done
       """#)
 
