@@ -58,6 +58,21 @@ private func run(_ arguments: [String]) throws -> (status: Int32, output: String
     #expect(try check(addingMebibytes: 5100) == (0, ""))
   }
 
+  @Test(arguments: [(3, 1), (10, 1), (11, 0)])
+  func `a new kubelet is done only when its API server stays ready`(failingPoll: Int, status: Int) throws {
+    let step = try plan().upgradeKubelet().drop { $0.name != "wait-for-version" }.first {
+      $0.name == "wait-for-stable-api"
+    }
+    guard case .wait(let command, _) = step?.action else {
+      Issue.record("nothing waits for the API server")
+      return
+    }
+    try run(["ln", "-s", "/bin/true", "\(folder)/sleep"])
+    let probe = ["sh", "-c", "echo >>\(folder)/polls; test $(wc -l <\(folder)/polls) != \(failingPoll)"]
+    let script = command.arguments.prefix { !$0.hasSuffix("/kubectl") }
+    #expect(try run(["PATH=\(folder):/usr/bin:/bin"] + script + probe).status == status)
+  }
+
   @Test func `glibc versions are compared as numbers`() throws {
     #expect(try run(KubeadmPlan.hasGlibc.reading(["2.9"]).arguments).status == 0)
     let result = try run(KubeadmPlan.hasGlibc.reading(["2.100"]).arguments)

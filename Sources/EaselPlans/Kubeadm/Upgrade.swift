@@ -133,12 +133,12 @@ extension KubeadmPlan {
 
   // MARK: - Kubelet
 
-  /// Containers keep running while the kubelet restarts; the node is NotReady for a few seconds.
+  /// The node is NotReady for a few seconds.
   func upgradeKubelet() throws -> [PlanStep] {
     try requireContent()
     let client = isControlPlane ? kubectl([]) : layout.kubectlAsNode([])
     let placed = try networkPlugins() + place(binaries: ContentIndex.tools + ["kubelet", "kubectl", "kubeadm"])
-    return containerd() + writeKubeletSettings() + placed + [
+    let restart = [
       PlanStep("reload-units", "Reload systemd units", .reloadUnits),
       PlanStep(
         "restart-kubelet", "Restart the kubelet", .unit(name: "kubelet.service", state: .restarted),
@@ -151,9 +151,26 @@ extension KubeadmPlan {
               "get", "node", member.nodeName, "-o", "jsonpath={.status.nodeInfo.kubeletVersion}",
             ]), everySeconds: 2), timeLimitSeconds: 600),
       waitForNode(kubectl: client),
+    ]
+    let cleanup = [
       PlanStep("remove-staged", "Remove the staged binaries", .remove([stagedDirectory])), releaseImages(),
     ]
+    return containerd() + writeKubeletSettings() + placed + restart + (isControlPlane ? [waitForStableAPI] : [])
+      + cleanup
   }
+
+  /// The kubelet of a new minor may compute other UIDs for the static pods, and then replaces them all, seconds after the node has
+  /// reported Ready (kubernetes/kubernetes#116080). The next control plane must not stop its etcd until that is over. `/readyz` includes etcd.
+  private var waitForStableAPI: PlanStep {
+    PlanStep(
+      "wait-for-stable-api", "Wait until the machine's API server stays ready",
+      .wait(
+        Self.succeedsConsecutively.reading(["10"] + kubectl(["get", "--raw", "/readyz"], timeoutSeconds: 10)),
+        everySeconds: 1), timeLimitSeconds: 600)
+  }
+
+  private static let succeedsConsecutively = Script(
+    #"count=$1; shift; for _ in $(seq "$count"); do sleep 1; "$@" >/dev/null || exit 1; done"#)
 
   /// Whether the running kubelet uses the installed file: after a rename, /proc shows "(deleted)" for an old process.
   private var runsPlacedKubelet: Script {
