@@ -16,7 +16,8 @@ extension KubeadmPlan {
         require(
           "disk", "Check the free disk space", Self.freeKilobytes.reading(["\(needed)", "/var/lib"]), "DiskFull",
           "staging \(context.version) needs \(needed / 1000) MB free below /var/lib: free space, then retry"),
-        evictionThresholdCheck(addingBytes: contentBytes),
+        // The programs are staged after the images, so the content is on the disk then.
+        evictionThresholdCheck(addingBytes: contentBytes, unless: .exists("\(stagedDirectory)/kubeadm")),
       ] + containerdChecks(least: rules.containerd)
     if isControlPlane {
       steps.append(

@@ -3,7 +3,7 @@ internal import EaselModel
 
 /// The parts of an upgrade, in order: stage, backup, components, kubelet.
 extension KubeadmPlan {
-  private var stagedDirectory: String { "\(layout.staged)/\(context.version)" }
+  var stagedDirectory: String { "\(layout.staged)/\(context.version)" }
 
   /// Copies binaries next to the running ones, and imports images. Must be finished on every member before the first
   /// one is upgraded, because that changes kube-proxy's image on all nodes.

@@ -78,7 +78,7 @@ extension KubeadmPlan {
       "wait-for-etcd", "Wait until every member of etcd is healthy",
       .wait(.reading(layout.etcdctl(["endpoint", "health", "--cluster"])), everySeconds: 1), timeLimitSeconds: 300)
     return (pod.part == .etcd ? quorumCheck(unless: .none) : []) + composeConfiguration([pod]) + [
-      saveHandEdits([pod.manifest]), rollback.snapshot,
+      evictionThresholdCheck(), saveHandEdits([pod.manifest]), rollback.snapshot,
       PlanStep(
         "write-manifest", "Write the manifest of \(pod.name)",
         .run(Self.writeManifest.command([layout.program("kubeadm"), Self.composedConfig, pod.manifest] + pod.phase)),
