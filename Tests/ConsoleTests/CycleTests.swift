@@ -85,7 +85,7 @@ struct CycleTests {
       await player.press(.control("n"), .tab, .enter)
     }
     #expect(player.shows("no newer version") && player.shows("Content tab"))
-    #expect(!player.shows("plan  "))
+    #expect(!player.shows("plan  ") && !player.shows("Enter"))
   }
 
   @Test func `a step that stops is retried from the overview`() async {

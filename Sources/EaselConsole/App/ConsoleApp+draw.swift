@@ -188,9 +188,10 @@ extension ConsoleApp {
       let map = FormKeys.of(book[top.keyMap.name], top).filtered { top.offers($0) }.hinted { top.hint($0) }
       let own = (top.takesText ? map.untyped : map).hints
       let completes = top.plainForm?.focused?.completes == true
+      let keeps = own.isEmpty && !(top is any FormScreen)
       let enter =
         completes
-        ? [KeyHint(key: "Tab", text: tr("complete"))] : own.isEmpty ? [KeyHint(key: "Enter", text: tr("keep"))] : []
+        ? [KeyHint(key: "Tab", text: tr("complete"))] : keeps ? [KeyHint(key: "Enter", text: tr("keep"))] : []
       let global = top.takesText ? book["global"].untyped : book["global"]
       hints = enter + [KeyHint(key: "Esc", text: tr("leave"))] + own + global.hints
     } else if stack.count > 1 {
