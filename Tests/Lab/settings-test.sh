@@ -61,7 +61,7 @@ login_is_nowhere() {
   } >"$WORK/printed" || return 1
   ! grep -rlF -e "$1" -e "$encoded" --exclude-dir content "$WORK/printed" "$WORK/site" &&
     equal "the files of lab1 with the login that others can read" \
-      "$(on lab1 "grep -rlF $encoded /etc /var/lib/easel* /run/easel* | xargs stat -c '%a %n' | grep -v '^600 /etc/'")" ""
+      "$(on lab1 "grep -rlF $encoded /etc /var/lib/easel* /run/easel* | xargs stat -c '%a %n' | grep -vE '^600 /(etc|var/lib/easel-baseline)/'")" ""
 }
 node_has_settings() {
   max_pods_are "$1" 77 && on "$1" pgrep -ax kubelet | grep -F -e "--node-labels=site=plant" >/dev/null &&
@@ -108,7 +108,8 @@ login_replaced() {
   define . && equal "the result of the same login" "$(easel apply -f "$WORK/cluster.json" --registry-login "$REGISTRY=$WORK/login" --yes)" \
     "cluster/$CLUSTER unchanged" || return 1
   serve_registry "$NEXT_PASSWORD" && change . --registry-login "$REGISTRY=$WORK/login" && pulls lab1 "$REGISTRY" &&
-    login_is_nowhere "$NEXT_PASSWORD"
+    login_is_nowhere "$NEXT_PASSWORD" && equal "the baseline's copies of the former login" \
+    "$(on lab1 grep -rlF "$(printf 'puller:%s' "$PASSWORD" | base64)" /var/lib/easel-baseline)" ""
 }
 # rejected FILTER WORDS: the operation stops with the component's own words, the node works, and an abort restores the definition.
 rejected() {
