@@ -58,6 +58,11 @@ created() {
 
 reloaded() { on $VM 'firewall-cmd --reload && systemctl restart NetworkManager' && eventually 180 "a check" both_checked; }
 restarted() { on $VM sync && vm_power_cut $VM && start && { eventually 600 "a check" both_checked || fail "$(easel diagnose "$CLUSTER")"; }; }
+bridge_restored() {
+  on lab1 "export KUBECONFIG=/etc/kubernetes/admin.conf
+    kubectl run idle --image \$(ctr -n k8s.io images ls -q | grep -m 1 /pause:) && kubectl wait pod/idle --for condition=Ready --timeout 5m" &&
+    on $VM ip link delete cni0 && eventually 90 "the pod on a new bridge" on $VM 'ip link show master cni0 | grep -q veth'
+}
 removed() { easel delete cluster "$CLUSTER" --yes --wait && ! on $VM pgrep -a kube; }
 
 install_missing "${LAB_COMMANDS[@]}" "${VM_COMMANDS[@]}"
@@ -68,6 +73,6 @@ trap '[[ -n ${LAB_KEEP:-} ]] || vm_power_cut $VM; finish' EXIT
 printf '%s\n' "Host $VM" "HostName $(vm_address $VM)" "User root" "IdentityFile $LAB_KEY" "UserKnownHostsFile $WORK/known_hosts" \
   "Host *" "Include $LAB_SSH_CONFIG" >"$WORK/ssh_config"
 LAB_SSH_CONFIG=$WORK/ssh_config
-(($# > 0)) || set -- booted added advice_pasted created reloaded restarted removed
+(($# > 0)) || set -- booted added advice_pasted created reloaded restarted bridge_restored removed
 for name; do phase "${name//_/ }" "$name"; done
 end_scenario

@@ -168,7 +168,8 @@ extension KubeadmPlan {
       """
   }
 
-  /// The kubelet starts after the first attempt, whether that succeeds or not.
+  /// The kubelet starts after the first attempt, whether that succeeds or not. If containerd created /run/netns, it would have an
+  /// SELinux label with which `ip` cannot name the pods' namespaces.
   private static let routesUnit = """
     [Unit]
     Description=Routes to the cluster's pods and Services (easel)
@@ -178,6 +179,7 @@ extension KubeadmPlan {
     StartLimitIntervalSec=0
 
     [Service]
+    ExecStartPre=-/bin/sh -c 'mkdir -pZ /run/netns'
     ExecStartPre=-/bin/sh /etc/easel/network.sh
     ExecStart=/bin/sh /etc/easel/network.sh watch
     Restart=always
