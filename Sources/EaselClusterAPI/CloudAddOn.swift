@@ -42,7 +42,7 @@ extension Environment {
 
   /// Raise the version when one of the packs changes: sites keep the version that their clusters use.
   package var builtInProfile: Cluster.ProfileReference? {
-    addOns.isEmpty ? nil : .init(name: Cluster.Infrastructure.builtInProfile(of: name), version: "1.0.0")
+    addOns.isEmpty ? nil : .init(name: Cluster.Infrastructure.builtInProfile(of: name), version: "1.1.0")
   }
 }
 

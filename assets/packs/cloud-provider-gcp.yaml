@@ -6,6 +6,32 @@ versions: ["v35.0.8"]
 namespace: kube-system
 manifests:
   - https://raw.githubusercontent.com/kubernetes/cloud-provider-gcp/{version}/deploy/packages/default/manifest.yaml
+objects: |
+  # Load balancers are created as the service account cloud-provider, for which the manifest has no role.
+  apiVersion: rbac.authorization.k8s.io/v1
+  kind: ClusterRole
+  metadata: {name: easel-cloud-provider}
+  rules:
+    - {apiGroups: [""], resources: [services, services/status], verbs: [patch, update]}
+    - {apiGroups: [""], resources: [events], verbs: [create, patch, update]}
+  ---
+  apiVersion: rbac.authorization.k8s.io/v1
+  kind: ClusterRoleBinding
+  metadata: {name: easel-cloud-provider}
+  roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: easel-cloud-provider}
+  subjects: [{kind: ServiceAccount, name: cloud-provider, namespace: kube-system}]
+  ---
+  # It keeps the cluster's ID in a ConfigMap.
+  apiVersion: rbac.authorization.k8s.io/v1
+  kind: Role
+  metadata: {name: easel-cloud-provider}
+  rules: [{apiGroups: [""], resources: [configmaps], verbs: [create, get, list, watch, patch, update]}]
+  ---
+  apiVersion: rbac.authorization.k8s.io/v1
+  kind: RoleBinding
+  metadata: {name: easel-cloud-provider}
+  roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: easel-cloud-provider}
+  subjects: [{kind: ServiceAccount, name: cloud-provider, namespace: kube-system}]
 patches: |
   # The manifest leaves image and arguments to its installer. Easel writes the Secret easel-gcp from the cluster's account.
   kind: DaemonSet

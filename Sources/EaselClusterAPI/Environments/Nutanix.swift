@@ -75,6 +75,8 @@ private func prismCentral(_ cluster: Blueprint, _ secret: JSON) -> JSON {
   let config: JSON = [
     "prismCentral": prismCentral(cluster, ["kind": "secret", "name": "easel-nutanix", "namespace": "kube-system"]),
     "topologyDiscovery": ["type": "Prism"],
+    // kube-vip's address must not become a node's.
+    "ignoredNodeIPs": [cluster["controlPlaneAddress"]],
   ]
   return [
     CloudAddOn.secret("easel-nutanix", ["credentials": credentials["credentials"] ?? ""]),
