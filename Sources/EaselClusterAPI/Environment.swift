@@ -125,6 +125,8 @@ package struct Environment: Sendable {
     /// What the provider does not delete with the cluster.
     var kept: [String] = []
     var needsSpareMachine = false
+    /// The machines' networks where no field names them.
+    var defaultNetworks: [String] = []
   }
 
   /// How kubeadm makes nodes of the machines.

@@ -80,7 +80,7 @@ extension Environment {
       ],
       controlPlane: machine("controlPlaneInstanceType", role: "control-plane"),
       workers: machine("workerInstanceType", role: "nodes"), others: cluster.has("roleARN") ? [keys, role] : [keys],
-      node: Node(name: "{{ ds.meta_data.local_hostname }}"))
+      node: Node(name: "{{ ds.meta_data.local_hostname }}"), defaultNetworks: cluster.has("vpc") ? [] : ["10.0.0.0/16"])
   }
 }
 

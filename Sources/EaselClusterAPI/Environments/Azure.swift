@@ -98,7 +98,8 @@ extension Environment {
           ],
         ],
       ], controlPlane: machine("controlPlaneVMSize"), workers: machine("workerVMSize"), others: [identity],
-      node: node, machinesKeepCredentials: !cluster.has("identity"))
+      node: node, machinesKeepCredentials: !cluster.has("identity"),
+      defaultNetworks: cluster.has("vnet") ? [] : ["10.0.0.0/16", "10.1.0.0/16"])
   }
 }
 

@@ -31,6 +31,7 @@ extension Environment {
     notes: [
       "MAAS needs an image with Kubernetes, and the key must be an administrator's.",
       "This machine and the management cluster must resolve names in MAAS's DNS domain.",
+      "MAAS's provider verifies no certificate: the field ca protects only Easel's own requests.",
       "Upgrades, and the yearly renewal of the control planes' certificates, need a spare machine in MAAS.",
     ], addOns: [CloudAddOn("calico")], preflight: MAASAPI.preflight
   ) { cluster in

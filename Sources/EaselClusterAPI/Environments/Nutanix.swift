@@ -41,7 +41,7 @@ extension Environment {
     addOns: [
       CloudAddOn("cloud-provider-nutanix", configuration: cloudConfiguration), CloudAddOn("calico"),
       CloudAddOn("nutanix-csi", configuration: storageConfiguration),
-    ], preflight: NutanixAPI.preflight, leftovers: NutanixAPI.leftovers
+    ], rules: processorRules, preflight: NutanixAPI.preflight, leftovers: NutanixAPI.leftovers
   ) { cluster in
     let machine: JSON = [
       "vcpuSockets": cluster.number("cpus"), "vcpusPerSocket": 1, "memorySize": "\(cluster.text("memoryGiB"))Gi",
@@ -59,6 +59,14 @@ extension Environment {
         "prismCentral": prismCentral(cluster, ["kind": "Secret", "name": .string(cluster.credentialsSecret)]),
       ], controlPlane: machine, workers: machine, node: node)
   }
+}
+
+@Sendable private func processorRules(_ cluster: Blueprint) -> [EaselError] {
+  guard cluster.number("cpus") == 1 else { return [] }
+  return [
+    cluster.problem(
+      "cpus", "kubeadm needs two processors on a control plane", advice: "for a pool alone, use --set POOL.cpus=1")
+  ]
 }
 
 private func prismCentral(_ cluster: Blueprint, _ secret: JSON) -> JSON {
