@@ -118,9 +118,12 @@ extension Blueprint {
   /// Of the KubeadmControlPlane, and of its health check.
   package var controlPlaneName: String { "\(name)-control-plane" }
 
-  /// Without limits a machine whose pods cannot leave would never go.
+  /// After a drain's timeout, Cluster API would delete the machine despite disruption budgets.
   private var deletion: JSON {
-    ["nodeDrainTimeoutSeconds": 3600, "nodeVolumeDetachTimeoutSeconds": 600, "nodeDeletionTimeoutSeconds": 60]
+    [
+      "nodeDrainTimeoutSeconds": machineRevision < 3 ? 3600 : .null, "nodeVolumeDetachTimeoutSeconds": 600,
+      "nodeDeletionTimeoutSeconds": 60,
+    ]
   }
 
   private func kubeadmControlPlane(_ node: Environment.Node, _ machines: JSON) -> JSON {
@@ -143,6 +146,10 @@ extension Blueprint {
       "users": users,
     ]
     if node.kubeletArguments["cloud-provider"] == nil { config.clusterConfiguration = .null }
+    // Without a tag, Cluster API never upgrades CoreDNS.
+    if machineRevision >= 3, let tag = spec.kubernetesVersion.knownMinor.coreDNS.split(separator: ":").last {
+      config.clusterConfiguration.dns.imageTag = .string(String(tag))
+    }
     return object(
       "\(Self.controlPlane)/v1beta2", "KubeadmControlPlane", controlPlaneName,
       spec: [
