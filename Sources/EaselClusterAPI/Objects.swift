@@ -127,7 +127,8 @@ extension Blueprint {
   }
 
   private func kubeadmControlPlane(_ node: Environment.Node, _ machines: JSON) -> JSON {
-    let registration = self.registration(node, labels: [:])
+    var registration = self.registration(node, labels: [:])
+    if spec.controlPlane.schedulable == true { registration.taints = [] }
     let manager = node.kubeletArguments.filter { $0.key == "cloud-provider" }.merging(node.controllerManagerArguments) {
       $1
     }

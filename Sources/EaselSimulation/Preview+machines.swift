@@ -69,6 +69,18 @@ extension Preview {
     }
   }
 
+  /// Says so if a cluster that manages itself gets a single control plane.
+  static func redundancyWarnings(_ operation: Operation, in site: SiteSnapshot) -> [String] {
+    guard let spec = site.clusters.first(operation.spec.target.uid)?.spec, spec.has(.clusterAPI),
+      spec.controlPlane.replicas == 1,
+      operation.spec.verb == .createCluster || operation.spec.before?.controlPlane.replicas ?? 1 > 1
+    else { return [] }
+    return [
+      "one control plane has the only copy of etcd and of Cluster API: nothing replaces it if it fails, and only a backup brings "
+        + "the cluster back; 3 control planes survive the loss of one"
+    ]
+  }
+
   /// What a new cluster needs in its environment, and what it will lack.
   static func controllerWarnings(_ operation: Operation, from site: SiteSnapshot, to after: SiteSnapshot) -> [String] {
     guard operation.spec.verb == .createCluster, site.site.spec.simulation == nil,

@@ -127,7 +127,7 @@ package enum Preview {
       + boxWarnings(plan, image: after.clusters.first(operation.spec.target.uid)?.spec.image, in: site)
     let hazards =
       (site.clusters.first(operation.spec.target.uid).map(Diagnosis.hazards) ?? [])
-      + versionWarnings(operation, in: after)
+      + versionWarnings(operation, in: after) + redundancyWarnings(operation, in: after)
     plan.warnings = warnings.isEmpty && hazards.isEmpty ? nil : warnings + hazards
     return plan
   }

@@ -67,6 +67,11 @@ extension ClusterValidation {
 }
 
 extension Cluster.Spec {
+  /// A new cluster without workers runs workloads on its control planes.
+  package mutating func applySchedulingDefault() {
+    if controlPlane.schedulable == nil, pools.allSatisfy({ $0.replicas == 0 }) { controlPlane.schedulable = true }
+  }
+
   /// Fills in what Easel has chosen, such as the endpoint and the profile's version, from the current spec if it is not given.
   package func keepingDefaults(of standing: Cluster.Spec) -> Cluster.Spec {
     var spec = self

@@ -103,7 +103,6 @@ package enum SettingsValidation {
   private static func refuseInControllerMode(_ spec: Cluster.Spec, _ findings: inout Findings) {
     let given = [
       ("spec.settings", !spec.settings.isEmpty, "remove it; use the fields imageRegistry and proxy, or a patch"),
-      ("spec.controlPlane.schedulable", spec.controlPlane.schedulable == true, "remove it, and add a worker"),
       (
         virtualIPField, spec.controlPlane.virtualIP != nil,
         "remove it; some environments have a field controlPlaneAddress"

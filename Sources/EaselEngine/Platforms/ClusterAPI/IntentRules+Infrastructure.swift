@@ -20,6 +20,7 @@ extension IntentRules {
       infrastructure.values = try values(of: spec, in: environment, insteadOf: old)
     }
     if old == nil {
+      spec.applySchedulingDefault()
       infrastructure.management = try settleManagement(infrastructure.management, for: environment)
       infrastructure.revision = Blueprint.latestRevision
     }

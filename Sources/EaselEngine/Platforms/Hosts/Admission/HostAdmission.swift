@@ -13,9 +13,7 @@ struct HostAdmission: PlatformAdmission {
     {
       spec.settings.encryptSecrets = true
     }
-    if cluster == nil, spec.controlPlane.schedulable == nil, spec.pools.allSatisfy({ $0.replicas == 0 }) {
-      spec.controlPlane.schedulable = true
-    }
+    if cluster == nil { spec.applySchedulingDefault() }
   }
 
   func checkChange(to spec: Cluster.Spec, of cluster: Cluster, _ rules: IntentRules) throws {
