@@ -7,6 +7,8 @@ extension Blueprint {
 
   var setupFiles: [JSON] {
     var files: [(path: String, text: String)] = []
+    // A new version of the layer replaces the machines, also if the image keeps its name.
+    if let layer = spec.infrastructure?.osLayer { files.append(("/etc/easel-os-layer", layer + "\n")) }
     if let registry = RegistryAddress(text("imageRegistry")) {
       let authority = "\(Self.registries)/_default/ca.pem"
       func table(_ path: String) -> String {

@@ -25,6 +25,7 @@ package struct ProfileForm: Codable, Sendable {
     package var chartVersion: PlainText?
     package var values: String?
     package var images: [String]?
+    package var machineImages: [String: String]?
     package var waitsForHealth: Bool?
     package var drift: Profile.Layer.Drift?
     package var onFailure: Profile.Layer.Failure?
@@ -88,6 +89,7 @@ extension ProfileForm.Layer {
   package init(_ layer: Profile.Layer) {
     (name, kind, version) = (layer.name, layer.kind, PlainText(layer.version))
     // Only what the agent installs has more than a version.
+    machineImages = layer.machineImages
     guard kind.isAddOn else { return }
     namespace = layer.namespace
     manifests = layer.manifests.isEmpty ? nil : layer.manifests.map(\.path)

@@ -4,7 +4,7 @@ import EaselSiteAPI
 import EaselYAML
 
 let generateCommand = CommandDefinition(
-  name: "generate", summary: "Print the Cluster API objects of a cluster",
+  name: "generate", summary: "Print the Cluster API objects of a cluster, or the settings of a machine image",
   subcommands: [
     CommandDefinition(
       name: "cluster", aliases: ["clusters", "cl"], summary: "Print the Cluster API objects of a cluster",
@@ -15,7 +15,21 @@ let generateCommand = CommandDefinition(
       options: [environmentOption] + definitionOptions + [
         .value("set", "NAME=VALUE", "The value of one of the environment's fields", repeats: true), variableOptions[1],
         patchOption,
-      ], formats: OutputFormat.structures, run: generate)
+      ], formats: OutputFormat.structures, run: generate),
+    CommandDefinition(
+      name: "image-builder",
+      summary: "Print the variables with which image-builder makes a machine image for a profile",
+      discussion: "Save them to a file, and name that file in image-builder's PACKER_VAR_FILES.",
+      arguments: [
+        ArgumentDefinition(name: "PROFILE", help: "The profile, as NAME or NAME@VERSION", completes: .profiles)
+      ],
+      options: definitionOptions.filter { $0.name == "version" }
+    ) { invocation in
+      let profile = try profile(meaning: invocation.arguments[0], in: invocation.snapshot)
+      let version = try invocation.site.send(
+        ResolveVersion(invocation.value("version"), profiles: [profile.reference], limit: Blueprint.supportedMinors))
+      try printValue(profile.spec.imageBuilderVariables(for: version), format: .json)
+    },
   ])
 
 private func generate(_ invocation: Invocation) throws {

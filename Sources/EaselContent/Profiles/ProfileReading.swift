@@ -1,3 +1,4 @@
+internal import EaselClusterAPI
 internal import EaselFiles
 internal import EaselHostPlan
 internal import EaselModel
@@ -59,7 +60,10 @@ final class ProfileReading {
     layer.waitsForHealth = form.waitsForHealth ?? layer.waitsForHealth
     layer.drift = form.drift ?? layer.drift
     layer.onFailure = form.onFailure ?? layer.onFailure
-    layer.ignoreFields = form.ignoreFields
+    (layer.ignoreFields, layer.machineImages) = (form.ignoreFields, form.machineImages)
+    for key in (form.machineImages ?? [:]).keys.sorted() {
+      attempt("\(field).machineImages") { _ = try Environment.named(String(key.prefix { $0 != "/" })) }
+    }
     (layer.imagePullPolicy, layer.needs) = (form.imagePullPolicy, form.needs)
     for (index, image) in layer.images.enumerated() {
       attempt("\(field).images[\(index)]") { _ = try ImageReference(image) }

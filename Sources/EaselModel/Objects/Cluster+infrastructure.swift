@@ -20,6 +20,10 @@ extension Cluster {
     package var machineRevision: Int?
     /// The `ports` of the profile's network layers, for the firewall; nil if they are not known. Set by Easel.
     package var networkPorts: [String]?
+    /// The profile's `os` layer as `NAME@VERSION`; nil if it has none. Set by Easel.
+    package var osLayer: String?
+    /// The image that this layer has for the environment; nil if it has none. Set by Easel.
+    package var osLayerImage: String?
 
     package static func builtInProfile(of environment: String) -> String { "\(environment)-default" }
 
@@ -48,6 +52,8 @@ extension Cluster.Infrastructure {
     patches = try fields.decodeIfPresent([JSON].self, forKey: .patches).flatMap { $0.isEmpty ? nil : $0 }
     revision = try fields.decodeIfPresent(Int.self, forKey: .revision)
     machineRevision = try fields.decodeIfPresent(Int.self, forKey: .machineRevision)
+    osLayer = try fields.decodeIfPresent(String.self, forKey: .osLayer)
+    osLayerImage = try fields.decodeIfPresent(String.self, forKey: .osLayerImage)
     networkPorts = try fields.decodeIfPresent([String].self, forKey: .networkPorts)
   }
 }

@@ -70,7 +70,9 @@ extension LayerChange {
         name: layer.name, kind: layer.kind, from: old?.version, to: layer.version, action: action, effect: effect)
     }
     if layer.kind == .os, old != layer {
-      return result(old == nil ? .install : .change, "boxes run \(layer.name)@\(layer.version)")
+      return result(
+        old == nil ? .install : .change,
+        "\(layer.machineImages == nil ? "boxes" : "new machines") run \(layer.name)@\(layer.version)")
     }
     guard let old else {
       if layer.kind == .kubernetes { return result(.install, "allows Kubernetes \(layer.version)") }

@@ -47,9 +47,11 @@ package struct Profile: Resource {
 extension Profile.Spec {
   /// The layers that the cluster's agent installs: all but the system and Kubernetes.
   package var addOns: [Profile.Layer] { layers.filter(\.kind.isAddOn) }
-  /// The image of its `os` layer.
+  /// Its `os` layer, if that is for controller mode.
+  package var machineLayer: Profile.Layer? { layers.first { $0.machineImages != nil } }
+  /// The image of its `os` layer, if that is for boxes.
   package var osImage: OSImage.Reference? {
-    layers.first { $0.kind == .os }.flatMap { OSImage.Reference("\($0.name)@\($0.version)") }
+    layers.first { $0.kind == .os && $0.machineImages == nil }.flatMap { OSImage.Reference("\($0.name)@\($0.version)") }
   }
   /// The first of those that nodes need to become Ready. They connect the pods, instead of the built-in bridge network.
   package var networkLayer: Profile.Layer? { layers.first { $0.kind == .network } }

@@ -25,6 +25,8 @@ extension Profile {
     package var chart: Chart?
     /// The images that the layer needs, besides those that its manifests name.
     package var images: [String]
+    /// Of an `os` layer for controller mode: the machines' images, by `ENVIRONMENT` or `ENVIRONMENT/REGION`.
+    package var machineImages: [String: String]?
     /// Whether the next layer waits until this one is healthy.
     package var waitsForHealth: Bool
     package var drift: Drift
@@ -65,6 +67,7 @@ extension Profile {
       onFailure = try fields.decodeIfPresent(Failure.self, forKey: .onFailure) ?? onFailure
       ignoreFields = try fields.decodeIfPresent([IgnoredField].self, forKey: .ignoreFields)
       imagePullPolicy = try fields.decodeIfPresent(PullPolicy.self, forKey: .imagePullPolicy)
+      machineImages = try fields.decodeIfPresent([String: String].self, forKey: .machineImages)
       needs = try fields.decodeIfPresent([String].self, forKey: .needs)
       ports = try fields.decodeIfPresent([String].self, forKey: .ports)
       patches = try fields.decodeIfPresent(File.self, forKey: .patches)

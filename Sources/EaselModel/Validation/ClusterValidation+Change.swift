@@ -81,6 +81,8 @@ extension Cluster.Spec {
       spec.infrastructure?.revision = known.revision
       spec.infrastructure?.machineRevision = known.machineRevision
       spec.infrastructure?.networkPorts = known.networkPorts
+      spec.infrastructure?.osLayer = known.osLayer
+      spec.infrastructure?.osLayerImage = known.osLayerImage
       let builtIn = Cluster.Infrastructure.builtInProfile(of: known.environment)
       if profile.name == Profile.builtInName, standing.profile.name == builtIn { spec.profile = standing.profile }
     }

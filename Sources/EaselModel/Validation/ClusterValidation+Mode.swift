@@ -14,7 +14,15 @@ extension ClusterValidation {
 
   private static func checkImage(_ spec: Cluster.Spec, _ profile: Profile?, _ findings: inout Findings) {
     let layer = profile?.spec.osImage
-    if !spec.has(.images), spec.image != nil || layer != nil {
+    if !spec.has(.clusterAPI), profile?.spec.machineLayer != nil {
+      findings.add(
+        "spec.profile", .notApplicable, "the profile's os layer has machineImages, which only controller mode uses",
+        advice: "name an environment, or choose another profile")
+    } else if spec.has(.clusterAPI), layer != nil {
+      findings.add(
+        "spec.profile", .notApplicable, "the profile's os layer names an image for boxes",
+        advice: "give the layer machineImages; with machineImages: {} machines get the provider's published image")
+    } else if !spec.has(.images), spec.image != nil || layer != nil {
       findings.add(
         spec.image == nil ? "spec.profile" : "spec.image", .notApplicable,
         "only a cluster in appliance mode has an operating system image",

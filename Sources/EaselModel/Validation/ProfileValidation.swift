@@ -48,6 +48,11 @@ package enum ProfileValidation {
           "\(field).name", .duplicateLayer, "there is another layer \"\(layer.name)\"",
           advice: "give each layer a unique name")
       }
+      if layer.kind != .os, layer.machineImages != nil {
+        findings.add(
+          "\(field).machineImages", .invalidLayer, "only a layer of the kind os has machine images",
+          advice: "move them to such a layer")
+      }
       if layer.kind == .os {
         checkSystem(layer, field, isFirst: index == 0, &findings)
       } else if layer.kind == .kubernetes {
@@ -72,10 +77,13 @@ package enum ProfileValidation {
         field, .layerOrder, "the system is below all other layers",
         advice: "move the only layer of the kind os to the top")
     }
-    if OSImage.Reference("\(layer.name)@\(layer.version)") == nil || !layer.manifests.isEmpty || layer.chart != nil {
+    let isNamed =
+      layer.machineImages == nil
+      ? OSImage.Reference("\(layer.name)@\(layer.version)") != nil : versionProblem(layer.version, limit: 40) == nil
+    if !isNamed || !layer.manifests.isEmpty || layer.chart != nil {
       findings.add(
         field, .invalidLayer, "a layer of the kind os has only the name and the version of an image",
-        advice: "for shop-os@2 write: {name: shop-os, kind: os, version: 2}")
+        advice: "for shop-os@2 write: {name: shop-os, kind: os, version: 2}; for controller mode, add machineImages")
     }
   }
 

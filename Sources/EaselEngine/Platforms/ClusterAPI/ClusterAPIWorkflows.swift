@@ -94,7 +94,11 @@ extension ClusterAPIPlatform {
 
   /// Another version of the profile, or other values of its variables.
   static let changeProfile = Workflow(
-    .changeProfile, phase: { _ in .running }, steps: [.checkChange, .handOverChangedValues, .installLayers])
+    .changeProfile, phase: { _ in .running },
+    steps: [.checkChange, .handOverChangedValues]
+      + [WorkflowStep.fullControlPlane, .handOverPools, .workerPools].map {
+        $0.renamed($0.name) { !$0.replacedGroups.isEmpty }
+      } + [.installLayers])
 
   static let workflows = [
     .cordonMachine, .uncordonMachine, .drainMachine, create, changeProfile, change(.scaleControlPlane, .scaling),

@@ -29,7 +29,7 @@ extension DecisionState {
 
   var needsSpareMachine: Bool { (try? blueprint())?.needsSpareMachine == true && !replacedGroups.isEmpty }
 
-  private var replacedGroups: [String?] {
+  var replacedGroups: [String?] {
     guard let cluster, let old = operation?.spec.before else { return [] }
     return Blueprint(of: cluster, account: before.account)?.replacedGroups(since: old) ?? []
   }

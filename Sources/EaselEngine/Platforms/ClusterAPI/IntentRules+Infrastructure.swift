@@ -16,6 +16,10 @@ extension IntentRules {
         "account \(account.name) is in \(account.spec.environment), not in \(environment.name)",
         advice: "use an account in \(environment.name)", field: "spec.infrastructure.account")
     }
+    var reference = spec.profile
+    let profile = site.profiles.settle(&reference)
+    environment.takeImage(of: profile?.spec.machineLayer, into: &infrastructure)
+    spec.infrastructure = infrastructure
     if infrastructure.values != old?.infrastructure?.values || spec.pools.map(\.name) != old?.pools.map(\.name) {
       infrastructure.values = try values(of: spec, in: environment, insteadOf: old)
     }
@@ -25,8 +29,7 @@ extension IntentRules {
       infrastructure.revision = Blueprint.latestRevision
     }
     if spec.kubernetesVersion != old?.kubernetesVersion { infrastructure.machineRevision = Blueprint.latestRevision }
-    var reference = spec.profile
-    if let profile = site.profiles.settle(&reference) {
+    if let profile {
       let networks = profile.spec.layers.filter { $0.kind == .network }
       infrastructure.networkPorts =
         networks.isEmpty || networks.contains { $0.ports == nil } ? nil : networks.flatMap { $0.ports ?? [] }
