@@ -30,10 +30,10 @@ extension Blueprint {
       ([Self.controlPlaneGroup] + pools).map { (environment.provider.apiVersion, machineTemplateKind, $0) }
       + pools.map { ("\(Self.bootstrap)/v1beta2", "KubeadmConfigTemplate", $0) }
     return objects.filter { $0.kind.string?.hasSuffix("Template") != true }
-      + templates.map { object($0, $1, "\(name)-\($2)", spec: [:]) }
+      + templates.map { object($0, $1, "\(name)-\($2)", spec: [:]) } + [autoscalerDeployment]
   }
 
-  private func patched(_ object: JSON) -> JSON { patches.reduce(object) { $1.applied(to: $0) } }
+  func patched(_ object: JSON) -> JSON { patches.reduce(object) { $1.applied(to: $0) } }
 
   private var unpatchedObjects: [JSON] {
     let infrastructure = environment.infrastructure(self)

@@ -120,7 +120,7 @@ package struct Pull: Sendable {
     wishes += helm
     let unique = Array(Set(wishes))
     let downloads = try threads.map(unique, store.lookup.download)
-    let (likely, skipped) = try lookUpLikelyImages(besides: listed.union(more), threads)
+    let (likely, skipped) = try lookUpLikelyImages(for: exact, besides: listed.union(more), threads)
     let missing = (downloads + likely).filter { !store.lookup.isHere($0) }
     for file in profileFiles { try writer.add(file) }
     let table = VersionTable.current
@@ -148,9 +148,10 @@ package struct Pull: Sendable {
   }
 
   private func lookUpLikelyImages(
-    besides known: Set<ImageReference>, _ threads: OwnThreads
+    for versions: [KubernetesVersion], besides known: Set<ImageReference>, _ threads: OwnThreads
   ) throws -> (found: [Download], skipped: [String: String]) {
-    let images = Array(Set(try likelyImages.map(ImageReference.init)).subtracting(known))
+    let autoscalers = providers.isEmpty ? [] : versions.map(Blueprint.autoscalerImage)
+    let images = Array(Set(try (likelyImages + autoscalers).map(ImageReference.init)).subtracting(known))
     let results = try threads.map(images) { image in
       Swift.Result {
         try admitsImages?(hosts(of: ["\(image)"]))

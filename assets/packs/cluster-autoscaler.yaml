@@ -1,5 +1,5 @@
 name: cluster-autoscaler
-description: Scales pools with a range, in controller mode
+description: An autoscaler with your own values, in the place of Easel's
 kind: addon
 versions: ["9.59.0"]
 # Each minor of Kubernetes has its own image: for another one, change this range and image.tag.

@@ -22,6 +22,7 @@ package enum MachineReconciler {
     let version = blueprint.spec.kubernetesVersion
     let holdsPools = try await cluster.isUpgrading(to: version)
     try await cluster.apply(blueprint.objects.map { KubeObject($0) }, holdingPools: holdsPools)
+    if !holdsPools { try await cluster.applyAutoscaler(of: blueprint) }
     // If a site has changed the resource meanwhile, this differs from its spec, which the next pass applies.
     if let current = try await AppliedDefinition.resource(of: resource.name, in: client).flatMap(
       AppliedDefinition.init(of:))

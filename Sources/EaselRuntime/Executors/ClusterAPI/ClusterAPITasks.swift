@@ -83,6 +83,7 @@ extension SiteTask {
     try await objects.apply(
       secret + definition.map { object in current.first { $0.description == object.description } ?? object },
       holdingPools: holdsPools)
+    if !holdsPools, cluster.cluster.status.pivotedAt != nil { try await objects.applyAutoscaler(of: blueprint) }
   }
 
   /// Writes the definition into the EaselCluster, from which the cluster's agent continues.
