@@ -15,6 +15,21 @@ extension ProfileDraft {
     try self.init(name: reference.name, version: reference.version, packs: environment.packs, from: library())
   }
 
+  /// The same layers with a placeholder as their content, so that a simulated site needs no network.
+  package var simulated: ProfileDraft {
+    var draft = ProfileDraft(name: name, version: version)
+    for original in layers {
+      var layer = ProfileForm.Layer(name: original.name, kind: original.kind, version: original.version.text)
+      if layer.kind.isAddOn {
+        let name = "simulated-\(layer.name)"
+        (layer.namespace, layer.ports, layer.manifests) = (original.namespace, original.ports, ["\(name).yaml"])
+        draft.files.append(("\(name).yaml", Array("apiVersion: v1\nkind: ConfigMap\nmetadata: {name: \(name)}\n".utf8)))
+      }
+      draft.layers.append(layer)
+    }
+    return draft
+  }
+
   /// Runs `body` with the draft as a folder, which is removed afterwards.
   package func withFolder<Result>(_ body: (String) throws -> Result) throws -> Result {
     let folder = try TemporaryFolder()

@@ -95,8 +95,9 @@ extension Call {
   /// - Returns: the intents, after the imports of those profiles that the site lacks.
   private func withBuiltInProfiles(_ intents: [Intent]) throws -> [Intent] {
     let site = try snapshot
+    let isSimulated = site.site.spec.simulation != nil
     // Without a management cluster they are refused, which needs no download first.
-    guard site.site.spec.simulation == nil, !site.managements.isEmpty else { return intents }
+    guard isSimulated || !site.managements.isEmpty else { return intents }
     var imports: [Intent] = []
     var known = Set(site.profiles.map(\.reference))
     for case .importProfile(let name, let spec) in intents { known.insert(.init(name: name, version: spec.version)) }
@@ -108,7 +109,8 @@ extension Call {
       if known.insert(builtIn).inserted {
         let sources = try handler.profileSources(stores: false)
         sources.log = say
-        if let profile = try ProfileDraft(builtIn: builtIn.name, from: .installed())?.profile(sources: sources) {
+        let draft = try ProfileDraft(builtIn: builtIn.name, from: .installed())
+        if let profile = try (isSimulated ? draft?.simulated : draft)?.profile(sources: sources) {
           imports.append(.importProfile(name: builtIn.name, spec: profile.spec))
         }
       }

@@ -43,9 +43,9 @@ struct WizardEnvironment: Codable, Sendable, Hashable {
 
   static func isSimulated(_ site: SiteSnapshot?) -> Bool { site?.site.spec.simulation != nil }
 
-  /// What takes the place of the profile `kubeadm`; nil on hosts, and on a simulated site.
-  func builtInProfile(_ site: SiteSnapshot?) -> (reference: Cluster.ProfileReference, packs: [String])? {
-    isUsed && !Self.isSimulated(site) ? environment.builtInProfile.map { ($0, environment.packs) } : nil
+  /// What takes the place of the profile `kubeadm`; nil on hosts.
+  var builtInProfile: (reference: Cluster.ProfileReference, packs: [String])? {
+    isUsed ? environment.builtInProfile.map { ($0, environment.packs) } : nil
   }
 
   private func typed(_ fields: [EaselClusterAPI.Field]) -> [String: String] {

@@ -78,7 +78,7 @@ enum WizardForms {
   }
 
   private static func basicsForm(_ draft: WizardDraft, _ offer: VersionOffer, _ site: SiteSnapshot?) -> Form {
-    let builtIn = draft.environment.builtInProfile(site)
+    let builtIn = draft.environment.builtInProfile
     let profiles = (site?.profiles ?? []).sorted(by: ProfileRow.precedes).filter { $0.reference != builtIn?.reference }
       .map {
         profile in
