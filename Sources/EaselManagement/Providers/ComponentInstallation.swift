@@ -34,7 +34,7 @@ struct ComponentInstallation: Sendable {
         return copy.problem.map { "\(object): \($0)" }
       }.compactMap(\.self)
       if left.isEmpty { return }
-      try await Task.sleep(for: .seconds(2))
+      try await Task.sleep(for: .milliseconds(500))
     } while ContinuousClock.now < end
     throw EaselError(
       .failed, .providersNotReady, "\(title) does not work after \(Int(patience)) s: \(left[0])",
@@ -61,12 +61,16 @@ extension KubeObject {
     case "ServiceAccount": manifest.json.secrets = .null
     case "Deployment":
       // There is only the first control plane yet.
-      let taint = "node-role.kubernetes.io/control-plane"
-      let tolerations = json.spec.template.spec.tolerations.array ?? []
-      if !tolerations.contains(where: { $0.key == .string(taint) }) {
-        manifest.json.spec.template.spec.tolerations = .array(
-          tolerations + [["key": .string(taint), "operator": "Exists", "effect": "NoSchedule"]])
+      var added: [JSON] = [
+        ["key": "node-role.kubernetes.io/control-plane", "operator": "Exists", "effect": "NoSchedule"]
+      ]
+      // By default a pod stays on a dead node for five minutes, in which nothing would replace that node.
+      added += ["unreachable", "not-ready"].map {
+        ["key": "node.kubernetes.io/\($0)", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 30]
       }
+      let tolerations = json.spec.template.spec.tolerations.array ?? []
+      manifest.json.spec.template.spec.tolerations = .array(
+        tolerations + added.filter { new in !tolerations.contains { $0.key == new.key } })
     case "Service":
       for field in ["clusterIP", "clusterIPs", "ipFamilies", "ipFamilyPolicy"] { manifest.json.spec[field] = .null }
     case "CustomResourceDefinition" where isSignedLater && json.spec.conversion.webhook != .null:
