@@ -21,6 +21,8 @@ package struct Pull: Sendable {
   package var profileFiles: [ProfileSources.Fetched] = []
   /// Also `helm`, which the agent installs charts with.
   package var includesHelm = false
+  /// Also `kubectl` of this version, without the rest of its release.
+  var kubectl: KubernetesVersion?
   /// Providers of Cluster API, and what they need.
   package var providers: [ProviderRelease] = []
   /// Also the images that the providers name. Only then are their registries known, so this may refuse them.
@@ -72,7 +74,9 @@ package struct Pull: Sendable {
     let places =
       (versions.isEmpty ? [] : ["dl.k8s.io", "github.com", "registry.k8s.io"]) + (includesHelm ? ["get.helm.sh"] : [])
       + (providers.isEmpty ? [] : ["github.com", "api.github.com"])
-    return Set(places.flatMap(sources.addresses).map(host) + hosts(of: images)).sorted()
+    return Set(
+      (places + (kubectl == nil ? [] : ["dl.k8s.io"])).flatMap(sources.addresses).map(host) + hosts(of: images)
+    ).sorted()
   }
 
   func hosts(of images: [String]) -> [String] {
@@ -118,6 +122,7 @@ package struct Pull: Sendable {
     let more = Set(try (images + providerImages).map(ImageReference.init)).subtracting(listed)
     for arch in architectures { wishes += more.map { .image($0, arch, "") } }
     wishes += helm
+    if let kubectl { wishes += architectures.map { .kubernetes("kubectl", kubectl, $0) } }
     let unique = Array(Set(wishes))
     let downloads = try threads.map(unique, store.lookup.download)
     let (likely, skipped) = try lookUpLikelyImages(for: exact, besides: listed.union(more), threads)

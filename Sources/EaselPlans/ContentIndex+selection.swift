@@ -34,7 +34,7 @@ extension ContentIndex {
   }
 
   /// A tool or network plugin: the newest of that name.
-  func newest(role: String, name: String, arch: String) -> Item? {
+  package func newest(role: String, name: String, arch: String) -> Item? {
     items.filter { $0.role == role && $0.name == name && $0.arch == arch }.max { a, b in
       switch (KubernetesVersion(a.version), KubernetesVersion(b.version)) {
       case (let one?, let other?): one < other

@@ -133,32 +133,43 @@ package final class ProfileSources {
   }
 
   private func findHelm() throws -> TemporaryProgram {
+    guard let helm = try find("helm", { $0.includesHelm = true }) else {
+      throw EaselError(.refused, .helmMissing, "the content has no helm", advice: .carry("--profile PROFILE"))
+    }
+    return helm
+  }
+
+  /// From the same places as helm. The version is the one to download.
+  package func kubectl(for version: KubernetesVersion) throws -> TemporaryProgram {
+    guard let kubectl = try find("kubectl", { $0.kubectl = version }) else {
+      throw EaselError(.refused, .contentMissing, "the content has no kubectl", advice: .carry("\(version)"))
+    }
+    return kubectl
+  }
+
+  private func find(_ name: String, _ request: (inout Pull) -> Void) throws -> TemporaryProgram? {
     func program(in directories: [ContentDirectory]) throws -> TemporaryProgram? {
       for directory in directories {
-        guard let item = directory.index.helm(arch: Pull.ownArchitecture), item.isThere(in: directory.path) else {
-          continue
-        }
-        return try TemporaryProgram("helm", copyOf: "\(directory.path)/\(item.path)", sha256: item.sha256)
+        guard let item = directory.index.newest(role: "binary", name: name, arch: Pull.ownArchitecture),
+          item.isThere(in: directory.path)
+        else { continue }
+        return try TemporaryProgram(name, copyOf: "\(directory.path)/\(item.path)", sha256: item.sha256)
       }
       return nil
     }
     func downloaded() throws -> TemporaryProgram? {
       try program(in: helmFolder.flatMap { try? ContentDirectory(path: $0) }.map { [$0] } ?? [])
     }
-    if let helm = try program(in: directories) { return helm }
-    if let path = findProgram("helm", in: environment["PATH"] ?? "") { return try TemporaryProgram(installed: path) }
-    if let helm = try downloaded() { return helm }
+    if let found = try program(in: directories) { return found }
+    if let path = findProgram(name, in: environment["PATH"] ?? "") { return try TemporaryProgram(installed: path) }
+    if let found = try downloaded() { return found }
     if var pull = pull(), let helmFolder {
-      pull.includesHelm = true
+      request(&pull)
       try trust?.check(hosts: pull.hosts)
-      log("fetching helm from \(pull.hosts.joined(separator: ", "))")
+      log("fetching \(name) from \(pull.hosts.joined(separator: ", "))")
       _ = try pull.run(to: helmFolder)
     }
-    guard let helm = try downloaded() else {
-      throw EaselError(
-        .refused, .helmMissing, "the content has no helm", advice: .carry("--profile PROFILE"))
-    }
-    return helm
+    return try downloaded()
   }
 }
 

@@ -67,22 +67,7 @@ extension SiteTask {
     }
   }
 
-  static func helm(_ run: SiteTaskRun) async throws -> TemporaryProgram {
-    guard let site = try run.store.read({ try $0.objects(Site.self).first }) else {
-      throw EaselError(.failed, .siteMissing, "the store contains no site")
-    }
-    do {
-      return try await onOwnThread {
-        let sources = try ProfileSources(
-          of: site, folder: run.directory.contentFolder(of: site), trust: TrustList(state: run.directory.path),
-          stores: true)
-        sources.log = { run.log($0) }
-        return try sources.helm()
-      }
-    } catch let error as EaselError where error.is(.downloadFailed, .contentBusy) {
-      throw DurableTask.Failure(code: error.code, message: error.description, retryable: true)
-    }
-  }
+  static func helm(_ run: SiteTaskRun) async throws -> TemporaryProgram { try await run.program { try $0.helm() } }
 
   private static func manifests(
     _ controller: ControllerCluster, _ agent: ClusterAgentSpec, _ definition: ClusterAgentSpec.Definition
