@@ -28,7 +28,7 @@ extension Field {
 
   private static let agentImage = Field.optional(
     "agentImage",
-    "Easel's agent in a registry that the machines reach (default: add-ons are kept only while Easel works)")
+    "Easel's agent in a registry that the machines reach (default: the site uploads it to the control planes)")
 
   /// For environments without a load balancer.
   static let controlPlaneAddress = Field(

@@ -24,13 +24,11 @@ extension ProgramImage {
   package static func add(to folder: String, name: String, helm: String?) throws -> Int64 {
     let writer = try ContentWriter(path: folder)
     let file = writer.partial("\(itemName).tar")
-    let size = try write(to: file.path, name: name, helm: helm)
-    var digest = SHA256()
-    try OpenFile(reading: file.path).read(from: 0) { digest.update($0) }
+    let (size, sha256) = try write(to: file.path, name: name, helm: helm)
     try writer.keep(
       file,
       as: ContentIndex.Item(
-        path: "images/\(itemName).tar", sha256: digest.finishHex(), size: size, role: "image", name: itemName,
+        path: "images/\(itemName).tar", sha256: sha256, size: size, role: "image", name: itemName,
         version: "", arch: architecture, images: [name]))
     return size
   }

@@ -18,8 +18,7 @@ package enum ProgramImage {
   /// - Parameters:
   ///   - name: the image's reference.
   ///   - helm: a statically linked program, as the project publishes it; nil leaves charts out.
-  /// - Returns: its size in bytes.
-  package static func write(to path: String, name: String, helm: String?) throws -> Int64 {
+  package static func write(to path: String, name: String, helm: String?) throws -> (size: Int64, sha256: String) {
     if let problem = ccurl_load() {
       throw EaselError(
         .failed, .libcurlMissing, "loading libcurl, which the agent needs: \(String(cString: problem))",
@@ -53,7 +52,9 @@ package enum ProgramImage {
     path.indices.dropFirst().filter { path[$0] == "/" }.map { String(path[...$0].dropFirst()) }
   }
 
-  private static func write(_ layer: [UInt8], to path: String, name: ImageReference) throws -> Int64 {
+  private static func write(_ layer: [UInt8], to path: String, name: ImageReference) throws -> (
+    size: Int64, sha256: String
+  ) {
     let sha256 = SHA256.hex(layer)
     let configuration: JSON = [
       "architecture": .string(architecture), "os": "linux",
@@ -87,9 +88,9 @@ package enum ProgramImage {
       }, size: Int64(layer.count))
     // Written beside its place, so that there is never half of it.
     let partial = PartialFile(path: path + ".partial")
-    let size = try partial.complete(archive.finish(), Progress()).size
+    let written = try partial.complete(archive.finish(), Progress())
     guard csys_rename_durably(partial.path, path) == 0 else { throw diskError("renaming a file to", path) }
-    return size
+    return (written.size, written.sha256)
   }
 
   /// The dynamic loader and all libraries, in the order in which they were loaded.

@@ -88,11 +88,6 @@ extension Preview {
       let environment = try? Environment.named(infrastructure.environment)
     else { return [] }
     var warnings: [String] = []
-    if infrastructure.values["agentImage", default: ""].isEmpty {
-      warnings.append(
-        "without agentImage, nothing repairs the add-ons, and kubectl edit easelcluster works only while this site runs; "
-          + "easel content push REGISTRY provides the image")
-    }
     if let name = environment.cloudProvider,
       after.profiles.composed(for: spec)?.spec.layers.contains(where: { $0.name == name }) != true
     {

@@ -229,6 +229,7 @@ extension SimulatedWorld {
         agent.install(definition)
         provider.agent = agent
       }
+    case .deliverAgent: outcome.facts = TaskValue(DeliveryResult(image: Self.agentImage))
     case .deleteMachine: provider.replace(task.spec.item, at: now, seed: seed)
     case .cordon: provider.cordoned = (provider.cordoned ?? []).union([task.spec.item])
     case .uncordon: provider.cordoned?.remove(task.spec.item)

@@ -15,6 +15,6 @@ let imageCommand = CommandDefinition(
 ) { invocation in
   guard let file = invocation.value("output") else { throw invocation.usage("--output is missing") }
   let name = invocation.value("name") ?? AgentImage.name(withHelm: false)
-  let size = try ProgramImage.write(to: file, name: name, helm: invocation.value("helm"))
+  let (size, _) = try ProgramImage.write(to: file, name: name, helm: invocation.value("helm"))
   Terminal.out("\(file): \(name), \(size / 1_000_000) MB")
 }

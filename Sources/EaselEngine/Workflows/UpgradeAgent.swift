@@ -10,7 +10,9 @@ extension Workflow {
   static let upgradeAgent = Workflow(
     WorkflowCommand(
       .upgradeAgent, summary: "Install this version of the agent in the cluster, which keeps its add-ons",
-      role: .operator),
+      role: .operator,
+      action: WorkflowAction(
+        label: "Upgrade the cluster's agent", title: "Upgrade the agent of {1}", confirm: "Upgrade")),
     phase: { _ in .running },
     steps: [
       .packAgent,

@@ -15,7 +15,7 @@ package struct AppliedDefinition: Codable, Sendable, Hashable {
   package var spec: Cluster.Spec
   package var account: Account.Spec
   package var isFromAgent = false
-  /// True while the agent waits for the control plane before it changes the pools. Nil for false.
+  /// True while the agent has yet to apply the pools: in a new cluster, and during the control plane's upgrade. Nil for false.
   package var hasPendingPools: Bool?
 
   package init(_ blueprint: Blueprint) { (spec, account) = (blueprint.spec, blueprint.account) }

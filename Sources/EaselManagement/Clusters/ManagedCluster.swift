@@ -169,7 +169,7 @@ package struct ManagedCluster: Sendable {
 
 extension KubeClient {
   /// - Returns: nil when there is none.
-  func find(_ kind: KubeKind, _ name: String, in namespace: String? = nil) async throws -> KubeObject? {
+  package func find(_ kind: KubeKind, _ name: String, in namespace: String? = nil) async throws -> KubeObject? {
     do { return try await get(kind, name, in: namespace) } catch let error as EaselError where error.is(.notFound) {
       return nil
     }

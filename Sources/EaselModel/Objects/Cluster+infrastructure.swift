@@ -25,6 +25,9 @@ extension Cluster {
     /// The image that this layer has for the environment; nil if it has none. Set by Easel.
     package var osLayerImage: String?
 
+    /// The agent's image in a registry; nil if the site uploads it.
+    package var agentImage: String? { values["agentImage"].flatMap { $0.isEmpty ? nil : $0 } }
+
     package static func builtInProfile(of environment: String) -> String { "\(environment)-default" }
 
     package init(

@@ -213,6 +213,9 @@ package struct Cluster: Resource {
     /// Whether its image reads layers with content, and add-on profiles. Nil for false.
     package var readsContent: Bool?
 
+    /// In controller mode, the image that the site has uploaded through the pods `easel-host`. Empty for none; nil without these pods.
+    package var uploadedImage: String?
+
     package init(
       image: String, profile: ProfileReference, installedAt: Timestamp = .zero, definition: ClusterResource.Spec? = nil
     ) {

@@ -25,7 +25,7 @@ extension AgentManifests {
     """
 
   /// The agent itself. It needs neither a pod network nor a service address, because it may have to install them.
-  static func program(cluster: String, replicas: Int, image: String) -> String {
+  static func program(cluster: String, replicas: Int, image: String, isUploaded: Bool) -> String {
     """
     apiVersion: apps/v1
     kind: Deployment
@@ -62,7 +62,7 @@ extension AgentManifests {
           containers:
             - name: agent
               image: \(JSON.string(image).text)
-              imagePullPolicy: IfNotPresent
+              imagePullPolicy: \(isUploaded ? "Never" : "IfNotPresent")
               args: [cluster-agent, run, \(JSON.string(cluster).text)]
               env:
                 - {name: POD_NAME, valueFrom: {fieldRef: {fieldPath: metadata.name}}}

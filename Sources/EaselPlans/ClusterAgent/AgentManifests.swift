@@ -6,12 +6,14 @@ package enum AgentManifests {
   /// - Parameters:
   ///   - variables: the values of the masked variables. They are only in the Secret, which is the last manifest.
   ///   - image: of the agent, as `easel image` packs it.
+  ///   - isUploaded: whether a `HostPod` brings the image, maybe later than the agent's pod starts: no registry may be asked for it.
   /// - Returns: manifests to apply in this order, with the field manager `easel`. The first one defines the kind of a later one: wait
   ///   until `easelclusters.easel.dev` is established. The layers' archives (`parts(of:_:)`) belong after the first one.
   package static func render(
-    cluster: Cluster, profile: Profile, addOnProfiles: [Profile.Spec] = [], variables: [String: String], image: String
+    cluster: Cluster, profile: Profile, addOnProfiles: [Profile.Spec] = [], variables: [String: String], image: String,
+    isUploaded: Bool = false
   ) throws -> [String] {
-    try render(cluster: cluster, profiles: [profile.spec] + addOnProfiles, image: image) + [
+    try render(cluster: cluster, profiles: [profile.spec] + addOnProfiles, image: image, isUploaded: isUploaded) + [
       secret(cluster: cluster.name, variables.mapValues { Data($0.utf8).base64EncodedString() })
     ]
   }
@@ -23,7 +25,8 @@ package enum AgentManifests {
   ///   - merged: the definition to write, if it is not the cluster's own.
   ///   - deleteData: layers that have left the profile, whose data may be deleted.
   static func render(
-    cluster: Cluster, profiles: [Profile.Spec], image: String, merged: ClusterResource.Spec? = nil,
+    cluster: Cluster, profiles: [Profile.Spec], image: String, isUploaded: Bool = false,
+    merged: ClusterResource.Spec? = nil,
     deleteData: [String] = []
   ) throws -> [String] {
     let builtIn = Profile.Variable.builtIn(cluster: cluster.name, network: cluster.spec.network)
@@ -37,7 +40,9 @@ package enum AgentManifests {
     return [
       customResourceDefinition, permissions,
       list(maps + [try definition(cluster, merged: merged, deleteData: deleteData)]),
-      program(cluster: cluster.name, replicas: min(2, cluster.spec.controlPlane.replicas), image: image),
+      program(
+        cluster: cluster.name, replicas: min(2, cluster.spec.controlPlane.replicas), image: image,
+        isUploaded: isUploaded),
     ]
   }
 

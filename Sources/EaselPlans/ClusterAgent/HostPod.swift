@@ -40,8 +40,8 @@ package enum HostPod {
     ]
   }
 
-  /// Stores standard input as the archive with the digest `$1`, if it is that.
-  package static let receiveImage = receive + "\nreceive \"$1\""
+  /// Stores standard input as the archive with the digest `$1`, if it is that, and imports it.
+  package static let receiveImage = receive + "\nreceive \"$1\"\nctr --namespace k8s.io images import \(folder)/$1"
 
   private static let receive = #"""
     receive() {

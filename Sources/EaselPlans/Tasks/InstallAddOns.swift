@@ -9,15 +9,19 @@ extension TaskDefinition<AgentInput, NoResult> {
   package static let installAddOns = TaskDefinition(
     .installAddOns, words: "install the add-ons of", impact: .none, isCancellable: true, timeLimitSeconds: 1800,
     simulation: Simulation((30, 20)), succeeded: Self.noteAgent)
+}
 
+extension TaskDefinition where Input == AgentInput {
   /// The cluster has the definition now, and reports by it.
-  static func noteAgent(_ task: FinishedTask<AgentInput, NoResult>, _ site: any StatusWriter) {
+  static func noteAgent(_ task: FinishedTask<AgentInput, Output>, _ site: any StatusWriter) {
     guard let agent = task.input?.agent, let definition = agent.definition else { return }
     site.updateCluster {
+      let uploadedImage = $0.status.agent?.uploadedImage
       $0.status.agent = Cluster.Agent(
         image: agent.image, profile: definition.cluster.profile, installedAt: task.endedAt,
         definition: ClusterResource.Spec(definition.cluster))
       $0.status.agent?.readsContent = definition.readsContent
+      $0.status.agent?.uploadedImage = uploadedImage
     }
   }
 }

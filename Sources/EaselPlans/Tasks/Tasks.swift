@@ -81,5 +81,6 @@ extension TaskType {
     TaskDefinition.pivotBack.type,
     TaskDefinition.deleteObjects.type,
     TaskDefinition.takeInventory.type,
+    TaskDefinition.deliverAgent.type,
   ]
 }

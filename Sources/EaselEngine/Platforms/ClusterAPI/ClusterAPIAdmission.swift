@@ -39,6 +39,10 @@ struct ClusterAPIAdmission: PlatformAdmission {
   func prepare(_ verb: Operation.Verb, on cluster: Cluster, about machine: Machine?, _ rules: IntentRules) throws
     -> Cluster
   {
+    if [.upgradeAgent].contains(verb), cluster.status.adopted != nil {
+      throw EaselError(
+        .refused, .adopted, "Easel did not create \(cluster.name), and installs nothing in it", advice: fallbackAdvice)
+    }
     guard [.deleteCluster, .renewCertificates, .replaceMachine].contains(verb) else { return cluster }
     try rules.requireNotPaused(cluster)
     if verb == .deleteCluster { return try rules.settleDeletion(of: cluster) }

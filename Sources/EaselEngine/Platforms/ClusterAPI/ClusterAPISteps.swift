@@ -44,6 +44,17 @@ extension WorkflowStep {
   static let pivot = task(
     "Pivot: the cluster takes over its machines", .task(.pivot, "moving the Cluster API objects into the cluster"))
 
+  static let deliverAgent = task(
+    "Start the cluster's agent",
+    .task(
+      .deliverAgent, "starting the cluster's agent", input: \.agentInput,
+      skip: .stage("nothing repairs the add-ons and no backup is taken until: easel upgrade agent")))
+
+  /// Not in a creation that an earlier release has brought further.
+  static let deliverFirstAgent = deliverAgent.only {
+    $0.hasAttempted(.deliverAgent) || $0.attempts(item: $0.cluster?.name ?? "", stage: "hand-over").isEmpty
+  }
+
   static let handOver = task(
     "Hand over the full definition",
     .apply("hand-over", "applying the definition", holdsPools: \.mustHoldPools) { try $0.objects() })
@@ -198,11 +209,11 @@ extension WorkflowStep {
 
   // MARK: Forms of steps
 
-  private static func task(_ title: String, _ stage: Stage) -> WorkflowStep {
+  static func task(_ title: String, _ stage: Stage) -> WorkflowStep {
     WorkflowStep(stage.name, title, items: { Item.cluster($0) }, [stage])
   }
 
-  private func only(_ condition: @escaping @Sendable (DecisionState) -> Bool) -> WorkflowStep {
+  func only(_ condition: @escaping @Sendable (DecisionState) -> Bool) -> WorkflowStep {
     let items = items
     return WorkflowStep(
       name, title, items: { condition($0) ? items($0) : [] }, lane: lane, expected: condition, stages)
@@ -211,7 +222,7 @@ extension WorkflowStep {
 
 extension Stage {
   /// A task about the cluster, through an API.
-  fileprivate static func task<Input>(
+  static func task<Input>(
     _ task: TaskDefinition<Input, some TaskData>, _ title: String, input: @escaping @Sendable (DecisionState) -> Input,
     skip: Skip = .no
   ) -> Stage {
@@ -222,7 +233,7 @@ extension Stage {
       act: { state, _ in state.cluster.map { .task(TaskRequest(task, input(state), on: .api(of: $0))) } ?? .done })
   }
 
-  fileprivate static func task(_ task: TaskDefinition<NoInput, some TaskData>, _ title: String, skip: Skip = .no)
+  static func task(_ task: TaskDefinition<NoInput, some TaskData>, _ title: String, skip: Skip = .no)
     -> Stage
   {
     .task(task, title, input: { _ in NoInput() }, skip: skip)

@@ -20,6 +20,7 @@ extension ClusterAPIPlatform {
       .installNetwork,
       .installProviders,
       .pivot,
+      .deliverFirstAgent,
       .handOver,
       .fullControlPlane,
       .workerPools,
@@ -100,10 +101,12 @@ extension ClusterAPIPlatform {
         $0.renamed($0.name) { !$0.replacedGroups.isEmpty }
       } + [.installLayers])
 
+  static let upgradeAgent = Workflow(.upgradeAgent, phase: { _ in .running }, steps: [.deliverAgent, .installLayers])
+
   static let workflows = [
     .cordonMachine, .uncordonMachine, .drainMachine, create, changeProfile, change(.scaleControlPlane, .scaling),
     change(.scalePool, .scaling),
     change(.changeCluster, .scaling),
-    change(.upgradeCluster, .upgrading), replaceMachine, renewCertificates, adopt, delete,
+    change(.upgradeCluster, .upgrading), replaceMachine, renewCertificates, adopt, delete, upgradeAgent,
   ]
 }

@@ -5,7 +5,8 @@ internal import EaselPlans
 /// How far the operation of a cluster in controller mode has come.
 extension DecisionState {
   var agentInput: AgentInput {
-    AgentInput(agent: addOns.isEmpty ? nil : agent(cluster?.spec.infrastructure?.values["agentImage"] ?? ""))
+    let image = cluster?.spec.infrastructure?.agentImage ?? cluster?.status.agent?.uploadedImage ?? ""
+    return AgentInput(agent: addOns.isEmpty && cluster?.status.pivotedAt == nil ? nil : agent(image))
   }
 
   /// Whether its objects can be on their way from one cluster to the other.

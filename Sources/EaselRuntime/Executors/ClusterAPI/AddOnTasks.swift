@@ -10,7 +10,7 @@ import EaselYAML
 
 /// The layers of a cluster's profile in controller mode.
 ///
-/// The cluster's agent installs them. It needs an image that the machines can fetch; where there is none, the engine does the agent's work
+/// The cluster's agent installs them. Before the pivot, and where no agent runs, the engine does the agent's work
 /// until the layers are healthy. Both follow the same definition in the cluster, and its lease says who works.
 extension SiteTask {
   static let installNetwork = controller(.installNetwork) { cluster, run, input in
@@ -27,8 +27,34 @@ extension SiteTask {
   ) async throws {
     guard let agent = input.agent, let definition = agent.definition else { return }
     let client = try KubeClient(controller.own())
+    let blueprint = try await writeDefinition(agent, definition, to: controller, run)
+    let wanted = definition.addOns.filter(isAwaited)
+    let needsDNS = controller.cluster.status.pivotedAt == nil
+    if try await client.runsAgent() { return try await follow(wanted, of: blueprint, needsDNS: needsDNS, client, run) }
     let helm = definition.addOns.contains { $0.chart != nil } ? try await helm(run) : nil
-    defer { withExtendedLifetime(helm) {} }
+    let kubeconfig = try controller.kubeconfigFile()
+    defer { withExtendedLifetime((helm, kubeconfig)) {} }
+    var worker = ClusterAgent(client, name: controller.cluster.name, identity: "easel-site-\(run.task.uid)") {
+      run.log($0)
+    }
+    worker.helmEnvironment = ["KUBECONFIG": kubeconfig.path]
+    worker.helmProgram = helm?.path
+    try await withThrowingTaskGroup(of: Void.self) { [worker] group in
+      group.addTask { try await worker.run() }
+      group.addTask {
+        try await follow(wanted, of: blueprint, needsDNS: needsDNS, client, run)
+      }
+      defer { group.cancelAll() }
+      try await group.next()
+    }
+  }
+
+  /// Applies all that the agent reads, and the agent itself if it has an image.
+  static func writeDefinition(
+    _ agent: ClusterAgentSpec, _ definition: ClusterAgentSpec.Definition, to controller: ControllerCluster,
+    _ run: SiteTaskRun
+  ) async throws -> Blueprint {
+    let client = try KubeClient(controller.own())
     let blueprint = try await controller.pinnedBlueprint(renews: false)
     try await CredentialConsumers(in: client) { run.log($0) }.write(
       controller.configuration(of: definition.addOns, blueprint))
@@ -49,27 +75,12 @@ extension SiteTask {
       }
     }
     try await Applying(client).apply(objects)
-    let wanted = definition.addOns.filter(isAwaited)
-    // Helm reads it as a file.
-    guard let kubeconfig = MemoryFile(Array((controller.ownKubeconfig?.text ?? "").utf8)) else { return }
-    var worker = ClusterAgent(client, name: controller.cluster.name, identity: "easel-site-\(run.task.uid)") {
-      run.log($0)
-    }
-    worker.helmEnvironment = ["KUBECONFIG": kubeconfig.path]
-    worker.helmProgram = helm?.path
-    try await withThrowingTaskGroup(of: Void.self) { [worker] group in
-      group.addTask { try await worker.run() }
-      group.addTask {
-        try await follow(wanted, of: blueprint, needsDNS: controller.cluster.status.pivotedAt == nil, client, run)
-      }
-      defer { group.cancelAll() }
-      try await group.next()
-    }
+    return blueprint
   }
 
   static func helm(_ run: SiteTaskRun) async throws -> TemporaryProgram { try await run.program { try $0.helm() } }
 
-  private static func manifests(
+  static func manifests(
     _ controller: ControllerCluster, _ agent: ClusterAgentSpec, _ definition: ClusterAgentSpec.Definition
   ) throws -> [KubeObject] {
     var cluster = controller.cluster
@@ -79,7 +90,8 @@ extension SiteTask {
       spec: definition.profile)
     let manifests = try AgentManifests.render(
       cluster: cluster, profile: profile, addOnProfiles: definition.addOnProfiles ?? [],
-      variables: controller.maskedValues, image: agent.image)
+      variables: controller.maskedValues, image: agent.image,
+      isUploaded: definition.cluster.infrastructure?.agentImage == nil)
     let objects = try manifests.flatMap { text in
       try YAMLReader.documents(bytes: Array(text.utf8), file: "the agent's manifests").flatMap { document in
         document.root.json.listed.map { KubeObject($0) }
@@ -93,9 +105,8 @@ extension SiteTask {
     _ layers: [Profile.Layer], of cluster: Blueprint, needsDNS: Bool, _ client: KubeClient, _ run: SiteTaskRun
   ) async throws {
     let kind = KubeKind(ClusterResource.apiVersion, ClusterResource.kind)
-    let end = ContinuousClock.now + .seconds(run.task.spec.timeLimitSeconds)
-    var last = ""
-    while true {
+    let advice: Advice = "see the pods with: \(easel: "kubeconfig \(cluster.name)"), then kubectl get pods -A"
+    try await run.wait(seconds: run.task.spec.timeLimitSeconds, advice: advice) {
       let resource = try await client.get(kind, cluster.name, in: ClusterResource.namespace)
       // What it reports of an earlier definition does not count.
       let isCurrent = resource.status.observedGeneration == resource.metadata.generation
@@ -112,16 +123,7 @@ extension SiteTask {
       if left.isEmpty, needsDNS, let problem = await ComponentHealth(of: client, after: nil).dns?.problem {
         left = [problem]
       }
-      if left.isEmpty { return }
-      let message = left.joined(separator: "; ")
-      if message != last { run.show(message) }
-      last = message
-      guard ContinuousClock.now < end else {
-        throw EaselError(
-          .failed, .notHealthy, message,
-          advice: "see the pods with: \(easel: "kubeconfig \(cluster.name)"), then kubectl get pods -A")
-      }
-      try await Task.sleep(for: .seconds(2))
+      return left.isEmpty ? nil : left.joined(separator: "; ")
     }
   }
 }

@@ -22,6 +22,7 @@ extension SiteTask {
     .installAddOns,
     .deleteObjects,
     .takeInventory,
+    .deliverAgent,
     .cordon,
     .uncordon,
     .drain,
@@ -76,6 +77,7 @@ extension SiteTask {
     // The identity among them names the Secret.
     let secret = [try cluster.credentialsSecret(try cluster.blueprint())].compactMap(\.self)
     guard let definition else { return try await objects.update(secret) }
+    if try await cluster.isAppliedByAgent(run) { return run.log("the cluster's agent has applied the definition") }
     let blueprint = try await cluster.pinnedBlueprint(renews: false)
     guard try await announce(blueprint, to: cluster, run) else { return }
     // The engine does not know a pinned thumbprint.
@@ -96,7 +98,7 @@ extension SiteTask {
       let resource = try await AppliedDefinition.resource(of: blueprint.name, in: own)
     else { return true }
     let operation = try run.operation()
-    if let applied = try? AppliedDefinition(of: resource), applied.isFromAgent,
+    if let applied = try? AppliedDefinition(of: resource), applied.isFromAgent, operation?.spec.verb != .createCluster,
       ![blueprint.spec, operation?.spec.before].contains(where: {
         $0 != nil && $0?.withMachines(of: .init(applied.spec)) == $0
       })
