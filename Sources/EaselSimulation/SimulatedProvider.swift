@@ -230,6 +230,9 @@ extension SimulatedWorld {
         provider.agent = agent
       }
     case .deliverAgent: outcome.facts = TaskValue(DeliveryResult(image: Self.agentImage))
+    case .saveSnapshot:
+      outcome.facts = TaskValue(
+        BackupResult(backup: BackupResult.name(for: cluster.name, at: now), backupBytes: Quoted(24 << 20)))
     case .deleteMachine: provider.replace(task.spec.item, at: now, seed: seed)
     case .cordon: provider.cordoned = (provider.cordoned ?? []).union([task.spec.item])
     case .uncordon: provider.cordoned?.remove(task.spec.item)

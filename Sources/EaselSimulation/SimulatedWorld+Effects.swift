@@ -89,8 +89,8 @@ extension SimulatedWorld {
         return .failure(
           TaskFailure("BackupIncomplete", "missing or damaged: /etc/kubernetes/pki/ca.key", retryable: false))
       }
-      let second = time.description.prefix(19).filter { !"-:".contains($0) }
-      outcome.facts = TaskValue(BackupResult(backup: "\(second)Z-\(task.item)", backupBytes: Quoted(24 << 20)))
+      outcome.facts = TaskValue(
+        BackupResult(backup: BackupResult.name(for: task.item, at: time), backupBytes: Quoted(24 << 20)))
     case .renewCertificates:
       guard var cluster = task.cluster.flatMap({ clusters[$0] }) else { break }
       cluster.certificatesEnd = time.adding(seconds: 365 * 86_400)

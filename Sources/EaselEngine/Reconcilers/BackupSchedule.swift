@@ -33,7 +33,7 @@ struct BackupSchedule {
 
   /// The control plane to try next, if the backup has failed on another one and none has succeeded since.
   static func fallback(in state: DecisionState) -> Machine? {
-    guard let last = state.lastTask(of: name), last.status.state == .failed,
+    guard let last = state.lastTask(of: name), last.status.state == .failed, last.spec.target.host != nil,
       last.status.finishedAt ?? .zero > state.cluster?.status.backedUpAt ?? .zero
     else { return nil }
     return state.backupSource(after: last)

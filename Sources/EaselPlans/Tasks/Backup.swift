@@ -4,6 +4,8 @@ package import EaselModel
 extension TaskVerb {
   /// Save a snapshot of etcd and the PKI on the control-plane host.
   package static let backup = TaskVerb("backup")
+  /// The same in controller mode, through the cluster's API.
+  package static let saveSnapshot = TaskVerb("save-snapshot")
 }
 
 /// Its fields are nil in the tasks of earlier releases.
@@ -29,6 +31,10 @@ package struct BackupResult: TaskData {
     (self.backup, self.backupBytes) = (backup, backupBytes)
   }
 
+  package static func name(for cluster: String, at time: Timestamp) -> String {
+    "\(time.description.prefix(19).filter { !"-:".contains($0) })Z-\(cluster)"
+  }
+
   /// Deletes the host's copy, if the site has rejected it.
   package func discardPlan() throws -> HostPlan {
     try HostPlan(
@@ -43,28 +49,36 @@ extension TaskDefinition<BackupInput, BackupResult> {
     simulation: Simulation((5, 2)),
     plan: Plan(title: { context, _ in "back up \(context.clusterName) on \(context.here)" }, steps: { $0.backup($1) }),
     read: { try $0.noteBackup() },
-    succeeded: { task, status in
-      let hasQuorum = task.input?.requiresQuorum != false
-      var version: KubernetesVersion?
-      status.updateCluster {
-        // The context has the version of the spec, which an upgrade has already raised.
-        version = $0.status.kubernetesVersion
-        if hasQuorum { ($0.status.backedUpAt, $0.status.backedUpVersion) = (task.endedAt, version) }
-      }
-      // Where the copy has not left the host, there is no size.
-      guard let cluster = task.context?.clusterName, let name = task.result?.backup,
-        let size = task.result?.backupBytes?.value
-      else { return }
-      var spec = Backup.Spec(cluster: cluster, takenAt: task.endedAt)
-      (spec.clusterUID, spec.kubernetesVersion) = (task.context?.clusterUID, version)
-      var backup = Backup(
-        metadata: Metadata(name: name, uid: UID("backup-\(name)"), createdAt: task.endedAt), spec: spec,
-        status: .init(sizeBytes: size))
-      backup.status.verified = hasQuorum
-      status.add(backup)
-      guard !hasQuorum else { return }
-      status.event(
-        "BackupWithoutQuorum",
-        "backup \(name) was taken without a quorum and may lack the newest data; it is not the default of a restore")
-    })
+    succeeded: Self.noteBackup)
+
+  package static let saveSnapshot = TaskDefinition(
+    .saveSnapshot, words: "save etcd and keys of", impact: .none, timeLimitSeconds: 900,
+    simulation: Simulation((5, 2)), succeeded: Self.noteBackup)
+
+  private static func noteBackup(_ task: FinishedTask<BackupInput, BackupResult>, _ status: any StatusWriter) {
+    let hasQuorum = task.input?.requiresQuorum != false
+    var version: KubernetesVersion?
+    var owner = (name: task.context?.clusterName, uid: task.context?.clusterUID)
+    status.updateCluster {
+      owner = ($0.name, $0.uid)
+      // The context has the version of the spec, which an upgrade has already raised.
+      version = $0.status.kubernetesVersion
+      if hasQuorum { ($0.status.backedUpAt, $0.status.backedUpVersion) = (task.endedAt, version) }
+    }
+    // Where the copy has not left the host, there is no size.
+    guard let cluster = owner.name, let name = task.result?.backup,
+      let size = task.result?.backupBytes?.value
+    else { return }
+    var spec = Backup.Spec(cluster: cluster, takenAt: task.endedAt)
+    (spec.clusterUID, spec.kubernetesVersion) = (owner.uid, version)
+    var backup = Backup(
+      metadata: Metadata(name: name, uid: UID("backup-\(name)"), createdAt: task.endedAt), spec: spec,
+      status: .init(sizeBytes: size))
+    backup.status.verified = hasQuorum
+    status.add(backup)
+    guard !hasQuorum else { return }
+    status.event(
+      "BackupWithoutQuorum",
+      "backup \(name) was taken without a quorum and may lack the newest data; it is not the default of a restore")
+  }
 }

@@ -81,6 +81,7 @@ extension TaskType {
     TaskDefinition.pivotBack.type,
     TaskDefinition.deleteObjects.type,
     TaskDefinition.takeInventory.type,
+    TaskDefinition.saveSnapshot.type,
     TaskDefinition.deliverAgent.type,
   ]
 }

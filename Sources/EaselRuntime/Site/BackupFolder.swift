@@ -22,12 +22,20 @@ package struct BackupFolder: Sendable {
   ///
   /// - Returns: its size in bytes.
   func take(_ name: String, from client: AgentClient, fence: Fence) async throws -> Int64 {
+    try await take(name) { file, path in _ = try await FilePull(client, fence: fence).pull("\(name)/\(file)", to: path)
+    }
+  }
+
+  /// - Parameter fetch: writes one of its files to a path.
+  func take(_ name: String, _ fetch: (_ file: String, _ path: String) async throws -> Void) async throws -> Int64 {
     mkdir(folder, 0o700)
     mkdir("\(folder)/\(name)", 0o700)
     var size: Int64 = 0
     for file in Self.files {
       let path = "\(folder)/\(name)/\(file)"
-      size += try await FilePull(client, fence: fence).pull("\(name)/\(file)", to: path).size
+      try await fetch(file, path)
+      var status = stat()
+      if stat(path, &status) == 0 { size += Int64(status.st_size) }
       try SealedCopy.seal(path, in: directory.path)
     }
     return size

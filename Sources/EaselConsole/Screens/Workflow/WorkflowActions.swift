@@ -35,7 +35,9 @@ enum WorkflowActions {
       return [.say(tr("not yet in \(Words.word(cluster.spec.mode)) mode"), isProblem: true)]
     }
 
-    let screen = WorkflowScreen(title: title, form: Form(command.arguments.compactMap { field($0, cluster, site) })) {
+    // In controller mode, no machine can be chosen.
+    let arguments = command.arguments.filter { cluster.spec.has(.hosts) || $0.kind == .backup }
+    let screen = WorkflowScreen(title: title, form: Form(arguments.compactMap { field($0, cluster, site) })) {
       arguments in
       PlanScreen(
         .run(verb, cluster: cluster.name, machine: machine, arguments: arguments), title: title,

@@ -39,9 +39,14 @@ struct ClusterAPIAdmission: PlatformAdmission {
   func prepare(_ verb: Operation.Verb, on cluster: Cluster, about machine: Machine?, _ rules: IntentRules) throws
     -> Cluster
   {
-    if [.upgradeAgent].contains(verb), cluster.status.adopted != nil {
+    if [.upgradeAgent, .backupCluster].contains(verb), cluster.status.adopted != nil {
       throw EaselError(
         .refused, .adopted, "Easel did not create \(cluster.name), and installs nothing in it", advice: fallbackAdvice)
+    }
+    if verb == .backupCluster, !cluster.hasHostPods {
+      throw EaselError(
+        .refused, .agentMissing, "a backup of \(cluster.name) needs the pods that come with the cluster's agent",
+        advice: "install them: \(easel: "upgrade agent \(cluster.name)")")
     }
     guard [.deleteCluster, .renewCertificates, .replaceMachine].contains(verb) else { return cluster }
     try rules.requireNotPaused(cluster)

@@ -25,8 +25,10 @@ struct ClusterAPIPlatform: Platform {
   }
 
   func distribution(for profile: Profile?) -> (any Distribution)? { nil }
-  /// The site has no access to these machines.
-  func backup(in state: DecisionState) -> TaskRequest? { nil }
+  func backup(in state: DecisionState) -> TaskRequest? {
+    guard let cluster = state.cluster, cluster.hasHostPods else { return nil }
+    return TaskRequest(.saveSnapshot, BackupInput(members: [], requiresQuorum: true), on: .api(of: cluster))
+  }
 
   /// Cluster API goes on without an operation: what is under way is followed to its end.
   func reconcile(_ state: DecisionState) {
@@ -37,10 +39,14 @@ struct ClusterAPIPlatform: Platform {
     }
     ManagedConditions.reconcile(state)
     state.updateCluster {
-      guard $0.status.initializedAt != nil else { return }
+      guard !$0.hasHostPods else {
+        return $0.status.conditions.removeAll { $0.type == "BackedUp" && $0.reason == "NotSupported" }
+      }
+      guard $0.status.initializedAt != nil, state.operation?.status.phase.isFinal ?? true else { return }
+      let advice = $0.status.adopted == nil ? "run easel upgrade agent \($0.name)" : "back up etcd yourself"
       $0.status.conditions.set(
         "BackedUp", .no, reason: "NotSupported",
-        message: "the site cannot log in to these machines: back up etcd yourself", at: state.now)
+        message: "the site cannot log in to these machines: \(advice)", at: state.now)
     }
     guard state.operation?.status.phase.isFinal ?? true else { return }
     // What was seen before an operation changed something is old.
@@ -50,6 +56,10 @@ struct ClusterAPIPlatform: Platform {
     let machines = state.cluster?.status.observed?.machines ?? []
     if machines.contains(where: { $0.phase != .running || !$0.isUpToDate }) { state.recheck() }
   }
+}
+
+extension Cluster {
+  var hasHostPods: Bool { status.agent?.uploadedImage != nil }
 }
 
 extension TaskPlacement {

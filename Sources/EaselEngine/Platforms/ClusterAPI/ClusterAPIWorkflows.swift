@@ -107,6 +107,6 @@ extension ClusterAPIPlatform {
     .cordonMachine, .uncordonMachine, .drainMachine, create, changeProfile, change(.scaleControlPlane, .scaling),
     change(.scalePool, .scaling),
     change(.changeCluster, .scaling),
-    change(.upgradeCluster, .upgrading), replaceMachine, renewCertificates, adopt, delete, upgradeAgent,
+    change(.upgradeCluster, .upgrading), replaceMachine, renewCertificates, adopt, delete, upgradeAgent, backupCluster,
   ]
 }

@@ -23,6 +23,7 @@ extension SiteTask {
     .deleteObjects,
     .takeInventory,
     .deliverAgent,
+    .saveSnapshot,
     .cordon,
     .uncordon,
     .drain,
