@@ -34,6 +34,7 @@ package struct Environment: Sendable {
   let endpointDiesWithMachine: @Sendable (Blueprint) -> Bool
   let preflight: @Sendable (inout Preflight) throws -> Void
   package let leftovers: Leftovers?
+  package let machineQueries: MachineQueries
   let infrastructure: @Sendable (Blueprint) -> Infrastructure
 
   init(
@@ -42,13 +43,13 @@ package struct Environment: Sendable {
     rules: (@Sendable (Blueprint) -> [EaselError])? = nil,
     endpointDiesWithMachine: (@Sendable (Blueprint) -> Bool)? = nil,
     preflight: (@Sendable (inout Preflight) throws -> Void)? = nil,
-    leftovers: Leftovers? = nil,
+    leftovers: Leftovers? = nil, machineQueries: MachineQueries = MachineQueries(),
     infrastructure: @escaping @Sendable (Blueprint) -> Infrastructure
   ) {
     (self.name, self.title, self.provider, self.fields) = (name, title, provider, fields + Field.everywhere)
     (self.accountFields, self.credentials, self.cloudProvider) = (accountFields, credentials, cloudProvider)
     (self.notes, self.infrastructure) = (notes, infrastructure)
-    (self.addOns, self.leftovers) = (addOns, leftovers)
+    (self.addOns, self.leftovers, self.machineQueries) = (addOns, leftovers, machineQueries)
     self.rules = rules ?? { @Sendable _ in [] }
     self.endpointDiesWithMachine = endpointDiesWithMachine ?? { @Sendable _ in false }
     self.preflight = preflight ?? { @Sendable _ in }

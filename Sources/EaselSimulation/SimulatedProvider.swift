@@ -236,7 +236,7 @@ extension SimulatedWorld {
     case .deleteMachine: provider.replace(task.spec.item, at: now, seed: seed)
     case .cordon: provider.cordoned = (provider.cordoned ?? []).union([task.spec.item])
     case .uncordon: provider.cordoned?.remove(task.spec.item)
-    case .deleteObjects:
+    case .deleteObjects, .reclaimMachines:
       provider.machines = []
       outcome.cluster = provider.observation(at: now)
     case .takeInventory:

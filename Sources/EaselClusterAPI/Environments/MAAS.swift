@@ -33,7 +33,7 @@ extension Environment {
       "This machine and the management cluster must resolve names in MAAS's DNS domain.",
       "MAAS's provider verifies no certificate: the field ca protects only Easel's own requests.",
       "Upgrades, and the yearly renewal of the control planes' certificates, need a spare machine in MAAS.",
-    ], addOns: [CloudAddOn("calico")], preflight: MAASAPI.preflight
+    ], addOns: [CloudAddOn("calico")], preflight: MAASAPI.preflight, machineQueries: MAASAPI.machineQueries
   ) { cluster in
     let machine: JSON = [
       "image": .string(cluster.image("image")), "minCPU": cluster.number("cpus"),

@@ -13,6 +13,13 @@ enum MAASAPI {
     Choices.Item.images(try maas.names("boot-resources/?type=uploaded"))
   }
 
+  static let machineQueries = MachineQueries(
+    deployment: { maas, id in try maas.events(of: id[0]).first { $0.type == "Deploying" }?.id.text ?? "" },
+    bootLog: { maas, id in
+      try maas.events(of: id[0]).prefix { $0.type != "Deploying" }.reversed()
+        .map { "\($0.type.string ?? ""): \($0["description"].string ?? "")\n" }.joined()
+    })
+
   @Sendable static func permissions(_ maas: Inquiry) throws -> Permissions {
     try maas.call("users/?op=whoami").is_superuser.bool.map {
       .missing($0 ? [] : ["an administrator's, for DNS records"])
@@ -65,6 +72,11 @@ enum MAASAPI {
 
 extension Inquiry {
   fileprivate func names(_ path: String) throws -> [String] { try call(path).array?.compactMap(\.name.string) ?? [] }
+
+  /// The newest first.
+  fileprivate func events(of machine: String) throws -> [JSON] {
+    try call("events/?op=query&limit=1000&id=\(machine)").events.array ?? []
+  }
 
   fileprivate func call(_ path: String) throws -> JSON {
     let key = (credentials["apiKey"] ?? "").split(separator: ":", omittingEmptySubsequences: false)

@@ -11,8 +11,10 @@ extension ClusterMove {
     } catch let error as EaselError where error.is(.alreadyExists) {}
     var uids: [String: String] = [:]
     // Owners first: what they own names their UIDs.
+    // What others use there already stays as it is, and its controller writes its status.
     for wave in objects.shared {
-      let copies = try await inParallel(wave) { [uids] in try await share($0.copy(owners: uids)) }
+      let copies = try await inParallel(wave) { [uids] in try await target.client.createIfMissing($0.copy(owners: uids))
+      }
       for (object, copy) in zip(wave, copies) { uids[object.uid] = copy.uid }
     }
     let (paused, active) = objects.wavesByPause
@@ -22,16 +24,9 @@ extension ClusterMove {
         let copies = try await inParallel(wave) { [uids] in try await create($0.copy(owners: uids)) }
         for (object, copy) in zip(wave, copies) { uids[object.uid] = copy.uid }
       }
-      _ = try await inParallel(waves.joined().filter { $0.status != .null }) { try await copyStatus(of: $0) }
+      _ = try await inParallel(waves.joined().filter { $0.status != .null }) { try await target.copyStatus(of: $0) }
     }
     return uids
-  }
-
-  /// - Returns: the object of that name that others use there, if there is one. Its controller writes its status.
-  private func share(_ copy: KubeObject) async throws -> KubeObject {
-    do { return try await target.client.create(copy, isRepeatable: true) } catch let error as EaselError
-      where error.is(.alreadyExists)
-    { return try await target.client.get(copy.kind, copy.name, in: copy.namespace) }
   }
 
   private func create(_ copy: KubeObject) async throws -> KubeObject {
@@ -43,12 +38,6 @@ extension ClusterMove {
       guard found.isCopy(copy) else { throw error }
       return found
     }
-  }
-
-  private func copyStatus(of object: KubeObject) async throws {
-    guard target.kinds.first(where: { $0.serves(object.kind) })?.hasStatus == true else { return }
-    try await target.client.patch(
-      object.kind, object.name, in: namespace, below: "status", ["status": object.copiedStatus])
   }
 
   /// Copies who owns which fields. Controllers that apply objects could no longer remove fields that someone else owns. The server takes
@@ -78,6 +67,25 @@ extension ClusterMove {
     EaselError(
       .failed, .copiesLost, "someone has deleted \(what) of \(name) on \(target.name) during the move",
       advice: "nothing more is deleted on \(source.name)")
+  }
+}
+
+extension KubeClient {
+  /// - Returns: the object of that name, if there is one.
+  func createIfMissing(_ object: KubeObject) async throws -> KubeObject {
+    do { return try await create(object, isRepeatable: true) } catch let error as EaselError
+      where error.is(.alreadyExists)
+    {
+      return try await get(object.kind, object.name, in: object.namespace)
+    }
+  }
+}
+
+extension ManagementCluster {
+  func copyStatus(of object: KubeObject) async throws {
+    guard kinds.first(where: { $0.serves(object.kind) })?.hasStatus == true else { return }
+    try await client.patch(
+      object.kind, object.name, in: object.namespace, below: "status", ["status": object.copiedStatus])
   }
 }
 

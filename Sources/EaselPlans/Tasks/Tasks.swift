@@ -81,6 +81,8 @@ extension TaskType {
     TaskDefinition.pivotBack.type,
     TaskDefinition.deleteObjects.type,
     TaskDefinition.takeInventory.type,
+    TaskDefinition.saveObjects.type,
+    TaskDefinition.reclaimMachines.type,
     TaskDefinition.saveSnapshot.type,
     TaskDefinition.deliverAgent.type,
   ]

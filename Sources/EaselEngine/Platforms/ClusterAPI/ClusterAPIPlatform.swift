@@ -36,6 +36,7 @@ struct ClusterAPIPlatform: Platform {
     if state.site.restoredFrom == nil {
       AccountCredentials.reconcile(state)
       ControlPlaneProtection.reconcile(state)
+      ObjectCopySchedule.reconcile(state)
     }
     ManagedConditions.reconcile(state)
     state.updateCluster {

@@ -125,7 +125,9 @@ extension WorkflowStep {
     "Check that the deletion can finish",
     .task(
       .checkDeletion, "checking the account and the management cluster",
-      skip: .stage("volumes may be deleted although the machines cannot be"))
+      skip: .stage(
+        "volumes may be deleted although the machines cannot be; of a cluster that is down, the machines go and the volumes stay"
+      ))
   ).only { state in
     // Not in a deletion that an earlier release has begun.
     state.hasAttempted(.checkDeletion)
@@ -137,14 +139,25 @@ extension WorkflowStep {
     .task(
       .releaseResources, "deleting load balancers and volumes",
       skip: .stage("what pods have asked the environment for stays there and costs money"))
-  ).only { $0.cluster?.status.initializedAt != nil }
+  ).only { $0.cluster?.status.initializedAt != nil && !$0.isGivenUp }
 
   static let pivotBack = task(
     "Pivot back: the management cluster takes over the machines",
     .task(
       .pivotBack, "moving the Cluster API objects out of the cluster",
+      skip: .stage("the machines are deleted by the site's copy of the objects; newer ones stay in the environment"))
+  ).only { !$0.isGivenUp && ($0.cluster?.status.pivotedAt != nil || !$0.recorded("pivot-back").isEmpty) }
+
+  /// Without a pivot back.
+  static let deleteByCopy = task(
+    "Delete the machines by the site's copy of the objects",
+    .task(
+      .reclaimMachines, "deleting the machines",
       skip: .stage("the machines stay in the environment, where you must delete them"))
-  ).only { $0.cluster?.status.pivotedAt != nil || !$0.recorded("pivot-back").isEmpty }
+  ).only { state in
+    state.isGivenUp
+      || state.cluster?.status.adopted == nil && state.cluster?.status.pivotedAt != nil && state.hasSkipped(.pivotBack)
+  }
 
   static let deleteObjects = WorkflowStep(
     "delete-objects", "Delete the machines and everything that belongs to them", items: { Item.cluster($0) },

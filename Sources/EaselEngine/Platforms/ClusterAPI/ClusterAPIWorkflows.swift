@@ -74,6 +74,7 @@ extension ClusterAPIPlatform {
       .checkDeletion,
       .pivotBack,
       .releaseResources,
+      .deleteByCopy,
       .deleteObjects,
       .takeInventory,
       .forgetCluster,

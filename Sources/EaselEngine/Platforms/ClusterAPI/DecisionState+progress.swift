@@ -21,6 +21,20 @@ extension DecisionState {
     hasAttempted(verb) && !succeeded(item: cluster?.name ?? "", stage: verb.rawValue)
   }
 
+  func hasSkipped(_ verb: TaskVerb) -> Bool {
+    (operation?.spec.controls ?? []).contains {
+      if case .skip(let name, _, _) = $0 { name.hasSuffix("/\(verb.rawValue)") } else { false }
+    }
+  }
+
+  /// Whether the operator lets a deletion go on although the cluster does not respond.
+  var isGivenUp: Bool {
+    guard let cluster, cluster.status.adopted == nil else { return false }
+    return hasAttempted(.reclaimMachines)
+      || cluster.status.pivotedAt != nil && cluster.status.observed?.apiHealthy == false && hasSkipped(.checkDeletion)
+        && !hasAttempted(.pivotBack)
+  }
+
   /// False for a creation that has stopped at its checks.
   var mayHaveObjects: Bool {
     operation?.spec.verb != .createCluster
@@ -31,7 +45,7 @@ extension DecisionState {
   var isUnfinished: Bool {
     guard let operation, let cluster else { return false }
     return operation.spec.verb == .createCluster && cluster.status.pivotedAt == nil
-      || hasAttempted(.deleteObjects)
+      || hasAttempted(.deleteObjects) || operation.spec.verb == .deleteCluster && hasAttempted(.reclaimMachines)
   }
 
   /// What an abort returns to. A version that machines have already stays: Kubernetes cannot be downgraded. A cluster that is new

@@ -24,6 +24,8 @@ extension SiteTask {
     .takeInventory,
     .deliverAgent,
     .saveSnapshot,
+    .saveObjects,
+    .reclaimMachines,
     .cordon,
     .uncordon,
     .drain,

@@ -29,6 +29,14 @@ extension SiteTask {
       return try await cluster.requireWorkingProviders(
         on: ManagementCluster(try cluster.management(), name: "the management cluster"))
     }
+    do { _ = try await KubeClient(cluster.own()).get(.namespace, "kube-system") } catch let error as EaselError
+      where error.isPassing
+    {
+      let hasCopy = cluster.cluster.status.adopted == nil
+      throw DurableTask.Failure(
+        code: error.code, message: error.message + (hasCopy ? "; if the cluster is gone for good, skip this step" : ""),
+        retryable: true)
+    }
     let move = try await cluster.move(isBack: true)
     try await cluster.requireWorkingProviders(on: move.target)
     if let refusal = try await move.plan().refusal { throw refusal }

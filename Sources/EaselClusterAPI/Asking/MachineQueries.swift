@@ -1,0 +1,33 @@
+internal import EaselModel
+
+/// What an environment is asked about one machine. Each query gets the parts of the machine's provider ID, last first, and blocks.
+package struct MachineQueries: Sendable {
+  typealias Query = @Sendable (Inquiry, _ id: [String]) throws -> String
+
+  /// Tells one use of a machine from the next; nil where no provider ID is used twice.
+  var deployment: Query?
+  /// What the machine has printed while it started; nil where the environment does not give it.
+  var bootLog: Query?
+
+  package func deployment(of providerID: String, _ api: Inquiry) throws -> String? {
+    try ask(deployment, providerID, api)
+  }
+
+  /// The line of its boot log that says best why it has not joined.
+  package func bootError(of providerID: String, _ api: Inquiry) throws -> String? {
+    let lines = (try ask(bootLog, providerID, api) ?? "").split(whereSeparator: \.isNewline)
+    // kubeadm's own messages, then the shell's, then those of cloud-init and MAAS.
+    return ["[ERROR ", "error execution phase", ": not found", "Failed to run module", "Marking node failed"].lazy
+      .compactMap { mark in
+        lines.last { $0.contains(mark) }
+      }.first.map { String($0.filter { $0.asciiValue ?? 32 >= 32 }.suffix(400)) }
+  }
+
+  private func ask(_ query: Query?, _ providerID: String, _ api: Inquiry) throws -> String? {
+    let parts = providerID.split(separator: "/").reversed().map { String($0).percentEncoded }
+    guard parts.count > 1 else { return nil }
+    do { return try query?(api, parts) } catch let refusal as Inquiry.Refusal {
+      throw EaselError(.refused, .notListed, "the environment does not answer about \(providerID) (\(refusal.words))")
+    }
+  }
+}
