@@ -36,7 +36,9 @@ extension Preview {
   /// Says so if no machine of the cluster, or none of a pool, is left afterwards.
   static func replacements(_ operation: Operation, from site: SiteSnapshot, to after: SiteSnapshot) -> [String] {
     let uid = operation.spec.target.uid
-    guard after.clusters.first(uid)?.spec.has(.clusterAPI) == true, operation.spec.verb != .replaceMachine else {
+    guard after.clusters.first(uid)?.spec.has(.clusterAPI) == true,
+      ![.replaceMachine, .restoreCluster].contains(operation.spec.verb)
+    else {
       return []
     }
     let new = after.machines.filter { $0.spec.cluster.uid == uid }

@@ -42,7 +42,8 @@ extension Preview {
   }
 
   static func spareMachineWarnings(_ plan: PlanPreview, _ operation: Operation, in site: SiteSnapshot) -> [String] {
-    guard operation.spec.verb != .replaceMachine, plan.machineChanges.contains(where: { $0.action == .replace }),
+    guard ![.replaceMachine, .restoreCluster].contains(operation.spec.verb),
+      plan.machineChanges.contains(where: { $0.action == .replace }),
       let cluster = site.clusters.first(operation.spec.target.uid), let blueprint = Blueprint(of: cluster, in: site),
       blueprint.needsSpareMachine
     else { return [] }

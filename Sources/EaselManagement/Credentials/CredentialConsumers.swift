@@ -43,9 +43,9 @@ package struct CredentialConsumers: Sendable {
   /// Writes the configuration of add-ons, and restarts their pods.
   ///
   /// - Throws: `NotManaged`, after the rest is done, if somebody else's object may have old credentials.
-  package func update(_ configuration: [JSON]) async throws {
+  package func update(_ configuration: [JSON], waits: Bool = true) async throws {
     let (written, stale) = try await write(configuration)
-    try await restart(usersOf: written)
+    try await restart(usersOf: written, waits: waits)
     guard let object = stale.first else { return }
     // A condition shows only the message.
     throw EaselError(
@@ -55,7 +55,7 @@ package struct CredentialConsumers: Sendable {
   }
 
   /// Replaces the pods that use these objects, once for each version of them, and waits until the new ones are ready.
-  private func restart(usersOf objects: [KubeObject]) async throws {
+  private func restart(usersOf objects: [KubeObject], waits: Bool = true) async throws {
     var workloads: [KubeObject] = []
     for namespace in Set(objects.compactMap(\.namespace)).sorted() {
       let own = objects.filter { $0.namespace == namespace }
@@ -67,6 +67,7 @@ package struct CredentialConsumers: Sendable {
         }
       }
     }
+    guard waits else { return }
     try await ProgressWait(limit: 600, advice: "see its pods with: kubectl get pods -A", report: report).wait {
       for workload in workloads {
         if let reason = try await client.find(workload.kind, workload.name, in: workload.namespace)?.waitingReason {

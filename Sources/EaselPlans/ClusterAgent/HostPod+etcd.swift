@@ -24,4 +24,41 @@ extension HostPod {
     """#,
     "pki.tar": "tar -C /etc/kubernetes -cf - pki",
   ]
+
+  /// Replaces the etcd of the new and only control plane of the cluster `$1` by the snapshot on standard input.
+  ///
+  /// The snapshot first loses all that describes the former machines. With its own Cluster API objects, the cluster would delete the
+  /// new machine, or its network. The last command ends every container, so it runs outside of this pod.
+  package static let restoreSnapshot = #"""
+    test ! -e /run/easel-restored || exec cat >/dev/null
+    \#(etcd)
+    work=$data/easel peer=$(flag initial-advertise-peer-urls) socket=unix://restored:0
+    pkill -f "^[^ ]*etcd .*--data-dir=$work/" || true
+    rm -rf "$work" && mkdir "$work" && cat >"$work/etcd.db"
+    tool=etcdutl && $inside etcdutl version || tool=etcdctl
+    $inside $tool snapshot restore "$work/etcd.db" --data-dir="$work/data" --name="$(flag name)" --initial-cluster="$(flag name)=$peer" \
+      --initial-advertise-peer-urls="$peer" --bump-revision=1000000000 --mark-compacted
+    $inside etcd --data-dir="$work/data" --listen-client-urls=$socket --advertise-client-urls=$socket --listen-peer-urls=unix://peer:0 \
+      --quota-backend-bytes=-1 >"$work/log" 2>&1 &
+    trap 'kill $! 2>/dev/null || true' EXIT
+    restored() { $inside etcdctl --endpoints=$socket --dial-timeout=60s --command-timeout=120s "$@"; }
+    for kind in minions csinodes pods leases masterleases volumeattachments; do restored del --prefix /registry/$kind/; done
+    keys=$(restored get --prefix --keys-only /registry/)
+    label=$(printf 'cluster-name(":"%s"|\\x12\\x%02x%s)' "$1" ${#1} "$1")
+    for key in $(echo "$keys" | grep -E '^/registry/(secrets|configmaps|[^/]*(cluster.x-k8s.io|azure.com|k-orc.cloud)/[^/]+)/default/'); do
+      restored get "$key" >"$work/value"
+      ! LC_ALL=C grep -qzaP "$label|Cluster\",\"name\":\"$1\"|^/registry/secrets/default/$1-(ca|etcd|proxy|sa|kubeconfig|credentials)\nk8s:enc:" "$work/value" || restored del "$key"
+    done
+    for key in $(live get --prefix --keys-only /registry/minions/) /registry/configmaps/kube-system/kubeadm-config; do
+      live get --print-value-only "$key" | head -c -1 | restored put "$key"
+    done
+    kill $! && wait
+    systemd-run --on-active=2 --timer-property=AccuracySec=100ms --setenv=PATH="$PATH" --working-directory="$data" sh -c "
+      systemctl stop kubelet
+      ctr --namespace k8s.io tasks list --quiet | xargs -n 1 ctr --namespace k8s.io tasks kill --all --signal KILL
+      while test -e /proc/$pid; do sleep 0.2; done
+      rm -rf member && mv easel/data/member . && rm -rf easel
+      systemctl start kubelet"
+    touch /run/easel-restored
+    """#
 }

@@ -48,14 +48,15 @@ struct ClusterAPIAdmission: PlatformAdmission {
         .refused, .agentMissing, "a backup of \(cluster.name) needs the pods that come with the cluster's agent",
         advice: "install them: \(easel: "upgrade agent \(cluster.name)")")
     }
-    guard [.deleteCluster, .renewCertificates, .replaceMachine].contains(verb) else { return cluster }
+    guard [.deleteCluster, .renewCertificates, .replaceMachine, .restoreCluster].contains(verb) else { return cluster }
     try rules.requireNotPaused(cluster)
     if verb == .deleteCluster { return try rules.settleDeletion(of: cluster) }
     let blueprint = Blueprint(
       of: cluster, account: rules.site.accounts.first(named: cluster.spec.infrastructure?.account ?? ""))
-    if verb == .renewCertificates || machine?.isControlPlane == true, let refusal = blueprint?.controlPlaneRefusal {
+    if verb != .replaceMachine || machine?.isControlPlane == true, let refusal = blueprint?.controlPlaneRefusal {
       throw refusal
     }
+    if verb == .restoreCluster { return cluster }
     if verb == .renewCertificates { return withNewControlPlanes(cluster, at: rules.now) }
     guard let observed = cluster.status.observed, observed.machines != nil else {
       throw EaselError(

@@ -27,7 +27,7 @@ extension WorkflowStep {
     [
       Stage(
         name: "first-control-plane", title: "waiting for the first control plane",
-        isDone: { state, _ in state.cluster?.status.initializedAt != nil },
+        isDone: { state, _ in state.hasFirstControlPlane },
         act: { state, _ in
           let seen = state.cluster?.status.observed
           let machine = seen?.machines?.first { $0.role == .controlPlane }?.words
@@ -214,7 +214,7 @@ extension WorkflowStep {
           return .done
         }), .apply("hand-over", "applying the definition", holdsPools: { !$0.hasChangedPools }) { try $0.objects() },
     ]
-  ).only { !$0.isUnfinished && $0.operation?.spec.verb != .deleteCluster }
+  ).only { !$0.isUnfinished && $0.operation?.spec.verb != .deleteCluster && $0.changesObjects }
 
   static let deleteUnfinished = deleteObjects.only { $0.isUnfinished && $0.mayHaveObjects }
   static let takeInventoryOfUnfinished = takeInventory.only { $0.isUnfinished && $0.mayHaveObjects }

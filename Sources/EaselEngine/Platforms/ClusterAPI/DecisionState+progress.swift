@@ -35,6 +35,19 @@ extension DecisionState {
         && !hasAttempted(.pivotBack)
   }
 
+  var hasFirstControlPlane: Bool {
+    guard operation?.spec.verb == .restoreCluster else { return cluster?.status.initializedAt != nil }
+    return hasAttempted(.installNetwork)
+      || cluster?.status.observedAt ?? .zero > lastEnd() && cluster?.status.observed?.apiHealthy == true
+  }
+
+  /// Whether an abort has a definition to hand over. A restore that has not come as far as its pivot must not grow an empty cluster.
+  var changesObjects: Bool {
+    operation?.spec.verb == .restoreCluster
+      ? hasAttempted(.pivot) && cluster?.status.pivotedAt != nil
+      : ![.backupCluster, .upgradeAgent].contains(operation?.spec.verb)
+  }
+
   /// False for a creation that has stopped at its checks.
   var mayHaveObjects: Bool {
     operation?.spec.verb != .createCluster

@@ -7,7 +7,8 @@ internal import EaselPlans
 extension DecisionState {
   /// Whether a hand-over that begins now must leave the pools as they are.
   var mustHoldPools: Bool {
-    guard let cluster, let old = operation?.spec.before, operation?.spec.verb != .createCluster,
+    guard let cluster, let old = operation?.spec.before,
+      ![.createCluster, .restoreCluster].contains(operation?.spec.verb),
       !(old.pools.isEmpty && cluster.spec.pools.isEmpty)
     else { return false }
     let machines = cluster.status.observed?.machines ?? []
@@ -23,7 +24,7 @@ extension DecisionState {
 
   /// Whether the operation may have changed a pool, which an abort must then undo.
   var hasChangedPools: Bool {
-    operation?.spec.verb == .createCluster
+    [.createCluster, .restoreCluster].contains(operation?.spec.verb)
       || (applyInputs("hand-over") + applyInputs("hand-over-pools")).contains { $0.holdsPools != true }
   }
 

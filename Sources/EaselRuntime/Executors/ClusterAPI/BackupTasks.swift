@@ -21,6 +21,29 @@ extension SiteTask {
     }
   }
 
+  static let restoreSnapshot = controller(.restoreSnapshot) { cluster, run, _ in
+    let (client, providers) = (try KubeClient(cluster.own()), "cluster.x-k8s.io/provider")
+    // Only the backup has them.
+    if try await client.list(.deployment, labels: providers).objects.isEmpty {
+      let (folder, name) = (
+        BackupFolder(directory: run.directory), try run.operation()?.spec.arguments?["from"]?.name ?? ""
+      )
+      let shell = try await HostShell(cluster, run)
+      try await cluster.applyHostPod(image: nil)
+      defer { folder.removeDecrypted(name) }
+      run.show("uploading \(name)")
+      try await shell.run(
+        HostPod.restoreSnapshot, [cluster.cluster.name], in: shell.pod(), input: folder.decrypt(name)[0].path)
+    }
+    // The status of their Deployments is the backup's, so their pods are counted.
+    try await run.wait(seconds: 900, advice: "see why: kubectl get pods -A") {
+      guard let count = try? await client.list(.deployment, labels: providers).objects.count, count > 0,
+        let ready = try? await client.list(.pod, labels: providers).objects.count(where: \.isReadyPod)
+      else { return "waiting for the API server with the backup's data" }
+      return ready >= count ? nil : "\(ready) of \(count) providers run"
+    }
+  }
+
   static let saveObjects = background(.saveObjects) { cluster, run in
     try await cluster.saveObjects(in: run.store)
     return NoResult()

@@ -26,6 +26,7 @@ extension SiteTask {
     .saveSnapshot,
     .saveObjects,
     .reclaimMachines,
+    .restoreSnapshot,
     .cordon,
     .uncordon,
     .drain,

@@ -1,4 +1,5 @@
 import EaselClusterAPI
+import EaselEngine
 import EaselKube
 import EaselManagement
 import EaselModel
@@ -34,7 +35,10 @@ extension SiteTask {
       }
       let consumers = CredentialConsumers(in: own) { run.show($0) }
       try await consumers.setProviderVariables(cluster.providerVariables(of: environment), of: environment)
-      try await consumers.update(cluster.configuration(of: cluster.profile(in: run.store)?.layers ?? [], blueprint))
+      // A restored cluster has no worker yet for their pods.
+      try await consumers.update(
+        cluster.configuration(of: cluster.profile(in: run.store)?.layers ?? [], blueprint),
+        waits: run.operation()?.spec.verb != .restoreCluster)
     }
     if let failure { throw failure }
     return CredentialsResult(outdated: outdated)

@@ -12,7 +12,9 @@ extension SiteTask {
     let blueprint = try cluster.blueprint()
     let profile = try cluster.profile(in: run.store)
     _ = try cluster.configuration(of: profile?.layers ?? [], blueprint)
-    guard cluster.cluster.status.initializedAt == nil else { return }
+    let isRestore = try run.operation()?.spec.verb == .restoreCluster
+    guard cluster.cluster.status.initializedAt == nil || isRestore else { return }
+    if isRestore { _ = try await HostShell(cluster, run) }
     let management = try await ManagementCluster(try cluster.management(), name: "the management cluster")
     try management.requireProvider(of: blueprint.environment)
     try await cluster.requireWorkingProviders(on: management)

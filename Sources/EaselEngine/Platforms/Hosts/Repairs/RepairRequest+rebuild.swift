@@ -3,6 +3,13 @@ package import EaselModel
 /// The admission of repairs after which etcd starts over.
 extension RepairRequest {
   mutating func admitRestore() throws {
+    let backup = try admitBackup()
+    try admitRebuild()
+    expireSettings(changedSince: backup.spec.takenAt)
+  }
+
+  @discardableResult
+  mutating func admitBackup() throws -> Backup {
     let backup = try chooseBackup()
     arguments["from"] = ObjectReference(backup)
     let age = rules.now.seconds(since: backup.spec.takenAt).asDuration
@@ -11,8 +18,7 @@ extension RepairRequest {
     if backup.lacksQuorum {
       repair.consequences.append("\(backup.name) was taken without a quorum, so earlier changes may be lost too")
     }
-    try admitRebuild()
-    expireSettings(changedSince: backup.spec.takenAt)
+    return backup
   }
 
   /// The backup has the taints and the kubeadm configuration of its time.
