@@ -50,8 +50,7 @@ package struct ManagementCluster: Sendable {
   package func requireAvailable(_ providers: [String]?) async throws {
     for deployment in try await client.list(.deployment, labels: "cluster.x-k8s.io/provider").objects
     where providers?.contains(deployment.provider ?? "") ?? true {
-      let isDown = deployment.status.observedGeneration != .null && deployment.status.availableReplicas.int ?? 0 == 0
-      guard isDown || deployment.spec.replicas == 0 else { continue }
+      guard deployment.isDown else { continue }
       throw EaselError(
         .failed, .providersNotReady, "\(deployment) has no working pod on \(name)",
         advice: "see why: kubectl get pods -n \(deployment.namespace ?? "")")

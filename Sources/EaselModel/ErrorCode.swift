@@ -47,7 +47,8 @@ package enum ErrorCode: String, Sendable, CaseIterable {
   case otherAccount, otherCluster, otherMove, outOfMemory, outputUnreadable, outsideFolder, overlap
   case ownedByAnotherSite, packsConflict, paletteExport, passphrasesDiffer, patternFailed, paused, permanent
   case permissionsMissing, planInputInvalid, planSuperseded, poolMissing, profileFolder, profileInUse, profileMissing
-  case profileNotFound, programFailed, protocolDiffers, providerMissing, providersNotReady, pushFailed, quorumAtRisk
+  case profileNotFound, programFailed, protocolDiffers, providerMissing, providersNotReady, providersOutdated
+  case pushFailed, quorumAtRisk
   case quorumLost, readOnly, readOnlyUsr, releaseDiffers, releaseTooLarge, removesControlPlane, reservedLabel
   case reservedName, reservedSetting, roleRequired, rolloutUnderWay, runnerNotRunning, sameCluster, secretDamaged
   case secretInDefinition, secretsLost, settingsNotKept, severalClusters, severalFreeHosts, signatureInvalid

@@ -33,6 +33,8 @@ struct SimulatedProvider: Codable, Sendable, Hashable {
   var leftovers: [String] = []
   /// Whether the size of some pool is a range.
   var isAutoscaled: Bool?
+  /// Those that it gets with the pivot.
+  var controllers: [ClusterObservation.Controller]?
 
   init(uid: UID, name: String) { (self.uid, self.name) = (uid, name) }
 
@@ -68,6 +70,13 @@ struct SimulatedProvider: Codable, Sendable, Hashable {
     machines.removeAll { $0.goneAt.map { $0 <= now } ?? false }
     var random = RandomSource(seed: seed, for: "\(name)/\(now.milliseconds)")
     for object in objects {
+      if controllers == nil,
+        let environment = Environment.all.first(where: { object.kind == .string($0.infrastructureKind.name) })
+      {
+        controllers = environment.releases.filter { $0.provider != nil }.map {
+          .init(name: $0.name, namespace: "simulated", version: $0.version)
+        }
+      }
       if let host = object.spec.controlPlaneEndpoint.host.string { endpoint = "\(host):6443" }
       if object.kind == "KubeadmControlPlane" { scale(.controlPlane, nil, object, at: now, creatingAt: now, &random) }
     }
@@ -177,6 +186,7 @@ struct SimulatedProvider: Codable, Sendable, Hashable {
     seen.certificates = planes.map {
       .init(node: $0.name, name: "apiserver", expiresAt: $0.createdAt.adding(seconds: 365 * 86_400))
     }
+    seen.controllers = controllers
     seen.endpoint = endpoint ?? "\(name)-apiserver.example.com:6443"
     if let agent { (seen.addOns, seen.definition) = (agent.report(at: now, defects: [:]), agent.definition) }
     seen.machines = present.map { machine in

@@ -68,6 +68,18 @@ package struct ProviderComponents: Sendable {
     }
   }
 
+  /// Takes the images from where an earlier release's are, if `useImages` has put them there.
+  package mutating func useRegistry(of running: [String]) {
+    func repository(_ image: String) -> Substring { image[..<(image.lastIndex(of: ":") ?? image.endIndex)] }
+    for own in images.map(repository) {
+      let path = own.drop { $0 != "/" }
+      guard !path.isEmpty, let other = running.map(repository).first(where: { $0 != own && $0.hasSuffix(path) }) else {
+        continue
+      }
+      return useImages(from: String(other.dropLast(path.count)))
+    }
+  }
+
   private static func changeImages(of object: inout JSON, _ change: (String) -> String) {
     guard ["Deployment", "DaemonSet"].contains(object.kind) else { return }
     for list in ["containers", "initContainers"] {

@@ -1,7 +1,7 @@
 import EaselKube
 import EaselModel
 
-/// What a cluster's API shows of whether its scheduler, its controller manager, its writes and its DNS work, in three requests.
+/// What a cluster's API shows of whether its scheduler, its controller manager, its writes, its DNS and its providers work.
 package struct ComponentHealth: Sendable {
   private static let leaders = ["kube-controller-manager", "kube-scheduler"]
   /// A leader renews its lease every 2 s, and another one takes over after 15 s.
@@ -9,6 +9,7 @@ package struct ComponentHealth: Sendable {
 
   package private(set) var controlPlaneProblem: String?
   package private(set) var dns: ClusterObservation.DNS?
+  package private(set) var controllers: [ClusterObservation.Controller]?
   private var renewals: [String: Timestamp] = [:]
 
   /// - Parameter previous: a lease that has advanced since then is healthy, whatever the clock of its holder says.
@@ -28,6 +29,7 @@ package struct ComponentHealth: Sendable {
       problems += Self.leaders.compactMap { leaderProblem($0, previous?.renewals[$0], at: serverTime) }
       dns = try? await Self.dns(client)
     }
+    controllers = (try? await client.controllers()) ?? previous?.controllers
     controlPlaneProblem = problems.isEmpty ? nil : problems.joined(separator: "; ")
   }
 

@@ -20,6 +20,9 @@ package enum MachineReconciler {
       blueprint.pin(thumbprint: known)
     }
     let version = blueprint.spec.kubernetesVersion
+    if version.minor != applied.spec.kubernetesVersion.minor {
+      try await blueprint.requireSupport(by: client.controllers())
+    }
     let holdsPools = try await cluster.isUpgrading(to: version)
     try await cluster.apply(blueprint.objects.map { KubeObject($0) }, holdingPools: holdsPools)
     if !holdsPools { try await cluster.applyAutoscaler(of: blueprint) }

@@ -65,6 +65,18 @@ package struct ProviderSetup: Sendable {
 
   // MARK: Installation
 
+  /// Installs releases over earlier ones, from the registry that those came from. The inventory is written last, so it can be repeated.
+  package func upgrade(_ components: [ProviderComponents]) async throws {
+    var components = components
+    for index in components.indices {
+      let containers = try await deployments(of: components[index].release).flatMap {
+        $0.spec.template.spec.containers.array ?? []
+      }
+      components[index].useRegistry(of: containers.compactMap(\.image.string))
+    }
+    try await install(components)
+  }
+
   /// Installs the releases in their order. It can be interrupted and repeated.
   ///
   /// - Throws: `ProvidersNotReady` when one does not work after ten minutes.

@@ -62,6 +62,10 @@ package struct ClusterObservation: Codable, Sendable, Hashable {
     package var nodeName: String?
     /// The condition that it waits for, with its message; nil for one that runs.
     package var waiting: String?
+    /// Since when it waits to join, or for the end of its drain; nil if it does neither.
+    package var waitingSince: Timestamp?
+    /// Why it does not join, from the log that the environment has of its start; nil if that is not known.
+    package var bootError: String?
 
     package init(
       name: String, role: EaselModel.Machine.Role, pool: String? = nil, phase: EaselModel.Machine.Phase,
@@ -70,6 +74,22 @@ package struct ClusterObservation: Codable, Sendable, Hashable {
       (self.name, self.role, self.pool, self.phase) = (name, role, pool, phase)
       (self.version, self.isUpToDate) = (version, isUpToDate)
       (self.providerID, self.nodeName) = (providerID, nodeName)
+    }
+  }
+
+  /// A provider of Cluster API in the cluster itself, or the cluster's agent.
+  package struct Controller: Codable, Sendable, Hashable {
+    package static let agent = "easel-agent"
+
+    package var name: String
+    package var namespace: String
+    /// Nil if it is not in clusterctl's inventory.
+    package var version: String?
+    /// Why no pod of it works; nil if one does.
+    package var problem: String?
+
+    package init(name: String, namespace: String, version: String?, problem: String? = nil) {
+      (self.name, self.namespace, self.version, self.problem) = (name, namespace, version, problem)
     }
   }
 
@@ -123,6 +143,10 @@ package struct ClusterObservation: Codable, Sendable, Hashable {
   package var rollout: String?
   /// In controller mode: what does not work in a control plane whose API responds; nil for nothing.
   package var controlPlaneProblem: String?
+  /// In controller mode; nil if they were not observed.
+  package var controllers: [Controller]?
+  /// In controller mode: why the environment refuses the account's credentials; nil if it does not, or was not asked.
+  package var credentialsProblem: String?
   /// Nil in agent mode, and on a simulated site without an autoscaled pool.
   package var wanted: Wanted?
   /// The `host:port` that the environment has given the API servers; nil in agent mode, and before it has.

@@ -81,6 +81,7 @@ extension TaskType {
     TaskDefinition.pivotBack.type,
     TaskDefinition.deleteObjects.type,
     TaskDefinition.takeInventory.type,
+    TaskDefinition.upgradeProviders.type,
     TaskDefinition.restoreSnapshot.type,
     TaskDefinition.saveObjects.type,
     TaskDefinition.reclaimMachines.type,

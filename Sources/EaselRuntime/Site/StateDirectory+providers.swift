@@ -29,12 +29,14 @@ extension StateDirectory {
 
 extension SiteTaskRun {
   /// Releases without variables, from the site's content.
-  func components(of releases: [ProviderRelease]) async throws -> [ProviderComponents] {
+  func components(of releases: [ProviderRelease], variables: [String: String] = [:]) async throws
+    -> [ProviderComponents]
+  {
     guard !releases.isEmpty, let site = try store.read({ try $0.objects(Site.self).first }) else { return [] }
     return try await onOwnThread {
       let folder = directory.contentFolder(of: site)
       _ = try directory.download(of: releases, for: site, environment: "ENVIRONMENT")?.run(to: folder)
-      return try releases.map { try ContentDirectory(path: folder).components(of: $0) { _ in nil } }
+      return try releases.map { try ContentDirectory(path: folder).components(of: $0) { variables[$0] } }
     }
   }
 }

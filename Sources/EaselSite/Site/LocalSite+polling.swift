@@ -48,6 +48,8 @@ extension LocalSite {
   /// The clusters whose observed state decides what intents do.
   package func clustersToPoll(before intents: [Intent]) throws -> [String] {
     var names: Set<String> = []
+    var managed: Set<String> = []
+    for case .run(.upgradeProviders, let cluster, _, _) in intents { managed.insert(cluster) }
     for intent in intents {
       switch intent {
       case .run(let verb, let cluster, _, _) where WorkflowCommand.of(verb)?.isRepair == true: names.insert(cluster)
@@ -58,7 +60,9 @@ extension LocalSite {
       }
     }
     return names.isEmpty
-      ? [] : try snapshot().clusters.filter { names.contains($0.name) && $0.spec.has(.hosts) }.map(\.name)
+      ? []
+      : try snapshot().clusters.filter { names.contains($0.name) && ($0.spec.has(.hosts) || managed.contains($0.name)) }
+        .map(\.name)
   }
 
   /// A host is called silent only after several attempts of its own poll.

@@ -19,6 +19,12 @@ struct ClusterAPIAdmission: PlatformAdmission {
 
   func checkChange(to spec: Cluster.Spec, of cluster: Cluster, _ rules: IntentRules) throws {
     try rules.requireNoDowngrade(spec, of: cluster)
+    if spec.kubernetesVersion.minor != cluster.spec.kubernetesVersion.minor,
+      var blueprint = rules.blueprint(of: cluster)
+    {
+      blueprint.spec = spec
+      try blueprint.requireSupport(by: cluster.status.observed?.controllers ?? [])
+    }
     if spec.infrastructure?.paused == true { try rules.requireOnlyPause(spec, of: cluster) }
   }
 
@@ -39,7 +45,7 @@ struct ClusterAPIAdmission: PlatformAdmission {
   func prepare(_ verb: Operation.Verb, on cluster: Cluster, about machine: Machine?, _ rules: IntentRules) throws
     -> Cluster
   {
-    if [.upgradeAgent, .backupCluster].contains(verb), cluster.status.adopted != nil {
+    if [.upgradeAgent, .upgradeProviders, .backupCluster].contains(verb), cluster.status.adopted != nil {
       throw EaselError(
         .refused, .adopted, "Easel did not create \(cluster.name), and installs nothing in it", advice: fallbackAdvice)
     }
@@ -51,8 +57,7 @@ struct ClusterAPIAdmission: PlatformAdmission {
     guard [.deleteCluster, .renewCertificates, .replaceMachine, .restoreCluster].contains(verb) else { return cluster }
     try rules.requireNotPaused(cluster)
     if verb == .deleteCluster { return try rules.settleDeletion(of: cluster) }
-    let blueprint = Blueprint(
-      of: cluster, account: rules.site.accounts.first(named: cluster.spec.infrastructure?.account ?? ""))
+    let blueprint = rules.blueprint(of: cluster)
     if verb != .replaceMachine || machine?.isControlPlane == true, let refusal = blueprint?.controlPlaneRefusal {
       throw refusal
     }

@@ -109,6 +109,6 @@ extension ClusterAPIPlatform {
     change(.scalePool, .scaling),
     change(.changeCluster, .scaling),
     change(.upgradeCluster, .upgrading), replaceMachine, renewCertificates, adopt, delete, upgradeAgent, backupCluster,
-    restoreCluster,
+    restoreCluster, upgradeProviders,
   ]
 }

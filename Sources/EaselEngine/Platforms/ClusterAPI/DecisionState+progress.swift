@@ -45,7 +45,7 @@ extension DecisionState {
   var changesObjects: Bool {
     operation?.spec.verb == .restoreCluster
       ? hasAttempted(.pivot) && cluster?.status.pivotedAt != nil
-      : ![.backupCluster, .upgradeAgent].contains(operation?.spec.verb)
+      : ![.backupCluster, .upgradeAgent, .upgradeProviders].contains(operation?.spec.verb)
   }
 
   /// False for a creation that has stopped at its checks.

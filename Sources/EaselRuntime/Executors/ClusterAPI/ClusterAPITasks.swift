@@ -27,6 +27,7 @@ extension SiteTask {
     .saveObjects,
     .reclaimMachines,
     .restoreSnapshot,
+    .upgradeProviders,
     .cordon,
     .uncordon,
     .drain,

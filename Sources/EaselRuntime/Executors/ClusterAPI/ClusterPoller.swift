@@ -59,6 +59,7 @@ actor ClusterPoller {
       {
         observed?.value.controlPlaneProblem = health.controlPlaneProblem
         observed?.value.dns = health.dns
+        observed?.value.controllers = health.controllers
       }
       return observed
     } catch {

@@ -24,7 +24,10 @@ actor ComponentMonitor {
   }
 
   private func finish(_ health: ComponentHealth) {
-    if let old = last?.health, old.controlPlaneProblem != health.controlPlaneProblem || old.dns != health.dns {
+    if let old = last?.health,
+      old.controlPlaneProblem != health.controlPlaneProblem || old.dns != health.dns
+        || old.controllers != health.controllers
+    {
       signal.ring()
     }
     (last, check) = ((health, .now), nil)

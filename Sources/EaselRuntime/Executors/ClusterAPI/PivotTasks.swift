@@ -16,6 +16,13 @@ extension SiteTask {
       accountVariables: cluster.providerVariables(of: blueprint.environment))
   }
 
+  static let upgradeProviders = controller(.upgradeProviders) { cluster, run, _ in
+    let (blueprint, client) = (try cluster.blueprint(), try KubeClient(cluster.own()))
+    let releases = blueprint.providerUpgrades(from: try await client.controllers()).map(\.to)
+    try await ProviderSetup(client) { run.show($0) }.upgrade(
+      run.components(of: releases, variables: cluster.providerVariables(of: blueprint.environment)))
+  }
+
   static let pivot = controller(.pivot) { cluster, run, _ in
     try await cluster.move(isBack: false) { run.show($0) }.pivot()
     try await cluster.removeCredentialsFromManagement()
