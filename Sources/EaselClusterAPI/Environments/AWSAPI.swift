@@ -141,6 +141,11 @@ enum AWSAPI {
         advice: "add a NAT gateway with a default route, or leave out vpc", code: .noNAT))
   }
 
+  static let machineQueries = MachineQueries(bootLog: { aws, id in
+    let output = try aws.call("ec2", "GetConsoleOutput", [("InstanceId", id[0])]).first("output")?.text ?? ""
+    return String(decoding: Data(base64Encoded: output.filter { !$0.isWhitespace }) ?? Data(), as: UTF8.self)
+  })
+
   static let leftovers = Leftovers("instances, NAT gateways and VPCs") { aws, cluster in
     let owned = filter("tag:sigs.k8s.io/cluster-api-provider-aws/cluster/\(cluster.name)", ["owned"])
     let instances = try aws.list("DescribeInstances", "reservationSet", owned).flatMap { $0.items("instancesSet") }

@@ -39,7 +39,8 @@ extension Environment {
       CloudAddOn("gcp-pd-csi") { _, credentials in
         [CloudAddOn.secret("cloud-sa", in: "gce-pd-csi-driver", ["cloud-sa.json": credentials["credentials"] ?? ""])]
       },
-    ], rules: { $0.require("network", with: "subnet") }, preflight: GCPAPI.preflight, leftovers: GCPAPI.leftovers
+    ], rules: { $0.require("network", with: "subnet") }, preflight: GCPAPI.preflight, leftovers: GCPAPI.leftovers,
+    machineQueries: GCPAPI.machineQueries
   ) { cluster in
     func machine(_ type: String) -> JSON {
       [

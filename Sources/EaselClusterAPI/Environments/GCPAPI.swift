@@ -95,6 +95,10 @@ enum GCPAPI {
         advice: "add one, or name a network that does not exist yet", code: .noNAT))
   }
 
+  static let machineQueries = MachineQueries(bootLog: { gcp, id in
+    try gcp.get("zones/\(id[1])/instances/\(id[0])/serialPort").contents.string ?? ""
+  })
+
   static let leftovers = Leftovers("instances and networks") { gcp, cluster in
     let tag = "capg-cluster-\(cluster.name)"
     let instances = try zones(of: "regions/\(cluster.text("region").percentEncoded)", gcp).flatMap {

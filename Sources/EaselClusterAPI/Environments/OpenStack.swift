@@ -51,7 +51,7 @@ extension Environment {
     ], rules: openStackRules,
     // The provider releases a floating address with its machine, and only an administrator can allocate the same one again.
     endpointDiesWithMachine: { !$0.usesOctavia && !$0.has("controlPlaneAddress") }, preflight: OpenStackAPI.preflight,
-    leftovers: OpenStackAPI.leftovers
+    leftovers: OpenStackAPI.leftovers, machineQueries: OpenStackAPI.machineQueries
   ) { cluster in
     func named(_ field: String) -> JSON { cluster.has(field) ? ["filter": ["name": cluster[field]]] : .null }
     func machine(_ flavor: String) -> JSON {

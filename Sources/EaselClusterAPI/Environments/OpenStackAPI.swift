@@ -71,6 +71,16 @@ enum OpenStackAPI {
         "loadBalancer", "the cloud has no Octavia", advice: "use --set loadBalancer=none", code: .notInEnvironment))
   }
 
+  static let machineQueries = MachineQueries(bootLog: { openstack, id in
+    let token = try openstack.token()
+    guard let nova = try openstack.endpoint("compute", token) else { return "" }
+    let request = Inquiry.Request(
+      url: "\(openstack.address(nova, version: nil))/servers/\(id[0])/action",
+      headers: ["X-Auth-Token: \(token.headers["x-subject-token"] ?? "")", "Content-Type: application/json"],
+      body: #"{"os-getConsoleOutput": {"length": 500}}"#)
+    return try openstack.ask(request).json.output.string ?? ""
+  })
+
   static let leftovers = Leftovers("servers and networks") { openstack, cluster in
     try openstack.names("compute", "servers").filter(cluster.ownsMachine)
       + openstack.names("network", "networks").filter {
@@ -82,14 +92,14 @@ enum OpenStackAPI {
 extension Inquiry {
   fileprivate func cloud() throws -> JSON { try OpenStackAPI.cloud(values, credentials) }
 
-  private func ask(_ request: Request) throws -> Answer {
+  fileprivate func ask(_ request: Request) throws -> Answer {
     var request = request
     request.isInsecure = try cloud().verify == false
     return try send(request)
   }
 
   /// Some clouds have the version in their addresses, and others do not.
-  private func address(_ url: String, version: String?) -> String {
+  fileprivate func address(_ url: String, version: String?) -> String {
     var url = url
     while url.hasSuffix("/") { url.removeLast() }
     return version.flatMap { url.hasSuffix("/\($0)") ? nil : "\(url)/\($0)" } ?? url

@@ -9,7 +9,9 @@ struct ClusterDiagnosis {
   var name: String { cluster.name }
 
   var findings: [Finding] {
-    guard cluster.status.initializedAt != nil else { return conditions }
+    guard cluster.status.initializedAt != nil else {
+      return (cluster.spec.has(.hosts) ? [] : cluster.status.observed.map(managedFindings) ?? []) + conditions
+    }
     let time = site.observedAt(cluster)
     guard let observed = cluster.status.observed, !site.isStale(time) else {
       return [
@@ -19,7 +21,9 @@ struct ClusterDiagnosis {
           since: time, remedies: [Remedy("easel engine --until-idle", "observes it")])
       ]
     }
-    guard cluster.spec.has(.hosts) else { return conditions + [managedDNS(observed)].compactMap(\.self) }
+    guard cluster.spec.has(.hosts) else {
+      return managedFindings(observed) + conditions + [failedBackup].compactMap(\.self)
+    }
     guard cluster.status.conditions[Host.owned]?.status != .no else { return conditions }
     let members = members(observed)
     var found = merge(members.compactMap { member in member.primary.map { (member, $0) } }, of: members, observed)
@@ -145,7 +149,9 @@ struct ClusterDiagnosis {
 
   /// A notice, so that it hides no condition.
   private var failedBackup: Finding? {
-    guard let condition = cluster.status.conditions["BackedUp"], condition.status == .no else { return nil }
+    guard let condition = cluster.status.conditions["BackedUp"], condition.status == .no,
+      condition.reason != "NotSupported"
+    else { return nil }
     return Finding(
       cause: .condition, severity: .notice, summary: "the scheduled backup has failed", evidence: [condition.message],
       since: condition.since, remedies: [Remedy(.backupCluster, on: name, "tries again; remove the cause first")])

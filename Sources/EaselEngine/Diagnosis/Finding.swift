@@ -48,6 +48,11 @@ package struct Finding: Sendable {
     case deadExtension = "DeadExtension"
     case checkFailed = "CheckFailed"
     case agentOutdated = "AgentOutdated"
+    case machineNotJoining = "MachineNotJoining"
+    case drainStuck = "DrainStuck"
+    case providerDown = "ProviderDown"
+    case agentDown = "AgentDown"
+    case credentialsRefused = "CredentialsRefused"
     /// A condition of the cluster that no other cause explains.
     case condition = "Condition"
   }

@@ -91,6 +91,15 @@ extension ClusterObservation.Machine {
       isUpToDate: !isOutdated && !machine.isBeingDeleted, providerID: machine.spec.providerID.string,
       nodeName: machine.status.nodeRef.name.string)
     if phase != .running { waiting = failure ?? machine.reason }
+    if nodeName == nil, phase != .deleting { waitingSince = machine.createdAt }
+    if let drain = machine.conditions.first(where: { $0.type == "Deleting" && $0.reason == "DrainingNode" }) {
+      waitingSince = machine.status.deletion.nodeDrainStartTime.string.flatMap { Timestamp($0) }
+      // "Drain not completed yet", then a line for each group of pods.
+      let pods = (drain.message.string ?? "").split(separator: "\n").filter { $0.hasPrefix("* ") }.prefix(3).map {
+        $0.dropFirst(2)
+      }
+      if !pods.isEmpty { waiting = pods.joined(separator: "; ") }
+    }
   }
 }
 

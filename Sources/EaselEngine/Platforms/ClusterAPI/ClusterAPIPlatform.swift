@@ -153,7 +153,7 @@ extension ClusterObservation.Machine {
   /// What it is, what it waits for, and what helps where that is known.
   var words: String {
     let state = !isUpToDate ? "leaving" : phase == .running ? "not Ready" : phase.words
-    guard let waiting else { return "\(name) is \(state)" }
+    guard let waiting = bootError ?? waiting else { return "\(name) is \(state)" }
     return "\(name) is \(state): \(waiting.withCure)"
   }
 }

@@ -32,8 +32,13 @@ actor ClusterPoller {
   /// Cluster API's kubeconfig at the time when the CA was last read: a new CA comes with a new kubeconfig.
   private var authorityReadFor: String?
   private let components: ComponentMonitor
+  private let environments: EnvironmentMonitor?
+  private var hasCredentialsProblem = false
 
-  init(_ uid: UID, store: any SiteStore, clients: KubeClientCache, signal: Bell) {
+  init(
+    _ uid: UID, store: any SiteStore, clients: KubeClientCache, environments: EnvironmentMonitor? = nil, signal: Bell
+  ) {
+    self.environments = environments
     (self.uid, self.store, self.clients, self.signal) = (uid, store, clients, signal)
     components = ComponentMonitor(signal: signal)
   }
@@ -60,6 +65,13 @@ actor ClusterPoller {
         observed?.value.controlPlaneProblem = health.controlPlaneProblem
         observed?.value.dns = health.dns
         observed?.value.controllers = health.controllers
+      }
+      if let value = observed?.value, let environments,
+        schedule.isRequested || hasCredentialsProblem || value.machines?.contains(where: { $0.nodeName == nil }) == true
+      {
+        let completed = await environments.completing(value, of: uid, in: store)
+        observed?.value = completed
+        hasCredentialsProblem = completed.credentialsProblem != nil
       }
       return observed
     } catch {

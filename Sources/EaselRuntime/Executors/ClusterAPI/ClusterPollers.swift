@@ -25,6 +25,7 @@ final class ClusterPollers: Sendable {
   private let inbox: Inbox
   private let directory: StateDirectory
   private let clients = KubeClientCache()
+  private let environments = EnvironmentMonitor()
   private let state = Mutex(State())
 
   init(store: any SiteStore, inbox: Inbox, directory: StateDirectory) {
@@ -60,7 +61,7 @@ final class ClusterPollers: Sendable {
 
   private func run(_ uid: UID, from start: ContinuousClock.Instant, _ signal: Bell) async {
     defer { state.withLock { $0.entries[uid] = nil } }
-    let poller = ClusterPoller(uid, store: store, clients: clients, signal: signal)
+    let poller = ClusterPoller(uid, store: store, clients: clients, environments: environments, signal: signal)
     if start > .now { await signal.wait(seconds: ContinuousClock.now.duration(to: start) / .seconds(1)) }
     // The first interval is shorter by chance, so that the polls of all clusters spread evenly.
     var share = Double.random(in: 0.1...1)

@@ -47,12 +47,13 @@ extension SiteTask {
 
 extension ControllerCluster {
   /// Sends requests to the environment with the account's credentials.
-  func ask<Answer: Sendable>(_ request: @escaping @Sendable (Blueprint, Inquiry) throws -> Answer) async throws
+  func ask<Answer: Sendable>(seconds: Int = 120, _ request: @escaping @Sendable (Blueprint, Inquiry) throws -> Answer)
+    async throws
     -> Answer
   {
     let blueprint = try blueprint()
     return try await onOwnThread {
-      try request(blueprint, blueprint.environment.inquiry(blueprint.values, credentials, seconds: 120))
+      try request(blueprint, blueprint.environment.inquiry(blueprint.values, credentials, seconds: seconds))
     }
   }
 

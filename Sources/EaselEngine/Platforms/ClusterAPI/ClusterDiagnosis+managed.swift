@@ -1,0 +1,120 @@
+internal import EaselClusterAPI
+internal import EaselModel
+
+/// The causes in controller mode.
+extension ClusterDiagnosis {
+  func managedFindings(_ observed: ClusterObservation) -> [Finding] {
+    guard observed.apiHealthy || cluster.status.pivotedAt == nil else { return [lostAPI(observed)].compactMap(\.self) }
+    // Before the pivot they are only being installed, and before a deletion the agent is stopped.
+    let controllers = cluster.status.pivotedAt == nil ? [] : observed.controllers ?? []
+    let machines = (observed.machines ?? []).map { $0.phase == .deleting ? stuckDrain($0) : notJoining($0) }
+    return ([credentials(observed)] + controllers.map(down) + machines + [managedDNS(observed)]).compactMap(\.self)
+  }
+
+  private var blueprint: Blueprint? {
+    Blueprint(of: cluster, account: site.accounts.first(named: cluster.spec.infrastructure?.account ?? ""))
+  }
+
+  private func kubectl(_ arguments: String) -> String {
+    "easel kubeconfig \(name) --file kubeconfig && kubectl --kubeconfig kubeconfig \(arguments)"
+  }
+
+  private func lostAPI(_ observed: ClusterObservation) -> Finding? {
+    guard cluster.status.backedUpAt != nil else { return nil }
+    return Finding(
+      cause: .apiServerDown, severity: .critical, summary: "its API does not respond", evidence: [observed.message],
+      since: cluster.status.conditions["APIServing"]?.since,
+      remedies: [
+        Remedy(
+          "easel diagnose \(name)",
+          "check the network to \(observed.endpoint ?? "it") and switch its control planes on, then check again"),
+        Remedy(
+          .restoreCluster, on: name,
+          "if most control planes are lost for good: replaces all machines, and loads the newest backup"),
+      ])
+  }
+
+  private func credentials(_ observed: ClusterObservation) -> Finding? {
+    guard let problem = observed.credentialsProblem, let infrastructure = cluster.spec.infrastructure else {
+      return nil
+    }
+    return Finding(
+      cause: .credentialsRefused, summary: "the credentials of account \(infrastructure.account) are refused",
+      evidence: [problem, "no machine can be created or deleted with them"],
+      remedies: [
+        Remedy(
+          "easel account add \(infrastructure.account) --environment \(infrastructure.environment)",
+          "takes new credentials, and gives them to all clusters of the account")
+      ])
+  }
+
+  private func down(_ controller: ClusterObservation.Controller) -> Finding? {
+    guard let problem = controller.problem else { return nil }
+    let isAgent = controller.name == ClusterObservation.Controller.agent
+    return Finding(
+      cause: isAgent ? .agentDown : .providerDown,
+      summary: "\(isAgent ? "the cluster's agent" : "the provider \(controller.name)") is down",
+      evidence: [
+        problem,
+        isAgent ? "nothing repairs add-ons or applies changes of the EaselCluster" : "failed machines are not replaced",
+      ],
+      remedies: [
+        Remedy(isAgent ? .upgradeAgent : .upgradeProviders, on: name, "installs it again"),
+        Remedy(kubectl("-n \(controller.namespace.shellWord) describe pods"), "shows why its pod does not run"),
+      ])
+  }
+
+  private func notJoining(_ machine: ClusterObservation.Machine) -> Finding? {
+    guard let since = machine.waitingSince else { return nil }
+    let (limit, cure) = (Double(blueprint?.startupSeconds ?? 3600), machine.waiting.flatMap(ProviderProblem.cure))
+    guard
+      machine.bootError != nil || machine.phase == .failed
+        || site.now.seconds(since: since) > (cure == nil ? limit / 2 : 300)
+    else { return nil }
+    let advice =
+      cure
+      ?? (machine.providerID == nil
+        ? ProviderProblem.logAdvice(for: blueprint?.environment)
+        : machine.bootError == nil
+          ? "read /var/log/cloud-init-output.log on it, and check that it reaches the API servers"
+          : "correct the image, the patch or the network that the error names")
+    return Finding(
+      cause: .machineNotJoining, summary: "\(machine.name) does not join",
+      evidence: [machine.bootError.map { "its start has failed: \($0)" }, machine.waiting].compactMap(\.self),
+      since: since,
+      remedies: [
+        Remedy(.replaceMachine, on: name, machine: machine.name, "first \(advice); this then tries another machine"),
+        Remedy("easel describe cluster \(name) --objects", "shows its conditions; \(advice)"),
+      ])
+  }
+
+  private func stuckDrain(_ machine: ClusterObservation.Machine) -> Finding? {
+    guard cluster.isDrainOverdue(machine, at: site.now) else { return nil }
+    let namespace = cluster.status.adopted?.namespace ?? Blueprint.namespace
+    let force = "-n \(namespace) annotate machine \(machine.name) machine.cluster.x-k8s.io/exclude-node-draining="
+    return Finding(
+      cause: .drainStuck, summary: "the drain of \(machine.name) is stuck",
+      evidence: [machine.waiting].compactMap(\.self), since: machine.waitingSince,
+      remedies: [
+        Remedy(
+          kubectl("get poddisruptionbudgets -A"),
+          "shows the budgets: give the workload another replica, or relax its budget"),
+        Remedy(
+          cluster.status.pivotedAt == nil ? "kubectl \(force)" : kubectl(force),
+          "deletes the machine with the pods that are still on it"),
+      ])
+  }
+
+  /// The site cannot repair it in controller mode.
+  private func managedDNS(_ observed: ClusterObservation) -> Finding? {
+    guard let problem = observed.dns?.problem else { return nil }
+    return Finding(
+      cause: .dnsDown, summary: "cluster DNS is down", evidence: [problem],
+      since: cluster.status.conditions["DNSReady"]?.since,
+      remedies: [
+        Remedy(
+          kubectl("-n kube-system logs -l k8s-app=kube-dns"),
+          "shows the log of CoreDNS; it exits on machines that have no name server")
+      ])
+  }
+}

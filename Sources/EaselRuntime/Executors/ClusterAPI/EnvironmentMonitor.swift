@@ -1,0 +1,44 @@
+import EaselClusterAPI
+import EaselEngine
+import EaselModel
+
+/// Asks the environments what no API server knows: whether credentials still work, and why a machine does not join.
+/// The clusters of an account share its answer.
+actor EnvironmentMonitor {
+  private static let interval = Duration.seconds(60)
+
+  private var answers: [String: (time: ContinuousClock.Instant, task: Task<String?, Never>)] = [:]
+
+  func completing(_ observation: ClusterObservation, of uid: UID, in store: any SiteStore) async -> ClusterObservation {
+    guard let cluster = try? ControllerCluster(uid, in: store), let account = cluster.account,
+      !cluster.credentials.isEmpty
+    else { return observation }
+    var observed = observation
+    answers = answers.filter { $0.value.time.duration(to: .now) < Self.interval }
+    observed.credentialsProblem = await ask("\(account.uid) \(account.spec.updatedAt ?? .zero)", cluster) {
+      environment, api in
+      do { _ = try environment.check(api) } catch let error as EaselError where error.is(.credentialsRefused) {
+        return error.message
+      }
+      return nil
+    }
+    let late = (observed.machines ?? []).enumerated().filter { _, machine in
+      machine.nodeName == nil && machine.waitingSince.map { Timestamp.wallClock().seconds(since: $0) > 60 } == true
+    }
+    for (index, machine) in late.prefix(3) {
+      guard let id = machine.providerID else { continue }
+      let error = await ask(machine.name, cluster) { try $0.machineQueries.bootError(of: id, $1) }
+      observed.machines?[index].bootError = error
+    }
+    return observed
+  }
+
+  /// - Returns: nil also if the environment cannot be asked.
+  private func ask(
+    _ key: String, _ cluster: ControllerCluster, _ query: @escaping @Sendable (Environment, Inquiry) throws -> String?
+  ) async -> String? {
+    let answer = answers[key] ?? (.now, Task { try? await cluster.ask(seconds: 5) { try query($0.environment, $1) } })
+    answers[key] = answer
+    return await answer.task.value
+  }
+}
