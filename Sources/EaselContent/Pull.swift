@@ -21,8 +21,8 @@ package struct Pull: Sendable {
   package var profileFiles: [ProfileSources.Fetched] = []
   /// Also `helm`, which the agent installs charts with.
   package var includesHelm = false
-  /// Also `kubectl` of this version, without the rest of its release.
-  var kubectl: KubernetesVersion?
+  /// One program without the rest of its release, and the host that publishes it.
+  var program: (wish: Wish, host: String)?
   /// Providers of Cluster API, and what they need.
   package var providers: [ProviderRelease] = []
   /// Also the images that the providers name. Only then are their registries known, so this may refuse them.
@@ -75,7 +75,7 @@ package struct Pull: Sendable {
       (versions.isEmpty ? [] : ["dl.k8s.io", "github.com", "registry.k8s.io"]) + (includesHelm ? ["get.helm.sh"] : [])
       + (providers.isEmpty ? [] : ["github.com", "api.github.com"])
     return Set(
-      (places + (kubectl == nil ? [] : ["dl.k8s.io"])).flatMap(sources.addresses).map(host) + hosts(of: images)
+      (places + [program?.host].compactMap(\.self)).flatMap(sources.addresses).map(host) + hosts(of: images)
     ).sorted()
   }
 
@@ -122,7 +122,7 @@ package struct Pull: Sendable {
     let more = Set(try (images + providerImages).map(ImageReference.init)).subtracting(listed)
     for arch in architectures { wishes += more.map { .image($0, arch, "") } }
     wishes += helm
-    if let kubectl { wishes += architectures.map { .kubernetes("kubectl", kubectl, $0) } }
+    if let program { wishes.append(program.wish) }
     let unique = Array(Set(wishes))
     let downloads = try threads.map(unique, store.lookup.download)
     let (likely, skipped) = try lookUpLikelyImages(for: exact, besides: listed.union(more), threads)

@@ -8,7 +8,7 @@ internal import Glibc
 /// A program of this machine or from a content folder, with a home folder that is removed with its last reference.
 package final class TemporaryProgram: Sendable {
   package let path: String
-  package let folder: TemporaryFolder
+  let folder: TemporaryFolder
 
   package init(installed path: String) throws { (self.path, folder) = (path, try TemporaryFolder()) }
 

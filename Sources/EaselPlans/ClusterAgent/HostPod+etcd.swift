@@ -25,6 +25,9 @@ extension HostPod {
     "pki.tar": "tar -C /etc/kubernetes -cf - pki",
   ]
 
+  /// Installs standard input as etcdutl. etcdctl 3.6 restores no snapshot, and the images that Kubernetes builds have nothing else.
+  package static let receiveRestoreTool = "mkdir -p /var/lib/easel; cd /var/lib/easel; cat >etcdutl; chmod 700 etcdutl"
+
   /// Replaces the etcd of the new and only control plane of the cluster `$1` by the snapshot on standard input.
   ///
   /// The snapshot first loses all that describes the former machines. With its own Cluster API objects, the cluster would delete the
@@ -35,8 +38,8 @@ extension HostPod {
     work=$data/easel peer=$(flag initial-advertise-peer-urls) socket=unix://restored:0
     pkill -f "^[^ ]*etcd .*--data-dir=$work/" || true
     rm -rf "$work" && mkdir "$work" && cat >"$work/etcd.db"
-    tool=etcdutl && $inside etcdutl version || tool=etcdctl
-    $inside $tool snapshot restore "$work/etcd.db" --data-dir="$work/data" --name="$(flag name)" --initial-cluster="$(flag name)=$peer" \
+    for tool in "$inside etcdutl" /var/lib/easel/etcdutl "$inside etcdctl"; do ! $tool version 2>&1 || break; done
+    $tool snapshot restore "$work/etcd.db" --data-dir="$work/data" --name="$(flag name)" --initial-cluster="$(flag name)=$peer" \
       --initial-advertise-peer-urls="$peer" --bump-revision=1000000000 --mark-compacted
     $inside etcd --data-dir="$work/data" --listen-client-urls=$socket --advertise-client-urls=$socket --listen-peer-urls=unix://peer:0 \
       --quota-backend-bytes=-1 >"$work/log" 2>&1 &

@@ -12,7 +12,7 @@ extension TaskDefinition<NoInput, NoResult> {
     .saveObjects, words: "save the Cluster API objects of", impact: .none, timeLimitSeconds: 900)
 
   package static let reclaimMachines = TaskDefinition(
-    .reclaimMachines, words: "delete the former machines of", impact: TaskDefinition.deleteObjects.type.impact,
+    .reclaimMachines, words: "delete the former machines of", impact: .dataLost,
     timeLimitSeconds: 3600,
     simulation: Simulation((60, 20)), succeeded: { _, site in site.updateCluster { $0.status.pivotedAt = nil } })
 }

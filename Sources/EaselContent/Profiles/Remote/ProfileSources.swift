@@ -141,10 +141,25 @@ package final class ProfileSources {
 
   /// From the same places as helm. The version is the one to download.
   package func kubectl(for version: KubernetesVersion) throws -> TemporaryProgram {
-    guard let kubectl = try find("kubectl", { $0.kubectl = version }) else {
-      throw EaselError(.refused, .contentMissing, "the content has no kubectl", advice: .carry("\(version)"))
+    try require("kubectl", of: version) {
+      $0.program = (.kubernetes("kubectl", version, Pull.ownArchitecture), "dl.k8s.io")
     }
-    return kubectl
+  }
+
+  package func etcdutl(for version: KubernetesVersion) throws -> TemporaryProgram {
+    try require("etcdutl", of: version) {
+      let tools = Toolset.versions(for: version, etcd: version.knownMinor.etcd, replaced: $0.sources.tools)
+      $0.program = (.tool("etcdctl", tools["etcdctl"] ?? "", Pull.ownArchitecture), "github.com")
+    }
+  }
+
+  private func require(_ name: String, of version: KubernetesVersion, _ request: (inout Pull) -> Void) throws
+    -> TemporaryProgram
+  {
+    guard let program = try find(name, request) else {
+      throw EaselError(.refused, .contentMissing, "the content has no \(name)", advice: .carry("\(version)"))
+    }
+    return program
   }
 
   private func find(_ name: String, _ request: (inout Pull) -> Void) throws -> TemporaryProgram? {

@@ -2,6 +2,8 @@ import EaselAgentProtocol
 import EaselClusterAgent
 import EaselContent
 import EaselFiles
+import EaselEngine
+import EaselClusterAPI
 import EaselKube
 import EaselManagement
 import EaselModel

@@ -1,5 +1,7 @@
 import EaselClusterAPI
 import EaselEngine
+import EaselHosts
+import EaselContent
 import EaselKube
 import EaselManagement
 import EaselModel
@@ -31,6 +33,10 @@ extension SiteTask {
       let shell = try await HostShell(cluster, run)
       try await cluster.applyHostPod(image: nil)
       defer { folder.removeDecrypted(name) }
+      if let tool = try await cluster.restoreTool(run) {
+        defer { withExtendedLifetime(tool) {} }
+        try await shell.run(HostPod.receiveRestoreTool, in: shell.pod(), input: tool.path)
+      }
       run.show("uploading \(name)")
       try await shell.run(
         HostPod.restoreSnapshot, [cluster.cluster.name], in: shell.pod(), input: folder.decrypt(name)[0].path)
@@ -84,6 +90,14 @@ extension SiteTask {
   }
 }
 
+extension ControllerCluster {
+  /// Nil where etcd's own etcdctl can restore.
+  func restoreTool(_ run: SiteTaskRun) async throws -> TemporaryProgram? {
+    let version = cluster.spec.kubernetesVersion
+    return version.knownMinor.etcd.hasPrefix("3.5") ? nil : try await run.program { try $0.etcdutl(for: version) }
+  }
+}
+
 /// The copy is one of the cluster's secrets, so it is in the site's backups and is deleted with the cluster.
 extension ControllerCluster {
   private var copyName: String { ObjectReference(cluster).secret("objects") }
@@ -93,7 +107,7 @@ extension ControllerCluster {
     copy.deployments = try await deployments(of: copy)
     let text = Secret(String(decoding: try JSONWriter.encode(copy), as: UTF8.self))
     try store.write(epoch: nil) { writer in
-      if try writer.record(.cluster, uid: cluster.uid) != nil { try writer.putSecret(copyName, text, expiresAt: nil) }
+      if try writer.record(.cluster, uid: cluster.uid) != nil { try writer.setSecret(copyName, text, expiresAt: nil) }
     }
   }
 

@@ -1,4 +1,5 @@
 import EaselClusterAPI
+import EaselEngine
 import EaselKube
 import EaselManagement
 import EaselModel

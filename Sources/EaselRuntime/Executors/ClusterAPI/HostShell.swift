@@ -1,4 +1,5 @@
 import EaselContent
+import EaselFiles
 import EaselKube
 import EaselModel
 import EaselPlans
@@ -10,11 +11,12 @@ struct HostShell: Sendable {
   private let client: KubeClient
   private let kubectl: TemporaryProgram
   private let kubeconfig: MemoryFile
+  private let cache: TemporaryFolder
 
   init(_ cluster: ControllerCluster, _ run: SiteTaskRun) async throws {
     client = try KubeClient(cluster.own())
     kubectl = try await run.program { try $0.kubectl(for: cluster.cluster.spec.kubernetesVersion) }
-    kubeconfig = try cluster.kubeconfigFile()
+    (kubeconfig, cache) = (try cluster.kubeconfigFile(), try TemporaryFolder())
   }
 
   /// A pod that runs; another one each time, so that a retry can avoid a broken machine.
@@ -43,7 +45,7 @@ struct HostShell: Sendable {
         .failed, .fileNotWritten, "opening \(output ?? input ?? ""): \(String(cString: strerror(errno)))")
     }
     let options = [
-      "--kubeconfig", kubeconfig.path, "--cache-dir=\(kubectl.folder.path)", "--namespace", ClusterResource.namespace,
+      "--kubeconfig", kubeconfig.path, "--cache-dir=\(cache.path)", "--namespace", ClusterResource.namespace,
     ]
     var launch = ChildProcess.Launch(
       [kubectl.path, "exec", "--stdin=\(input != nil)", pod] + options + ["--"] + HostPod.shell + [script, "sh"]

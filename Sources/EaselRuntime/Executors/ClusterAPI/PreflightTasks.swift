@@ -1,4 +1,6 @@
 import EaselClusterAPI
+import EaselEngine
+import EaselContent
 import EaselKube
 import EaselManagement
 import EaselModel
@@ -14,7 +16,7 @@ extension SiteTask {
     _ = try cluster.configuration(of: profile?.layers ?? [], blueprint)
     let isRestore = try run.operation()?.spec.verb == .restoreCluster
     guard cluster.cluster.status.initializedAt == nil || isRestore else { return }
-    if isRestore { _ = try await HostShell(cluster, run) }
+    if isRestore { _ = try await (HostShell(cluster, run), cluster.restoreTool(run)) }
     let management = try await ManagementCluster(try cluster.management(), name: "the management cluster")
     try management.requireProvider(of: blueprint.environment)
     try await cluster.requireWorkingProviders(on: management)
