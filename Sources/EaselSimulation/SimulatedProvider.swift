@@ -239,7 +239,7 @@ extension SimulatedWorld {
         agent.install(definition)
         provider.agent = agent
       }
-    case .deliverAgent: outcome.facts = TaskValue(DeliveryResult(image: Self.agentImage))
+    case .deliverAgent: outcome.facts = TaskValue(PackResult(image: Self.agentImage))
     case .saveSnapshot:
       outcome.facts = TaskValue(
         BackupResult(backup: BackupResult.name(for: cluster.name, at: now), backupBytes: Quoted(24 << 20)))

@@ -12,12 +12,12 @@ import EaselProcess
 
 extension SiteTask {
   static let deliverAgent = finding(.deliverAgent) { cluster, run, input in
-    guard var agent = input.agent, let definition = agent.definition else { return DeliveryResult() }
+    guard var agent = input.agent, let definition = agent.definition else { return PackResult() }
     let client = try KubeClient(cluster.own())
     let grows = [.createCluster, .restoreCluster].contains(try run.operation()?.spec.verb)
     agent.image = cluster.cluster.spec.infrastructure?.agentImage ?? ""
     let blueprint = try await writeDefinition(agent, definition, to: cluster, run)
-    var result = DeliveryResult()
+    var result = PackResult()
     var shell: HostShell?
     do {
       if agent.image.isEmpty { shell = try await shellForUpload(to: cluster, run) }

@@ -1,14 +1,14 @@
 internal import EaselModel
 internal import EaselPlans
 
-/// The steps that give a cluster its agent, and wait for the add-ons that the agent installs. Clusters whose profile has no add-ons go
-/// through none of them.
+/// The steps that give a cluster its agent, and wait for the add-ons that the agent installs. Clusters without an agent and without
+/// add-ons go through none of them.
 extension WorkflowStep {
   /// Only where a control plane lacks the image.
   static let packAgent = WorkflowStep(
     "pack-agent", "Pack the image of the cluster's agent",
     items: { state in
-      state.keepsAddOns && (state.needsAgentImage || !state.recorded("pack-agent").isEmpty) ? Item.cluster(state) : []
+      state.keepsAddOns && state.needsAgentImage || !state.recorded("pack-agent").isEmpty ? Item.cluster(state) : []
     }, expected: \.expectsAgentImage,
     [
       Stage(
@@ -56,7 +56,7 @@ extension WorkflowStep {
       let wanted = state.addOns.map(\.name)
       let known = state.recorded("install-add-ons").union(state.cluster?.status.observed?.addOns?.map(\.name) ?? [])
       return (wanted + known.subtracting(wanted).sorted()).map { Item(name: $0) }
-    }, expected: \.changesAddOns, [.healthy])
+    }, expected: { $0.changesAddOns && !($0.addOns.isEmpty && $0.operation?.spec.verb == .createCluster) }, [.healthy])
 }
 
 extension Stage {
@@ -97,6 +97,7 @@ extension DecisionState {
   var keepsAddOns: Bool {
     guard let cluster else { return false }
     return !addOns.isEmpty || cluster.status.agent != nil || operation?.spec.verb == .upgradeAgent
+      || operation?.spec.verb == .createCluster && agentImage != ""
   }
 
   /// Whether the running operation changes the add-ons, or what they are made of.
