@@ -108,6 +108,7 @@ push_images() {
 
   cp -r "$work/busybox" "$work/etcd"
   with_libraries "$tools/etcd" "$work/etcd" usr/local/lib/etcd
+  with_libraries "$tools/etcdctl" "$work/etcd" usr/local/bin/etcdctl
   install -D "$here/stand-ins/etcd" "$work/etcd/usr/local/bin/etcd"
 
   # The release that members run on the way to Kubernetes 1.34.

@@ -16,7 +16,7 @@ LAB_NETNS=$LAB_PREFIX-net              # the namespace of the bridge; every clie
 LAB_SUBNET=10.79.0.0/24
 LAB_GATEWAY=10.79.0.1
 LAB_INTERNET=10.79.0.10                # where the lab finds what Kubernetes' projects publish
-LAB_HOSTS=(lab1 lab2 lab3 lab4)
+read -ra LAB_HOSTS <<<"${EASEL_LAB_HOSTS:-lab1 lab2 lab3 lab4}"
 read -ra LAB_VERSIONS <<<"${EASEL_LAB_VERSIONS:-1.33.4 1.34.3}"   # Kubernetes: where the tests begin, and what they upgrade to
 
 # With EASEL_LAB_MINIMAL the hosts have a bare system, and lab3 and lab4 lie behind a router, in the upper half of the lab's network.

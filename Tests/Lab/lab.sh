@@ -76,6 +76,8 @@ lab_down() {
   lab_locked
   local host
   mirror_down
+  # Also those that an environment has deployed.
+  for host in "$LAB_STATE"/hosts/*; do [[ ! -d $host ]] || LAB_HOSTS+=("${host##*/}"); done
   for host in "${LAB_HOSTS[@]}"; do host_stop "$host"; done
   for host in "${LAB_HOSTS[@]}"; do host_remove "$host"; done
   network_down

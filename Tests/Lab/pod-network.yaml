@@ -26,7 +26,7 @@ spec:
             - -euc
             - |
               own=${ADDRESS##*.}
-              for other in 21 22 23 24; do
+              for other in $(seq 21 29); do
                 test $other = $own || ip route replace 10.244.$other.0/24 via ${ADDRESS%.*}.$other
               done
               cat >/net.d/10-pods.conflist <<END

@@ -234,7 +234,7 @@ finish() {
 begin_scenario() {
   [[ $EUID == 0 ]] || die "not permitted here: the lab needs root (user id 0), this is user id $EUID"
   [[ -x $EASEL ]] || die "there is no $EASEL; run 'make build' first"
-  if ! recorded_process "$(lab_host_dir lab4)/supervisor.pid" >/dev/null; then brought_up=yes; fi
+  if ! recorded_process "$(lab_host_dir "${LAB_HOSTS[-1]}")/supervisor.pid" >/dev/null; then brought_up=yes; fi
   "$here/lab.sh" up || exit 1
   # shellcheck source=/dev/null
   . "$LAB_STATE/lab-env"
