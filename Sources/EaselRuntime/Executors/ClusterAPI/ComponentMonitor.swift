@@ -14,10 +14,14 @@ actor ComponentMonitor {
   /// The latest result. Only the first poll and those that the engine has requested wait for a new one.
   func health(of client: KubeClient, _ schedule: PollSchedule) async -> ComponentHealth? {
     let previous = last?.health
-    let isFailing = previous?.controlPlaneProblem != nil || previous?.dns?.problem != nil
+    let isFailing =
+      previous?.controlPlaneProblem != nil || previous?.dns?.problem != nil
+      || previous?.controllers?.contains { $0.problem != nil } == true
     let interval = Duration.seconds(schedule.componentSeconds(isFailing: isFailing))
     if check == nil, last.map({ $0.time.duration(to: .now) >= interval }) ?? true {
-      check = Task { finish(await ComponentHealth(of: client, after: previous)) }
+      // Their Deployments are large, and take three more requests.
+      let reads = !schedule.isEconomical || schedule.isRequested || schedule.isOnScreen || isFailing
+      check = Task { finish(await ComponentHealth(of: client, after: previous, readsControllers: reads)) }
     }
     if last == nil || schedule.isRequested { await check?.value }
     return last?.health

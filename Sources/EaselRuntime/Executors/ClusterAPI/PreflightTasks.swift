@@ -14,6 +14,11 @@ extension SiteTask {
     let blueprint = try cluster.blueprint()
     let profile = try cluster.profile(in: run.store)
     _ = try cluster.configuration(of: profile?.layers ?? [], blueprint)
+    // Admission knows only what the site has observed.
+    if let old = try run.operation()?.spec.before, old.kubernetesVersion.minor != blueprint.spec.kubernetesVersion.minor
+    {
+      try await blueprint.requireSupport(by: KubeClient(cluster.own()).controllers())
+    }
     let isRestore = try run.operation()?.spec.verb == .restoreCluster
     guard cluster.cluster.status.initializedAt == nil || isRestore else { return }
     if isRestore { _ = try await (HostShell(cluster, run), cluster.restoreTool(run)) }
