@@ -175,7 +175,7 @@ struct WizardDraft: Codable, Sendable, Hashable {
     for (index, pool) in pools.enumerated() { found += pool.errors("spec.pools[\(index)]") }
     let spec = spec(site)
     if let site { found += hostErrors(spec, site) + AddOnProfileField.errors(spec, site.profiles) }
-    found += environment.errors(site) + (environment.isUsed ? [] : settings?.result.errors ?? [])
+    found += environment.errors(site, profile: stored(site)) + (environment.isUsed ? [] : settings?.result.errors ?? [])
     if let wrong = labelPairs.wrong.first {
       found.append(EaselErrorText(path: "metadata.labels", text: tr("\(wrong) is not a label: enter name=value")))
     }

@@ -137,10 +137,11 @@ struct WizardEnvironment: Codable, Sendable, Hashable {
     environment.fields.first { "environment.\($0.name)" == field }?.choices
   }
 
-  func errors(_ site: SiteSnapshot?) -> [EaselErrorText] {
-    guard isUsed else { return [] }
+  func errors(_ site: SiteSnapshot?, profile: Profile?) -> [EaselErrorText] {
+    guard var infrastructure = infrastructure(site) else { return [] }
+    environment.takeImage(of: profile?.spec.machineLayer, into: &infrastructure)
     return (isNew(site) ? accountErrors(site) : [])
-      + errors { try settle(typed(environment.fields), environment.fields, site) }
+      + errors { try settle(infrastructure.values, environment.fields, site) }
   }
 
   /// What is wrong with the new account.

@@ -1,3 +1,4 @@
+internal import EaselClusterAPI
 internal import EaselModel
 internal import EaselTerminal
 
@@ -10,6 +11,7 @@ enum ProfilePage {
     layers(profile, &page)
     versions(profile, site, &page)
     variables(profile, &page)
+    machineImages(profile, site, &page)
     return page.lines
   }
 
@@ -25,6 +27,21 @@ enum ProfilePage {
         .padded(layer.name, name, .accent), Span(" "), .padded(layer.version, version), Span("  "),
         .padded(Words.word(layer.kind), 10, .muted), Span(" "), Span(contents.joined(separator: ", "), .muted),
       ])
+    }
+  }
+
+  private static func machineImages(_ profile: Profile, _ site: SiteView, _ page: inout PageText) {
+    guard let images = profile.spec.machineLayer?.machineImages else { return }
+    page.heading(tr("Machine images"), tr("elsewhere, the provider's published image"))
+    for (place, image) in images.sorted(by: <) { page.text("\(place): \(image)") }
+    guard
+      let version = site.snapshot.clusters.filter({ $0.spec.profile.name == profile.stack }).map(
+        \.spec.kubernetesVersion
+      ).max()
+    else { return }
+    page.heading(tr("Variables for image-builder"))
+    for (name, value) in profile.spec.imageBuilderVariables(for: version).sorted(by: <) {
+      page.text("\(name): \(value)")
     }
   }
 
