@@ -55,7 +55,7 @@ class Azure(Cloud):
             [IDENTITY, f"images/kube-{VERSION[1:]}"],
         ),
         "network": (
-            "vnet=own vnetResourceGroup=own controlPlaneSubnet=first workerSubnet=second",
+            "vnet=own vnetResourceGroup=own controlPlaneSubnet=first workerSubnet=second workerSecurityGroup=own",
             [f"{PROVIDERS}/Microsoft.Network/virtualNetworks/own/subnets/first"],
         ),
     }

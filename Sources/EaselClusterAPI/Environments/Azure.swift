@@ -22,7 +22,7 @@ extension Environment {
       .standard("controlPlaneVMSize", "The size of control-plane machines", "Standard_D2s_v5").chosen(
         from: AzureAPI.sizes),
       .standard("workerVMSize", "The size of workers", "Standard_D2s_v5").chosen(from: AzureAPI.sizes).perPool,
-      .number("diskGiB", "The size of each machine's disk", 128, in: 30...4095).perPool,
+      .number("diskGiB", "The size of each machine's disk", 128, in: 30...2048).perPool,
       .sshPublicKey, .zone,
       .extra("image", "The resource ID of the image; {version} stands for 1.35.2 (default: the provider's own image)")
         .image,
@@ -32,6 +32,9 @@ extension Environment {
       .extra("vnetResourceGroup", "Its resource group", permanent: true),
       .extra("controlPlaneSubnet", "Its subnet for control planes", permanent: true),
       .extra("workerSubnet", "Its subnet for workers", permanent: true),
+      .extra(
+        "workerSecurityGroup", "That subnet's security group, which Services of the type LoadBalancer need",
+        permanent: true),
     ],
     credentials: Credentials(
       keys: ["clientSecret"], file: .azure,
@@ -94,7 +97,10 @@ extension Environment {
           "vnet": ["name": value("vnet", or: "\(cluster.name)-vnet"), "resourceGroup": cluster["vnetResourceGroup"]],
           "subnets": [
             ["name": value("controlPlaneSubnet", or: "control-plane-subnet"), "role": "control-plane"],
-            ["name": value("workerSubnet", or: "node-subnet"), "role": "node", "natGateway": gateway],
+            [
+              "name": value("workerSubnet", or: "node-subnet"), "role": "node", "natGateway": gateway,
+              "securityGroup": ["name": cluster["workerSecurityGroup"]],
+            ],
           ],
         ],
       ], controlPlane: machine("controlPlaneVMSize"), workers: machine("workerVMSize"), others: [identity],
@@ -105,6 +111,17 @@ extension Environment {
 
 @Sendable private func azureRules(_ cluster: Blueprint) -> [EaselError] {
   var problems = cluster.require("vnetResourceGroup", "controlPlaneSubnet", "workerSubnet", with: "vnet")
+  if cluster.has("workerSubnet"), cluster["workerSubnet"] == cluster["controlPlaneSubnet"] {
+    problems.append(
+      cluster.problem("workerSubnet", "it is the subnet of the control planes", advice: "name another one"))
+  }
+  // It begins the DNS label of the API servers' address.
+  if cluster.name.count < 2 || cluster.name.first?.isLetter != true {
+    problems.append(
+      EaselError(
+        .refused, .invalidName, "in Azure, a cluster's name starts with a letter and has at least two characters",
+        advice: "choose another name", field: "metadata.name"))
+  }
   for group in cluster.groups {
     for field in ["image", "identity"] where group.has(field) && !group.text(field).hasPrefix("/subscriptions/") {
       let problem = group.problem(field, "it is not a resource ID", advice: "it starts with /subscriptions/")
