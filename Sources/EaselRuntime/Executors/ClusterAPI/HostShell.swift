@@ -23,7 +23,11 @@ struct HostShell: Sendable {
   func pod() async throws -> String {
     for _ in 0..<120 {
       let pods = try await client.list(.pod, in: ClusterResource.namespace, labels: HostPod.selector).objects
-      if let pod = pods.filter(\.isReadyPod).randomElement() { return pod.name }
+      // The pods of a deleted node stay Ready for a minute.
+      let nodes = try await client.list(.node, labels: "node-role.kubernetes.io/control-plane").objects.filter(
+        \.isReady
+      ).map(\.metadata.name)
+      if let pod = pods.filter({ $0.isReady && nodes.contains($0.spec.nodeName) }).randomElement() { return pod.name }
       try await Task.sleep(for: .seconds(1))
     }
     throw EaselError(
@@ -67,7 +71,8 @@ struct HostShell: Sendable {
 }
 
 extension KubeObject {
-  var isReadyPod: Bool {
+  /// Of a pod or a node.
+  var isReady: Bool {
     json.metadata.deletionTimestamp == .null
       && json.status.conditions.array?.contains { $0.type == "Ready" && $0.status == "True" } == true
   }
