@@ -27,7 +27,7 @@ package struct MachineQueries: Sendable {
     let parts = providerID.split(separator: "/").reversed().map { String($0).percentEncoded }
     guard parts.count > 1 else { return nil }
     do { return try query?(api, parts) } catch let refusal as Inquiry.Refusal {
-      throw EaselError(.refused, .notListed, "the environment does not answer about \(providerID) (\(refusal.words))")
+      throw EaselError(.refused, .notListed, "the environment refuses a request about \(providerID) (\(refusal.words))")
     }
   }
 }

@@ -67,6 +67,9 @@ struct ClusterField: Sendable {
     ClusterField("infrastructure.machineRevision", .action(nil), tr("The revision of what machines are made from.")),
     ClusterField(
       "infrastructure.networkPorts", .action(nil), tr("The ports of the profile's network layers, for the firewall.")),
+    ClusterField(
+      "infrastructure.osLayer", .action(nil), tr("The profile's os layer; another one replaces the machines.")),
+    ClusterField("infrastructure.osLayerImage", .action(nil), tr("The image that this layer has for the environment.")),
     ClusterField("settings.registries[].loginRevision", .action(nil), tr("It rises when the login is replaced.")),
     ClusterField(
       "controlPlane.hosts", .form(.controlPlane, tr("Hosts"), .list),

@@ -48,7 +48,7 @@ extension WorkflowStep {
     "Start the cluster's agent",
     .task(
       .deliverAgent, "starting the cluster's agent", input: \.agentInput,
-      skip: .stage("nothing repairs the add-ons and no backup is taken until: easel upgrade agent")))
+      skip: .stage("nothing repairs the add-ons and no backup is taken until: easel upgrade agent CLUSTER")))
 
   /// Not in a creation that an earlier release has brought further.
   static let deliverFirstAgent = deliverAgent.only {
