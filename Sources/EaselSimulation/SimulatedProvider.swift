@@ -20,6 +20,7 @@ struct SimulatedProvider: Codable, Sendable, Hashable {
   /// Seconds that a machine takes to become a node, and to go.
   private static let startSeconds = 150.0
   private static let endSeconds = 30.0
+  private static let failoverSeconds = 15.0
 
   let uid: UID
   let name: String
@@ -64,7 +65,8 @@ struct SimulatedProvider: Codable, Sendable, Hashable {
     }
   }
 
-  /// Takes in Cluster API objects. Control planes come and go one by one, workers of all pools side by side once those are there.
+  /// Takes in Cluster API objects. Control planes come and go one by one, and workers of all pools side by side. Workers wait only
+  /// for control planes that replace others.
   /// A pool drains the workers that its `maxUnavailable` allows at once.
   mutating func apply(_ objects: [JSON], holdingPools: Bool, at now: Timestamp, seed: UInt64) {
     machines.removeAll { $0.goneAt.map { $0 <= now } ?? false }
@@ -81,7 +83,9 @@ struct SimulatedProvider: Codable, Sendable, Hashable {
       if object.kind == "KubeadmControlPlane" { scale(.controlPlane, nil, object, at: now, creatingAt: now, &random) }
     }
     if holdingPools { return }
-    let planesReady = machines.filter { $0.role == .controlPlane }.map(\.readyAt).max() ?? now
+    let planes = machines.filter { $0.role == .controlPlane }
+    let planesReady =
+      (planes.contains { $0.goneAt != nil } ? planes.map(\.readyAt).max() : planes.map(\.readyAt).min()) ?? now
     var pools: Set<String> = []
     for object in objects where object.kind == "MachineDeployment" {
       let pool = Cluster.pool(of: object.metadata.name.string ?? "", in: name)
@@ -171,6 +175,10 @@ struct SimulatedProvider: Codable, Sendable, Hashable {
     let present = machines.filter { $0.createdAt <= now && ($0.goneAt.map { now < $0 } ?? true) }
     let nodes = present.filter { $0.readyAt <= now }
     let planes = nodes.filter { $0.role == .controlPlane }
+    // The endpoint leads to a control plane for a while after its etcd has stopped.
+    if planes.contains(where: { $0.goneAt.map { $0.seconds(since: now) <= Self.failoverSeconds } == true }) {
+      return ClusterObservation(apiHealthy: false, message: "the endpoint is moving to another control plane")
+    }
     var seen = ClusterObservation(
       apiHealthy: !planes.isEmpty, message: planes.isEmpty ? "there is no control plane yet" : "",
       nodes: nodes.map {
