@@ -96,15 +96,16 @@ extension KubeadmPlan {
       steps += apply(name, text)
       if name == "kind" { steps += [waitForKind] + definition.addOns.flatMap(applyArchive) }
     }
+    steps.append(PlanStep("remove-manifests", "Remove the manifests from this host", .remove([Paths.agent])))
+    if agent.skipsWait == true { return steps }
     return steps + [
-      PlanStep("remove-manifests", "Remove the manifests from this host", .remove([Paths.agent])),
       PlanStep(
         "wait-for-agent", "Wait until the agent runs",
         .wait(
           .reading(
             kubectl([
               "-n", ClusterResource.namespace, "rollout", "status", "deployment/easel-agent", "--timeout=10s",
-            ])), everySeconds: 3), timeLimitSeconds: 600),
+            ])), everySeconds: 3), timeLimitSeconds: 600)
     ]
   }
 

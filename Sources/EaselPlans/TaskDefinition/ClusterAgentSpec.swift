@@ -29,6 +29,8 @@ package struct ClusterAgentSpec: Codable, Sendable, Hashable {
   package var image: String
   /// What a host needs of the agent and of the add-ons; only for `import-images`.
   package var images: [String]?
+  /// True if the operation does not need the agent to run, so that a drained or dead control plane does not hold it up.
+  package var skipsWait: Bool?
   /// Only for `install-agent`.
   package var definition: Definition? {
     get { boxedDefinition?.value }

@@ -155,7 +155,8 @@ extension DecisionState {
   }
 
   fileprivate func installAgent() -> Act {
-    guard let cluster, let image = agentImage, let agent = agent(image) else { return .done }
+    guard let cluster, let image = agentImage, var agent = agent(image) else { return .done }
+    agent.skipsWait = addOns.isEmpty && operation?.spec.verb != .upgradeAgent ? true : nil
     guard let speaker = speaker() else {
       return .blocked(Block("NoControlPlane", "no control-plane machine is available"))
     }
