@@ -54,11 +54,12 @@ extension Invocation {
     try first?()
     let request = SubmitChanges(Changes(intents), secrets: secrets.mapValues { $0.mapValues(SentSecret.init) })
     let submissions = try locating(locate) { try site.send(request) }
-    for submission in submissions {
+    // The import of a built-in profile comes first. Programs get one result for each change that they have asked for.
+    for (index, submission) in submissions.enumerated() {
       say(submission.message)
       if let operation = submission.operation {
         if format == .name { Terminal.out("operation/\(operation.name)") }
-      } else if format.isStructured {
+      } else if format.isStructured, index >= submissions.count - intents.count {
         try printValue(submission, format: format)
       }
     }
@@ -90,7 +91,7 @@ extension Invocation {
 
   func printPlans(_ request: PlanChanges, format: OutputFormat) throws -> PlannedChanges {
     let planned = try site.send(request)
-    for plan in planned.plans {
+    for plan in planned.plans.suffix(format.isStructured ? request.changes.intents.count : .max) {
       try format.isStructured
         ? printValue(plan, format: format)
         : Terminal.out(plan.text.hasSuffix("\n") ? String(plan.text.dropLast()) : plan.text)
