@@ -7,6 +7,17 @@ import Testing
 @Suite struct ProfileTests {
   private func refusal(_ work: () throws -> Void) -> EaselError? { #expect(throws: EaselError.self, performing: work) }
 
+  @Test func `the older definition in a restored backup removes no worker`() throws {
+    let scene = try Scene(hosts: 3)
+    try scene.create(1, 2)
+    try scene.run(.run(.backupCluster, cluster: "edge"))
+    let name = try #require(try scene.site.submit(.run(.restoreCluster, cluster: "edge")).operation).name
+    try scene.editDefinition { $0.pools?[0].replicas = 1 }
+    #expect(try scene.site.run(name).status.phase == .succeeded)
+    try scene.lookAgain()
+    #expect(try scene.machines().count == 3 && scene.fromDefinition().isEmpty)
+  }
+
   @Test func aProfileThatIsInUseKeepsItsContent() throws {
     let scene = try Scene(hosts: 3)
     try scene.importStack()

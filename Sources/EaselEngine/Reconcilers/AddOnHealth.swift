@@ -88,7 +88,9 @@ extension DecisionState {
   /// The cluster's definition with what was changed in the cluster while the operation ran: that is done after it. Where both have changed
   /// the same, the operation's stays. Nil if nothing was changed there.
   var mergedDefinition: ClusterResource.Spec? {
-    guard let cluster, let found = changedDefinition, let known = cluster.status.agent?.definition, found != known
+    guard let cluster, let found = changedDefinition, let known = cluster.status.agent?.definition, found != known,
+      // A backup has the definition of its time, which is nobody's change.
+      repair?.rebuildsEtcd != true
     else { return nil }
     let own = ClusterResource.Spec(cluster.spec)
     var merged = own
