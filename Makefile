@@ -205,4 +205,4 @@ if test -n "$$missing"; then \
   apt-get update -qq && apt-get install -y -qq -o DPkg::Lock::Timeout=600 --no-install-recommends $$missing >/dev/null; fi
 endef
 
--include Tests/Lab/lab.mk
+-include Tests/Lab/lab.mk Tests/Providers/providers.mk

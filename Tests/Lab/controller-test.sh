@@ -8,12 +8,14 @@ shift
 export EASEL_LAB_HOSTS=lab1 EASEL_LAB_VERSIONS="1.33.4 1.34.0 1.34.3" LAB_STEP_LIMIT=2400
 # shellcheck source=scenario.sh
 . "$(dirname "${BASH_SOURCE[0]}")/scenario.sh"
-for part in requirements build controller/rig controller/life controller/day-two; do
+# shellcheck source=controller/life.sh
+. "$here/controller/life.sh"
+for part in requirements build controller/rig controller/day-two; do
   # shellcheck source=/dev/null
   . "$here/$part.sh"
 done
 THIRD=v${LAB_VERSIONS[2]}
-fields=()
+fields=() profile=(--profile lab)
 [[ $ENVIRONMENT != vsphere ]] || fields+=(--set controlPlaneAddress=10.79.0.100 --set datacenter=DC0 --set datastore=LocalDS_0
   --set resourcePool=DC0_C0/Resources --set 'network=VM Network')
 
@@ -25,7 +27,7 @@ stop_management() { "$here/lab.sh" power-cut lab1; }
 start_management() { "$here/lab.sh" power-on lab1 && await 300 "the start of the management cluster" runs_providers; }
 # After a boot, the pods' status is the old one for a while.
 runs_providers() {
-  prints '^4$' on lab1 pgrep -cx manager &&
+  prints '^4$' on lab1 pgrep -cf ^/manager &&
     on lab1 kubectl --kubeconfig /etc/kubernetes/admin.conf wait pods -A -l cluster.x-k8s.io/provider --for condition=Ready --timeout 10s
 }
 start_traffic() { serve traffic python3 "$here/controller/traffic.py"; }

@@ -98,6 +98,14 @@ move-sweep: test-build ## Kill a move at every step, with every simulated behavi
 account-test: build ## Test accounts against Keystone, simulated clouds and stand-ins
 	@$(LAB_DIR)/account-test.sh $(CURDIR)/bin/easel
 
+.PHONY: controller-test cloud-test
+controller-test: portable ## Controller mode with real controllers on hosts that boot (PROGRAMS=DIR; ENVIRONMENT=maas or vsphere for one)
+	@for environment in $(or $(ENVIRONMENT),maas vsphere); do \
+	  EASEL=$(abspath $(PORTABLE))/easel $(LAB_DIR)/controller-test.sh $$environment || exit 1; done
+
+cloud-test: build ## The same life in your own account, at your cost (ENVIRONMENT=aws; see Tests/Lab/controller/README.md)
+	@$(LAB_DIR)/cloud-test.sh
+
 kube-bench: build ## Measure the cluster agent, moves and many clusters in controller mode on real API servers
 	@$(RELEASE) --product easel-bench
 	@$(LAB_DIR)/kube-test.sh $(OPTIMIZED)/release/easel-bench cluster moves looks

@@ -22,14 +22,16 @@ drain_diagnosed() {
     await 300 "the end of the drain" easel diagnose "$CLUSTER" && await 120 "the operation's end" prints '^Running$' cluster_phase
 }
 restored() {
+  local count
+  count=$(deployed_hosts | wc -l)
   kubectl create configmap before && easel backup cluster "$CLUSTER" --wait && backed_up && kubectl create configmap after && cut_all &&
     start_management && diagnoses "easel restore cluster" && easel restore cluster "$CLUSTER" --yes --wait &&
-    kubectl get configmap before && ! kubectl get configmap after && has_nodes 5 "$THIRD" && web_runs &&
-    equal "the number of machines in the environment" "$(deployed_hosts | wc -l)" 5
+    kubectl get configmap before && ! kubectl get configmap after && has_nodes "$count" "$THIRD" && await 120 "a clean diagnosis" easel diagnose "$CLUSTER" &&
+    equal "the number of machines in the environment" "$(deployed_hosts | wc -l)" "$count"
 }
 nothing_left() {
   await 30 "the release of all machines" prints '^$' deployed_hosts &&
-    equal "what the management cluster has" "$(on lab1 kubectl --kubeconfig /etc/kubernetes/admin.conf get cluster-api,secrets -o name)" ""
+    equal "what the management cluster has" "$(on lab1 kubectl --kubeconfig /etc/kubernetes/admin.conf get cluster-api,secrets -o name 2>&1)" ""
 }
 removed() { start_management && easel delete cluster "$CLUSTER" --yes --wait && nothing_left; }
 # A cluster of one machine, which runs pods itself. Only it has the agent's image when a new system replaces it.

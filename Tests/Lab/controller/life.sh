@@ -1,6 +1,6 @@
 # life.sh: the phases that controller-test and cloud-test share; sourced. The caller provides the functions easel, kubectl, cut_power,
-# stop_site, stop_management, start_management and start_traffic, the versions FIRST, SECOND and THIRD, and the array `fields`.
-# shellcheck shell=bash disable=SC2154
+# stop_site, stop_management and start_traffic, the versions FIRST, SECOND and THIRD, and the arrays `fields` and `profile`.
+# shellcheck shell=bash disable=SC2154,SC2034
 
 LIFE=(created upgraded controllers_cut worker_replaced_alone edited_alone autoscaled_alone followed)
 
@@ -38,6 +38,20 @@ answering() {
     "$WORK/traffic.log" | tee -a "$WORK/outages"
 }
 
+# Easel's own waiting is the time in which none of its tasks runs, and no machine is on its way to being a Ready node.
+report_waiting() {
+  { easel get tasks -o json && kubectl get nodes -o json && machines -o json; } | jq -rs --arg name "create-$CLUSTER-" '
+    def time: (.[:19] + "Z" | fromdate) + ("0" + .[19:-1] | tonumber);
+    [.[0].items[] | select(.metadata.name | startswith($name)) |
+      {stage: (.metadata.name / "/")[2], start: (.status.startedAt | time), end: (.status.finishedAt | time)}] as $tasks |
+    def task($stage): $tasks | map(select(.stage == $stage)) | last;
+    (([$tasks[].end] | max) - ([$tasks[].start] | min)) as $total |
+    (([.[1].items[].metadata.creationTimestamp | time] | min) - task("create-first-objects").end) as $first |
+    (([.[2].items[].status.conditions[] | select(.type == "NodeReady").lastTransitionTime | time] | max) - task("hand-over").end) as $others |
+    ($total - $first - $others - ($tasks | map(.end - .start) | add)) as $waiting |
+    "created in \($total | round) s: own waiting \($waiting | round) s (\(100 * $waiting / $total | round) %), machines \($first + $others | round) s, "
+      + ($tasks | map("\(.stage) \(.end - .start | round) s") | join(", "))' | tee -a "$WORK/outages"
+}
 has_objects() { easel kubeconfig "$CLUSTER" >"$WORK/kubeconfig" && kubectl get clusters.cluster.x-k8s.io; }
 created() {
   cat >"$WORK/patch.yaml" <<END
@@ -46,13 +60,13 @@ spec: {template: {spec: {containers: [{name: autoscaler, args+: [--scale-down-de
   --unremovable-node-recheck-timeout=10s, --skip-nodes-with-system-pods=false]}]}}}
 END
   easel create cluster "$CLUSTER" --environment "$ENVIRONMENT" --control-plane 3 --workers 2 --version "$FIRST" "${fields[@]}" \
-    --profile lab --set unhealthySeconds=30 --patch "$WORK/patch.yaml" --yes && await 900 "Cluster API in the new cluster" has_objects || return 1
+    "${profile[@]}" --set unhealthySeconds=30 --patch "$WORK/patch.yaml" --yes && await 900 "Cluster API in the new cluster" has_objects || return 1
   # The Cluster is the first object that a pivot copies.
   eventually 600 "the pivot" kubectl get clusters.cluster.x-k8s.io "$CLUSTER" && stop_site &&
     equal "the pause of the half-moved cluster" "$(kubectl get clusters.cluster.x-k8s.io "$CLUSTER" -o 'jsonpath={.spec.paused}')" true || return 1
   easel engine --until-idle && equal "the phase" "$(cluster_phase)" Running && has_nodes 5 "$FIRST" && web_runs &&
     prints '"isFromAgent":true' kubectl -n easel-system get easelcluster "$CLUSTER" -o 'jsonpath={.metadata.annotations.easel\.dev/applied}' &&
-    stop_management && start_traffic
+    report_waiting && stop_management && start_traffic
 }
 # The pods' grace period is the time that the endpoints have to change.
 upgraded() {

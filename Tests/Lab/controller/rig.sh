@@ -71,15 +71,14 @@ start_maas() {
 
 start_vsphere() {
   local chart=$PROGRAMS/cloud-provider-vsphere/chart.tgz
-  install_missing /usr/lib/python3/dist-packages/pyVmomi:python3-pyvmomi
   push "cloud-pv-vsphere/cloud-provider-vsphere:$("$LAB_TOOLS/helm" show values "$chart" --jsonpath '{.daemonset.tag}')" \
     "$PROGRAMS/cloud-provider-vsphere/manager" || return 1
   certificate "$WORK/vcenter" "IP:$LAB_GATEWAY"
-  serve vcsim "$PROGRAMS/vcsim/manager" -l 0.0.0.0:443 -username easel@lab -password right -autostart=false \
+  serve vcsim "$PROGRAMS/vcsim/manager" -l 0.0.0.0:443 -autostart=false \
     -tlscert "$WORK/vcenter.crt" -tlskey "$WORK/vcenter.key"
   eventually 30 "the start of vCenter" in_lab curl -sk "https://$LAB_GATEWAY/about" || return 1
-  serve vsphere /usr/bin/python3 "$rig/vsphere.py"
-  eventually 30 "the templates" grep ready "$WORK/vsphere.log" && printf 'username: easel@lab\npassword: right\n' |
+  serve vsphere python3 "$rig/vsphere.py" "$WORK/vcenter.crt"
+  eventually 30 "the templates" grep ready "$WORK/vsphere.log" && printf 'username: easel@vsphere.local\npassword: right\n' |
     easel account add lab --environment vsphere --set "server=$LAB_GATEWAY" --set-file "ca=$WORK/vcenter.crt" --from-file - --yes
 }
 

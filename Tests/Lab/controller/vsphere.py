@@ -1,45 +1,63 @@
-"""vsphere.py: gives the vCenter simulator on port 443 templates, and boots a lab host for each clone that is on."""
+"""vsphere.py CERTIFICATE: gives the vCenter simulator templates, and boots a lab host for each clone that is on."""
 import base64
-import contextlib
+import ssl
+import sys
 import time
-from typing import Any
+import urllib.request
+from xml.etree import ElementTree
 
 import machines
-from pyVim.connect import SmartConnectNoSSL  # type: ignore[import-not-found]
-from pyVim.task import WaitForTask  # type: ignore[import-not-found]
-from pyVmomi import vim, vmodl  # type: ignore[import-not-found]
 
-content = SmartConnectNoSSL(host="127.0.0.1", user="easel@lab", pwd="right").content
-folder = content.rootFolder.childEntity[0].vmFolder
-hosts: dict[Any, str] = {}
+context = ssl.create_default_context(cafile=sys.argv[1])
+opener = urllib.request.build_opener(urllib.request.HTTPSHandler(context=context), urllib.request.HTTPCookieProcessor())
+hosts: dict[str, str] = {}
 
 
-def configure(vm: Any, options: dict[str, str]) -> None:
-    values = [vim.option.OptionValue(key=key, value=value) for key, value in options.items()]
-    WaitForTask(vm.Reconfigure(vim.vm.ConfigSpec(extraConfig=values)))
+def call(method: str, kind: str, name: str, arguments: str = "") -> list[ElementTree.Element]:
+    body = f"""<Envelope xmlns="http://schemas.xmlsoap.org/soap/envelope/"
+      xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"><Body><{method} xmlns="urn:vim25">
+      <_this type="{kind}">{name}</_this>{arguments}</{method}></Body></Envelope>"""
+    with opener.open("https://10.79.0.1/sdk", body.encode()) as answer:
+        return ElementTree.fromstring(answer.read().replace(b' xmlns="urn:vim25"', b"")).findall(".//returnval")
 
 
-def boot(vm: Any) -> None:
-    options = {option.key: option.value for option in vm.config.extraConfig}
+def read(field: str) -> dict[str, ElementTree.Element]:
+    """Of all virtual machines, by their IDs."""
+    found = call("RetrieveProperties", "PropertyCollector", "propertyCollector", f"""<specSet>
+      <propSet><type>VirtualMachine</type><pathSet>{field}</pathSet></propSet>
+      <objectSet><obj type="ContainerView">{view}</obj><skip>true</skip>
+      <selectSet xsi:type="TraversalSpec"><type>ContainerView</type><path>view</path></selectSet>
+      </objectSet></specSet>""")
+    return {vm.findtext("obj", ""): value for vm in found for value in vm.findall("propSet/val")}
+
+
+def boot(vm: str) -> None:
+    name = read("name")[vm].text or ""
+    options = {option.findtext("key"): option.findtext("value", "") for option in read("config.extraConfig")[vm]}
     # The simulator records a clone's template only in its event.
-    events = content.eventManager.QueryEvents(vim.event.EventFilterSpec(eventTypeId=["VmClonedEvent"]))
-    image = next(event.sourceVm.name for event in events if event.vm.vm == vm)
+    events = call(
+        "QueryEvents", "EventManager", "EventManager", "<filter><eventTypeId>VmClonedEvent</eventTypeId></filter>")
+    image = next(event.findtext("sourceVm/name", "") for event in events if event.findtext("vm/vm") == vm)
     hosts[vm] = host = next(host for host in machines.HOSTS if host not in hosts.values())
-    machines.deploy(host, image, vm.name, base64.b64decode(options["guestinfo.userdata"]))
+    machines.deploy(host, image, name, base64.b64decode(options["guestinfo.userdata"]))
     # What VMware Tools report.
-    configure(vm, {"SET.guest.ipAddress": machines.address(host), "SET.guest.hostName": vm.name})
+    reported = "".join(
+        f'<extraConfig xsi:type="OptionValue"><key>SET.guest.{key}</key><value xsi:type="xsd:string">{value}</value>'
+        "</extraConfig>" for key, value in [("ipAddress", machines.address(host)), ("hostName", name)])
+    call("ReconfigVM_Task", "VirtualMachine", vm, f"<spec>{reported}</spec>")
 
 
-models = list(folder.childEntity)
-for template, name in zip(models, machines.IMAGES, strict=False):
-    WaitForTask(template.Rename(name))
-    template.MarkAsTemplate()
+call("Login", "SessionManager", "SessionManager", "<userName>lab</userName><password>right</password>")
+view = call("CreateContainerView", "ViewManager", "ViewManager", """<container type="Folder">group-d1</container>
+  <type>VirtualMachine</type><recursive>true</recursive>""")[0].text
+for template, image_name in zip(read("name"), machines.IMAGES, strict=False):
+    call("Rename_Task", "VirtualMachine", template, f"<newName>{image_name}</newName>")
+    call("MarkAsTemplate", "VirtualMachine", template)
 print("ready", flush=True)
 while True:
-    with contextlib.suppress(vmodl.fault.ManagedObjectNotFound):
-        running = [vm for vm in folder.childEntity if vm not in models and vm.runtime.powerState == "poweredOn"]
-        for vm in hosts.keys() - running:
-            machines.release(hosts.pop(vm))
-        for vm in running - hosts.keys():
-            boot(vm)
+    running = {vm for vm, state in read("runtime.powerState").items() if state.text == "poweredOn"}
+    for stopped in hosts.keys() - running:
+        machines.release(hosts.pop(stopped))
+    for started in running - hosts.keys():
+        boot(started)
     time.sleep(1)
