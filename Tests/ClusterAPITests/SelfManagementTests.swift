@@ -1,0 +1,125 @@
+import EaselModel
+import EaselSimulation
+import Foundation
+import Testing
+
+@testable import EaselClusterAPI
+
+@Suite struct NetworkOverlapTests {
+  private func overlaps(_ blueprint: Blueprint, replacing old: Cluster.Spec? = nil) -> [String] {
+    blueprint.problems(replacing: old).filter { $0.is(.overlap) }.compactMap(\.field)
+  }
+
+  @Test(arguments: Environment.all) func `the default networks fit every sample`(environment: Environment) throws {
+    for sample in try Samples.all(environment) { #expect(overlaps(sample) == []) }
+  }
+
+  @Test func `machines and servers inside the cluster's networks are refused, but only once`() throws {
+    let inServices = [
+      try Samples.blueprint(.vsphere, values: ["gateway": "10.100.4.1/24"]),
+      try Samples.blueprint(.openstack, values: ["subnetCIDR": "10.96.0.0/24"]),
+      try Samples.blueprint(.maas, account: ["endpoint": "http://10.97.0.5:5240/MAAS"]),
+    ]
+    for cluster in inServices {
+      #expect(overlaps(cluster) == ["spec.network.serviceCIDR"] && overlaps(cluster, replacing: cluster.spec) == [])
+    }
+    #expect(overlaps(try Samples.blueprint(.aws) { $0.network.podCIDR = "10.0.0.0/16" }) == ["spec.network.podCIDR"])
+    #expect(overlaps(try Samples.blueprint(.aws, values: ["noProxy": "10.0.0.0/8"])) == [])
+  }
+
+  @Test(arguments: 1...40) func `an address is refused exactly if it is in one of the two networks`(seed: UInt64) throws
+  {
+    var random = RandomSource(seed: seed)
+    let second = [90, 238][random.below(2)] + random.below(16)
+    let cluster = try Samples.blueprint(
+      .nutanix, values: ["controlPlaneAddress": "10.\(second).\(random.below(256)).9"])
+    #expect(overlaps(cluster).isEmpty != ((96...111).contains(second) || second == 244))
+  }
+}
+
+@Suite struct SelfManagementTests {
+  private static let minors = Blueprint.supportedMinors.first...Blueprint.supportedMinors.last
+
+  private func cluster(_ minor: Int) throws -> Blueprint {
+    try Samples.blueprint(.aws) { $0.kubernetesVersion = KubernetesVersion(major: 1, minor: minor, patch: 2) }
+  }
+
+  private func core(_ version: String, problem: String? = nil) -> [ClusterObservation.Controller] {
+    [.init(name: "cluster-api", namespace: "capi-system", version: version, problem: problem)]
+  }
+
+  @Test(arguments: minors) func `every supported minor has its autoscaler, its CoreDNS and its first Cluster API`(
+    minor: Int
+  ) throws {
+    let blueprint = try cluster(minor)
+    #expect(blueprint.autoscaler.last?.text.contains("cluster-autoscaler:v1.\(minor).0") == true)
+    let tag = try #require(
+      blueprint.objects.compactMap(\.spec.kubeadmConfigSpec.clusterConfiguration.dns.imageTag.string).first)
+    #expect(blueprint.spec.kubernetesVersion.knownMinor.coreDNS == "coredns/coredns:\(tag)")
+    try blueprint.requireSupport(by: core(ProviderRelease.clusterAPIVersion))
+    #expect(throws: EaselError.self) { try blueprint.requireSupport(by: core("v1.10.0")) }
+  }
+
+  @Test func `support begins within each series, and no provider is downgraded`() throws {
+    let blueprint = try cluster(36)
+    let supported = ["v1.12.7", "v1.12.8", "v1.13.0", "v1.13.1"].filter {
+      (try? blueprint.requireSupport(by: core($0))) != nil
+    }
+    #expect(supported == ["v1.12.8", "v1.13.1"])
+    let pinned = ProviderRelease.clusterAPIVersion
+    let states = [core("v1.12.7"), core(pinned), core(pinned, problem: "down"), core("v1.99.0", problem: "down")]
+    #expect(states.map { blueprint.providerUpgrades(from: $0).count } == [1, 0, 1, 0])
+  }
+
+  @Test func `an upgraded provider keeps its registry`() throws {
+    let text = "kind: Deployment\nspec: {template: {spec: {containers: [{image: 'registry.k8s.io/capi/core:v2'}]}}}"
+    var components = try ProviderComponents(Environment.aws.releases[0], files: [Array(text.utf8)]) { _ in nil }
+    components.useRegistry(of: ["harbor.example:8443/k8s/capi/core:v1"])
+    #expect(components.images == ["harbor.example:8443/k8s/capi/core:v2"])
+  }
+
+  @Test(arguments: Environment.all.filter { $0.fields.contains { $0.name == "controlPlaneAddress" && !$0.isExtra } })
+  func `a cloud provider is told that the shared address is no node's`(environment: Environment) throws {
+    let objects = try Samples.blueprint(environment).addOnConfiguration(
+      for: [environment.cloudProvider ?? ""], credentials: [:])
+    #expect(objects.contains { $0.text.contains("192.0.2.10") })
+  }
+
+  @Test func `what Azure's provider would refuse is refused at once`() throws {
+    var cluster = try Samples.blueprint(.azure, values: ["controlPlaneSubnet": "a", "workerSubnet": "a"])
+    cluster.name = "1a"
+    #expect(cluster.problems(replacing: nil).map(\.code) == ["InvalidValue", "InvalidName"])
+    #expect(throws: EaselError.self) { try Samples.blueprint(.azure, values: ["diskGiB": "2049"]) }
+  }
+
+  @Test func `in Nutanix only a pool may have one processor`() throws {
+    #expect(try Samples.blueprint(.nutanix, values: ["cpus": "1"]).problems(replacing: nil).count == 1)
+    #expect(try Samples.blueprint(.nutanix, values: ["batch.cpus": "1"]).problems(replacing: nil).isEmpty)
+  }
+
+  @Test(arguments: Environment.all.filter { !$0.packs.isEmpty })
+  func `the profile's image counts unless the user has named one`(environment: Environment) throws {
+    let field = try #require(environment.imageField)
+    var infrastructure = Cluster.Infrastructure(environment: environment.name, account: "", values: ["region": "north"])
+    func take(_ images: [String: String]) -> String? {
+      var layer = Profile.Layer(name: "os", kind: .os, version: "1")
+      layer.machineImages = images
+      environment.takeImage(of: layer, into: &infrastructure)
+      return infrastructure.values[field]
+    }
+    #expect(take([environment.name: "a", "\(environment.name)/south": "b"]) == "a")
+    #expect(take([environment.name: "a", "\(environment.name)/north": "c"]) == "c")
+    #expect(take([:]) == nil)
+    infrastructure.values[field] = "mine"
+    #expect(take([environment.name: "a"]) == "mine" && take([:]) == "mine")
+  }
+
+  @Test func `the bootstrap error is kubeadm's cause, and not cloud-init's summary`() throws {
+    let log = "error execution phase preflight:\r\n\t[ERROR NumCPU]: too few\r\nFailed to run module scripts_user\r\n"
+    let api = Inquiry([:], [:]) { request in
+      #expect(request.body?.contains("InstanceId=i-1") == true)
+      return .init(status: 200, body: Array("<r><output>\(Data(log.utf8).base64EncodedString())</output></r>".utf8))
+    }
+    #expect(try Environment.aws.machineQueries.bootError(of: "aws:///eu-west-1a/i-1", api) == "[ERROR NumCPU]: too few")
+  }
+}
