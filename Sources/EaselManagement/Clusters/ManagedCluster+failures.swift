@@ -18,12 +18,16 @@ extension ManagedCluster {
           named: reference.kind.string ?? "", inGroup: "infrastructure.cluster.x-k8s.io"),
         let object = try await client.find(kind, reference.name.string ?? "", in: namespace)
       else { return nil }
-      return Self.failure(of: object, warnings: warnings, at: .wallClock()).map { (owner.uid, $0) }
+      // A warning from a machine's start says nothing about its deletion.
+      let since = owner.metadata.deletionTimestamp.string.flatMap { Timestamp($0) } ?? .zero
+      return Self.failure(of: object, warnings: warnings, since: since, at: .wallClock()).map { (owner.uid, $0) }
     }
     return Dictionary(uniqueKeysWithValues: found.compactMap(\.self))
   }
 
-  static func failure(of object: KubeObject, warnings: [KubeObject], at now: Timestamp) -> String? {
+  static func failure(of object: KubeObject, warnings: [KubeObject], since: Timestamp = .zero, at now: Timestamp)
+    -> String?
+  {
     let status = object.status
     if let message = status.failureMessage.string ?? status.deprecated.v1beta1.failureMessage.string {
       return "\(object.kind.name) has failed: \(message.firstLine)"
@@ -36,7 +40,7 @@ extension ManagedCluster {
     let own = warnings.filter {
       $0.involvedObject.name == .string(object.name)
         && $0.involvedObject.apiVersion.string?.hasPrefix("infrastructure.") == true
-        && time($0) >= max(object.createdAt, now.adding(seconds: -warningSeconds))
+        && time($0) >= max(since, object.createdAt, now.adding(seconds: -warningSeconds))
     }
     return own.max { time($0) < time($1) }?.message.string.map { "\(object.kind.name) warns: \($0.firstLine)" }
   }
