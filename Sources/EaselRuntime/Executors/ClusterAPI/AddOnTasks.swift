@@ -19,6 +19,11 @@ extension SiteTask {
 
   static let installAddOns = controller(.installAddOns) { cluster, run, input in
     try await install(cluster, run, input) { _ in true }
+    // One of them may be an autoscaler.
+    if case let blueprint = try cluster.blueprint(), blueprint.needsAutoscaler, cluster.cluster.status.pivotedAt != nil
+    {
+      try await cluster.objects().applyAutoscaler(of: blueprint)
+    }
   }
 
   private static func install(
