@@ -1,13 +1,14 @@
 internal import EaselModel
 internal import EaselPlans
 
-/// Keeps the site's copy of a cluster's Cluster API objects as new as the cluster's newest machine.
+/// Keeps the site's copy of a cluster's Cluster API objects as new as the cluster's newest machine. Like backups, it begins when the
+/// cluster gets the agent, and not for all clusters of a site at once.
 enum ObjectCopySchedule {
   private static let name = "save-objects"
   private static let retrySeconds = 600.0
 
   static func reconcile(_ state: DecisionState) {
-    guard let cluster = state.cluster, cluster.status.adopted == nil, let pivotedAt = cluster.status.pivotedAt,
+    guard let cluster = state.cluster, cluster.hasHostPods, let pivotedAt = cluster.status.pivotedAt,
       cluster.status.observed?.apiHealthy == true, state.operation?.status.phase.isMoving != true
     else { return }
     let last = state.lastTask(of: name)
