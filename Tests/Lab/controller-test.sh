@@ -1,5 +1,5 @@
 #!/bin/bash
-# controller-test.sh maas|vsphere [PHASE...]: the life of a cluster in controller mode, on lab hosts that boot with cloud-init, with the
+# controller-test.sh maas|vsphere [day-two|PHASE...]: the life of a cluster in controller mode, on lab hosts that boot with cloud-init, with the
 # real controllers as pods. PROGRAMS is the folder with their programs: see controller/README.md.
 set -uo pipefail
 ENVIRONMENT=$1
@@ -41,6 +41,7 @@ prepared() {
 
 begin_scenario
 trap '[[ -n ${LAB_KEEP:-} ]] || end_rig; finish' EXIT
-[[ $# -gt 0 ]] || set -- prepared "${LIFE[@]}" "${DAY_TWO[@]}" removed single_rolled_out lost_and_removed
+[[ $# -gt 0 ]] || set -- prepared "${LIFE[@]}" removed
+[[ $1 != day-two ]] || set -- prepared "${DAY_TWO[@]}"
 for name in "$@"; do phase "${name//_/ }" "$name"; done
 end_scenario

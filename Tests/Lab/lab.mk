@@ -99,9 +99,9 @@ account-test: build ## Test accounts against Keystone, simulated clouds and stan
 	@$(LAB_DIR)/account-test.sh $(CURDIR)/bin/easel
 
 .PHONY: controller-test cloud-test
-controller-test: portable ## Controller mode with real controllers on hosts that boot (PROGRAMS=DIR; ENVIRONMENT=maas or vsphere for one)
+controller-test: portable ## Controller mode with real controllers on hosts that boot (PROGRAMS=DIR; PHASES=day-two for repairs)
 	@for environment in $(or $(ENVIRONMENT),maas vsphere); do \
-	  EASEL=$(abspath $(PORTABLE))/easel $(LAB_DIR)/controller-test.sh $$environment || exit 1; done
+	  EASEL=$(abspath $(PORTABLE))/easel $(LAB_DIR)/controller-test.sh $$environment $(PHASES) || exit 1; done
 
 cloud-test: build ## The same life in your own account, at your cost (ENVIRONMENT=aws; see Tests/Lab/controller/README.md)
 	@$(LAB_DIR)/cloud-test.sh

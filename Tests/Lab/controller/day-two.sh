@@ -1,7 +1,7 @@
 # day-two.sh: the phases of controller-test that break and repair the cluster; sourced.
 # shellcheck shell=bash disable=SC2034
 
-DAY_TWO=(providers_upgraded drain_diagnosed restored)
+DAY_TWO=(single_rolled_out providers_upgraded drain_diagnosed restored lost_and_removed)
 
 diagnoses() { prints "$1" easel diagnose "$CLUSTER" -o json; }
 cut_all() { local host; for host in $(deployed_hosts); do "$LAB_DIR/controller/machine.sh" power-cut "$host"; done; }
@@ -15,11 +15,13 @@ providers_upgraded() {
     await 60 "a clean diagnosis" easel diagnose "$CLUSTER" && prints "no provider" easel upgrade providers "$CLUSTER" --dry-run
 }
 drain_diagnosed() {
-  easel get cluster "$CLUSTER" -o json | jq '.spec.pools = [{name: "workers", replicas: 2, rollout: {drainTimeoutSeconds: 5}}]' >"$WORK/cluster.json" &&
-    kubectl create deployment held --image registry.k8s.io/pause:3.10 --replicas 9 && kubectl create pdb held --selector app=held --max-unavailable 0 &&
-    await 120 "the pods' start" kubectl rollout status deployment/held --timeout 10s && easel apply -f "$WORK/cluster.json" --yes &&
+  local worker
+  easel get cluster "$CLUSTER" -o json | jq '.spec.pools = [{name: "workers", replicas: 1, rollout: {drainTimeoutSeconds: 5}}]' >"$WORK/cluster.json" &&
+    easel apply -f "$WORK/cluster.json" --yes --wait && worker=$(machines -l cluster.x-k8s.io/deployment-name -o name) &&
+    kubectl create deployment held --image registry.k8s.io/pause:3.10 --replicas 4 && kubectl create pdb held --selector app=held --max-unavailable 0 &&
+    await 120 "the pods' start" kubectl rollout status deployment/held --timeout 10s && easel replace machine "${worker#*/}" --yes &&
     await 180 "the diagnosis" diagnoses "DrainStuck.*disruption budget" && kubectl delete pdb,deployment held &&
-    await 300 "the end of the drain" easel diagnose "$CLUSTER" && await 120 "the operation's end" prints '^Running$' cluster_phase
+    easel engine --until-idle && has_nodes 2 "$THIRD"
 }
 restored() {
   local count
