@@ -52,14 +52,15 @@ import Testing
     #expect(try scene.cluster().status.pivotedAt != nil && scene.condition("BackedUp") == .yes)
   }
 
-  @Test func `a new version of the os layer replaces the machines, also with the published image`() throws {
+  @Test func `a new version of the os layer replaces the machines, also with the same image`() throws {
     for version in ["1.0.0", "2.0.0"] {
       var spec = Profile.Spec(version: version, distribution: "kubeadm")
       spec.layers = [Profile.Layer(name: "ubuntu", kind: .os, version: version)]
-      spec.layers[0].machineImages = [:]
+      spec.layers[0].machineImages = ["aws/eu-central-1": "ami-1"]
       try scene.site.submit(.importProfile(name: "shop", spec: spec))
     }
     try scene.run(creation(1, 1, profile: .init(name: "shop", version: "1.0.0")))
+    #expect(try scene.cluster().spec.infrastructure?.values["ami"] == "ami-1")
     let (old, change) = (Set(try scene.machines().map(\.name)), try scene.change { $0.profile.version = "2.0.0" })
     #expect(try plan(change).contains("replaces every machine"))
     #expect(try scene.run(change).status.phase == .succeeded)

@@ -26,6 +26,8 @@ extension IntentRules {
     spec.infrastructure = infrastructure
     if infrastructure.values != old?.infrastructure?.values || spec.pools.map(\.name) != old?.pools.map(\.name) {
       infrastructure.values = try values(of: spec, in: environment, insteadOf: old)
+      // A simulated site has filled in the region only now.
+      environment.takeImage(of: profile?.spec.machineLayer, into: &infrastructure)
     }
     if old == nil {
       spec.applySchedulingDefault()
