@@ -24,6 +24,7 @@ import Testing
     #expect(cluster["spec.mode"] == .string("controller"))
     #expect(cluster["status.controlPlaneReady"] == .number(3) && cluster["status.workersReady"] == .number(3))
     #expect(try await succeed("events").contains("Pivoted"))
+    #expect(try await succeed("get", "addons", "--cluster", "cloud").contains("calico") == (environment != "dev"))
 
     let objects = try await succeed("generate", "cluster", "cloud")
     #expect(objects.contains("\nkind: KubeadmControlPlane\n") && objects.contains("  replicas: 3\n"))

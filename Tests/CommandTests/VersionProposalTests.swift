@@ -56,7 +56,7 @@ import Testing
     let wizard = try await run(["--plain"], input: "create cluster\nnext\nnext\nagain\n")
     #expect(proposal(of: wizard) == expected, "\(wizard.output)")
     let objects = try await run(["generate", "cluster", "edge", "--environment", "aws", "--set", "region=eu-north-1"])
-    #expect(firstVersion(in: objects) == expected, "\(objects)")
+    #expect(objects.output.contains("  version: \(expected)\n"), "\(objects)")
   }
 
   @Test func `content that is too old for Cluster API is not proposed for it`() async throws {

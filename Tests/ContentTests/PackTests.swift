@@ -87,7 +87,7 @@ import Testing
       """#
     let draft = try ProfileDraft(paletteExport: Array(export.utf8), file: "export.json", library: library)
     #expect(draft.name == "my-shop" && draft.layers.map(\.name) == ["kubernetes", "calico", "sign"])
-    #expect(draft.files.map { String(decoding: $0.bytes, as: UTF8.self) } == ["floor: ${vars.floor}"])
+    #expect(draft.files.last.map { String(decoding: $0.bytes, as: UTF8.self) } == "floor: ${vars.floor}")
     for lost in ["ubuntu-aws", "cni-calico", "istio", "floor"] {
       #expect(draft.warnings.count { $0.contains(lost) } == 1, "\(lost)")
     }

@@ -31,7 +31,7 @@ import Testing
 
   @Test func `a newer build with other objects does not create the first control plane again`() throws {
     let scene = try Scene(hosts: 1)
-    try scene.createInEnvironment(3, 3, until: "worker-pools")
+    try scene.createInEnvironment(3, 3, until: "full-control-plane")
     let applied = try tasks(scene, "create-first-objects") + tasks(scene, "hand-over")
     try scene.site.store.write(epoch: nil) { writer in
       for var task in applied {

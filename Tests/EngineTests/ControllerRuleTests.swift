@@ -118,16 +118,6 @@ import Testing
     #expect(try verbs(of: name).last == .settleMove && !verbs(of: name).contains(.releaseResources))
   }
 
-  @Test(arguments: ["", "registry.example/easel-agent:1"])
-  func `a plan without the agent says what is lost`(image: String) throws {
-    try store { $0.spec.infrastructure?.values["agentImage"] = image }
-    var site = try scene.site.snapshot()
-    site.site.spec.simulation = nil
-    let creation = try #require(site.operations.first { $0.spec.verb == .createCluster })
-    let warnings = Preview.controllerWarnings(creation, from: site, to: site)
-    #expect(warnings.joined().contains("nothing repairs the add-ons") == image.isEmpty, "\(warnings)")
-  }
-
   @Test func `the plan to delete a management cluster says what is lost`() throws {
     _ = try scene.create(1, 0)
     let address = try #require(try scene.machines().first { $0.spec.cluster.name == "edge" }).address

@@ -95,7 +95,8 @@ import Testing
     let wanted = [
       "choose-hosts", "check-cluster", "preflight", "probe-network", "prepare-hosts", "join-control-planes",
       "join-workers",
-      "connect-members", "wait-ready", "publish-definition", "check-workloads",
+      "connect-members", "wait-ready", "publish-definition", "pack-agent", "import-images", "install-agent",
+      "check-workloads",
     ]
     var seen: Set<String> = []
     _ = try scene.runUntil {

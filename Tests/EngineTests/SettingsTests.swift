@@ -41,12 +41,12 @@ import Testing
     let names = try scene.change { $0.settings.apiServer.certSANs = ["api.example"] }
     #expect(
       try tasks(of: names, in: scene) == planes.map { "issue-certificate \($0)" } + [
-        "publish edge", "check-cluster edge",
+        "publish edge", "install-agent edge", "check-cluster edge",
       ])
     let dns = try scene.change { $0.settings.dns.upstreams = ["192.0.2.53"] }
     #expect(
       try tasks(of: dns, in: scene) == (planes + ["edge-workers-1"]).map { "configure-kubelet \($0)" } + [
-        "restart-dns edge", "publish edge", "check-cluster edge",
+        "restart-dns edge", "publish edge", "install-agent edge", "check-cluster edge",
       ])
     #expect(try scene.run(dns).status.phase == .succeeded)
     #expect(try lacking(scene) == [])
@@ -111,7 +111,9 @@ import Testing
     try scene.site.settle()
     let again = try #require(try scene.cluster().change(in: scene.site.snapshot(), generation: nil))
     #expect(
-      try tasks(of: again, in: scene) == ["configure-kubelet edge-workers-2", "publish edge", "check-cluster edge"])
+      try tasks(of: again, in: scene) == [
+        "configure-kubelet edge-workers-2", "publish edge", "install-agent edge", "check-cluster edge",
+      ])
     #expect(try scene.run(again).status.phase == .succeeded)
     #expect(try scene.cluster().change(in: scene.site.snapshot(), generation: nil) == nil)
   }

@@ -60,7 +60,7 @@ extension Story {
       try scene.createInEnvironment(3, 3, abortingAt: "first-control-plane")
     },
     Story("abort a creation in an environment after the pivot", hosts: 1) { scene in
-      try scene.createInEnvironment(3, 3, abortingAt: "worker-pools")
+      try scene.createInEnvironment(3, 3, abortingAt: "full-control-plane")
       try scene.site.settle()
     },
     Story("abort a deletion in an environment", hosts: 1) { scene in

@@ -49,6 +49,9 @@ extension Story {
     },
     Story("a cluster that was made without an agent gets one") { scene in
       try scene.create(1, 1)
+      var cluster = try scene.cluster()
+      cluster.status.agent = nil
+      try scene.site.store.write(epoch: nil) { try $0.put(cluster, expecting: cluster.metadata.resourceVersion) }
       try scene.run(.run(.upgradeAgent, cluster: "edge"))
     },
     Story("somebody changes the definition in the cluster itself") { scene in

@@ -81,7 +81,9 @@ struct CompareTests {
       .createCluster(
         name: "west", spec: Fixture.cluster("west", version: "v1.31.12", control: 1, workers: 1, phase: .pending).spec,
         labels: [:]), as: Actor(name: "alice"), in: try site.snapshot())
-    #expect(plan?.steps.isEmpty == false && plan?.steps.allSatisfy { !$0.inside.isEmpty } == true)
+    #expect(
+      plan?.steps.isEmpty == false
+        && plan?.steps.allSatisfy { !$0.inside.isEmpty || $0.verb.rawValue == "pack-agent" } == true)
     await player.press(.enter)
     #expect(player.shows("plan: ") && player.shows(" s]"), "with the time limit of each step")
     await player.go("save plan.txt")

@@ -79,14 +79,14 @@ import Testing
     #expect(printed.first?.record.as(Cluster.self)?.spec == cluster.spec)
   }
 
-  @Test func `controller mode refuses all of them`() throws {
+  @Test func `controller mode refuses all but schedulable`() throws {
     let fields = """
       mode: controller, infrastructure: {environment: aws, account: a}, settings: {images: [busybox]}, \
       controlPlane: {schedulable: true, virtualIP: 192.0.2.9}
       """
     #expect(
       problems(try spec(fields))
-        == ["settings", "controlPlane.schedulable", "controlPlane.virtualIP"].map { "NotApplicable spec.\($0)" })
+        == ["settings", "controlPlane.virtualIP"].map { "NotApplicable spec.\($0)" })
   }
 
   @Test func `what a running cluster depends on cannot be changed`() throws {
