@@ -14,7 +14,7 @@ struct ProviderInstallation: Sendable {
       try await deployment(provider, ["cluster.x-k8s.io/provider": .string(provider)])
       try await apply(
         .provider, provider, in: provider,
-        ["cluster.x-k8s.io/provider": .string(provider)], ["version": "v1.0.0"])
+        ["cluster.x-k8s.io/provider": .string(provider)], ["version": "v1.13.4"])
     }
     for definition in try await client.list(.customResourceDefinition).objects
     where definition.name.hasSuffix(".cluster.x-k8s.io") {
