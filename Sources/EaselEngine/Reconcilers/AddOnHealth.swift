@@ -74,7 +74,8 @@ extension DecisionState {
   /// The definition in the cluster if it was seen after the site has written it last.
   var changedDefinition: ClusterResource.Spec? {
     guard let cluster, let agent = cluster.status.agent, let at = cluster.status.observedAt,
-      var found = cluster.status.observed?.definition,
+      // While the API is down, the observation keeps an older one.
+      cluster.status.observed?.apiHealthy == true, var found = cluster.status.observed?.definition,
       at > agent.installedAt.adding(seconds: watcher == nil ? 0 : Self.longestLook)
     else { return nil }
     // What may be deleted or ignored is for the cluster's agent alone, and an empty list says the same as none.
