@@ -20,6 +20,11 @@ package struct Checker: Sendable {
     status.check(site)
   }
 
+  /// False after a restore has given up all of them and was aborted: they are stopped when they return, as its plan has said.
+  private func hasControlPlane(_ cluster: UID, _ site: SimulatedSite) -> Bool {
+    (try? site.snapshot())?.machines.contains { $0.spec.cluster.uid == cluster && $0.isControlPlane } ?? true
+  }
+
   /// Quorum is lost by our act when it goes while no host went down by itself, and no window for it was announced: up to two
   /// members, and a cluster that is being deleted or whose etcd starts over.
   private mutating func checkQuorum(_ site: SimulatedSite) {
@@ -38,7 +43,7 @@ package struct Checker: Sendable {
       quorum[cluster.uid] = has
       let before = voters[cluster.uid] ?? 0
       voters[cluster.uid] = site.world.voters(of: cluster).count
-      if had, !has, !disaster, before > 2, !endsEtcd(cluster.uid, site) {
+      if had, !has, !disaster, before > 2, !endsEtcd(cluster.uid, site), hasControlPlane(cluster.uid, site) {
         site.violate("cluster \(cluster.uid) has lost its quorum through an operation: it had \(before) voters")
       }
     }
