@@ -58,4 +58,5 @@ class StageTests(unittest.TestCase):
         suites = {line.split(":")[0] for line in text.splitlines() if "-test:" in line.split(" ")[0]}
         # pack-test and versions-test need files that only their caller has, and package-test runs binary-test.
         manual = {"release-test", "pack-test", "binary-test", "versions-test"}
+        manual |= {"controller-test", "cloud-test"}  # they need programs, or an account
         self.assertEqual(suites - set(self.run_ci("--release")[1]), manual)
