@@ -39,6 +39,10 @@ package struct Blueprint: Sendable {
     self = blueprint
   }
 
+  package init?(of cluster: Cluster, in site: SiteSnapshot) {
+    self.init(of: cluster, account: site.accounts.first(named: cluster.spec.infrastructure?.account ?? ""))
+  }
+
   /// The definition with which a cluster begins: its first control plane alone.
   package var withFirstControlPlaneOnly: Blueprint {
     var first = self

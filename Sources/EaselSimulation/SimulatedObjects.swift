@@ -51,13 +51,3 @@ extension ManagedObject {
     return tree(defined + created)
   }
 }
-
-extension Blueprint {
-  /// Nil in agent mode.
-  init?(of cluster: Cluster, in site: SiteSnapshot) {
-    guard let account = site.accounts.first(named: cluster.spec.infrastructure?.account ?? ""),
-      let blueprint = try? Blueprint(name: cluster.name, spec: cluster.spec, account: account.spec)
-    else { return nil }
-    self = blueprint
-  }
-}

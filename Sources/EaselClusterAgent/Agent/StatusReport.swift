@@ -7,7 +7,7 @@ struct NodeState: Hashable, Sendable {
   var version: KubernetesVersion?
 
   init(_ node: KubeObject) {
-    isReady = node.condition("Ready")?.status == "True"
+    isReady = node.isReady
     version = node.status.nodeInfo.kubeletVersion.string.flatMap { KubernetesVersion($0) }
   }
 }

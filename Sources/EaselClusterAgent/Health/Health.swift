@@ -83,7 +83,7 @@ enum Health: Hashable, Sendable {
   }
 
   private static func pod(_ object: KubeObject) -> Health {
-    if object.status.phase == "Succeeded" || object.condition("Ready")?.status == "True" { return .healthy }
+    if object.status.phase == "Succeeded" || object.isReady { return .healthy }
     let reason = PodProblem(object)?.description ?? "is \(object.status.phase.string ?? "not scheduled")"
     return object.status.phase == "Failed" ? .failed(reason) : .waiting(reason)
   }
@@ -117,10 +117,6 @@ enum Health: Hashable, Sendable {
     let reason = condition.reason.string ?? condition.type.string ?? ""
     return message.isEmpty ? reason : "\(reason): \(message)"
   }
-}
-
-extension KubeObject {
-  func condition(_ type: String) -> JSON? { self.status.conditions.array?.first { $0.type.string == type } }
 }
 
 extension KubeObject {

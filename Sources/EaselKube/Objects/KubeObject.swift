@@ -34,3 +34,11 @@ package struct KubeObject: Hashable, Sendable, CustomStringConvertible {
     "\(kind) \(namespace.map { "\($0)/" } ?? "")\(name)"
   }
 }
+
+extension KubeObject {
+  package var isBeingDeleted: Bool { json.metadata.deletionTimestamp != .null }
+  /// Of a pod or a node.
+  package var isReady: Bool { condition("Ready")?.status == "True" }
+
+  package func condition(_ type: String) -> JSON? { json.status.conditions.array?.first { $0.type.string == type } }
+}

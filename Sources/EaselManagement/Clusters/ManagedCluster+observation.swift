@@ -69,7 +69,7 @@ extension ManagedCluster {
 extension ClusterObservation.Node {
   fileprivate init(_ node: KubeObject) {
     self.init(
-      name: node.name, ready: node.conditions.contains { $0.type == "Ready" && $0.status == "True" },
+      name: node.name, ready: node.isReady,
       cordoned: node.spec.unschedulable == true, kubeletVersion: node.status.nodeInfo.kubeletVersion.string ?? "",
       bootID: node.status.nodeInfo.bootID.string)
   }

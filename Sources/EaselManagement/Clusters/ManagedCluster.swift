@@ -137,7 +137,7 @@ package struct ManagedCluster: Sendable {
   ///   - report: is told what Cluster API still waits for, each time that changes.
   package func delete(within limit: Int, report: @escaping @Sendable (String) -> Void) async throws {
     try await ProgressWait(
-      limit: limit, stallLimit: 900, advice: "in the management cluster, " + logAdvice(), report: report
+      limit: limit, stallLimit: 900, advice: "in the management cluster, \(await logAdvice())", report: report
     ).wait {
       guard let cluster = try await object() else { return nil }
       if !cluster.isBeingDeleted { try await client.delete(cluster.kind, name, in: namespace, uid: cluster.uid) }
@@ -153,7 +153,7 @@ package struct ManagedCluster: Sendable {
     machine: String, within limit: Int, report: @escaping @Sendable (String) -> Void
   ) async throws {
     let kind = try await served(Self.machine)
-    try await ProgressWait(limit: limit, advice: logAdvice(), report: report).wait {
+    try await ProgressWait(limit: limit, advice: Advice(logAdvice()), report: report).wait {
       guard let object = try await client.find(kind, machine, in: namespace) else { return nil }
       if !object.isBeingDeleted { try await client.delete(kind, machine, in: namespace, uid: object.uid) }
       let reason = object.deletionReason

@@ -73,7 +73,6 @@ struct ClusterObjects: Sendable {
 extension KubeObject {
   var isCluster: Bool { MovableKind(kind).isCluster }
   var owners: [JSON] { json.metadata.ownerReferences.array ?? [] }
-  var isBeingDeleted: Bool { json.metadata.deletionTimestamp != .null }
   var reference: String { "\(kind.name) \(name)" }
   var isCredential: Bool { kind == .secret || kind.name.hasSuffix("Identity") }
 

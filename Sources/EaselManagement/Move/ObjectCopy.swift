@@ -78,7 +78,8 @@ extension ManagedCluster {
     let skips = ["node-draining", "wait-for-node-volume-detach"].map {
       ("machine.cluster.x-k8s.io/exclude-\($0)", JSON.string(""))
     }
-    try await ProgressWait(limit: limit, advice: "in the management cluster, " + logAdvice(), report: report).wait {
+    try await ProgressWait(limit: limit, advice: "in the management cluster, \(await logAdvice())", report: report).wait
+    {
       var left: [KubeObject] = []
       for kind in [Self.healthCheck, Self.machineDeployment, Self.controlPlane, Self.machine] {
         left += try await client.list(kind, in: namespace, labels: labels).objects

@@ -20,7 +20,7 @@ struct ClusterAPIAdmission: PlatformAdmission {
   func checkChange(to spec: Cluster.Spec, of cluster: Cluster, _ rules: IntentRules) throws {
     try rules.requireNoDowngrade(spec, of: cluster)
     if spec.kubernetesVersion.minor != cluster.spec.kubernetesVersion.minor,
-      var blueprint = rules.blueprint(of: cluster)
+      var blueprint = Blueprint(of: cluster, in: rules.site)
     {
       blueprint.spec = spec
       try blueprint.requireSupport(by: cluster.status.observed?.controllers ?? [])
@@ -57,7 +57,7 @@ struct ClusterAPIAdmission: PlatformAdmission {
     guard [.deleteCluster, .renewCertificates, .replaceMachine, .restoreCluster].contains(verb) else { return cluster }
     try rules.requireNotPaused(cluster)
     if verb == .deleteCluster { return try rules.settleDeletion(of: cluster) }
-    let blueprint = rules.blueprint(of: cluster)
+    let blueprint = Blueprint(of: cluster, in: rules.site)
     if verb != .replaceMachine || machine?.isControlPlane == true, let refusal = blueprint?.controlPlaneRefusal {
       throw refusal
     }

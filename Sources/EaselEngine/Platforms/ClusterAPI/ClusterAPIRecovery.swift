@@ -1,4 +1,4 @@
-internal import EaselModel
+package import EaselModel
 internal import EaselPlans
 
 /// Backups of clusters in controller mode, and what is done with them.
@@ -43,4 +43,9 @@ extension ClusterAPIPlatform {
     stage.gate = { state, _ in BackupSchedule.waitForPrevious(in: state) }
     return stage
   }
+}
+
+extension Operation {
+  /// Whether it grows a cluster from its first control plane.
+  package var buildsCluster: Bool { [.createCluster, .restoreCluster].contains(spec.verb) }
 }

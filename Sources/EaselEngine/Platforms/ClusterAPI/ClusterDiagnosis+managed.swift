@@ -11,10 +11,6 @@ extension ClusterDiagnosis {
     return ([credentials(observed)] + controllers.map(down) + machines + [managedDNS(observed)]).compactMap(\.self)
   }
 
-  private var blueprint: Blueprint? {
-    Blueprint(of: cluster, account: site.accounts.first(named: cluster.spec.infrastructure?.account ?? ""))
-  }
-
   private func kubectl(_ arguments: String) -> String {
     "easel kubeconfig \(name) --file kubeconfig && kubectl --kubeconfig kubeconfig \(arguments)"
   }
@@ -66,6 +62,7 @@ extension ClusterDiagnosis {
 
   private func notJoining(_ machine: ClusterObservation.Machine) -> Finding? {
     guard let since = machine.waitingSince else { return nil }
+    let blueprint = Blueprint(of: cluster, in: site)
     let (limit, cure) = (Double(blueprint?.startupSeconds ?? 3600), machine.waiting.flatMap(ProviderProblem.cure))
     guard
       machine.bootError != nil || machine.phase == .failed

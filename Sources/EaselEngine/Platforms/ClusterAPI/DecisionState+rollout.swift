@@ -8,7 +8,7 @@ extension DecisionState {
   /// Whether a hand-over that begins now must leave the pools as they are.
   var mustHoldPools: Bool {
     guard let cluster, let old = operation?.spec.before,
-      ![.createCluster, .restoreCluster].contains(operation?.spec.verb),
+      operation?.buildsCluster != true,
       !(old.pools.isEmpty && cluster.spec.pools.isEmpty)
     else { return false }
     let machines = cluster.status.observed?.machines ?? []
@@ -24,7 +24,7 @@ extension DecisionState {
 
   /// Whether the operation may have changed a pool, which an abort must then undo.
   var hasChangedPools: Bool {
-    [.createCluster, .restoreCluster].contains(operation?.spec.verb)
+    operation?.buildsCluster == true
       || (applyInputs("hand-over") + applyInputs("hand-over-pools")).contains { $0.holdsPools != true }
   }
 

@@ -5,10 +5,6 @@ internal import EaselModel
 extension IntentRules {
   private static let valuesPath = "spec.infrastructure.values"
 
-  func blueprint(of cluster: Cluster) -> Blueprint? {
-    Blueprint(of: cluster, account: site.accounts.first(named: cluster.spec.infrastructure?.account ?? ""))
-  }
-
   /// Checks it, and fills in the defaults: later builds may have others.
   func settleInfrastructure(_ spec: inout Cluster.Spec, of name: String, insteadOf old: Cluster.Spec?) throws {
     guard var infrastructure = spec.infrastructure else { return }

@@ -18,7 +18,7 @@ extension ClusterAPIPlatform {
           .refused, .notObserved, "the providers of \(request.name) are unknown",
           advice: "see why: \(easel: "diagnose \(request.name)")")
       }
-      let upgrades = request.rules.blueprint(of: request.cluster)?.providerUpgrades(from: controllers) ?? []
+      let upgrades = Blueprint(of: request.cluster, in: request.rules.site)?.providerUpgrades(from: controllers) ?? []
       guard !upgrades.isEmpty else {
         throw EaselError(
           .refused, .nothingToRepair, "no provider of \(request.name) is older than those of this release of Easel")

@@ -14,7 +14,7 @@ extension SiteTask {
   static let deliverAgent = finding(.deliverAgent) { cluster, run, input in
     guard var agent = input.agent, let definition = agent.definition else { return PackResult() }
     let client = try KubeClient(cluster.own())
-    let grows = [.createCluster, .restoreCluster].contains(try run.operation()?.spec.verb)
+    let grows = try run.operation()?.buildsCluster == true
     agent.image = cluster.cluster.spec.infrastructure?.agentImage ?? ""
     let blueprint = try await writeDefinition(agent, definition, to: cluster, run)
     var result = PackResult()
@@ -95,7 +95,7 @@ extension ControllerCluster {
   ///
   /// - Returns: false if the site must do that.
   func isAppliedByAgent(_ run: SiteTaskRun) async throws -> Bool {
-    guard cluster.status.pivotedAt != nil, [.createCluster, .restoreCluster].contains(try run.operation()?.spec.verb),
+    guard cluster.status.pivotedAt != nil, try run.operation()?.buildsCluster == true,
       case let client = try KubeClient(own()), try await client.runsAgent()
     else { return false }
     for _ in 0..<120 {
@@ -120,13 +120,8 @@ extension KubeClient {
 extension SiteTaskRun {
   /// Polls until `problem` returns nil, and shows what it returns meanwhile.
   func wait(seconds: Int, advice: Advice, _ problem: () async throws -> String?) async throws {
-    let end = ContinuousClock.now + .seconds(seconds)
-    var last = ""
-    while let message = try await problem() {
-      if message != last { show(message) }
-      last = message
-      guard ContinuousClock.now < end else { throw EaselError(.failed, .notHealthy, message, advice: advice) }
-      try await Task.sleep(for: .milliseconds(500))
-    }
+    var progress = ProgressWait(limit: seconds, advice: advice) { show($0) }
+    (progress.interval, progress.code) = (.milliseconds(500), .notHealthy)
+    try await progress.wait(problem)
   }
 }

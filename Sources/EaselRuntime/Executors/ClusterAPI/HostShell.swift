@@ -27,7 +27,10 @@ struct HostShell: Sendable {
       let nodes = try await client.list(.node, labels: "node-role.kubernetes.io/control-plane").objects.filter(
         \.isReady
       ).map(\.metadata.name)
-      if let pod = pods.filter({ $0.isReady && nodes.contains($0.spec.nodeName) }).randomElement() { return pod.name }
+      if let pod = pods.filter({ $0.isReady && !$0.isBeingDeleted && nodes.contains($0.spec.nodeName) }).randomElement()
+      {
+        return pod.name
+      }
       try await Task.sleep(for: .seconds(1))
     }
     throw EaselError(
@@ -67,14 +70,6 @@ struct HostShell: Sendable {
     let reason = errors.split(whereSeparator: \.isNewline).suffix(3).joined(separator: "; ")
     throw DurableTask.Failure(
       code: "CommandFailed", message: "in the pod \(pod): \(reason.isEmpty ? "\(status)" : reason)", retryable: true)
-  }
-}
-
-extension KubeObject {
-  /// Of a pod or a node.
-  var isReady: Bool {
-    json.metadata.deletionTimestamp == .null
-      && json.status.conditions.array?.contains { $0.type == "Ready" && $0.status == "True" } == true
   }
 }
 
