@@ -7,11 +7,22 @@ extension ManagedCluster {
   /// A provider repeats its warning at least this often while the cause lasts: controller-runtime's longest backoff is 1,000 s.
   private static let warningSeconds = 1200.0
 
-  /// The failure message or the newest warning of the infrastructure of Clusters and Machines, by their UIDs.
-  func failures(of owners: [KubeObject]) async throws -> [String: String] {
+  struct InfrastructureReport: Sendable {
+    /// The failure message, or the newest warning.
+    let failure: String?
+    /// A Machine gets it only when its infrastructure is ready, which one that fails to start may never be.
+    let providerID: String?
+  }
+
+  func firstFailure(of owners: [KubeObject]) async -> String? {
+    try? await infrastructure(of: owners).values.compactMap(\.failure).min()
+  }
+
+  /// Of Clusters and Machines, by their UIDs.
+  func infrastructure(of owners: [KubeObject]) async throws -> [String: InfrastructureReport] {
     guard !owners.isEmpty else { return [:] }
     let warnings = try await client.list(KubeKind("v1", "Event"), in: namespace, fields: "type=Warning").objects
-    let found = try await inParallel(Array(owners.prefix(10))) { owner -> (String, String)? in
+    let found = try await inParallel(Array(owners.prefix(10))) { owner -> (String, InfrastructureReport)? in
       let reference = owner.spec.infrastructureRef
       guard
         let kind = try await client.kind(
@@ -20,7 +31,8 @@ extension ManagedCluster {
       else { return nil }
       // A warning from a machine's start says nothing about its deletion.
       let since = owner.metadata.deletionTimestamp.string.flatMap { Timestamp($0) } ?? .zero
-      return Self.failure(of: object, warnings: warnings, since: since, at: .wallClock()).map { (owner.uid, $0) }
+      let failure = Self.failure(of: object, warnings: warnings, since: since, at: .wallClock())
+      return (owner.uid, InfrastructureReport(failure: failure, providerID: object.spec.providerID.string))
     }
     return Dictionary(uniqueKeysWithValues: found.compactMap(\.self))
   }

@@ -20,9 +20,9 @@ extension ManagedCluster {
       try await client.list(served($0), in: namespace, labels: labels).objects.filter { !$0.isBeingDeleted }
     }
     let waiting = machines.isEmpty ? [cluster] : machines.filter { $0.machinePhase != .running }
-    let failures = (try? await failures(of: waiting)) ?? [:]
+    let reports = (try? await infrastructure(of: waiting)) ?? [:]
     var seen = ClusterObservation(
-      apiHealthy: false, message: failures[cluster.uid] ?? cluster.reason ?? "there is no control plane yet")
+      apiHealthy: false, message: reports[cluster.uid]?.failure ?? cluster.reason ?? "there is no control plane yet")
     let endpoint = cluster.spec.controlPlaneEndpoint
     if let host = endpoint.host.string, !host.isEmpty { seen.endpoint = "\(host):\(endpoint.port.int ?? 6443)" }
     if let own {
@@ -30,7 +30,7 @@ extension ManagedCluster {
     }
     let after = owners.first?.first?.rolloutAfter
     seen.machines = machines.map {
-      ClusterObservation.Machine($0, of: name, rolloutAfter: after, failure: failures[$0.uid])
+      ClusterObservation.Machine($0, of: name, rolloutAfter: after, report: reports[$0.uid])
     }
     seen.certificates = machines.compactMap { ClusterObservation.Certificate($0) }
     seen.rollout = owners.joined().lazy.compactMap(\.rollout).first
@@ -77,7 +77,9 @@ extension ClusterObservation.Node {
 
 extension ClusterObservation.Machine {
   /// - Parameter rolloutAfter: when control planes must have been created, at the earliest.
-  fileprivate init(_ machine: KubeObject, of cluster: String, rolloutAfter: Timestamp?, failure: String?) {
+  fileprivate init(
+    _ machine: KubeObject, of cluster: String, rolloutAfter: Timestamp?, report: ManagedCluster.InfrastructureReport?
+  ) {
     let labels = machine.metadata.labels
     let isControlPlane = labels["cluster.x-k8s.io/control-plane"] != .null
     let deployment = labels["cluster.x-k8s.io/deployment-name"].string
@@ -88,9 +90,10 @@ extension ClusterObservation.Machine {
       pool: isControlPlane ? nil : deployment.map { Cluster.pool(of: $0, in: cluster) }, phase: machine.machinePhase,
       version: machine.spec.version.string.flatMap(KubernetesVersion.init)
         ?? KubernetesVersion(major: 0, minor: 0, patch: 0),
-      isUpToDate: !isOutdated && !machine.isBeingDeleted, providerID: machine.spec.providerID.string,
+      isUpToDate: !isOutdated && !machine.isBeingDeleted,
+      providerID: machine.spec.providerID.string ?? report?.providerID,
       nodeName: machine.status.nodeRef.name.string)
-    if phase != .running { waiting = failure ?? machine.reason }
+    if phase != .running { waiting = report?.failure ?? machine.reason }
     if nodeName == nil, phase != .deleting { waitingSince = machine.createdAt }
     if let drain = machine.conditions.first(where: { $0.type == "Deleting" && $0.reason == "DrainingNode" }) {
       waitingSince = machine.status.deletion.nodeDrainStartTime.string.flatMap { Timestamp($0) }

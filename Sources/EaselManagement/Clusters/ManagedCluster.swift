@@ -142,7 +142,7 @@ package struct ManagedCluster: Sendable {
       guard let cluster = try await object() else { return nil }
       if !cluster.isBeingDeleted { try await client.delete(cluster.kind, name, in: namespace, uid: cluster.uid) }
       let machines = try await client.list(served(Self.machine), in: namespace, labels: labels).objects
-      let failure = try? await failures(of: machines.isEmpty ? [cluster] : machines).values.min()
+      let failure = await firstFailure(of: machines.isEmpty ? [cluster] : machines)
       let reason = failure ?? cluster.deletionReason
       return "\(machines.count) machines left" + (reason.isEmpty ? "" : ": \(reason)")
     }

@@ -92,7 +92,7 @@ extension ManagedCluster {
       }
       try await setPaused(false)
       let machines = left.filter { $0.kind == Self.machine }
-      let failure = try? await failures(of: machines).values.min()
+      let failure = await firstFailure(of: machines)
       return left.isEmpty ? nil : "\(machines.count) machines left" + (failure.map { ": \($0)" } ?? "")
     }
     // Cluster API never resets these itself.
