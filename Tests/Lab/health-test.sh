@@ -37,6 +37,12 @@ scheduler_missing() {
     diagnosed "Missing Missing Missing" kube-scheduler.yaml && diagnosis_has "no kube-scheduler renews its lease" && repaired
 }
 proxy_missing() { kubectl -n kube-system delete daemonset kube-proxy && noticed kube-proxy && diagnosed Missing kube-proxy && repaired; }
+agent_lost() {
+  local host
+  kubectl delete crd easelclusters.easel.dev && diagnosed AgentDown && repaired_by upgrade agent "$CLUSTER" && healthy || return 1
+  for host in lab1 lab2 lab3; do on "$host" 'ctr -n k8s.io images ls -q | grep ^easel.dev/ | xargs ctr -n k8s.io images rm' || return 1; done
+  kubectl -n easel-system delete pods --all && diagnosed AgentDown && repaired_by upgrade agent "$CLUSTER" && healthy
+}
 dns_service_missing() { kubectl -n kube-system delete service kube-dns && noticed kube-dns && diagnosed DNSDown kube-dns && repaired; }
 keys_missing() {
   on lab1 'cd /etc/kubernetes/pki && rm ca.key sa.key sa.pub apiserver.key apiserver.crt etcd/ca.key' && noticed ca.key &&
@@ -209,6 +215,7 @@ phase "the check passes, and leaves nothing" checked
 phase "FORWARD drops by default" forward_policy
 phase "no scheduler has a manifest" scheduler_missing
 phase "kube-proxy deleted" proxy_missing
+phase "the agent's definition deleted, then its image" agent_lost
 phase "the DNS Service deleted" dns_service_missing
 phase "keys deleted, the API server killed" keys_missing
 phase "nodes deleted" node_deleted

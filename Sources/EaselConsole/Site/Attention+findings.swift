@@ -19,7 +19,9 @@ extension Attention {
   static func hasSymptoms(_ cluster: Cluster, in site: SiteSnapshot) -> Bool {
     guard let observed = cluster.status.observed else { return false }
     return site.isStale(site.observedAt(cluster)) || !observed.apiHealthy || observed.failedPulls != nil
-      || observed.defects != nil
+      || observed.defects != nil || cluster.agentProblem != nil || observed.credentialsProblem != nil
+      || observed.controllers?.contains { $0.problem != nil } == true
+      || observed.machines?.contains { $0.waitingSince != nil } == true
       || cluster.status.conditions.contains { $0.status != .yes } || observed.nodes.contains { $0.diskPressure == true }
       || observed.probes?.contains {
         $0.fullFilesystems != nil || $0.hasStoppedService || $0.isIncomplete == true || $0.apiReady == false

@@ -62,7 +62,8 @@ struct Attention: Sendable, Hashable {
         ? causes(of: cluster, machines(cluster), in: site) : []
       explained.formUnion(findings.flatMap(\.hosts))
       found += findings.map { Attention($0, of: cluster, in: site) }
-      found += self.cluster(cluster, now: site.now, isExplained: findings.contains { $0.cause != .imagePull })
+      found += self.cluster(
+        cluster, now: site.now, isExplained: findings.contains { ![.imagePull, .agentDown].contains($0.cause) })
     }
     for host in site.hosts where !explained.contains(host.name) || host.status.absence != nil {
       found += self.host(host)

@@ -34,7 +34,7 @@ struct ClusterDiagnosis {
     if found.allSatisfy({ $0.cause == .clockSkew || $0.severity == .notice }), let dns = dns(observed) {
       found.append(dns)
     }
-    found += (observed.failedPulls ?? []).map(pull)
+    found += (observed.failedPulls ?? []).filter { !$0.isOfAgent }.map(pull) + [agentDown].compactMap(\.self)
     let newest = members.compactMap { $0.own.host.appliance?.running }.max {
       $0.reference.version < $1.reference.version
     }

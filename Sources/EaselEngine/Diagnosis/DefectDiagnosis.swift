@@ -30,7 +30,7 @@ struct DefectDiagnosis {
     for symptom in symptoms {
       let index = found.firstIndex { finding in
         finding.severity != .notice
-          && ![.clockSkew, .imagePull, .changed, .nodeMarks, .condition].contains(finding.cause)
+          && ![.clockSkew, .imagePull, .agentDown, .changed, .nodeMarks, .condition].contains(finding.cause)
           && (symptom.hosts.isEmpty || finding.hosts == symptom.hosts)
       }
       guard let index else {

@@ -13,7 +13,9 @@ package struct ComponentHealth: Sendable {
   private var renewals: [String: Timestamp] = [:]
 
   /// - Parameter previous: a lease that has advanced since then is healthy, whatever the clock of its holder says.
-  package init(of client: KubeClient, after previous: ComponentHealth?, readsControllers: Bool = false) async {
+  package init(
+    of client: KubeClient, after previous: ComponentHealth?, readsControllers: Bool = false, expectsAgent: Bool = false
+  ) async {
     var problems: [String] = []
     // The site's own clock may be wrong.
     var serverTime: Timestamp?
@@ -29,7 +31,8 @@ package struct ComponentHealth: Sendable {
       problems += Self.leaders.compactMap { leaderProblem($0, previous?.renewals[$0], at: serverTime) }
       dns = try? await Self.dns(client)
     }
-    controllers = (readsControllers ? try? await client.controllers() : nil) ?? previous?.controllers
+    controllers =
+      (readsControllers ? try? await client.controllers(expectsAgent: expectsAgent) : nil) ?? previous?.controllers
     controlPlaneProblem = problems.isEmpty ? nil : problems.joined(separator: "; ")
   }
 

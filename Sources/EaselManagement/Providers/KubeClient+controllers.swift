@@ -3,17 +3,22 @@ import EaselModel
 
 extension KubeClient {
   /// The providers and the agent that the cluster has, by name.
-  package func controllers() async throws -> [ClusterObservation.Controller] {
+  package func controllers(expectsAgent: Bool = false) async throws -> [ClusterObservation.Controller] {
     typealias Controller = ClusterObservation.Controller
     var deployments = try await list(.deployment, labels: "cluster.x-k8s.io/provider").objects
     deployments += try await list(
       .deployment, in: ClusterResource.namespace, fields: "metadata.name=\(Controller.agent)"
     ).objects
     var found: [String: Controller] = [:]
+    let deleted = "its Deployment was deleted"
+    if expectsAgent {
+      found[Controller.agent] = Controller(
+        name: Controller.agent, namespace: ClusterResource.namespace, version: nil, problem: deleted)
+    }
     for entry in deployments.isEmpty ? [] : (try? await list(ProviderSetup.inventory).objects) ?? [] {
       found[entry.name] = Controller(
         name: entry.name, namespace: entry.namespace ?? "", version: entry.json.version.string,
-        problem: "its Deployment was deleted")
+        problem: deleted)
     }
     for (name, own) in Dictionary(grouping: deployments, by: { $0.provider ?? $0.name }) {
       let problem = own.first(where: \.isDown).map {

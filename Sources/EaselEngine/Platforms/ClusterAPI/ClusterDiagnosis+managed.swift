@@ -5,13 +5,14 @@ internal import EaselModel
 extension ClusterDiagnosis {
   func managedFindings(_ observed: ClusterObservation) -> [Finding] {
     guard observed.apiHealthy || cluster.status.pivotedAt == nil else { return [lostAPI(observed)].compactMap(\.self) }
-    // Before the pivot they are only being installed, and before a deletion the agent is stopped.
+    // Before the pivot they are only being installed.
     let controllers = cluster.status.pivotedAt == nil ? [] : observed.controllers ?? []
     let machines = (observed.machines ?? []).map { $0.phase == .deleting ? stuckDrain($0) : notJoining($0) }
-    return ([credentials(observed)] + controllers.map(down) + machines + [managedDNS(observed)]).compactMap(\.self)
+    return ([credentials(observed)] + controllers.map(down) + machines + [managedDNS(observed), agentDown]).compactMap(
+      \.self)
   }
 
-  private func kubectl(_ arguments: String) -> String {
+  func kubectl(_ arguments: String) -> String {
     "easel kubeconfig \(name) --file kubeconfig && kubectl --kubeconfig kubeconfig \(arguments)"
   }
 
@@ -45,17 +46,12 @@ extension ClusterDiagnosis {
   }
 
   private func down(_ controller: ClusterObservation.Controller) -> Finding? {
-    guard let problem = controller.problem else { return nil }
-    let isAgent = controller.name == ClusterObservation.Controller.agent
+    guard let problem = controller.problem, !controller.isAgent else { return nil }
     return Finding(
-      cause: isAgent ? .agentDown : .providerDown,
-      summary: "\(isAgent ? "the cluster's agent" : "the provider \(controller.name)") is down",
-      evidence: [
-        problem,
-        isAgent ? "nothing repairs add-ons or applies changes of the EaselCluster" : "failed machines are not replaced",
-      ],
+      cause: .providerDown, summary: "the provider \(controller.name) is down",
+      evidence: [problem, "failed machines are not replaced"],
       remedies: [
-        Remedy(isAgent ? .upgradeAgent : .upgradeProviders, on: name, "installs it again"),
+        Remedy(.upgradeProviders, on: name, "installs it again"),
         Remedy(kubectl("-n \(controller.namespace.shellWord) describe pods"), "shows why its pod does not run"),
       ])
   }

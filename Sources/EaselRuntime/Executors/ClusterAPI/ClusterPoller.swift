@@ -16,6 +16,7 @@ actor ClusterPoller {
     var value: ClusterObservation
     let objects: ManagedCluster
     let own: KubeClient?
+    let expectsAgent: Bool
     let time = ContinuousClock.now
   }
 
@@ -60,7 +61,7 @@ actor ClusterPoller {
         return try await group.next()
       }
       if observed?.value.apiHealthy == true, let own = baseline?.own,
-        let health = await components.health(of: own, schedule)
+        let health = await components.health(of: own, schedule, expectsAgent: baseline?.expectsAgent == true)
       {
         observed?.value.controlPlaneProblem = health.controlPlaneProblem
         observed?.value.dns = health.dns
@@ -145,7 +146,7 @@ actor ClusterPoller {
     var value = try await objects.observe(own: own)
     // Without them, the engine keeps the certificates that it knows.
     if value.machines != nil { value.certificates += kubeconfig?.certificates(with: authority) ?? [] }
-    baseline = Baseline(value: value, objects: objects, own: own)
+    baseline = Baseline(value: value, objects: objects, own: own, expectsAgent: status.agent?.image.isEmpty == false)
     value.hasPivotedUnnoticed = hasPivoted ? true : nil
     return Observed(value: value, secrets: secrets)
   }

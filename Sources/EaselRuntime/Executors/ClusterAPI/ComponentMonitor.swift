@@ -12,7 +12,7 @@ actor ComponentMonitor {
   init(signal: Bell) { self.signal = signal }
 
   /// The latest result. Only the first poll and those that the engine has requested wait for a new one.
-  func health(of client: KubeClient, _ schedule: PollSchedule) async -> ComponentHealth? {
+  func health(of client: KubeClient, _ schedule: PollSchedule, expectsAgent: Bool) async -> ComponentHealth? {
     let previous = last?.health
     let isFailing =
       previous?.controlPlaneProblem != nil || previous?.dns?.problem != nil
@@ -21,7 +21,9 @@ actor ComponentMonitor {
     if check == nil, last.map({ $0.time.duration(to: .now) >= interval }) ?? true {
       // Their Deployments are large, and take three more requests.
       let reads = !schedule.isEconomical || schedule.isRequested || schedule.isOnScreen || isFailing
-      check = Task { finish(await ComponentHealth(of: client, after: previous, readsControllers: reads)) }
+      check = Task {
+        finish(await ComponentHealth(of: client, after: previous, readsControllers: reads, expectsAgent: expectsAgent))
+      }
     }
     if last == nil || schedule.isRequested { await check?.value }
     return last?.health
