@@ -1,7 +1,7 @@
 import EaselModel
 import FoundationEssentials
 
-/// The objects that kubeadm has created, as they were when it last wrote them.
+/// The objects of kubeadm and of the cluster's agent, as they were when their installer last wrote them.
 ///
 /// The API server records who wrote each object, so no list of names is needed. The copies are in a Secret of the cluster: they follow
 /// a restore of etcd, and every control plane has the same.
@@ -19,6 +19,15 @@ struct ObjectBaseline {
       ["\(rbac)\($0)/roles", "\(rbac)\($0)/rolebindings", "/api/v1\($0)/configmaps"]
     }
     + ["/api/v1\(system)/services", "/apis/apps/v1\(system)/daemonsets", "/apis/apps/v1\(system)/deployments"]
+  /// Not the EaselCluster: an older copy would count as a request to change the cluster.
+  private static let own =
+    [definition]
+    + [
+      "\(namespace)/serviceaccounts", "\(rbac)/clusterroles", "\(rbac)/clusterrolebindings",
+      "/apis/apps/v1/namespaces/easel-system/deployments",
+    ]
+    .map { "\($0)/easel-agent" }
+  private static let allCollections = collections + own.map(Files.parent).filter { !collections.contains($0) }
 
   private let api: APIClient
   private let stored: JSON?
@@ -29,9 +38,8 @@ struct ObjectBaseline {
     self.api = api
     stored = try api.get(Self.secret)
     let bytes = Data(base64Encoded: stored?.data.objects.string ?? "").map(Array.init) ?? []
-    let allowed = Self.collections + [Files.parent(of: Self.definition)]
     objects = ((try? JSON(parsing: bytes))?.object ?? [:]).filter { path, _ in
-      allowed.contains(Files.parent(of: path)) && path.utf8.allSatisfy { $0 > 32 }
+      Self.allCollections.contains(Files.parent(of: path)) && path.utf8.allSatisfy { $0 > 32 }
     }
   }
 
@@ -54,7 +62,7 @@ struct ObjectBaseline {
   ///
   /// - Parameter acceptsChanges: whether what others have changed or deleted is recorded too.
   func record(acceptsChanges: Bool) throws {
-    var paths = Set(objects.keys).union([Self.definition])
+    var paths = Set(objects.keys).union(Self.own)
     for collection in Self.collections.dropFirst() {
       for item in try api.list(collection, isMetadata: true) {
         guard item.metadata.managedFields.array?.contains(where: { $0.manager == "kubeadm" }) == true else { continue }
@@ -84,7 +92,7 @@ struct ObjectBaseline {
   /// - Returns: a line for each change.
   func restore(saving copies: SavedCopies = SavedCopies()) throws -> [String] {
     var lines: [String] = []
-    for collection in Self.collections + [Files.parent(of: Self.definition)] {
+    for collection in Self.allCollections {
       for (path, recorded) in objects.sorted(by: { $0.key < $1.key }) where Files.parent(of: path) == collection {
         let current = try api.get(path)
         guard Self.difference(current, recorded) != nil else { continue }

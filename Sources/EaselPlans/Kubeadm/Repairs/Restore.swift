@@ -52,7 +52,10 @@ extension KubeadmPlan {
       [layout.program("kubeadm")] + rules.kubeconfigCommand
       + ["user", "--config", Paths.mintConfig, "--org", "system:masters", "--client-name", "easel-repair"]
     // Their tokens end with their service account.
-    let restarted = [("kube-proxy", "kube-proxy"), ("coredns", "kube-dns")].filter { input.mentions($0.0) }
+    let restarted = [
+      ("kube-proxy", "kube-system", "k8s-app=kube-proxy"), ("coredns", "kube-system", "k8s-app=kube-dns"),
+      ("easel-agent", ClusterResource.namespace, "app.kubernetes.io/name=easel-agent"),
+    ].filter { input.mentions($0.0) }
     return [
       writeMintConfiguration,
       PlanStep(
@@ -61,10 +64,10 @@ extension KubeadmPlan {
         check: .idempotent(because: "only objects that differ are written"), timeLimitSeconds: 180),
       PlanStep("remove-config", "Remove the configuration", .remove([Paths.mintConfig])),
     ]
-      + restarted.map { name, label in
+      + restarted.map { name, namespace, label in
         PlanStep(
           "restart-\(name)", "Replace the pods of \(name)",
-          .run(Command(kubectl(["-n", "kube-system", "delete", "pods", "-l", "k8s-app=\(label)", "--wait=false"]))),
+          .run(Command(kubectl(["-n", namespace, "delete", "pods", "-l", label, "--wait=false"]))),
           check: .idempotent(because: "new pods replace the old ones"))
       }
   }
