@@ -6,7 +6,7 @@ package enum AgentManifests {
   /// - Parameters:
   ///   - variables: the values of the masked variables. They are only in the Secret, which is the last manifest.
   ///   - image: of the agent, as `easel image` packs it.
-  ///   - isUploaded: whether a `HostPod` brings the image, maybe later than the agent's pod starts: no registry may be asked for it.
+  ///   - isUploaded: whether the site brings the image, maybe later than the agent's pod starts: no registry may be asked for it.
   /// - Returns: manifests to apply in this order, with the field manager `easel`. The first one defines the kind of a later one: wait
   ///   until `easelclusters.easel.dev` is established. The layers' archives (`parts(of:_:)`) belong after the first one.
   package static func render(

@@ -85,7 +85,7 @@ extension KubeadmPlan {
     )
     let manifests = try AgentManifests.render(
       cluster: cluster, profiles: [definition.profile] + (definition.addOnProfiles ?? []), image: agent.image,
-      merged: definition.merged,
+      isUploaded: true, merged: definition.merged,
       deleteData: definition.deleteData)
     let names = ["kind", "permissions", "definition", "program"]
     var steps: [PlanStep] = []
