@@ -98,6 +98,17 @@ import Testing
     #expect(try scene.tasks(of: scene.repair(restore)).first == "stage-snapshot h1")
   }
 
+  @Test func `a cluster that an aborted restore has left without a control plane is not upgraded`() throws {
+    let scene = try Scene.running(1)
+    var site = try scene.site.snapshot()
+    for machine in try scene.machines() { site.machines.remove(machine.uid) }
+    let upgrade = try scene.change { $0.kubernetesVersion = KubernetesVersion(major: 1, minor: 32, patch: 1) }
+    let error = #expect(throws: EaselError.self) {
+      try Admission.admit(upgrade, as: Actor(name: "operator"), in: site, now: site.now, newUID: { "upgrade" })
+    }
+    #expect(error?.description.contains("easel restore cluster edge") == true)
+  }
+
   @Test func `a backup of another cluster or another minor version is refused`() throws {
     let scene = try Scene.running(1, free: 1)
     #expect(scene.refusal(restore) == "NoBackup")

@@ -17,7 +17,16 @@ struct HostAdmission: PlatformAdmission {
   }
 
   func checkChange(to spec: Cluster.Spec, of cluster: Cluster, _ rules: IntentRules) throws {
-    guard spec.kubernetesVersion != cluster.spec.kubernetesVersion, !rules.site.isStale(rules.site.observedAt(cluster)),
+    guard spec.kubernetesVersion != cluster.spec.kubernetesVersion else { return }
+    // A restore needs the version of its backup.
+    if cluster.status.initializedAt != nil,
+      !rules.site.machines.contains(where: { $0.spec.cluster.uid == cluster.uid && $0.isControlPlane })
+    {
+      throw EaselError(
+        .refused, .quorumLost, "\(cluster.name) has no control plane that could be upgraded",
+        advice: "restore it first: \(easel: "restore cluster \(cluster.name)")")
+    }
+    guard !rules.site.isStale(rules.site.observedAt(cluster)),
       let duplicate = cluster.status.observed?.defects(.duplicateManifest).first
     else { return }
     throw EaselError(
