@@ -42,6 +42,7 @@ extension Environment {
     cloudProvider: "cloud-provider-azure",
     notes: [
       "The service principal needs the role Contributor on the subscription.",
+      "Machines get premium disks, which their size must support: Standard_D2s_v5 does, Standard_D2_v5 does not.",
       "The pod network must use VXLAN: Azure drops IP in IP.",
     ],
     addOns: [CloudAddOn("cloud-provider-azure"), CloudAddOn("calico-operator"), CloudAddOn("azure-disk-csi")],
