@@ -238,16 +238,14 @@ extension SimulatedWorld {
       guard let input = task.input as? ApplyInput, let definition = input.definition else { return outcome }
       let objects = try? JSON(parsing: Array(definition.utf8)).array
       provider.apply(objects ?? [], holdingPools: input.holdsPools == true, at: now, seed: seed)
-    case .installNetwork, .installAddOns:
+    case .installNetwork, .installAddOns, .deliverAgent:
       provider.hasNetwork = true
-      if let wanted = (task.input as? AgentInput)?.agent, let definition = wanted.definition,
-        !definition.addOns.isEmpty
-      {
+      if let wanted = (task.input as? AgentInput)?.agent, let definition = wanted.definition {
         var agent = SimulatedAgent(image: wanted.image, definition: ClusterResource.Spec(definition.cluster))
         agent.install(definition)
         provider.agent = agent
       }
-    case .deliverAgent: outcome.facts = TaskValue(PackResult(image: Self.agentImage))
+      if task.spec.verb == .deliverAgent { outcome.facts = TaskValue(PackResult(image: Self.agentImage)) }
     case .saveSnapshot:
       outcome.facts = TaskValue(
         BackupResult(backup: BackupResult.name(for: cluster.name, at: now), backupBytes: Quoted(24 << 20)))
