@@ -29,7 +29,7 @@ extension IntentRules {
       else { continue }
       throw EaselError(
         .refused, .notYet,
-        "a cluster in \(cluster.spec.mode.words) mode cannot do this yet: \(operation.spec.verb.words)",
+        "a cluster in \(cluster.spec.mode.words) mode cannot do this: \(operation.spec.verb.words)",
         advice: Platforms.of(cluster).admission.fallbackAdvice)
     }
   }

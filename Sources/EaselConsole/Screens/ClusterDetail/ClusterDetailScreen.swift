@@ -336,7 +336,7 @@ struct ClusterDetailScreen: ListTabsScreen {
   /// Why the cluster cannot do something in its mode; nil if it can.
   private func missing(_ verb: Operation.Verb) -> String? {
     guard let cluster, !WorkflowIndex.has(verb, for: cluster) else { return nil }
-    return tr("not yet in \(Words.word(cluster.spec.mode)) mode")
+    return tr("not in \(Words.word(cluster.spec.mode)) mode")
   }
 
   func obstacle(to action: ActionID, _ surroundings: Surroundings) -> String? {

@@ -32,7 +32,7 @@ enum WorkflowActions {
     guard let command = WorkflowCommand.of(verb), let (title, confirm) = words(of: verb, on: machine ?? cluster.name),
       WorkflowIndex.has(verb, for: cluster)
     else {
-      return [.say(tr("not yet in \(Words.word(cluster.spec.mode)) mode"), isProblem: true)]
+      return [.say(tr("not in \(Words.word(cluster.spec.mode)) mode"), isProblem: true)]
     }
 
     // In controller mode, no machine can be chosen.
