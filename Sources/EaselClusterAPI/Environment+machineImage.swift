@@ -4,10 +4,24 @@ extension Environment {
   /// The field that names the machines' image.
   package var imageField: String? { fields.first(where: \.isImage)?.name }
 
+  private var regionField: String? { fields.map(\.name).first(where: ["region", "location"].contains) }
+
+  /// Refuses a key of `machineImages` that no cluster could match.
+  package static func check(imageKey key: String) throws {
+    let parts = key.split(separator: "/", omittingEmptySubsequences: false)
+    let environment = try named(String(parts[0]))
+    let hasRegions = environment.regionField != nil
+    guard parts.count > (hasRegions ? 2 : 1) || parts.contains("") else { return }
+    throw EaselError(
+      .refused, .invalidLayer, "\"\(key)\" names no region of \(environment.title)",
+      advice: hasRegions
+        ? "write \(parts[0]) or \(parts[0])/REGION" : "clusters there choose no region: write \(parts[0])")
+  }
+
   /// Gives a cluster the image of its profile's `os` layer, unless the user has named another one.
   package func takeImage(of layer: Profile.Layer?, into infrastructure: inout Cluster.Infrastructure) {
     let (images, values) = (layer?.machineImages ?? [:], infrastructure.values)
-    let image = (values["region"] ?? values["location"]).flatMap { images["\(name)/\($0)"] } ?? images[name]
+    let image = regionField.flatMap { values[$0] }.flatMap { images["\(name)/\($0)"] } ?? images[name]
     if let field = imageField, image != nil || infrastructure.osLayerImage != nil,
       [nil, "", infrastructure.osLayerImage].contains(values[field])
     {

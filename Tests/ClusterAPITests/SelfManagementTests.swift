@@ -100,7 +100,8 @@ import Testing
   @Test(arguments: Environment.all.filter { !$0.packs.isEmpty })
   func `the profile's image counts unless the user has named one`(environment: Environment) throws {
     let field = try #require(environment.imageField)
-    var infrastructure = Cluster.Infrastructure(environment: environment.name, account: "", values: ["region": "north"])
+    var infrastructure = Cluster.Infrastructure(
+      environment: environment.name, account: "", values: ["region": "north", "location": "north"])
     func take(_ images: [String: String]) -> String? {
       var layer = Profile.Layer(name: "os", kind: .os, version: "1")
       layer.machineImages = images
@@ -108,7 +109,12 @@ import Testing
       return infrastructure.values[field]
     }
     #expect(take([environment.name: "a", "\(environment.name)/south": "b"]) == "a")
-    #expect(take([environment.name: "a", "\(environment.name)/north": "c"]) == "c")
+    let (key, hasRegions) = ("\(environment.name)/north", ["aws", "azure", "gcp"].contains(environment.name))
+    #expect(take([environment.name: "a", key: "c"]) == (hasRegions ? "c" : "a"))
+    let accepted = [environment.name, key, "\(key)/a", "\(environment.name)/", ""].filter {
+      (try? Environment.check(imageKey: $0)) != nil
+    }
+    #expect(accepted == [environment.name] + (hasRegions ? [key] : []))
     #expect(take([:]) == nil)
     infrastructure.values[field] = "mine"
     #expect(take([environment.name: "a"]) == "mine" && take([:]) == "mine")

@@ -62,7 +62,7 @@ final class ProfileReading {
     layer.onFailure = form.onFailure ?? layer.onFailure
     (layer.ignoreFields, layer.machineImages) = (form.ignoreFields, form.machineImages)
     for key in (form.machineImages ?? [:]).keys.sorted() {
-      attempt("\(field).machineImages") { _ = try Environment.named(String(key.prefix { $0 != "/" })) }
+      attempt("\(field).machineImages") { try Environment.check(imageKey: key) }
     }
     (layer.imagePullPolicy, layer.needs) = (form.imagePullPolicy, form.needs)
     for (index, image) in layer.images.enumerated() {
