@@ -139,7 +139,7 @@ check-skips: ## After test and kube-test: fail if a test ran in neither
 	@$(PYTHON) Tests/Runner/check_skips.py .ci/expected-skips.txt $(RESULTS)/*.jsonl
 
 lint: swift $(TOOLS)/lint/installed ## Check Swift's format, and scripts with shellcheck, ruff and mypy
-	@swift format lint --strict --recursive Package.swift Sources Tests && echo "format: clean"
+	@swift format lint --parallel --strict --recursive Package.swift Sources Tests && echo "format: clean"
 	@PATH="$(CURDIR)/$(TOOLS)/lint/bin:$$PATH" Tests/Lint/lint-scripts.sh
 
 format: swift ## Format every Swift file
