@@ -13,6 +13,17 @@ extension HostPod {
     }
     """#
 
+  /// Cluster API removes a machine from etcd before it deletes it. Its API server would keep its connections and answer nothing, and
+  /// the nodes whose kubelets use it would turn NotReady. Once it is ended, they connect to another one.
+  static let stopOrphanedAPIServer = #"""
+    pid=none
+    while sleep 1; do
+      test -e /proc/$pid/exe || pid=$(pgrep -of '^[^ ]*etcd .*--peer-cert-file=/etc/kubernetes/pki/') ||
+        ! grep -qs 'permanently removed from the cluster' "$(ls -t /var/log/pods/kube-system_etcd-*/etcd/*.log | head -n 1)" ||
+        pkill -KILL -f '^[^ ]*kube-apiserver .*--etcd-servers=https://127.0.0.1:' || true
+    done 2>/dev/null
+    """#
+
   /// By the name of a backup's file, the script that prints it.
   package static let printBackup = [
     "etcd.db": #"""

@@ -15,7 +15,7 @@ package enum HostPod {
   package static func daemonSet(for version: KubernetesVersion, image: (name: String, sha256: String)?) -> JSON {
     let labels: JSON = ["app.kubernetes.io/name": .string(name)]
     let folders = ["usr", "lib", "lib64"]
-    let command = shell + [keepImage, name, image?.sha256 ?? "", image?.name ?? ""]
+    let command = shell + ["\(stopOrphanedAPIServer) &\n\(keepImage)", name, image?.sha256 ?? "", image?.name ?? ""]
     let container: JSON = [
       "name": "host", "image": "registry.k8s.io/pause:\(version.knownMinor.pause)",
       "command": .array(command.map { .string($0) }),
