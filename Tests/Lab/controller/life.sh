@@ -38,7 +38,8 @@ answering() {
     "$WORK/traffic.log" | tee -a "$WORK/outages"
 }
 
-# Easel's own waiting is the time in which none of its tasks runs, and no machine is on its way to being a Ready node.
+# Easel's own waiting is the time in which none of its tasks runs, and Cluster API has no machine on its way to being Running and Ready.
+# The pivot's killed attempt counts as waiting, as its start is not kept.
 report_waiting() {
   { easel get tasks -o json && kubectl get nodes -o json && machines -o json; } | jq -rs --arg name "create-$CLUSTER-" '
     def time: (.[:19] + "Z" | fromdate) + ("0" + .[19:-1] | tonumber);
@@ -47,7 +48,8 @@ report_waiting() {
     def task($stage): $tasks | map(select(.stage == $stage)) | last;
     (([$tasks[].end] | max) - ([$tasks[].start] | min)) as $total |
     (([.[1].items[].metadata.creationTimestamp | time] | min) - task("create-first-objects").end) as $first |
-    (([.[2].items[].status.conditions[] | select(.type == "NodeReady").lastTransitionTime | time] | max) - task("hand-over").end) as $others |
+    (([.[2].items[].status | .lastUpdated, (.conditions[] | select(.type == "NodeReady").lastTransitionTime) | time] | max)
+      - task("hand-over").end) as $others |
     ($total - $first - $others - ($tasks | map(.end - .start) | add)) as $waiting |
     "created in \($total | round) s: own waiting \($waiting | round) s (\(100 * $waiting / $total | round) %), machines \($first + $others | round) s, "
       + ($tasks | map("\(.stage) \(.end - .start | round) s") | join(", "))' | tee -a "$WORK/outages"
