@@ -11,7 +11,7 @@ extension ClusterPass {
         ("WaitingForWorkersDeletion", workers), ("WaitingForControlPlaneDeletion", [plane].compactMap(\.self)),
         ("WaitingForInfrastructureDeletion", [infrastructure].compactMap(\.self)),
       ].first { !$0.1.isEmpty }
-      if left == nil, cluster.condition("InfrastructureReady") == "False" { return release(cluster) }
+      if left == nil, cluster.condition("InfrastructureReady")?.status == "False" { return release(cluster) }
       delete(left?.1 ?? [])
       return report(
         cluster,
@@ -23,8 +23,8 @@ extension ClusterPass {
     for check in objects where check.kind == .healthCheck { own(check, by: cluster) }
     let isProvisioned = infrastructure?.status.initialization.provisioned == true
     let hasEndpoint = cluster.spec.controlPlaneEndpoint != .null
-    let planeIsUp = plane?.condition("Available") == "True"
-    let workersAreUp = workers.allSatisfy { $0.condition("Available") == "True" }
+    let planeIsUp = plane?.condition("Available")?.status == "True"
+    let workersAreUp = workers.allSatisfy { $0.condition("Available")?.status == "True" }
     var fields: JSON = ["phase": isProvisioned && hasEndpoint ? "Provisioned" : "Provisioning"]
     if isProvisioned, hasEndpoint { fields.initialization.infrastructureProvisioned = true }
     if isInitialized { fields.initialization.controlPlaneInitialized = true }
@@ -65,7 +65,7 @@ extension ClusterPass {
       isUpToDate($0, plane.spec.version, [template]) && $0.createdAt >= rolloutAfter
     }
     for machine in machines { reportUpToDate(machine, current) }
-    let apiServers = machines.filter { $0.condition("InfrastructureReady") == "True" }
+    let apiServers = machines.filter { $0.condition("InfrastructureReady")?.status == "True" }
     let wasInitialized = plane.status.initialization != .null
     let initialized = wasInitialized || !apiServers.isEmpty
     let wanted = plane.spec.replicas.int ?? 1
@@ -83,7 +83,7 @@ extension ClusterPass {
     if createSecrets(plane) { return }
     // One after the other: each change leaves a healthy etcd.
     let areHealthy = machines.allSatisfy {
-      !$0.isBeingDeleted && $0.status.phase == "Running" && $0.condition("InfrastructureReady") == "True"
+      !$0.isBeingDeleted && $0.status.phase == "Running" && $0.condition("InfrastructureReady")?.status == "True"
     }
     guard areHealthy else { return }
     if current.count < wanted, machines.count <= wanted {

@@ -46,10 +46,10 @@ extension ClusterPass {
     report(machine, [Condition("UpToDate", current.contains { $0.uid == machine.uid })])
   }
 
-  func areReady(_ machines: [KubeObject]) -> Bool? { machines.allSatisfy { $0.condition("Ready") == "True" } }
+  func areReady(_ machines: [KubeObject]) -> Bool? { machines.allSatisfy { $0.condition("Ready")?.status == "True" } }
 
   func counts(_ machines: [KubeObject], _ current: [KubeObject]) -> JSON {
-    let ready = JSON.int(machines.count { $0.condition("Ready") == "True" })
+    let ready = JSON.int(machines.count { $0.condition("Ready")?.status == "True" })
     return [
       "replicas": .int(machines.count), "readyReplicas": ready, "availableReplicas": ready,
       "upToDateReplicas": .int(current.count),
@@ -65,9 +65,9 @@ extension ClusterPass {
     let secret = config?.status.initialization.dataSecretCreated == true ? config?.status.dataSecretName : nil
     let provider = devMachine?.status.initialization.provisioned == true ? devMachine?.spec.providerID : nil
     let isNode =
-      isInitialized && devMachine?.condition("NodeProvisioned") == "True"
+      isInitialized && devMachine?.condition("NodeProvisioned")?.status == "True"
       && machine.status.initialization.infrastructureProvisioned == true
-    let isUp = devMachine?.condition("Ready") == "True"
+    let isUp = devMachine?.condition("Ready")?.status == "True"
     let phase =
       machine.spec.providerID != .null
       ? isNode ? "Running" : "Provisioned" : machine.spec.bootstrap.dataSecretName == .null ? "Pending" : "Provisioning"
@@ -98,7 +98,7 @@ extension ClusterPass {
   /// First the machine itself goes, then its configuration, then what describes it.
   private mutating func end(_ machine: KubeObject, _ devMachine: KubeObject?, _ config: KubeObject?) {
     let left = [devMachine, config].compactMap(\.self)
-    if left.isEmpty, machine.condition("BootstrapConfigReady") == "False" { return release(machine) }
+    if left.isEmpty, machine.condition("BootstrapConfigReady")?.status == "False" { return release(machine) }
     let reason = ["DeletionCompleted", "WaitingForBootstrapDeletion", "WaitingForInfrastructureDeletion"][left.count]
     var conditions = [Condition("Available", false), Condition("Ready", false), Condition("Deleting", true, reason)]
     if devMachine == nil { conditions += [Condition("InfrastructureReady", false), Condition("NodeHealthy", false)] }

@@ -30,7 +30,7 @@ extension ClusterPass {
     }
     let others = sets.filter { $0.uid != current.uid }
     let machines = sets.flatMap { owned(by: $0, .machine) }
-    let ready = machines.filter { $0.condition("Ready") == "True" && !$0.isBeingDeleted }
+    let ready = machines.filter { $0.condition("Ready")?.status == "True" && !$0.isBeingDeleted }
     // It knows of machines what their sets say.
     func sum(_ field: String) -> Int { sets.reduce(0) { $0 + ($1.status[field].int ?? 0) } }
     let count = sum("replicas")
@@ -68,7 +68,7 @@ extension ClusterPass {
   mutating func reconcileSet(_ set: KubeObject) {
     let machines = owned(by: set, .machine)
     if set.isBeingDeleted {
-      if machines.isEmpty, set.condition("Deleting") == "True" { return release(set) }
+      if machines.isEmpty, set.condition("Deleting")?.status == "True" { return release(set) }
       delete(machines)
       return report(set, [Condition("Deleting", true)])
     }
@@ -92,7 +92,7 @@ extension ClusterPass {
     report(
       set,
       [
-        Condition("Available", machines.allSatisfy { $0.condition("Ready") == "True" }),
+        Condition("Available", machines.allSatisfy { $0.condition("Ready")?.status == "True" }),
         Condition("ScalingUp", machines.count < wanted), Condition("MachinesReady", areReady(machines)),
         Condition("Deleting", false, "NotDeleting"),
       ], counts(machines, current))

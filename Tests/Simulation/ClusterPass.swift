@@ -53,12 +53,12 @@ struct ClusterPass {
       if settings.provider == .acknowledgesLate, isPaused, !touched.contains(object.uid) { return }
       if settings.provider == .emptiesDNS, !object.isBeingDeleted {
         cloud.publish(
-          apiServers: objects.count { $0.condition("APIServerProvisioned") == "True" && !$0.isBeingDeleted })
+          apiServers: objects.count { $0.condition("APIServerProvisioned")?.status == "True" && !$0.isBeingDeleted })
       }
       if [.ignoresPause, .emptiesDNS].contains(settings.provider) { return reconcileInfrastructure(object) }
     }
     if isPaused, object.isBeingDeleted { return }
-    if object.condition("Paused") != (isPaused ? "True" : "False") {
+    if object.condition("Paused")?.status != (isPaused ? "True" : "False") {
       return report(object, [Condition("Paused", isPaused, isPaused ? "Paused" : "NotPaused")])
     }
     guard !isPaused else { return }
@@ -154,8 +154,6 @@ extension JSON {
 
 extension KubeObject {
   var owners: [JSON] { json.metadata.ownerReferences.array ?? [] }
-  var isBeingDeleted: Bool { json.metadata.deletionTimestamp != .null }
-  func condition(_ type: JSON) -> JSON { json.status.conditions.array?.first { $0.type == type }?.status ?? .null }
 
   func reference(isController: Bool) -> JSON {
     [

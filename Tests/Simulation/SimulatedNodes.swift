@@ -60,7 +60,8 @@ package struct SimulatedNodes: Sendable {
       "type": "Ready", "status": "True", "reason": "Simulated", "message": "",
       "lastTransitionTime": "2026-01-01T00:00:00Z", "lastHeartbeatTime": "2026-01-01T00:00:00Z",
     ]
-    for node in try await client.list(.node).objects where !networks.isEmpty && node.condition("Ready") != "True" {
+    for node in try await client.list(.node).objects
+    where !networks.isEmpty && node.condition("Ready")?.status != "True" {
       try await client.patch(.node, node.name, below: "status", ["status": ["conditions": [ready]]])
     }
     let webhooks = KubeKind("admissionregistration.k8s.io/v1", "ValidatingWebhookConfiguration")

@@ -16,9 +16,9 @@ package struct TestCluster: Sendable {
   package func create(on client: KubeClient) async throws {
     try await client.apply(KubeObject(.namespace, namespace), as: "test")
     for object in definition { try await client.apply(object, as: "test") }
-    while try await client.get(.cluster, name, in: namespace).status.conditions.array?.contains(where: {
-      $0.type == "Available" && $0.status == "True"
-    }) != true { try await Task.sleep(for: .milliseconds(50)) }
+    try await waitUntil("\(name) is available") {
+      try await client.get(.cluster, name, in: namespace).condition("Available")?.status == "True"
+    }
   }
 
   private var definition: [KubeObject] {
