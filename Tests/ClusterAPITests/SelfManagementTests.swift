@@ -126,6 +126,24 @@ import Testing
       #expect(request.body?.contains("InstanceId=i-1") == true)
       return .init(status: 200, body: Array("<r><output>\(Data(log.utf8).base64EncodedString())</output></r>".utf8))
     }
-    #expect(try Environment.aws.machineQueries.bootError(of: "aws:///eu-west-1a/i-1", api) == "[ERROR NumCPU]: too few")
+    #expect(
+      try Environment.aws.machineQueries.bootError(of: "aws:///eu-west-1a/i-1", since: .zero, api)
+        == "[ERROR NumCPU]: too few")
+  }
+
+  @Test(arguments: [("2026-09-05T13:00:00Z", true), ("2026-09-05T14:00:01Z", false)])
+  func `a failure in MAAS counts after the provider's next attempt, but not for a later machine`(
+    since: String, counts: Bool
+  ) throws {
+    let events: JSON = [
+      ["created": "Thu, 01 Oct. 2026 00:00:02", "type": "Deploying"],
+      ["created": "Sat, 05 Sep. 2026 14:00:00", "type": "Marking node failed", "description": "no disk"],
+    ]
+    let api = Inquiry(["endpoint": "http://maas.example/MAAS"], ["apiKey": "a:b:c"]) { _ in
+      .init(status: 200, body: Array(JSON.object(["events": events]).text.utf8))
+    }
+    let time = try #require(Timestamp(since))
+    let error = try Environment.maas.machineQueries.bootError(of: "maas:///zone/abc", since: time, api)
+    #expect(error == (counts ? "Marking node failed: no disk" : nil))
   }
 }

@@ -1,4 +1,4 @@
-internal import EaselModel
+package import EaselModel
 
 /// What an environment is asked about one machine. Each query gets the parts of the machine's provider ID, last first, and blocks.
 package struct MachineQueries: Sendable {
@@ -6,16 +6,17 @@ package struct MachineQueries: Sendable {
 
   /// Tells one use of a machine from the next; nil where no provider ID is used twice.
   var deployment: Query?
-  /// What the machine has printed while it started; nil where the environment does not give it.
-  var bootLog: Query?
+  /// What the machine has printed while it started, since it is the cluster's; nil where the environment does not give it.
+  var bootLog: (@Sendable (Inquiry, _ id: [String], _ since: Timestamp) throws -> String)?
 
   package func deployment(of providerID: String, _ api: Inquiry) throws -> String? {
     try ask(deployment, providerID, api)
   }
 
   /// The line of its boot log that says best why it has not joined.
-  package func bootError(of providerID: String, _ api: Inquiry) throws -> String? {
-    let lines = (try ask(bootLog, providerID, api) ?? "").split(whereSeparator: \.isNewline)
+  package func bootError(of providerID: String, since: Timestamp, _ api: Inquiry) throws -> String? {
+    guard let bootLog else { return nil }
+    let lines = (try ask({ try bootLog($0, $1, since) }, providerID, api) ?? "").split(whereSeparator: \.isNewline)
     // kubeadm's own messages, then the shell's, then those of cloud-init and MAAS.
     return ["[ERROR ", "error execution phase", ": not found", "Failed to run module", "Marking node failed"].lazy
       .compactMap { mark in

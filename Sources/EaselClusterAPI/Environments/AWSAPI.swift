@@ -141,7 +141,7 @@ enum AWSAPI {
         advice: "add a NAT gateway with a default route, or leave out vpc", code: .noNAT))
   }
 
-  static let machineQueries = MachineQueries(bootLog: { aws, id in
+  static let machineQueries = MachineQueries(bootLog: { aws, id, _ in
     let output = try aws.call("ec2", "GetConsoleOutput", [("InstanceId", id[0])]).first("output")?.text ?? ""
     return String(decoding: Data(base64Encoded: output.filter { !$0.isWhitespace }) ?? Data(), as: UTF8.self)
   })

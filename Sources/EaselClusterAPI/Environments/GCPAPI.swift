@@ -95,7 +95,7 @@ enum GCPAPI {
         advice: "add one, or name a network that does not exist yet", code: .noNAT))
   }
 
-  static let machineQueries = MachineQueries(bootLog: { gcp, id in
+  static let machineQueries = MachineQueries(bootLog: { gcp, id, _ in
     try gcp.get("zones/\(id[1])/instances/\(id[0])/serialPort").contents.string ?? ""
   })
 

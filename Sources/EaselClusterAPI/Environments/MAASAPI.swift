@@ -15,10 +15,19 @@ enum MAASAPI {
 
   static let machineQueries = MachineQueries(
     deployment: { maas, id in try maas.events(of: id[0]).first { $0.type == "Deploying" }?.id.text ?? "" },
-    bootLog: { maas, id in
-      try maas.events(of: id[0]).prefix { $0.type != "Deploying" }.reversed()
+    // Not only of the last deployment: the provider repeats a failed one at once.
+    bootLog: { maas, id, since in
+      try maas.events(of: id[0]).prefix { time(of: $0) ?? .zero >= since }.reversed()
         .map { "\($0.type.string ?? ""): \($0["description"].string ?? "")\n" }.joined()
     })
+
+  /// MAAS writes `Wed, 30 Dec. 2026 14:10:46`.
+  private static func time(of event: JSON) -> Timestamp? {
+    let words = (event.created.string ?? "").split(separator: " ")
+    let months = "Jan. Feb. Mar. Apr. May. Jun. Jul. Aug. Sep. Oct. Nov. Dec.".split(separator: " ")
+    guard words.count == 5, let month = months.firstIndex(of: words[2]) else { return nil }
+    return Timestamp("\(words[3])-\(month < 9 ? "0" : "")\(month + 1)-\(words[1])T\(words[4])Z")
+  }
 
   @Sendable static func permissions(_ maas: Inquiry) throws -> Permissions {
     try maas.call("users/?op=whoami").is_superuser.bool.map {

@@ -71,7 +71,7 @@ enum OpenStackAPI {
         "loadBalancer", "the cloud has no Octavia", advice: "use --set loadBalancer=none", code: .notInEnvironment))
   }
 
-  static let machineQueries = MachineQueries(bootLog: { openstack, id in
+  static let machineQueries = MachineQueries(bootLog: { openstack, id, _ in
     let token = try openstack.token()
     guard let nova = try openstack.endpoint("compute", token) else { return "" }
     let request = Inquiry.Request(

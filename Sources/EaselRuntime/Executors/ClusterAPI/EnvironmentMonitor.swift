@@ -26,8 +26,8 @@ actor EnvironmentMonitor {
       machine.nodeName == nil && machine.waitingSince.map { Timestamp.wallClock().seconds(since: $0) > 60 } == true
     }
     for (index, machine) in late.prefix(3) {
-      guard let id = machine.providerID else { continue }
-      let error = await ask(machine.name, cluster) { try $0.machineQueries.bootError(of: id, $1) }
+      guard let id = machine.providerID, let since = machine.waitingSince else { continue }
+      let error = await ask(machine.name, cluster) { try $0.machineQueries.bootError(of: id, since: since, $1) }
       observed.machines?[index].bootError = error
     }
     return observed
