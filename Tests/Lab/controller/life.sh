@@ -12,6 +12,7 @@ await() {
 }
 slowly() { "$@" || { sleep 3; false; }; }
 prints() { [[ $("${@:2}" 2>&1) =~ $1 ]] || fail "'${*:2}' does not print '$1'"; }
+has_no_finding() { prints "no problem found" easel diagnose "$CLUSTER"; }
 machines() { kubectl get machines.cluster.x-k8s.io "$@"; }
 define() { kubectl -n easel-system patch easelcluster "$CLUSTER" --type merge -p "{\"spec\": $1}"; }
 web_runs() { prints '^2$' kubectl get deployment web -o 'jsonpath={.status.availableReplicas}'; }
@@ -105,6 +106,6 @@ autoscaled_alone() {
 }
 followed() {
   ! stop_site || fail "the site has been running" || return 1
-  await 120 "a clean diagnosis" easel diagnose "$CLUSTER" &&
+  await 120 "a clean diagnosis" has_no_finding &&
     equal "the site's definition" "$(easel get cluster "$CLUSTER" -o json | jq -r '.spec | "\(.kubernetesVersion) \(.pools[0].maxReplicas)"')" "$THIRD 4"
 }

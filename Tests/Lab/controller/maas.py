@@ -1,7 +1,11 @@
-"""maas.py HOSTS-FILE: a stand-in for MAAS's API on port 5240. It boots lab hosts, and writes DNS records there."""
+"""maas.py HOSTS-FILE: a stand-in for MAAS's API on port 5240. It boots lab hosts, and writes DNS records there.
+
+Beside that file, `fail-deployment` fails a deployment and stalls its repetitions, and `refuse-key` refuses all.
+"""
 import base64
 import json
 import sys
+import time
 import urllib.parse
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from pathlib import Path
@@ -13,7 +17,7 @@ import machines
 hosts_file = Path(sys.argv[1])
 states = dict.fromkeys(machines.HOSTS, "Ready")
 records: list[dict[str, Any]] = []
-deployments = dict.fromkeys(machines.HOSTS, 0)
+events: dict[str, list[dict[str, object]]] = {host: [] for host in machines.HOSTS}
 lock = Lock()
 
 
@@ -24,7 +28,14 @@ def machine(host: str) -> dict[str, Any]:
         "cpu_count": 4, "memory": 8192, "zone": {"name": "default"}, "pool": {"name": "default"}}
 
 
+def record_event(host: str, kind: str, description: str = "") -> None:
+    created = time.strftime("%a, %d %b. %Y %H:%M:%S", time.gmtime())
+    events[host].insert(0, {"id": len(events[host]), "created": created, "type": kind, "description": description})
+
+
 def answer(method: str, path: list[str], form: dict[str, str]) -> tuple[int, object]:
+    if hosts_file.with_name("refuse-key").exists():
+        return 401, "Authorization Error: 'Invalid API key.'"
     match method, path, form.get("op"):
         case "GET", ["users"], "whoami":
             return 200, {"username": "easel", "is_superuser": True}
@@ -40,19 +51,28 @@ def answer(method: str, path: list[str], form: dict[str, str]) -> tuple[int, obj
                 return 409, "No machine available."
             states[free] = "Allocated"
             return 200, machine(free)
+        case "POST", ["machines", host], "deploy" if states[host] == "Failed deployment":
+            return 409, "Can't deploy a machine that is in the 'Failed deployment' state"
         case "POST", ["machines", host], "deploy":
-            machines.deploy(host, form["distro_series"], host, base64.b64decode(form["user_data"]))
-            states[host] = "Deployed"
-            deployments[host] += 1
+            record_event(host, "Deploying")
+            if not hosts_file.with_name("fail-deployment").exists():
+                machines.deploy(host, form["distro_series"], host, base64.b64decode(form["user_data"]))
+                states[host] = "Deployed"
+            elif any(event["type"] == "Marking node failed" for event in events[host]):
+                states[host] = "Deploying"
+            else:
+                record_event(host, "Marking node failed", "Installation failed.")
+                states[host] = "Failed deployment"
             return 200, machine(host) | {"status_name": "Deploying"}
         case "POST", ["machines", host], "release":
-            machines.release(host)
+            if states[host] == "Deployed":
+                machines.release(host)
             states[host] = "Ready"
             return 200, machine(host)
         case "GET" | "PUT", ["machines", host], None:
             return 200, machine(host)
         case "GET", ["events"], "query":
-            return 200, {"events": [{"id": deployments[form["id"]], "type": "Deploying", "description": ""}]}
+            return 200, {"events": events[form["id"]]}
         case "GET", ["dnsresources"], _:
             return 200, [record for record in records if record["fqdn"] == form.get("fqdn")]
         case "POST", ["dnsresources"], _:
