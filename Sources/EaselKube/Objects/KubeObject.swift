@@ -39,6 +39,7 @@ extension KubeObject {
   package var isBeingDeleted: Bool { json.metadata.deletionTimestamp != .null }
   /// Of a pod or a node.
   package var isReady: Bool { condition("Ready")?.status == "True" }
+  package var isUsable: Bool { isReady && !isBeingDeleted }
 
   package func condition(_ type: String) -> JSON? { json.status.conditions.array?.first { $0.type.string == type } }
 }

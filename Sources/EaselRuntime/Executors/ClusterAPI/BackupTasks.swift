@@ -42,7 +42,7 @@ extension SiteTask {
     // The status of their Deployments is the backup's, so their pods are counted.
     try await run.wait(seconds: 900, advice: "see why: kubectl get pods -A") {
       guard let count = try? await client.list(.deployment, labels: providers).objects.count, count > 0,
-        let ready = try? await client.list(.pod, labels: providers).objects.count(where: \.isReady)
+        let ready = try? await client.list(.pod, labels: providers).objects.count(where: \.isUsable)
       else { return "waiting for the API server with the backup's data" }
       return ready >= count ? nil : "\(ready) of \(count) providers run"
     }

@@ -25,12 +25,9 @@ struct HostShell: Sendable {
       let pods = try await client.list(.pod, in: ClusterResource.namespace, labels: HostPod.selector).objects
       // The pods of a deleted node stay Ready for a minute.
       let nodes = try await client.list(.node, labels: "node-role.kubernetes.io/control-plane").objects.filter(
-        \.isReady
+        \.isUsable
       ).map(\.metadata.name)
-      if let pod = pods.filter({ $0.isReady && !$0.isBeingDeleted && nodes.contains($0.spec.nodeName) }).randomElement()
-      {
-        return pod.name
-      }
+      if let pod = pods.filter({ $0.isUsable && nodes.contains($0.spec.nodeName) }).randomElement() { return pod.name }
       try await Task.sleep(for: .seconds(1))
     }
     throw EaselError(
