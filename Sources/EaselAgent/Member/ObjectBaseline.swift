@@ -3,7 +3,7 @@ import FoundationEssentials
 
 /// The objects of kubeadm and of the cluster's agent, as they were when their installer last wrote them.
 ///
-/// The API server records who wrote each object, so no list of names is needed. The copies are in a Secret of the cluster: they follow
+/// The API server records who wrote each object, so kubeadm's need no list of names. The copies are in a Secret of the cluster: they follow
 /// a restore of etcd, and every control plane has the same.
 struct ObjectBaseline {
   private static let namespace = "/api/v1/namespaces/easel-system"

@@ -6,7 +6,7 @@ package struct MachineQueries: Sendable {
 
   /// Tells one use of a machine from the next; nil where no provider ID is used twice.
   var deployment: Query?
-  /// What the machine has printed while it started, since it is the cluster's; nil where the environment does not give it.
+  /// The machine's boot log, without that of an earlier use; nil where the environment does not give it.
   var bootLog: (@Sendable (Inquiry, _ id: [String], _ since: Timestamp) throws -> String)?
 
   package func deployment(of providerID: String, _ api: Inquiry) throws -> String? {
