@@ -14,9 +14,14 @@ import Testing
     try scene.site.submit(.addAccount(name: "demo", spec: Account.Spec(environment: "aws")))
   }
 
-  private func creation(_ planes: Int, _ workers: Int, profile: Cluster.ProfileReference? = nil) -> Intent {
+  private func managedSpec(_ planes: Int, _ workers: Int) -> Cluster.Spec {
     var spec = scene.spec(planes, workers, "v1.34.4")
     (spec.mode, spec.infrastructure) = (.controller, Cluster.Infrastructure(environment: "aws", account: "demo"))
+    return spec
+  }
+
+  private func creation(_ planes: Int, _ workers: Int, profile: Cluster.ProfileReference? = nil) -> Intent {
+    var spec = managedSpec(planes, workers)
     spec.profile = profile ?? spec.profile
     return .createCluster(name: "edge", spec: spec, labels: [:])
   }
@@ -98,5 +103,20 @@ import Testing
     let finding = try #require(try scene.diagnosis().findings.first)
     #expect(finding.cause == cause && finding.evidence.contains("the evidence"))
     #expect(finding.command.contains(command))
+  }
+
+  @Test func `a cluster on hosts has no providers to upgrade`() throws {
+    try scene.run(.createCluster(name: "edge", spec: scene.spec(1, 0, "v1.34.4"), labels: [:]))
+    let error = #expect(throws: EaselError.self) { try scene.site.submit(.run(.upgradeProviders, cluster: "edge")) }
+    #expect(error?.advice.contains("has no Cluster API") == true)
+  }
+
+  @Test func `a cluster's bad name is its only error, in either mode`() throws {
+    for spec in [managedSpec(1, 0), scene.spec(1, 0, "v1.34.4")] {
+      let error = #expect(throws: EaselError.self) {
+        try scene.site.submit(.createCluster(name: "My shop", spec: spec, labels: [:]))
+      }
+      #expect(error?.each.map(\.field) == ["metadata.name"])
+    }
   }
 }

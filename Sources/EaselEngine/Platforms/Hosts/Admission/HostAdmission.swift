@@ -5,8 +5,10 @@ struct HostAdmission: PlatformAdmission {
   func applyDefaults(to spec: inout Cluster.Spec, name: String, replacing cluster: Cluster?, _ rules: IntentRules)
     throws
   {
-    if cluster == nil, spec.controlPlane.endpoint == nil {
-      spec.controlPlane.endpoint = "api.\(name).easel.internal:6443"
+    // A name that makes no endpoint has an error of its own.
+    let endpoint = "api.\(name).easel.internal:6443"
+    if cluster == nil, spec.controlPlane.endpoint == nil, Endpoint(endpoint) != nil {
+      spec.controlPlane.endpoint = endpoint
     }
     if cluster == nil, spec.settings.encryptSecrets == nil,
       spec.settings.apiServer.extraArgs[NodeSettings.encryptionFlag] == nil
@@ -55,7 +57,7 @@ struct HostAdmission: PlatformAdmission {
     cluster
   }
 
-  var fallbackAdvice: Advice { "use kubectl" }
+  var fallbackAdvice: Advice { "nothing is needed: Easel manages its hosts itself, and it has no Cluster API" }
 }
 
 extension IntentRules {
