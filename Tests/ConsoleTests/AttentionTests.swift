@@ -1,16 +1,14 @@
 import EaselEngine
 import EaselModel
+import EaselTerminal
 import Testing
 
 @testable import EaselConsole
 
 @Suite struct AttentionTests {
-  @Test(arguments: [
-    (Cluster.Mode.agent, Finding.Cause.agentDown), (.controller, .agentDown), (.controller, .providerDown),
-    (.controller, .credentialsRefused), (.controller, .machineNotJoining), (.controller, .drainStuck),
-  ])
-  func `the overview has the findings that make no condition false`(mode: Cluster.Mode, cause: Finding.Cause) throws {
-    let play = PlaySite(hosts: 1)
+  private let play = PlaySite(hosts: 1)
+
+  private func broken(_ mode: Cluster.Mode, by cause: Finding.Cause) throws -> (Cluster, SiteSnapshot) {
     var spec = Cluster.Spec(
       profile: .init(name: "kubeadm", version: "1.0.0"), kubernetesVersion: .init(major: 1, minor: 34, patch: 4),
       controlPlane: .init(replicas: 1), pools: [])
@@ -35,8 +33,25 @@ import Testing
       cluster.status.observed?.machines?[0].waitingSince = .zero
     }
     site.clusters.put(cluster)
+    return (cluster, site)
+  }
+
+  @Test(arguments: [
+    (Cluster.Mode.agent, Finding.Cause.agentDown), (.controller, .agentDown), (.controller, .providerDown),
+    (.controller, .credentialsRefused), (.controller, .machineNotJoining), (.controller, .drainStuck),
+  ])
+  func `the overview has the findings that make no condition false`(mode: Cluster.Mode, cause: Finding.Cause) throws {
+    let (cluster, site) = try broken(mode, by: cause)
     let findings = Diagnosis(of: cluster, in: site).findings
     #expect(findings.map(\.cause) == [cause])
     #expect(Attention.list(site) { _ in Array(site.machines) }.map(\.text) == findings.map(\.summary))
+  }
+
+  @Test(arguments: [Cluster.Mode.agent, .controller])
+  func `a lost agent hides no condition`(mode: Cluster.Mode) throws {
+    var (cluster, site) = try broken(mode, by: .agentDown)
+    cluster.status.conditions.set("MembersConsistent", .no, reason: "StrayMember", at: site.now)
+    site.clusters.put(cluster)
+    #expect(Diagnosis(of: cluster, in: site).findings.map(\.cause) == [.agentDown, .condition])
   }
 }

@@ -31,9 +31,7 @@ struct ClusterDiagnosis {
       [certificates(observed), alarm(members, observed)].compactMap(\.self) + clocks(members)
       + members.compactMap(\.routes)
     // Pods fail for any of the causes above.
-    if found.allSatisfy({ $0.cause == .clockSkew || $0.severity == .notice }), let dns = dns(observed) {
-      found.append(dns)
-    }
+    if !found.contains(where: \.explainsSymptoms), let dns = dns(observed) { found.append(dns) }
     found += (observed.failedPulls ?? []).filter { !$0.isOfAgent }.map(pull) + [agentDown].compactMap(\.self)
     let newest = members.compactMap { $0.own.host.appliance?.running }.max {
       $0.reference.version < $1.reference.version
@@ -42,7 +40,7 @@ struct ClusterDiagnosis {
     let since = cluster.status.conditions["Ready"].flatMap { $0.status == .yes ? nil : $0.since }
     for index in found.indices where found[index].since == nil { found[index].since = since }
     found += [failedBackup].compactMap(\.self)
-    return found.contains { $0.severity != .notice }
+    return found.contains(where: \.explainsSymptoms)
       ? found + conditions.filter { $0.summary.hasPrefix("AddOns") } : found + conditions
   }
 
@@ -147,7 +145,6 @@ struct ClusterDiagnosis {
       fixes: [(.restartDNS, [name])])
   }
 
-  /// A notice, so that it hides no condition.
   private var failedBackup: Finding? {
     guard let condition = cluster.status.conditions["BackedUp"], condition.status == .no,
       condition.reason != "NotSupported"

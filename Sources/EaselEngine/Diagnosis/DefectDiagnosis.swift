@@ -28,11 +28,7 @@ struct DefectDiagnosis {
     found += [objects(explaining: &others)].compactMap(\.self) + observed.defects(.deadWebhook).map(webhook)
     found += others
     for symptom in symptoms {
-      let index = found.firstIndex { finding in
-        finding.severity != .notice
-          && ![.clockSkew, .imagePull, .agentDown, .changed, .nodeMarks, .condition].contains(finding.cause)
-          && (symptom.hosts.isEmpty || finding.hosts == symptom.hosts)
-      }
+      let index = found.firstIndex { $0.explainsSymptoms && (symptom.hosts.isEmpty || $0.hosts == symptom.hosts) }
       guard let index else {
         found.append(symptom)
         continue

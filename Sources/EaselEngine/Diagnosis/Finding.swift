@@ -79,6 +79,11 @@ package struct Finding: Sendable {
   var fixes: [(fix: Operation.Repair.Fix, names: [String])] = []
   /// What those fixes must end.
   var defects: [ClusterObservation.Defect] = []
+
+  /// Whether it can be the cause of other failures, which then need no finding of their own.
+  var explainsSymptoms: Bool {
+    severity != .notice && ![.clockSkew, .imagePull, .agentDown, .changed, .nodeMarks, .condition].contains(cause)
+  }
 }
 
 /// What repairs a finding.
