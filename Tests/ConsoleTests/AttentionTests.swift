@@ -54,4 +54,21 @@ import Testing
     site.clusters.put(cluster)
     #expect(Diagnosis(of: cluster, in: site).findings.map(\.cause) == [.agentDown, .condition])
   }
+
+  @Test(arguments: [Finding.Cause.agentDown, .providerDown])
+  func `the repair comes first, and the console shows the pods without kubectl`(cause: Finding.Cause) throws {
+    let (cluster, site) = try broken(.controller, by: cause)
+    let finding = try #require(Diagnosis(of: cluster, in: site).findings.first)
+    #expect(finding.remedies.map { $0.intent != nil } == [true, false])
+    let option = try #require(finding.remedies.first { $0.intent == nil })
+    #expect(RemedyPage.label(of: option) == "Shows why its pod does not run")
+    let surroundings = Surroundings(
+      environment: ConsoleEnvironment(site: play, actor: Actor(name: "test")), keys: KeyBook())
+    let requests = RemedyPage.requests(option, for: finding, cluster: "shop", surroundings)
+    let screen: ClusterDetailScreen? =
+      if case .open(let any)? = requests.first { any as? ClusterDetailScreen } else { nil }
+    let namespace = try #require(
+      cause == .agentDown ? "easel-system" : cluster.status.observed?.controllers?[0].namespace)
+    #expect(screen?.list?.filter.text == "namespace:=\(namespace)")
+  }
 }

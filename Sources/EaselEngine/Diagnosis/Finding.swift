@@ -101,6 +101,7 @@ package struct Remedy: Sendable {
   /// From 0 for what changes nothing to 3 for what loses data.
   var cost: Int {
     switch intent {
+    case nil where command.hasPrefix("easel kubeconfig"): 2  // It needs a shell and kubectl.
     case nil: command.hasPrefix("easel diagnose") ? 0 : 1
     case .host(.powerOn, _)?, .changeAddresses?: 0
     case .run(let verb, _, _, _)?: WorkflowCommand.of(verb)?.confirmation == .typedName ? 3 : 2

@@ -19,8 +19,24 @@ enum RemedyPage {
     return WorkflowActions.words(of: verb, on: machine ?? cluster)
   }
 
+  /// Without the command that only saves a kubeconfig for kubectl.
+  private static func commandLine(of option: Diagnosis.Option) -> [String] {
+    let line = CommandCall.split(option.command)
+    return line.starts(with: ["easel", "kubeconfig"]) ? Array(line.split(separator: "&&").last ?? []) : line
+  }
+
+  /// The pods of the namespace in which kubectl would describe pods or read logs.
+  private static func pods(for line: ArraySlice<String>, of cluster: String?) -> ClusterDetailScreen? {
+    guard let cluster, line.first == "kubectl", line.contains("pods") || line.contains("logs"),
+      let namespace = line.drop(while: { $0 != "-n" }).dropFirst().first
+    else { return nil }
+    var screen = ClusterDetailScreen(cluster, tab: "workloads")
+    screen.list?.narrow(namespace.prefixed("namespace:="))
+    return screen
+  }
+
   static func label(of option: Diagnosis.Option) -> String {
-    let (advice, line) = (Words.prose(option.advice), CommandCall.split(option.command))
+    let (advice, line) = (Words.prose(option.advice), commandLine(of: option))
     if let words = words(of: option) { return "\(words.title): \(advice)" }
     let label =
       switch line.dropFirst().prefix(2) {
@@ -48,7 +64,8 @@ enum RemedyPage {
       return [.open(PlanScreen(intent, title: title, confirm: confirm, tab: .clusters, preface: preface))]
     }
     // Of two commands, the finding offers the second when the first is done.
-    let line = CommandCall.split(option.command).prefix { $0 != "&&" }
+    let line = commandLine(of: option).prefix { $0 != "&&" }
+    if let screen = pods(for: line, of: cluster) { return [.open(screen)] }
     let words = Array(line.dropFirst())
     guard line.first == "easel", let verb = words.first else {
       let place =
