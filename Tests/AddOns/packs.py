@@ -181,6 +181,24 @@ def without_waiting(user, name):
     path.write_text(re.sub(rf"(?m)^( *)- name: {name}$", r"\g<0>\n\1  waitsForHealth: false", path.read_text()))
 
 
+def check_calico(pack):
+    """A node's address must not be the shared one of the control planes."""
+    path = "jsonpath={..containers[0].env[?(@.name=='IP_AUTODETECTION_METHOD')].value}"
+    method = pack.kubectl("admin", "-n", "kube-system", "get", "daemonset", "calico-node", "-o", path)
+    assert method == "kubernetes-internal-ip", method
+
+
+def check_gcp(pack):
+    """It acts as this account when it creates a load balancer. kubectl fails if the answer is no."""
+    account = "--as=system:serviceaccount:kube-system:cloud-provider"
+    for request in ["patch services --subresource=status -A", "create events -A", "create configmaps -n kube-system"]:
+        pack.kubectl("admin", "auth", "can-i", account, *request.split())
+
+
+# What a pack adds to its project's files has no counterpart to be compared with.
+ADDITIONS = {"calico": check_calico, "cloud-provider-gcp": check_gcp}
+
+
 def check(user, packs):
     user.easel("site", "init")
     imports = {pack.name: pack.imports() for pack in packs}
@@ -194,6 +212,8 @@ def check(user, packs):
             pack.install_by_hand()
         wait_until(Server().add_ons, lambda: installed(user, names), 900)
         for pack in packs:
+            if pack.name in ADDITIONS:
+                ADDITIONS[pack.name](pack)
             expected, found = pack.objects("target"), pack.objects("admin")
             # kubectl has no such patches: their results must only be accepted, and have their images imported.
             expected = {key: each for key, each in expected.items() if key[0] not in pack.patched_kinds()}
