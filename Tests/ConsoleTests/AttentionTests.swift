@@ -26,6 +26,10 @@ import Testing
     cluster.status.observedAt = site.now
     switch cause {
     case .agentDown: cluster.status.observed?.definition = nil
+    case .clockSkew:
+      var host = try #require(Array(site.hosts).first)
+      host.status.inventory?.clockSkewSeconds = 600
+      site.hosts.put(host)
     case .providerDown: cluster.status.observed?.controllers?[0].problem = "it is gone"
     case .credentialsRefused: cluster.status.observed?.credentialsProblem = "it has expired"
     default:
@@ -53,6 +57,14 @@ import Testing
     cluster.status.conditions.set("MembersConsistent", .no, reason: "StrayMember", at: site.now)
     site.clusters.put(cluster)
     #expect(Diagnosis(of: cluster, in: site).findings.map(\.cause) == [.agentDown, .condition])
+  }
+
+  @Test func `a wrong clock hides no condition in the overview`() throws {
+    var (cluster, site) = try broken(.agent, by: .clockSkew)
+    cluster.status.conditions.set("MembersConsistent", .no, reason: "StrayMember", at: site.now)
+    site.clusters.put(cluster)
+    #expect(Diagnosis(of: cluster, in: site).findings.map(\.cause) == [.clockSkew, .condition])
+    #expect(Attention.list(site) { _ in Array(site.machines) }.contains { $0.text.hasPrefix("MembersConsistent") })
   }
 
   @Test(arguments: [Finding.Cause.agentDown, .providerDown])

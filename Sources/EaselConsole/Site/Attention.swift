@@ -62,8 +62,7 @@ struct Attention: Sendable, Hashable {
         ? causes(of: cluster, machines(cluster), in: site) : []
       explained.formUnion(findings.flatMap(\.hosts))
       found += findings.map { Attention($0, of: cluster, in: site) }
-      found += self.cluster(
-        cluster, now: site.now, isExplained: findings.contains { ![.imagePull, .agentDown].contains($0.cause) })
+      found += self.cluster(cluster, now: site.now, isExplained: findings.contains(where: \.explainsSymptoms))
     }
     for host in site.hosts where !explained.contains(host.name) || host.status.absence != nil {
       found += self.host(host)

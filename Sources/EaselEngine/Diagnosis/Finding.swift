@@ -81,7 +81,7 @@ package struct Finding: Sendable {
   var defects: [ClusterObservation.Defect] = []
 
   /// Whether it can be the cause of other failures, which then need no finding of their own.
-  var explainsSymptoms: Bool {
+  package var explainsSymptoms: Bool {
     severity != .notice && ![.clockSkew, .imagePull, .agentDown, .changed, .nodeMarks, .condition].contains(cause)
   }
 }
