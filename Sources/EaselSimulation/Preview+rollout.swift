@@ -11,7 +11,8 @@ extension Preview {
     to after: SiteSnapshot
   ) {
     guard let cluster = after.clusters.first(operation.spec.target.uid), !plan.machineChanges.isEmpty else { return }
-    let old = site.machines.filter { $0.spec.cluster.uid == cluster.uid }
+    // A restore has a step of its own that deletes them, without a drain.
+    let old = operation.buildsCluster ? [] : site.machines.filter { $0.spec.cluster.uid == cluster.uid }
     let new = after.machines.filter { $0.spec.cluster.uid == cluster.uid }
     let (oldNames, newNames) = (Set(old.map(\.name)), Set(new.map(\.name)))
     let (gone, added) = (old.filter { !newNames.contains($0.name) }, new.filter { !oldNames.contains($0.name) })

@@ -52,6 +52,8 @@ import Testing
     #expect(scene.refusal(.run(.restoreCluster, cluster: "edge")) == "NoBackup")
     try scene.run(.run(.backupCluster, cluster: "edge"))
     let old = Set(try scene.machines().map(\.name))
+    let text = try plan(.run(.restoreCluster, cluster: "edge"))
+    #expect(text.ranges(of: "data lost").count == 1 && !text.contains("drained"))
     #expect(try scene.run(.run(.restoreCluster, cluster: "edge")).status.phase == .succeeded)
     #expect(try scene.machines().count == 5 && old.isDisjoint(with: scene.machines().map(\.name)))
     #expect(try scene.cluster().status.pivotedAt != nil && scene.condition("BackedUp") == .yes)
