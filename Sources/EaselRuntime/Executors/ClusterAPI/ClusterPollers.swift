@@ -9,6 +9,7 @@ import Synchronization
 final class ClusterPollers: Sendable {
   private struct Entry {
     let signal = Bell()
+    /// Nil while it is in the queue.
     var task: Task<Void, Never>?
     var isRequested = true
   }
@@ -17,8 +18,7 @@ final class ClusterPollers: Sendable {
     var entries: [UID: Entry] = [:]
     var onScreen: Set<UID> = []
     var screenWatch: Task<Void, Never>?
-    /// When the next new poller may begin.
-    var nextStart = ContinuousClock.now
+    var queue = FirstPollQueue()
   }
 
   private let store: any SiteStore
@@ -34,35 +34,52 @@ final class ClusterPollers: Sendable {
 
   func poll(_ requests: [ObservationRequest]) {
     for case .managedCluster(let uid) in requests {
+      let skipsQueue = state.withLock { $0.entries[uid]?.task == nil } && isAwaited(uid)
       state.withLock { state in
-        if let entry = state.entries[uid] {
-          state.entries[uid]?.isRequested = true
-          return entry.signal.ring()
-        }
         if state.screenWatch == nil {
           Self.raiseFileLimit()
           state.screenWatch = Task { await watchScreens() }
         }
-        // A new engine does not open all connections at once.
-        let start = max(state.nextStart, .now)
-        state.nextStart = start + .milliseconds(20)
-        var entry = Entry()
-        entry.task = Task { [signal = entry.signal] in await run(uid, from: start, signal) }
-        state.entries[uid] = entry
+        if state.entries[uid] == nil { state.queue.add(uid) }
+        state.entries[uid, default: Entry()].isRequested = true
+        if skipsQueue || state.entries[uid]?.task != nil { pollNow(uid, &state) }
+        startQueued(&state)
       }
     }
   }
 
   func end() {
     state.withLock { state in
+      state.queue = FirstPollQueue()
       for task in state.entries.values.map(\.task) + [state.screenWatch] { task?.cancel() }
     }
   }
 
-  private func run(_ uid: UID, from start: ContinuousClock.Instant, _ signal: Bell) async {
+  /// Whether an operation or a user waits for the poll.
+  private func isAwaited(_ uid: UID) -> Bool {
+    let status = try? store.read { try $0.record(.cluster, uid: uid)?.as(Cluster.self)?.status }
+    return status?.operation != nil || status?.pollRequestedAt != nil
+  }
+
+  private func pollNow(_ uid: UID, _ state: inout State) {
+    guard let entry = state.entries[uid] else { return }
+    guard entry.task == nil else { return entry.signal.ring() }
+    state.queue.remove(uid)
+    start(uid, &state)
+  }
+
+  private func startQueued(_ state: inout State) {
+    for uid in state.queue.admit(at: .now) { start(uid, &state) }
+  }
+
+  private func start(_ uid: UID, _ state: inout State) {
+    guard let signal = state.entries[uid]?.signal else { return }
+    state.entries[uid]?.task = Task { await run(uid, signal) }
+  }
+
+  private func run(_ uid: UID, _ signal: Bell) async {
     defer { state.withLock { $0.entries[uid] = nil } }
     let poller = ClusterPoller(uid, store: store, clients: clients, environments: environments, signal: signal)
-    if start > .now { await signal.wait(seconds: ContinuousClock.now.duration(to: start) / .seconds(1)) }
     // The first interval is shorter by chance, so that the polls of all clusters spread evenly.
     var share = Double.random(in: 0.1...1)
     while !Task.isCancelled {
@@ -77,6 +94,10 @@ final class ClusterPollers: Sendable {
       // With the time of its start: it does not show what a task has done meanwhile.
       inbox.put(
         .cluster(observed.value), about: uid, source: "cluster", observedAt: startedAt, secrets: observed.secrets)
+      state.withLock { state in
+        state.queue.remove(uid)
+        startQueued(&state)
+      }
       try? await Task.sleep(for: .milliseconds(200))
       await signal.wait(seconds: schedule.intervalSeconds * share)
       share = 1
@@ -87,8 +108,9 @@ final class ClusterPollers: Sendable {
     while (try? await Task.sleep(for: .seconds(1))) != nil {
       let shown = ViewerLock.clusters(in: directory)
       state.withLock { state in
-        for uid in shown.subtracting(state.onScreen) { state.entries[uid]?.signal.ring() }
+        for uid in shown.subtracting(state.onScreen) { pollNow(uid, &state) }
         state.onScreen = shown
+        startQueued(&state)
       }
     }
   }
