@@ -1,5 +1,6 @@
 import EaselClusterAPI
 import EaselEngine
+import EaselHostPlan
 import EaselKube
 import EaselManagement
 import EaselModel
@@ -30,7 +31,7 @@ actor ClusterPoller {
   private var watch: (objects: ManagedCluster, task: Task<Void, Never>)?
   /// Seconds that the last full poll took.
   private var latency = 0.0
-  /// Cluster API's kubeconfig at the time when the CA was last read: a new CA comes with a new kubeconfig.
+  /// The digest of Cluster API's kubeconfig when the CA was last read: a new CA comes with a new kubeconfig.
   private var authorityReadFor: String?
   private let components: ComponentMonitor
   private let environments: EnvironmentMonitor?
@@ -133,11 +134,12 @@ actor ClusterPoller {
         changed[.kubeconfig] = found.secret
         own = try clients.client(for: found.secret) { try Access(kubeconfig: text, name: "the kubeconfig of \(name)") }
       }
-      if text != authorityReadFor, let found = try await objects.authority(), found.text != authority?.text {
+      let digest = SHA256.hex(text.utf8)
+      if digest != authorityReadFor, let found = try await objects.authority(), found.text != authority?.text {
         authority = found
         changed[.authority] = found
       }
-      authorityReadFor = text
+      authorityReadFor = digest
     }
     let secrets = changed.map { kind, value in
       ObservationWithSecrets.MintedSecret(

@@ -89,11 +89,12 @@ final class ClusterPollers: Sendable {
           clusters: state.entries.count, isRequested: state.entries[uid]?.isRequested == true,
           isOnScreen: state.onScreen.contains(uid))
       }
-      let startedAt = Timestamp.wallClock()
-      guard let observed = await poller.poll(schedule), !Task.isCancelled else { return }
-      // With the time of its start: it does not show what a task has done meanwhile.
-      inbox.put(
-        .cluster(observed.value), about: uid, source: "cluster", observedAt: startedAt, secrets: observed.secrets)
+      // In a task of its own, because a task keeps its largest stack until it ends.
+      let exists = await withTaskGroup(of: Bool.self) { group in
+        group.addTask { await self.report(uid, poller, schedule) }
+        return await group.next() == true
+      }
+      guard exists else { return }
       state.withLock { state in
         state.queue.remove(uid)
         startQueued(&state)
@@ -102,6 +103,15 @@ final class ClusterPollers: Sendable {
       await signal.wait(seconds: schedule.intervalSeconds * share)
       share = 1
     }
+  }
+
+  /// - Returns: false once the cluster is deleted or the engine ends.
+  private func report(_ uid: UID, _ poller: ClusterPoller, _ schedule: PollSchedule) async -> Bool {
+    let startedAt = Timestamp.wallClock()
+    guard let observed = await poller.poll(schedule), !Task.isCancelled else { return false }
+    // With the time of its start: it does not show what a task has done meanwhile.
+    inbox.put(.cluster(observed.value), about: uid, source: "cluster", observedAt: startedAt, secrets: observed.secrets)
+    return true
   }
 
   private func watchScreens() async {

@@ -1,3 +1,4 @@
+import EaselHostPlan
 import EaselKube
 import EaselModel
 import Synchronization
@@ -9,7 +10,7 @@ final class KubeClientCache: Sendable {
   private let entries = Mutex<[String: Entry]>([:])
 
   func client(for kubeconfig: Secret?, _ access: () throws -> Access) throws -> KubeClient {
-    let key = kubeconfig?.text ?? ""
+    let key = SHA256.hex((kubeconfig?.text ?? "").utf8)
     if let client = entries.withLock({ $0[key]?.client }) { return client }
     // The next poll comes soon.
     var backoff = Backoff()
