@@ -6,8 +6,8 @@ total_minutes=$((7 * 24 * 60))
 stages=()
 declare -A deadlines=() targets=() companions=()
 
-# stage NAME MINUTES TARGET: defines a stage.
-stage() { stages+=("$1") deadlines[$1]=$2 targets[$1]=$3; }
+# stage NAME MINUTES TARGET...: defines a stage. Its targets run in parallel.
+stage() { stages+=("$1") deadlines[$1]=$2 targets[$1]=${*:3}; }
 # meanwhile STAGE TARGET: prepares a later stage beside this one. The later stage repeats what fails here.
 meanwhile() { companions[$1]=$2; }
 
@@ -23,14 +23,17 @@ has_passed() { [[ $(awk -v tree="$1" -v name="$2" '$1 == tree && $2 == name {las
 
 # run_stage NAME: sets `result`.
 run_stage() {
-  local limit=$((deadlines[$1] * 60)) remaining=$((total_minutes * 60 - SECONDS)) began=$SECONDS status=0
+  local limit=$((deadlines[$1] * 60)) remaining=$((total_minutes * 60 - SECONDS)) began=$SECONDS status=0 target pid pids=()
   ((limit <= remaining)) || limit=$remaining
   ((limit > 0)) || limit=1 # 0 would disable the timeout
   echo "== $1: make ${targets[$1]}"
   # timeout signals its whole process group.
   if [[ -n ${companions[$1]:-} ]]; then timeout "$limit" nice -n 19 make "${companions[$1]}" >"$record.companion" 2>&1 & fi
-  timeout --kill-after=30 "$limit" make "${targets[$1]}" &
-  wait $! || status=$?
+  for target in ${targets[$1]}; do
+    timeout --kill-after=30 "$limit" make "$target" &
+    pids+=($!)
+  done
+  for pid in "${pids[@]}"; do wait "$pid" || status=$?; done
   wait
   result=passed
   ((status == 0)) || result=failed

@@ -27,7 +27,7 @@ class StageTests(unittest.TestCase):
 
     def test_ci_runs_the_cheap_stages_first_and_stops_at_a_failure(self) -> None:
         status, ran = self.run_ci()
-        self.assertEqual((status, ran[:4]), (0, ["lint", "test", "lab-test-short", "kube-test"]))
+        self.assertEqual((status, ran[:3]), (0, ["lint", "test", "lab-test-short"]))
         (self.root / ".build/fail-test").touch()
         self.assertEqual(self.run_ci(), (1, ["lint", "test"]))
 
@@ -39,8 +39,17 @@ class StageTests(unittest.TestCase):
             self.assertEqual(result.returncode, 1)
             self.assertRegex(result.stdout, r"\na .*timed-out\n$")
 
+    def test_a_stage_fails_if_any_of_its_targets_fails(self) -> None:
+        targets = ["box-scripts-test", "kube-test"]
+        for target in targets:
+            failure = self.root / f".build/fail-{target}"
+            failure.touch()
+            status, ran = self.run_ci()
+            self.assertEqual((status, sorted(ran[3:])), (1, targets))
+            failure.unlink()
+
     def test_stages_are_chosen_by_name(self) -> None:
-        self.assertEqual(self.run_ci("kube", "lint"), (0, ["kube-test", "lint"]))
+        self.assertEqual(self.run_ci("test", "lint"), (0, ["test", "lint"]))
         self.assertEqual(self.run_ci("lint", "nonsense"), (2, []))
 
     def test_a_release_continues_after_a_failure_and_resumes_on_the_same_tree(self) -> None:
@@ -51,7 +60,8 @@ class StageTests(unittest.TestCase):
         self.assertEqual(self.run_ci("--release"), (0, ["test"]))
         self.assertEqual(self.run_ci("--release"), (0, []))
         (self.root / "uncommitted").write_text("a change")
-        self.assertEqual(self.run_ci("--release"), (0, everything))
+        status, ran = self.run_ci("--release")
+        self.assertEqual((status, sorted(ran)), (0, sorted(everything)))
 
     def test_every_test_target_has_a_stage(self) -> None:
         text = (CHECKOUT / "Makefile").read_text() + (CHECKOUT / "Tests/Lab/lab.mk").read_text()
