@@ -83,4 +83,13 @@ import Testing
       cause == .agentDown ? "easel-system" : cluster.status.observed?.controllers?[0].namespace)
     #expect(screen?.list?.filter.text == "namespace:=\(namespace)")
   }
+
+  @Test(arguments: [true, false])
+  func `giving up a drain is the last remedy`(isPivoted: Bool) throws {
+    var (cluster, site) = try broken(.controller, by: .drainStuck)
+    if !isPivoted { cluster.status.pivotedAt = nil }
+    site.clusters.put(cluster)
+    let finding = try #require(Diagnosis(of: cluster, in: site).findings.first)
+    #expect(finding.remedies.map { $0.command.contains("get poddisruptionbudgets") } == [true, false])
+  }
 }

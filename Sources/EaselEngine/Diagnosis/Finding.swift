@@ -97,10 +97,13 @@ package struct Remedy: Sendable {
   var alternatives: [Remedy] = []
   /// The advice without the mention of those; nil if it has none.
   var brief: String?
+  /// For a command without an intent, whose effect Easel cannot derive.
+  private let losesData: Bool
 
   /// From 0 for what changes nothing to 3 for what loses data.
   var cost: Int {
     switch intent {
+    case nil where losesData: 3
     case nil where command.hasPrefix("easel kubeconfig"): 2  // It needs a shell and kubectl.
     case nil: command.hasPrefix("easel diagnose") ? 0 : 1
     case .host(.powerOn, _)?, .changeAddresses?: 0
@@ -110,8 +113,8 @@ package struct Remedy: Sendable {
     }
   }
 
-  init(_ command: String, _ advice: Advice, intent: Intent? = nil) {
-    (self.command, self.advice, self.intent) = (command, advice, intent)
+  init(_ command: String, _ advice: Advice, intent: Intent? = nil, losesData: Bool = false) {
+    (self.command, self.advice, self.intent, self.losesData) = (command, advice, intent, losesData)
   }
 
   init(_ verb: Operation.Verb, on cluster: String, machine: String? = nil, _ advice: Advice) {

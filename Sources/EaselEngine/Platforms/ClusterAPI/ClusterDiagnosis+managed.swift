@@ -94,7 +94,7 @@ extension ClusterDiagnosis {
           "shows the budgets: give the workload another replica, or relax its budget"),
         Remedy(
           cluster.status.pivotedAt == nil ? "kubectl \(force)" : kubectl(force),
-          "deletes the machine with the pods that are still on it"),
+          "deletes the machine with the pods that are still on it", losesData: true),
       ])
   }
 
