@@ -20,4 +20,12 @@ extension TextCodable {
     var container = encoder.singleValueContainer()
     try container.encode(description)
   }
+
+  /// - Throws: `Usage`, with the name of the option.
+  package init(option: String, _ text: String) throws {
+    guard let value = Self(text) else {
+      throw EaselError(.usage, .usage, "--\(option): \"\(text)\" is not \(Self.expectedText)")
+    }
+    self = value
+  }
 }

@@ -106,7 +106,7 @@ extension Timestamp: TextCodable {
 private func floorDivide(_ a: Int64, _ b: Int64) -> Int64 { a >= 0 ? a / b : -((-a + b - 1) / b) }
 
 /// Converts days since 1970-01-01 to a proleptic Gregorian date.
-private func civil(fromDays days: Int64) -> (Int64, Int64, Int64) {
+func civil(fromDays days: Int64) -> (Int64, Int64, Int64) {
   let z = days + 719_468
   let era = floorDivide(z, 146_097)
   let dayOfEra = z - era * 146_097
@@ -118,7 +118,7 @@ private func civil(fromDays days: Int64) -> (Int64, Int64, Int64) {
 }
 
 /// Converts a proleptic Gregorian date to days since 1970-01-01.
-private func days(year: Int64, month: Int64, day: Int64) -> Int64 {
+func days(year: Int64, month: Int64, day: Int64) -> Int64 {
   let shiftedYear = month <= 2 ? year - 1 : year
   let era = floorDivide(shiftedYear, 400)
   let yearOfEra = shiftedYear - era * 400

@@ -19,7 +19,7 @@ let rootCommand: CommandDefinition = CommandDefinition(
     planCommand)
     + group(
       "verbs for clusters", createCommand, applyCommand, kubeconfigCommand, scaleCommand, upgradeCommand,
-      rolloutCommand, diffCommand, deleteCommand)
+      rolloutCommand, setCommand, diffCommand, deleteCommand)
     + group(
       "verbs to repair", diagnoseCommand, checkCommand, clusterBackupCommand, removeCommand, adoptCommand, forgetCommand
     )

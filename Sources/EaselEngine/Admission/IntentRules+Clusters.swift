@@ -7,6 +7,7 @@ extension IntentRules {
     _ name: String, _ given: Cluster.Spec, _ labels: [String: String], clusterUID: UID, operationUID: UID
   ) throws -> Admitted {
     var spec = given
+    try checkMaintenance(of: spec)
     let platform = Platforms.of(spec.mode).admission
     try platform.applyDefaults(to: &spec, name: name, replacing: nil, self)
     let profile = site.profiles.settle(profilesOf: &spec)
@@ -61,6 +62,8 @@ extension IntentRules {
     let old = cluster.spec
     var spec = given.keepingDefaults(of: old)
     try requireOwned(cluster)
+    if spec.maintenance != old.maintenance { try checkMaintenance(of: spec) }
+    if released.isEmpty, let admitted = changeMaintenance(of: cluster, to: spec) { return admitted }
     let platform = Platforms.of(cluster).admission
     try platform.applyDefaults(to: &spec, name: name, replacing: cluster, self)
     let profile = site.profiles.settle(profilesOf: &spec)

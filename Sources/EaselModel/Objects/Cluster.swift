@@ -126,6 +126,11 @@ package struct Cluster: Resource {
       set { givenSettings = newValue.isEmpty ? nil : Boxed(newValue) }
     }
     private var givenSettings: Boxed<Settings>?
+    package var maintenance: Maintenance {
+      get { givenMaintenance?.value ?? Maintenance() }
+      set { givenMaintenance = newValue == Maintenance() ? nil : Boxed(newValue) }
+    }
+    private var givenMaintenance: Boxed<Maintenance>?
 
     private enum CodingKeys: String, CodingKey {
       case mode, infrastructure, image, profile
@@ -133,6 +138,7 @@ package struct Cluster: Resource {
       case kubernetesVersion, allowUntested, network, controlPlane, pools
       case filledVariables = "variables"
       case givenSettings = "settings"
+      case givenMaintenance = "maintenance"
     }
 
     package init(
@@ -164,6 +170,7 @@ package struct Cluster: Resource {
       pools = try fields.decodeIfPresent([GivenPool].self, forKey: .pools)?.map(completed) ?? pools
       filledVariables = try fields.decodeIfPresent([String: String].self, forKey: .filledVariables)
       if let given = try fields.decodeIfPresent(Settings.self, forKey: .givenSettings) { settings = given }
+      if let given = try fields.decodeIfPresent(Maintenance.self, forKey: .givenMaintenance) { maintenance = given }
     }
 
     /// Of a pool that does not state its own. Cluster API can add a machine before it removes one; a site's hosts change in place.

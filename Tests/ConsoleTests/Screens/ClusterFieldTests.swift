@@ -14,11 +14,15 @@ struct ClusterFieldTests {
     let mirror = Mirror(reflecting: value)
     if ClusterField.all.contains(where: { $0.path == path }) { return [path] }
     if let spec = value as? Cluster.Spec, path.isEmpty {
+      let boxed: [String: Any] = ["settings": spec.settings, "maintenance": spec.maintenance]
       return mirror.children.flatMap { child in
         let name =
-          ["givenAddOnProfiles": "addOnProfiles", "filledVariables": "variables", "givenSettings": "settings"][
+          [
+            "givenAddOnProfiles": "addOnProfiles", "filledVariables": "variables", "givenSettings": "settings",
+            "givenMaintenance": "maintenance",
+          ][
             child.label] ?? child.label ?? ""
-        return paths(of: name == "settings" ? spec.settings : child.value, at: name)
+        return paths(of: boxed[name] ?? child.value, at: name)
       }
     }
     guard let first = mirror.children.first else { return [path] }

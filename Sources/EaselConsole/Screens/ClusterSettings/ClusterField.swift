@@ -198,5 +198,14 @@ struct ClusterField: Sendable {
     ClusterField(
       "infrastructure.patches", .form(.environment, tr("Patches"), .json),
       tr("A list of changes to the generated Cluster API objects.")),
+    ClusterField(
+      "maintenance.windows", .form(.maintenance, tr("Windows"), .windows),
+      tr("The weekly times at which scheduled changes may disrupt nodes.")),
+    ClusterField(
+      "maintenance.timeZone", .form(.maintenance, tr("Time zone"), .text),
+      tr("The time zone of the windows, such as Europe/Berlin. The default is UTC.")),
+    ClusterField(
+      "maintenance.patchCommand", .form(.maintenance, tr("Patch command"), .text),
+      tr("In agent mode, the shell command that updates the packages of a host. It runs as root.")),
   ]
 }

@@ -5,7 +5,7 @@ internal import EaselTerminal
 struct ClusterSection {
   enum Kind: CaseIterable {
     case controlPlane, pool, security, registry, network, nodes, apiServer, volume, components, file, variables,
-      environment
+      environment, maintenance
 
     var title: String {
       switch self {
@@ -21,6 +21,7 @@ struct ClusterSection {
       case .file: tr("File on hosts")
       case .variables: tr("Variables")
       case .environment: tr("Environment")
+      case .maintenance: tr("Windows and patching")
       }
     }
   }

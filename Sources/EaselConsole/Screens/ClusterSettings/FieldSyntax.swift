@@ -3,7 +3,7 @@ internal import EaselTerminal
 
 /// How a value of a definition is typed into a field.
 enum FieldSyntax: CaseIterable {
-  case text, number, flag, list, pairs, taints, json
+  case text, number, flag, list, pairs, taints, json, windows
   /// The path of a file whose text is the value.
   case file
 
@@ -15,6 +15,7 @@ enum FieldSyntax: CaseIterable {
     case .pairs: tr("Write name=value, separated by blanks; quote a value with blanks.")
     case .taints: tr("Write key=value:NoSchedule, separated by blanks.")
     case .json: tr("Write it as JSON.")
+    case .windows: tr("Write them like this: Sat 02:00-05:00; Mon-Fri 22:00-04:00")
     case .file: tr("Empty: it stays. A dash removes it.")
     }
   }
@@ -24,6 +25,7 @@ enum FieldSyntax: CaseIterable {
     case .file: ""
     case .flag: value == true ? "yes" : "no"
     case .text, .number, .json: value == .null ? "" : value.string ?? value.text
+    case .windows: (value.array ?? []).compactMap(\.string).joined(separator: "; ")
     case .list: (value.array ?? []).compactMap(\.string).joined(separator: " ")
     case .pairs:
       (value.object ?? [:]).sorted { $0.key < $1.key }.map { "\($0)=\($1.string ?? "")".shellWord }.joined(
@@ -49,6 +51,12 @@ enum FieldSyntax: CaseIterable {
     case .text: return .string(text)
     case .flag: return .bool(text == "yes")
     case .list: return .array(words.map(JSON.string))
+    case .windows:
+      let windows = text.split(separator: ";").map { String($0).trimmed }
+      for window in windows {
+        _ = try require(MaintenanceWindow(window), tr("\(window) is no window of at least 30 minutes"))
+      }
+      return .array(windows.map(JSON.string))
     case .number: return .int(try require(Int(text), tr("enter a number")))
     case .json: return try require(try? JSON(parsing: Array(text.utf8)), tr("this is not JSON"))
     case .file: return text == "-" ? .null : .string(try require(read(text), tr("\(text) cannot be read")))

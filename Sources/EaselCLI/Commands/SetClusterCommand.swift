@@ -1,0 +1,36 @@
+import EaselModel
+
+let setCommand = CommandDefinition(
+  name: "set", summary: "Set a cluster's maintenance windows and patch command",
+  subcommands: [
+    CommandDefinition(
+      name: "cluster", aliases: ["clusters", "cl"], summary: "Set a cluster's maintenance windows and patch command",
+      discussion: "The change applies at once and touches no host. The value none removes a setting.",
+      arguments: [ArgumentDefinition(name: "NAME", help: "The cluster's name", completes: .clusters)],
+      options: [
+        .value(
+          "window", "WINDOW", "A weekly window such as 'Sat 02:00-05:00'; those given replace all others", repeats: true
+        ),
+        .value("time-zone", "ZONE", "The time zone of the windows, such as Europe/Berlin (default UTC)"),
+        .value("patch-command", "COMMAND", "What easel patch cluster runs as root on each host"),
+      ], formats: OutputFormat.structures, run: setCluster)
+  ])
+
+private func setCluster(_ invocation: Invocation) throws {
+  guard invocation.command.options.contains(where: { invocation.has($0.name) }) else {
+    throw invocation.usage("\(invocation.path) needs --window, --time-zone or --patch-command")
+  }
+  let cluster = try invocation.named(Cluster.self)
+  var spec = cluster.spec
+  if case let texts = invocation.all("window"), !texts.isEmpty {
+    spec.maintenance.windows = texts == ["none"] ? nil : try texts.map { try MaintenanceWindow(option: "window", $0) }
+  }
+  if let zone = invocation.value("time-zone") { spec.maintenance.timeZone = zone == "none" ? nil : zone }
+  if let command = invocation.value("patch-command") {
+    spec.maintenance.patchCommand = command == "none" ? nil : command
+  }
+  // An unchanged spec would complete an aborted upgrade.
+  guard spec != cluster.spec else { return invocation.say("cluster \(cluster.name) is unchanged") }
+  try invocation.perform(
+    .changeCluster(name: cluster.name, spec: spec, expecting: cluster.metadata.generation), asks: false)
+}
