@@ -192,7 +192,8 @@ package enum Preview {
   private static func isNew(_ intent: Intent) -> Bool {
     switch intent {
     case .retry, .skip, .abort, .setMaintenance, .setHostKey, .setSiteKey, .setContent, .setDownloads, .setHistory,
-      .setBackupInterval, .forgetCluster, .addAccount, .removeAccount, .addManagement, .removeManagement,
+      .setBackupInterval, .configureSite, .forgetCluster, .addAccount, .removeAccount, .addManagement,
+      .removeManagement,
       .setKubeconfig:
       false
     default: true

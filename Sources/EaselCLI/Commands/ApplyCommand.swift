@@ -5,7 +5,7 @@ import EaselYAML
 let applyCommand = CommandDefinition(
   name: "apply", summary: "Create or change objects from files",
   discussion:
-    "A file contains clusters and hosts as `easel get -o yaml` prints them. They are applied in order and in one transaction: if one\n"
+    "A file contains clusters, hosts and the site as `easel get -o yaml` prints them. They are applied in order and in one transaction: if one\n"
     + "is refused, nothing changes. A cluster may use hosts that precede it, and waits until they are ready. With --wait, the first\n"
     + "operation that does not succeed ends the wait; the others continue. A folder contains a profile, or versions of one in folders of\n"
     + "their own; adding a profile changes no cluster and is not confirmed. A profile that Palette has exported is converted.",

@@ -52,6 +52,10 @@ enum CommandText {
       "easel site set" + (operations.map { " --keep-operations \($0)" } ?? "")
         + (days.map { " --keep-days \($0)" } ?? "")
     case .setBackupInterval(let hours): "easel site set --backup-every \(hours)"
+    case .configureSite(let spec, _):
+      (["easel site set"]
+        + SiteSetting.options(from: site?.site.spec ?? Site.Spec(), to: site?.site.stored(spec) ?? spec)).joined(
+          separator: " ")
     case .changeAddresses(let specs):
       "easel host set " + specs.keys.sorted().joined(separator: " ")
         + specs.sorted { $0.key < $1.key }.map { " --address \($0.value.address)" }.joined()

@@ -51,6 +51,7 @@ struct Premise: Sendable {
       names.clusters = Set(hosts.compactMap { site.host($0)?.status.cluster }).sorted()
     case .retry(let name, _, _), .skip(let name, _, _), .abort(let name): operation = site.operation(name)
     case .adoptCluster, .adoptObjects, .adoptHost, .setContent, .setDownloads, .setHistory, .setBackupInterval,
+      .configureSite,
       .importProfile,
       .deleteProfile, .addAccount, .removeAccount, .addManagement, .removeManagement, .setKubeconfig:
       break

@@ -7,6 +7,8 @@ package struct Admitted: Sendable {
   package var deletes: [(kind: Kind, uid: UID)] = []
   /// Prefixes of the names of secrets that go.
   package var forgottenSecrets: [String] = []
+  /// Secrets that were part of the intent, by name.
+  package var newSecrets: [String: Secret] = [:]
   package var newClaims: [Claim] = []
   /// Hosts whose claims go, before new ones come.
   package var releasedClaims: [UID] = []
@@ -80,6 +82,7 @@ package enum Admission {
     case .setDownloads(let downloads): return rules.setDownloads(downloads)
     case .setHistory(let operations, let days): return try rules.setHistory(operations, days)
     case .setBackupInterval(let hours): return try rules.setBackupInterval(hours: hours)
+    case .configureSite(let spec, let expecting): return try rules.configureSite(spec, expecting: expecting)
     case .setHostKey(let host, let key): return try rules.setHostKey(host, key)
     case .changeAddresses(let specs): return try rules.changeAddresses(specs, operationUID: newUID())
     case .host(let action, let names): return try rules.hosts(names, action, operationUID: newUID())
@@ -109,6 +112,7 @@ extension Admitted {
     for record in writes { try writer.put(record, expecting: record.version) }
     for (kind, uid) in deletes { try writer.delete(kind, uid: uid) }
     for prefix in forgottenSecrets { try writer.deleteSecrets(prefix: prefix) }
+    for (name, value) in newSecrets { try writer.setSecret(name, value, expiresAt: nil) }
     for event in events { try writer.append(event) }
     if let leastEpoch {
       let epoch = max(try writer.lease().epoch + 1, leastEpoch)

@@ -30,6 +30,8 @@ package enum Intent: Codable, Sendable, Hashable {
   case setHistory(operations: Int?, days: Int?)
   /// Hours between two backups of each cluster that nobody asks for; 0 for none.
   case setBackupInterval(hours: Int)
+  /// Replaces the site's spec. `expecting` is the edited generation, if known.
+  case configureSite(spec: Site.Spec, expecting: Int64?)
   /// Pins another key of a host, as `SHA256:...`, which somebody has compared: the host was installed anew.
   case setHostKey(host: String, key: String)
   /// Gives hosts other addresses, with the ssh settings by which they are reached there. Members must belong to one cluster.

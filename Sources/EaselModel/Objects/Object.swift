@@ -103,7 +103,7 @@ extension Resource {
   package func change(in site: SiteSnapshot, generation: Int64?) throws -> Intent? {
     throw EaselError(
       .refused, .notApplicable, "objects of kind \(Self.kind) cannot be applied from files",
-      advice: "files may contain clusters and hosts")
+      advice: "files may contain clusters, hosts and the site")
   }
   package func defects(in site: SiteSnapshot) -> [EaselError] { [] }
 }

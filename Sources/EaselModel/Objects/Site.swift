@@ -20,6 +20,24 @@ package struct Site: Resource {
     package var downloads = Downloads.ask
     /// Hours between two backups of a cluster that nobody asks for; 0 for none.
     package var backupHours = 24
+    package var automation: Automation {
+      get { givenAutomation ?? Automation() }
+      set { givenAutomation = newValue }
+    }
+    /// Nil on a site of an earlier release, until somebody has decided.
+    package private(set) var givenAutomation: Automation?
+    /// Each of these is nil for none.
+    package var backupTargets: [BackupTarget]?
+    package var backupKey: BackupKey?
+    package var notify: [Receiver]?
+    package var heartbeat: [Receiver]?
+    package var metricsFile: String?
+
+    fileprivate enum CodingKeys: String, CodingKey {
+      case simulation, contentDirectory, workerParallelism, history, downloads, backupHours
+      case givenAutomation = "automation"
+      case backupTargets, backupKey, notify, heartbeat, metricsFile
+    }
 
     package init(simulation: Simulation? = nil, contentDirectory: String? = nil, workerParallelism: Int = 10) {
       (self.simulation, self.contentDirectory, self.workerParallelism) = (
@@ -63,7 +81,15 @@ extension Site.Spec {
     history = try fields.decodeIfPresent(Site.History.self, forKey: .history) ?? history
     downloads = try fields.decodeIfPresent(Site.Downloads.self, forKey: .downloads) ?? downloads
     backupHours = try fields.decodeIfPresent(Int.self, forKey: .backupHours) ?? backupHours
+    givenAutomation = try fields.decodeIfPresent(Site.Automation.self, forKey: .givenAutomation)
+    backupTargets = try fields.decodeIfPresent([BackupTarget].self, forKey: .backupTargets)
+    backupKey = try fields.decodeIfPresent(BackupKey.self, forKey: .backupKey)
+    notify = try fields.decodeIfPresent([Receiver].self, forKey: .notify)
+    heartbeat = try fields.decodeIfPresent([Receiver].self, forKey: .heartbeat)
+    metricsFile = try fields.decodeIfPresent(String.self, forKey: .metricsFile)
   }
+
+  package var receivers: [Receiver] { (notify ?? []) + (heartbeat ?? []) }
 }
 
 extension Site {
@@ -73,6 +99,31 @@ extension Site {
     PrintedColumn("BACKUPS") { site, _ in site.spec.backupHours == 0 ? "none" : "every \(site.spec.backupHours) h" },
     PrintedColumn("CONTENT", wide: true) { site, _ in site.spec.contentDirectory ?? "-" },
   ]
+
+  /// A definition as it is stored: with what it must not lose by omission, and without the secrets of receivers.
+  package func stored(_ given: Spec) -> Spec {
+    func unique<Value: Hashable>(_ values: [Value]?) -> [Value]? {
+      var listed: Set<Value> = []
+      return values?.isEmpty == true ? nil : values?.filter { listed.insert($0).inserted }
+    }
+    var new = given
+    new.simulation = given.simulation ?? spec.simulation
+    new.contentDirectory = given.contentDirectory ?? spec.contentDirectory
+    new.backupKey = given.backupKey ?? spec.backupKey
+    if let automation = given.givenAutomation ?? spec.givenAutomation { new.automation = automation }
+    new.backupTargets = unique(given.backupTargets)
+    new.notify = unique(given.notify?.map { $0.masked(in: self) })
+    new.heartbeat = unique(given.heartbeat?.map { $0.masked(in: self) })
+    return new
+  }
+
+  package func change(in site: SiteSnapshot, generation: Int64?) throws -> Intent? {
+    guard name == site.site.name else {
+      throw EaselError(
+        .refused, .notApplicable, "this site is called \(site.site.name), not \(name)", field: "metadata.name")
+    }
+    return site.site.stored(spec) == site.site.spec ? nil : .configureSite(spec: spec, expecting: generation)
+  }
 }
 
 extension Kind {

@@ -25,7 +25,8 @@ extension Intent {
       }
     case .createCluster, .deleteCluster, .addHost, .removeHost, .adoptCluster, .adoptObjects, .adoptHost,
       .forgetCluster, .setSiteKey,
-      .setContent, .setDownloads, .setHistory, .setBackupInterval, .setHostKey, .changeAddresses, .importProfile,
+      .setContent, .setDownloads, .setHistory, .setBackupInterval, .configureSite, .setHostKey, .changeAddresses,
+      .importProfile,
       .deleteProfile,
       .addAccount, .removeAccount, .addManagement, .removeManagement, .setKubeconfig:
       return .administrator

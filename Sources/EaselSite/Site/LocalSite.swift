@@ -156,6 +156,7 @@ package final class LocalSite: Sendable {
           submissions.contains { $0.operation != nil } || known.operations.contains { !$0.status.phase.isFinal }
           || intents.contains { intent in
             if case .setKubeconfig = intent { return true }
+            if case .configureSite(let spec, _) = intent { return spec.backupTargets != nil || !spec.receivers.isEmpty }
             guard case .addAccount(let name, _) = intent else { return false }
             return known.clusters.contains { $0.spec.infrastructure?.account == name }
           }

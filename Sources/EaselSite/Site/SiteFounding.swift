@@ -13,6 +13,7 @@ package enum SiteFounding {
     var site = Site(
       metadata: Metadata(name: name, uid: UID.fresh(), createdAt: now),
       spec: Site.Spec(simulation: simulation, contentDirectory: contentDirectory))
+    site.spec.automation = .standard
     if simulation != nil { site.status.simulatedNow = now }
     try store.write(epoch: nil) { writer in
       guard try writer.records(.site, scope: nil).isEmpty else {

@@ -68,6 +68,10 @@ final class RandomDecoder: Decoder {
     case is Timestamp.Type: return time()
     case is KubernetesVersion.Type:
       return KubernetesVersion(pick(["v1.31.4", "v1.32.0-rc.1", "v1.30.1+k3s1", "v0.0.0"]))!
+    case is MaintenanceWindow.Type: return MaintenanceWindow(pick(["Sat 02:00-05:00", "Mon-Fri 22:00-04:00"]))!
+    case is BackupTarget.Type: return BackupTarget(pick(["/mnt/a: b", "stick:A", "control-planes", "ssh://a@b/c"]))!
+    case is BackupKey.Type: return BackupKey(bytes: (0..<32).map { _ in integer(UInt8.self) })
+    case is Receiver.Type: return Receiver(pick(["/bin/page", "alertmanager+http://a.example:9093"]))!
     case is OSImage.Reference.Type: return pick(OSImage.demos).reference
     case is Condition.Status.Type: return pick([Condition.Status.yes, .no, .unknown])
     case is Machine.Phase.Type: return pick([Machine.Phase.pending, .running, .failed])

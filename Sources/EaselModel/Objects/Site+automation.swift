@@ -1,0 +1,44 @@
+extension Site {
+  /// What a site does to its clusters on hosts and boxes without being asked.
+  package struct Automation: Codable, Sendable, Hashable {
+    package enum Repairs: String, Codable, Sendable, CaseIterable {
+      case off
+      /// Restores the files, objects and routes that Easel made.
+      case drift
+      /// All that `easel repair cluster` does.
+      case all
+    }
+
+    package var renewCertificates = false
+    package var repair = Repairs.off
+    package var followAddresses = false
+    /// Minutes after which a dead machine is replaced with a free host; 0 for never.
+    package var replaceAfterMinutes = 0
+    /// Whether every rolling operation checks the cluster between nodes. Scheduled ones and patches always do.
+    package var healthGate = false
+
+    package init() {}
+
+    /// What a new site has.
+    package static let standard = {
+      var automation = Automation()
+      (automation.renewCertificates, automation.repair, automation.healthGate) = (true, .drift, true)
+      return automation
+    }()
+
+    /// What a definition leaves out is off.
+    package init(from decoder: any Decoder) throws {
+      let fields = try decoder.container(keyedBy: CodingKeys.self)
+      renewCertificates = try fields.decodeIfPresent(Bool.self, forKey: .renewCertificates) ?? false
+      repair = try fields.decodeIfPresent(Repairs.self, forKey: .repair) ?? .off
+      followAddresses = try fields.decodeIfPresent(Bool.self, forKey: .followAddresses) ?? false
+      replaceAfterMinutes = try fields.decodeIfPresent(Int.self, forKey: .replaceAfterMinutes) ?? 0
+      healthGate = try fields.decodeIfPresent(Bool.self, forKey: .healthGate) ?? false
+    }
+  }
+}
+
+extension Actor {
+  /// Who requests the changes of `Site.Automation`.
+  package static let automation = Actor(name: "the site's automation")
+}
