@@ -66,6 +66,7 @@ package enum ErrorCode: String, Sendable, CaseIterable {
   case versionNotFound, versionNotSupported, versionOfImage, versionTooOld, versionUnsupported, waitingForControlPlane
   case wantedUnreadable, wrongArchitecture, wrongDigest, wrongEnvironment, wrongPassphrase, wrongPassword
   case wrongThumbprint, wrongTransport, wrongType
+  case copyFailed, notDelivered, nothingToPatch, notSchedulable, notScheduled, noWindow
   case apiDown = "APIDown"
   case apiNotAnswering = "APINotAnswering"
   case sshMissing = "SSHMissing"

@@ -71,7 +71,13 @@ package enum Preview {
       for host in admitted.releasedClaims { try writer.deleteClaim(host: host) }
       for claim in admitted.newClaims { try writer.insert(claim) }
       for (kind, uid) in admitted.deletes { try writer.delete(kind, uid: uid) }
-      for record in admitted.writes where record.kind != .task {
+      for var record in admitted.writes where record.kind != .task {
+        // A plan shows the work of one operation, without the wait for its time.
+        if var operation = record.as(Operation.self), !operation.status.phase.isFinal {
+          guard operation.uid == reference.uid else { continue }
+          operation.spec.approvedBy = operation.spec.actor
+          record = Record(operation)
+        }
         let known = try writer.record(record.kind, uid: record.uid)
         try writer.put(record, expecting: known?.version ?? 0)
       }
@@ -191,7 +197,8 @@ package enum Preview {
 
   private static func isNew(_ intent: Intent) -> Bool {
     switch intent {
-    case .retry, .skip, .abort, .setMaintenance, .setHostKey, .setSiteKey, .setContent, .setDownloads, .setHistory,
+    case .retry, .skip, .abort, .approve, .setMaintenance, .setHostKey, .setSiteKey, .setContent, .setDownloads,
+      .setHistory,
       .setBackupInterval, .configureSite, .forgetCluster, .addAccount, .removeAccount, .addManagement,
       .removeManagement,
       .setKubeconfig:

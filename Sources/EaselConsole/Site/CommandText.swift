@@ -6,7 +6,9 @@ enum CommandText {
   static func text(_ changes: ChangeSet, site: SiteSnapshot?, definition: (Cluster) -> String) -> String {
     if let file = changes.file { return "easel apply -f \(file.shellWord)" }
     // One command starts all operations of a rollout.
-    if case .rollOut? = changes.intents.first { return text(changes.intents[0], site: site, definition: definition) }
+    if case .rollOut? = changes.intents.first?.unscheduled {
+      return text(changes.intents[0], site: site, definition: definition)
+    }
     return changes.intents.map { intent in
       let secrets = changes.secrets.values.flatMap(\.keys).sorted().map { " --set-file \($0)=-" }.joined()
       return text(intent, site: site, definition: definition) + secrets
@@ -80,6 +82,9 @@ enum CommandText {
     case .retry(let operation, let step, let item): "easel retry \(operation)" + part(step, item)
     case .skip(let operation, let step, let item): "easel skip \(operation)" + part(step, item)
     case .abort(let operation): "easel abort \(operation)"
+    case .approve(let operation): "easel approve \(operation)"
+    case .scheduled(let change, let schedule):
+      text(change, site: site, definition: definition) + " --at \(schedule.rawValue)"
     }
   }
 

@@ -32,7 +32,7 @@ struct Premise: Sendable {
     isPlanned = planned != nil
     running = Set(site.unfinished.map(\.name))
     var names: (clusters: [String], hosts: [String], machines: [String]) = ([], planned ?? [], [])
-    switch intent {
+    switch intent.unscheduled {
     case .createCluster(let name, _, _): newCluster = name
     case .addHost(let name, _, _): newHost = name
     case .changeCluster(let name, _, _, _), .deleteCluster(let name), .forgetCluster(let name),
@@ -49,9 +49,10 @@ struct Premise: Sendable {
     case .host(_, let hosts):
       names.hosts += hosts
       names.clusters = Set(hosts.compactMap { site.host($0)?.status.cluster }).sorted()
-    case .retry(let name, _, _), .skip(let name, _, _), .abort(let name): operation = site.operation(name)
+    case .retry(let name, _, _), .skip(let name, _, _), .abort(let name), .approve(let name):
+      operation = site.operation(name)
     case .adoptCluster, .adoptObjects, .adoptHost, .setContent, .setDownloads, .setHistory, .setBackupInterval,
-      .configureSite,
+      .configureSite, .scheduled,
       .importProfile,
       .deleteProfile, .addAccount, .removeAccount, .addManagement, .removeManagement, .setKubeconfig:
       break
@@ -90,6 +91,7 @@ struct Premise: Sendable {
       return Change(words: tr("\(operation.name) has ended: \(how)"), isFinal: true)
     }
     if case .abort = intent { return nil }
+    if case .approve = intent, now.pendingSchedule != nil { return nil }
     return now.status.phase == .stopped
       ? nil : Change(words: tr("\(operation.name) is already running again"), isFinal: true)
   }

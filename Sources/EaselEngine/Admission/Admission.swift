@@ -49,7 +49,7 @@ package enum Admission {
     let rules = IntentRules(
       site: site, actor: actor, content: content, sealed: sealed?.subtracting(logins ?? []), now: now, isTaken: isTaken,
       sealedLogins: logins)
-    let admitted = try admit(intent, by: rules, newUID: newUID)
+    let admitted = try rules.interruptingHeld(for: intent) { try admit(intent, by: $0, newUID: newUID) }
     try rules.requireWorkflows(admitted)
     return admitted
   }
@@ -98,6 +98,9 @@ package enum Admission {
     case .retry(let operation, let step, let item): return try rules.retry(operation, step: step, item: item)
     case .skip(let operation, let step, let item): return try rules.skip(operation, step: step, item: item)
     case .abort(let operation): return try rules.abort(operation)
+    case .scheduled(_, let schedule):
+      return try rules.schedule(admit(intent.unscheduled, by: rules, newUID: newUID), at: schedule)
+    case .approve(let operation): return try rules.approve(operation)
     }
   }
 }
@@ -123,7 +126,7 @@ extension Admitted {
 
 /// The rules for intents, and what each of them looks at.
 struct IntentRules {
-  let site: SiteSnapshot
+  var site: SiteSnapshot
   let actor: Actor
   let content: ContentIndex?
   /// See `Admission.admit`.
@@ -168,7 +171,7 @@ struct IntentRules {
   }
 
   func running(on target: UID) -> Operation? {
-    site.operations.first { $0.spec.target.uid == target && !$0.status.phase.isFinal }
+    site.operations.active(on: target)
   }
 
   /// At most one operation changes a cluster, or a host, at a time.
@@ -181,6 +184,13 @@ struct IntentRules {
       return EaselError(
         .refused, .operationRunning, "operation \(operation.name) is being aborted",
         advice: operation.status.phase == .stopped ? operation.stoppedAdvice : "wait until it has ended")
+    }
+    if operation.heldAt == .schedule {
+      return EaselError(
+        .refused, .operationRunning,
+        "operation \(operation.name) holds \(target) while it waits for its \(operation.spec.schedule?.rawValue ?? "time")",
+        advice:
+          "let it run now: \(easel: "approve \(operation.name)"); or abort it: \(easel: "abort \(operation.name)")")
     }
     let hasStopped = operation.status.phase == .stopped
     return EaselError(

@@ -68,10 +68,13 @@ extension IntentRules {
     guard let operation = running(on: cluster.uid), !operation.status.phase.isMoving,
       ![.createCluster, .deleteCluster, .adoptCluster].contains(operation.spec.verb)
     else { return [] }
-    return close(operation, reason: "Superseded", message: "closed for a repair of the cluster")
+    // Also the one that it has interrupted.
+    return site.operations.filter { $0.scope == cluster.uid && !$0.status.phase.isFinal }.flatMap {
+      close($0, reason: "Superseded", message: "closed for a repair of the cluster")
+    }
   }
 
-  private func openOperation(_ name: String, _ what: String) throws -> Operation {
+  func openOperation(_ name: String, _ what: String) throws -> Operation {
     let operation = try self.operation(name)
     if operation.status.phase.isFinal {
       throw EaselError(

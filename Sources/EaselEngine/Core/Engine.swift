@@ -9,8 +9,28 @@ package enum Engine {
 
   /// The same under other limits; only tests use others.
   package static func decide(_ snapshot: Snapshot, now: Timestamp, rules: EngineRules) -> Decision {
-    let state = DecisionState(snapshot, now: now, rules: rules)
-    state.operation = snapshot.operations.first { !$0.status.phase.isFinal }
+    let operation = snapshot.operations.active(on: snapshot.operations.first?.spec.target.uid)
+    guard operation?.spec.interrupts != nil, let effective = operation?.spec.before, let stored = snapshot.cluster
+    else {
+      return decide(DecisionState(snapshot, now: now, rules: rules), running: operation)
+    }
+    // The stored spec is the goal of the held operation, and must not reach the cluster through this one.
+    var snapshot = snapshot
+    snapshot.cluster?.spec = effective
+    snapshot.profile = snapshot.profiles.composed(for: effective)
+    var decision = decide(DecisionState(snapshot, now: now, rules: rules), running: operation)
+    decision.writes = decision.writes.map { record in
+      guard var cluster = record.as(Cluster.self) else { return record }
+      (cluster.spec, cluster.metadata, cluster.status.observedGeneration) = (
+        stored.spec, stored.metadata, stored.status.observedGeneration
+      )
+      return Record(cluster)
+    }
+    return decision
+  }
+
+  private static func decide(_ state: DecisionState, running operation: Operation?) -> Decision {
+    state.operation = operation
     state.applyObservations()
     if let operation = state.operation {
       if state.site.restoredFrom == nil {

@@ -69,7 +69,7 @@ package struct Diagnosis: Encodable, Sendable {
   private init(_ cluster: Cluster?, _ host: Host?, _ found: [Finding], _ site: SiteSnapshot) {
     (self.cluster, self.host, simulated) = (cluster?.name, host?.name, site.site.spec.simulation != nil)
     observedAt = cluster.map(site.observedAt) ?? host.flatMap(site.lastSeen)
-    let open = site.operations.first { $0.spec.target.uid == cluster?.uid && !$0.status.phase.isFinal }
+    let open = site.operations.active(on: cluster?.uid)
     verified = host == nil ? cluster.map { Self.evidence(of: $0, in: site) } ?? [] : []
     let own = open ?? site.operations.first { $0.spec.target.uid == host?.uid && !$0.status.phase.isFinal }
     let stuck = own.flatMap { OperationDiagnosis(operation: $0, site: site).finding }

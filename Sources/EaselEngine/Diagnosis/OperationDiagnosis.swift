@@ -33,7 +33,7 @@ struct OperationDiagnosis {
       return finding(
         .operationStopped, "has stopped", "easel retry \(name)", "remove the cause first; \(operation.stoppedAdvice)",
         intent: .retry(operation: name, step: nil, item: nil))
-    case .blocked:
+    case .blocked where !operation.isWaitingAsPlanned:
       return finding(
         .operationBlocked, "is blocked", "easel logs \(name) -f", "it continues when the cause is removed\(abort)")
     case let phase where phase.isMoving && site.now.seconds(since: since) > Self.stallSeconds:

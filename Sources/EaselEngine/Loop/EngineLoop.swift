@@ -194,6 +194,10 @@ package final class EngineLoop {
       let forgotten = decision.deletes.compactMap { $0.kind == .task ? state.tasks[$0.uid]?.name : nil }
       // The scope itself has nothing more to decide: deciding is idempotent, and what is seen next puts it in the queue again.
       queue.add(state.apply(decision, written: written[index]).subtracting([done.scopes[index]]))
+      // Except for an operation that was interrupted.
+      if written[index].of(Operation.self).contains(where: { $0.spec.interrupts != nil && $0.status.phase.isFinal }) {
+        queue.add([done.scopes[index]])
+      }
       let hosts = written[index].of(Host.self)
       if !hosts.isEmpty { executor.notice(hosts) }
       if decision.deletes.contains(where: { $0.kind == .host }) { executor.watch(Array(state.hosts)) }

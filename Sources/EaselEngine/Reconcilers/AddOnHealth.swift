@@ -12,7 +12,9 @@ extension ClusterHealth {
         message: words.joined(separator: "; "), at: state.now)
     }
     // While an operation runs, the two differ until the agent has got its definition.
-    guard let found = state.changedDefinition, state.operation?.status.phase.isFinal ?? true else { return }
+    guard let found = state.changedDefinition, state.operation?.status.phase.isFinal ?? true,
+      state.operation?.spec.interrupts == nil
+    else { return }
     follow(found)
     guard let cluster = state.cluster, let known = cluster.status.agent?.definition else { return }
     if found == ClusterResource.Spec(cluster.spec) {

@@ -4,7 +4,7 @@ internal import EaselPlans
 /// Backs up etcd and the keys of a cluster when the last backup is old enough, as the site's `backupHours` say. Alone writes the
 /// condition `BackedUp`.
 ///
-/// A cluster that is being changed is left alone: its own operation saves what it needs. A backup that has failed on every control
+/// A cluster that is being changed is left alone, unless its operation is held between nodes. A backup that has failed on every control
 /// plane is tried again after an hour.
 struct BackupSchedule {
   static let name = "back-up-etcd"
@@ -17,7 +17,7 @@ struct BackupSchedule {
     let hasFallback = fallback(in: state) != nil
     if !hasFallback { note(last, in: state) }
     let hours = Double(state.site.spec.backupHours)
-    guard hours > 0, state.operation.map(\.status.phase.isFinal) ?? true else { return }
+    guard hours > 0, state.operation.map({ $0.status.phase.isFinal || $0.heldAt != nil }) ?? true else { return }
     // A backup of another minor version cannot be restored.
     let isOutdated = cluster.status.backedUpVersion.map { $0.minor != cluster.status.kubernetesVersion?.minor } ?? false
     let due = isOutdated ? .zero : (cluster.status.backedUpAt ?? initializedAt).adding(seconds: hours * 3600)

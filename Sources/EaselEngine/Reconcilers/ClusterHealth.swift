@@ -181,7 +181,7 @@ struct ClusterHealth {
   }
 
   private func phase(_ cluster: Cluster, _ conditions: [Condition]) -> Cluster.Phase {
-    if let operation = state.operation, !operation.status.phase.isFinal {
+    if let operation = state.operation, !operation.status.phase.isFinal, !operation.isWaitingAsPlanned {
       if operation.status.phase == .stopped { return .failed }
       if let phase = state.platform.workflow(operation.spec.verb)?.phase(state) { return phase }
     }

@@ -55,12 +55,16 @@ package enum Intent: Codable, Sendable, Hashable {
   case retry(operation: String, step: String?, item: String?)
   case skip(operation: String, step: String, item: String)
   case abort(operation: String)
+  /// A change whose operation stages its content at once, and disrupts nodes only at the given time.
+  indirect case scheduled(Intent, at: Operation.Schedule)
+  /// Lets a scheduled operation continue now.
+  case approve(operation: String)
 }
 
 extension Intent {
   /// Whether it can install a Kubernetes version on hosts, which the content folder must then contain.
   package var stages: Bool {
-    switch self {
+    switch unscheduled {
     case .createCluster, .changeCluster, .rollOut: true
     default: false
     }
@@ -75,7 +79,7 @@ extension Intent {
 
   /// The object whose secrets can be handed in with it: a cluster's name, `account/NAME` or `management/NAME`; nil for others.
   package var sealedObject: String? {
-    switch self {
+    switch unscheduled {
     case .createCluster(let name, _, _), .changeCluster(let name, _, _, _): name
     case .adoptObjects(let adoption): adoption.name
     case .setKubeconfig(let name): name

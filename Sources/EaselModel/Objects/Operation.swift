@@ -64,11 +64,17 @@ package struct Operation: Resource {
     package var repair: Repair?
     /// In a rollout: the cluster that must be healthy with the new version first.
     package var follows: String?
+    /// When it may disrupt nodes; nil for at once.
+    package var schedule: Schedule?
+    /// Who has let it continue regardless of its schedule.
+    package var approvedBy: String?
+    /// The name of a held operation that continues after this one. This one works on the spec in `before`.
+    package var interrupts: String?
 
     private enum CodingKeys: String, CodingKey {
       case verb, target, subject, subjects, targetGeneration, actor, requestedAt
       case boxedBefore = "before"
-      case controls, fetches, deletesData, arguments, repair, follows
+      case controls, fetches, deletesData, arguments, repair, follows, schedule, approvedBy, interrupts
     }
 
     package init(

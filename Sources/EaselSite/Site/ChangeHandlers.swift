@@ -123,7 +123,7 @@ extension Call {
 
 extension Intent {
   fileprivate var images: [String] {
-    switch self {
+    switch unscheduled {
     case .createCluster(_, let spec, _), .changeCluster(_, let spec, _, _): NodeSettings(spec).images()
     default: []
     }

@@ -51,7 +51,7 @@ extension LocalSite {
     var managed: Set<String> = []
     for case .run(.upgradeProviders, let cluster, _, _) in intents { managed.insert(cluster) }
     for intent in intents {
-      switch intent {
+      switch intent.unscheduled {
       case .run(let verb, let cluster, _, _) where WorkflowCommand.of(verb)?.isRepair == true: names.insert(cluster)
       case .removeMachine(let cluster, _): names.insert(cluster)
       case .changeAddresses(let specs):
