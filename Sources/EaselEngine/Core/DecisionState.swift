@@ -23,6 +23,9 @@ final class DecisionState {
   private var deletedHosts: Set<UID> = []
   /// Set when this decision has seen the cluster stand well.
   var checkedThisTime = false
+  /// The step whose health gate this decision has found open.
+  var passedHealthGate: String?
+  var hasReachedSchedule = false
   private var sorted: [Machine]?
   /// Tasks by what they are for, item and stage, in the order of attempts.
   private var slots: [Slot: [String]] = [:]

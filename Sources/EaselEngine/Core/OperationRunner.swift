@@ -18,6 +18,7 @@ struct OperationRunner {
     if state.isAborting {
       done = runAbort()
     } else if var workflow = workflow(of: operation) {
+      if operation.spec.schedule != nil { workflow = workflow.scheduled(on: state.cluster) }
       if operation.spec.follows != nil { workflow.steps.insert(.waitForPredecessor, at: 0) }
       done = WorkflowRunner(state: state, workflow: workflow).run()
     } else {
@@ -145,7 +146,9 @@ struct OperationRunner {
       operation.status.message = "\(current?.message ?? ""). You can \(choices)"
     case .blocked:
       operation.status.phase = .blocked
-      operation.status.reason = "Blocked"
+      operation.status.reason =
+        operation.heldAt != .schedule
+        ? "Blocked" : operation.spec.schedule == .window ? "WaitingForWindow" : "WaitingForApproval"
       operation.status.message = current?.message ?? ""
     default:
       operation.status.phase = .running
@@ -155,7 +158,8 @@ struct OperationRunner {
     state.operation = operation
     if operation.status.phase != old.phase, operation.status.phase == .stopped || operation.status.phase == .blocked {
       state.event(
-        .warning, operation.status.phase.rawValue, "\(operation.name): \(operation.status.message)",
+        operation.isWaitingAsPlanned ? .normal : .warning, operation.status.phase.rawValue,
+        "\(operation.name): \(operation.status.message)",
         about: operation.spec.target)
     }
   }

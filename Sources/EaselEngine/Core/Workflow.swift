@@ -73,6 +73,8 @@ struct WorkflowStep: Sendable {
   let stages: [Stage]
   /// Listed also when it has nothing to do: others tell by it how far the operation is.
   var isKept = false
+  /// Set if its items must pass the gates of `RollingGates`: the seconds that one is expected to take.
+  private(set) var estimatedSeconds: Double?
   /// Whether it can begin while the step before it is still under way.
   var canBeginEarly: @Sendable (DecisionState) -> Bool = { _ in false }
 
@@ -83,6 +85,13 @@ struct WorkflowStep: Sendable {
   ) {
     (self.name, self.title, self.items, self.lane, self.stages) = (name, title, items, lane, stages)
     isExpected = expected
+  }
+
+  /// Marks a step that disrupts its items, each for about that long.
+  func disruptive(minutes: Double) -> WorkflowStep {
+    var step = self
+    step.estimatedSeconds = minutes * 60
+    return step
   }
 
   /// The same step under another name, with items only while a condition holds.

@@ -40,6 +40,9 @@ package enum WorkflowIndex {
 
   /// What is left out when an item of a step that has stopped at a stage is skipped; nil where what follows builds on it.
   package static func skip(_ step: String, stage: String, of verb: Operation.Verb) -> Skip? {
+    if stage == Operation.Gate.health.rawValue, let means = RollingGates.healthSkip.means {
+      return Skip(doing: RollingGates.healthTitle, means: means, leavesItem: false)
+    }
     let steps = (workflows.filter { $0.verb == verb } + aborts).flatMap(\.steps)
     guard let stage = steps.first(where: { $0.name == step })?.stages.first(where: { $0.name == stage }),
       let means = stage.skip.means
@@ -62,6 +65,7 @@ package enum WorkflowIndex {
   /// The titles of all steps that have a stage of that name.
   package static let titlesByStage: [String: [String]] = {
     var result: [String: [String]] = ["mint-join-secrets": ["Join secrets are missing or about to expire"]]
+    result[Operation.Gate.health.rawValue] = ["Check the cluster before the next node"]
     for workflow in workflows {
       for step in workflow.steps {
         for stage in step.stages where result[stage.name]?.contains(step.title) != true {

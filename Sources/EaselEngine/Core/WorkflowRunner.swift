@@ -112,7 +112,9 @@ struct WorkflowRunner {
     record.message =
       record.items.first { $0.state == .stopped || $0.state == .blocked }.map { "\($0.name): \($0.message)" } ?? ""
     record.skippable = record.items.contains { item in
-      item.state == .stopped && step.stages.first { $0.name == item.stage }?.skip.means != nil
+      item.state == .stopped
+        && (item.stage == Operation.Gate.health.rawValue
+          || step.stages.first { $0.name == item.stage }?.skip.means != nil)
     }
     if record.state != old, record.startedAt == nil, !record.items.isEmpty { record.startedAt = state.now }
     if record.state.isOver {
@@ -174,7 +176,9 @@ struct WorkflowRunner {
   }
 
   private func standing(_ item: Item, _ step: WorkflowStep, _ old: Operation.Item) -> Standing {
-    for stage in step.stages {
+    let isGated = step.estimatedSeconds != nil && !old.state.isOver && !isDone(item, step)
+    let gate = isGated ? RollingGates(state: state, step: step).closedGate(for: item) : nil
+    for stage in gate.map({ [$0] }) ?? step.stages {
       if stage.sticky, old.state == .done { continue }
       if stage.isDone(state, item) { continue }
       if isSkipped(stage, step, item.name) {

@@ -72,7 +72,7 @@ struct ClusterDiagnosis {
     let expired = observed.certificates.filter { $0.expiresAt <= site.now }
     guard let first = expired.min(by: { $0.expiresAt < $1.expiresAt }) else { return nil }
     let byNode = Dictionary(grouping: expired, by: \.node).sorted { $0.key < $1.key }
-    let isAuthority = expired.contains { $0.name == "ca" || $0.name.hasSuffix("-ca") }
+    let isAuthority = expired.contains(where: \.isAuthority)
     return Finding(
       cause: .certificatesExpired, severity: .critical,
       summary: "certificates have expired on \(byNode.count == 1 ? first.node : "\(byNode.count) nodes")",

@@ -47,7 +47,8 @@ extension WorkflowStep {
           return state[item].flatMap { state.hasExpiredCertificate($0) ? nil : state.mayRestart($0) }
         },
         act: { state, item in state.onOwnHost(.renewCertificates, item) })
-    ])
+    ]
+  ).disruptive(minutes: 5)
 
   fileprivate static let renewKubeletCertificates = WorkflowStep(
     "renew-kubelet-certificates", "Renew the certificates of the workers", isParallel: true,
@@ -60,7 +61,8 @@ extension WorkflowStep {
           ?? state.request(
             .renewKubeletCertificate, NoInput(), on: machine, secrets: JoinSecrets.stored(for: machine, in: state))
       }
-    ])
+    ]
+  ).disruptive(minutes: 5)
 }
 
 extension RepairRequest {

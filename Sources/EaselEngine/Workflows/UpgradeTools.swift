@@ -30,7 +30,8 @@ extension Workflow {
               if let version = machine.status.kubeletVersion { placement.context?.version = version }
               return .task(TaskRequest(.upgradeTools, on: placement))
             })
-        ]),
+        ]
+      ).disruptive(minutes: 5),
       .waitReady, .checkWorkloads,
     ])
 }

@@ -81,7 +81,15 @@ final class EngineRun {
       waits.append(task)
     }
     let waiting = Set(waits.compactMap(\.spec.operation?.uid))
-    if loop.state.operations.allSatisfy({ $0.status.phase == .stopped || waiting.contains($0.uid) }) {
+    // Nobody would start another engine when the window opens.
+    if loop.state.operations.contains(where: {
+      $0.isWaitingAsPlanned && $0.heldAt == .schedule && $0.pendingSchedule == .window
+    }) {
+      return false
+    }
+    if loop.state.operations.allSatisfy({
+      $0.status.phase == .stopped || $0.heldAt == .schedule || waiting.contains($0.uid)
+    }) {
       if isSettling { return false }
       return waits.isEmpty || executor.now.seconds(since: loop.movedAt) > Self.credentialPatience
     }

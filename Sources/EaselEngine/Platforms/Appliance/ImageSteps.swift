@@ -40,7 +40,8 @@ extension WorkflowStep {
       [
         .components(skip: .no), Stage.cordonBefore.beforeBoot, Stage.drainBefore.beforeBoot, .bootImage, .kubelet,
         .nodeReported, .uncordon,
-      ])
+      ]
+    ).disruptive(minutes: 20)
   }
 }
 

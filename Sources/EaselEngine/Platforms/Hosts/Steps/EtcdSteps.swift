@@ -12,7 +12,8 @@ extension WorkflowStep {
         isDone: { state, item in state.succeeded(item: item.name, stage: "step-etcd") || !state.needsEtcdStep },
         gate: { state, item in state.hostGate(item) ?? state[item].flatMap(state.mayRestart) },
         act: { state, item in state.onOwnHost(.stepEtcd, item) })
-    ])
+    ]
+  ).disruptive(minutes: 5)
 
   @Sendable private static func steppingMembers(_ state: DecisionState) -> [Item] {
     let recorded = state.recorded("step-etcd")

@@ -5,7 +5,8 @@ internal import EaselPlans
 extension WorkflowStep {
   static let rebootMachines = WorkflowStep(
     "reboot-machines", "Reboot machines, one by one", items: subject,
-    [.cordonBefore, .drainBefore, .reboot, .nodeBack, .uncordon])
+    [.cordonBefore, .drainBefore, .reboot, .nodeBack, .uncordon]
+  ).disruptive(minutes: 15)
 
   static let shutDownMachines = WorkflowStep(
     "shut-down-machines", "Shut down machines, one by one", items: subject,

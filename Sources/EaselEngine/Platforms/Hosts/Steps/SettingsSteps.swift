@@ -6,7 +6,8 @@ extension WorkflowStep {
   static let configureControlPlanes = WorkflowStep(
     "configure-control-planes", "Apply settings to control planes, one by one",
     items: { $0.settingsItems("configure-control-planes", where: \.isControlPlane) },
-    expected: { !$0.settingsItems("configure-control-planes", where: \.isControlPlane).isEmpty }, Stage.settings())
+    expected: { !$0.settingsItems("configure-control-planes", where: \.isControlPlane).isEmpty }, Stage.settings()
+  ).disruptive(minutes: 5)
 
   static let configureWorkers = WorkflowStep(
     "configure-workers", "Apply settings to workers in waves",
@@ -14,7 +15,8 @@ extension WorkflowStep {
     lane: { state, item in
       let pool = state[item].flatMap { state.pool(of: $0) }
       return Lane(name: pool?.name ?? "", limit: max(1, pool?.rollout.maxUnavailable ?? 1))
-    }, expected: { !$0.settingsItems("configure-workers") { !$0.isControlPlane }.isEmpty }, Stage.settings())
+    }, expected: { !$0.settingsItems("configure-workers") { !$0.isControlPlane }.isEmpty }, Stage.settings()
+  ).disruptive(minutes: 5)
 
   /// Only once every API server can read what the first one writes: a control plane that was skipped holds it back.
   static let encryptSecrets = WorkflowStep(
@@ -27,7 +29,8 @@ extension WorkflowStep {
         ? state.settingsItems("encrypt-secrets") { state.missingParts(of: $0).contains(.encryption) } : []
     },
     expected: { state in state.joinedMachines.contains { state.missingParts(of: $0).contains(.encryption) } },
-    [Stage.applying([.encryption], by: .encryptSecrets, title: "encrypting Secrets")])
+    [Stage.applying([.encryption], by: .encryptSecrets, title: "encrypting Secrets")]
+  ).disruptive(minutes: 5)
 
   static let restartDNS = restartingDNS("restart-dns", after: TaskVerb.configureKubelet.rawValue)
 

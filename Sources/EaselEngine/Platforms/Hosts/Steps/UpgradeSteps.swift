@@ -35,7 +35,8 @@ extension WorkflowStep {
   static let upgradeControlPlanes = WorkflowStep(
     "upgrade-control-planes", "Upgrade control planes, one by one",
     items: { state in state.upgraded("upgrade-control-planes").filter { state[$0]?.isControlPlane == true } },
-    expected: { $0.outdated.contains(where: \.isControlPlane) }, Stage.upgrade(of: .controlPlane, skip: .no))
+    expected: { $0.outdated.contains(where: \.isControlPlane) }, Stage.upgrade(of: .controlPlane, skip: .no)
+  ).disruptive(minutes: 10)
 
   static let upgradeWorkers = WorkflowStep(
     "upgrade-workers", "Upgrade workers in waves",
@@ -49,7 +50,8 @@ extension WorkflowStep {
       let pool = state[item].flatMap { state.pool(of: $0) }
       return Lane(name: pool?.name ?? "", limit: max(1, pool?.rollout.maxUnavailable ?? 1))
     }, expected: { state in state.outdated.contains { !$0.isControlPlane } },
-    Stage.upgrade(of: .worker, skip: .item("the worker stays at its version, within the allowed skew")))
+    Stage.upgrade(of: .worker, skip: .item("the worker stays at its version, within the allowed skew"))
+  ).disruptive(minutes: 10)
 
   /// What Easel cordoned is uncordoned on every way out; what an operator cordoned stays.
   static let restoreCordons = WorkflowStep(
