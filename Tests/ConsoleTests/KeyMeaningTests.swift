@@ -7,6 +7,7 @@ import Testing
 struct KeyMeaningTests {
   /// The keys that several kinds of action share, with the last words of those actions.
   private static let synonyms: [Character: Set<String>] = [
+    "&": ["schedule", "approve"],
     "*": ["all", "files", "steps"], "/": ["filter", "search"], "<": ["file", "apply", "import"],
     "=": ["compare", "previous"], ">": ["save", "export", "wanted"],
     "A": ["abort", "halt", "stop"], "C": ["check", "verify", "doctor"],

@@ -216,8 +216,11 @@ struct ObjectVerbTests {
     }
   }
 
-  @Test func `every key that acts on an object has a word`() async {
-    let all = Destination.all(await player().user.app.surroundings)
+  @Test func `every key that acts on an object has a word`() async throws {
+    let (waiting, site) = try await Player.withCluster()
+    _ = try site.elsewhere(.run(.renewCertificates, cluster: "edge").at(.approval))
+    await waiting.look()
+    let all = [await player(), waiting].flatMap { Destination.all($0.user.app.surroundings) }
     let verbs = Set(all.compactMap { $0.words.split(separator: " ").first.map(String.init) })
     let known = ObjectVerb.cluster + ObjectVerb.host + ObjectVerb.operation + ObjectVerb.machine
     for map in KeyBook.screens {

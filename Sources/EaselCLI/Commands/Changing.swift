@@ -19,6 +19,10 @@ let clusterChangeOptions =
       choices: ["server"])
   ]
 
+let scheduleOption = OptionDefinition.value(
+  "at", "WHEN", "Stage now, but disrupt nodes only in the cluster's windows (window) or after easel approve (approval)",
+  choices: Operation.Schedule.allCases.map(\.rawValue))
+
 extension Invocation {
   func perform(_ intent: Intent, asks: Bool = true, typedName: String? = nil, secrets: [String: [String: Secret]] = [:])
     throws
@@ -40,6 +44,9 @@ extension Invocation {
   ) throws {
     let timeout = try integer("timeout", in: 1...1_000_000)
     if timeout != nil, !has("wait") { throw usage("--timeout needs --wait") }
+    let schedule = value("at").flatMap(Operation.Schedule.init)
+    if let text = value("at"), schedule == nil { throw usage("--at takes window or approval, not \"\(text)\"") }
+    let intents = value("dry-run") == "server" ? intents : intents.map { $0.at(schedule) }
     if has("dry-run") { return try locating(locate) { try dryRun(Changes(intents)) } }
     _ = try site.snapshot(toChange: true)
     if Terminal.embedded != nil, first == nil { throw Proposal(intents, secrets: secrets, typedName: typedName) }

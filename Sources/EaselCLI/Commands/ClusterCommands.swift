@@ -211,7 +211,7 @@ let upgradeCommand = CommandDefinition(
           "Only containerd, runc and the CNI plugins, to those that the site's content has for the cluster's version"),
         .value("delete-data", "ADDON", "Also delete the data of an add-on that leaves the profile", repeats: true),
       ]
-        + addOnProfileOptions + variableOptions + [patchOption, untestedOption] + clusterChangeOptions,
+        + addOnProfileOptions + variableOptions + [patchOption, untestedOption, scheduleOption] + clusterChangeOptions,
       formats: OutputFormat.all,
       run: upgrade)
   ])

@@ -46,6 +46,14 @@ let skipCommand = CommandDefinition(
   try invocation.perform(.skip(operation: name, step: chosen.step, item: chosen.item))
 }
 
+let approveCommand = CommandDefinition(
+  name: "approve", summary: "Let an operation that waits for an approval or a window continue now",
+  arguments: [operationName],
+  options: waitOptions, formats: formats
+) { invocation in
+  try invocation.perform(.approve(operation: invocation.arguments[0]), asks: false)
+}
+
 let abortCommand = CommandDefinition(
   name: "abort", summary: "Stop an operation after its running step; hosts that have not joined are reset",
   arguments: [operationName],

@@ -23,7 +23,7 @@ let rootCommand: CommandDefinition = CommandDefinition(
     + group(
       "verbs to repair", diagnoseCommand, checkCommand, clusterBackupCommand, removeCommand, adoptCommand, forgetCommand
     )
-    + group("verbs for operations", retryCommand, skipCommand, abortCommand)
+    + group("verbs for operations", approveCommand, retryCommand, skipCommand, abortCommand)
     + group(
       "verbs for hosts and the site", hostCommand, siteCommand, contentCommand, applianceCommand, doctorCommand,
       engineCommand, serveCommand, boxCommand)

@@ -38,7 +38,7 @@ extension CommandDefinition {
       ? ArgumentDefinition(name: "CLUSTER", help: "The cluster's name", completes: .clusters) : machineName
     self.init(
       name: name, aliases: aliases[name] ?? [], summary: command.summary, arguments: [subject],
-      options: options + changeOptions,
+      options: options + (command.verb.isSchedulable ? [scheduleOption] : []) + changeOptions,
       formats: OutputFormat.all
     ) { try start(command, $0) }
   }

@@ -9,7 +9,7 @@ enum ActionRoles {
     "cluster.scale", "cluster.upgrade", "cluster.change-profile", "host.reboot", "host.cordon", "host.uncordon",
     "host.drain", "host.maintenance",
     "host.upgrade-agent", "node.cordon", "node.uncordon", "node.drain", "node.remove", "node.replace",
-    "operation.retry",
+    "operation.retry", "operation.approve",
     "operation.skip", "operation.abort",
     "operation.engine", "profile.rollout",
   ]

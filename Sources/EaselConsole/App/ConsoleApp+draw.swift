@@ -101,7 +101,7 @@ extension ConsoleApp {
 
   private func engineState(_ site: SiteView) -> Span {
     if stale != nil { return Span(tr("unknown"), .warning) }
-    let phases = Set(site.unfinished.map(\.status.phase))
+    let phases = Set(site.unfinished.filter { !$0.isWaitingAsPlanned }.map(\.status.phase))
     if !site.snapshot.engineRuns {
       if phases.isEmpty { return Span(tr("idle"), .muted) }
       if phases.contains(where: \.isMoving) {

@@ -137,6 +137,11 @@ struct Attention: Sendable, Hashable {
           urgency: .critical, subject: operation.spec.target.name,
           text: stopped + why.prefixed(": "), since: since, place: place)
       ]
+    case .blocked where operation.heldAt == .schedule:
+      let text =
+        operation.spec.schedule == .approval
+        ? tr("\(operation.name) waits for approval") : "\(operation.name) \(item?.message ?? "")"
+      return [Attention(urgency: .notice, subject: operation.spec.target.name, text: text, since: since, place: place)]
     case .blocked:
       let why = [operation.status.message, step?.message].compactMap { $0 }.first { !$0.isEmpty } ?? ""
       return [

@@ -24,6 +24,9 @@ struct OperationDetailScreen: ConsoleScreen {
     "operation",
     [
       Binding(
+        "operation.approve", [.character("&")], tr("Approve it, so that it continues now"), hint: tr("approve"),
+        group: tr("Operation"), changes: true),
+      Binding(
         "operation.retry", [.character("r")], tr("Retry the stopped steps"), hint: tr("retry"), group: tr("Operation"),
         changes: true),
       Binding(

@@ -12,6 +12,7 @@ enum OperationActions {
     case "operation.skip":
       return operation.status.phase == .stopped
         && operation.stepsAtWork.contains { $0.state == .stopped && $0.skippable }
+    case "operation.approve": return operation.pendingSchedule != nil
     case "operation.abort": return !operation.status.phase.isFinal && !operation.isAborting
     case "operation.compare": return operation.spec.before != nil
     // The operation does not show whether an engine is running.
@@ -33,6 +34,16 @@ enum OperationActions {
     default: break
     }
     switch action {
+    case "operation.approve":
+      guard operation.pendingSchedule != nil else {
+        return [.say(tr("\(name) waits for no window or approval"), isProblem: false)]
+      }
+      let body = [[Span(tr("It continues now, to its end: \(operation.title)."))], []]
+      return [
+        .ask(
+          Dialog(tr("Approve \(name)"), body: body, confirm: tr("Approve")),
+          [.submit(ChangeSet(.approve(operation: name)))])
+      ]
     case "operation.engine":
       guard let site = surroundings.site, Standstill(of: operation, site) != nil else {
         return [.say(tr("\(name) needs no engine now"), isProblem: false)]

@@ -28,6 +28,9 @@ struct OperationsScreen: ListScreen {
     [
       Binding("open", [.enter], tr("Open the selected one"), hint: tr("open"), group: tr("Operation")),
       Binding(
+        "operation.approve", [.character("&")], tr("Approve it, so that it continues now"), hint: tr("approve"),
+        group: tr("Operation"), changes: true),
+      Binding(
         "operation.retry", [.character("r")], tr("Retry the stopped steps"), hint: tr("retry"), group: tr("Operation"),
         changes: true),
       Binding(

@@ -1,3 +1,4 @@
+internal import EaselEngine
 internal import EaselModel
 internal import EaselSimulation
 internal import EaselSiteAPI
@@ -93,6 +94,9 @@ struct PlanScreen: ConsoleScreen {
         "plan.again", [.character("r")], tr("Refresh the plan for the current state"), hint: tr("refresh"),
         group: tr("Plan")),
       Binding(
+        "plan.schedule", [.character("&")], tr("Choose when: now, in a window or after approval"), hint: tr("when"),
+        group: tr("Plan")),
+      Binding(
         "plan.steps", [.character("*")], tr("Show the steps of each task on each host"), hint: tr("steps"),
         group: tr("Plan")),
       Binding("plan.compare", [.character("=")], tr("Compare with the current definition"), group: tr("Plan")),
@@ -107,7 +111,26 @@ struct PlanScreen: ConsoleScreen {
     if case .success(let plans) = plans { plans.map(\.timing) } else { [] }
   }
 
-  func offers(_ action: ActionID) -> Bool { action != "plan.again" || isOutdated }
+  func offers(_ action: ActionID) -> Bool {
+    action == "plan.schedule" ? isSchedulable : action != "plan.again" || isOutdated
+  }
+
+  private var isSchedulable: Bool {
+    guard case .success(let plans) = plans else { return changes.intents.first?.schedule != nil }
+    return changes.file == nil && plans.allSatisfy { $0.operation?.isSchedulable == true && $0.settings == nil }
+  }
+
+  private func replanning(_ change: (Intent) -> Intent) -> [Request] {
+    var changes = changes
+    changes.intents = changes.intents.map(change)
+    // A page that is made anew would forget the schedule.
+    let remake = changes.intents.first?.schedule == nil ? remake : nil
+    return [
+      .replace(
+        PlanScreen(
+          changes, title: title, confirm: confirm, tab: tab, typedName: ownName, preface: preface, remake: remake))
+    ]
+  }
 
   /// Whether refreshing the plan can change it.
   private var isOutdated: Bool { stale?.isFinal == false || refusal != nil }
@@ -128,7 +151,8 @@ struct PlanScreen: ConsoleScreen {
   mutating func begin(_ surroundings: Surroundings) -> [Request] {
     guard plans == nil, basis == nil, let view = surroundings.site else { return [] }
     basis = view
-    if case .changeCluster(let name, _, let expecting, _)? = changes.only, let cluster = view.cluster(name),
+    if case .changeCluster(let name, _, let expecting, _)? = changes.only?.unscheduled,
+      let cluster = view.cluster(name),
       expecting == nil || expecting == cluster.metadata.generation
     {
       before = cluster.spec
@@ -240,13 +264,25 @@ struct PlanScreen: ConsoleScreen {
         return [.say(tr("this plan is up to date"), isProblem: false)]
       }
       if let again = remake?(site) { return [.replace(again)] }
-      var changes = changes
-      changes.intents = changes.intents.map { $0.onto(site, from: before) }
-      return [
-        .replace(
-          PlanScreen(
-            changes, title: title, confirm: confirm, tab: tab, typedName: ownName, preface: preface, remake: remake))
+      return replanning { $0.unscheduled.onto(site, from: before).at($0.schedule) }
+    case "plan.schedule":
+      guard isSchedulable else {
+        return [.say(tr("this change cannot wait for a window or an approval"), isProblem: false)]
+      }
+      let items = [
+        Menu.Item("plan.now", tr("now"), key: .character("n")),
+        Menu.Item("plan.window", tr("in the cluster's windows"), key: .character("w")),
+        Menu.Item("plan.approval", tr("after an approval"), key: .character("a")),
       ]
+      return [
+        .menu(
+          Menu(
+            tr("Nodes are changed"), items,
+            current: ActionID(rawValue: "plan.\(changes.intents.first?.schedule?.rawValue ?? "now")")))
+      ]
+    case "plan.now": return replanning { $0.at(nil) }
+    case "plan.window": return replanning { $0.at(.window) }
+    case "plan.approval": return replanning { $0.at(.approval) }
     case "plan.steps":
       guard case .success(let plans) = plans, plans.contains(where: { !$0.steps.isEmpty }) else {
         return [.say(tr("there are no steps to open"), isProblem: false)]
@@ -299,7 +335,8 @@ struct PlanScreen: ConsoleScreen {
 
   private func changed(_ surroundings: Surroundings) -> [Changed] {
     changes.intents.compactMap { intent in
-      guard case .changeCluster(let name, let spec, _, _) = intent, let cluster = surroundings.site?.cluster(name)
+      guard case .changeCluster(let name, let spec, _, _) = intent.unscheduled,
+        let cluster = surroundings.site?.cluster(name)
       else {
         return nil
       }
