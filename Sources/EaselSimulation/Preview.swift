@@ -125,7 +125,7 @@ package enum Preview {
     let warnings =
       plan.hosts.compactMap { site.hosts.first(named: $0) }.filter { $0.status.cluster == nil }
       .flatMap {
-        [$0.duplicateMachineID(among: site.hosts)].compactMap(\.self)
+        [$0.duplicateMachineID(among: site.hosts), leaseWarning($0, site.site)].compactMap(\.self)
           + HostNeeds($0.status.inventory).warnings(host: $0.name)
       }
       + layerWarnings(plan, of: after.clusters.first(operation.spec.target.uid), in: site, content: content)
@@ -136,6 +136,14 @@ package enum Preview {
       + versionWarnings(operation, in: after) + redundancyWarnings(operation, in: after)
     plan.warnings = warnings.isEmpty && hazards.isEmpty ? nil : warnings + hazards
     return plan
+  }
+
+  private static func leaseWarning(_ host: Host, _ site: Site) -> String? {
+    guard host.status.inventory?.leasedAddresses?.contains(host.spec.address) == true else { return nil }
+    return "\(host.name): \(host.spec.address) is leased by DHCP; reserve it there, "
+      + (site.spec.automation.followAddresses
+        ? "as following a new address restarts the node"
+        : "or let the site follow it: easel site set --follow-addresses on")
   }
 
   /// What new boxes lack of Trusted Boot, and which boxes have fallen back from the image before.

@@ -95,3 +95,6 @@ int csys_user_name(uint32_t uid, char *_Nonnull name, size_t size);
 int csys_user_in_group(uint32_t uid, const char *_Nonnull group);
 /// The user (and process) on the other end of a Unix socket, as the kernel recorded it at connect.
 int csys_peer(int fd, uint32_t *_Nonnull uid, int *_Nonnull pid);
+
+/// Writes the IPv4 addresses of this machine that have a limited lifetime, in network order, and returns their number.
+int csys_leased_addresses(uint32_t *_Nonnull addresses, int capacity);

@@ -43,6 +43,8 @@ package struct HostInventory: Sendable {
     reply.appliance = Files.text("/run/easel-box/status")
     let survey = SystemSurvey()
     (reply.packageManager, reply.securityModule) = (survey.packageManager, survey.securityModule)
+    if RebootMarker.paths.contains(where: { Files.status($0) != nil }) { reply.rebootRequired = true }
+    if case let leased = NetworkInterfaces.leasedAddresses(), !leased.isEmpty { reply.leasedAddresses = leased }
     // A member has passed the checks, and is polled often.
     if reply.member == nil { reply.missing = survey.missing(kernel: names.release) }
     return reply

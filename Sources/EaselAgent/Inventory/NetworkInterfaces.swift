@@ -13,6 +13,12 @@ enum NetworkInterfaces {
     }
   }
 
+  static func leasedAddresses() -> [String] {
+    var addresses = [UInt32](repeating: 0, count: 64)
+    let count = Int(csys_leased_addresses(&addresses, 64))
+    return addresses.prefix(count).compactMap { withUnsafeBytes(of: $0) { text(Array($0), AF_INET) } }
+  }
+
   /// getifaddrs asks the kernel by netlink and needs no resolver, so it is safe in a static executable.
   private static func addresses() -> [String: [String]] {
     var first: UnsafeMutablePointer<ifaddrs>?

@@ -68,6 +68,10 @@ struct Attention: Sendable, Hashable {
       found += self.host(host)
     }
     for host in site.hosts {
+      if host.status.inventory?.rebootRequired == true, host.status.absence == nil {
+        found.append(
+          Attention(urgency: .notice, subject: host.name, text: tr("reboot required"), place: .host(host.name)))
+      }
       found += (host.appliance?.problems ?? []).map {
         Attention(urgency: .warning, subject: host.name, text: $0, place: .host(host.name))
       }

@@ -136,6 +136,7 @@ extension Host {
     }
     if spec.maintenance { return (isCordoned ? tr("Maintenance, cordoned") : tr("Maintenance"), .info) }
     switch status.phase {
+    case .ready where !isCordoned && status.inventory?.rebootRequired == true: return (tr("Reboot required"), .info)
     case .ready: return isCordoned ? (tr("Ready, cordoned"), .info) : (tr("Ready"), .ok)
     case .notReady: return (tr("Not ready"), .warning)
     case .unknown: return (tr("Unknown"), .muted)

@@ -32,6 +32,8 @@ package struct HostFacts: Sendable, Hashable {
     (inventory.packageManager, inventory.securityModule) = (
       reply.packageManager.map(word), reply.securityModule.map(word)
     )
+    inventory.rebootRequired = reply.rebootRequired
+    inventory.leasedAddresses = reply.leasedAddresses?.prefix(UntrustedHostText.most).map(word)
     inventory.appliance = reply.appliance.flatMap(ApplianceStatus.init(lines:))
     bootID = word(reply.bootID)
     ownerCluster = reply.member.map { UID(word($0.cluster)) }

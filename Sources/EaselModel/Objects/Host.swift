@@ -241,6 +241,7 @@ extension Host {
       words.append(absence.reason == "Rebooting" ? "rebooting" : absence.isOff ? "shut down" : "shutting down")
     }
     if spec.maintenance { words.append("maintenance") }
+    if status.inventory?.rebootRequired == true { words.append("reboot required") }
     return words.joined(separator: ", ")
   }
 

@@ -74,6 +74,8 @@ enum HostPages {
       tr("Swap"), inventory.swapBytes == 0 ? tr("off") : Words.bytes(inventory.swapBytes),
       inventory.swapBytes == 0 ? .plain : .warning)
     page.fact("cgroups", inventory.cgroupMode)
+    if inventory.rebootRequired == true { page.fact(tr("Updates"), tr("reboot required")) }
+    if let leased = inventory.leasedAddresses { page.fact(tr("Leased by DHCP"), leased.joined(separator: ", ")) }
     if let module = inventory.securityModule { page.fact(tr("Security module"), module) }
     if case let names = HostNeeds(inventory).names, !names.isEmpty {
       page.fact(tr("Missing"), names.joined(separator: ", "), .warning)
