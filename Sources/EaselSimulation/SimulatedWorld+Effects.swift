@@ -82,6 +82,7 @@ extension SimulatedWorld {
       reset(task, host)
     case .reboot, .powerOff:
       if task.bootID == host.bootID, let failure = quorumIsLost(without: host) { return .failure(failure) }
+    case .patchHost: outcome.facts = TaskValue(PatchResult(rebootRequired: true))
     case .stageImage: if let failure = stageImage(task, on: host) { return .failure(failure) }
     case .bootImage: if let failure = bootImage(task, on: host) { return .failure(failure) }
     case .backup:

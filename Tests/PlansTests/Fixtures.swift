@@ -68,6 +68,7 @@ func input(for verb: TaskVerb, role: Machine.Role = .controlPlane, about subject
   case .publish: PublishInput(definition: "{\"a\":1}")
   case .upgradeComponents: ComponentsInput(fromVersion: nil, isFirst: role == .controlPlane)
   case .upgradeKubelet: KubeletInput(fromVersion: nil)
+  case .patchHost: PatchInput(command: "apt-get -y upgrade")
   case .reboot, .powerOff: PowerInput(bootID: "6ba7b810-9dad-11d1-80b4-00c04fd430c8")
   case .stageImage: StageImageInput(image: OSImage.demos[1].reference)
   case .bootImage: BootImageInput(image: OSImage.demos[1].reference, trial: "trial-1", bootID: "boot-1")

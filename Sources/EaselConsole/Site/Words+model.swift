@@ -38,7 +38,7 @@ extension Words {
     "factory-reset-host": tr("factory reset host"), "factory-reset": tr("factory reset"),
     "adopt-cluster": tr("adopt cluster"), "adopt-host": tr("adopt host"), "upgrade-host": tr("upgrade host"),
     "change-profile": tr("change profile"), "upgrade-agent": tr("upgrade agent"), "upgrade-tools": tr("upgrade tools"),
-    "upgrade-providers": tr("upgrade providers"),
+    "upgrade-providers": tr("upgrade providers"), "patch-cluster": tr("patch cluster"),
     "install-packages": tr("install packages"),
     "restore-cluster": tr("restore cluster"),
     "recover-cluster": tr("recover cluster"), "repair-cluster": tr("repair cluster"),

@@ -3,7 +3,7 @@ package import EaselModel
 extension Operation.Verb {
   /// Whether it can wait for a window or an approval. For `changeCluster` that also depends on what changes.
   package var isSchedulable: Bool {
-    [.upgradeCluster, .upgradeTools, .changeProfile, .changeCluster, .renewCertificates].contains(self)
+    [.upgradeCluster, .upgradeTools, .changeProfile, .changeCluster, .renewCertificates, .patchCluster].contains(self)
   }
 }
 
@@ -32,7 +32,9 @@ extension IntentRules {
       guard let start = maintenance.nextStart(from: now, lasting: 60) else {
         throw EaselError(
           .refused, .noWindow, "cluster \(cluster.name) has no maintenance window",
-          advice: "set one: \(easel: "set cluster \(cluster.name) --window 'Sat 02:00-05:00' --time-zone ZONE")")
+          advice:
+            "set one such as 'Sat 02:00-05:00': \(easel: "set cluster \(cluster.name) --window WINDOW --time-zone ZONE")"
+        )
       }
       when = start == now ? "in the window that is open now" : "in the window from \(maintenance.localText(of: start))"
     }
@@ -81,7 +83,8 @@ extension IntentRules {
 
   /// The cluster of an intent that changes neither its spec nor its members.
   private func maintainedCluster(by intent: Intent) -> Cluster? {
-    switch intent {
+    // The automation gives its operation up when that is held in turn.
+    switch actor == .automation ? intent.unscheduled : intent {
     case .run(let verb, let name, _, _)
     where [.repairCluster, .renewCertificates, .backupCluster, .checkCluster, .acceptChanges].contains(verb):
       site.clusters.first(named: name)

@@ -75,6 +75,7 @@ struct RollingGates {
       return false
     }
     return state.site.spec.automation.healthGate || operation.spec.schedule != nil
+      || operation.spec.verb == .patchCluster
   }
 
   /// When the previous node was done; nil before the first.

@@ -7,7 +7,7 @@ extension Workflow {
     .changeCluster,
     .upgradeCluster,
     .changeProfile,
-    .upgradeAgent, .upgradeTools,
+    .upgradeAgent, .upgradeTools, .patchCluster,
     .renewCertificates,
     .backupCluster,
     .restoreCluster,

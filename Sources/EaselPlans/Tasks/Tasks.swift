@@ -41,6 +41,7 @@ extension TaskType {
     TaskDefinition.reset.type,
     TaskDefinition.readCredentials.type,
     TaskDefinition.reboot.type,
+    TaskDefinition.patchHost.type,
     TaskDefinition.stageImage.type,
     TaskDefinition.bootImage.type,
     TaskDefinition.factoryReset.type,
