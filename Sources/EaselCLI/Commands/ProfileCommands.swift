@@ -222,14 +222,18 @@ let rolloutCommand = CommandDefinition(
       name: "profile", aliases: ["profiles"],
       summary: "Bring a version of a profile to the clusters that use it, one after another",
       discussion:
-        "Each cluster gets an operation, which starts when the add-ons of the cluster before it are healthy. If one stops, the rest\n"
-        + "wait: retry it to continue, or abort it to end the rollout.",
+        "Each cluster gets an operation, which starts when the add-ons of the clusters before it are healthy. If more than\n"
+        + "--max-failures stop, the rest wait: retry them to continue, or abort them to end the rollout. A cluster that cannot be reached\n"
+        + "is deferred until it is back.",
       arguments: [
         ArgumentDefinition(
           name: "NAME[@VERSION]", help: "The profile; without a version its newest one", completes: .profiles)
       ],
       options: [
-        .value("first", "CLUSTER", "The cluster to start with (default: the first by name)", completes: .clusters)
+        .value("first", "CLUSTER", "The cluster to start with (default: the first by name)", completes: .clusters),
+        .value(
+          "wave", "KEY=VALUE", "Clusters with this label change together; those in no wave come last", repeats: true),
+        .value("max-failures", "N", "How many clusters may fail before the rest wait (default 0)"), scheduleOption,
       ] + changeOptions,
       formats: OutputFormat.all
     ) { invocation in
@@ -239,7 +243,9 @@ let rolloutCommand = CommandDefinition(
       if let first, !first.spec.profiles.contains(where: { $0.name == wanted.name }) {
         throw invocation.usage("cluster \(first.name) does not use \(wanted.name)")
       }
-      let intents = snapshot.rollout(of: wanted, first: first?.name)
+      let intents = try snapshot.rollout(
+        of: wanted, first: first?.name, waves: invocation.all("wave"),
+        maxFailures: invocation.integer("max-failures") ?? 0)
       guard !intents.isEmpty else {
         return Terminal.err("no cluster has another version of \(wanted.name) than \(wanted.version)")
       }

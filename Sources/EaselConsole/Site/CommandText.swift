@@ -72,7 +72,10 @@ enum CommandText {
       case .cordon, .uncordon, .drain: "easel \(action.rawValue) \(machines(names, site))"
       }
     case .importProfile: "easel apply -f DIR"
-    case .rollOut(let profile, let cluster, _): "easel rollout profile \(profile.text) --first \(cluster)"
+    case .rollOut(let profile, let cluster, _, let wave):
+      "easel rollout profile \(profile.text)"
+        + (wave?.labels?.map { " --wave \($0.shellWord)" }.joined() ?? " --first \(cluster)")
+        + (wave.flatMap { $0.maxFailures > 0 ? " --max-failures \($0.maxFailures)" : nil } ?? "")
     case .deleteProfile(let name): "easel delete profile \(name)"
     case .addAccount(let name, let spec): "easel account add \(name) --environment \(spec.environment)"
     case .removeAccount(let name): "easel account remove \(name)"

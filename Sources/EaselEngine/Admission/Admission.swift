@@ -88,8 +88,8 @@ package enum Admission {
     case .host(let action, let names): return try rules.hosts(names, action, operationUID: newUID())
     case .importProfile(let name, let spec): return try rules.importProfile(name, spec, uid: newUID())
     case .deleteProfile(let name): return try rules.deleteProfile(name)
-    case .rollOut(let profile, let cluster, let after):
-      return try rules.rollOut(profile, to: cluster, after: after, operationUID: newUID())
+    case .rollOut(let profile, let cluster, let after, let wave):
+      return try rules.rollOut(profile, to: cluster, after: after, wave: wave, operationUID: newUID())
     case .addAccount(let name, let spec): return try rules.addAccount(name, spec, uid: newUID())
     case .removeAccount(let name): return try rules.removeAccount(name)
     case .addManagement(let name, let spec): return try rules.addManagement(name, spec, uid: newUID())

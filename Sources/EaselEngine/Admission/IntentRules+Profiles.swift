@@ -59,7 +59,9 @@ extension IntentRules {
       .sorted()
   }
 
-  func rollOut(_ profile: Cluster.ProfileReference, to name: String, after: String?, operationUID: UID) throws
+  func rollOut(
+    _ profile: Cluster.ProfileReference, to name: String, after: String?, wave: RolloutWave?, operationUID: UID
+  ) throws
     -> Admitted
   {
     let cluster = try cluster(name)
@@ -73,13 +75,24 @@ extension IntentRules {
     {
       throw error.wrapped("cluster \(name)")
     }
-    guard let after = try after.map(self.cluster) else { return admitted }
+    guard wave.map({ (0...1_000_000).contains($0.index) && $0.maxFailures >= 0 }) ?? true else {
+      throw EaselError(.usage, .invalidRollout, "a wave and a number of failures cannot be negative")
+    }
+    let after = try after.map(self.cluster)?.name
     admitted.writes = admitted.writes.map { record in
+      if var cluster = record.as(Cluster.self) {
+        cluster.status.rollout = wave
+        return Record(cluster)
+      }
       guard var operation = record.as(Operation.self) else { return record }
-      operation.spec.follows = after.name
+      (operation.spec.follows, operation.spec.isInWave) = (after, wave == nil ? nil : true)
       return Record(operation)
     }
-    admitted.submission.message += ", after \(after.name)"
+    if let wave, wave.labels != nil {
+      admitted.submission.message += ", in wave \(wave.index + 1)"
+    } else if let after {
+      admitted.submission.message += ", after \(after)"
+    }
     return admitted
   }
 

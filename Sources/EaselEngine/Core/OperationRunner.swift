@@ -19,7 +19,9 @@ struct OperationRunner {
       done = runAbort()
     } else if var workflow = workflow(of: operation) {
       if operation.spec.schedule != nil { workflow = workflow.scheduled(on: state.cluster) }
-      if operation.spec.follows != nil { workflow.steps.insert(.waitForPredecessor, at: 0) }
+      if operation.spec.isInWave == true || operation.spec.follows != nil {
+        workflow.steps.insert(operation.spec.isInWave == true ? .waitForWave : .waitForPredecessor, at: 0)
+      }
       done = WorkflowRunner(state: state, workflow: workflow).run()
     } else {
       // A newer build has started it, and continues it from here.

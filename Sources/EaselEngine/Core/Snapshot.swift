@@ -9,6 +9,8 @@ package struct Snapshot: Sendable {
   package var profile: Profile?
   /// In a rollout: the cluster before this one, with its operations that have not ended.
   package var predecessor: (cluster: Cluster, operations: [Operation])?
+  /// The rollout that the cluster is part of.
+  var rollout: RolloutProgress?
   /// The one in which the cluster's machines are; nil in agent mode.
   package var account: Account?
   /// All that the site has.

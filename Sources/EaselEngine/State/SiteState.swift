@@ -27,6 +27,7 @@ package struct SiteState: Sendable {
   private var blocked: Set<UID> = []
   /// The clusters that wait for a cluster in a rollout.
   private var followersByName: [String: Set<UID>] = [:]
+  private var rollouts: [Cluster.ProfileReference: RolloutProgress] = [:]
 
   package init() {}
 
@@ -38,6 +39,8 @@ package struct SiteState: Sendable {
       try reader.each(kind) { _ = apply($0) }
     }
     for observation in try reader.observations(since: 0) { _ = apply(observation) }
+    // Their profiles were read after them.
+    for cluster in clusters { _ = updateRollouts(of: cluster.uid) }
   }
 
   package var site: Site? { objects[Site.self].first }
@@ -96,7 +99,10 @@ package struct SiteState: Sendable {
   package mutating func apply(_ record: Record) -> Set<Scope> {
     switch record.object {
     case let object as Host: return apply(object)
-    case let object as Operation: return apply(object)
+    case let object as Operation: return apply(object).union(updateRollouts(of: object.spec.target.uid))
+    case let object as Cluster:
+      guard objects.putNewer(record) else { return [] }
+      return updateRollouts(of: object.uid).union(followers(of: object.name)).union([.cluster(object.uid)])
     case let object as DurableTask: return apply(object)
     default:
       guard objects.putNewer(record) else { return [] }
@@ -105,7 +111,7 @@ package struct SiteState: Sendable {
       } else if let account = record.as(Account.self) {
         return Set(clusters.lazy.filter { $0.spec.infrastructure?.account == account.name }.map { .cluster($0.uid) })
       }
-      return followers(of: record.kind == .cluster ? record.name : nil).union(record.scope.map { [.cluster($0)] } ?? [])
+      return record.scope.map { [.cluster($0)] } ?? []
     }
   }
 
@@ -167,6 +173,7 @@ package struct SiteState: Sendable {
       machinesByCluster[uid] = nil
       claimsByCluster[uid] = nil
       blocked.remove(uid)
+      return updateRollouts(of: uid)
     case let machine as Machine: machinesByCluster[machine.spec.cluster.uid]?.remove(uid)
     case is Host: freeHosts.remove(uid)
     case let task as DurableTask: if let owner = task.owner { tasksByOwner[owner]?.remove(uid) }
@@ -203,6 +210,18 @@ package struct SiteState: Sendable {
 
   private func followers(of cluster: String?) -> Set<Scope> {
     cluster.flatMap { followersByName[$0] }.map { Set($0.map(Scope.cluster)) } ?? []
+  }
+
+  private mutating func updateRollouts(of uid: UID) -> Set<Scope> {
+    var member: RolloutProgress.Member?
+    if let cluster = clusters[uid], let wave = cluster.status.rollout {
+      let operation = operationsByTarget[uid]?.compactMap { operations[$0] }.first { $0.spec.isInWave == true }
+      member = RolloutProgress.Member(cluster, wave: wave, operation: operation, profiles: profiles)
+      if rollouts[wave.profile] == nil { rollouts[wave.profile] = RolloutProgress() }
+    }
+    return Set(
+      Array(rollouts.keys).flatMap { rollouts[$0]?.update(uid, to: $0 == member?.wave.profile ? member : nil) ?? [] }
+        .map(Scope.cluster))
   }
 
   private func scopes(ofHost uid: UID) -> Set<Scope> {
@@ -252,6 +271,7 @@ package struct SiteState: Sendable {
   private func snapshot(of cluster: Cluster, site: Site, epoch: Int64) -> Snapshot {
     var snapshot = Snapshot(site: site, cluster: cluster, epoch: epoch)
     snapshot.profiles = profiles
+    snapshot.rollout = cluster.status.rollout.flatMap { rollouts[$0.profile] }
     snapshot.profile = profiles.composed(for: cluster.spec)
     snapshot.account = cluster.spec.infrastructure.flatMap { objects[Account.self].first(named: $0.account) }
     if let seen = observations[cluster.uid] { snapshot.observations[cluster.uid] = seen }

@@ -1,7 +1,30 @@
 internal import EaselModel
 
 extension WorkflowStep {
-  /// In a rollout, a cluster starts when the one before it is healthy with the new version. It waits while that one is stopped, and
+  static let waitForWave = WorkflowStep(
+    "wait-for-rollout", "Wait for its turn", items: { Item.cluster($0) },
+    [
+      Stage(
+        name: Operation.Gate.rollout.rawValue, title: "waiting for its turn",
+        isDone: { state, _ in state.cluster?.status.rollout?.hasStarted == true },
+        act: { state, _ in
+          switch state.cluster?.status.rollout.flatMap({ state.before.rollout?.verdict(for: $0) }) ?? .start {
+          case .wait(let why): return .blocked(Block("Rollout", why))
+          case .abort(let why): return state.leaveRollout(why)
+          case .start:
+            guard state.observation(after: state.operation?.spec.requestedAt ?? .zero) != nil else {
+              return .blocked(.waiting("checking the cluster"))
+            }
+            guard state.cluster?.isReachable == true else {
+              return .blocked(Block("Deferred", "deferred until the cluster can be reached"))
+            }
+            state.updateCluster { $0.status.rollout?.hasStarted = true }
+            return .done
+          }
+        })
+    ])
+
+  /// In a rollout of an earlier release, a cluster starts when the one before it is healthy with the new version. It waits while that one is stopped, and
   /// aborts if that one was aborted, which in turn aborts the next.
   static let waitForPredecessor = WorkflowStep(
     "wait-for-rollout", "Wait for the previous cluster", items: { Item.cluster($0) },
@@ -18,14 +41,18 @@ extension WorkflowStep {
           if let addOns = state.predecessorAddOns, !addOns.contains(where: { $0.status.phase == .failed }) {
             return .blocked(Block("Rollout", "waits until the add-ons of \(name) are healthy"))
           }
-          state.operation?.spec.controls.append(.abort(at: state.now))
-          state.lookAgain(at: state.now)
-          return .blocked(Block("Rollout", "the rollout has failed at \(name)"))
+          return state.leaveRollout("the rollout has failed at \(name)")
         })
     ])
 }
 
 extension DecisionState {
+  fileprivate func leaveRollout(_ why: String) -> Act {
+    operation?.spec.controls.append(.abort(at: now))
+    lookAgain(at: now)
+    return .blocked(Block("Rollout", why))
+  }
+
   fileprivate var predecessorOperation: Operation? {
     before.predecessor?.operations.first { $0.spec.requestedAt <= operation?.spec.requestedAt ?? .zero }
   }

@@ -42,8 +42,9 @@ package enum Intent: Codable, Sendable, Hashable {
   case importProfile(name: String, spec: Profile.Spec)
   /// Deletes a version that no cluster uses: `NAME@VERSION`.
   case deleteProfile(name: String)
-  /// Changes a cluster to another version of one of its profiles, once the cluster `after` is healthy with that version.
-  case rollOut(Cluster.ProfileReference, cluster: String, after: String?)
+  /// Changes a cluster to another version of one of its profiles, once the earlier waves are healthy with that version.
+  /// Earlier releases send no wave, and wait only for the cluster `after`.
+  case rollOut(Cluster.ProfileReference, cluster: String, after: String?, wave: RolloutWave? = nil)
   case addAccount(name: String, spec: Account.Spec)
   /// Removes an account that no cluster uses.
   case removeAccount(name: String)
@@ -130,15 +131,4 @@ package struct Submission: Codable, Sendable, Hashable {
   package var message: String
 
   package init(operation: ObjectReference?, message: String) { (self.operation, self.message) = (operation, message) }
-}
-
-extension SiteSnapshot {
-  /// The intents that bring every cluster with another version of a profile to this one, one after another by name.
-  ///
-  /// - Parameter first: the cluster to start with.
-  package func rollout(of profile: Cluster.ProfileReference, first: String? = nil) -> [Intent] {
-    let names = clusters.filter { $0.spec.profiles.contains { $0.name == profile.name && $0 != profile } }.map(\.name)
-    let ordered = names.filter { $0 == first } + names.filter { $0 != first }
-    return ordered.enumerated().map { .rollOut(profile, cluster: $1, after: $0 == 0 ? nil : ordered[$0 - 1]) }
-  }
 }

@@ -265,6 +265,8 @@ package struct Cluster: Resource {
     package var agent: Agent?
     /// Nil for a cluster that Easel has created.
     package var adopted: Adopted?
+    /// Its place in the last rollout that included it.
+    package var rollout: RolloutWave?
 
     package init() { self.init(phase: .pending) }
 

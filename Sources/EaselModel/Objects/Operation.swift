@@ -64,6 +64,8 @@ package struct Operation: Resource {
     package var repair: Repair?
     /// In a rollout: the cluster that must be healthy with the new version first.
     package var follows: String?
+    /// True if it waits for its wave instead, which is in the cluster's status.
+    package var isInWave: Bool?
     /// When it may disrupt nodes; nil for at once.
     package var schedule: Schedule?
     /// Who has let it continue regardless of its schedule.
@@ -74,7 +76,7 @@ package struct Operation: Resource {
     private enum CodingKeys: String, CodingKey {
       case verb, target, subject, subjects, targetGeneration, actor, requestedAt
       case boxedBefore = "before"
-      case controls, fetches, deletesData, arguments, repair, follows, schedule, approvedBy, interrupts
+      case controls, fetches, deletesData, arguments, repair, follows, isInWave, schedule, approvedBy, interrupts
     }
 
     package init(

@@ -49,7 +49,7 @@ extension CheckOnServer: HandledRequest {
 extension Intent {
   fileprivate var definedCluster: String? {
     switch self {
-    case .createCluster(let name, _, _), .changeCluster(let name, _, _, _), .rollOut(_, let name, _): name
+    case .createCluster(let name, _, _), .changeCluster(let name, _, _, _), .rollOut(_, let name, _, _): name
     default: nil
     }
   }

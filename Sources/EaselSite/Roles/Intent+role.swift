@@ -11,7 +11,7 @@ extension Intent {
     case .changeCluster(let name, let spec, _, let deleteData):
       guard let old = site.clusters.first(named: name)?.spec else { return .operator }
       return deleteData.isEmpty && spec.onlyScalesOrUpgrades(old, in: site, stored: stored) ? .operator : .administrator
-    case .rollOut(let profile, let cluster, _):
+    case .rollOut(let profile, let cluster, _, _):
       let isUsed = site.clusters.first(named: cluster)?.spec.profiles.contains { $0.name == profile.name } ?? true
       return isUsed ? .operator : .administrator
     case .scheduled: return unscheduled.role(in: site, stored: stored)

@@ -10,7 +10,7 @@ struct RolloutScreen: FormScreen {
   var tab: RootTab { .profiles }
   var steps: FormSteps { .only(tr("plan")) }
   var plainIntro: String? {
-    tr("Each cluster starts when the add-ons of the one before it are healthy. A failure stops the rest.")
+    tr("Each cluster starts when the add-ons of those before it are healthy. One that cannot be reached is deferred.")
   }
 
   /// Nil if no cluster has another version.
@@ -25,7 +25,12 @@ struct RolloutScreen: FormScreen {
     form = Form([
       Field(
         "first", tr("Start with"), .choice(Choice(options, chosen: [first.id])),
-        help: tr("Choose the cluster where a failure matters least. The others follow by name."))
+        help: tr("Choose the cluster where a failure matters least. The others follow by name.")),
+      Field(
+        "waves", tr("Or in waves"), .text(TextField(limit: 4096)),
+        help: tr("Labels such as ring=canary, separated by blanks. Clusters with none of them come last.")),
+      Field(
+        "failures", tr("Failures allowed"), .text(TextField("0")), help: tr("If more clusters fail, the rest wait.")),
     ])
   }
 
@@ -33,7 +38,15 @@ struct RolloutScreen: FormScreen {
 
   mutating func perform(_ action: ActionID, _ surroundings: Surroundings) -> [Request] {
     guard action == "form.next", let site = surroundings.site else { return [] }
-    let intents = site.snapshot.rollout(of: profile, first: form.text(of: "first"))
+    guard let failures = UInt16(form.text(of: "failures")) else {
+      return [.say(tr("enter a number of failures"), isProblem: true)]
+    }
+    let waves = CommandCall.split(form.text(of: "waves"))
+    let intents: [Intent]
+    do {
+      intents = try site.snapshot.rollout(
+        of: profile, first: waves.isEmpty ? form.text(of: "first") : nil, waves: waves, maxFailures: Int(failures))
+    } catch { return [.say(EaselError(wrapping: error).message, isProblem: true)] }
     guard !intents.isEmpty else {
       return [.back, .say(tr("no cluster has another version of \(profile.name)"), isProblem: false)]
     }
