@@ -1,10 +1,11 @@
 import EaselModel
 
 let setCommand = CommandDefinition(
-  name: "set", summary: "Set a cluster's maintenance windows and patch command",
+  name: "set", summary: "Set a cluster's maintenance windows, patch command and labels",
   subcommands: [
     CommandDefinition(
-      name: "cluster", aliases: ["clusters", "cl"], summary: "Set a cluster's maintenance windows and patch command",
+      name: "cluster", aliases: ["clusters", "cl"],
+      summary: "Set a cluster's maintenance windows, patch command and labels",
       discussion: "The change applies at once and touches no host. The value none removes a setting.",
       arguments: [ArgumentDefinition(name: "NAME", help: "The cluster's name", completes: .clusters)],
       options: [
@@ -13,12 +14,15 @@ let setCommand = CommandDefinition(
         ),
         .value("time-zone", "ZONE", "The time zone of the windows, such as Europe/Berlin (default UTC)"),
         .value("patch-command", "COMMAND", "What easel patch cluster runs as root on each host"),
+        .value(
+          "label", "KEY=VALUE", "A label, for the waves of a rollout; those given replace all others", short: "l",
+          repeats: true),
       ], formats: OutputFormat.structures, run: setCluster)
   ])
 
 private func setCluster(_ invocation: Invocation) throws {
   guard invocation.command.options.contains(where: { invocation.has($0.name) }) else {
-    throw invocation.usage("\(invocation.path) needs --window, --time-zone or --patch-command")
+    throw invocation.usage("\(invocation.path) needs --window, --time-zone, --patch-command or --label")
   }
   let cluster = try invocation.named(Cluster.self)
   var spec = cluster.spec
@@ -30,7 +34,13 @@ private func setCluster(_ invocation: Invocation) throws {
     spec.maintenance.patchCommand = command == "none" ? nil : command
   }
   // An unchanged spec would complete an aborted upgrade.
-  guard spec != cluster.spec else { return invocation.say("cluster \(cluster.name) is unchanged") }
-  try invocation.perform(
-    .changeCluster(name: cluster.name, spec: spec, expecting: cluster.metadata.generation), asks: false)
+  var intents: [Intent] =
+    spec == cluster.spec ? [] : [.changeCluster(name: cluster.name, spec: spec, expecting: cluster.metadata.generation)]
+  if invocation.has("label") {
+    intents.append(
+      .setLabels(
+        cluster: cluster.name, labels: invocation.all("label") == ["none"] ? [:] : try pairs(invocation, "label")))
+  }
+  guard !intents.isEmpty else { return invocation.say("cluster \(cluster.name) is unchanged") }
+  try invocation.perform(intents, asks: false)
 }

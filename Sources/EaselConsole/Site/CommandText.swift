@@ -33,6 +33,10 @@ enum CommandText {
         apply(Metadata(name: name, uid: "", createdAt: .zero), spec, definition)
       }
     case .removeMachine(_, let machine): "easel remove machine \(machine)"
+    case .setLabels(let name, let labels):
+      "easel set cluster \(name)"
+        + (labels.isEmpty ? ["none"] : labels.map { "\($0)=\($1)" }.sorted()).map { " --label \($0.shellWord)" }
+        .joined()
     case .deleteCluster(let name): "easel delete cluster \(name)"
     case .run(let verb, let cluster, let machine, let arguments): run(verb, on: machine ?? cluster, arguments)
     case .addHost(let name, let spec, _) where spec.tunnel != nil:

@@ -52,7 +52,7 @@ struct Premise: Sendable {
     case .retry(let name, _, _), .skip(let name, _, _), .abort(let name), .approve(let name):
       operation = site.operation(name)
     case .adoptCluster, .adoptObjects, .adoptHost, .setContent, .setDownloads, .setHistory, .setBackupInterval,
-      .configureSite, .scheduled,
+      .configureSite, .setLabels, .scheduled,
       .importProfile,
       .deleteProfile, .addAccount, .removeAccount, .addManagement, .removeManagement, .setKubeconfig:
       break

@@ -37,6 +37,8 @@ struct Shortcut: Sendable {
       "cluster.bundle", nil, tr("Save a support bundle"), on: "overview clusters cluster diagnosis", as: .viewer,
       "diagnose cluster/{name} --bundle {path}", path: .newFile("{name}-support-{date}.tar.gz")),
     Shortcut(
+      "cluster.label", nil, tr("Replace its labels"), on: "clusters cluster", "set cluster {name} --label LABELS"),
+    Shortcut(
       "cluster.forget", nil, tr("Forget it, and change nothing on its hosts"), on: "clusters cluster",
       "forget cluster {name}"),
     Shortcut(

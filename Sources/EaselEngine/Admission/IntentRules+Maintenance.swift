@@ -1,6 +1,6 @@
 internal import EaselModel
 
-/// Changes of `spec.maintenance`.
+/// Changes of a cluster that need no operation: `spec.maintenance` and the labels.
 extension IntentRules {
   func checkMaintenance(of spec: Cluster.Spec) throws {
     guard TimeZoneRules.named(spec.maintenance.zoneName) != nil else {
@@ -39,6 +39,16 @@ extension IntentRules {
       operation.spec.before?.maintenance = spec.maintenance
       admitted.writes.append(Record(operation))
     }
+    return admitted
+  }
+
+  func setLabels(of name: String, _ labels: [String: String]) throws -> Admitted {
+    var cluster = try cluster(name)
+    try throwAll(LabelValidation.check(labels))
+    cluster.metadata.labels = labels
+    let text = labels.isEmpty ? "none" : labels.map { "\($0)=\($1)" }.sorted().joined(separator: ", ")
+    var admitted = nothing(ObjectReference(cluster), "label", "the labels of cluster \(name) are: \(text)")
+    admitted.writes = [Record(cluster)]
     return admitted
   }
 }

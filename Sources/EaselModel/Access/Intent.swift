@@ -7,6 +7,8 @@ package enum Intent: Codable, Sendable, Hashable {
   case changeCluster(name: String, spec: Cluster.Spec, expecting: Int64?, deleteData: [String] = [])
   case removeMachine(cluster: String, machine: String)
   case deleteCluster(name: String)
+  /// Replaces a cluster's labels.
+  case setLabels(cluster: String, labels: [String: String])
   /// Runs a workflow that declares a command, on a cluster or one of its machines. `arguments` are the command's, by name.
   case run(Operation.Verb, cluster: String, machine: String? = nil, arguments: [String: String] = [:])
   case addHost(name: String, spec: Host.Spec, labels: [String: String])

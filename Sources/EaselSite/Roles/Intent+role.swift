@@ -26,7 +26,8 @@ extension Intent {
       }
     case .createCluster, .deleteCluster, .addHost, .removeHost, .adoptCluster, .adoptObjects, .adoptHost,
       .forgetCluster, .setSiteKey,
-      .setContent, .setDownloads, .setHistory, .setBackupInterval, .configureSite, .setHostKey, .changeAddresses,
+      .setContent, .setDownloads, .setHistory, .setBackupInterval, .configureSite, .setLabels, .setHostKey,
+      .changeAddresses,
       .importProfile,
       .deleteProfile,
       .addAccount, .removeAccount, .addManagement, .removeManagement, .setKubeconfig:
