@@ -12,6 +12,8 @@ extension IntentRules {
     new.spec = old.stored(given)
     try validate(new.spec, receivers: given.receivers)
     if new.spec != old.spec { new.metadata.generation += 1 }
+    // A person vouches for the clock.
+    new.status.activeAt = now
     var changes = SiteSetting.options(from: old.spec, to: new.spec)
     func note<Value: Equatable>(_ name: String, _ field: KeyPath<Site.Spec, Value>) {
       if new.spec[keyPath: field] != old.spec[keyPath: field] { changes.append("\(name) \(new.spec[keyPath: field])") }
@@ -56,7 +58,7 @@ extension IntentRules {
       "create one with: \(easel: "site set --backup-key new")")
     require(
       spec.metricsFile.map { $0.hasPrefix("/") && $0.hasSuffix(".prom") } ?? true, "metricsFile",
-      "the metrics file needs an absolute path that ends in .prom, as node-exporter reads no others")
+      "the metrics file needs an absolute path that ends with .prom, as node-exporter reads no others")
     for receiver in receivers where receiver.isMasked {
       require(
         old.receivers.contains(receiver), "notify", "this site does not know the hidden part of \(receiver)",

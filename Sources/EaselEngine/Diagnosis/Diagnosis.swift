@@ -116,7 +116,7 @@ package struct Diagnosis: Encodable, Sendable {
   package static func hasProblem(_ host: Host) -> Bool { HostDiagnosis.hasProblem(host) }
 
   /// Admission is asked, so that the commands work in this very situation. In order of preference, and never empty.
-  private static func remedies(for finding: Finding, in site: SiteSnapshot, during open: Operation?) -> [Remedy] {
+  static func remedies(for finding: Finding, in site: SiteSnapshot, during open: Operation?) -> [Remedy] {
     func isAdmitted(_ intent: Intent, _ site: SiteSnapshot) -> Bool {
       (try? Admission.admit(intent, as: Actor(name: ""), in: site, now: site.now, newUID: { "diagnosis" })) != nil
     }

@@ -53,6 +53,10 @@ package struct Finding: Sendable {
     case providerDown = "ProviderDown"
     case agentDown = "AgentDown"
     case credentialsRefused = "CredentialsRefused"
+    case certificatesExpiring = "CertificatesExpiring"
+    case backupNotCopied = "BackupNotCopied"
+    case deliveryFailed = "DeliveryFailed"
+    case siteRestored = "SiteRestored"
     /// A condition of the cluster that no other cause explains.
     case condition = "Condition"
   }

@@ -57,10 +57,34 @@ package struct Site: Resource {
     package init(seed: UInt64 = 1, faultRate: Double = 0) { (self.seed, self.faultRate) = (seed, faultRate) }
   }
 
+  /// The copies at one backup target.
+  package struct Copy: Codable, Sendable, Hashable {
+    /// Of the last copy that was read back intact: its time, its file, and the version of the store that it includes.
+    package var copiedAt: Timestamp?
+    package var file: String?
+    package var storeVersion: Int64?
+    /// For a folder: whether it was on the file system of the state directory.
+    package var isOnSiteDisk: Bool?
+    /// Of the last attempt: its end, the site's generation, and why it failed.
+    package var attemptedAt = Timestamp.zero
+    package var generation: Int64 = 0
+    package var error: String?
+
+    package init() {}
+  }
+
   package struct Status: ObjectStatus {
     package var conditions: [Condition]
     /// A simulated site's clock; nil on a real site, whose time is real time.
     package var simulatedNow: Timestamp?
+    /// By target.
+    package var copies: [String: Copy]?
+    /// The last error of each delivery that fails, by what it does: `notify https://example.com`.
+    package var deliveryErrors: [String: String]?
+    /// When the automation has tried something within the last day, by cluster and action.
+    package var attempts: [String: [Timestamp]]?
+    /// A time at which an engine ran, at most a day before its end. It tells a wrong clock.
+    package var activeAt: Timestamp?
 
     package init() { self.init(conditions: []) }
 
