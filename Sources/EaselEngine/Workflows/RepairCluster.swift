@@ -97,7 +97,9 @@ extension DecisionState {
 extension RepairRequest {
   fileprivate mutating func admitFixes() throws {
     let observed = try observation()
-    let findings = Diagnosis.findings(of: cluster, machines: machines, in: rules.site)
+    let findings = Diagnosis.findings(of: cluster, machines: machines, in: rules.site).filter {
+      rules.actor != .automation || rules.site.site.spec.automation.repair.includes($0)
+    }
     for (fix, names) in findings.flatMap(\.fixes) where fix != .rejoinEtcd || observed.hasQuorum == true {
       repair[fix] += names.filter { !repair[fix].contains($0) }
     }

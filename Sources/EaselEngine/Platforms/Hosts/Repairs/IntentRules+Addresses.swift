@@ -26,7 +26,11 @@ extension IntentRules {
     }
     guard let first = hosts.first else { throw EaselError(.usage, .noHost, "no host was given") }
     for host in hosts {
-      if let other = changed.hosts.first(where: { $0.uid != host.uid && $0.spec.address == host.spec.address }) {
+      // A DHCP server gives away the address of a host that is off.
+      let others = changed.hosts.lazy.filter {
+        $0.status.phase != .notReady || $0.status.cluster == host.status.cluster || specs[$0.name] != nil
+      }
+      if let other = others.first(where: { $0.uid != host.uid && $0.spec.address == host.spec.address }) {
         throw EaselError(
           .conflict, .addressTaken, "host \(other.name) already has the address \(host.spec.address)",
           field: "spec.address")
