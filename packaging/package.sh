@@ -20,6 +20,7 @@ files() {
   put 0755 bin/easel-agent "$to/lib/easel/agents/$machine/easel-agent"
   for file in themes/*.theme; do put 0644 "$file" "$to/share/easel/$file"; done
   for file in assets/terminfo/*/*; do put 0644 "$file" "$to/share/easel/${file#assets/}"; done
+  put 0644 assets/easel-rules.yaml "$to/share/easel/easel-rules.yaml"
   mkdir -p "$to"/share/man/man1
   bin/easel manual "$to/share/man/man1"
   gzip -9n "$to"/share/man/man1/*

@@ -16,7 +16,7 @@ let rootCommand: CommandDefinition = CommandDefinition(
   ],
   subcommands: (group(
     "verbs to inspect", statusCommand, getCommand, describeCommand, logsCommand, eventsCommand, auditCommand,
-    planCommand)
+    metricsCommand, planCommand)
     + group(
       "verbs for clusters", createCommand, applyCommand, kubeconfigCommand, scaleCommand, upgradeCommand,
       rolloutCommand, setCommand, diffCommand, deleteCommand)

@@ -41,3 +41,9 @@ package func writeDurably(_ bytes: [UInt8], to path: String, mode: UInt32 = 0o64
   try file.sync()
   guard csys_rename_durably(new, path) == 0 else { throw diskError("replacing", path) }
 }
+
+/// Replaces a file that every user may read, whatever the umask is.
+package func writeForAll(_ text: String, to path: String) throws {
+  try writeDurably(Array(text.utf8), to: path)
+  _ = chmod(path, 0o644)
+}
