@@ -252,6 +252,15 @@ package struct SiteState: Sendable {
 
   // MARK: Snapshots
 
+  /// The whole site as its leading engine has it, without the operations that have ended.
+  func siteSnapshot(version: Int64, epoch: Int64, now: Timestamp) -> SiteSnapshot? {
+    site.map {
+      SiteSnapshot(
+        version: version, site: $0, now: now, objects: objects, lease: Lease(epoch: epoch, holder: "", expiresAt: now),
+        engineRuns: true)
+    }
+  }
+
   /// Everything that a decision about `scope` may look at; nil when it is gone.
   package func snapshot(for scope: Scope, epoch: Int64) -> Snapshot? {
     guard let site else { return nil }

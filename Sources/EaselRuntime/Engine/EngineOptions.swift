@@ -1,3 +1,6 @@
+import EaselEngine
+import EaselModel
+
 /// How an engine process behaves.
 package struct EngineOptions: Sendable {
   /// End when no operation can go on and nobody holds a `ViewerLock` on the site.
@@ -8,6 +11,8 @@ package struct EngineOptions: Sendable {
   package var pace: Double?
   /// Whether simulated tasks say how far they are; nobody looks in a benchmark.
   package var tellsProgress = true
+  /// Makes the executor of the supervisor, for a store and an epoch. Nil runs the engine without one.
+  package var supervisor: (@Sendable (any SiteStore, _ epoch: Int64) -> any SupervisorExecutor)?
 
   package init() {}
 }

@@ -21,6 +21,7 @@ final class EngineRun {
   private let executor: any Executor
   private let directory: StateDirectory
   private let loop: EngineLoop
+  private let supervisor: Supervisor?
   private let startedAt: Timestamp
   private var pruning = HistoryPruning()
 
@@ -42,6 +43,7 @@ final class EngineRun {
       store: store, executor: executor, epoch: epoch,
       delegate: Duties(
         leadership: leadership, store: store, directory: directory, log: log, isVerbose: options.verbose))
+    supervisor = options.supervisor.map { [loop] in Supervisor(loop: loop, store: store, executor: $0(store, epoch)) }
     let open = try loop.recover()
     if open > 0 { log.write("checking \(open) tasks of an earlier leader") }
   }
@@ -52,10 +54,12 @@ final class EngineRun {
     while !stop() {
       try leadership.renewIfDue()
       try loop.synchronise()
-      if try loop.turn() || prune() { continue }
-      if options.untilIdle, isIdle, !isWatched, try leadership.release(ifStillAt: loop.version) { return }
-      let more = executor.idle(until: loop.nextTime(), milliseconds: min(leadership.renewIn, 50))
-      if !more, options.untilIdle, try leadership.release(ifStillAt: loop.version) { return }
+      if try supervisor?.turn(at: executor.now) == true || loop.turn() || prune() { continue }
+      let mayEnd = options.untilIdle && supervisor?.isBusy(at: executor.now) != true
+      if mayEnd, isIdle, !isWatched, try leadership.release(ifStillAt: loop.version) { return }
+      let deadline = [loop.nextTime(), mayEnd ? nil : supervisor?.nextTime].compactMap(\.self).min()
+      let more = executor.idle(until: deadline, milliseconds: min(leadership.renewIn, 50))
+      if !more, mayEnd, try leadership.release(ifStillAt: loop.version) { return }
     }
     _ = try leadership.release(ifStillAt: nil)
   }

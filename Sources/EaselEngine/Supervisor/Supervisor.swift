@@ -1,0 +1,128 @@
+package import EaselModel
+
+/// Does for a whole site what an operator would: it reads the findings, requests repairs, copies backups and calls for help.
+///
+/// It runs between the turns of the leading engine, in processes and in the soak alike. It alone writes alerts and the site's status.
+package final class Supervisor {
+  private let loop: EngineLoop
+  private let store: any SiteStore
+  private let executor: any SupervisorExecutor
+  private var alerts = AlertTracker()
+  private var jobs = JobScheduler()
+  private var startedAt: Timestamp?
+  private var last: (at: Timestamp, version: Int64)?
+  private var changesDeadline: Timestamp?
+
+  package init(loop: EngineLoop, store: any SiteStore, executor: any SupervisorExecutor) {
+    (self.loop, self.store, self.executor) = (loop, store, executor)
+  }
+
+  /// When it has something to decide, in the site's time. A real site is also evaluated without news, as findings depend on the time.
+  package var nextTime: Timestamp? {
+    guard let site = loop.state.site, site.spec.isSupervised || site.status.copies != nil, let last else { return nil }
+    // A pass takes time for each object, so larger sites get fewer.
+    let interval = 2 + Double(loop.state.clusters.count + loop.state.hosts.count / 10) / 50
+    let pass = site.spec.simulation == nil || last.version != loop.version ? last.at.adding(seconds: interval) : nil
+    return [pass, alerts.deadline, changesDeadline].compactMap(\.self).min()
+  }
+
+  /// When a job is due, in the executor's time.
+  package var nextJobTime: Timestamp? { jobs.deadline }
+
+  /// Whether an engine that has nothing else to do should stay for it.
+  package func isBusy(at now: Timestamp) -> Bool {
+    guard let spec = loop.state.site?.spec else { return false }
+    return jobs.isRunning || (spec.notify != nil || spec.backupTargets != nil) && last?.version != loop.version
+      || spec.notify != nil && alerts.deadline ?? .never <= now.adding(seconds: 60)
+  }
+
+  /// - Returns: whether it has written or started something.
+  package func turn(at now: Timestamp) throws -> Bool {
+    let results = executor.takeResults()
+    if now < last?.at ?? .zero {
+      // The clock was set back.
+      (alerts, last, startedAt) = (AlertTracker(), nil, nil)
+      jobs.forgetTimes()
+    }
+    let isPassDue = last == nil || nextTime ?? .never <= now || results.contains { !$0.found.isEmpty }
+    guard isPassDue || !results.isEmpty || nextJobTime ?? .never <= executor.now,
+      let before = loop.state.siteSnapshot(version: loop.version, epoch: loop.epoch, now: now)
+    else { return false }
+    if isPassDue { (last, startedAt) = ((now, loop.version), startedAt ?? now) }
+    var site = before
+    for result in results { jobs.take(result, into: &site, now: executor.now) }
+    var intents: [Intent] = []
+    if isPassDue, site.site.spec.isSupervised {
+      let findings = SiteFindings(site, freeBytes: executor.freeBytes)
+      site.objects[Alert.self] = Objects(try alerts.update(findings, in: site) { try executor.redact(&$0, in: before) })
+      intents = automaticChanges(findings, in: &site)
+    }
+    let due = jobs.due(in: &site, now: executor.now)
+    let hasWritten = try commit(site, replacing: before, intents)
+    for job in due { executor.start(job, in: site) }
+    return hasWritten || !due.isEmpty
+  }
+
+  private func automaticChanges(_ findings: SiteFindings, in site: inout SiteSnapshot) -> [Intent] {
+    let now = site.now
+    var attempts = (site.site.status.attempts ?? [:]).mapValues {
+      $0.filter { (0..<86_400).contains(now.seconds(since: $0)) }
+    }.filter { !$1.isEmpty }
+    site.site.status.attempts = attempts.nilIfEmpty
+    // An engine that a diagnosis has started ends before this time.
+    changesDeadline = (startedAt?.adding(seconds: AutomaticChanges.graceSeconds)).flatMap { $0 > now ? $0 : nil }
+    guard changesDeadline == nil, site.site.restoredFrom == nil else { return [] }
+    if site.clockDoubt == nil, now.seconds(since: site.site.status.activeAt ?? site.site.metadata.createdAt) > 86_400 {
+      site.site.status.activeAt = now
+    }
+    var moved = jobs.found.filter { name, _ in site.hosts.first(named: name)?.status.phase == .notReady }
+    for host in site.hosts where site.site.spec.automation.followAddresses {
+      guard let address = host.successorAddress else { continue }
+      moved[host.name] = host.spec
+      moved[host.name]?.address = address
+    }
+    var changes = AutomaticChanges(site: site, findings: findings, presentSince: alerts.presentSince, moved: moved)
+    let due = changes.due()
+    for change in due { attempts[change.key, default: []].append(now) }
+    (site.site.status.attempts, changesDeadline) = (attempts.nilIfEmpty, changes.deadline)
+    return due.map(\.intent)
+  }
+
+  private func commit(_ site: SiteSnapshot, replacing before: SiteSnapshot, _ intents: [Intent]) throws -> Bool {
+    let (old, new) = (before.objects[Alert.self], site.objects[Alert.self])
+    let changed = new.filter { old.first($0.uid)?.status != $0.status }
+    let gone = old.filter { new.first($0.uid) == nil }
+    guard !changed.isEmpty || !gone.isEmpty || site.site.status != before.site.status else { return false }
+    let notices = changed.filter { old.first($0.uid)?.isFiring != $0.isFiring }.map {
+      Notice($0.isFiring ? .firing : .resolved, $0)
+    }
+    try store.write(epoch: loop.epoch) { writer in
+      for alert in gone { try writer.delete(.alert, uid: alert.uid) }
+      for alert in changed { try writer.put(alert, expecting: nil) }
+      for case let alert? in notices.map(\.alert) { try writer.append(Self.event(of: alert, in: site)) }
+      if site.site.status != before.site.status, var stored = try writer.object(Site.self, uid: site.site.uid) {
+        stored.status = site.site.status
+        if stored.status.simulatedNow != nil { stored.status.simulatedNow = site.now }
+        try writer.put(stored, expecting: nil)
+      }
+      for intent in intents {
+        // Somebody else was faster.
+        do { try executor.submit(intent, in: writer) } catch let error as EaselError where error.category != .failed {}
+      }
+    }
+    for notice in notices { executor.writeToJournal(notice, of: site.site) }
+    return true
+  }
+
+  private static func event(of alert: Alert, in site: SiteSnapshot) -> Event {
+    let object =
+      alert.spec.cluster.flatMap(site.clusters.first(named:)).map { ObjectReference($0) } ?? ObjectReference(site.site)
+    return alert.isFiring
+      ? Event(
+        at: site.now, severity: .warning, reason: "AlertFiring", message: "\(alert.name): \(alert.spec.summary)",
+        object: object)
+      : Event(
+        at: site.now, reason: "AlertResolved", message: "\(alert.name) is resolved: \(alert.spec.summary)",
+        object: object)
+  }
+}
