@@ -28,7 +28,11 @@ let restoreCommand = CommandDefinition(
   discussion:
     "The restored site only observes its hosts until you confirm its first operation. The plan of that operation says so: from\n"
     + "then on they refuse changes from the original site.",
-  arguments: [ArgumentDefinition(name: "FILE", help: "A file written by easel site backup", completes: .files)],
+  arguments: [
+    ArgumentDefinition(
+      name: "FILE", help: "A file of easel site backup, or a copy, whose passphrase is the recovery key",
+      completes: .files)
+  ],
   options: [passphraseFile]
 ) { invocation in
   let request = RestoreSite(

@@ -78,7 +78,9 @@ struct BoxForm {
         Field(
           "file", tr("Backup"), .choice(Choice(options, chosen: Set(files.prefix(1)))),
           help: tr("Make sure that the old site's box stays off.")),
-        secret("passphrase", tr("Passphrase"), help: tr("The one that was typed when the backup was saved.")),
+        secret(
+          "passphrase", tr("Passphrase"),
+          help: tr("The one that was typed when the backup was saved. For a copy, the recovery key.")),
       ]))
   }
 

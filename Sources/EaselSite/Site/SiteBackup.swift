@@ -18,7 +18,7 @@ package enum SiteBackup {
     // The engine derives them from the site; they contain this directory's path.
     "gateway/*.lock", "gateway/*.keys", "gateway/host_key", "gateway/sshd*",
     // Work in progress.
-    "restoring-*", "*.new", "*.new-[0-9]*", "*.partial",
+    "restoring-*", "outgoing-*", "*.new", "*.new-[0-9]*", "*.partial",
   ]
 
   /// - Parameter pulse: called again and again; what it throws ends the work and leaves nothing.
@@ -38,7 +38,19 @@ package enum SiteBackup {
           detail: "the whole site with its keys and secrets, encrypted with a passphrase, to \(file)"))
     }
     try SiteArchive.pack(
-      store, try files(in: directory.path), into: file, passphrase: passphrase, cost: cost, at: now, pulse: pulse)
+      store, try files(in: directory.path), into: file, .passphrase(passphrase, cost), at: now, pulse: pulse)
+  }
+
+  /// A backup for the site's key, with only the newest good snapshot of each cluster: the older ones are in older copies.
+  static func makeCopy(of directory: StateDirectory, store: SQLiteStore, in file: String, key: BackupKey) throws {
+    let backups = try store.read { try $0.objects(Backup.self) }.sorted {
+      ($0.lacksQuorum ? 0 : 1, $0.spec.takenAt) > ($1.lacksQuorum ? 0 : 1, $1.spec.takenAt)
+    }
+    let newest = Set(Dictionary(grouping: backups, by: \.spec.cluster).values.map { $0[0].name[...] })
+    let files = try files(in: directory.path).filter {
+      !$0.hasPrefix("backups/") || newest.contains($0.split(separator: "/")[1])
+    }
+    try SiteArchive.pack(store, files, into: file, .publicKey(key), at: .wallClock())
   }
 
   /// The regular files below a folder that are not disposable. It follows symbolic links, as the programs that read these files do.

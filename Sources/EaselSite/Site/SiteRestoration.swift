@@ -68,6 +68,11 @@ package enum SiteRestoration {
       for var host in try writer.objects(Host.self) where host.spec.moveSite(toMachineWith: ThisMachine.addresses()) {
         try writer.put(host, expecting: nil)
       }
+      // A copy has only the newest snapshots.
+      for backup in try writer.objects(Backup.self)
+      where site.spec.simulation == nil && access("\(path)/backups/\(backup.name)", F_OK) != 0 {
+        try writer.delete(.backup, uid: backup.uid)
+      }
       // What the original achieved under these keys may have been undone since.
       for var task in try writer.objects(DurableTask.self) where !task.status.state.isFinal {
         task.assignKey(epoch: epoch, at: now)

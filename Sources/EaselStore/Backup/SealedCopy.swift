@@ -9,7 +9,7 @@ package enum SealedCopy {
     guard descriptor >= 0 else { throw StoreFailure.system("reading", path) }
     defer { close(descriptor) }
     let writer = try SealedFileWriter(
-      "\(path).sealed", passphrase: try key(directory), cost: .least, madeAt: .wallClock())
+      "\(path).sealed", .passphrase(try key(directory), .least), madeAt: .wallClock())
     var piece = [UInt8](repeating: 0, count: 1 << 20)
     while true {
       let count = read(descriptor, &piece, piece.count)

@@ -16,13 +16,23 @@ package struct PassphraseCost: Sendable {
     rounds: UInt64(crypto_pwhash_opslimit_min()), bytes: UInt64(crypto_pwhash_memlimit_min()))
 }
 
-/// A file encrypted with a passphrase: a plain header, then blocks of libsodium's secretstream. Each block depends on
+/// Who can read an encrypted file.
+package enum Encryption: Sendable {
+  case passphrase(Secret, PassphraseCost = .usual)
+  /// Whoever has its `RecoveryKey`.
+  case publicKey(BackupKey)
+}
+
+/// An encrypted file: a plain header, then blocks of libsodium's secretstream. Each block depends on
 /// the previous ones and the last one is marked, so a changed or truncated file does not open.
 ///
 /// The header: a mark of 8 bytes; format, passes, memory and time as 64-bit numbers; the salt; the stream's own header.
+/// Format 1 is for a passphrase. In format 2, the stream's key in a sealed box takes the place of the salt.
 enum SealedFile {
   static let mark = Array("EASELBAK".utf8)
-  static let format: UInt64 = 1
+  static let format: UInt64 = 2
+  static let keySize = Int(crypto_secretstream_xchacha20poly1305_keybytes())
+  static let sealedKeySize = keySize + Int(crypto_box_sealbytes())
   static let blockSize = 1 << 16
   static let saltSize = Int(crypto_pwhash_saltbytes())
   static let startSize = Int(crypto_secretstream_xchacha20poly1305_headerbytes())
@@ -31,7 +41,7 @@ enum SealedFile {
 
   static func key(_ passphrase: Secret, _ cost: PassphraseCost, salt: [UInt8]) throws -> [UInt8] {
     try Keys.startSodium()
-    var key = [UInt8](repeating: 0, count: Int(crypto_secretstream_xchacha20poly1305_keybytes()))
+    var key = [UInt8](repeating: 0, count: keySize)
     let status = passphrase.withBytes { bytes in
       crypto_pwhash(
         &key, UInt64(key.count), bytes.map { CChar(bitPattern: $0) }, UInt64(bytes.count), salt, cost.rounds,
@@ -56,16 +66,27 @@ final class SealedFileWriter {
   /// Additional authenticated data of the first block.
   private var header: [UInt8]
 
-  init(_ path: String, passphrase: Secret, cost: PassphraseCost, madeAt: Timestamp) throws {
-    var salt = [UInt8](repeating: 0, count: SealedFile.saltSize)
-    randombytes_buf(&salt, salt.count)
-    var key = try SealedFile.key(passphrase, cost, salt: salt)
+  init(_ path: String, _ encryption: Encryption, madeAt: Timestamp) throws {
+    try Keys.startSodium()
+    var (key, salt, numbers) = ([UInt8](repeating: 0, count: SealedFile.keySize), [UInt8](), [UInt64]())
+    switch encryption {
+    case .passphrase(let passphrase, let cost):
+      (salt, numbers) = ([UInt8](repeating: 0, count: SealedFile.saltSize), [1, cost.rounds, cost.bytes])
+      randombytes_buf(&salt, salt.count)
+      key = try SealedFile.key(passphrase, cost, salt: salt)
+    case .publicKey(let recipient):
+      (salt, numbers) = ([UInt8](repeating: 0, count: SealedFile.sealedKeySize), [2, 0, 0])
+      randombytes_buf(&key, key.count)
+      guard crypto_box_seal(&salt, key, UInt64(key.count), recipient.bytes) == 0 else {
+        throw EaselError(.failed, .invalidKey, "nothing can be encrypted to the key \(recipient)")
+      }
+    }
     defer { sodium_memzero(&key, key.count) }
     var start = [UInt8](repeating: 0, count: SealedFile.startSize)
     var state = state
     crypto_secretstream_xchacha20poly1305_init_push(&state, &start, key)
     self.state = state
-    let numbers = [SealedFile.format, cost.rounds, cost.bytes, UInt64(bitPattern: madeAt.milliseconds)]
+    numbers.append(UInt64(bitPattern: madeAt.milliseconds))
     header = SealedFile.mark + numbers.flatMap(\.bytes) + salt + start
     self.path = path
     aside = "\(path).new-\(getpid())"
@@ -129,8 +150,10 @@ final class SealedFileReader {
     descriptor = open(path, O_RDONLY | O_CLOEXEC)
     guard descriptor >= 0 else { throw StoreFailure.system("reading", path) }
     let salt = SealedFile.mark.count + 32
-    let start = salt + SealedFile.saltSize
-    header = try Self.read(start + SealedFile.startSize, path, descriptor)
+    header = try Self.read(salt, path, descriptor)
+    let hasPublicKey = UInt64(header.dropFirst(SealedFile.mark.count).prefix(8)) == 2
+    let start = salt + (hasPublicKey ? SealedFile.sealedKeySize : SealedFile.saltSize)
+    header += try Self.read(start - salt + SealedFile.startSize, path, descriptor)
     guard header.starts(with: SealedFile.mark) else {
       throw EaselError(.failed, .noBackup, "reading \(path): it is not a site backup")
     }
@@ -146,7 +169,14 @@ final class SealedFileReader {
     guard numbers[1] <= 1000, numbers[2] <= 1 << 32 else { throw Self.damaged(path, "its header was changed") }
     madeAt = Timestamp(milliseconds: Int64(bitPattern: numbers[3]))
     let cost = PassphraseCost(rounds: numbers[1], bytes: numbers[2])
-    var key = try SealedFile.key(passphrase, cost, salt: Array(header[salt..<start]))
+    let stored = Array(header[salt..<start])
+    guard
+      var key = try hasPublicKey ? RecoveryKey(passphrase).open(stored) : SealedFile.key(passphrase, cost, salt: stored)
+    else {
+      throw EaselError(
+        .refused, .wrongPassphrase, "opening \(path): this is not its recovery key",
+        advice: "type the eight groups of four characters that were shown when the copies were set up")
+    }
     defer { sodium_memzero(&key, key.count) }
     crypto_secretstream_xchacha20poly1305_init_pull(&state, Array(header[start...]), key)
   }

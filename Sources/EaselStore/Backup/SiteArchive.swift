@@ -22,11 +22,11 @@ package enum SiteArchive {
   ///   - files: their paths in the state directory; missing ones are skipped, and symbolic links are followed.
   ///   - pulse: called regularly; throwing cancels the work.
   package static func pack(
-    _ store: SQLiteStore, _ files: [String], into path: String, passphrase: Secret, cost: PassphraseCost = .usual,
+    _ store: SQLiteStore, _ files: [String], into path: String, _ encryption: Encryption,
     at now: Timestamp, pulse: () throws -> Void = {}
   ) throws {
     let folder = store.directory.path
-    let archive = try SealedFileWriter(path, passphrase: passphrase, cost: cost, madeAt: now)
+    let archive = try SealedFileWriter(path, encryption, madeAt: now)
     try archive.write(header(wholeMark, size: 0)[...])
     // Copy `audit.head` before the database, which is then never behind it.
     for file in files where file != wholeMark { try add("\(folder)/\(file)", as: file, to: archive, pulse) }

@@ -22,7 +22,7 @@ import Testing
     }
     try FileManager.default.createDirectory(atPath: path + "/backups/edge", withIntermediateDirectories: true)
     overwrite(path + "/backups/edge/one.db", (0..<200_000).map { UInt8(truncatingIfNeeded: $0 / 7) })
-    try SiteArchive.pack(store, files, into: file, passphrase: passphrase, cost: .least, at: noon)
+    try SiteArchive.pack(store, files, into: file, .passphrase(passphrase, .least), at: noon)
     return store
   }
 
@@ -52,7 +52,7 @@ import Testing
     _ = try make()
     #expect(try unpack(Secret("wrong horse")) == "WrongPassphrase")
     var bytes = contents(file)
-    bytes[8] = 2
+    bytes[8] = 3
     overwrite(file, bytes)
     #expect(try unpack() == "NewerBackup")
     overwrite(file, Array("SQLite format 3".utf8))
@@ -91,7 +91,7 @@ import Testing
       PrivateMounts.mountMemory(at: small, size: "64k")
       overwrite(small + "/b", [1, 2, 3])
       let packing = failure {
-        try SiteArchive.pack(store, files, into: small + "/b", passphrase: passphrase, cost: .least, at: noon)
+        try SiteArchive.pack(store, files, into: small + "/b", .passphrase(passphrase, .least), at: noon)
       }
       let left = try? FileManager.default.contentsOfDirectory(atPath: small)
       let unpacking = failure { _ = try SiteArchive.unpack(file, passphrase: passphrase, into: small) }
