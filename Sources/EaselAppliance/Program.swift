@@ -6,17 +6,22 @@ import EaselProcess
 import Glibc
 
 /// Runs a program of this machine to its end. Blocks.
-enum Program {
-  /// - Parameter onLine: gets each line of its output and of its errors.
+package enum Program {
+  /// - Parameters:
+  ///   - timeoutSeconds: after which it is killed.
+  ///   - onLine: gets each line of its output and of its errors.
   /// - Returns: its output.
   /// - Throws: `ProgramFailed` with its last errors.
   @discardableResult
-  static func run(_ arguments: [String], onLine: @escaping @Sendable (String) -> Void = { _ in }) throws -> String {
+  package static func run(
+    _ arguments: [String], input: String? = nil, timeoutSeconds: Double? = nil,
+    onLine: @escaping @Sendable (String) -> Void = { _ in }
+  ) throws -> String {
     var launch = ChildProcess.Launch(arguments)
-    (launch.output, launch.errors) = (.pipe, .pipe)
+    (launch.input, launch.output, launch.errors) = (input == nil ? .null : .pipe, .pipe, .pipe)
     @Sendable func lines(of channel: ByteChannel?) async throws -> [String] {
       var (splitter, lines) = (LineSplitter(limit: 1 << 24), [String]())
-      while let bytes = try await channel?.read() {
+      while let bytes = try? await channel?.read() {
         for line in try splitter.add(bytes.isEmpty ? [10] : bytes) where !line.isEmpty {
           lines.append(String(decoding: line, as: UTF8.self))
           onLine(lines[lines.count - 1])
@@ -27,10 +32,27 @@ enum Program {
     }
     return try blocking { [launch] in
       let child = try ChildProcess(launch)
+      let watchdog = timeoutSeconds.map { seconds in
+        Task {
+          try await Task.sleep(for: .seconds(seconds))
+          child.signal(SIGKILL)
+          // What it has left running may hold them open.
+          for channel in [child.input, child.output, child.errors] { channel?.close() }
+        }
+      }
+      defer { watchdog?.cancel() }
+      Task {
+        try? await child.input?.write((input ?? "").utf8)
+        child.input?.close()
+      }
       async let errors = lines(of: child.errors)
       let (output, complaints) = (try await lines(of: child.output), try await errors)
       let status = await child.wait()
       guard status == .exited(0) else {
+        watchdog?.cancel()
+        if let timeoutSeconds, (try? await watchdog?.value) != nil {
+          throw EaselError(.failed, .programFailed, "\(arguments[0]) has not ended within \(timeoutSeconds.asDuration)")
+        }
         let reason = complaints.suffix(4).map { $0.prefix(300) }.joined(separator: "; ")
         throw EaselError(.failed, .programFailed, reason.isEmpty ? "\(arguments[0]): \(status)" : reason)
       }

@@ -7,15 +7,18 @@ import Glibc
 
 /// How a box takes the place of its site's box. Each step can be repeated after a failure.
 extension LocalBoxService {
-  /// The files on the sticks, at most three folders deep, that begin like a site backup.
+  /// The files on the sticks, at most three folders deep, that begin like a site backup, after the copies that the site has left here.
   func findBackups() throws -> [String] {
-    let found = try Sticks.list().flatMap { stick in
-      let files = try? Sticks.using([stick.folder], writes: false) {
-        try Program.run(["find", stick.folder, "-maxdepth", "4", "-type", "f", "-size", "+1"]).split(separator: "\n")
-          .map(String.init).filter(Self.isSealed)
+    let copies = (try? FileManager.default.contentsOfDirectory(atPath: CopyRetention.hostFolder)) ?? []
+    let found =
+      try copies.sorted(by: >).map { "\(CopyRetention.hostFolder)/\($0)" }
+      + Sticks.list().flatMap { stick in
+        let files = try? Sticks.using([stick.folder], writes: false) {
+          try Program.run(["find", stick.folder, "-maxdepth", "4", "-type", "f", "-size", "+1"]).split(separator: "\n")
+            .map(String.init).filter(Self.isSealed)
+        }
+        return files?.value.sorted(by: >) ?? []
       }
-      return files?.value.sorted(by: >) ?? []
-    }
     guard found.isEmpty else { return found }
     throw EaselError(
       .notFound, .fileUnreadable, "found no stick with a site backup", advice: "insert it, wait a moment, and try again"

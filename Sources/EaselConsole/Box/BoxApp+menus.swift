@@ -41,7 +41,7 @@ extension BoxApp {
     Menu(
       tr("Take over a site whose box is lost"),
       [
-        Menu.Item("restore", tr("From a site backup on a stick"), key: .character("s")),
+        Menu.Item("restore", tr("From a backup on a stick or on this box"), key: .character("s")),
         Menu.Item(
           "adopt", tr("Without a backup: adopt the cluster"), key: .character("a"),
           disabledReason: status.isControlPlane ? nil : tr("only on a control plane")),

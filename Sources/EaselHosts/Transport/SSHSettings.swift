@@ -26,7 +26,7 @@ package struct SSHSettings: Sendable, Hashable {
   package static func knownHosts(inState folder: String) -> String { "\(folder)/known_hosts" }
 
   /// The common options. The site's keys are passed as a global file, so that the user's own files stay in effect.
-  func options(_ target: SSHTarget) -> [String] {
+  package func options(_ target: SSHTarget) -> [String] {
     var options = [
       "BatchMode=yes", "StrictHostKeyChecking=yes", "UpdateHostKeys=no",
       "GlobalKnownHostsFile=\"\(knownHosts)\" /etc/ssh/ssh_known_hosts /etc/ssh/ssh_known_hosts2",
