@@ -35,7 +35,7 @@ package struct SSHTarget: Sendable, Hashable {
   }
 
   /// The options for the destination.
-  var selection: [String] {
+  package var selection: [String] {
     (config.map { ["-F", $0] } ?? []) + (port.map { ["-p", String($0)] } ?? []) + (user.map { ["-l", $0] } ?? [])
   }
 

@@ -98,17 +98,28 @@ start_sshd() {
     report "the host's sshd did not start: $(tail -n 1 $runtime/error)"
 }
 
-# Another box may have taken the site over from a backup. Only that site has the key in known_hosts.
+# The addresses that show the site's key, in the private subnets where this host has a lease: at most 1,024 of each. After ten searches,
+# there is one every ten minutes.
+search_subnets() {
+  searches=$(cat $runtime/searches 2>/dev/null || echo 0)
+  [ "$searches" -lt 10 ] || [ -n "$(find $runtime/searches -mmin +10)" ] || return 0
+  echo $((searches + 1)) >$runtime/searches
+  ip -4 -o address show dynamic | awk '$4 ~ /^(10|192\.168|172\.(1[6-9]|2[0-9]|3[01]))\./ {
+      split($4, part, "[./]"); size = 2 ^ (32 - (part[5] < 22 ? 22 : part[5])); first = part[3] * 256 + part[4]; first -= first % size
+      for (n = first + 1; n < first + size - 1; n++) print part[1] "." part[2] "." int(n / 256) "." n % 256
+    }' | ssh-keyscan -T 4 -t ed25519 -p "$port" -f - 2>/dev/null | grep -F " $(cut -d ' ' -f 3 $config/known_hosts)" | sed 's/^\[//; s/[] ].*//'
+}
+
+# The site may have a new lease, or another box may have taken it over from a backup. Only that site has the key in known_hosts.
 find_site() {
-  [ -s $state/peers ] || return 1
-  while read -r peer; do
+  for peer in $(search_subnets; cat $state/peers 2>/dev/null); do
     dial $state/key "$peer" connect >/dev/null 2>&1 || continue
     echo "$user $peer $port $digest" >$config/site.new
     sync $config/site.new
     mv $config/site.new $config/site
     address=$peer
     return 0
-  done <$state/peers
+  done
   return 1
 }
 
@@ -137,6 +148,7 @@ run() {
   keep_peers "$@"
   # shellcheck disable=SC2086 # the same words; systemd ends the loop with the unit
   if is_box; then while sleep 600; do reply=$(dial $state/key "$address" connect) && keep_peers $reply; done >/dev/null 2>&1 & fi
+  rm -f $runtime/searches
   start_sshd "$3"
   trap 'kill "$(cat $runtime/sshd.pid)"' EXIT
   status connected "connected to the site at $address as $1"
