@@ -93,10 +93,10 @@ extension KubeadmPlan {
         .run(Command(["ip", "-4", "route", "flush"] + routes)),
         check: Script.printsNothing.check(["ip", "-4", "route", "show"] + routes)),
       PlanStep(
-        "remove-probe", "Remove the address and the routes of a probe",
+        "remove-probe", "Remove a held address, and the address and routes of a probe",
         .run(
           Script(
-            #"ip -4 route flush proto \#(Self.probeRouteProtocol); ip address del "$1/32" dev lo 2>/dev/null; true"#
+            #"ip -4 route flush proto \#(Self.probeRouteProtocol); \#(Self.releaseHeldAddress); ip address del "$1/32" dev lo 2>/dev/null; true"#
           ).command([member.networkAddress])),
         check: .idempotent(because: "it removes only what is there")),
       PlanStep(

@@ -51,7 +51,7 @@ extension KubeadmPlan {
     # Applies this member's routes and network settings; with `watch`, restores them whenever one is missing. Written by easel.
     routes=${0%/*}/routes
 
-    \(tunnelFunctions)# Prints the missing routes as commands for ip.
+    \(tunnelFunctions)\(holdAddress)# Prints the missing routes as commands for ip.
     missing() {
       ip -4 route show proto \(Self.routeProtocol) | awk -v file="$routes" '
         { have[$1 " " $3] = 1 }
@@ -84,8 +84,9 @@ extension KubeadmPlan {
           mkdir -p -m 700 \(Paths.run)
           { tail -n 20 $log; echo "$restored" | sed "s/^/$(date -u +%FT%TZ) /"; } >$log.new 2>/dev/null && mv $log.new $log
         fi
-        table=$(cat /proc/net/route)
+        table=$(cat /proc/net/route\(context.others.isEmpty ? " /proc/net/fib_trie" : ""))
         [ "$table" != "$complete" ] || continue
+        hold_address
         lost=$(missing)
         if [ -z "$lost" ]; then reported= complete=$table; continue; fi
         # While a link is down, every attempt fails in the same way.
@@ -96,6 +97,7 @@ extension KubeadmPlan {
       exit 1
     fi
 
+    hold_address
     ip -4 route flush proto \(Self.probeRouteProtocol) 2>/dev/null
     \(tunnelFunctions.isEmpty ? "" : "tunnel || status=1\n")missing | ip -force -batch - || status=1
     ip -4 route show proto \(Self.routeProtocol) | while read -r net rest; do
@@ -104,6 +106,27 @@ extension KubeadmPlan {
     settings >/dev/null
 
     """
+  }
+
+  static let releaseHeldAddress = "ip address flush dev lo label lo:easel"
+
+  /// Only its own pods need the address of a cluster's only node. While no interface has it, it stays on the loopback interface.
+  /// Another machine may have leased it, so the host must neither answer nor send ARP for it (ip-sysctl in the kernel's documentation).
+  private var holdAddress: String {
+    guard context.others.isEmpty else { return "hold_address() { \(Self.releaseHeldAddress); }\n" }
+    return """
+      hold_address() {
+        holders=$(ip -o -4 address show to \(member.address)/32)
+        if echo "$holders" | grep -v lo:easel | grep -q .; then
+          \(Self.releaseHeldAddress)
+        elif [ -z "$holders" ]; then
+          ! grep -q 0 /proc/sys/net/ipv4/conf/all/arp_ignore || echo 3 >/proc/sys/net/ipv4/conf/all/arp_ignore
+          echo 2 >/proc/sys/net/ipv4/conf/all/arp_announce
+          ip address add \(member.address)/32 dev lo scope host label lo:easel && echo "holding the lost address \(member.address)"
+        fi
+      }
+
+      """
   }
 
   private var tunnelRepair: String {
