@@ -46,6 +46,7 @@ struct Easel: Backend {
     let directory = StateDirectory(given: state)
     var options = EngineOptions()
     (options.untilIdle, options.verbose, options.pace) = (untilIdle, verbose, pace)
+    options.supervisor = { RealSupervisorExecutor(directory: directory, store: $0) }
     for number in [SIGTERM, SIGINT, SIGHUP] {
       signal(number) { _ in Easel.isTerminated.store(true, ordering: .relaxed) }
     }

@@ -67,7 +67,7 @@ package final class HTTPClient: Sendable {
     /// By their names in lower case; the last one of a name, except for several `www-authenticate`, which are joined.
     package var headers: [String: String] = [:]
     /// The address that answered, if a redirect led to another server.
-    var redirectedTo: String?
+    package var redirectedTo: String?
 
     package var isSuccess: Bool { (200..<300).contains(status) }
     /// A login portal, or a proxy that blocks, sends a page whatever was asked for.

@@ -1,11 +1,11 @@
 internal import EaselModel
 
 /// A request without a successful response.
-struct HTTPFailure: Error, CustomStringConvertible {
+package struct HTTPFailure: Error, CustomStringConvertible {
   var url: String
   /// The response status; nil if there was no response.
   var status: Int?
-  var reason: String
+  package var reason: String
   /// Whether a retry can succeed.
   var isTransient: Bool
   /// The value of `Retry-After` in seconds.
@@ -68,5 +68,5 @@ struct HTTPFailure: Error, CustomStringConvertible {
     reason = "the server returned \(status)\(words)"
   }
 
-  var description: String { "\(url.withoutLogin): \(reason)" }
+  package var description: String { "\(url.withoutLogin): \(reason)" }
 }

@@ -107,6 +107,13 @@ package enum Admission {
 }
 
 extension Admitted {
+  /// Writes it with its audit record.
+  package func commit(to writer: any StoreWriter, auditedAs actor: Actor, at time: Timestamp) throws {
+    try commit(to: writer)
+    try writer.append(
+      AuditRecord(at: time, actor: actor.name, verb: auditVerb, object: auditObject, detail: auditDetail))
+  }
+
   /// Writes all of it in the transaction of `writer`; the audit record is the caller's.
   ///
   /// A higher epoch ends whoever leads now: it is refused at its next commit.

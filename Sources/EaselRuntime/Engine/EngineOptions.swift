@@ -11,8 +11,8 @@ package struct EngineOptions: Sendable {
   package var pace: Double?
   /// Whether simulated tasks say how far they are; nobody looks in a benchmark.
   package var tellsProgress = true
-  /// Makes the executor of the supervisor, for a store and an epoch. Nil runs the engine without one.
-  package var supervisor: (@Sendable (any SiteStore, _ epoch: Int64) -> any SupervisorExecutor)?
+  /// Makes the executor of the supervisor. Nil runs the engine without one.
+  package var supervisor: (@Sendable (any SiteStore) -> any SupervisorExecutor)?
 
   package init() {}
 }

@@ -43,7 +43,7 @@ final class EngineRun {
       store: store, executor: executor, epoch: epoch,
       delegate: Duties(
         leadership: leadership, store: store, directory: directory, log: log, isVerbose: options.verbose))
-    supervisor = options.supervisor.map { [loop] in Supervisor(loop: loop, store: store, executor: $0(store, epoch)) }
+    supervisor = options.supervisor.map { [loop] in Supervisor(loop: loop, store: store, executor: $0(store)) }
     let open = try loop.recover()
     if open > 0 { log.write("checking \(open) tasks of an earlier leader") }
   }
@@ -163,11 +163,7 @@ private final class Duties: EngineLoopDelegate {
       let admitted = try Admission.admit(
         change, in: site, content: { try self.directory.content(for: $0, in: site) }, now: site.now,
         isTaken: { (try? writer.record(.operation, name: $0)) != nil }, newUID: UID.fresh)
-      try admitted.commit(to: writer)
-      try writer.append(
-        AuditRecord(
-          at: .wallClock(), actor: Actor.clusterDefinition.name, verb: admitted.auditVerb,
-          object: admitted.auditObject, detail: admitted.auditDetail))
+      try admitted.commit(to: writer, auditedAs: .clusterDefinition, at: .wallClock())
       return admitted.submission.message
     }
     log.write("\(Actor.clusterDefinition.name): \(message)")

@@ -27,7 +27,9 @@ package struct SecretFilter {
   ].map { hints, expression in (hints.map { Array($0.utf8) }, expression) }
 
   package init(values known: [String]) {
-    let all = known.flatMap { value -> [String] in
+    // The store has masked variables and logins in base64.
+    let decoded = known.compactMap { Data(base64Encoded: $0).flatMap { String(validating: $0, as: UTF8.self) } }
+    let all = (known + decoded).flatMap { value -> [String] in
       let lines = value.split(whereSeparator: \.isNewline)
       guard lines.count > 1 else { return lines.flatMap { [String($0), Data($0.utf8).base64EncodedString()] } }
       return [value]

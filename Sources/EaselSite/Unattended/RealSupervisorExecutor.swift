@@ -1,0 +1,83 @@
+import CSys
+import EaselContent
+import EaselEngine
+import EaselModel
+import EaselProcess
+import EaselRuntime
+import Glibc
+import Synchronization
+
+/// Runs each job of the supervisor on a thread of its own, so that a receiver or target that hangs delays neither the engine nor the others.
+package final class RealSupervisorExecutor: SupervisorExecutor, Sendable {
+  private let directory: StateDirectory
+  private let store: any SiteStore
+  private let results = Mutex<[SupervisorJob.Result]>([])
+
+  package init(directory: StateDirectory, store: any SiteStore) { (self.directory, self.store) = (directory, store) }
+
+  package var now: Timestamp { .wallClock() }
+
+  package var freeBytes: Int64? {
+    var (total, free) = (Int64(0), Int64(0))
+    return csys_space(directory.path, &total, &free) == 0 ? free : nil
+  }
+
+  package func start(_ job: SupervisorJob, in site: SiteSnapshot) {
+    onOwnThread { [self] in
+      var result = SupervisorJob.Result(job)
+      do { try perform(&result, in: site) } catch {
+        result.error = SecretFilter(values: []).filter(EaselError(wrapping: error).description)
+      }
+      results.withLock { $0.append(result) }
+    }
+  }
+
+  private func perform(_ result: inout SupervisorJob.Result, in site: SiteSnapshot) throws {
+    switch result.job {
+    case .notify(let receiver, let notices):
+      try NoticeSender(receiver, site: site.site, store: store).send(notices, delivered: &result.delivered)
+    case .heartbeat(let receiver):
+      try NoticeSender(receiver, site: site.site, store: store).send([Notice(.heartbeat)], delivered: &result.delivered)
+    case .writeMetrics(let path): try writeForAll(Metrics.text(of: site, now: now), to: path)
+    case .copy(let targets):
+      result.copies = SiteCopier(directory: directory, store: store, site: site).copy(to: targets)
+    case .search(let hosts):
+      if site.site.spec.simulation == nil { result.found = try HostSearch(directory: directory).find(hosts) }
+    }
+  }
+
+  package func takeResults() -> [SupervisorJob.Result] { results.withLock { exchange(&$0, with: []) } }
+
+  package func redact(_ alert: inout Alert.Spec, in site: SiteSnapshot) throws {
+    let cluster = alert.cluster.flatMap(site.clusters.first(named:))
+    let account = cluster?.spec.infrastructure.flatMap { site.accounts.first(named: $0.account) }
+    let owners = [ObjectReference(site.site), cluster.map { ObjectReference($0) }, account.map { ObjectReference($0) }]
+      .compactMap(\.self)
+    let filter = SecretFilter(
+      values: try store.read { reader in try owners.flatMap { try reader.secrets(of: $0).values.map(\.text) } })
+    for field in [\Alert.Spec.summary, \.command, \.advice] {
+      alert[keyPath: field] = filter.filter(alert[keyPath: field])
+    }
+    alert.evidence = alert.evidence.map { String(filter.filter($0).prefix(1000)) }
+  }
+
+  /// By syslog(3), which journald serves.
+  package func writeToJournal(_ notice: Notice, of site: Site) {
+    guard site.spec.simulation == nil else { return }
+    let level =
+      notice.kind == .resolved ? LOG_NOTICE : notice.alert?.spec.severity == "critical" ? LOG_CRIT : LOG_WARNING
+    notice.text(of: site).escapingControls.withCString { text in
+      withVaList([text]) { vsyslog(LOG_DAEMON | level, "%s", $0) }
+    }
+  }
+
+  package func submit(_ intent: Intent, in writer: any StoreWriter) throws {
+    var cache = SiteCache()
+    let site = try cache.snapshot(from: writer)
+    try Admission.admit(
+      intent, as: .automation, in: site, now: site.now, isTaken: { (try? writer.record(.operation, name: $0)) != nil },
+      newUID: UID.fresh
+    )
+    .commit(to: writer, auditedAs: .automation, at: now)
+  }
+}
