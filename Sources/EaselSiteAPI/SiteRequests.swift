@@ -17,7 +17,8 @@ package enum SiteRequests {
     AddContent.self, PullContent.self, GetWantedContent.self, SignContent.self, GetProfile.self, TrustKey.self,
     DistrustKey.self, AllowSources.self, DenySources.self, RemoveContent.self, CreateSite.self, LoadSite.self,
     BackUpSite.self,
-    RestoreSite.self, ExportBackup.self, CheckSite.self, RecordUserChange.self,
+    RestoreSite.self, ExportBackup.self, CheckSite.self, RecordUserChange.self, CreateBackupKey.self,
+    TestNotifications.self,
   ]
 
   /// Those that declare their verb.

@@ -26,43 +26,7 @@ let siteCommand = CommandDefinition(
         .value("version", "VERSION", "Their Kubernetes version (default v1.31.4)", completes: .versions),
         .value("name", "NAME", "The site's name (default: site)"),
       ], run: loadSite),
-    CommandDefinition(
-      name: "set", summary: "Change the site's settings",
-      discussion: "A running engine applies the change at once, and reloads content.json whenever it changes.",
-      options: [
-        .value("content", "DIR", "The folder with content.json", completes: .files),
-        .value("keep-operations", "N", "Keep at most N operations that have ended, with their tasks and logs"),
-        .value(
-          "keep-days", "D",
-          "Keep them for D days; the last few of each cluster and host, and the audit log, are always kept"),
-        .value(
-          "downloads", "WHEN", "Download content on request (ask), always (allow) or never (forbid)",
-          choices: Site.Downloads.allCases.map(\.rawValue)),
-        .value("backup-every", "HOURS", "Back up each cluster every HOURS hours (default 24), or never with 0"),
-      ]
-    ) { invocation in
-      let (operations, days) = (
-        try invocation.integer("keep-operations", in: 0...1_000_000),
-        try invocation.integer("keep-days", in: 0...36_500)
-      )
-      let (folder, hours) = (try contentOption(invocation), try invocation.integer("backup-every", in: 0...8760))
-      let downloads = try invocation.value("downloads").map { word in
-        guard let known = Site.Downloads(rawValue: word) else {
-          throw invocation.usage("--downloads must be ask, allow or forbid, not \"\(word)\"")
-        }
-        return known
-      }
-      guard folder != nil || operations != nil || days != nil || downloads != nil || hours != nil else {
-        throw invocation.usage(
-          "easel site set needs --content DIR, --downloads WHEN, --keep-operations N, --keep-days D or --backup-every HOURS"
-        )
-      }
-      var intents = folder.map { [Intent.setContent(folder: $0)] } ?? []
-      if let downloads { intents.append(.setDownloads(downloads)) }
-      if operations != nil || days != nil { intents.append(.setHistory(operations: operations, days: days)) }
-      if let hours { intents.append(.setBackupInterval(hours: hours)) }
-      for submission in try invocation.site.send(SubmitChanges(Changes(intents))) { Terminal.out(submission.message) }
-    },
+    siteSetCommand,
     CommandDefinition(name: "show", summary: "Show the site", formats: OutputFormat.all) { invocation in
       let snapshot = try invocation.site.snapshot(toShow: .site)
       let format = invocation.format

@@ -1,0 +1,69 @@
+import EaselModel
+import EaselSiteAPI
+
+let siteSetCommand = CommandDefinition(
+  name: "set", summary: "Change the site's settings",
+  discussion:
+    "A running engine applies the change at once, and reloads content.json whenever it changes. The targets or receivers\n"
+    + "of an option replace those that it had. The site acts by itself only while an engine runs: see docs/unattended.md.",
+  options: [
+    .value("content", "DIR", "The folder with content.json", completes: .files),
+    .value("keep-operations", "N", "Keep at most N operations that have ended, with their tasks and logs"),
+    .value(
+      "keep-days", "D",
+      "Keep them for D days; the last few of each cluster and host, and the audit log, are always kept"),
+    .value(
+      "downloads", "WHEN", "Download content on request (ask), always (allow) or never (forbid)",
+      choices: Site.Downloads.allCases.map(\.rawValue)),
+    .value("backup-every", "HOURS", "Back up each cluster every HOURS hours (default 24), or never with 0"),
+  ] + SiteSetting.all.map { .value($0.name, $0.placeholder, $0.help, repeats: $0.repeats, choices: $0.choices) }
+) { invocation in
+  let (operations, days) = (
+    try invocation.integer("keep-operations", in: 0...1_000_000),
+    try invocation.integer("keep-days", in: 0...36_500)
+  )
+  let (folder, hours) = (try contentOption(invocation), try invocation.integer("backup-every", in: 0...8760))
+  let downloads = try invocation.value("downloads").map { word in
+    guard let known = Site.Downloads(rawValue: word) else {
+      throw invocation.usage("--downloads must be ask, allow or forbid, not \"\(word)\"")
+    }
+    return known
+  }
+  var intents = folder.map { [Intent.setContent(folder: $0)] } ?? []
+  if let downloads { intents.append(.setDownloads(downloads)) }
+  if operations != nil || days != nil { intents.append(.setHistory(operations: operations, days: days)) }
+  if let hours { intents.append(.setBackupInterval(hours: hours)) }
+  let unattended = try UnattendedChange(invocation)
+  if let unattended { intents.insert(unattended.intent, at: 0) }
+  guard !intents.isEmpty else {
+    throw invocation.usage("easel site set needs --content DIR, --backup-to TARGET or another option")
+  }
+  for submission in try invocation.site.send(SubmitChanges(Changes(intents))) { Terminal.out(submission.message) }
+  guard let key = unattended?.recoveryKey else { return }
+  Terminal.out(
+    "\nThe recovery key is: \(key.text)\n\nKeep it away from this site. It is shown only now, and no copy can be restored without it."
+  )
+}
+
+/// What the options of `SiteSetting` ask for.
+private struct UnattendedChange {
+  let intent: Intent
+  /// Set if a key for the copies was created.
+  private(set) var recoveryKey: Secret?
+
+  /// Nil if none of them is given.
+  init?(_ invocation: Invocation) throws {
+    let given = SiteSetting.all.filter { invocation.has($0.name) }
+    guard !given.isEmpty else { return nil }
+    let (site, wantsKey) = (try invocation.snapshot.site, invocation.value("backup-key") == "new")
+    var spec = site.spec
+    for setting in given where !(wantsKey && setting.name == "backup-key") {
+      try setting.set(&spec, invocation.all(setting.name))
+    }
+    if wantsKey || spec.backupTargets != nil && spec.backupKey == nil {
+      let key = try invocation.site.send(CreateBackupKey())
+      (spec.backupKey, recoveryKey) = (key.publicKey, key.recoveryKey.secret)
+    }
+    intent = .configureSite(spec: spec, expecting: site.metadata.generation)
+  }
+}
