@@ -6,8 +6,9 @@ internal import Glibc
 package final class TemporaryFolder: Sendable {
   package let path: String
 
-  package init() throws {
-    var template = Array("\(FileManager.default.temporaryDirectory.path)/easel-XXXXXX".utf8CString)
+  /// - Parameter prefix: what its path begins with; nil for one in the system's temporary folder.
+  package init(prefix: String? = nil) throws {
+    var template = Array("\(prefix ?? FileManager.default.temporaryDirectory.path + "/easel-")XXXXXX".utf8CString)
     guard mkdtemp(&template) != nil else {
       throw EaselError(
         .failed, .unwritableFolder, "creating a temporary folder: \(String(cString: strerror(errno)))",

@@ -17,7 +17,7 @@ extension ContentIndex {
 
   /// The items of that name which serve a Kubernetes version: those that its release lists; without one those of the version itself,
   /// else those of no version. An image of Kubernetes' own counts only under the version's tag.
-  func items(role: String, name: String, for version: KubernetesVersion, arch: String) -> [Item] {
+  package func items(role: String, name: String, for version: KubernetesVersion, arch: String) -> [Item] {
     let isTagged = role == "image" && name.hasPrefix("kube-")
     let named = items.filter {
       $0.role == role && $0.name == name && $0.arch == arch && (!isTagged || $0.hasTag("\(version)"))

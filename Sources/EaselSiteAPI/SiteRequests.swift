@@ -18,7 +18,7 @@ package enum SiteRequests {
     DistrustKey.self, AllowSources.self, DenySources.self, RemoveContent.self, CreateSite.self, LoadSite.self,
     BackUpSite.self,
     RestoreSite.self, ExportBackup.self, CheckSite.self, RecordUserChange.self, CreateBackupKey.self,
-    TestNotifications.self,
+    TestNotifications.self, VerifyBackups.self,
   ]
 
   /// Those that declare their verb.

@@ -43,6 +43,34 @@ let restoreCommand = CommandDefinition(
   Terminal.out(restored.summary)
 }
 
+let verifyBackupCommand = CommandDefinition(
+  name: "verify", summary: "Restore backups into a scratch etcd, and count their objects",
+  discussion: "That etcd runs on the site's machine, from the site's content. No cluster is touched.",
+  arguments: [
+    ArgumentDefinition(
+      name: "BACKUP", help: "The backup's name (default: the newest of each cluster)", required: false,
+      completes: .backups)
+  ],
+  options: [
+    .value("file", "FILE", "Verify the snapshots in this copy or backup of a site", completes: .files), passphraseFile,
+  ],
+  formats: OutputFormat.structures
+) { invocation in
+  var request = VerifyBackups(backup: invocation.argument(0))
+  if let file = invocation.value("file") {
+    (request.file, request.passphrase) = (OperatorFile.absolute(file), try passphrase(invocation, isNew: false))
+  }
+  Interrupts.catchThem()
+  for result in try invocation.site.send(request) {
+    let counts = ["namespaces", "deployments", "pods", "secrets", "configmaps"].map {
+      "\($0): \(result.resources[$0] ?? 0)"
+    }
+    try invocation.print(result) {
+      Terminal.out("\(result.backup) restores with \(result.objects) objects (\(counts.joined(separator: ", ")))")
+    }
+  }
+}
+
 /// - Parameter isNew: nobody would notice a slip of the finger before it is too late: it is asked for twice.
 private func passphrase(_ invocation: Invocation, isNew: Bool) throws -> SentSecret {
   var text: String?

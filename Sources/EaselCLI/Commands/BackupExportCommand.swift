@@ -3,7 +3,7 @@ import EaselSiteAPI
 
 /// Workflows add `backup cluster`.
 let clusterBackupCommand = CommandDefinition(
-  name: "backup", summary: "Save a snapshot of etcd and a cluster's keys in the site, or export one",
+  name: "backup", summary: "Save a snapshot of etcd and a cluster's keys in the site, or verify or export one",
   subcommands: [
     CommandDefinition(
       name: "export", summary: "Write a backup as files that etcd's own tools read",
@@ -18,5 +18,5 @@ let clusterBackupCommand = CommandDefinition(
         ExportBackup(backup: invocation.arguments[0], directory: OperatorFile.absolute(directory)))
       for path in paths { Terminal.out(path) }
       Terminal.err("these files are not encrypted: whoever reads them can administer the cluster")
-    }
+    }, verifyBackupCommand,
   ])

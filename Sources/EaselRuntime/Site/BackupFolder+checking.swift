@@ -7,7 +7,7 @@ import FoundationEssentials
 /// Checks what is in the files of a backup: when it is taken, and again before it is restored.
 extension BackupFolder {
   /// What the files say of themselves.
-  struct Contents {
+  package struct Contents {
     var kubernetesVersion: KubernetesVersion?
     /// Whether it has the certificate authority of the kubeconfig; nil without either.
     var hasAuthority: Bool?
@@ -18,7 +18,7 @@ extension BackupFolder {
   /// - Parameter needsKeys: false for a restore on control planes that have their keys.
   /// - Throws: `BackupDamaged` if the files have changed since they were written, `BackupIncomplete` if they never had what a
   ///   restore needs (refused).
-  func check(_ name: String, kubeconfig: Secret?, needsKeys: Bool = true) throws -> Contents {
+  package func check(_ name: String, kubeconfig: Secret?, needsKeys: Bool = true) throws -> Contents {
     var snapshot = SnapshotScanner()
     try read("etcd.db", of: name) { snapshot.add($0) }
     guard snapshot.hasValidChecksum else { throw Self.damaged(name, "its snapshot does not match etcd's checksum") }

@@ -80,7 +80,7 @@ extension ExportBackup: HandledRequest {
 }
 
 extension Call {
-  fileprivate func checkInterruption() throws {
+  func checkInterruption() throws {
     if observer(.progress(line: "")) == false {
       throw EaselError(.interrupted, .interrupted, "stopped; nothing was written")
     }

@@ -21,3 +21,29 @@ package struct TestNotifications: CommandRequest {
   package static let command = RequestCommand(
     path: ["site", "test-notify"], summary: "Send a test notice to each receiver of alerts", arguments: [])
 }
+
+/// Restores snapshots into a scratch etcd on the site's machine, and counts their objects.
+package struct VerifyBackups: SiteRequest {
+  package static let kind = RequestKind<[VerifiedBackup]>.read(.operator)
+  /// Nil for the newest of each cluster.
+  package var backup: String?
+  /// A backup or a copy of a site, whose snapshots are verified instead of the site's own.
+  package var file: String?
+  package var passphrase: SentSecret?
+
+  package init(backup: String?) { self.backup = backup }
+
+  package var usesLocalFiles: Bool { file != nil }
+}
+
+package struct VerifiedBackup: Codable, Sendable {
+  package var kind = "VerifiedBackup"
+  package var backup: String
+  package var objects: Int
+  /// By the first part of their keys below /registry: a resource, or an API group.
+  package var resources: [String: Int]
+
+  package init(backup: String, resources: [String: Int]) {
+    (self.backup, objects, self.resources) = (backup, resources.values.reduce(0, +), resources)
+  }
+}

@@ -1,0 +1,55 @@
+import EaselFiles
+import EaselModel
+import EaselRuntime
+import EaselSiteAPI
+import EaselStore
+
+extension VerifyBackups: HandledRequest {
+  func authorize(_ call: Call) throws {
+    try call.require(file == nil ? Self.kind.role : .administrator, to: "verify backups")
+  }
+
+  func handle(_ call: Call) throws -> [VerifiedBackup] {
+    let site = try call.snapshot.site
+    // In the state directory, as it holds Secrets that are not encrypted, and /tmp can be memory.
+    let work = try TemporaryFolder(prefix: "\(call.directory.path)/restoring-")
+    return try withExtendedLifetime(work) {
+      var source = call.directory
+      if let file {
+        source = StateDirectory(given: "\(work.path)/site")
+        _ = try SiteRestoration.restore(
+          file, into: source, passphrase: passphrase?.secret ?? Secret(""), as: call.actor,
+          pulse: call.checkInterruption)
+      }
+      let store = try file == nil ? call.store : source.openStoreToRead()
+      var cache = SiteCache()
+      return try chosen(in: store.read { try cache.snapshot(from: $0) }).map { backup in
+        try call.checkInterruption()
+        let (folder, scratch) = (BackupFolder(directory: source), try TemporaryFolder(prefix: "\(work.path)/"))
+        _ = try folder.check(backup.name, kubeconfig: nil)
+        try requireSpace(for: 2 * backup.status.sizeBytes + (256 << 20), in: work.path)
+        _ = try folder.write(backup.name, to: scratch.path)
+        let etcd = try ScratchEtcd(
+          for: backup.spec.kubernetesVersion, content: call.directory.content(of: site),
+          in: call.directory.contentFolder(of: site))
+        return VerifiedBackup(
+          backup: backup.name,
+          resources: try withExtendedLifetime(scratch) { try etcd.countObjects(in: "\(scratch.path)/etcd.db") })
+      }
+    }
+  }
+
+  private func chosen(in site: SiteSnapshot) throws -> [Backup] {
+    guard site.site.spec.simulation == nil else {
+      throw EaselError(.refused, .simulatedSite, "the backups of a simulated site have no files")
+    }
+    if let backup { return [try site.require(Backup.self, backup)] }
+    let newest = Dictionary(site.objects[Backup.self].map { ($0.spec.cluster, $0) }) {
+      $0.spec.takenAt > $1.spec.takenAt ? $0 : $1
+    }
+    guard newest.isEmpty else { return newest.values.sorted { $0.name < $1.name } }
+    throw EaselError(
+      .notFound, .noBackup, "\(file ?? "the site") has no backup of a cluster",
+      advice: "take one: \(easel: "backup cluster NAME")")
+  }
+}
