@@ -1,3 +1,4 @@
+internal import EaselTerminal
 internal import EaselEngine
 internal import EaselModel
 
@@ -8,6 +9,27 @@ extension Attention {
       urgency: Urgency(finding.severity), subject: cluster.name, text: finding.summary, since: finding.since,
       place: .finding(finding.summary, cluster: cluster.name),
       powersOn: finding.hosts.first { site.hosts.first(named: $0)?.canBePoweredOn == true })
+  }
+
+  /// The findings about the site itself, and the offer for a site of an earlier release.
+  static func unattended(_ site: SiteSnapshot) -> [Attention] {
+    let forms: [Finding.Cause: ActionID] = [
+      .backupNotCopied: "site.copies", .deliveryFailed: "site.notify", .clockSkew: "site.automation",
+    ]
+    let found = SiteFindings.ofSite(site).compactMap { finding in
+      forms[finding.cause].map {
+        Attention(
+          urgency: .warning, subject: site.site.name,
+          text: "\(finding.summary): \(finding.evidence.joined(separator: "; "))", place: .shortcut($0))
+      }
+    }
+    guard site.site.spec.givenAutomation == nil, site.clusters.contains(where: { $0.spec.has(.hosts) }) else {
+      return found
+    }
+    let offer = tr("it can renew certificates and repair itself: turn that on")
+    return found + [
+      Attention(urgency: .notice, subject: site.site.name, text: offer, place: .shortcut("site.automation"))
+    ]
   }
 
   static func runsOtherImage(_ host: Host, in site: SiteSnapshot) -> Bool {

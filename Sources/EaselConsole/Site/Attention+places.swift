@@ -1,3 +1,4 @@
+internal import EaselTerminal
 internal import EaselSiteAPI
 internal import EaselModel
 
@@ -23,7 +24,7 @@ extension Attention.Place {
     switch self {
     case .finding(_, let name), .cluster(let name, _), .pod(_, let name): Subject(kind: .cluster, name: name)
     case .host(let name): Subject(kind: .host, name: name)
-    case .operation, .engine, .settings: nil
+    case .operation, .engine, .settings, .shortcut: nil
     }
   }
 
@@ -37,6 +38,7 @@ extension Attention.Place {
     case .pod(let pod, let cluster): [.open(PodScreen(pod, of: cluster))]
     case .engine: [.startEngine]
     case .settings: [.root(.settings)]
+    case .shortcut(let action): Shortcut.named(action)?.requests(for: nil, surroundings) ?? []
     }
   }
 }

@@ -29,6 +29,8 @@ struct Attention: Sendable, Hashable {
     case pod(Pod, cluster: String)
     case engine
     case settings
+    /// The form of a `Shortcut`.
+    case shortcut(ActionID)
   }
 
   var urgency: Urgency
@@ -50,7 +52,7 @@ struct Attention: Sendable, Hashable {
 
   /// All problems, by urgency, then oldest first.
   static func list(_ site: SiteSnapshot, machines: (Cluster) -> [Machine]) -> [Attention] {
-    var found = engine(site)
+    var found = engine(site) + unattended(site)
     for operation in site.operations { found += self.operation(operation, site.tasks) }
     let troubled = Set(
       site.hosts.lazy.filter { $0.status.phase != .ready || Diagnosis.hasProblem($0) || runsOtherImage($0, in: site) }

@@ -42,11 +42,25 @@ struct Shortcut: Sendable {
       "cluster.forget", nil, tr("Forget it, and change nothing on its hosts"), on: "clusters cluster",
       "forget cluster {name}"),
     Shortcut(
+      "site.automation", nil, tr("Choose what the site does automatically"), on: "overview settings",
+      "site set --renew-certificates ON --repair WHAT --follow-addresses ON --replace-after MINUTES --health-gate ON"),
+    Shortcut(
+      "site.copies", nil, tr("Choose where copies of the site go"), on: "overview settings",
+      "site set --backup-to TARGET --backup-key KEY"),
+    Shortcut(
+      "site.notify", nil, tr("Choose who is notified"), on: "overview settings",
+      "site set --notify RECEIVER --heartbeat RECEIVER --metrics-file FILE"),
+    Shortcut("site.test-notify", nil, tr("Send a test notice"), on: "settings", as: .operator, "site test-notify"),
+    Shortcut("site.alerts", nil, tr("List the alerts"), on: "overview settings", as: .viewer, "get alerts"),
+    Shortcut(
       "site.backup", nil, tr("Back up the site"), on: "overview settings", "site backup {path}",
       path: .newFile("site-{date}.backup")),
     Shortcut(
       "site.backup-every", nil, tr("Change the schedule of backups"), on: "cluster settings",
       "site set --backup-every HOURS"),
+    Shortcut(
+      "site.verify-backups", nil, tr("Verify the newest backups"), on: "cluster settings", as: .operator,
+      "backup verify"),
     Shortcut(
       "site.history", nil, tr("Change how long operations are kept"), on: "operations settings",
       "site set --keep-operations N --keep-days D"),
@@ -141,6 +155,12 @@ struct Shortcut: Sendable {
     let asked = call.values.filter { $1.contains { !$0.isEmpty && $0.allSatisfy(\.isUppercase) } }.keys
     for (name, values) in call.values {
       call.values[name] = asked.contains(name) ? [] : values.map { $0 == "{path}" ? path ?? "" : $0 }
+    }
+    if call.command.path == ["site", "set"], var spec = surroundings.site?.snapshot.site.spec {
+      spec.automation = spec.givenAutomation ?? .standard
+      for setting in SiteSetting.all where asked.contains(setting.name) {
+        call.values[setting.name] = setting.get(spec).filter { $0 != "none" }
+      }
     }
     return CommandScreen(call, title: title, asked: Set(asked), outputPath: savesOutput ? path : nil, surroundings.site)
   }

@@ -72,6 +72,8 @@ enum SettingRows {
       let offered = versions.map(\.description)
       fact(tr("Kubernetes versions"), offered.isEmpty ? tr("none") : tr("\(offered.count) versions"), range(offered))
       fact(tr("Created"), Words.momentAndZone(site.snapshot.site.metadata.createdAt))
+      heading(tr("Unattended"))
+      rows += unattended(site.snapshot, now: environment.clock())
     }
     let about = environment.process.about
     if !about.isEmpty {
@@ -79,6 +81,37 @@ enum SettingRows {
       for line in about { fact(line.label, line.value) }
     }
     return rows
+  }
+
+  private static func unattended(_ snapshot: SiteSnapshot, now: Timestamp) -> [SettingRow] {
+    let (spec, status, automation) = (snapshot.site.spec, snapshot.site.status, snapshot.site.spec.automation)
+    func row(_ action: ActionID, _ label: String, _ values: [String]) -> SettingRow {
+      SettingRow(
+        label: label, value: values.isEmpty ? tr("off") : values.joined(separator: ", "), hint: tr("Enter changes it"),
+        action: action)
+    }
+    let duties = [
+      (automation.renewCertificates, tr("certificates")),
+      (automation.repair != .off, automation.repair == .all ? tr("repairs") : tr("drift")),
+      (automation.followAddresses, tr("addresses")), (automation.replaceAfterMinutes > 0, tr("dead machines")),
+    ]
+    let copies = (spec.backupTargets ?? []).map { target in
+      let copy = status.copies?["\(target)"]
+      return SettingRow(
+        label: "", value: copy?.copiedAt.map { tr("\(Words.age($0, at: now)) old") } ?? tr("none yet"),
+        note: "\(target)"
+          + (copy?.error ?? (copy?.isOnSiteDisk == true ? tr("on the site's own disk") : "")).prefixed(": "),
+        style: copy?.error == nil && copy?.isOnSiteDisk != true ? .ok : .warning)
+    }
+    let firing = snapshot.objects[Alert.self].count(where: \.isFiring)
+    return [
+      row("site.automation", tr("Automation"), duties.filter(\.0).map(\.1)),
+      row("site.copies", tr("Copies of the site"), copies.isEmpty ? [] : [tr("after each backup")]),
+    ] + copies + [
+      row("site.notify", tr("Notifications"), (spec.notify ?? []).map(\.description)),
+      SettingRow(
+        label: tr("Alerts"), value: tr("\(firing) firing"), hint: tr("Enter lists them"), action: "site.alerts"),
+    ]
   }
 
   private static func engine(_ site: SiteView, _ surroundings: Surroundings, _ rows: inout [SettingRow]) {
