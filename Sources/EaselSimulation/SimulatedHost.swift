@@ -62,6 +62,8 @@ package struct SimulatedHost: Codable, Sendable, Hashable {
   package var alive = true
   /// Cut off from the site: it works, but nobody hears of it.
   package var partitioned = false
+  /// The address that it has got from DHCP, while the site still uses the old one.
+  package var newLease: String?
   package var diskFull = false
   package var defects: Set<Defect> = []
   package var clockSkewSeconds = 0.0
@@ -101,7 +103,7 @@ package struct SimulatedHost: Codable, Sendable, Hashable {
 
   package init(uid: UID, name: String, address: String) { (self.uid, self.name, self.address) = (uid, name, address) }
 
-  package var answers: Bool { alive && !partitioned }
+  package var answers: Bool { alive && !partitioned && newLease == nil }
   package var bootID: String {
     guard let seenBootID else { return "\(name)-boot-\(boots)" }
     // A later boot is another one, whatever the first was called.
@@ -146,6 +148,7 @@ extension SimulatedHost {
       address: try fields.decode(String.self, forKey: .address))
     alive = try read(.alive, or: alive)
     partitioned = try read(.partitioned, or: partitioned)
+    newLease = try fields.decodeIfPresent(String.self, forKey: .newLease)
     diskFull = try read(.diskFull, or: diskFull)
     defects = try read(.defects, or: defects)
     clockSkewSeconds = try read(.clockSkewSeconds, or: clockSkewSeconds)

@@ -49,6 +49,13 @@ extension SimulatedWorld {
     if !cut { hearAgain(uid, at: now.adding(seconds: 11)) }
   }
 
+  /// The host gets another address, and nobody is told. The only node of a cluster keeps working.
+  package mutating func lease(_ address: String, to uid: UID) {
+    edit(host: uid) { $0.newLease = address }
+    if hosts[uid]?.owner.flatMap({ clusters[$0] })?.nodes.count ?? 0 > 1 { setDefect(.staleAddress, on: uid) }
+    queue.add(.tellHost(uid), at: now.adding(seconds: 10))
+  }
+
   /// The host is installed anew: disk, journal and membership are gone.
   package mutating func reimage(_ uid: UID) {
     guard let old = hosts[uid] else { return }

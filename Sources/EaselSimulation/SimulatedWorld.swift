@@ -71,7 +71,11 @@ package struct SimulatedWorld: Sendable {
   package mutating func ensureHost(_ host: Host) {
     if let known = hosts[host.uid] {
       guard known.address != host.spec.address else { return }
-      edit(host: host.uid) { $0.address = host.spec.address }
+      edit(host: host.uid) {
+        $0.address = host.spec.address
+        if $0.newLease == $0.address { $0.newLease = nil }
+      }
+      hearAgain(host.uid, at: now.adding(seconds: 2))
       if known.owner != nil { setDefect(.staleAddress, on: host.uid) }
       return queue.add(.tellHost(host.uid), at: now.adding(seconds: 1))
     }

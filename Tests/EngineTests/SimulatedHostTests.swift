@@ -27,6 +27,7 @@ import Testing
     host.site = HostOwner(site: "site", epoch: 4)
     host.foreignEffects = 1
     host.refused = 2
+    host.newLease = "192.0.2.9"
     host.box = SimulatedBox(ApplianceStatus(OSImage.demos[0]))
     (host.defects, host.clockSkewSeconds) = ([.etcdDamaged], 7)
     let fresh = SimulatedHost(uid: "h", name: "h1", address: "192.0.2.1")
