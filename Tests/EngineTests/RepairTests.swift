@@ -192,4 +192,17 @@ import Testing
     let scene = try Scene.running(1, free: 1)
     #expect(try scene.refusal(.changeAddresses(["h1": scene.host("h2").spec])) == "AddressTaken")
   }
+
+  @Test(arguments: [1.0, 12, 30])
+  func controlPlanesThatMoveDuringAMoveAreFollowed(seconds: Double) throws {
+    let scene = try Scene.running(3)
+    scene.site.checksStatus = false
+    func move(_ numbers: Int...) -> Intent {
+      .changeAddresses(
+        numbers.reduce(into: [:]) { $0["h\($1)"] = Host.Spec(transport: .simulated, address: "192.168.78.\($1)") })
+    }
+    try scene.site.submit(move(1))
+    try scene.site.settle(seconds: seconds)
+    try scene.repair(move(2, 3))
+  }
 }

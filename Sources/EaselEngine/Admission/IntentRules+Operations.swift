@@ -64,8 +64,8 @@ extension IntentRules {
   }
 
   /// Closes the cluster's operation if it does not move; empty if there is none, or if it must be aborted instead.
-  func supersede(on cluster: Cluster) -> [Record] {
-    guard let operation = running(on: cluster.uid), !operation.status.phase.isMoving,
+  func supersede(on cluster: Cluster, evenIfMoving: Bool = false) -> [Record] {
+    guard let operation = running(on: cluster.uid), evenIfMoving || !operation.status.phase.isMoving,
       ![.createCluster, .deleteCluster, .adoptCluster].contains(operation.spec.verb)
     else { return [] }
     // Also the one that it has interrupted.

@@ -54,14 +54,19 @@ extension IntentRules {
   private func moveMembers(of cluster: Cluster, _ stored: Admitted, operationUID: UID) throws -> Admitted {
     try requireOwned(cluster)
     var request = RepairRequest(rules: self, cluster: cluster)
+    let unfinished = running(on: cluster.uid).flatMap {
+      $0.spec.verb == .changeAddresses && $0.abortedAt == nil ? $0 : nil
+    }
     let moved = request.machines.filter {
       $0.status.hasStaleAddress == true || request.host(of: $0)?.spec.address != $0.address
+        || unfinished != nil && $0.status.hasStaleEtcd == true
     }
     guard !moved.isEmpty else { return stored }
     for machine in moved { try requireUsableAddress(of: machine, request) }
     var stored = stored
-    if let operation = running(on: cluster.uid), operation.spec.verb == .changeAddresses,
-      operation.status.phase.isMoving, operation.abortedAt == nil
+    // A move has decided whether etcd keeps its quorum. That does not hold for one more control plane.
+    if let operation = unfinished, operation.status.phase.isMoving,
+      request.controlPlanes.allSatisfy({ request.host(of: $0)?.spec.address == $0.address })
     {
       // Writing it makes an engine that is about to end it decide again.
       stored.writes.append(Record(operation))
@@ -69,7 +74,7 @@ extension IntentRules {
         operation: ObjectReference(operation), message: "\(stored.auditDetail) (operation \(operation.name))")
       return stored
     }
-    let superseded = supersede(on: cluster)
+    let superseded = supersede(on: cluster, evenIfMoving: unfinished != nil)
     if superseded.isEmpty { try requireIdle(ObjectReference(cluster)) }
     let others = request.controlPlanes.filter { plane in !moved.contains { $0.uid == plane.uid } }
     let failed = others.filter { !request.isHealthyMember($0) }
