@@ -5,7 +5,7 @@ let siteSetCommand = CommandDefinition(
   name: "set", summary: "Change the site's settings",
   discussion:
     "A running engine applies the change at once, and reloads content.json whenever it changes. The targets or receivers\n"
-    + "of an option replace those that it had. The site acts by itself only while an engine runs: see docs/unattended.md.",
+    + "of an option replace those that it had. The site acts automatically only while an engine runs: see docs/unattended.md.",
   options: [
     .value("content", "DIR", "The folder with content.json", completes: .files),
     .value("keep-operations", "N", "Keep at most N operations that have ended, with their tasks and logs"),
@@ -39,6 +39,7 @@ let siteSetCommand = CommandDefinition(
     throw invocation.usage("easel site set needs --content DIR, --backup-to TARGET or another option")
   }
   for submission in try invocation.site.send(SubmitChanges(Changes(intents))) { Terminal.out(submission.message) }
+  if unattended?.needsEngine == true { Terminal.err("note: \(Site.Spec.engineAdvice)") }
   guard let key = unattended?.recoveryKey else { return }
   Terminal.out(
     "\nThe recovery key is: \(key.text)\n\nKeep it away from this site. It is shown only now, and no copy can be restored without it."
@@ -48,6 +49,7 @@ let siteSetCommand = CommandDefinition(
 /// What the options of `SiteSetting` ask for.
 private struct UnattendedChange {
   let intent: Intent
+  let needsEngine: Bool
   /// Set if a key for the copies was created.
   private(set) var recoveryKey: Secret?
 
@@ -64,6 +66,7 @@ private struct UnattendedChange {
       let key = try invocation.site.send(CreateBackupKey())
       (spec.backupKey, recoveryKey) = (key.publicKey, key.recoveryKey.secret)
     }
+    needsEngine = try spec.actsByItself && (site.status.needsEngine == true || !invocation.snapshot.engineRuns)
     intent = .configureSite(spec: spec, expecting: site.metadata.generation)
   }
 }

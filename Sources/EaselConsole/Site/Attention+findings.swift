@@ -23,6 +23,12 @@ extension Attention {
           text: "\(finding.summary): \(finding.evidence.joined(separator: "; "))", place: .shortcut($0))
       }
     }
+    if site.site.status.needsEngine == true {
+      let text = tr("to run unattended: systemctl enable --now easel-engine")
+      return found + [
+        Attention(urgency: .notice, subject: site.site.name, text: text, place: .shortcut("site.automation"))
+      ]
+    }
     guard site.site.spec.givenAutomation == nil, site.clusters.contains(where: { $0.spec.has(.hosts) }) else {
       return found
     }

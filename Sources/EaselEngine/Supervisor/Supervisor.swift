@@ -7,14 +7,16 @@ package final class Supervisor {
   private let loop: EngineLoop
   private let store: any SiteStore
   private let executor: any SupervisorExecutor
+  private let isTemporary: Bool
   private var alerts = AlertTracker()
   private var jobs = JobScheduler()
   private var startedAt: Timestamp?
   private var last: (at: Timestamp, version: Int64)?
   private var changesDeadline: Timestamp?
 
-  package init(loop: EngineLoop, store: any SiteStore, executor: any SupervisorExecutor) {
-    (self.loop, self.store, self.executor) = (loop, store, executor)
+  /// - Parameter isTemporary: whether its engine ends when it is idle.
+  package init(loop: EngineLoop, store: any SiteStore, executor: any SupervisorExecutor, isTemporary: Bool = false) {
+    (self.loop, self.store, self.executor, self.isTemporary) = (loop, store, executor, isTemporary)
   }
 
   /// When it has something to decide, in the site's time. A real site is also evaluated without news, as findings depend on the time.
@@ -56,6 +58,7 @@ package final class Supervisor {
       let findings = SiteFindings(site, freeBytes: executor.freeBytes)
       site.objects[Alert.self] = Objects(try alerts.update(findings, in: site) { try executor.redact(&$0, in: before) })
       intents = automaticChanges(findings, in: &site)
+      site.site.status.needsEngine = isTemporary && site.site.spec.actsByItself && !site.clusters.isEmpty ? true : nil
     }
     let due = jobs.due(in: &site, now: executor.now)
     let hasWritten = try commit(site, replacing: before, intents)

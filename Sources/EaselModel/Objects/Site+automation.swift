@@ -42,3 +42,16 @@ extension Actor {
   /// Who requests the changes of `Site.Automation`.
   package static let automation = Actor(name: "the site's automation")
 }
+
+extension Site.Spec {
+  package static let engineAdvice =
+    "the site acts automatically only while an engine runs: systemctl enable --now easel-engine"
+
+  /// Whether it relies on an engine that keeps running.
+  package var actsByItself: Bool {
+    simulation == nil
+      && (automation.renewCertificates || automation.repair != .off || automation.followAddresses
+        || automation.replaceAfterMinutes > 0
+        || backupTargets != nil || !receivers.isEmpty || metricsFile != nil)
+  }
+}

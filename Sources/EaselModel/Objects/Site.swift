@@ -85,6 +85,8 @@ package struct Site: Resource {
     package var attempts: [String: [Timestamp]]?
     /// A time at which an engine ran, at most a day before its end. It tells a wrong clock.
     package var activeAt: Timestamp?
+    /// True if it is set to act automatically, but its last engine was one that ends when it is idle.
+    package var needsEngine: Bool?
 
     package init() { self.init(conditions: []) }
 

@@ -43,7 +43,9 @@ final class EngineRun {
       store: store, executor: executor, epoch: epoch,
       delegate: Duties(
         leadership: leadership, store: store, directory: directory, log: log, isVerbose: options.verbose))
-    supervisor = options.supervisor.map { [loop] in Supervisor(loop: loop, store: store, executor: $0(store)) }
+    supervisor = options.supervisor.map { [loop] in
+      Supervisor(loop: loop, store: store, executor: $0(store), isTemporary: options.untilIdle)
+    }
     let open = try loop.recover()
     if open > 0 { log.write("checking \(open) tasks of an earlier leader") }
   }

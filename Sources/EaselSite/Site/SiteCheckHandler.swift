@@ -48,6 +48,9 @@ extension CheckSite: HandledRequest {
         if lease.isLed(in: directory) { return (.ok, "leads: \(lease.holder), epoch \(lease.epoch)") }
         let open = try store.read { try $0.records(.operation, scope: nil) }.of(Operation.self)
           .filter(\.status.phase.isMoving)
+        if open.isEmpty, try store.read({ try $0.objects(Site.self) }).first?.status.needsEngine == true {
+          return (.note, Advice(Site.Spec.engineAdvice))
+        }
         if open.isEmpty { return (.ok, "none is running, and nothing is waiting for one") }
         guard let end = LocalSite.engineEnd(lease, in: directory) else { return (.note, .standstill(of: open)) }
         return (.wrong, "\(Advice.standstill(of: open)); \(end.reason) (\(end.at))")
