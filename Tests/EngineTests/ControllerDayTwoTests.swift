@@ -47,6 +47,17 @@ import Testing
     #expect(try plan(scene.change { $0.controlPlane.schedulable = false }).contains("replaces every machine"))
   }
 
+  @Test func `no machine is replaced before the approval of an upgrade`() throws {
+    try scene.run(creation(3, 2))
+    let old = try scene.machines().map(\.name)
+    let next = KubernetesVersion(major: 1, minor: 35, patch: 1)
+    let held = try scene.run(scene.change { $0.kubernetesVersion = next }.at(.approval))
+    #expect(held.status.reason == "WaitingForApproval")
+    #expect(try scene.machines().map(\.name) == old && scene.cluster().status.kubernetesVersion != next)
+    #expect(try scene.run(.approve(operation: held.name)).status.phase == .succeeded)
+    #expect(try scene.cluster().status.kubernetesVersion == next)
+  }
+
   @Test func `a backup is restored on new machines`() throws {
     try scene.run(creation(3, 2))
     #expect(scene.refusal(.run(.restoreCluster, cluster: "edge")) == "NoBackup")
