@@ -253,6 +253,8 @@ package final class SimulatedSite {
     note("BROKEN: \(message)")
   }
 
+  package func forgetTranscript() { transcript = [] }
+
   package func note(_ line: String) {
     guard keepsTranscript else { return }
     let seconds = Int(now.seconds(since: origin))
