@@ -219,7 +219,7 @@ let package = Package(
       [
         "EaselModel", "EaselPlans", "EaselEngine", "EaselHosts", "EaselAgentProtocol", "EaselRuntime", "EaselStore",
         "EaselProcess", "CSys", "TestServers", "easel", "EaselHostPlan", "EaselSimulation", "EaselYAML", "EaselSite",
-        "EaselSiteAPI",
+        "EaselSiteAPI", "EaselAppliance",
       ]),
   ]
 )

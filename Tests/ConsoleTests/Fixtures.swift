@@ -114,7 +114,7 @@ enum Fixture {
       version: 42,
       site: Site(
         metadata: Metadata(name: "plant-7", uid: "site", createdAt: ago(100_000)),
-        spec: Site.Spec(simulation: Site.Simulation())),
+        spec: .simulated),
       now: now,
       objects: index(
         hosts + [edge, lab] + machines + [Profile.builtIn(at: ago(100_000)), created(edge), stopped] + tasks),
@@ -222,7 +222,7 @@ enum Fixture {
     SiteSnapshot(
       version: 1,
       site: Site(
-        metadata: Metadata(name: "site", uid: "site", createdAt: now), spec: Site.Spec(simulation: Site.Simulation())),
+        metadata: Metadata(name: "site", uid: "site", createdAt: now), spec: .simulated),
       now: now, objects: index((0..<count).map { host($0 + 1) } + [Profile.builtIn(at: now)]),
       lease: Lease(epoch: 1, holder: "pid 1", expiresAt: now), engineRuns: false)
   }
@@ -300,5 +300,14 @@ enum Fixture {
 extension Machine {
   mutating func move(to address: String) {
     if let host { spec.binding = .host(host, address: address, podCIDR: podCIDR) }
+  }
+}
+
+extension Site.Spec {
+  /// Of a site whose owner has decided against automation.
+  fileprivate static var simulated: Site.Spec {
+    var spec = Site.Spec(simulation: Site.Simulation())
+    spec.automation = Site.Automation()
+    return spec
   }
 }

@@ -36,4 +36,10 @@ import Testing
       [value, encoded, key, value].map { word(9) + $0 }.joined())
     #expect(![value, encoded, key].contains { filtered.contains($0) })
   }
+
+  @Test func aValueThatTheStoreHasInBase64IsRemovedAsPlainText() {
+    #expect(
+      SecretFilter(values: ["aHVudGVyMmh1bnRlcjI="]).filter("login with hunter2hunter2 failed")
+        == "login with <secret> failed")
+  }
 }
