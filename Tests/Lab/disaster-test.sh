@@ -6,15 +6,8 @@ set -uo pipefail
 . "$(dirname "${BASH_SOURCE[0]}")/scenario.sh"
 # shellcheck source=disasters.sh
 . "$here/disasters.sh"
-
-# Hosts that have moved are found under their new addresses.
-lab_address() { cat "$LAB_STATE/test/address-$1" 2>/dev/null || echo "10.79.0.2${1#lab}"; }
-on() {
-  local host=$1
-  shift
-  in_lab ssh -F "$LAB_SSH_CONFIG" -o BatchMode=yes -o ConnectTimeout=5 -o "HostName=$(lab_address "$host")" -o "HostKeyAlias=10.79.0.2${host#lab}" "$host" "$@"
-}
-is_whole() { members_are "$1" "$2" "$FIRST" && data_is_kept && healthy; }
+# shellcheck source=moving.sh
+. "$here/moving.sh"
 
 # --- repairs in place ----------------------------------------------------------------------------------------------------
 
@@ -121,7 +114,6 @@ move() {                               # move HOST ADDRESS
     ip address add $2/24 dev eth0; ip route replace default via $LAB_GATEWAY'" && echo "$2" >"$WORK/address-$1" &&
     eventually 30 "$1 at $2" on "$1" true
 }
-node_address_is() { equal "the address of node $1" "$(kubectl get node "$1" -o 'jsonpath={.status.addresses[0].address}')" "$2"; }
 # Back and forth, as after a power cut a host has its first address.
 member_moved() {
   local host address
@@ -200,8 +192,7 @@ certificates_expired() {
   pki=$(host_root "${hosts[0]}")/etc/kubernetes/pki
   cp -a "$pki" "$WORK/pki" || return 1
   for host in $(member_hosts control-plane); do
-    on "$host" "printf 'apiVersion: kubeadm.k8s.io/v1beta4\nkind: ClusterConfiguration\nkubernetesVersion: $FIRST\ncertificateValidityPeriod: 1s\n' \
-      >/root/short.yaml && kubeadm certs renew all --config /root/short.yaml >/dev/null && rm /root/short.yaml" || return 1
+    shorten_certificates "$host" 1s || return 1
   done
   power_cut "${hosts[@]}" || return 1
   for host in "${hosts[@]}"; do

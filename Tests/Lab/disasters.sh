@@ -36,6 +36,11 @@ diagnosed() {
 # Status 3 means that there are none.
 hand_edits_accepted() { easel accept changes "$CLUSTER" --yes --wait >/dev/null || (($? == 3)); }
 healthy() { diagnosed "" && condition_is Ready True; }
+is_whole() { members_are "$1" "$2" "$FIRST" && data_is_kept && healthy; }
+shorten_certificates() {               # shorten_certificates HOST DURATION
+  on "$1" "printf 'apiVersion: kubeadm.k8s.io/v1beta4\nkind: ClusterConfiguration\nkubernetesVersion: $FIRST\ncertificateValidityPeriod: $2\n' \
+    >/root/short.yaml && kubeadm certs renew all --config /root/short.yaml >/dev/null && rm /root/short.yaml"
+}
 # advised WORD...: the first finding advises this command.
 advised() { equal "the advised command" "$(jq -r '.findings[0].command' "$WORK/diagnosis")" "easel $*"; }
 repaired_by() { advised "$@" && easel "$@" --yes --wait; }
@@ -71,8 +76,10 @@ fenced_by_an_engine() { is_fenced "$1" || { easel engine --until-idle; false; };
 old_data_is_kept() { on "$1" 'test -s "$(ls /var/lib/etcd/saved-*/member/snap/db | tail -n 1)"' || fail "$1 has not kept its old data"; }
 revision_is_bumped() { (($(revision_on "$1") >= $2 + 1000000000)) || fail "the revision of $1 was not raised from $2"; }
 
+# These scenarios make the repairs themselves.
+repairs_off() { easel site set --repair off --renew-certificates off; }
 three_planes_created() {
-  easel site init --name lab && add_hosts && easel content pull "$FIRST" && internet_off &&
+  easel site init --name lab && repairs_off && add_hosts && easel content pull "$FIRST" && internet_off &&
     easel create cluster "$CLUSTER" --control-plane 3 --version "$FIRST" --yes --wait || return 1
   members_are 3 0 "$FIRST" && write_data before && healthy
 }

@@ -11,7 +11,7 @@ keep_engine() {
 }
 # four_nodes_created [COMMAND]: three control planes, and a worker whose pool has a label and a taint. The command runs just before.
 four_nodes_created() {
-  easel site init --name lab && keep_engine && add_hosts && easel content pull "$FIRST" && easel content pull "$SECOND" && internet_off &&
+  easel site init --name lab && repairs_off && keep_engine && add_hosts && easel content pull "$FIRST" && easel content pull "$SECOND" && internet_off &&
     "${1:-true}" || return 1
   easel apply -f - --yes --wait <<END || return 1
 apiVersion: easel.internal/v1

@@ -146,6 +146,20 @@ appliance-bench: build ## Time a build beside mkosi and staging beside systemd-s
 invite-test: build ## Let the lab's hosts register themselves, and run a cluster through their tunnels
 	@$(LAB_DIR)/invite-test.sh
 
+.PHONY: unattended-test unattended-bench
+unattended-test: portable $(TOOLS)/monitoring/promtool ## Leave a site alone with failures, expiring certificates, new leases and a real Alertmanager
+	@EASEL=$(abspath $(PORTABLE))/easel $(LAB_DIR)/unattended-test.sh $(PHASES)
+
+unattended-bench: build $(TOOLS)/monitoring/promtool ## Time a failure's way to Alertmanager, and measure what an idle site costs
+	@$(LAB_DIR)/unattended-bench.sh
+
+# Unpacked instead of installed: Debian's packages would start their servers on this machine.
+$(TOOLS)/monitoring/promtool: | packages
+	@$(call install,dnsmasq-base)
+	@mkdir -p $(@D); cd $(@D); apt-get update -qq; for package in rclone prometheus-alertmanager prometheus; do \
+	  apt-get -qq -oAPT::Sandbox::User=root download $$package; \
+	  dpkg-deb -x $${package}_*.deb .; rm $${package}_*.deb; done; mv usr/bin/* .
+
 .PHONY: roles-test
 roles-test: package ## Install the package on a lab host, and use it by ssh as viewer, operator and administrator
 	@$(call install,tmux)
