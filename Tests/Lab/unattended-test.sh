@@ -67,7 +67,8 @@ has_followed() {
 # lab2 gets the address that lab3 had.
 all_moved() {
   easel site set --backup-to control-planes && serve_leases 25 23 27 28 &&
-    eventually 900 "the move of the cluster" has_followed "${LAB_HOSTS[@]}" && is_whole 3 1 && pod_runs "$FIRST"
+    eventually 900 "the move of the cluster" has_followed "${LAB_HOSTS[@]}" && is_whole 3 1 && pod_runs "$FIRST" || return 1
+  ! on lab1 ssh-keygen -F "$(lab_address lab2)" -f /var/lib/easel/known_hosts || fail "lab2 would be taken for lab3 at its old address"
 }
 
 restored_from_copy() {

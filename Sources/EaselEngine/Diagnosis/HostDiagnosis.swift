@@ -174,7 +174,9 @@ struct HostDiagnosis {
     // The user's own known_hosts may not have the key that was confirmed for the site.
     let keys =
       knownHosts.map { $0.shellWord == $0 ? $0 : "\"\($0)\"".shellWord }.map { " -o GlobalKnownHostsFile=\($0)" } ?? ""
-    let options = keys + (spec.sshConfig.map { " -F \($0.shellWord)" } ?? "") + (spec.port.map { " -p \($0)" } ?? "")
+    let alias = spec.hostKeyAlias.map { " -o HostKeyAlias=\($0.shellWord)" } ?? ""
+    let options =
+      keys + alias + (spec.sshConfig.map { " -F \($0.shellWord)" } ?? "") + (spec.port.map { " -p \($0)" } ?? "")
     let destination = (spec.user.map { "\($0)@" } ?? "") + (spec.sshHost ?? spec.address)
     return
       "ssh\(spec.privilege == .sudoPassword ? " -t" : "")\(options) \(destination.shellWord) \(spec.privilege == .root ? "" : "sudo ")\(command)"

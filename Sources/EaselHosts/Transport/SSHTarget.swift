@@ -14,6 +14,7 @@ package struct SSHTarget: Sendable, Hashable {
   package var privilege: Host.Privilege
   /// The site's own key if the host has it; nil to log in as the user does.
   package var siteKey: String?
+  private var keyAlias: String?
 
   package init(
     host: String, destination: String, port: Int? = nil, user: String? = nil, config: String? = nil,
@@ -32,12 +33,16 @@ package struct SSHTarget: Sendable, Hashable {
     self.init(
       host: host.metadata.name, destination: host.spec.sshHost ?? host.spec.address, port: host.spec.port,
       user: host.spec.user, config: host.spec.sshConfig, privilege: host.spec.privilege)
+    keyAlias = host.spec.hostKeyAlias
   }
 
   /// The options for the destination.
   package var selection: [String] {
     (config.map { ["-F", $0] } ?? []) + (port.map { ["-p", String($0)] } ?? []) + (user.map { ["-l", $0] } ?? [])
+      + aliasOptions
   }
+
+  private var aliasOptions: [String] { keyAlias.map { ["-o", "HostKeyAlias=\($0)", "-o", "CheckHostIP=no"] } ?? [] }
 
   /// The options for logging in only with the site's key.
   var credentials: [String] {
@@ -56,7 +61,7 @@ package struct SSHTarget: Sendable, Hashable {
   /// Twelve characters that identify this target in the name of a control socket.
   var tag: String {
     // A connection with the site's key can only start the agent, so it is not shared with the user's own.
-    let parts = [destination, port.map(String.init) ?? "", user ?? "", config ?? "", siteKey ?? ""]
+    let parts = [destination, port.map(String.init) ?? "", user ?? "", config ?? "", siteKey ?? ""] + aliasOptions
     return String(SHA256.hex(parts.joined(separator: "\n").utf8).prefix(12))
   }
 }

@@ -47,6 +47,8 @@ package struct Host: Resource {
     package var sshConfig: String?
     /// The confirmed host key as `SHA256:...`.
     package var hostKey: String?
+    /// The name of its key in the site's known_hosts, once the site has followed it to another address; nil uses the address.
+    package var hostKeyAlias: String?
     package var privilege: Privilege
     /// Whether the host accepts the site's own key to start the agent.
     package var siteKey: Bool?
@@ -210,6 +212,7 @@ extension Host.Spec {
     user = try fields.decodeIfPresent(String.self, forKey: .user)
     sshConfig = try fields.decodeIfPresent(String.self, forKey: .sshConfig)
     hostKey = try fields.decodeIfPresent(String.self, forKey: .hostKey)
+    hostKeyAlias = try fields.decodeIfPresent(String.self, forKey: .hostKeyAlias)
     privilege = try fields.decodeIfPresent(Host.Privilege.self, forKey: .privilege) ?? privilege
     siteKey = try fields.decodeIfPresent(Bool.self, forKey: .siteKey)
     tunnel = try fields.decodeIfPresent(Host.Tunnel.self, forKey: .tunnel)

@@ -12,7 +12,10 @@ package enum HostValidation {
         "spec.port", .invalidPort, "\(port) is not a port", advice: "use a number from 1 to 65535; the default is 22")
     }
     // These become arguments of ssh, where a leading "-" would start an option.
-    for (field, text) in [("sshHost", spec.sshHost), ("user", spec.user), ("sshConfig", spec.sshConfig)] {
+    for (field, text) in [
+      ("sshHost", spec.sshHost), ("user", spec.user), ("sshConfig", spec.sshConfig),
+      ("hostKeyAlias", spec.hostKeyAlias),
+    ] {
       guard let text else { continue }
       let problem: String? =
         if text.isEmpty { "it is empty" } else if text.hasPrefix("-") {

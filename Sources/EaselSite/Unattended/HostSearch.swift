@@ -15,12 +15,9 @@ struct HostSearch {
   func find(_ hosts: [Host]) throws -> [String: Host.Spec] {
     let access = try HostAccess(directory)
     var (scans, found) = ([String: [HostKey]](), [String: Host.Spec]())
-    // All keys are read first: a host that is found takes the place of another one in known_hosts.
-    let targets = try hosts.filter { $0.spec.transport == .ssh }.map { host in
+    for host in hosts where host.spec.transport == .ssh {
       let options = try sshOptions(of: host)
-      return (host, options, host.spec.hostKey.map { [$0] } ?? knownFingerprints(options))
-    }
-    for (host, options, fingerprints) in targets {
+      let fingerprints = host.spec.hostKey.map { [$0] } ?? knownFingerprints(options)
       // Behind a jump host, its subnet is not the one that this machine reaches under these addresses.
       guard options["proxyjump"] == nil, options["proxycommand"] == nil else { continue }
       let port = options["port"]?.first ?? "22"
@@ -35,7 +32,12 @@ struct HostSearch {
           (moved.spec.sshHost, moved.spec.user, moved.spec.port) = (
             nil, options["user"]?.first, port == "22" ? host.spec.port : Int(port)
           )
-          try HostKeyScan(access.connection.settings).trust([key])
+          // Under the address, the key would also be accepted for a host that had that address before.
+          var pinned = key
+          (moved.spec.hostKeyAlias, pinned.line) = (
+            "easel-\(host.uid)", "easel-\(host.uid)" + key.line.drop { $0 != " " }
+          )
+          try HostKeyScan(access.connection.settings).trust([pinned])
           if isVerified(moved, access) { found[host.name] = moved.spec }
         }
       }

@@ -26,9 +26,11 @@ extension IntentRules {
     }
     guard let first = hosts.first else { throw EaselError(.usage, .noHost, "no host was given") }
     for host in hosts {
-      // A DHCP server gives away the address of a host that is off.
+      // A DHCP server gives away the address of a host that is off. Its new owner must not be known to ssh by that address.
+      let isKnownByAddress = host.spec.transport == .ssh && host.spec.sshHost == nil && host.spec.hostKeyAlias == nil
       let others = changed.hosts.lazy.filter {
-        $0.status.phase != .notReady || $0.status.cluster == host.status.cluster || specs[$0.name] != nil
+        isKnownByAddress || $0.status.phase != .notReady || $0.status.cluster == host.status.cluster
+          || specs[$0.name] != nil
       }
       if let other = others.first(where: { $0.uid != host.uid && $0.spec.address == host.spec.address }) {
         throw EaselError(
