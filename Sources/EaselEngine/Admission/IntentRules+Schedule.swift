@@ -5,6 +5,11 @@ extension Operation.Verb {
   package var isSchedulable: Bool {
     [.upgradeCluster, .upgradeTools, .changeProfile, .changeCluster, .renewCertificates, .patchCluster].contains(self)
   }
+
+  /// Whether it is admitted while another operation of a cluster on hosts is held between nodes.
+  package var canInterrupt: Bool {
+    [.repairCluster, .renewCertificates, .backupCluster, .checkCluster, .acceptChanges].contains(self)
+  }
 }
 
 /// Operations that wait for their time, and those that run meanwhile.
@@ -85,8 +90,7 @@ extension IntentRules {
   private func maintainedCluster(by intent: Intent) -> Cluster? {
     // The automation gives its operation up when that is held in turn.
     switch actor == .automation ? intent.unscheduled : intent {
-    case .run(let verb, let name, _, _)
-    where [.repairCluster, .renewCertificates, .backupCluster, .checkCluster, .acceptChanges].contains(verb):
+    case .run(let verb, let name, _, _) where verb.canInterrupt:
       site.clusters.first(named: name)
     case .changeAddresses(let specs):
       specs.keys.compactMap { site.hosts.first(named: $0)?.status.cluster }.first.flatMap(site.clusters.first(named:))

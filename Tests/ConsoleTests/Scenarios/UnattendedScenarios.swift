@@ -23,6 +23,26 @@ struct UnattendedScenarios {
     #expect(operation?.status.phase == .succeeded && operation?.spec.approvedBy != nil)
   }
 
+  @Test func `a cluster is backed up and gets a window while an operation waits`() async throws {
+    let (player, site) = try await Player.withCluster()
+    _ = try site.elsewhere(.run(.renewCertificates, cluster: "edge").at(.approval))
+    site.finish()
+    await player.look()
+    await player.go("cluster edge")
+    await player.act("cluster.backup")
+    await player.confirmPlan()
+    site.finish()
+    #expect(try site.snapshot().objects[Backup.self].count == 1, "\(player.screen)")
+    await player.look()
+    await player.go("settings edge")
+    await player.type("/Windows")
+    await player.press(.enter, .enter)
+    await player.fill("maintenance.windows", "Sat 02:00-05:00")
+    await player.act("form.next")
+    await player.confirmPlan()
+    #expect(try site.cluster("edge")?.spec.maintenance.hasWindows == true, "\(player.screen)")
+  }
+
   @Test func `only a site that has never chosen is offered automation`() throws {
     var site = Fixture.site.snapshot
     site.site.spec = Site.Spec()

@@ -52,7 +52,7 @@ struct ClusterFieldTests {
   func `what is typed into a section is in the spec, and is shown again`(kind: ClusterSection.Kind) throws {
     let examples: [FieldSyntax: String] = [
       .text: "a", .number: "7", .flag: "yes", .list: "a b", .pairs: "a=1 'b=x y'",
-      .taints: "a=b:NoSchedule c:NoExecute", .json: #"{"a":1}"#, .file: "ca.pem",
+      .taints: "a=b:NoSchedule c:NoExecute", .json: #"{"a":1}"#, .file: "ca.pem", .windows: "Sat 02:00-05:00",
     ]
     var spec = Cluster.Spec(
       mode: kind == .environment ? .controller : .agent, profile: .init(name: "p", version: "1"),

@@ -11,6 +11,7 @@ struct ClusterDetailScreen: ListTabsScreen {
   let name: String
   private var open: Tab
   private var cluster: Cluster?
+  private var isHeld = false
   private var lines: [[Span]] = []
   private var pager = PagerState(wraps: true)
   private var nodes = NodeRow.list
@@ -150,7 +151,7 @@ struct ClusterDetailScreen: ListTabsScreen {
     if action.rawValue.hasPrefix("list.") { return list != nil }
     if action == "operation.engine" { return open == .progress && progress?.offers(action) == true }
     if action.rawValue.hasPrefix("operation.") { return cluster?.status.operation != nil }
-    return !action.rawValue.hasPrefix("cluster.") || ClusterActions.offers(action, cluster)
+    return !action.rawValue.hasPrefix("cluster.") || ClusterActions.offers(action, cluster, isHeld: isHeld)
   }
 
   private var addOns: [String] { cluster?.status.observed?.addOns?.map(\.name) ?? [] }
@@ -202,6 +203,7 @@ struct ClusterDetailScreen: ListTabsScreen {
     guard let site = surroundings.site else { return }
     cluster = site.cluster(name).map(site.snapshot.current)
     guard let cluster else { return }
+    isHeld = ClusterActions.isHeld(cluster, site)
     switch open {
     case .overview: lines = ClusterPages.overview(cluster, site)
     case .etcd: lines = ClusterPages.etcd(cluster, site)
@@ -340,7 +342,7 @@ struct ClusterDetailScreen: ListTabsScreen {
   }
 
   func obstacle(to action: ActionID, _ surroundings: Surroundings) -> String? {
-    WorkflowActions.verb(of: action).flatMap(missing) ?? ClusterActions.obstacle(to: action, cluster)
+    WorkflowActions.verb(of: action).flatMap(missing) ?? ClusterActions.obstacle(to: action, cluster, isHeld: isHeld)
   }
 
   private func schedule(_ surroundings: Surroundings) -> String {

@@ -1,3 +1,4 @@
+internal import EaselEngine
 internal import EaselModel
 internal import EaselTerminal
 
@@ -30,9 +31,10 @@ enum ClusterActions {
   ]
 
   /// Whether an action has an effect on a cluster in its current state.
-  static func offers(_ action: ActionID, _ cluster: Cluster?) -> Bool {
+  static func offers(_ action: ActionID, _ cluster: Cluster?, isHeld: Bool) -> Bool {
     if action == "cluster.create" || action == "cluster.apply" { return true }
     guard let cluster else { return false }
+    if isHeld, worksWhileHeld(action, cluster) { return true }
     switch action {
     case "cluster.objects", "cluster.kubeconfig": return cluster.spec.has(.clusterAPI)
     case "cluster.pause": return cluster.spec.has(.clusterAPI) && cluster.status.operation == nil
@@ -44,10 +46,20 @@ enum ClusterActions {
     }
   }
 
+  /// Whether the cluster's operation waits between nodes, which can last for weeks.
+  static func isHeld(_ cluster: Cluster, _ site: SiteView) -> Bool {
+    cluster.status.operation.flatMap(site.operation)?.heldAt != nil
+  }
+
+  /// The settings include the windows.
+  private static func worksWhileHeld(_ action: ActionID, _ cluster: Cluster) -> Bool {
+    action == "cluster.settings" || cluster.spec.has(.hosts) && WorkflowActions.verb(of: action)?.canInterrupt == true
+  }
+
   /// The operation that an action has to wait for.
-  static func obstacle(to action: ActionID, _ cluster: Cluster?) -> String? {
-    guard var idle = cluster, let operation = idle.status.operation.take(), !offers(action, cluster),
-      offers(action, idle)
+  static func obstacle(to action: ActionID, _ cluster: Cluster?, isHeld: Bool) -> String? {
+    guard var idle = cluster, let operation = idle.status.operation.take(), !offers(action, cluster, isHeld: isHeld),
+      offers(action, idle, isHeld: false)
     else { return nil }
     return tr("\(operation) is running")
   }
@@ -56,7 +68,8 @@ enum ClusterActions {
     guard let site = surroundings.site else { return [] }
     if action == "cluster.create" { return [.open(CreateWizardScreen(surroundings))] }
     if action == "cluster.apply" { return [.open(ApplyScreen())] }
-    guard let cluster else { return [.say(tr("no cluster is selected"), isProblem: false)] }
+    guard var cluster else { return [.say(tr("no cluster is selected"), isProblem: false)] }
+    if isHeld(cluster, site), worksWhileHeld(action, cluster) { cluster.status.operation = nil }
     switch action {
     case "cluster.scale": return whenIdle(cluster, site) { [.open(ScaleScreen(cluster))] }
     case "cluster.upgrade" where cluster.spec.has(.images):

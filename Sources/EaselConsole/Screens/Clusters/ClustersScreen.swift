@@ -8,6 +8,7 @@ struct ClustersScreen: ListScreen {
     var operation: OperationProgress?
     var now: Timestamp
     var seen: Timestamp?
+    var isHeld = false
   }
 
   var title: String { tr("Clusters") }
@@ -101,17 +102,19 @@ struct ClustersScreen: ListScreen {
       let operation = cluster.status.operation.flatMap(site.operation).map { OperationProgress($0, site: site) }
       return Row(
         cluster: site.snapshot.current(cluster), operation: operation, now: site.now,
-        seen: site.snapshot.observedAt(cluster))
+        seen: site.snapshot.observedAt(cluster), isHeld: ClusterActions.isHeld(cluster, site))
     }
   }
 
   func open(_ row: Row, _ surroundings: Surroundings) -> [Request] { [.open(ClusterDetailScreen(row.cluster.name))] }
 
-  func offers(_ action: ActionID, _ row: Row?) -> Bool { ClusterActions.offers(action, row?.cluster) }
+  func offers(_ action: ActionID, _ row: Row?) -> Bool {
+    ClusterActions.offers(action, row?.cluster, isHeld: row?.isHeld == true)
+  }
 
   var subject: Subject? { list.selected.map { Subject(kind: .cluster, name: $0.cluster.name) } }
   func obstacle(to action: ActionID, _ surroundings: Surroundings) -> String? {
-    ClusterActions.obstacle(to: action, list.selected?.cluster)
+    ClusterActions.obstacle(to: action, list.selected?.cluster, isHeld: list.selected?.isHeld == true)
   }
   func detail(of row: Row, _ site: SiteView) -> (title: String, lines: [[Span]])? {
     (row.cluster.name, ClusterPages.overview(row.cluster, site))
