@@ -1,6 +1,6 @@
 /// A label selector in Kubernetes' syntax: `zone=a`, `zone==a`, `zone!=a`, `zone in (a,b)`, `zone notin (a,b)`, `zone`,
 /// `!zone`. All requirements, separated by commas, must match.
-struct LabelSelector {
+package struct LabelSelector: Sendable {
   private enum Requirement {
     case exists(String), isMissing(String)
     case isOneOf(String, [String]), isNoneOf(String, [String])
@@ -9,14 +9,14 @@ struct LabelSelector {
   private var requirements: [Requirement] = []
 
   /// Nil for an invalid selector.
-  init?(_ text: String) {
+  package init?(_ text: String) {
     for part in Self.parts(text) {
       guard let requirement = Self.requirement(part) else { return nil }
       requirements.append(requirement)
     }
   }
 
-  func matches(_ labels: [String: String]) -> Bool {
+  package func matches(_ labels: [String: String]) -> Bool {
     requirements.allSatisfy { requirement in
       switch requirement {
       case .exists(let key): labels[key] != nil
