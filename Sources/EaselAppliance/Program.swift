@@ -17,18 +17,35 @@ package enum Program {
     _ arguments: [String], input: String? = nil, timeoutSeconds: Double? = nil,
     onLine: @escaping @Sendable (String) -> Void = { _ in }
   ) throws -> String {
-    var launch = ChildProcess.Launch(arguments)
+    let bytes = try output(
+      of: .init(arguments), input: input.map { Array($0.utf8) }, timeoutSeconds: timeoutSeconds, onLine: onLine)
+    return try lines(in: bytes).joined(separator: "\n")
+  }
+
+  private static func lines(in bytes: [UInt8]) throws -> [String] {
+    var splitter = LineSplitter(limit: 1 << 24)
+    return try splitter.add(bytes + [10]).filter { !$0.isEmpty }.map { String(decoding: $0, as: UTF8.self) }
+  }
+
+  /// The same with every byte of its output.
+  package static func output(
+    of given: ChildProcess.Launch, input: [UInt8]?, timeoutSeconds: Double?, onLine: (@Sendable (String) -> Void)? = nil
+  ) throws -> [UInt8] {
+    var launch = given
+    let arguments = launch.arguments
     (launch.input, launch.output, launch.errors) = (input == nil ? .null : .pipe, .pipe, .pipe)
-    @Sendable func lines(of channel: ByteChannel?) async throws -> [String] {
-      var (splitter, lines) = (LineSplitter(limit: 1 << 24), [String]())
+    @Sendable func read(_ channel: ByteChannel?) async throws -> [UInt8] {
+      var (splitter, all) = (LineSplitter(limit: 1 << 24), [UInt8]())
       while let bytes = try? await channel?.read() {
-        for line in try splitter.add(bytes.isEmpty ? [10] : bytes) where !line.isEmpty {
-          lines.append(String(decoding: line, as: UTF8.self))
-          onLine(lines[lines.count - 1])
+        all += bytes
+        if let onLine {
+          for line in try splitter.add(bytes.isEmpty ? [10] : bytes) where !line.isEmpty {
+            onLine(String(decoding: line, as: UTF8.self))
+          }
         }
         if bytes.isEmpty { break }
       }
-      return lines
+      return all
     }
     return try blocking { [launch] in
       let child = try ChildProcess(launch)
@@ -42,43 +59,43 @@ package enum Program {
       }
       defer { watchdog?.cancel() }
       Task {
-        try? await child.input?.write((input ?? "").utf8)
+        try? await child.input?.write(input ?? [])
         child.input?.close()
       }
-      async let errors = lines(of: child.errors)
-      let (output, complaints) = (try await lines(of: child.output), try await errors)
+      async let errors = read(child.errors)
+      let (output, complaints) = (try await read(child.output), try await errors)
       let status = await child.wait()
       guard status == .exited(0) else {
         watchdog?.cancel()
         if let timeoutSeconds, (try? await watchdog?.value) != nil {
           throw EaselError(.failed, .programFailed, "\(arguments[0]) has not ended within \(timeoutSeconds.asDuration)")
         }
-        let reason = complaints.suffix(4).map { $0.prefix(300) }.joined(separator: "; ")
+        let reason = try lines(in: complaints).suffix(6).map { $0.prefix(300) }.joined(separator: "; ")
         throw EaselError(.failed, .programFailed, reason.isEmpty ? "\(arguments[0]): \(status)" : reason)
       }
-      return output.joined(separator: "\n")
+      return output
     }
   }
 }
 
 /// Small text files of this machine.
-enum TextFile {
+package enum TextFile {
   /// Nil if it cannot be read. Files of /proc and /sys have no size, so it reads to the end.
-  static func read(_ path: String) -> String? {
+  package static func read(_ path: String) -> String? {
     (try? InputFile.read(path)).map { String(decoding: $0, as: UTF8.self) }
   }
 
   /// Creates its folder too.
-  static func write(_ text: String, to path: String, mode: UInt32 = 0o644) throws {
+  package static func write(_ text: String, to path: String, mode: UInt32 = 0o644) throws {
     try makeFolder(String(path[..<(path.lastIndex(of: "/") ?? path.startIndex)]))
     try writeDurably(Array(text.utf8), to: path, mode: mode)
     _ = chmod(path, mode)
   }
 
-  static func exists(_ path: String) -> Bool { access(path, F_OK) == 0 }
+  package static func exists(_ path: String) -> Bool { access(path, F_OK) == 0 }
 
   /// Opens and locks a file; closing the result unlocks it. Nil while another process has it.
-  static func lock(_ path: String) throws -> Int32? {
+  package static func lock(_ path: String) throws -> Int32? {
     let file = csys_open_append(path, 0o600)
     guard file >= 0 else { throw EaselError(.failed, .fileNotWritten, SystemError("open \(path)").description) }
     if csys_lock_file(file, true, false) == 0 { return file }
