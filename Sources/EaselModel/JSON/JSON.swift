@@ -39,7 +39,7 @@ package enum JSON: Hashable, Sendable {
   ///
   /// - Throws: what is wrong, with the byte's place.
   package init(parsing text: [UInt8]) throws {
-    self = try text.withUnsafeBytes { try JSONReader(texts: 256).decode(JSON.self, from: $0) }
+    try self.init(json: text)
   }
 
   /// The value without its fields that are empty texts, lists or objects, as the Kubernetes API writes optional fields.
