@@ -105,7 +105,7 @@ package enum ManifestReader {
     )
   }
 
-  private static func read(_ node: YAMLNode, path: FieldPath, file: String, into found: inout [Manifest]) throws {
+  static func read(_ node: YAMLNode, path: FieldPath, file: String, into found: inout [Manifest]) throws {
     let head = NodeDecoder(node, path: path, file: file)
     guard case .mapping = node.content else { throw head.wrongType("an object with apiVersion and kind") }
     let missing = ["apiVersion", "kind"].filter { node[$0] == nil }.map { field in
