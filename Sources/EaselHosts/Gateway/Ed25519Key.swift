@@ -4,11 +4,11 @@ import FoundationEssentials
 
 /// An SSH key that follows from a secret, which ssh-keygen cannot make.
 package struct Ed25519Key: Sendable {
-  private var publicBytes = [UInt8](repeating: 0, count: 32)
-  private var secretBytes = [UInt8](repeating: 0, count: 64)
+  private(set) var publicBytes = [UInt8](repeating: 0, count: 32)
+  private(set) var secretBytes = [UInt8](repeating: 0, count: 64)
 
   /// - Parameter purpose: separates the keys of one secret.
-  init(from secret: [UInt8], purpose: String) {
+  package init(from secret: [UInt8], purpose: String) {
     _ = sodium_init()
     _ = crypto_sign_seed_keypair(&publicBytes, &secretBytes, SHA256.digest(Array("easel \(purpose)\n".utf8) + secret))
   }
@@ -33,9 +33,9 @@ package struct Ed25519Key: Sendable {
     return "-----BEGIN OPENSSH PRIVATE KEY-----\n\(text)\n-----END OPENSSH PRIVATE KEY-----\n"
   }
 
-  private var blob: [UInt8] { Self.string(Array("ssh-ed25519".utf8)) + Self.string(publicBytes) }
+  var blob: [UInt8] { Self.string(Array("ssh-ed25519".utf8)) + Self.string(publicBytes) }
 
-  private static func string(_ bytes: [UInt8]) -> [UInt8] {
+  static func string(_ bytes: [UInt8]) -> [UInt8] {
     [24, 16, 8, 0].map { UInt8(truncatingIfNeeded: bytes.count >> $0) } + bytes
   }
 }
