@@ -8,6 +8,8 @@ package struct Carry: Sendable {
   package var source: ContentDirectory
   package let progress = Progress()
   package var tick: @Sendable () -> Void = {}
+  /// Reads a file that is not in the source's own folder.
+  var part: (@Sendable (ContentIndex.Item) -> FilePart)?
 
   package init(from source: ContentDirectory) { self.source = source }
 
@@ -34,7 +36,7 @@ package struct Carry: Sendable {
       progress.begin(item.title)
       defer { progress.end(item.title) }
       let file = writer.partial("\(item.sha256.prefix(16))-\(item.path.replacing("/", with: "-"))")
-      _ = try file.complete([source.part(item)], progress)
+      _ = try file.complete([part?(item) ?? source.part(item)], progress)
       try writer.keep(file, as: item)
       progress.tell("\(item.title)  \(megabytes(item.size))")
     }

@@ -25,6 +25,29 @@ extension Pull {
     }
   }
 
+  func part(_ title: String, from sources: [String], _ sha256: String, _ size: Int64?) -> FilePart {
+    .stream(
+      FilePart.Stream(name: title, sources: sources, sha256: sha256, size: size) {
+        addresses, offset, sink in
+        try patience.read(title, from: addresses, offset: offset, size: size, sink: sink) {
+          address, offset, sink in
+          let response = try http.send(HTTPClient.Request(url: address, offset: offset), sink: sink)
+          // 416: the file is already complete.
+          guard response.isSuccess || response.status == 416 else { throw HTTPFailure(url: address, response) }
+        }
+      })
+  }
+
+  /// - Throws: `ContentDigest` if a source publishes something else than what is pinned.
+  func checkPins(_ items: [ContentIndex.Item]) throws {
+    for item in items {
+      guard let pin = pinned.first(where: item.isSameThing), pin.published != item.published else { continue }
+      throw EaselError(
+        .refused, .contentDigest,
+        "the source has \(item.title) as \(item.published), and the order names \(pin.published)")
+    }
+  }
+
   /// Finds out what there is to fetch.
   struct Lookup: Sendable {
     var pull: Pull
@@ -55,6 +78,7 @@ extension Pull {
       let image = try RegistryImage(
         reference, arch: arch, addresses: pull.sources.addresses(of: "\(reference.registry)/\(reference.repository)"),
         registry: pull.registry, patience: pull.patience, belongsTo: release)
+      try pull.checkPins([image.item])
       return Download(source: .image(image), items: [image.item])
     }
 
@@ -71,6 +95,7 @@ extension Pull {
         (item.source, item.digest) = ("https://" + file.place, "sha256:\(sha256)")
         return item
       }
+      try pull.checkPins(items)
       let here = Download(source: .file(file, sha256: sha256, size: nil), items: items)
       if isHere(here) { return here }
       var length: Int64?
@@ -158,17 +183,7 @@ extension Pull {
     }
 
     private func part(_ file: Publication, _ sha256: String, _ size: Int64?) -> FilePart {
-      let pull = pull
-      return .stream(
-        FilePart.Stream(name: file.title, sources: pull.sources.addresses(of: file.place), sha256: sha256, size: size) {
-          addresses, offset, sink in
-          try pull.patience.read(file.title, from: addresses, offset: offset, size: size, sink: sink) {
-            address, offset, sink in
-            let response = try pull.http.send(HTTPClient.Request(url: address, offset: offset), sink: sink)
-            // 416: the file is already complete.
-            guard response.isSuccess || response.status == 416 else { throw HTTPFailure(url: address, response) }
-          }
-        })
+      pull.part(file.title, from: pull.sources.addresses(of: file.place), sha256, size)
     }
 
     private func keep(

@@ -29,6 +29,8 @@ package struct Pull: Sendable {
   package var admitsImages: (@Sendable (_ hosts: [String]) throws -> Void)?
   /// The files that the target site already has.
   package var here: [ContentIndex.Item] = []
+  /// Files that must have these digests, whatever the sources publish.
+  package var pinned: [ContentIndex.Item] = []
   let sources: Sources
   let http: HTTPClient
   let registry: RegistryClient

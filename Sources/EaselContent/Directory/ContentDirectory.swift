@@ -17,13 +17,18 @@ package struct ContentDirectory: Sendable {
 
   /// - Throws: `ContentUnreadable`, `NewerContent`, or all errors in the index as one.
   package init(path: String) throws {
-    self.path = path
-    let file = "\(path)/\(Self.indexName)"
-    guard let data = try InputFile.read(file).map({ Data($0) }) else {
+    guard let bytes = try InputFile.read("\(path)/\(Self.indexName)") else {
       throw EaselError(
         .notFound, .contentUnreadable, "there is no \(Self.indexName) in \(path)",
         advice: "use a folder created with: \(easel: "content pull --to DIR")")
     }
+    try self.init(path: path, index: bytes)
+  }
+
+  /// With an index that was read elsewhere.
+  package init(path: String, index bytes: [UInt8]) throws {
+    (self.path, self.bytes) = (path, bytes)
+    let (file, data) = ("\(path)/\(Self.indexName)", Data(bytes))
     try ContentFormat.refuseNewer(data, file: file)
     do {
       index = try JSONDecoder().decode(ContentIndex.self, from: data)
@@ -33,7 +38,6 @@ package struct ContentDirectory: Sendable {
         file: file)
     }
     if let problem = EaselError.all(Array(index.problems().prefix(100))) { throw problem }
-    bytes = Array(data)
   }
 
   /// The items whose files exist.
@@ -46,8 +50,8 @@ package struct ContentDirectory: Sendable {
   }
 
   /// An item's file as a source to copy it from.
-  func part(_ item: ContentIndex.Item) -> FilePart {
-    let path = "\(path)/\(item.path)"
+  func part(_ item: ContentIndex.Item, at other: String? = nil) -> FilePart {
+    let path = other ?? "\(path)/\(item.path)"
     return .stream(
       FilePart.Stream(name: item.title, sources: [path], sha256: item.sha256, size: item.size) { _, offset, sink in
         try OpenFile(reading: path).read(from: offset, sink)

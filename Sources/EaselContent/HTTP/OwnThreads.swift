@@ -4,15 +4,17 @@ internal import Glibc
 internal import Synchronization
 
 /// Runs blocking work on a few threads, and reports progress.
-struct OwnThreads: Sendable {
-  var count = 4
+package struct OwnThreads: Sendable {
+  var count: Int
   /// Called a few times a second, on the thread that waits.
-  var tick: @Sendable () -> Void = {}
+  var tick: @Sendable () -> Void
+
+  package init(count: Int = 4, tick: @escaping @Sendable () -> Void = {}) { (self.count, self.tick) = (count, tick) }
 
   /// The results for each value, in order. One failure does not stop the others.
   ///
   /// - Throws: everything that failed, as one error.
-  func map<Value: Sendable, Result: Sendable>(
+  package func map<Value: Sendable, Result: Sendable>(
     _ values: [Value], _ work: @escaping @Sendable (Value) throws -> Result
   ) throws -> [Result] {
     let batch = Batch(values.count) { index in try work(values[index]) }

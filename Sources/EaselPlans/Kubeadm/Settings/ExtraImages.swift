@@ -60,7 +60,7 @@ extension KubeadmPlan {
 }
 
 extension ContentIndex {
-  func item(withImage image: String, arch: String) -> Item? {
+  package func item(withImage image: String, arch: String) -> Item? {
     items.last { $0.images.contains(image) && $0.arch == arch }
   }
 }
