@@ -67,6 +67,8 @@ package enum ErrorCode: String, Sendable, CaseIterable {
   case wantedUnreadable, wrongArchitecture, wrongDigest, wrongEnvironment, wrongPassphrase, wrongPassword
   case wrongThumbprint, wrongTransport, wrongType
   case copyFailed, notDelivered, nothingToPatch, notSchedulable, notScheduled, noWindow
+  case branchRewound, fingerprintDiffers, fleetBusy, fleetConflict, forgedOrder, forgedReport, invalidOrder, noFleet
+  case notASigner, otherFleet, repositoryLost, repositoryUnreachable, rolloutRunning, stickDamaged, unknownSite
   case apiDown = "APIDown"
   case apiNotAnswering = "APINotAnswering"
   case sshMissing = "SSHMissing"

@@ -12,6 +12,13 @@ extension Operation.Verb {
   }
 }
 
+extension Cluster.Spec {
+  /// Whether the change to this spec can wait between nodes.
+  package func canWait(replacing old: Self) -> Bool {
+    old.pools == pools && old.controlPlane == controlPlane && old.settings == settings
+  }
+}
+
 /// Operations that wait for their time, and those that run meanwhile.
 extension IntentRules {
   func schedule(_ unscheduled: Admitted, at schedule: Operation.Schedule) throws -> Admitted {
@@ -25,8 +32,7 @@ extension IntentRules {
       var operation = admitted.writes[index].as(Operation.self),
       let cluster = admitted.writes.of(Cluster.self).first ?? site.clusters.first(operation.spec.target.uid),
       operation.spec.verb.isSchedulable, let before = operation.spec.before,
-      before.pools == cluster.spec.pools, before.controlPlane == cluster.spec.controlPlane,
-      before.settings == cluster.spec.settings
+      cluster.spec.canWait(replacing: before)
     else {
       throw EaselError(
         .refused, .notSchedulable, "only upgrades, rollouts, patches and renewals can wait for their time")

@@ -57,6 +57,8 @@ package struct Finding: Sendable {
     case backupNotCopied = "BackupNotCopied"
     case deliveryFailed = "DeliveryFailed"
     case siteRestored = "SiteRestored"
+    case fleetSyncFailed = "FleetSyncFailed"
+    case orderBlocked = "OrderBlocked"
     /// A condition of the cluster that no other cause explains.
     case condition = "Condition"
   }

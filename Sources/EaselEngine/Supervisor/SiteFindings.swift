@@ -2,20 +2,20 @@ package import EaselModel
 
 /// All that is wrong in a site: what alerts, metrics and automatic repairs start from.
 package struct SiteFindings {
-  struct Entry {
-    let finding: Finding
-    let cluster: Cluster?
+  package struct Entry {
+    package let finding: Finding
+    package let cluster: Cluster?
     let fingerprint: String
   }
 
-  private(set) var entries: [Entry] = []
+  package private(set) var entries: [Entry] = []
   /// The clusters that are being changed, are starting or were not observed. Their findings are unknown.
-  private(set) var undecided: Set<String> = []
+  package private(set) var undecided: Set<String> = []
   let machines: [UID: [Machine]]
   let operations: [UID: Operation]
 
   /// - Parameter freeBytes: on the disk of the state directory, if that is known.
-  init(_ site: SiteSnapshot, freeBytes: Int64? = nil) {
+  package init(_ site: SiteSnapshot, freeBytes: Int64? = nil) {
     machines = Dictionary(grouping: site.machines, by: \.spec.cluster.uid)
     operations = Dictionary(grouping: site.operations, by: \.spec.target.uid).compactMapValues {
       $0.active(on: $0[0].spec.target.uid)
@@ -101,6 +101,16 @@ package struct SiteFindings {
       add(
         .deliveryFailed, "cannot \(job)", [error], "easel describe site \(site.name)",
         "remove the cause; it is retried automatically")
+    }
+    if let problem = snapshot.membership?.status.problem {
+      add(
+        .fleetSyncFailed, "cannot sync with the fleet", [problem.message], "easel fleet sync",
+        "tries again; the site keeps its last order")
+    }
+    if let order = snapshot.membership?.status.order, order.state.needsPerson {
+      add(
+        .orderBlocked, "the fleet's order is not applied", [order.message], "easel fleet status",
+        "shows the details and what you can decide")
     }
     if let doubt = snapshot.clockDoubt {
       add(
