@@ -73,13 +73,13 @@ let package = Package(
       [
         "CSys", "EaselAgentProtocol", "EaselAppliance", "EaselClusterAPI", "EaselClusterAgent", "EaselConsole",
         "EaselContent", "EaselEngine", "EaselFiles", "EaselKube", "EaselManagement", "EaselModel", "EaselPlans",
-        "EaselProcess", "EaselSimulation", "EaselSiteAPI", "EaselTerminal", "EaselYAML", "EaselHostPlan",
+        "EaselProcess", "EaselSimulation", "EaselSiteAPI", "EaselTerminal", "EaselYAML", "EaselHostPlan", "EaselFleet",
       ], small),
     library(
       "EaselConsole",
       [
         "EaselSiteAPI", "EaselTerminal", "EaselModel", "EaselPlans", "EaselEngine", "EaselSimulation",
-        "EaselClusterAPI", "EaselAppliance", "EaselAgentProtocol", "EaselContent",
+        "EaselClusterAPI", "EaselAppliance", "EaselAgentProtocol", "EaselContent", "EaselFleet",
       ], small),
     library(
       "EaselSiteAPI",
@@ -93,7 +93,14 @@ let package = Package(
         "EaselSiteAPI", "EaselRuntime", "EaselModel", "EaselPlans", "EaselSimulation", "EaselStore", "EaselHosts",
         "EaselAgentProtocol", "EaselProcess", "EaselContent", "EaselYAML", "EaselKube", "EaselClusterAPI",
         "EaselManagement", "CSys", "CAssets", "CSodium", "EaselAppliance", "EaselEngine", "EaselHostPlan", "CArchive",
-        "EaselFiles",
+        "EaselFiles", "EaselFleet",
+      ], small),
+    library(
+      "EaselFleet",
+      [
+        "CSys", "EaselAppliance", "EaselContent", "EaselEngine", "EaselFiles", "EaselHostPlan", "EaselHosts",
+        "EaselModel",
+        "EaselPlans", "EaselProcess", "EaselYAML",
       ], small),
     library(
       "EaselAppliance",

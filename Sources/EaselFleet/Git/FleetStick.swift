@@ -1,0 +1,96 @@
+import EaselAppliance
+import EaselContent
+import EaselFiles
+import EaselModel
+import FoundationEssentials
+import Glibc
+
+/// A fleet's folder on a stick: `easel-fleet-ID` with `orders.bundle`, `reports/NAME.bundle` and `content/DIGEST`. Nothing in it is trusted.
+package struct FleetStick: Sendable {
+  private static let prefix = "easel-fleet-"
+
+  private let folder: String
+  package var content: String { folder + "/content" }
+
+  init(creatingIn root: String, fleet: String) throws {
+    guard TextFile.exists(root + "/.") else {
+      throw EaselError(.notFound, .contentMediumGone, "there is no folder \(root)", advice: "mount the stick")
+    }
+    folder = "\(root)/\(Self.prefix)\(fleet)"
+    try refuseLinks()
+    try makeFolder(folder + "/reports")
+  }
+
+  /// - Parameter fleet: its id; nil for the only one there.
+  package init(findingIn root: String, fleet: String?) throws {
+    let names = ((try? FileManager.default.contentsOfDirectory(atPath: root)) ?? []).filter {
+      $0.hasPrefix(Self.prefix + (fleet ?? ""))
+    }
+    guard names.count == 1 else {
+      throw EaselError(
+        .notFound, .noFleet,
+        "\(root) has " + (names.isEmpty ? "no orders of this fleet" : "the orders of several fleets"),
+        advice: names.isEmpty
+          ? "write them at headquarters: easel --fleet DIR fleet sync --stick DIR" : "give the fleet's id when you join"
+      )
+    }
+    folder = "\(root)/\(names[0])"
+    try refuseLinks()
+  }
+
+  /// A link would lead writes and deletions off the stick, and a pipe would never end.
+  private func refuseLinks() throws {
+    let folders = [folder, folder + "/reports", content]
+    for path in folders
+      + folders.flatMap({ parent in
+        ((try? FileManager.default.contentsOfDirectory(atPath: parent)) ?? []).map { "\(parent)/\($0)" }
+      })
+    {
+      var status = stat()
+      guard lstat(path, &status) == 0, ![S_IFDIR, S_IFREG].contains(status.st_mode & S_IFMT) else { continue }
+      throw EaselError(.refused, .stickDamaged, "\(path) is a link or a device", advice: "delete it")
+    }
+  }
+
+  private func write(_ ref: String, of git: Git, to name: String) throws {
+    try makeFolder(folder + "/reports")
+    try writeDurably(git.output(["bundle", "create", "--quiet", "-", ref]), to: "\(folder)/\(name).bundle")
+  }
+
+  private func fetch(_ ref: String, from name: String, into git: Git) throws -> String {
+    let file = "\(folder)/\(name).bundle"
+    do {
+      // `git fetch` alone would also take a repository there, with its settings.
+      try git.run("bundle", "list-heads", file)
+      try git.fetch("+\(ref):refs/easel/fetched", from: file)
+      return try git.run("rev-parse", "refs/easel/fetched")
+    } catch let error as EaselError where !error.is(.toolMissing) && !error.message.contains(".lock") {
+      throw EaselError(
+        .failed, .stickDamaged, "\(file) is incomplete or damaged",
+        advice: "the next sync on the other side writes it again")
+    }
+  }
+
+  /// With all history, so that it does not matter which sticks a site has missed.
+  func writeOrders(of git: Git) throws { try write("refs/heads/main", of: git, to: "orders") }
+
+  package func fetchOrders(into git: Git) throws -> String { try fetch("refs/heads/main", from: "orders", into: git) }
+
+  package func write(_ report: SignedReport, through git: Git) throws {
+    try git.store([report])
+    try write(report.ref, of: git, to: "reports/\(report.report.site)")
+  }
+
+  func reportNames() throws -> [String] {
+    try FileManager.default.contentsOfDirectory(atPath: folder + "/reports").filter { $0.hasSuffix(".bundle") }.map {
+      String($0.dropLast(7))
+    }
+    .filter { Syntax.labelProblem($0) == nil }.sorted()
+  }
+
+  /// Nil if it is too large to be read.
+  func report(of site: String, through git: Git) throws -> [UInt8]? {
+    let id = try fetch(Git.reportRefs + site, from: "reports/\(site)", into: git)
+    return try Int(git.run("cat-file", "-s", id)) ?? .max > SignedReport.maxBytes ? nil : git.read([id])[0]
+  }
+}

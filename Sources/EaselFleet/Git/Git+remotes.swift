@@ -1,0 +1,97 @@
+import EaselFiles
+import EaselModel
+
+extension Git {
+  static let reportRefs = "refs/easel/reports/"
+
+  /// The tip of the branch at a git host or in a bundle, not yet verified.
+  ///
+  /// - Throws: `RepositoryLost` or `RepositoryUnreachable`.
+  package func fetchOrders(from url: String, into ref: String = "refs/easel/fetched") throws -> String {
+    try fetch("+refs/heads/main:\(ref)", from: url)
+    return try run("rev-parse", ref)
+  }
+
+  func fetch(_ refspec: String, from url: String) throws {
+    try contact(
+      url,
+      [
+        "fetch", "--quiet", "--no-tags", "--no-write-fetch-head", "--no-recurse-submodules", "--prune", "--", url,
+        refspec,
+      ])
+  }
+
+  func push(_ refspecs: [String], to url: String, options: [String] = []) throws {
+    try contact(url, ["push", "--quiet", "--no-follow-tags"] + options + ["--", url] + refspecs)
+  }
+
+  /// Stores reports, each on the ref of its site.
+  func store(_ reports: [SignedReport]) throws {
+    let folder = try TemporaryFolder()
+    let paths = try reports.map { try folder.write($0.report.site, $0.commit) + "\n" }
+    try run("hash-object", "-w", "-t", "tree", "--stdin", input: [])
+    let ids = try run(
+      "hash-object", "-w", "-t", "commit", "--no-filters", "--stdin-paths", input: Array(paths.joined().utf8))
+    withExtendedLifetime(folder) {}
+    let updates = zip(reports, ids.split(separator: "\n")).map { "update \($0.ref) \($1)\n" }
+    try run("update-ref", "--stdin", input: Array(updates.joined().utf8))
+  }
+
+  /// Replaces the sites' reports at the git host.
+  package func send(_ reports: [SignedReport], to url: String, _ settings: FleetSettings) throws {
+    try store(reports)
+    for (shard, own) in Dictionary(grouping: reports, by: { settings.reportURL(of: $0.report.site, beside: url) }) {
+      try push(own.map { "+\($0.ref):\($0.ref)" }, to: shard)
+    }
+  }
+
+  private func contact(_ url: String, _ arguments: [String]) throws {
+    do { _ = try output(arguments) } catch let error as EaselError where error.is(.programFailed) {
+      let reason = error.message.split(separator: "; fatal: Could not read").first.map { String($0).oneLine(600) } ?? ""
+      let isLost = ["couldn't find remote ref", "does not appear to be a git repository", "not found"].contains(
+        where: reason.contains)
+      let shown = GitAddress.withoutLogin(url).url
+      throw isLost
+        ? EaselError(.failed, .repositoryLost, "the repository \(shown) is missing or empty: \(reason)")
+        : EaselError(
+          .failed, .repositoryUnreachable,
+          "cannot \(arguments[0] == "push" ? "push to" : "fetch from") \(shown): \(reason)")
+    }
+  }
+}
+
+package enum GitAddress {
+  /// Separates `USER:TOKEN` from an address for HTTP.
+  package static func withoutLogin(_ url: String) -> (url: String, login: String?) {
+    let parts = url.split(separator: "://", maxSplits: 1)
+    guard parts.count == 2, parts[0].hasPrefix("http"),
+      let at = parts[1].prefix(while: { $0 != "/" }).lastIndex(of: "@")
+    else { return (url, nil) }
+    return ("\(parts[0])://\(parts[1][at...].dropFirst())", String(parts[1][..<at]))
+  }
+
+  /// By git's rule: without a colon before the first slash, it is a path.
+  package static func isLocal(_ url: String) -> Bool {
+    url.hasPrefix("file:") || !url.prefix { $0 != "/" }.contains(":")
+  }
+
+  /// A path is made absolute.
+  package static func checked(_ url: String) throws -> String {
+    let isKnown = !url.contains("://") || ["ssh://", "https://", "http://", "file://"].contains(where: url.hasPrefix)
+    guard isKnown, !url.isEmpty, !url.hasPrefix("-"), !url.prefix(while: { $0 != "[" }).contains("::"),
+      url == url.oneLine(2000)
+    else {
+      throw EaselError(
+        .usage, .invalidURL, "\"\(withoutLogin(url).url)\" is not the address of a git repository",
+        advice: "use USER@HOST:PATH, ssh://... or https://...")
+    }
+    return isLocal(url) && !url.hasPrefix("file:") ? OperatorFile.normalized(url) : url
+  }
+}
+
+extension String {
+  /// Untrusted text, as one line of limited length.
+  package func oneLine(_ limit: Int = 300) -> String {
+    String(String.UnicodeScalarView(unicodeScalars.prefix(limit).map { $0.drivesTerminals ? " " : $0 })).trimmed
+  }
+}

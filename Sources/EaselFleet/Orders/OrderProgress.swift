@@ -1,0 +1,39 @@
+import EaselEngine
+import EaselModel
+
+extension SiteSnapshot {
+  /// What has become of the operations of orders; nil if all is done.
+  ///
+  /// - Parameter names: the clusters that the order defines.
+  package func orderProgress(of names: [String]) -> (state: Membership.Order.State, message: String)? {
+    let open = operations.filter { !$0.status.phase.isFinal && $0.spec.actor.hasSuffix(OrderPlan.actorSuffix) }
+    if let stopped = open.first(where: { $0.status.phase == .stopped }) {
+      return (.failed, "\(stopped.name) has stopped: \(stopped.status.message)")
+    }
+    if let running = open.first(where: { !$0.isWaitingAsPlanned }) { return (.applying, "\(running.name) is running") }
+    if let waiting = open.first { return (.waiting, "\(waiting.name) waits for its window") }
+    for cluster in names.compactMap(clusters.first(named:))
+    where cluster.status.initializedAt == nil || !behind(cluster).isEmpty || !lackingSettings(cluster).isEmpty {
+      return operations.active(on: cluster.uid).map { (.applying, "\($0.name) is running") }
+        ?? (.failed, "the change of cluster \(cluster.name) was aborted or skipped on some machines")
+    }
+    return nil
+  }
+
+  /// An intent of an order, kept to its cluster's windows. One that cannot wait between nodes is submitted only while a window is open.
+  ///
+  /// - Throws: `NoWindow` until then.
+  package func withinWindows(_ intent: Intent, hasSecrets: Bool) throws -> Intent {
+    var maintenance: Cluster.Maintenance?
+    if case .deleteCluster(let name) = intent { maintenance = clusters.first(named: name)?.spec.maintenance }
+    if case .changeCluster(let name, let spec, _, _) = intent, spec.maintenance.hasWindows,
+      var old = clusters.first(named: name)?.spec
+    {
+      (old.maintenance, maintenance) = (spec.maintenance, spec.maintenance)
+      if old == spec, !hasSecrets { return intent }
+      if spec.canWait(replacing: old) { return intent.at(.window) }
+    }
+    guard let maintenance, let start = maintenance.nextStart(from: now, lasting: 60), start > now else { return intent }
+    throw EaselError(.refused, .noWindow, "it waits for the window from \(maintenance.localText(of: start))")
+  }
+}

@@ -1,0 +1,106 @@
+import EaselEngine
+import EaselModel
+import EaselPlans
+
+/// What a site says about itself. Each report is complete, and the one with the higher serial wins.
+package struct SiteReport: Codable, Sendable, Equatable {
+  package struct ClusterState: Codable, Sendable, Equatable {
+    package var name: String
+    package var uid: String
+    package var phase: String
+    package var version: KubernetesVersion?
+    package var image: OSImage.Reference?
+    package var profiles: [String]
+    /// `True`, `False` or `Unknown`, by type.
+    package var conditions: [String: String] = [:]
+    package var backedUpAt: Timestamp?
+  }
+
+  package struct Finding: Codable, Sendable, Equatable {
+    package var cause: String
+    package var severity: String
+    package var summary: String
+  }
+
+  package var format = 1
+  /// The fleet's id, so that a report counts in no other fleet.
+  package var fleet: String
+  package var site: String
+  package var key: String
+  package var serial: Int64 = 0
+  package var at: Timestamp
+  package var simulated: Bool?
+  package var byStick = false
+  package var mode = Membership.Mode.follow
+  package var build = ""
+  package var architectures: [String] = []
+  package var clusters: [ClusterState] = []
+  package var findings: [Finding] = []
+  /// Whether the health of a cluster is not known, as during an operation.
+  package var isChanging = false
+  package var order = Membership.Order()
+  package var problem: Membership.Problem?
+  /// The files that the site has, as `ContentIndex.Item.reportedDigest`.
+  package var content: [String] = []
+  /// The number and the hash of the last audit record.
+  package var auditHead = ""
+  /// The specs of the clusters that its order does not define.
+  package var definitions: [String: JSON] = [:]
+
+  /// A report is sent before its heartbeat only if this changes. Summaries contain numbers that change all the time.
+  package var outline: String {
+    var copy = self
+    (copy.serial, copy.at, copy.auditHead) = (0, .zero, "")
+    for index in findings.indices { copy.findings[index].summary = "" }
+    return shortDigest([(try? JSON(encoding: copy).text) ?? ""])
+  }
+}
+
+extension SiteReport {
+  /// - Parameters:
+  ///   - ordered: the clusters that its order defines.
+  ///   - redact: removes secrets from a text.
+  package init(
+    of site: SiteSnapshot, as membership: Membership, ordered: [String], freeBytes: Int64?, redact: (String) -> String
+  ) throws {
+    self.init(
+      fleet: membership.spec.fleetID ?? "", site: membership.name, key: membership.spec.publicKey, at: .wallClock())
+    (simulated, byStick, mode) = (
+      site.site.spec.simulation == nil ? nil : true, membership.spec.url == nil, membership.spec.mode
+    )
+    (order, problem, clusters) = (
+      membership.status.order, membership.status.problem, site.clusters.map(ClusterState.init)
+    )
+    order.message = redact(order.message)
+    let found = SiteFindings(site, freeBytes: freeBytes)
+    isChanging = !found.undecided.isEmpty
+    findings = found.entries.filter { ![.fleetSyncFailed, .orderBlocked].contains($0.finding.cause) }.sorted {
+      $0.finding.severity < $1.finding.severity
+    }
+    .prefix(100).map {
+      let summary = ($0.cluster.map { "\($0.name): " } ?? "") + redact($0.finding.summary)
+      return Finding(
+        cause: $0.finding.cause.rawValue, severity: $0.finding.severity.rawValue, summary: summary.oneLine())
+    }
+    for cluster in site.clusters where !ordered.contains(cluster.name) {
+      definitions[cluster.name] = try JSON(encoding: cluster.spec)
+    }
+  }
+}
+
+extension SiteReport.ClusterState {
+  package init(_ cluster: Cluster) {
+    self.init(
+      name: cluster.name, uid: cluster.uid.text, phase: cluster.status.phase.rawValue,
+      version: cluster.status.kubernetesVersion,
+      image: cluster.spec.image, profiles: cluster.spec.profiles.map(\.text), backedUpAt: cluster.status.backedUpAt)
+    for condition in cluster.status.conditions { conditions[condition.type] = condition.status.rawValue }
+  }
+
+  /// Its Kubernetes version, its image and its profiles.
+  var runs: [String] { [version?.description, image?.description].compactMap(\.self) + profiles }
+}
+
+extension ContentIndex.Item {
+  package var reportedDigest: String { String(sha256.prefix(12)) }
+}
