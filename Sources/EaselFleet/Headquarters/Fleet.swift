@@ -1,0 +1,216 @@
+import EaselAppliance
+import EaselContent
+import EaselFiles
+import EaselHosts
+import EaselModel
+import EaselProcess
+import EaselYAML
+import FoundationEssentials
+import Glibc
+
+/// A clone of a fleet's repository, at headquarters. Only what is committed counts. All calls block.
+package struct Fleet: Sendable {
+  /// The last commit that this clone has verified and has seen at the git host.
+  static let published = "refs/easel/published"
+
+  package var git: Git
+  /// Reports and caches.
+  var cache: String { git.folder + "/.git/easel" }
+  package var contentFolder: String { git.folder + "/content" }
+
+  package static func isOne(_ path: String) -> Bool {
+    TextFile.exists("\(path)/\(FleetSettings.file)") && TextFile.exists(path + "/.git/HEAD")
+  }
+
+  package init(_ path: String, isInteractive: Bool = false) throws {
+    git = Git(OperatorFile.normalized(path))
+    git.isInteractive = isInteractive
+    guard Self.isOne(git.folder) else {
+      throw EaselError(
+        .notFound, .noFleet, "\(git.folder) is no clone of a fleet",
+        advice: "use git clone --branch main, or create one: easel fleet init DIR")
+    }
+  }
+
+  /// - Parameter key: the file of the first signer's key; nil for the user's own, or for a new one if there is none.
+  package init(
+    creating path: String, _ settings: FleetSettings, signer: String, key: String?, remote: String?,
+    isInteractive: Bool = false
+  ) throws {
+    git = Git(OperatorFile.normalized(path))
+    git.isInteractive = isInteractive
+    guard (try? FileManager.default.contentsOfDirectory(atPath: git.folder))?.isEmpty != false else {
+      throw EaselError(.conflict, .directoryNotEmpty, "\(git.folder) is not empty", advice: "choose a new folder")
+    }
+    guard !signer.isEmpty, signer.allSatisfy({ $0.isLetter || $0.isNumber || "@.-_+".contains($0) }) else {
+      throw EaselError(
+        .usage, .invalidName, "\"\(signer)\" cannot name a signer", advice: "use a user name or a mail address")
+    }
+    try makeFolder(git.folder)
+    do {
+      try git.run("init", "--quiet", "--initial-branch=main", "--object-format=sha1")
+      if let remote { try git.run("remote", "add", "origin", remote) }
+      let file =
+        try key ?? (settings.simulated == true ? nil : ownKeys.first { Self.publicKey($0) != nil }) ?? createKey()
+      guard let publicKey = Self.publicKey(file) else {
+        throw EaselError(
+          .usage, .invalidKey, "found no public SSH key in \(file) or \(file).pub",
+          advice: "create a key with ssh-keygen")
+      }
+      try git.run("config", "user.signingkey", file)
+      let files = [
+        FleetSettings.file: try ManifestWriter.yaml(value: settings),
+        Git.signersFile: "# Who may sign orders: a name, then the line of a public SSH key.\n\(signer) \(publicKey)\n",
+        ".gitignore": "/content/*\n!/content/content.json\n", "sites/.keep": "", "groups/all/.keep": "",
+        "profiles/.keep": "",
+      ]
+      // The random text gives each fleet an id of its own.
+      try commit(
+        files, "Create the fleet \(settings.name)\n\n\(UUID().uuidString)", after: nil,
+        signing: configured(for: signer, key: file))
+    } catch {
+      try? FileManager.default.removeItem(atPath: git.folder + "/.git")
+      throw error
+    }
+  }
+
+  package var remote: String? {
+    (try? git.run("config", "remote.origin.url")).map {
+      GitAddress.isLocal($0) && $0.hasPrefix(".") ? "\(git.folder)/\($0)" : $0
+    }
+  }
+
+  func head() throws -> String { try git.run("rev-parse", "--verify", "refs/heads/main") }
+
+  // MARK: Signing
+
+  private var ownKeys: [String] {
+    [try? git.run("config", "--type=path", "user.signingkey")].compactMap(\.self)
+      + ["ed25519", "ed25519_sk", "ecdsa", "ecdsa_sk", "rsa"].map { OperatorFile.absolute("~/.ssh/id_\($0)") }
+  }
+
+  /// The type and the key, for each form of git's `user.signingkey`.
+  private static func publicKey(_ setting: String) -> String? {
+    let text = TextFile.read(setting + ".pub") ?? TextFile.read(setting) ?? String(setting.trimmingPrefix("key::"))
+    let words = text.split(whereSeparator: \.isWhitespace)
+    return words.count > 1 && words[1].hasPrefix("AAAA") ? "\(words[0]) \(words[1])" : nil
+  }
+
+  private func createKey() throws -> String {
+    let file = git.folder + "/.git/signing-key"
+    try Program.run(["ssh-keygen", "-q", "-t", "ed25519", "-N", "", "-C", "easel", "-f", file])
+    return file
+  }
+
+  /// Also lets this clone's own `git commit` sign, and its `git pull` verify.
+  private func configured(for signer: String, key: String) throws -> Git {
+    if (try? git.run("config", "--local", "merge.verifySignatures")) == nil {
+      var settings = [
+        "gpg.format": "ssh", "user.signingkey": key, "commit.gpgSign": "true", "merge.verifySignatures": "true",
+        "gpg.ssh.allowedSignersFile": Git.signersFile,
+      ]
+      for name in ["user.name", "user.email"] where (try? git.run("config", name)) == nil { settings[name] = signer }
+      for (name, value) in settings { try git.run("config", name, value) }
+    }
+    var signing = git
+    signing.config["user.signingkey"] = key
+    return signing
+  }
+
+  /// - Throws: `NotASigner`, or why the branch must not be signed: a signature vouches for all commits below it.
+  func signingGit() throws -> Git {
+    let lines = try git.signerLines(at: verifiedHead())
+    for key in ownKeys {
+      guard let publicKey = Self.publicKey(key), let line = lines.first(where: { $0.contains(publicKey) }) else {
+        continue
+      }
+      return try configured(for: String(line.prefix { !$0.isWhitespace }), key: key)
+    }
+    throw EaselError(
+      .refused, .notASigner, "none of your SSH keys is in the fleet's \(Git.signersFile)",
+      advice: "ask a signer to add it, or choose your key: git config user.signingkey FILE")
+  }
+
+  func verifiedHead() throws -> String {
+    let (head, published) = (try head(), git.resolve(Self.published))
+    do { if head != published { try git.verify(head, after: published) } } catch var error as EaselError {
+      error.remedy =
+        error.is(.forgedOrder)
+        ? "if it is yours: git commit --amend -S; otherwise remove it with git reset"
+        : "restore it: git merge \(Self.published)"
+      throw error.wrapped("in this clone")
+    }
+    return head
+  }
+
+  /// Signs a commit with these files, or without those that are nil. A failure leaves the folder as it was.
+  func commit(_ files: [String: String?], _ message: String) throws {
+    if !files.isEmpty { try commit(files, message, after: head(), signing: signingGit()) }
+  }
+
+  private func commit(_ files: [String: String?], _ message: String, after parent: String?, signing: Git) throws {
+    var script = "commit refs/easel/draft\ncommitter easel <> 0 +0000\ndata 0\n" + (parent.map { "from \($0)\n" } ?? "")
+    for (path, text) in files.sorted(by: { $0.key < $1.key }) {
+      let quoted =
+        "\"\(path.replacing("\\", with: "\\\\").replacing("\"", with: "\\\"").replacing("\n", with: "\\n"))\""
+      script += text.map { "M 100644 inline \(quoted)\ndata \($0.utf8.count)\n\($0)\n" } ?? "D \(quoted)\n"
+    }
+    try git.run("fast-import", "--quiet", "--force", input: Array(script.utf8))
+    let tree = try git.run("rev-parse", "refs/easel/draft^{tree}")
+    try git.run("update-ref", "-d", "refs/easel/draft")
+    guard try tree != parent.map({ try git.run("rev-parse", $0 + "^{tree}") }) else { return }
+    let id: String
+    do {
+      id =
+        String(
+          decoding: try signing.output(
+            ["commit-tree", "-S", "-m", message, tree] + (parent.map { ["-p", $0] } ?? [])), as: UTF8.self
+        ).trimmed
+    } catch {
+      throw EaselError(
+        .failed, .notASigner, "signing the order: \(error)",
+        advice: "the console and timers need a key in ssh-agent, or one without a passphrase")
+    }
+    try checkOrders(at: id, changedSince: parent)
+    // Its new text comes from the folder.
+    if files[OrderContent.indexPath] != nil { try git.run("add", OrderContent.indexPath) }
+    try merge(id, "--ff-only", by: git)
+  }
+
+  func merge(_ commit: String, _ option: String, by git: Git) throws {
+    guard (try? git.run("symbolic-ref", "HEAD")) == "refs/heads/main", !TextFile.exists(git.folder + "/.git/MERGE_HEAD")
+    else {
+      throw EaselError(
+        .conflict, .fleetConflict, "this clone is on another branch, or in a merge",
+        advice: "finish that, then: git switch main")
+    }
+    do {
+      try git.run("merge", "--quiet", "--no-edit", "--no-verify-signatures", "--no-autostash", "--ff", option, commit)
+    } catch {
+      _ = try? git.run("merge", "--abort")
+      throw EaselError(
+        .conflict, .fleetConflict, "changes in this clone are in the way: \("\(error)".oneLine(400))",
+        advice: "commit or undo them; resolve a conflict with: git merge origin/main")
+    }
+  }
+
+  /// Reads the orders that have changed, so that a mistyped file is found here and not at the sites.
+  func checkOrders(at commit: String, changedSince base: String?) throws {
+    _ = try (FleetSettings(at: commit, in: git, isStrict: true), Rollout.read(at: commit, in: git))
+    guard try !git.signerLines(at: commit).isEmpty else {
+      throw EaselError(
+        .refused, .invalidOrder, "without a signer, nobody could ever change it again", file: Git.signersFile)
+    }
+    let (old, new) = (try base.map(folders) ?? [:], try folders(at: commit))
+    let changed = new.filter { $0.hasPrefix("sites/") && (old[$0] != $1 || old["groups"] != new["groups"]) }.keys.map {
+      String($0.dropFirst(6))
+    }
+    for order in try Order.read(of: changed.sorted(), at: commit, in: git, isStrict: true) { _ = try order.manifests() }
+  }
+
+  /// The ids of the folders of sites and groups.
+  func folders(at commit: String) throws -> [String: String] {
+    let entries = try git.tree(["-d", commit, "--", "sites/"]) + git.tree(["-d", "-r", commit, "--", "groups"])
+    return Dictionary(entries.map { ($0.path, $0.id) }) { first, _ in first }
+  }
+}

@@ -1,0 +1,184 @@
+import EaselAppliance
+import EaselContent
+import EaselFiles
+import EaselHosts
+import EaselModel
+import EaselProcess
+
+/// One exchange of headquarters with the git host. It starts by fetching orders and reports; `finish` publishes what was committed meanwhile.
+///
+/// What is wrong at the git host becomes a problem of the view and stops nothing else, so that sticks work without it.
+package final class FleetSession {
+  package let fleet: Fleet
+  package private(set) var view: FleetView
+  /// What was done, for people.
+  package internal(set) var notes: [String] = []
+  package internal(set) var problems: [EaselError] = []
+  package private(set) var newReports = 0
+
+  var index: FleetIndex
+  let remote: String?
+  /// With one ssh connection for all repositories.
+  private(set) var git: Git
+  private let lock: FleetLock
+  /// The branch at the git host; nil if it has none or was not reached.
+  private var tip: String?
+  private var isReachable = true
+  /// Whether good commits at the git host could not be merged.
+  private var isBehind = false
+  /// Why the branch at the git host is not followed.
+  private var rejection: EaselError?
+
+  package init(_ fleet: Fleet, lockSeconds: Int = 120) throws {
+    (self.fleet, git, remote, lock) = (
+      fleet, fleet.git, fleet.remote, try FleetLock(in: fleet.cache, timeoutSeconds: lockSeconds)
+    )
+    index = try FleetIndex(fleet)
+    view = index.view
+    if let remote {
+      let ssh = ProcessEnvironment.current()["GIT_SSH_COMMAND"] ?? (try? git.run("config", "core.sshCommand")) ?? "ssh"
+      let socket =
+        "ControlPath=\"\(try SSHSettings.inState(fleet.cache).controlFolder ?? "")/\(shortDigest([remote, ssh]))\""
+      git.sshCommand =
+        "\(ssh) -o ConnectTimeout=20 -o ServerAliveInterval=15 -o ControlMaster=auto -o ControlPersist=3 -o \(socket.shellWord)"
+      do { try pull(from: remote) } catch let error as EaselError { (problems, isBehind) = (problems + [error], true) }
+    }
+    try index.followBranch()
+    try fetchReports()
+  }
+
+  private func pull(from remote: String) throws {
+    let (head, published) = (try fleet.head(), git.resolve(Fleet.published))
+    do { tip = try git.fetchOrders(from: remote, into: "refs/remotes/origin/main") } catch var error as EaselError {
+      isReachable = error.is(.repositoryLost)
+      if isReachable { error.remedy = "a sync fills an empty repository again" }
+      if !isReachable || published != nil { problems.append(error) }
+    }
+    guard let tip else { return }
+    if git.isAncestor(tip, of: head) {
+      guard let published, !git.isAncestor(published, of: tip) else { return }
+      return problems.append(
+        EaselError(
+          .refused, .branchRewound, "the branch at the git host was rewound to \(tip.prefix(10))",
+          advice: "a sync restores it"))
+    }
+    do {
+      if tip != published { try git.verify(tip, after: published) }
+    } catch var error as EaselError {
+      error.remedy = "sites ignore it too; replace it with this clone's branch: \(easel: "fleet sync --overwrite")"
+      rejection = error.wrapped("at the git host")
+      return
+    }
+    // A rebase would rewrite commits that a stick may already carry.
+    try git.isAncestor(head, of: tip)
+      ? fleet.merge(tip, "--ff-only", by: git) : fleet.merge(tip, "-S", by: fleet.signingGit())
+    try git.run("update-ref", Fleet.published, tip)
+  }
+
+  /// Reads the refs that have changed since the last time, in the fleet's repository and in its shards.
+  func fetchReports() throws {
+    let urls = remote.flatMap { isReachable ? [$0] + index.view.settings.shardURLs(beside: $0) : nil } ?? []
+    let results = try OwnThreads(count: 4).map(Array(urls.enumerated())) { [git, cache = fleet.cache] number, url in
+      Result {
+        let mirror = try git.cache(at: "\(cache)/mirrors/\(number)")
+        return try mirror.repairing {
+          try mirror.fetch("+\(Git.reportRefs)*:\(Git.reportRefs)*", from: url)
+          return (
+            mirror: mirror, refs: try mirror.output(["for-each-ref", "--format=%(objectname) %(refname:lstrip=3)"])
+          )
+        }
+      }
+    }
+    var processed: [(path: String, refs: [UInt8])] = []
+    for case .success(let (mirror, refs)) in results {
+      let path = mirror.folder + "/processed"
+      let known = index.isNew ? [] : try InputFile.read(path, limit: 1 << 30) ?? []
+      guard known != refs else { continue }
+      let old = Set(known.split(separator: 10))
+      let changed = Array(refs.split(separator: 10).filter { !old.contains($0) }.joined(separator: [10]))
+      var rest = try mirror.run("cat-file", "--batch-check=%(objectname) %(objectsize) %(rest)", input: changed).split(
+        separator: "\n"
+      )
+      .map { $0.split(separator: " ").map(String.init) }.filter { $0.count == 3 && Syntax.labelProblem($0[2]) == nil }[
+        ...]
+      // In parts, which bounds the memory.
+      while case let part = rest.prefix(100), !part.isEmpty {
+        rest = rest.dropFirst(100)
+        let commits = try mirror.read(part.map { Int($0[1]) ?? .max > SignedReport.maxBytes ? "too-large" : $0[0] })
+        for (words, commit) in zip(part, commits) { _ = try receive(commit, as: words[2]) }
+      }
+      processed.append((path, refs))
+    }
+    for case .failure(let error) in results where problems.isEmpty && tip != nil {
+      problems.append(EaselError(wrapping: error))
+    }
+    if isReachable { index.view.syncedAt = .wallClock() }
+    try save()
+    for (path, refs) in processed { try writeDurably(refs, to: path) }
+  }
+
+  func receive(_ commit: [UInt8]?, as name: String) throws -> SignedReport? {
+    let signed = try index.receive(commit, as: name)
+    if signed != nil { newReports += 1 }
+    return signed
+  }
+
+  func save() throws {
+    index.view.problems = (problems + [rejection].compactMap(\.self)).map(\.description)
+    view = try index.save()
+  }
+
+  func commit(_ files: [String: String?], _ message: String) throws {
+    if isBehind {
+      throw EaselError(.conflict, .fleetConflict, "this clone is behind the git host, so nothing was ordered")
+    }
+    try fleet.commit(files, message)
+    view = try index.current()
+  }
+
+  /// Runs work that needs the git host, unless that is known to be out of reach.
+  func atRemote(_ work: (String) throws -> Void) {
+    do { if let remote, isReachable { try work(remote) } } catch { problems.append(EaselError(wrapping: error)) }
+  }
+
+  /// Checks and pushes the branch.
+  ///
+  /// - Parameter overwrites: also over a commit at the git host that is not trusted.
+  package func finish(overwrites: Bool = false) throws {
+    let (head, published) = (try fleet.verifiedHead(), git.resolve(Fleet.published))
+    if head != tip, head != published { try fleet.checkOrders(at: head, changedSince: published ?? tip) }
+    if let rejected = rejection.take(), !overwrites {
+      problems.append(rejected)
+    } else if head != tip, !isBehind {
+      atRemote {
+        try git.push(
+          ["\(head):refs/heads/main"], to: $0,
+          options: overwrites ? ["--force-with-lease=refs/heads/main:\(tip ?? "")"] : [])
+        try git.run("update-ref", "refs/remotes/origin/main", head)
+        tip = head
+        notes.append("published \(head.prefix(10))")
+      }
+    }
+    if head != published, head == tip || remote == nil { try git.run("update-ref", Fleet.published, head) }
+    if head != published || !problems.isEmpty || !index.view.problems.isEmpty { try save() }
+  }
+
+  /// All of a sync: it lets a rollout continue, publishes, and serves a stick.
+  ///
+  /// - Parameter round: the sites whose content the stick gets; nil for all that only a stick reaches.
+  package func sync(stick root: String? = nil, round: LabelSelector? = nil, overwrites: Bool = false) throws {
+    if try SimulatedFleet.respond(in: self) { try fetchReports() }
+    let stick = try root.map { try FleetStick(creatingIn: $0, fleet: view.id) }
+    try stick.map(takeReports)
+    do { try continueRollout() } catch let error as EaselError {
+      problems.append(error.wrapped("releasing the next wave"))
+    }
+    try finish(overwrites: overwrites)
+    try stick.map { try load($0, round: round) }
+  }
+}
+
+extension Fleet {
+  /// For a console. Its result, and what is wrong at the git host, is in the next view.
+  package func fetchUnlessBusy() { _ = try? FleetSession(self, lockSeconds: 0) }
+}

@@ -1,0 +1,156 @@
+import EaselModel
+
+/// What headquarters knows of a fleet, in short. It is cached as one file, so that the console starts without reading a report.
+package struct FleetView: Codable, Sendable {
+  package var id: String
+  package var settings: FleetSettings
+  /// The commit that the sites' labels and orders are of.
+  package var commit = ""
+  /// By name.
+  package var sites: [FleetSite] = []
+  package var rollout: Rollout?
+  package var syncedAt: Timestamp?
+  /// What has gone wrong in the last sync.
+  package var problems: [String] = []
+
+  /// - Throws: `UnknownSite`.
+  package func site(_ name: String) throws -> FleetSite {
+    guard let site = sites.first(where: { $0.name == name }) else {
+      throw EaselError(
+        .notFound, .unknownSite, "the fleet has no report of a site \"\(name)\"",
+        advice: "list the sites: \(easel: "fleet status --all")")
+    }
+    return site
+  }
+
+  /// The sites as they are judged at a time, the most urgent first.
+  package func statuses(at now: Timestamp) -> [SiteStatus] {
+    let byHealth = Dictionary(grouping: sites.map { SiteStatus($0, settings, now: now) }, by: \.health)
+    return SiteStatus.Health.allCases.flatMap { byHealth[$0] ?? [] }
+  }
+}
+
+package struct FleetSite: Codable, Sendable, Equatable {
+  package struct Summary: Codable, Sendable, Equatable {
+    var serial: Int64
+    package var at: Timestamp
+    package var byStick: Bool
+    var mode: Membership.Mode
+    var state: Membership.Order.State
+    var digest: String?
+    var health: SiteStatus.Health
+    /// The Kubernetes versions, images and profiles of its clusters.
+    var runs: [String]
+    var causes: [String]
+    /// The code of what is wrong with its exchanges, which says nothing about its health.
+    var problem: String?
+
+    init(_ report: SiteReport, receivedAt: Timestamp) {
+      (serial, at, byStick, mode, state) = (
+        report.serial, min(report.at, receivedAt), report.byStick, report.mode, report.order.state
+      )
+      (digest, problem) = (report.order.digest?.oneLine(40), report.problem?.code.oneLine(40))
+      func names(_ texts: [String]) -> [String] { Array(Set(texts.map { $0.oneLine(100) }).sorted().suffix(40)) }
+      // The age of a report from the future cannot be told.
+      causes = names(
+        report.findings.map(\.cause) + (report.at > receivedAt.adding(seconds: 3600) ? ["ClockAhead"] : []))
+      runs = names(report.clusters.flatMap(\.runs))
+      health =
+        report.findings.contains { $0.severity == "critical" }
+        ? .critical : !causes.isEmpty ? .warning : report.isChanging ? .changing : .healthy
+    }
+  }
+
+  package var name: String
+  /// The id of its folder in git.
+  var tree: String?
+  /// Nil until it is accepted.
+  package var key: String?
+  package var labels: [String: String] = [:]
+  package var ssh: String?
+  /// Of its current order.
+  var digest: String?
+  package var report: Summary?
+  /// Another key that has signed a report under this name.
+  package var claimant: String?
+  /// Why the last report under this name was not believed.
+  package var rejection: String?
+  /// What is wrong with its member.yaml.
+  package var defect: String?
+}
+
+/// A site as lists and `-o json` show it.
+package struct SiteStatus: Encodable, Sendable {
+  package enum Health: String, Codable, Sendable, CaseIterable {
+    case critical = "Critical", silent = "Silent", warning = "Warning", pending = "Pending", changing = "Changing",
+      healthy = "Healthy"
+  }
+
+  package let name: String
+  package let health: Health
+  /// A `Membership.Order.State`, or `Sent` until the site has reported on its current order.
+  package let order: String
+  package let versions: [String]
+  package let labels: [String: String]
+  package let reportedAt: Timestamp?
+  package let byStick: Bool
+  package let causes: [String]
+  package let ssh: String?
+
+  init(_ site: FleetSite, _ settings: FleetSettings, now: Timestamp) {
+    (name, labels, ssh, reportedAt, byStick) = (
+      site.name, site.labels, site.ssh, site.report?.at, site.report?.byStick == true
+    )
+    let limit = byStick ? settings.stickDays * 86_400 : 3 * settings.heartbeatSeconds
+    health =
+      site.key == nil
+      ? .pending : site.report.flatMap { now.seconds(since: $0.at) > Double(limit) ? nil : $0.health } ?? .silent
+    let state = site.report?.state ?? .notAccepted
+    order =
+      site.key == nil
+      ? "NotAccepted" : site.report?.digest == site.digest || state.needsPerson ? state.rawValue : "Sent"
+    versions = (site.report?.runs ?? []).filter { !$0.utf8.contains(UInt8(ascii: "@")) }
+    let own = [
+      health == .silent ? "Silent" : nil, site.key == nil && site.claimant != nil ? "NotAccepted" : nil,
+      site.rejection.map { _ in "ForgedReport" }, site.defect.map { _ in "InvalidMemberFile" }, site.report?.problem,
+      state == .failed || state == .refused ? "Order" + state.rawValue : state.needsPerson ? state.rawValue : nil,
+    ]
+    causes = own.compactMap(\.self) + (site.report?.causes ?? [])
+  }
+
+  package static func counts(of sites: [SiteStatus]) -> [(health: Health, count: Int)] {
+    Health.allCases.map { health in (health, sites.count { $0.health == health }) }.filter { $1 > 0 }
+  }
+
+  package var labelText: String { labels.map { "\($0)=\($1)" }.sorted().joined(separator: ",") }
+  package var causeText: String { causes.map(FindingGroup.words).joined(separator: ", ") }
+  package func age(at now: Timestamp) -> String { reportedAt.map { now.seconds(since: $0).asDuration } ?? "never" }
+}
+
+/// The sites that share a cause.
+package struct FindingGroup: Encodable, Sendable {
+  package let cause: String
+  package let sites: [String]
+
+  /// The most frequent first.
+  package static func all(of statuses: [SiteStatus]) -> [FindingGroup] {
+    var sites: [String: [String]] = [:]
+    for status in statuses { for cause in status.causes { sites[cause, default: []].append(status.name) } }
+    return sites.map(FindingGroup.init).sorted { ($1.sites.count, $0.cause) < ($0.sites.count, $1.cause) }
+  }
+
+  /// `DiskFull` becomes "disk full", and `DNSDown` "DNS down".
+  package static func words(_ cause: String) -> String {
+    let acronym = cause.prefix(while: \.isUppercase).dropLast()
+    return (acronym.isEmpty ? "" : acronym + " ") + String(cause.dropFirst(acronym.count)).inWords.lowercased()
+  }
+
+  package var text: String { "\(siteCount(sites.count)): \(Self.words(cause))" }
+}
+
+package func siteCount(_ count: Int) -> String { count == 1 ? "1 site" : "\(count) sites" }
+
+/// The first names of a list that can be long.
+package func abridged(_ names: [String], limit: Int = 5) -> String {
+  names.prefix(limit).joined(separator: ", ") + (names.count > limit ? " and \(names.count - limit) more" : "")
+}

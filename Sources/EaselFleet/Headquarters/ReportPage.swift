@@ -1,0 +1,75 @@
+import EaselModel
+
+/// What the command line and the console say of one site. Each text is one line of limited length.
+package struct ReportPage: Sendable {
+  package struct Fact: Sendable {
+    package let label: String
+    package let text: String
+    package let isProblem: Bool
+  }
+
+  package private(set) var facts: [Fact] = []
+
+  private mutating func add(_ label: String, _ texts: [String?], isProblem: Bool = false) {
+    for (index, text) in texts.compactMap(\.self).filter({ !$0.isEmpty }).prefix(1000).enumerated() {
+      facts.append(Fact(label: index == 0 ? label : "", text: text.oneLine(1000), isProblem: isProblem))
+    }
+  }
+
+  private mutating func add(_ order: Membership.Order, _ problem: Membership.Problem?, mode: Membership.Mode) {
+    add(
+      "Order", [order.state.words + (order.message.isEmpty ? "" : ": \(order.message)")],
+      isProblem: order.state.needsPerson)
+    add("Differences", order.differences)
+    add("Lacks", [abridged(order.wantedContent)])
+    add("Last sync", [problem?.message], isProblem: true)
+    add("Commit", [order.commit.map { "\($0.prefix(10)), signed by \(order.signer ?? "")" }])
+    add("Mode", [mode.rawValue])
+  }
+
+  /// At the site itself.
+  package init(_ membership: Membership, now: Timestamp) {
+    let (spec, status) = (membership.spec, membership.status)
+    add("Site", [membership.name])
+    add("Fleet", [status.fleet.map { "\($0), with the id \(spec.fleetID ?? "")" } ?? "not reached yet"])
+    add(
+      "Synced",
+      [(status.syncedAt.map { "\(now.seconds(since: $0).asDuration) ago" } ?? "never") + ", by \(spec.url ?? "stick")"])
+    add(status.order, status.problem, mode: spec.mode)
+    add("Fingerprint", [Member.fingerprint(of: spec.publicKey)])
+    if spec.url != nil, status.problem != nil { add("SSH key", ["ssh-ed25519 \(spec.publicKey)"]) }
+  }
+
+  /// At headquarters.
+  package init(_ site: FleetSite, _ report: SiteReport?, _ settings: FleetSettings, now: Timestamp) {
+    let status = SiteStatus(site, settings, now: now)
+    add("Site", [site.name + (report?.simulated == true ? " (simulated)" : "")])
+    add("Health", [status.health.rawValue], isProblem: [.critical, .silent, .warning].contains(status.health))
+    add(
+      "Reported",
+      [status.reportedAt == nil ? "never" : "\(status.age(at: now)) ago" + (status.byStick ? ", by stick" : "")])
+    add("Ignored", [site.rejection.map { "a forged report: \($0)" }, site.defect], isProblem: true)
+    add("Labels", [status.labelText])
+    guard let report else { return }
+    add("Findings", report.findings.map(\.summary), isProblem: true)
+    if site.digest != report.order.digest { add("New order", ["the site has not reported on it yet"]) }
+    add(report.order, report.problem, mode: report.mode)
+    for cluster in report.clusters.prefix(1000) {
+      let conditions = ["True", "False", "Unknown"].map { value in
+        let types = cluster.conditions.filter { $1 == value }.keys.sorted()
+        return types.isEmpty ? "" : "\(value.lowercased()): \(types.joined(separator: ", "))"
+      }
+      let backup = cluster.backedUpAt.map { "backed up \(now.seconds(since: $0).asDuration) ago" } ?? "no backup"
+      add(
+        "Cluster",
+        ["\(cluster.name): " + ([cluster.phase] + cluster.runs + [backup]).joined(separator: ", ")] + conditions)
+    }
+    add("Easel", [report.build])
+    add("Audit head", [report.auditHead])
+    add("Fingerprint", [Member.fingerprint(of: report.key)])
+  }
+
+  package var text: String {
+    facts.map { $0.label + String(repeating: " ", count: 13 - $0.label.count) + $0.text }.joined(separator: "\n")
+  }
+}

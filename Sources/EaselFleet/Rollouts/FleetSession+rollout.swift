@@ -1,0 +1,147 @@
+import EaselPlans
+import EaselAppliance
+import EaselContent
+import EaselModel
+import EaselProcess
+import EaselYAML
+
+/// A rollout before it is confirmed.
+package struct RolloutPlan {
+  package let rollout: Rollout
+  /// The selected sites that have no cluster to change.
+  package let unchanged: [String]
+  /// What the fleet's content lacks, with the minors on the way.
+  package let downloads: [String]
+  package let architectures: [String]
+}
+
+extension FleetSession {
+  /// As it is in the folder: a rollout commits it.
+  private var content: ContentDirectory? { try? ContentDirectory(path: fleet.contentFolder) }
+
+  /// The newest of a minor in the fleet's content; without one, upstream is asked.
+  package func target(version wish: VersionWish) throws -> Rollout.Target {
+    let stored = content?.index.kubernetesVersions.compactMap { KubernetesVersion($0) }.filter {
+      $0.minor == wish.minor
+    }.max()
+    if let version = wish.exact ?? stored { return .init(version: version) }
+    if view.settings.simulated == true {
+      return .init(version: KubernetesVersion(major: 1, minor: wish.minor, patch: 1))
+    }
+    let environment = ProcessEnvironment.current()
+    return try .init(
+      version: Pull(
+        versions: [wish], architectures: [], sources: Sources(file: nil, environment: environment),
+        environment: environment
+      ).exactVersions().last)
+  }
+
+  package func target(image name: String) throws -> Rollout.Target {
+    guard let image = content?.index.osImages.first(where: { "\($0.reference)" == name }) else {
+      throw EaselError(
+        .notFound, .imageNotFound, "the fleet's content has no image \(name)",
+        advice: "add it: easel content add DIR --to \(fleet.contentFolder)")
+    }
+    return .init(version: image.kubernetesVersion, image: image.reference)
+  }
+
+  package func target(profile name: String) throws -> Rollout.Target {
+    let parts = name.split(separator: "@").map(String.init)
+    guard parts.count == 2, case let reference = Cluster.ProfileReference(name: parts[0], version: parts[1]),
+      try orderContent().profile(reference)?.record.as(Profile.self)?.reference == reference
+    else {
+      throw EaselError(
+        .notFound, .profileNotFound, "the fleet has no profile \(name)",
+        advice: "commit it as profiles/NAME/VERSION, and give NAME@VERSION")
+    }
+    return .init(profile: reference)
+  }
+
+  package func plan(_ target: Rollout.Target, for selector: LabelSelector?, steps: String, maxFailures: Int) throws
+    -> RolloutPlan
+  {
+    if let open = view.rollout, open.isOpen {
+      throw EaselError(
+        .conflict, .rolloutRunning, "the rollout of \(open.target) has waves left",
+        advice: "wait, or end it: \(easel: "fleet rollout --abort")")
+    }
+    let selected = view.sites.filter { $0.key != nil && selector?.matches($0.labels) != false }
+    var specs: [String: [Cluster.Spec]] = [:]
+    for order in try Order.read(of: selected.map(\.name), at: view.commit, in: git) {
+      if case let own = try order.clusters().map(\.spec).filter({ target.applied(to: $0) != nil }), !own.isEmpty {
+        specs[order.site] = own
+      }
+    }
+    let sites = selected.filter { specs[$0.name] != nil }
+    guard !sites.isEmpty else {
+      let reason =
+        selected.isEmpty
+        ? "no accepted site is selected" : "no selected site has a cluster in its order that can move to \(target)"
+      throw EaselError(
+        .refused, .invalidRollout, reason,
+        advice: selected.isEmpty || target.image != nil ? "" : "boxes get their Kubernetes with --image")
+    }
+    var (architectures, downloads) = (Set<String>(), [String]())
+    if let version = target.version, target.image == nil, view.settings.simulated != true {
+      var oldest = version.minor
+      for case let report? in sites.lazy.filter({ specs[$0.name]?.contains { $0.has(.hosts) } == true }).map({
+        self.fleet.report(of: $0)
+      }) where report.simulated != true {
+        architectures.formUnion(report.architectures.filter(["amd64", "arm64"].contains))
+        oldest = min(oldest, (specs[report.site]?.map(\.kubernetesVersion.minor).min() ?? oldest) + 1)
+      }
+      let releases = content?.index.releases ?? []
+      downloads = ((oldest..<version.minor).map { "v1.\($0)" } + ["\(version)"]).filter { name in
+        !architectures.isSubset(of: releases.filter { ($0.version + ".").hasPrefix(name + ".") }.map(\.arch))
+      }
+    }
+    return RolloutPlan(
+      rollout: try Rollout(
+        to: target, for: sites, steps: steps, maxFailures: maxFailures, view.settings, now: .wallClock()),
+      unchanged: selected.map(\.name).filter { specs[$0] == nil }, downloads: downloads,
+      architectures: architectures.sorted())
+  }
+
+  package func start(_ rollout: Rollout) throws {
+    try release(
+      rollout, with: content.map { [OrderContent.indexPath: String(decoding: $0.bytes, as: UTF8.self)] } ?? [:])
+  }
+
+  package func continueRollout() throws {
+    if let rollout = view.rollout, RolloutStatus(of: view, now: .wallClock())?.state == .ready {
+      try release(rollout, with: [:])
+    }
+  }
+
+  /// Changes the failure budget, or with nil ends the rollout. Sites that have the order keep it.
+  package func changeRollout(maxFailures: Int?) throws {
+    guard var rollout = view.rollout else {
+      throw EaselError(
+        .notFound, .invalidRollout, "there is no rollout", advice: "start one with --version, --image or --profile")
+    }
+    guard let maxFailures else { return try commit([Rollout.file: nil], "End the rollout of \(rollout.target)") }
+    rollout.maxFailures = maxFailures
+    try commit(
+      [Rollout.file: ManifestWriter.yaml(value: rollout)],
+      "Allow \(maxFailures) failures in the rollout of \(rollout.target)")
+    try continueRollout()
+  }
+
+  /// The files contain no time, so two clones that release the same wave merge without a conflict.
+  private func release(_ given: Rollout, with others: [String: String]) throws {
+    var (rollout, files) = (given, others)
+    let wave = rollout.waves[max(0, rollout.released)]
+    for var order in try Order.read(of: wave, at: view.commit, in: git) {
+      for cluster in try order.clusters() {
+        if let spec = rollout.target.applied(to: cluster.spec) {
+          files.merge(try order.change(cluster, to: spec)) { $1 }
+        }
+      }
+    }
+    rollout.released += 1
+    files[Rollout.file] = try ManifestWriter.yaml(value: rollout)
+    let text = "wave \(rollout.released) of \(rollout.waves.count) of \(rollout.target) to \(siteCount(wave.count))"
+    try commit(files, "Release \(text)")
+    notes.append("released \(text)")
+  }
+}
