@@ -18,7 +18,8 @@ package enum SiteRequests {
     DistrustKey.self, AllowSources.self, DenySources.self, RemoveContent.self, CreateSite.self, LoadSite.self,
     BackUpSite.self,
     RestoreSite.self, ExportBackup.self, CheckSite.self, RecordUserChange.self, CreateBackupKey.self,
-    TestNotifications.self, VerifyBackups.self,
+    TestNotifications.self, VerifyBackups.self, JoinFleet.self, SyncFleet.self, ApproveOrder.self,
+    ResolveDifferences.self, SetFleetMode.self, LeaveFleet.self,
   ]
 
   /// Those that declare their verb.

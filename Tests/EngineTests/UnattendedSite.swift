@@ -90,6 +90,7 @@ final class UnattendedSite: SupervisorExecutor {
         copies = copies.filter { !outdated.contains($0) } + [retention.name(at: now)]
       }
       for target in targets { result.copies["\(target)"] = copy }
+    case .syncFleet: break
     case .search(let hosts):
       for var host in hosts {
         guard let real = site.world.hosts[host.uid], real.alive, let address = real.newLease else { continue }

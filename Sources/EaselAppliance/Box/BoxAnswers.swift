@@ -18,6 +18,7 @@ package struct BoxAnswers: Decodable, Sendable, Equatable {
   private var keyboard: PlainText?
   package var site: Bool?
   package var join: String?
+  package var fleet: FleetEntry?
   private var hostname, interface, address, gateway, proxy: String?
   private var bondMode, secondInterface, secondAddress: String?
   private var vlan: Int?
@@ -57,6 +58,9 @@ package struct BoxAnswers: Decodable, Sendable, Equatable {
       mounts.append(entry.mount)
     }
     if answers.site == true, answers.join != nil { add("join", "a box starts a site or joins one, not both") }
+    add(
+      "fleet", answers.fleet.flatMap { answers.site == true ? $0.problem : "only a site joins a fleet: add site: true" }
+    )
     do { _ = try answers.join.map(InvitationCode.init) } catch { add("join", EaselError(wrapping: error).message) }
     for index in problems.indices { problems[index].file = file }
     if let problem = EaselError.all(problems) { throw problem }

@@ -33,6 +33,9 @@ package enum BoxAction: Sendable, Hashable {
   case join(code: String)
   /// Adds the content on all sticks to the box's site.
   case addSticks
+  case joinFleet(FleetEntry)
+  /// Takes the order and its content from a stick, and leaves the report there. Orders are signed, so an operator may do it.
+  case syncFleet
   /// Its result is a line for each site backup on the sticks.
   case findBackups
   /// Makes this box the site, in the place of one that is lost.
@@ -58,8 +61,9 @@ package enum BoxAction: Sendable, Hashable {
     switch self {
     case .logIn, .stay: nil
     case .setPassword, .checkNetwork: .viewer
-    case .reboot: .operator
-    case .putUser, .removeUser, .configure, .startSite, .join, .addSticks, .findBackups, .restoreSite, .adoptCluster,
+    case .reboot, .syncFleet: .operator
+    case .putUser, .removeUser, .configure, .startSite, .join, .joinFleet, .addSticks, .findBackups, .restoreSite,
+      .adoptCluster,
       .followSite, .showRecoveryKey, .powerOff, .factoryReset,
       .setKeyboard, .findDisks, .addDataDisk, .removeDataDisk, .useImageFile, .keepOwnFile, .install, .bootInstalled,
       .erase:
@@ -152,6 +156,7 @@ package struct BoxStatus: Sendable, Hashable {
   package var keyboard = "us"
   package var dataDisks: [DataDisk] = []
   package var role = Role.none
+  package var isInFleet = false
   package var hasPassword = false
   package var users = [BoxUser.first]
   package var hasShell = false

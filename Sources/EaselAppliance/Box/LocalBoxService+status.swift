@@ -36,6 +36,7 @@ extension LocalBoxService {
       status.lostAddress = known
     }
     status.dataDisks = dataDisks
+    status.isInFleet = site?.membership != nil
     status.hasPassword = TextFile.exists(Self.state + "/password")
     status.users = users.all
     status.isControlPlane = TextFile.exists("/etc/kubernetes/manifests/etcd.yaml")

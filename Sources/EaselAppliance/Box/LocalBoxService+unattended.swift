@@ -49,6 +49,11 @@ extension LocalBoxService {
         }.forEach(run)
       }
       if answers.site == true, status.role == .none || snapshot()?.hosts.isEmpty == true { try run(.startSite) }
+      if let entry = answers.fleet, snapshot()?.membership == nil {
+        try run(.joinFleet(entry))
+        // The engine keeps trying the network, and a stick can come later.
+        try? run(.syncFleet)
+      }
       if let code = answers.join, status.role == .none { try run(.join(code: code)) }
       _ = unlink(Self.answers)
     }

@@ -25,12 +25,13 @@ package final class LocalBoxService: BoxService {
   /// - Throws: `NotABox` (refused) on any other machine.
   package init(site: @escaping @Sendable (_ user: String) throws -> any SiteClient) throws {
     self.site = site
-    guard TextFile.exists(Self.scripts + "/update") else {
+    guard Self.isBox else {
       throw EaselError(
         .refused, .notABox, "this command runs only on a box", advice: "see: \(easel: "appliance --help")")
     }
   }
 
+  package static var isBox: Bool { TextFile.exists(scripts + "/update") }
   var isInstaller: Bool { TextFile.exists(Self.runtime + "/medium") }
 
   func snapshot() -> SiteSnapshot? { try? site(BoxUser.first.name).snapshot() }
@@ -88,6 +89,8 @@ package final class LocalBoxService: BoxService {
     case .startSite: try startSite(progress: progress)
     case .join(let code): try join(InvitationCode(code))
     case .addSticks: return try addSticks(as: user, progress: progress)
+    case .joinFleet(let entry): try site(user.name).send(entry.request)
+    case .syncFleet: return try syncFleet(as: user, progress: progress)
     case .findBackups: return try findBackups().joined(separator: "\n")
     case .restoreSite(let file, let passphrase):
       return try restoreSite(from: file, passphrase: passphrase, as: user, progress: progress)
@@ -193,7 +196,7 @@ package final class LocalBoxService: BoxService {
   }
 
   /// Nobody has a shell here to remove them, and each takes a gigabyte.
-  private func removeOldImages(as user: BoxUser) throws {
+  func removeOldImages(as user: BoxUser) throws {
     guard let oldest = snapshot()?.clusters.compactMap({ $0.spec.image?.version }).min() else { return }
     let stored = (try? ContentDirectory(path: Self.sitePath + "/content"))?.index.osImages ?? []
     for image in stored where image.reference.version < oldest {

@@ -201,6 +201,11 @@ package struct BoxApp: Application {
       isSettingUp = false
     case .startSite: return openSite()
     case .addSticks: note = (text + " " + tr("To update a cluster, open the site and press u on it."), false)
+    case .joinFleet: return perform(.syncFleet)
+    case .syncFleet:
+      page = .report(
+        tr("Fleet"), text.split(separator: "\n", omittingEmptySubsequences: false).map { [Span(String($0))] },
+        PagerState(wraps: true))
     case .install, .bootInstalled, .reboot, .factoryReset: page = .busy(tr("rebooting"))
     case .powerOff: page = .busy(tr("shutting down"))
     case .findBackups: page = .form(.restore(text.split(separator: "\n").map(String.init)))

@@ -12,7 +12,7 @@ package enum Scope: Hashable, Sendable {
 ///
 /// Of operations it holds those that have not ended, and of tasks theirs and the reconcilers'.
 package struct SiteState: Sendable {
-  private var objects = SiteIndex()
+  private(set) var objects = SiteIndex()
   package private(set) var claims: [UID: Claim] = [:]
   package private(set) var observations: [UID: [Observation]] = [:]
   /// Free, ready, clean, not in maintenance and without an operation of their own, in natural order of their names.

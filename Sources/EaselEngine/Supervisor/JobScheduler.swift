@@ -16,6 +16,8 @@ struct JobScheduler {
   /// The hosts that it has found, by name.
   private(set) var found: [String: Host.Spec] = [:]
   private(set) var deadline: Timestamp?
+  /// What the site was like when its last sync started.
+  private var synced: [String] = []
 
   var isRunning: Bool { !running.isEmpty }
 
@@ -43,7 +45,7 @@ struct JobScheduler {
       site.site.status.copies = copies
     // While its hosts stay silent, it has not helped.
     case .search: (found, hasFailed) = (result.found, true)
-    case .heartbeat, .writeMetrics: break
+    case .heartbeat, .writeMetrics, .syncFleet: break
     }
     var errors = site.site.status.deliveryErrors ?? [:]
     // The first one stays, as the texts contain times.
@@ -53,7 +55,7 @@ struct JobScheduler {
   }
 
   /// The jobs to start now. Also drops the status of what is no longer configured.
-  mutating func due(in site: inout SiteSnapshot, now: Timestamp) -> [SupervisorJob] {
+  mutating func due(in site: inout SiteSnapshot, now: Timestamp, isTemporary: Bool) -> [SupervisorJob] {
     let spec = site.site.spec
     var planned: [(job: SupervisorJob, at: Timestamp)] = []
     let periodic =
@@ -62,6 +64,7 @@ struct JobScheduler {
     planned += periodic.map { ($0, time(of: $0, after: Self.repeatSeconds)) }
     planned += (spec.notify ?? []).map { notification(of: $0, site.objects[Alert.self]) }
     if site.site.restoredFrom == nil { planned += copy(of: site, now: now) + search(in: site) }
+    if site.site.restoredFrom == nil, !isTemporary { planned += sync(of: site) }
     let names = Set(planned.map(\.job.name))
     site.site.status.deliveryErrors = site.site.status.deliveryErrors?.filter { names.contains($0.key) }.nilIfEmpty
     summarizeCopies(of: &site.site, at: site.now)
@@ -69,6 +72,7 @@ struct JobScheduler {
     deadline = planned.map(\.at).filter { $0 > now }.min()
     return planned.filter { $0.at <= now }.map { job, _ in
       running[job.name] = (now, site.site, site.version)
+      if case .syncFleet = job { synced = Self.outline(of: site) }
       return job
     }
   }
@@ -124,6 +128,26 @@ struct JobScheduler {
     if !current.isSubset(of: searched) { history[job.name]?.failures = 1 }
     searched = current
     return silent.isEmpty ? [] : [(job, retryTime(of: job, pauses: 20...1800))]
+  }
+
+  private func sync(of site: SiteSnapshot) -> [(job: SupervisorJob, at: Timestamp)] {
+    guard let membership = site.membership else { return [] }
+    // Each site has a period of its own, so that those which start together after a power cut drift apart.
+    let share = 0.8 + Double(site.site.uid.text.utf8.reduce(0) { ($0 * 31 + Int($1)) % 200 }) / 1000
+    let seconds = Self.outline(of: site) == synced ? Double(membership.status.syncSeconds) * share : 10
+    return [(.syncFleet, time(of: .syncFleet, after: seconds))]
+  }
+
+  /// A change of this is reported to the fleet without waiting for the next sync.
+  private static func outline(of site: SiteSnapshot) -> [String] {
+    let clusters = site.clusters.map {
+      "\($0.uid) \($0.metadata.generation) \($0.status.conditions.map(\.status.rawValue).joined())"
+    }
+    let operations = site.operations.filter { !$0.status.phase.isFinal }.map {
+      "\($0.name) \($0.status.phase.rawValue)"
+    }
+    return clusters + operations + site.objects[Alert.self].filter(\.isFiring).map(\.name)
+      + ["\(site.site.metadata.generation) \(site.membership?.metadata.generation ?? 0)"]
   }
 
   private func summarizeCopies(of site: inout Site, at now: Timestamp) {

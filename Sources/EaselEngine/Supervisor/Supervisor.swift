@@ -21,11 +21,15 @@ package final class Supervisor {
 
   /// When it has something to decide, in the site's time. A real site is also evaluated without news, as findings depend on the time.
   package var nextTime: Timestamp? {
-    guard let site = loop.state.site, site.spec.isSupervised || site.status.copies != nil, let last else { return nil }
+    guard let site = loop.state.site, isSupervised || site.status.copies != nil, let last else { return nil }
     // A pass takes time for each object, so larger sites get fewer.
     let interval = 2 + Double(loop.state.clusters.count + loop.state.hosts.count / 10) / 50
     let pass = site.spec.simulation == nil || last.version != loop.version ? last.at.adding(seconds: interval) : nil
     return [pass, alerts.deadline, changesDeadline].compactMap(\.self).min()
+  }
+
+  private var isSupervised: Bool {
+    loop.state.site?.spec.isSupervised == true || !loop.state.objects[Membership.self].isEmpty
   }
 
   /// When a job is due, in the executor's time.
@@ -54,13 +58,14 @@ package final class Supervisor {
     var site = before
     for result in results { jobs.take(result, into: &site, now: executor.now) }
     var intents: [Intent] = []
-    if isPassDue, site.site.spec.isSupervised {
+    if isPassDue, isSupervised {
       let findings = SiteFindings(site, freeBytes: executor.freeBytes)
       site.objects[Alert.self] = Objects(try alerts.update(findings, in: site) { try executor.redact(&$0, in: before) })
       intents = automaticChanges(findings, in: &site)
-      site.site.status.needsEngine = isTemporary && site.site.spec.actsByItself && !site.clusters.isEmpty ? true : nil
+      let relies = site.site.spec.actsByItself || site.membership != nil && site.site.spec.simulation == nil
+      site.site.status.needsEngine = isTemporary && relies && !site.clusters.isEmpty ? true : nil
     }
-    let due = jobs.due(in: &site, now: executor.now)
+    let due = jobs.due(in: &site, now: executor.now, isTemporary: isTemporary)
     let hasWritten = try commit(site, replacing: before, intents)
     for job in due { executor.start(job, in: site) }
     return hasWritten || !due.isEmpty

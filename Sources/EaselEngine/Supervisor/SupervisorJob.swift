@@ -8,6 +8,8 @@ package enum SupervisorJob: Sendable {
   case copy([BackupTarget])
   /// Look for hosts that do not respond at other addresses, and verify them there.
   case search([Host])
+  /// Fetch and apply the fleet's order, and send a report.
+  case syncFleet
 
   /// Completes "cannot ...". One job of a name runs at a time.
   package var name: String {
@@ -17,6 +19,7 @@ package enum SupervisorJob: Sendable {
     case .writeMetrics: "write the metrics"
     case .copy: "copy the site"
     case .search: "search for hosts"
+    case .syncFleet: "sync with the fleet"
     }
   }
 

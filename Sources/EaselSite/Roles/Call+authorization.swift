@@ -54,8 +54,8 @@ extension Call {
 }
 
 extension Intent {
-  /// For a refusal, without its values: `delete cluster edge`.
-  fileprivate var summary: String {
+  /// Without its values: `delete cluster edge`.
+  var summary: String {
     let words: [String]
     switch self {
     case .run(let verb, let cluster, let machine, _): words = [verb.words, machine ?? cluster]

@@ -1,3 +1,4 @@
+import EaselModel
 import FoundationEssentials
 import Glibc
 
@@ -36,6 +37,10 @@ package struct SecretFilter {
         + value.split(whereSeparator: \.isWhitespace).filter { $0.count >= Self.minimumEncodedLength }.map(String.init)
     }
     values = Set(all).filter { $0.count >= Self.minimumLength }.map { Array($0.utf8) }.sorted { $0.count > $1.count }
+  }
+
+  init(secretsOf owners: [ObjectReference], in store: any SiteStore) throws {
+    self.init(values: try store.read { reader in try owners.flatMap { try reader.secrets(of: $0).values.map(\.text) } })
   }
 
   package func filter(_ text: String) -> String {

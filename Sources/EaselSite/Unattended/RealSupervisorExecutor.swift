@@ -17,10 +17,7 @@ package final class RealSupervisorExecutor: SupervisorExecutor, Sendable {
 
   package var now: Timestamp { .wallClock() }
 
-  package var freeBytes: Int64? {
-    var (total, free) = (Int64(0), Int64(0))
-    return csys_space(directory.path, &total, &free) == 0 ? free : nil
-  }
+  package var freeBytes: Int64? { directory.freeBytes }
 
   package func start(_ job: SupervisorJob, in site: SiteSnapshot) {
     onOwnThread { [self] in
@@ -41,6 +38,7 @@ package final class RealSupervisorExecutor: SupervisorExecutor, Sendable {
     case .writeMetrics(let path): try writeForAll(Metrics.text(of: site, now: now), to: path)
     case .copy(let targets):
       result.copies = SiteCopier(directory: directory, store: store, site: site).copy(to: targets)
+    case .syncFleet: try SiteSync(LocalSite(directory: directory, store: store, starter: nil)).run()
     case .search(let hosts):
       if site.site.spec.simulation == nil { result.found = try HostSearch(directory: directory).find(hosts) }
     }
@@ -53,8 +51,7 @@ package final class RealSupervisorExecutor: SupervisorExecutor, Sendable {
     let account = cluster?.spec.infrastructure.flatMap { site.accounts.first(named: $0.account) }
     let owners = [ObjectReference(site.site), cluster.map { ObjectReference($0) }, account.map { ObjectReference($0) }]
       .compactMap(\.self)
-    let filter = SecretFilter(
-      values: try store.read { reader in try owners.flatMap { try reader.secrets(of: $0).values.map(\.text) } })
+    let filter = try SecretFilter(secretsOf: owners, in: store)
     for field in [\Alert.Spec.summary, \.command, \.advice] {
       alert[keyPath: field] = filter.filter(alert[keyPath: field])
     }
@@ -79,5 +76,12 @@ package final class RealSupervisorExecutor: SupervisorExecutor, Sendable {
       newUID: UID.fresh
     )
     .commit(to: writer, auditedAs: .automation, at: now)
+  }
+}
+
+extension StateDirectory {
+  var freeBytes: Int64? {
+    var (total, free) = (Int64(0), Int64(0))
+    return csys_space(path, &total, &free) == 0 ? free : nil
   }
 }

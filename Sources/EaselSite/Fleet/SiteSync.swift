@@ -1,0 +1,179 @@
+import EaselAgentProtocol
+import EaselAppliance
+import EaselContent
+import EaselFleet
+import EaselHosts
+import EaselModel
+import EaselPlans
+import EaselProcess
+import EaselRuntime
+import EaselSiteAPI
+import FoundationEssentials
+
+extension StateDirectory {
+  /// A copy of the fleet's repository, and what ssh needs. All that must last is in the store.
+  var fleetFolder: String { path + "/fleet" }
+}
+
+/// One exchange of a site with its fleet: fetch, verify, apply, report.
+final class SiteSync {
+  /// Stored encrypted, as an order can name receivers with their tokens.
+  struct State: Codable, Equatable {
+    /// The newest commit that was verified, and its signer.
+    var trusted: String?
+    var signer = ""
+    var ledger = OrderLedger()
+    /// The digest of the order that a person has approved.
+    var approved: String?
+    /// The serial of the last report, and the outline and the time of the last one that the git host has taken.
+    var serial: Int64 = 0
+    var sentOutline = ""
+    var sentAt = Timestamp.zero
+    var auditSequence: Int64 = 0
+  }
+
+  let site: LocalSite
+  let observer: RequestObserver
+  let git: Git
+  let key: Ed25519Key
+  var membership: Membership
+  var state: State
+  var decision: Member.Decision?
+  var settings = FleetSettings(name: "")
+  /// The names of the clusters that the order defines.
+  var ordered: [String] = []
+  private let lock: FleetLock
+
+  static func key(from seed: Secret) -> Ed25519Key { seed.withBytes { Ed25519Key(from: $0, purpose: "fleet") } }
+
+  init(_ site: LocalSite, observer: @escaping RequestObserver = { _ in nil }) throws {
+    let folder = site.directory.fleetFolder
+    (self.site, self.observer, lock) = (site, observer, try FleetLock(in: folder))
+    let membership = try site.snapshot().requireMembership()
+    let secrets = try site.store.read { try $0.secrets(of: ObjectReference(membership)) }
+    guard let seed = secrets["key"] else {
+      throw EaselError(.failed, .keyMissing, "the site has lost its key for the fleet", advice: "leave, and join again")
+    }
+    (self.membership, key, state) = (
+      membership, Self.key(from: seed), try secrets["state"]?.withBytes(State.init(json:)) ?? State()
+    )
+    if TextFile.read(folder + "/key") != key.privateFile {
+      try TextFile.write(key.privateFile, to: folder + "/key", mode: 0o600)
+    }
+    // Orders are signed, so the git host's key may be learnt at the first contact: a box has no other way to it.
+    let options =
+      [
+        "BatchMode=yes", "ConnectTimeout=15", "ServerAliveInterval=15", "StrictHostKeyChecking=accept-new",
+        "UpdateHostKeys=no", "LogLevel=ERROR",
+      ]
+      + ["UserKnownHostsFile=\"\(folder)/known_hosts\" ~/.ssh/known_hosts"]
+      + [folder + "/key", "~/.ssh/id_ed25519", "~/.ssh/id_ecdsa", "~/.ssh/id_rsa"].map { "IdentityFile=\"\($0)\"" }
+    var git = Git(folder)
+    git.sshCommand = ([ProcessEnvironment.current()["GIT_SSH_COMMAND"] ?? "ssh"] + options.map { "-o \($0.shellWord)" })
+      .joined(separator: " ")
+    if let login = secrets["login"]?.text, let parts = URLComponents(string: "https://\(login)@host") {
+      git.config["http.extraHeader"] =
+        "Authorization: Basic " + Data("\(parts.user ?? ""):\(parts.password ?? "")".utf8).base64EncodedString()
+      git.config["http.followRedirects"] = "false"
+    }
+    self.git = try git.cache(at: folder + "/repository")
+  }
+
+  /// - Parameter alwaysReports: false sends a report only if it has changed, or its heartbeat is due.
+  @discardableResult
+  func run(stick root: String? = nil, alwaysReports: Bool = false) throws -> Membership {
+    let stick = try root.map { try FleetStick(findingIn: $0, fleet: membership.spec.fleetID) }
+    let before = membership.status.problem
+    if stick != nil || membership.spec.url != nil {
+      membership.status.problem = nil
+      attempt { try fetch(from: stick) }
+    }
+    if state.trusted != nil {
+      // From now on no older commit counts, whatever becomes of this process.
+      try save()
+      try applyOrder(from: stick)
+      try save()
+      attempt { try report(to: stick, always: alwaysReports || before != nil && membership.status.problem == nil) }
+    }
+    try save(isLast: true)
+    return membership
+  }
+
+  private func attempt(_ work: () throws -> Void) {
+    do { try work() } catch {
+      membership.status.problem = membership.status.problem ?? Membership.Problem(EaselError(wrapping: error))
+    }
+  }
+
+  private func fetch(from stick: FleetStick?) throws {
+    let tip = try git.repairing {
+      try stick?.fetchOrders(into: git) ?? git.fetchOrders(from: membership.spec.url ?? "")
+    }
+    if let trusted = state.trusted, tip != trusted, stick != nil, git.isAncestor(tip, of: trusted) {
+      _ = observer(.message(text: "the stick's orders are older than the site's, and are ignored"))
+    } else if tip != state.trusted {
+      let id = try (state.trusted == nil ? nil : membership.spec.fleetID) ?? git.fleetID(at: tip)
+      guard id == membership.spec.fleetID ?? id else {
+        throw EaselError(
+          .refused, .otherFleet, "the repository is of the fleet \(id), not of \(membership.spec.fleetID ?? "")")
+      }
+      let signer = try git.verify(tip, after: state.trusted)
+      (state.trusted, state.signer, membership.spec.fleetID) = (tip, signer, id)
+    }
+    // It keeps the commit when the branch is rewound.
+    try git.repairing { try state.trusted.map { _ = try git.run("update-ref", "refs/easel/trusted", $0) } }
+    membership.status.syncedAt = .wallClock()
+  }
+
+  private func report(to stick: FleetStick?, always: Bool) throws {
+    guard stick != nil || membership.spec.url != nil else { return }
+    let (snapshot, now) = (try site.snapshot(), Timestamp.wallClock())
+    let owners =
+      [ObjectReference(snapshot.site)] + snapshot.clusters.map { ObjectReference($0) }
+      + snapshot.accounts.map { ObjectReference($0) }
+    let filter = try SecretFilter(secretsOf: owners, in: site.store)
+    var report = try SiteReport(
+      of: snapshot, as: membership, ordered: ordered, freeBytes: site.directory.freeBytes, redact: filter.filter)
+    (report.build, report.architectures) = ("\(Build.current)", snapshot.architectures)
+    report.content = presentContent(of: snapshot).map(\.reportedDigest)
+    guard
+      always || report.outline != state.sentOutline
+        || abs(now.seconds(since: state.sentAt)) >= Double(settings.heartbeatSeconds)
+    else { return }
+    var after = state.auditSequence - 1
+    while let last = try site.store.read({ try $0.auditRecords(after: after, limit: 1000) }).last {
+      (report.auditHead, state.auditSequence, after) = ("\(last.sequence) \(last.hash)", last.sequence, last.sequence)
+    }
+    // By the clock too, so that a site that was restored from a backup continues above its lost reports.
+    state.serial = max(state.serial + 1, now.milliseconds)
+    report.serial = state.serial
+    let signed = try SignedReport(report, key: key)
+    if let stick { return try git.repairing { try stick.write(signed, through: git) } }
+    try git.repairing { try git.send([signed], to: membership.spec.url ?? "", settings) }
+    (state.sentOutline, state.sentAt) = (report.outline, now)
+  }
+
+  /// - Parameter isLast: only the last save of an exchange knows its problem.
+  private func save(isLast: Bool = false) throws {
+    try site.store.write(epoch: nil) { writer in
+      guard let stored = try writer.object(Membership.self, uid: membership.uid) else { return }
+      var changed = stored
+      (changed.spec.fleetID, changed.status, membership.spec.mode) = (
+        membership.spec.fleetID, membership.status, stored.spec.mode
+      )
+      if !isLast { changed.status.problem = stored.status.problem }
+      if changed != stored { try writer.put(changed, expecting: nil) }
+      let name = ObjectReference(stored).secret("state")
+      if try writer.secret(name)?.withBytes(State.init(json:)) != state {
+        try writer.setSecret(name, Secret(JSONWriter.encode(state)), expiresAt: nil)
+      }
+      guard let problem = changed.status.problem, problem != stored.status.problem,
+        [ErrorCode.forgedOrder, .branchRewound, .otherFleet].map(\.text).contains(problem.code)
+      else { return }
+      try writer.append(
+        AuditRecord(
+          at: .wallClock(), actor: Actor.automation.name, verb: "reject-order", object: ObjectReference(stored),
+          detail: problem.message))
+    }
+  }
+}
