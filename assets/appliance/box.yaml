@@ -20,3 +20,4 @@ password: ""                # of the box's console; at least 8 characters
 #   - {disk: {serial: S4EWNX0R123456}, mount: /var/lib/longhorn}
 # site: true                # start a site on this box, or
 # join: CODE                # join one, with the code of "easel host invite"
+# fleet: {url: "git@git.example:shops", name: lyon, id: 0123456789abcdef0123}   # with site: true; without url, by stick

@@ -14,6 +14,11 @@ extension BoxApp {
     case .site:
       add("site", "s", tr("Open the site: clusters, hosts, operations"), for: .viewer)
       add("sticks", "u", tr("Add an update from a stick"))
+      if status.isInFleet {
+        add("sync", "F", tr("Sync with the fleet, by stick or network"), for: BoxAction.syncFleet.role)
+      } else {
+        add("fleet", "F", tr("Join a fleet"))
+      }
     case .none, .member:
       if status.role == .none || status.isJoining { add("start", "s", tr("Start a site here")) }
       add("join", "j", status.role == .none ? tr("Join a site") : tr("Join with another code"))
@@ -77,6 +82,8 @@ extension BoxApp {
     switch action {
     case "site": return openSite()
     case "sticks": return perform(.addSticks)
+    case "sync": return perform(.syncFleet)
+    case "fleet": page = .form(.fleet(status))
     case "start": return perform(.startSite)
     case "join": page = .form(.join)
     case "take-over": page = .menu(Self.takeOverMenu(status))

@@ -5,7 +5,7 @@ internal import EaselTerminal
 /// A form of a box's console.
 struct BoxForm {
   enum Kind {
-    case login, newPassword, join, follow, restore
+    case login, newPassword, join, follow, restore, fleet
     case network(BoxSettings), links(BoxSettings)
     case dataDisk(String, taken: [String])
     case user(BoxUser?, taken: [String])
@@ -84,6 +84,21 @@ struct BoxForm {
       ]))
   }
 
+  static func fleet(_ status: BoxStatus) -> BoxForm {
+    BoxForm(
+      kind: .fleet, title: tr("Join a fleet"),
+      fields: Form([
+        Field(
+          "url", tr("Repository"), .text(TextField(limit: 1000)),
+          help: tr("Leave it empty if only a stick reaches this site."), placeholder: "git@git.example:shops"),
+        Field(
+          "name", tr("Name"), .text(TextField(status.hostname, limit: 63)), help: tr("The site's name in the fleet.")),
+        Field(
+          "id", tr("Fleet's id"), .text(TextField(limit: 40)),
+          help: tr("Headquarters knows it. Without it, the site trusts the fleet that it finds first.")),
+      ]))
+  }
+
   static var join: BoxForm { code(.join, tr("Join a site")) }
   static var follow: BoxForm { code(.follow, tr("Follow the site to another box")) }
 
@@ -127,6 +142,12 @@ struct BoxForm {
       let name = fields.text(of: "name").trimmed.lowercased()
       action = .logIn(name: name.isEmpty ? BoxUser.first.name : name, password: password)
     case .join: action = .join(code: fields.text(of: "code"))
+    case .fleet:
+      let values = ["url", "name", "id"].map { fields.text(of: $0).trimmed }.map { $0.isEmpty ? nil : $0 }
+      (errors["name"], errors["id"]) = (
+        Membership.problem(name: values[1], fleetID: nil), Membership.problem(name: nil, fleetID: values[2])
+      )
+      action = .joinFleet(FleetEntry(url: values[0], name: values[1], id: values[2]))
     case .follow: action = .followSite(code: fields.text(of: "code"))
     case .restore:
       errors["passphrase"] = fields.text(of: "passphrase").isEmpty ? tr("required") : nil
