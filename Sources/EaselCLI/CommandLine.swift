@@ -39,7 +39,11 @@ package func runCommand(_ words: [String], backend: any Backend) -> Int32 {
     if invocation.has("state"), invocation.has("site") {
       throw invocation.usage("--site takes no --state: append the directory to the address")
     }
-    invocation.site = SiteSession(backend, state: invocation.value("state"), url: invocation.value("site"))
+    if invocation.has("fleet"), invocation.has("state") || invocation.has("site") {
+      throw invocation.usage("--fleet is for headquarters, and takes neither --state nor --site")
+    }
+    invocation.site = SiteSession(
+      backend, state: invocation.value("state"), url: invocation.value("site"), fleet: invocation.value("fleet"))
     program = invocation.site.program
     if invocation.has("help") {
       Terminal.out(helpText(invocation.command, path: invocation.path))

@@ -9,13 +9,18 @@ final class SiteSession: Sendable {
   let backend: (any Backend)?
   let state: String?
   let url: String?
+  /// The folder of a fleet, which takes the place of a site.
+  let fleet: String?
   /// Nil for the user who runs this process.
   let user: UserLookup?
   private let opened = Mutex<SiteConnection?>(nil)
   private let hasWarned = Atomic(false)
 
-  init(_ backend: (any Backend)? = nil, state: String? = nil, url: String? = nil, as user: UserLookup? = nil) {
-    (self.backend, self.state, self.url, self.user) = (backend, state, url, user)
+  init(
+    _ backend: (any Backend)? = nil, state: String? = nil, url: String? = nil, fleet: String? = nil,
+    as user: UserLookup? = nil
+  ) {
+    (self.backend, self.state, self.url, self.fleet, self.user) = (backend, state, url, fleet, user)
   }
 
   /// Connects at once.
@@ -27,7 +32,8 @@ final class SiteSession: Sendable {
 
   /// The options that name the site.
   var arguments: [String] {
-    url.map { ["--site", $0] } ?? state.map { ["--state", OperatorFile.normalized($0)] } ?? []
+    if let fleet { return ["--fleet", OperatorFile.normalized(fleet)] }
+    return url.map { ["--site", $0] } ?? state.map { ["--state", OperatorFile.normalized($0)] } ?? []
   }
   /// How this program is called for the site, in suggested commands.
   var program: String { (["easel"] + arguments.map(\.shellWord)).joined(separator: " ") }
@@ -35,7 +41,10 @@ final class SiteSession: Sendable {
   /// - Parameter options: only those of the first call count.
   @discardableResult
   func connect(_ options: SessionOptions = SessionOptions()) throws -> SiteConnection {
-    try opened.withLock { opened in
+    guard fleet == nil else {
+      throw EaselError(.usage, .usage, "this command acts on one site, not on a fleet", advice: "leave out --fleet")
+    }
+    return try opened.withLock { opened in
       if opened == nil, let url { opened = SiteConnection(try RemoteSite(Transport(url: url), options: options)) }
       guard let connection = try opened ?? backend?.connect(state: state, options: options, as: user) else {
         throw EaselError(.failed, .noSite, "there is no way to a site")
@@ -47,11 +56,10 @@ final class SiteSession: Sendable {
 
   @discardableResult
   func send<Request: SiteRequest>(_ request: Request) throws -> Request.Reply {
-    if Terminal.embedded?.isReadOnly == true, Request.kind.auditVerb != nil || Request.role > .viewer {
-      throw EaselError(.refused, .readOnly, "this console is read-only", advice: "start it without --read-only")
-    }
+    if Request.kind.auditVerb != nil || Request.role > .viewer { try Terminal.requireWritable() }
     let isElsewhere = (request as? any FolderRequest)?.folder != nil
-    let local = try isElsewhere && (url != nil || connect().stateDirectory == nil) ? backend?.localClient() : nil
+    let local =
+      try isElsewhere && (url != nil || fleet != nil || connect().stateDirectory == nil) ? backend?.localClient() : nil
     return try (local ?? connect().client).send(request, observer: Terminal.show)
   }
 

@@ -95,6 +95,7 @@ struct CommandDefinition: Sendable {
 let globalOptions: [OptionDefinition] = [
   .value("state", "DIR", "The site's state directory", completes: .files),
   .value("site", "URL", "A site on another machine: ssh://USER@HOST"),
+  .value("fleet", "DIR", "The clone of a fleet's repository, at headquarters", completes: .files),
   .flag("help", "Show this help", short: "h"),
 ]
 

@@ -43,11 +43,7 @@ let getCommand = CommandDefinition(
     }
     objects = objects.filter { $0.scope == cluster.uid || ($0 as? Host)?.status.cluster == name }
   }
-  if let selector = invocation.value("selector") {
-    guard let labels = LabelSelector(selector) else {
-      throw invocation.usage(
-        "--selector takes zone=a, zone!=a, zone in (a,b), zone notin (a,b), zone or !zone, not \"\(selector)\"")
-    }
+  if let labels = try invocation.selector {
     objects = objects.filter { labels.matches($0.metadata.labels) }
   }
   let isPart = invocation.has("cluster") || invocation.has("selector")

@@ -65,7 +65,7 @@ struct GivenValues {
     variable.description.isEmpty ? variable.name : "\(variable.name) (\(variable.description))"
   }
 
-  private static func value(_ name: String, _ file: String) throws -> String {
+  static func value(_ name: String, _ file: String) throws -> String {
     if file == "-", Terminal.canAsk { return Terminal.askSecret("\(name): ") ?? "" }
     let text = try readText(file)
     guard text.utf8.count <= VariableValidation.maxBytes else {

@@ -25,7 +25,8 @@ let rootCommand: CommandDefinition = CommandDefinition(
     )
     + group("verbs for operations", approveCommand, retryCommand, skipCommand, abortCommand)
     + group(
-      "verbs for hosts and the site", hostCommand, siteCommand, contentCommand, applianceCommand, doctorCommand,
+      "verbs for hosts and the site", hostCommand, siteCommand, fleetCommand, contentCommand, applianceCommand,
+      doctorCommand,
       engineCommand, serveCommand, boxCommand)
     + group(
       "verbs for controller mode", accountCommand, managementCommand, generateCommand, pauseCommand, resumeCommand,

@@ -23,16 +23,18 @@ struct EmbeddedCommandLine: CommandLineRunner {
     "no-wait": "the Invite page waits for the host", "credential": "it is for kubectl",
   ]
   /// These run programs that the user names, which would open a shell on a box.
-  private static let omittedOnBox: Set = ["appliance", "image", "move", "ssh-config"]
+  private static let omittedOnBox: Set = ["appliance", "image", "move", "fleet init", "ssh-config"]
 
   let site: SiteSession
   var isOnBox = false
 
-  var commands: [Command] { Self.commands(isOnBox: isOnBox) }
+  var commands: [Command] {
+    Self.commands(isOnBox: isOnBox).filter { site.fleet == nil || $0.path[0] == fleetCommand.name }
+  }
 
   static func commands(isOnBox: Bool) -> [Command] {
     func walk(_ definition: CommandDefinition, _ path: [String]) -> [Command] {
-      if definition.hidden || isOnBox && path.count == 1 && Self.omittedOnBox.contains(definition.name) { return [] }
+      if definition.hidden || isOnBox && Self.omittedOnBox.contains(path.joined(separator: " ")) { return [] }
       let isOffered = definition.run != nil && !path.isEmpty && Self.omittedVerbs[path.joined(separator: " ")] == nil
       return (isOffered ? [command(definition, path, isOnBox: isOnBox)] : [])
         + definition.subcommands.flatMap { walk($0, path + [$0.name]) }

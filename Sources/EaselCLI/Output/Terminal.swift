@@ -15,6 +15,11 @@ enum Terminal {
   static var errorIsTerminal: Bool { isatty(2) == 1 }
   static var canAsk: Bool { embedded != nil || isatty(0) == 1 && isatty(2) == 1 }
 
+  static func requireWritable() throws {
+    guard embedded?.isReadOnly == true else { return }
+    throw EaselError(.refused, .readOnly, "this console is read-only", advice: "start it without --read-only")
+  }
+
   /// Columns of the terminal on standard output; 80 when there is none.
   static var width: Int {
     var size = winsize()

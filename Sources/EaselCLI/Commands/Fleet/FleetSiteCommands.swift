@@ -1,0 +1,92 @@
+import EaselFiles
+import EaselFleet
+import EaselModel
+import EaselSiteAPI
+
+private let modes = Membership.Mode.allCases.map(\.rawValue)
+private let modeHelp =
+  "Whether the site applies orders (follow), asks for approval first (approve), or applies none (hold)"
+
+let fleetJoinCommand = CommandDefinition(
+  name: "join", summary: "Let this site follow a fleet",
+  discussion:
+    "It prints the fingerprint with which headquarters accepts the site. Join again to change the address; the key stays.",
+  arguments: [ArgumentDefinition(name: "URL", help: "The git repository; leave it out with --stick", required: false)],
+  options: [
+    .value("name", "NAME", "The site's name in the fleet (default: its own)"), stickOption,
+    .value("id", "ID", "The fleet's id; without it, the site trusts the fleet that it finds first"),
+    .value("mode", "MODE", modeHelp, choices: modes),
+  ], formats: OutputFormat.structures
+) { invocation in
+  let (url, stick) = (
+    try invocation.argument(0).map(GitAddress.checked), invocation.value("stick").map(OperatorFile.normalized)
+  )
+  guard url != nil || stick != nil else {
+    throw invocation.usage("\(invocation.path) needs the URL of the repository, or --stick DIR")
+  }
+  _ = try stick.map { try FleetStick(findingIn: $0, fleet: invocation.value("id")) }
+  try invocation.createSiteIfMissing()
+  try invocation.site.send(
+    JoinFleet(
+      name: invocation.value("name"), url: url.map { SentSecret(Secret($0)) }, fleetID: invocation.value("id"),
+      mode: invocation.value("mode").flatMap(Membership.Mode.init)))
+  let snapshot = try invocation.snapshot
+  if snapshot.site.spec.simulation == nil, snapshot.site.status.needsEngine == true || !snapshot.engineRuns {
+    Terminal.err("note: \(Site.Spec.engineAdvice)")
+  }
+  try invocation.show(invocation.site.send(SyncFleet(stick: stick)))
+}
+
+let fleetApproveCommand = CommandDefinition(
+  name: "approve", summary: "Approve the order that waits at this site", options: [fleetYesOption]
+) { invocation in
+  let order = try invocation.snapshot.requireMembership().status.order
+  guard order.state == .needsApproval, let digest = order.digest else {
+    throw EaselError(.refused, .notApplicable, "no order waits for approval", advice: "see: \(easel: "fleet status")")
+  }
+  ([order.message] + order.differences).forEach(Terminal.out)
+  try invocation.confirmFleetChange("Apply it?")
+  try invocation.show(invocation.site.send(ApproveOrder(digest: digest)), fails: false)
+}
+
+let fleetModeCommand = CommandDefinition(
+  name: "mode", summary: "Choose what this site does with orders",
+  arguments: [ArgumentDefinition(name: "MODE", help: modeHelp, completes: .choices(modes))]
+) { invocation in
+  guard let mode = Membership.Mode(rawValue: invocation.arguments[0]) else {
+    throw invocation.usage("the mode is one of: \(modes.joined(separator: ", "))")
+  }
+  Terminal.out(try invocation.site.send(SetFleetMode(mode)))
+}
+
+let fleetLeaveCommand = CommandDefinition(
+  name: "leave", summary: "Take this site out of its fleet; its clusters stay", options: [fleetYesOption]
+) { invocation in
+  try invocation.confirmFleetChange("Leave the fleet, and delete the site's key for it?")
+  Terminal.out(try invocation.site.send(LeaveFleet()))
+}
+
+extension Invocation {
+  /// - Parameter fails: ends with the status 1 if the last sync had a problem.
+  func show(_ membership: Membership, fails: Bool = true) throws {
+    let status = membership.status
+    let fingerprint = Member.fingerprint(of: membership.spec.publicKey)
+    let next: Advice? =
+      switch status.order.state {
+      case .notAccepted where status.problem != nil:
+        "remove the cause, or let the git host accept the SSH key; then: \(easel: "fleet sync")"
+      case .notAccepted:
+        "compare the fleet's id; then, at headquarters: easel fleet accept \(membership.name) --fingerprint \(fingerprint)"
+      case .needsApproval: "\(easel: "fleet approve")"
+      case .diverged: "\(easel: "fleet resolve --keep site"), or the same with --keep fleet"
+      case .applying where has("stick"): "sync again when it has ended, so that the stick takes the result along"
+      default: nil
+      }
+    if format.isStructured {
+      try printObject(membership, format: format)
+    } else {
+      Terminal.out(ReportPage(membership, now: .wallClock()).text + (next.map { "\n\nNext: \(site.text($0))" } ?? ""))
+    }
+    if fails, status.problem != nil { throw Ending(status: 1) }
+  }
+}
