@@ -129,5 +129,6 @@ extension FakeServices: Preferences, ConsoleProcess {
   var isInteractive: Bool { runProgram != nil }
   func run(_ arguments: [String]) -> Int32 { runProgram?(arguments) ?? -1 }
   func hideInput(_ isHidden: Bool) {}
+  func consoleCommand(for url: String) -> [String] { ["easel", "--site", url] }
   func addHostCommand(for address: HostAddress) -> [String] { ["easel", "host", "add", address.name] }
 }

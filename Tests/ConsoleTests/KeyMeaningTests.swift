@@ -9,12 +9,12 @@ struct KeyMeaningTests {
   private static let synonyms: [Character: Set<String>] = [
     "&": ["schedule", "approve"],
     "*": ["all", "files", "steps"], "/": ["filter", "search"], "<": ["file", "apply", "import"],
-    "=": ["compare", "previous"], ">": ["save", "export", "wanted"],
+    "=": ["compare", "previous", "resolve"], ">": ["save", "export", "wanted"],
     "A": ["abort", "halt", "stop"], "C": ["check", "verify", "doctor"],
     "D": ["delete", "remove", "reject", "content-remove"],
     "L": ["log", "logs", "container", "choose"], "N": ["previous", "older"], "n": ["next", "newer"],
-    "c": ["create", "add", "new", "download"],
-    "e": ["edit", "open", "renew", "version"], "r": ["again", "restart", "retry"],
+    "c": ["create", "add", "new", "download", "accept"],
+    "e": ["edit", "open", "renew", "version"], "r": ["again", "restart", "retry", "sync"],
     "t": ["target", "cluster", "clusters"],
     "u": ["upgrade", "upgrade-agent", "rollout"],
   ]

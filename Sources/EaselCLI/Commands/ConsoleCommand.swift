@@ -1,3 +1,4 @@
+import EaselFleet
 import EaselAgentProtocol
 import EaselConsole
 import EaselContent
@@ -18,7 +19,12 @@ func openConsole(_ invocation: Invocation, isOnBox: Bool = false) throws {
   options.terminfoDirectories = ThisMachine.shared("terminfo")
   Language.open(ThisMachine.shared("locale"))
   let inLines = wantsLines(invocation, term: options.term)
-  let connection = try invocation.site.connect(SessionOptions(isConsole: true))
+  let fleet = try invocation.site.fleet.map { try Fleet($0) }
+  let connection =
+    try (fleet == nil ? nil : invocation.site.backend).map {
+      SiteConnection($0.localClient(), stateDirectory: nil, hasSite: false)
+    }
+    ?? invocation.site.connect(SessionOptions(isConsole: true))
   let client = connection.client
   let statePath = connection.stateDirectory ?? client.remoteName ?? ""
   let preferences = PreferenceFiles(variables)
@@ -29,7 +35,11 @@ func openConsole(_ invocation: Invocation, isOnBox: Bool = false) throws {
     files: LocalFiles(site: client, draftFolder: draftFolder(connection, variables)),
     preferences: preferences, process: process, blocking: { onOwnThread($0) })
   // A site that cannot be opened is an error of the command, not of the screen.
-  if connection.hasSite || invocation.has("read-only") { try client.send(Ping()) }
+  if let fleet {
+    try environment.open(fleet)
+  } else if connection.hasSite || invocation.has("read-only") {
+    try client.send(Ping())
+  }
   (environment.statePath, environment.newSiteContent) = (statePath, try contentOption(invocation))
   environment.pager = words(variables["PAGER"] ?? "less")
   environment.editor = words(variables["VISUAL"] ?? variables["EDITOR"] ?? "vi")

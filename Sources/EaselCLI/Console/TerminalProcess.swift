@@ -31,6 +31,8 @@ struct TerminalProcess: ConsoleProcess {
     return csys_tty_run_child(0, &pointers)
   }
 
+  func consoleCommand(for url: String) -> [String] { [ThisMachine.program(), "--site", url] }
+
   /// Its output stays on the terminal until Enter.
   func addHostCommand(for address: HostAddress) -> [String] {
     var command = [ThisMachine.program()] + siteArguments + ["host", "add", address.name]

@@ -54,6 +54,8 @@ extension ConsoleApp {
       if let own {
         draw(own, in: isShared ? Rect(x: end, y: row.y, width: row.width - end, height: 1) : takeRow(), isMain: false)
       }
+    } else if let own, canvas.height > 7 {
+      draw(own, in: takeRow(), isMain: false)
     }
     regions.body = area
     return canvas.part(area)

@@ -1,3 +1,4 @@
+internal import EaselFleet
 internal import EaselModel
 internal import EaselSiteAPI
 package import EaselTerminal
@@ -62,7 +63,9 @@ extension ConsoleApp {
 
   /// One or two lines: the most urgent problem, and how to quit.
   private func drawSmall(on canvas: Canvas) {
-    let worst = feed?.view.attention.first.map { "! \($0.subject): \($0.text)" }
+    let worst =
+      feed?.view.attention.first.map { "! \($0.subject): \($0.text)" }
+      ?? (stack[0].screen as? FleetScreen)?.feed.findings.first?.text
     let name = feed?.view.siteName ?? "Easel"
     canvas.text(worst ?? tr("\(name): nothing needs attention"), y: 0, worst == nil ? .ok : .warning)
     if canvas.height > 1 { canvas.text(tr("window too small; Q quits"), y: 1, .muted) }
@@ -71,6 +74,9 @@ extension ConsoleApp {
   private func drawTop(on canvas: Canvas) {
     canvas.fill(nil, Style(.bar))
     canvas.fill(nil, .plain)
+    if let fleet = stack[0].screen as? FleetScreen {
+      return fleet.drawTop(on: canvas, isReadOnly: environment.isReadOnly)
+    }
     guard let site = (feed ?? glance)?.view else {
       canvas.statusLine(left: [Span(" Easel", .title)])
       return

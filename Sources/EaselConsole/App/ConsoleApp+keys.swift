@@ -64,7 +64,7 @@ extension ConsoleApp {
         binding.action, binding.help, key: binding.keys.first,
         disabledReason: binding.changes && environment.isReadOnly ? tr("read-only") : obstacle)
     }
-    let hasVerbs = environment.commandLine != nil && environment.hasSite && !top.isFlow
+    let hasVerbs = environment.commandLine != nil && !environment.isStartPage && !top.isFlow
     return Menu(
       top.subject.map { tr("Actions on \($0.name)") } ?? tr("Actions"),
       items + (hasVerbs ? [Menu.Item("verbs", tr("All commands ..."), key: .character(":"))] : []) + [
@@ -167,10 +167,10 @@ extension ConsoleApp {
     case "back":
       if top.unwind() { return [] }
       if stack.count > 1 { return back() }
-      if !environment.hasSite { return quit() }
+      if environment.isStartPage { return quit() }
       return top.tab == .overview ? [] : root(.overview)
     case "leave":
-      if !environment.hasSite, stack.count == 1 { return quit() }
+      if environment.isStartPage, stack.count == 1 { return quit() }
       if stack.count == 1 { return quit(confirming: book["global"].keys(for: "leave").first?.label ?? "q") }
       isQuitArmed = false
       return back()

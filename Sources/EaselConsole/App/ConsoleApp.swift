@@ -64,7 +64,8 @@ package struct ConsoleApp: Application {
       note = (more > 0 ? tr("\(problem) (and \(more) more: \(help))") : problem, true)
     }
     prompt = CommandPrompt(history: environment.files.draft(named: CommandPrompt.historyName) ?? "")
-    stack = [Entry(number: 0, screen: !environment.hasSite ? StartScreen() : OverviewScreen())]
+    let first: any ConsoleScreen = environment.hasSite ? OverviewScreen() : StartScreen()
+    stack = [Entry(number: 0, screen: environment.fleet.map(FleetScreen.init) ?? first)]
   }
 
   package mutating func handle(_ event: EaselTerminal.Event<ConsoleMessage>) -> [ConsoleEffect] {

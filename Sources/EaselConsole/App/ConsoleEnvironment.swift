@@ -1,3 +1,4 @@
+package import EaselFleet
 package import EaselModel
 package import EaselSiteAPI
 
@@ -6,6 +7,9 @@ package struct ConsoleEnvironment: Sendable {
   var client: any SiteClient
   /// False opens the start page.
   package var hasSite: Bool
+  /// At headquarters it takes the place of a site, with what the last sync has left.
+  private(set) var fleet: (clone: Fleet, feed: FleetFeed)?
+  var isStartPage: Bool { !hasSite && fleet == nil }
   var files: any UserFiles
   let transfers = Transfers()
   /// The content folder of a site that is created on the start page; nil for one of its own.
@@ -49,5 +53,10 @@ package struct ConsoleEnvironment: Sendable {
   ) {
     (self.client, self.hasSite, self.files) = (client, hasSite, files)
     (self.preferences, self.process, self.blocking) = (preferences, process, blocking)
+  }
+
+  package mutating func open(_ clone: Fleet) throws {
+    let stamp = clone.stamp
+    fleet = (clone, FleetFeed(try clone.view(), stamp: stamp, now: clock()))
   }
 }

@@ -1,6 +1,7 @@
 package import EaselAgentProtocol
 package import EaselAppliance
 package import EaselClusterAPI
+package import EaselFleet
 package import EaselModel
 package import EaselPlans
 package import EaselSiteAPI
@@ -80,6 +81,9 @@ package enum Reply: Sendable {
   case published(Result<[KubernetesVersion], EaselError>)
   /// The verification result of a content file; nil if it is correct.
   case verified(ContentIndex.Item, EaselError?)
+  /// Nil if nothing has changed.
+  case fleet(Result<FleetFeed?, EaselError>)
+  case report(String, ReportPage?)
   /// The submitted intent was refused; nothing has changed.
   case refused(EaselError)
 }

@@ -11,6 +11,8 @@ package protocol ConsoleProcess: Sendable {
   func run(_ arguments: [String]) -> Int32
   /// Turns echo off for a secret in linear mode, or on again.
   func hideInput(_ isHidden: Bool)
+  /// The command that opens the console of another site.
+  func consoleCommand(for url: String) -> [String]
   /// The command that adds a host and asks for its sudo password on the terminal itself.
   func addHostCommand(for address: HostAddress) -> [String]
 }

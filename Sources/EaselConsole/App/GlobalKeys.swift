@@ -125,7 +125,7 @@ struct KeyBook: Sendable {
     SettingsScreen.keys, ThemeScreen.keys, ContentScreen.keys, ContentFilesScreen.keys, CompareScreen.keys,
     CompareScreen.changeKeys, EditScreen.keys, ApplyScreen.keys, PlanStepsScreen.keys, TextScreen.keys,
     CommandScreen.keys, CommandListScreen.keys, FilePicker.keys, PodLogScreen.keys, ClusterSectionsScreen.keys,
-    PodScreen.keys,
+    PodScreen.keys, FleetScreen.keys, SiteReportScreen.keys,
   ].map(Shortcut.adding)
 
   subscript(_ name: String) -> KeyMap { maps[name] ?? KeyMap(name, []) }

@@ -85,7 +85,7 @@ struct Destination {
       ("budget", "budget", tr("cost of each repaint")), ("quit", "quit", tr("operations continue")),
     ]
     for (word, action, detail) in globals { plain(Phrase(word), detail, .global(action)) }
-    guard surroundings.site != nil else { return }
+    guard surroundings.site != nil || surroundings.environment.fleet != nil else { return }
     for command in surroundings.environment.commandLine?.commands ?? [] where !ownPages.contains(command.name) {
       let words = command.path + ["", ""]
       plain(Phrase(words[0], words[1], words[2]), command.summary, .command(CommandCall(command)))
@@ -221,7 +221,7 @@ struct Destination {
   /// Any command as it is typed in a shell, if its words mean nothing else here.
   static func command(_ text: String, _ surroundings: Surroundings) -> Destination? {
     let words = Array(CommandCall.split(text).trimmingPrefix(["easel"]))
-    guard surroundings.site != nil,
+    guard surroundings.site != nil || surroundings.environment.fleet != nil,
       let call = CommandCall(words, among: surroundings.environment.commandLine?.commands ?? [])
     else { return nil }
     return Destination(words: text, detail: call.command.summary, action: .command(call))

@@ -257,7 +257,7 @@ extension PlainConsole {
       ]
       if app.top.draft != nil { rules.append(tr("clear empties the form; typed again, it restores your input")) }
       rules.append(app.top.draft == nil ? tr("back leaves") : tr("back leaves; your input is kept"))
-    } else if !app.environment.hasSite {
+    } else if app.environment.isStartPage {
       rules = [tr("a number creates that site"), tr("quit: leave Easel")]
     } else {
       rules = [
@@ -279,7 +279,7 @@ extension PlainConsole {
       }
     }
     for rule in rules { say("  " + rule) }
-    guard app.top.plainForm == nil, !(app.top is PlanScreen), app.environment.hasSite else { return .said }
+    guard app.top.plainForm == nil, !(app.top is PlanScreen), !app.environment.isStartPage else { return .said }
     if let enter = enterBinding { say("  enter: \(enter.help)") }
     for binding in typedBindings {
       guard let key = binding.keys.first(where: { $0.typed != nil }) else { continue }

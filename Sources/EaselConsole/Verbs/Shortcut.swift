@@ -18,7 +18,7 @@ struct Shortcut: Sendable {
   /// What the picker is for; `{name}` and `{date}` are replaced in a proposed name.
   let path: PathUse?
 
-  private init(
+  init(
     _ action: ActionID, _ key: Character? = nil, _ label: String, hint: String = "", on screens: String,
     as role: UserRole = .administrator,
     _ line: String, path: PathUse? = nil
@@ -28,7 +28,9 @@ struct Shortcut: Sendable {
     (self.screens, self.role, self.line, self.path) = (screens.split(separator: " ").map(String.init), role, line, path)
   }
 
-  static let all = [
+  static let all = site + fleet
+
+  private static let site = [
     Shortcut(
       "cluster.save-kubeconfig", "K", tr("Save the administrator's kubeconfig"), hint: tr("kubeconfig"),
       on: "overview clusters cluster operation",
@@ -126,7 +128,9 @@ struct Shortcut: Sendable {
     guard applies(to: subject) else {
       return [
         .say(
-          binding.action.rawValue.hasPrefix("host.") ? tr("no host is selected") : tr("no cluster is selected"),
+          binding.action.rawValue.hasPrefix("host.")
+            ? tr("no host is selected")
+            : screens.contains("fleet") ? tr("no site is selected") : tr("no cluster is selected"),
           isProblem: false)
       ]
     }

@@ -13,6 +13,7 @@ struct HelpScreen: ConsoleScreen {
   /// The actions that the user's role does not allow, with the reason.
   private var missingRoles: [ActionID: String] = [:]
   private var hasSite = true
+  private var isFleet = false
   private var isSimulated = false
 
   init(about screen: any ConsoleScreen, keys: KeyBook, hasTabs: Bool) {
@@ -24,7 +25,8 @@ struct HelpScreen: ConsoleScreen {
   mutating func refresh(_ surroundings: Surroundings) {
     isReadOnly = surroundings.isReadOnly
     for binding in own.bindings { missingRoles[binding.action] = surroundings.missingRole(for: binding.action) }
-    hasSite = surroundings.environment.hasSite
+    hasSite = !surroundings.environment.isStartPage
+    isFleet = surroundings.environment.fleet != nil
     isSimulated = surroundings.site?.isSimulated == true
   }
 
@@ -78,7 +80,7 @@ struct HelpScreen: ConsoleScreen {
       }
     }
     if form == nil, hasSite { lines += [[], [Span(tr("Forms"), .heading)], [Span("  " + FormKeys.note)]] }
-    if form?.takesText != true, hasSite {
+    if form?.takesText != true, hasSite, !isFleet {
       lines += [
         [], [Span(tr("Command line"), .heading)],
         [Span(tr("  :edge  opens the object of that name;  :scale edge  runs an action;  Tab completes, Up recalls"))],
@@ -90,7 +92,7 @@ struct HelpScreen: ConsoleScreen {
     }
     if !hasSite, form == nil { lines.append([Span(tr("Numbers select by position."), .muted)]) }
     lines.append([Span(tr("Ctrl-L redraws, Ctrl-Z suspends, Ctrl-C twice quits."), .muted)])
-    if hasSite {
+    if hasSite, !isFleet {
       lines.append([Span(tr("Quitting never stops an operation: the engine is a separate process."), .muted)])
     }
     if isSimulated { lines += [[], [Span(TimeWords.simulation, .muted)]] }

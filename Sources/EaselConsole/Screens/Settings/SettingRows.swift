@@ -111,6 +111,12 @@ enum SettingRows {
       row("site.notify", tr("Notifications"), (spec.notify ?? []).map(\.description)),
       SettingRow(
         label: tr("Alerts"), value: tr("\(firing) firing"), hint: tr("Enter lists them"), action: "site.alerts"),
+      snapshot.membership.map {
+        SettingRow(
+          label: tr("Fleet"), value: $0.status.fleet ?? "-",
+          note: "\($0.spec.mode.rawValue), \($0.status.order.state.words.lowercased())",
+          hint: tr("Enter shows its order"), action: "site.fleet")
+      } ?? SettingRow(label: tr("Fleet"), value: tr("none"), hint: tr("Enter joins one"), action: "site.fleet-join"),
     ]
   }
 
