@@ -23,7 +23,8 @@ struct EmbeddedCommandLine: CommandLineRunner {
     "no-wait": "the Invite page waits for the host", "credential": "it is for kubectl",
   ]
   /// These run programs that the user names, which would open a shell on a box.
-  private static let omittedOnBox: Set = ["appliance", "image", "move", "fleet init", "ssh-config"]
+  private static let omittedOnBox: Set = ["appliance", "image", "move", "fleet init"]
+  private static let optionOmittedOnBox = "ssh-config"
 
   let site: SiteSession
   var isOnBox = false
@@ -61,7 +62,7 @@ struct EmbeddedCommandLine: CommandLineRunner {
       return result
     }
     let options = definition.options.filter {
-      Self.omittedOptions[$0.name] == nil && !(isOnBox && Self.omittedOnBox.contains($0.name))
+      Self.omittedOptions[$0.name] == nil && !(isOnBox && $0.name == Self.optionOmittedOnBox)
     }.map { option in
       var result = parameter(
         option.name, option.value == nil ? .flag : .option, option.value ?? "", option.help, option.completes)
