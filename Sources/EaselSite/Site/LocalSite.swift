@@ -171,7 +171,9 @@ package final class LocalSite: Sendable {
   ) throws -> Submission {
     var admitted = try Admission.admit(
       intent, as: actor, in: snapshot, content: try directory.content(for: intent, in: snapshot),
-      sealed: Set(values.keys), now: snapshot.now, newUID: UID.fresh)
+      sealed: Set(values.keys), now: snapshot.now,
+      // The store of an engine leaves ended operations out of its snapshots.
+      isTaken: { (try? writer.record(.operation, name: $0)) != nil }, newUID: UID.fresh)
     try admitted.commit(to: writer)
     let object = admitted.auditObject
     let isKubeconfig =
