@@ -106,7 +106,7 @@ extension YAMLDocument {
           fields.append(field)
           continue
         }
-        fields[index].value = merge(fields[index].value, field.value)
+        fields[index] = (field.key, field.mark, merge(fields[index].value, field.value))
       }
       return YAMLNode(content: .mapping(fields), mark: base.mark, size: base.size + other.size)
     }
