@@ -19,6 +19,8 @@ package struct Manifest: Sendable {
   var root: YAMLNode
 
   package var line: Int { root.mark.line }
+  /// The fields of `spec` that the file has.
+  package var specFields: [String] { root["spec"]?.fields.map(\.key) ?? [] }
 }
 
 extension Manifest {

@@ -34,8 +34,11 @@ package struct OrderPlan {
     (self.manifests, self.member, self.site, self.ledger, current) = (
       manifests, member, site, ledger, try OrderLedger.specs(of: site)
     )
-    ordered = try manifests.reduce(into: [:]) {
-      $0[OrderLedger.key(of: $1.record)] = try JSON(encoding: $1.record.object).spec
+    ordered = try manifests.reduce(into: [:]) { all, manifest in
+      // An order for the site's settings leaves those that it does not name, such as the site's own backup targets.
+      let fields = try JSON(encoding: manifest.record.object).spec.object ?? [:]
+      all[OrderLedger.key(of: manifest.record)] = .object(
+        fields.filter { manifest.record.kind != .site || manifest.specFields.contains($0.key) })
     }
     try compare()
     if let side = [decision, member.decision].compactMap(\.self).first(where: { $0.differences == differencesDigest })?
@@ -76,16 +79,18 @@ package struct OrderPlan {
 
   /// A spec as the site would store it.
   private func stored(_ spec: JSON, _ key: String) throws -> JSON {
-    if key == OrderLedger.siteKey { return try JSON(encoding: site.site.stored(spec.decoded())) }
+    if key == OrderLedger.siteKey, let own = current[key] {
+      return try JSON(encoding: site.site.stored(own.taking(spec, where: [:], differsFrom: spec).decoded()))
+    }
     return try current[key].map {
       try JSON(encoding: spec.decoded(as: Cluster.Spec.self).keepingDefaults(of: $0.decoded()))
     } ?? spec
   }
 
-  /// A spec with what the order has changed since the last one. The first order for the site's settings leaves those that it does not name.
-  private func updated(_ spec: JSON?, _ key: String) throws -> JSON? {
+  /// A spec with what the order has changed since the last one.
+  private func updated(_ spec: JSON?, _ key: String) -> JSON? {
     guard let new = ordered[key] else { return spec }
-    guard let old = try ledger.ordered[key] ?? (key == OrderLedger.siteKey ? JSON(encoding: Site.Spec()) : nil) else {
+    guard let old = ledger.ordered[key] ?? (key == OrderLedger.siteKey ? [:] : nil) else {
       return new
     }
     return spec?.taking(new, where: old, differsFrom: new)
@@ -108,6 +113,12 @@ package struct OrderPlan {
       } else {
         differences.append("\(key) exists only \(own == nil ? "in the fleet" : "at the site")")
       }
+      // Of the site's settings, only those count that the order names.
+      if key == OrderLedger.siteKey,
+        ordered[key]?.object?.keys.allSatisfy({ own?[$0] == ledger.baseline[key]?[$0] }) == true
+      {
+        continue
+      }
       // A process that is killed after its submission leaves the ledger behind the site.
       if own != ledger.baseline[key], try own != updated(ledger.baseline[key], key).map({ try stored($0, key) }) {
         diverged.append(key)
@@ -120,12 +131,13 @@ package struct OrderPlan {
   private mutating func keep(_ side: Member.Decision.Side) {
     for (key, new) in ordered {
       if side == .fleet {
-        ledger.ordered[key] = current[key]
+        ledger.ordered[key] = nil
       } else if diverged.contains(key) {
         // The fields that the site has changed count as applied.
         ledger.ordered[key] =
           ledger.baseline[key].map {
-            (ledger.ordered[key] ?? $0).taking(new, where: $0, differsFrom: current[key] ?? .null)
+            (ledger.ordered[key] ?? (key == OrderLedger.siteKey ? [:] : $0)).taking(
+              new, where: $0, differsFrom: current[key] ?? .null)
           } ?? new
       }
     }
