@@ -201,6 +201,14 @@ package struct Fleet: Sendable {
       throw EaselError(
         .refused, .invalidOrder, "without a signer, nobody could ever change it again", file: Git.signersFile)
     }
+    for file in try git.tree(["-r", commit, "--", "groups"]) + git.tree([commit, "--", "sites/"])
+    where Order.isDefinition(file) && !file.path.hasPrefix("groups/all/")
+      && !file.path.split(separator: "/").dropLast().contains(where: { $0.contains("=") })
+    {
+      throw EaselError(
+        .usage, .invalidOrder, "no site would read it",
+        advice: "move it into groups/all, groups/KEY=VALUE or sites/NAME", file: file.path)
+    }
     let (old, new) = (try base.map(folders) ?? [:], try folders(at: commit))
     let changed = new.filter { $0.hasPrefix("sites/") && (old[$0] != $1 || old["groups"] != new["groups"]) }.keys.map {
       String($0.dropFirst(6))

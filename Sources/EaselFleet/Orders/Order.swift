@@ -30,8 +30,7 @@ package struct Order: Sendable {
     let entries = try git.tree(["-r", "-t", commit, "--", "groups"] + (own.count > 50 ? ["sites"] : own.sorted()))
     let trees = Dictionary(entries.filter(\.isFolder).map { ($0.path, $0.id) }) { first, _ in first }
     let files = entries.filter { entry in
-      !entry.isFolder && !entry.path.contains("/.")
-        && (entry.isLink || [".yaml", ".yml", ".json"].contains(where: entry.path.lowercased().hasSuffix))
+      isDefinition(entry)
         && (entry.path.hasPrefix("groups/") || own.contains(folder(of: entry.path)))
     }
     let byFolder = Dictionary(grouping: zip(files, try git.read(files.map(\.id))), by: { folder(of: $0.0.path) })
@@ -45,6 +44,11 @@ package struct Order: Sendable {
         files: found.map { ($0.path, $1 ?? []) },
         links: found.filter(\.0.isLink).map(\.0.path))
     }
+  }
+
+  static func isDefinition(_ entry: Git.TreeEntry) -> Bool {
+    !entry.isFolder && !entry.path.contains("/.")
+      && (entry.isLink || [".yaml", ".yml", ".json"].contains(where: entry.path.lowercased().hasSuffix))
   }
 
   /// That of the site or the group. The key of a label can have a prefix: `groups/example.com/tier=gold`.

@@ -21,7 +21,10 @@ extension JoinFleet: HandledRequest {
       throw EaselError(.usage, .invalidName, problem)
     }
     let known = site.membership
-    if let known, known.status.fleet != nil, known.name != name || fleetID ?? known.spec.fleetID != known.spec.fleetID {
+    if let known, known.status.fleet != nil,
+      known.name != name && known.status.order.state != .notAccepted
+        || fleetID ?? known.spec.fleetID != known.spec.fleetID
+    {
       throw EaselError(
         .conflict, .otherFleet, "this site is already in a fleet, as \(known.name)",
         advice: "leave it first: \(easel: "fleet leave")")

@@ -38,11 +38,16 @@ extension SiteSync {
   private func apply(_ commit: String, from stick: FleetStick?, _ result: inout Membership.Order) throws -> Outcome {
     settings = try FleetSettings(at: commit, in: git)
     (membership.status.fleet, membership.status.syncSeconds) = (settings.name.oneLine(63), settings.syncSeconds)
-    guard let order = try Order.read(of: [membership.name], at: commit, in: git).first,
-      order.member.key == key.publicKey
+    let order = try Order.read(of: [membership.name], at: commit, in: git).first
+    guard let order, order.member.key == key.publicKey
     else {
       try state.ledger.includeClusters(of: site.snapshot())
-      return (.notAccepted, "headquarters has yet to accept this site's fingerprint")
+      return (
+        .notAccepted,
+        order == nil
+          ? "headquarters has yet to accept this site"
+          : "the fleet has another site of this name; accepting this one replaces it"
+      )
     }
     let last = membership.status.order
     (result.digest, result.commit, result.signer) = (order.digest, last.commit, last.signer)
@@ -59,7 +64,9 @@ extension SiteSync {
     ordered = try order.clusters().map(\.name)
     let needs = try supply.needs(of: order)
     let (snapshot, manifests) = (try site.snapshot(), try needs.profiles + order.manifests())
-    let versions = snapshot.site.spec.simulation == nil ? supply.content.versions : VersionCatalog.simulatedVersions
+    let versions =
+      snapshot.site.spec.simulation == nil
+      ? supply.content.versions : KubernetesMinor.known.map { VersionCatalog.simulatedPatch(of: $0.number) }
     func compare(_ current: SiteSnapshot) throws -> OrderPlan {
       let plan = try OrderPlan(
         manifests, for: order.member, in: current, ledger: state.ledger, decision: decision, versions: versions)
