@@ -55,20 +55,19 @@ struct FleetIndex {
 
   /// Takes what has arrived under a site's name; nil stands for something too large.
   ///
-  /// - Returns: the report, if it is believed and is newer than the known one.
-  mutating func receive(_ commit: [UInt8]?, as name: String) throws -> SignedReport? {
+  /// - Returns: whether it is believed, and newer than the known one.
+  mutating func receive(_ commit: [UInt8]?, as name: String) throws -> Bool {
     var site = sites[name] ?? FleetSite(name: name)
     defer { sites[name] = site }
-    func reject(_ reason: String) -> SignedReport? {
+    func reject(_ reason: String) -> Bool {
       site.rejection = reason
-      return nil
+      return false
     }
     guard let commit else { return reject("it is larger than \(SignedReport.maxBytes >> 10) KiB") }
-    let signed: SignedReport
-    do { signed = try SignedReport(commit: commit) } catch { return reject("\(error)") }
-    let report = signed.report
+    let report: SiteReport
+    do { report = try SignedReport(commit: commit).report } catch { return reject("\(error)") }
     guard report.site == name, report.fleet == view.id else { return reject("it is of another site or fleet") }
-    if report.key == site.key ?? site.claimant, let known = site.report, report.serial <= known.serial { return nil }
+    if report.key == site.key ?? site.claimant, let known = site.report, report.serial <= known.serial { return false }
     let path = fleet.reportPath(name, key: report.key)
     try makeFolder(fleet.cache + "/reports")
     // Not flushed: after a power cut, the next heartbeat replaces it.
@@ -82,8 +81,10 @@ struct FleetIndex {
       }
     }
     (site.report, site.rejection) = (FleetSite.Summary(report, receivedAt: .wallClock()), nil)
-    return signed
+    return true
   }
+
+  func report(of name: String) -> SiteReport? { sites[name].flatMap { fleet.report(of: $0) } }
 
   mutating func forget(_ name: String) { sites[name] = nil }
 

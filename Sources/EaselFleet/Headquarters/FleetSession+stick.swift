@@ -10,7 +10,11 @@ extension FleetSession {
     for name in try stick.reportNames() {
       do {
         let commit = try relay.repairing { try stick.report(of: name, through: relay) }
-        newest += [try receive(commit, as: name)].compactMap(\.self)
+        try receive(commit, as: name)
+        // Also one that is known: the git host may have been out of reach the last time.
+        if let signed = try? commit.map(SignedReport.init), signed.report == index.report(of: name) {
+          newest.append(signed)
+        }
       } catch let error as EaselError where error.is(.stickDamaged) { problems.append(error) }
     }
     try save()

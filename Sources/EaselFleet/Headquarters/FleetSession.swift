@@ -105,7 +105,7 @@ package final class FleetSession {
       while case let part = rest.prefix(100), !part.isEmpty {
         rest = rest.dropFirst(100)
         let commits = try mirror.read(part.map { Int($0[1]) ?? .max > SignedReport.maxBytes ? "too-large" : $0[0] })
-        for (words, commit) in zip(part, commits) { _ = try receive(commit, as: words[2]) }
+        for (words, commit) in zip(part, commits) { try receive(commit, as: words[2]) }
       }
       processed.append((path, refs))
     }
@@ -117,10 +117,8 @@ package final class FleetSession {
     for (path, refs) in processed { try writeDurably(refs, to: path) }
   }
 
-  func receive(_ commit: [UInt8]?, as name: String) throws -> SignedReport? {
-    let signed = try index.receive(commit, as: name)
-    if signed != nil { newReports += 1 }
-    return signed
+  func receive(_ commit: [UInt8]?, as name: String) throws {
+    if try index.receive(commit, as: name) { newReports += 1 }
   }
 
   func save() throws {
