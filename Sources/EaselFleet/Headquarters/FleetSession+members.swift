@@ -49,6 +49,10 @@ extension FleetSession {
 
   /// For the reported clusters that the site's own folder does not define.
   private func definitions(in report: SiteReport?, for order: inout Order) throws -> [String: String] {
+    // A cluster that was created again under the name of a deleted one.
+    for cluster in report?.clusters ?? [] where order.member.deleteClusters?[cluster.name] != cluster.uid {
+      order.member.deleteClusters?[cluster.name] = nil
+    }
     let own = try ManifestLayers(order.files.filter { $0.path.hasPrefix("sites/") })
     return try (report?.definitions ?? [:]).filter {
       Syntax.labelProblem($0.key) == nil && own.root(of: .cluster, named: $0.key) == nil

@@ -32,7 +32,7 @@ extension Order {
   /// Defines a cluster as its site has reported it, without the fields that its groups already have.
   mutating func define(_ name: String, as spec: JSON) throws -> [String: String] {
     func subtract(_ shared: JSON, from own: JSON) -> JSON {
-      guard let fields = own.object else { return own == shared || shared == .null && own == [] ? .null : own }
+      guard let fields = own.object, shared != .null else { return own == shared ? .null : own }
       let rest = fields.reduce(into: JSON.null) { $0[$1.key] = subtract(shared[$1.key], from: $1.value) }
       return rest == [:] ? .null : rest
     }
