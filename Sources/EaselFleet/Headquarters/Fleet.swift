@@ -12,6 +12,8 @@ import Glibc
 package struct Fleet: Sendable {
   /// The last commit that this clone has verified and has seen at the git host.
   static let published = "refs/easel/published"
+  /// The last commit that it has written to a stick. Sites may have it even if the git host does not.
+  static let carried = "refs/easel/carried"
 
   package var git: Git
   /// Reports and caches.
@@ -139,6 +141,11 @@ package struct Fleet: Sendable {
         ? "if it is yours: git commit --amend -S; otherwise remove it with git reset"
         : "restore it: git merge \(Self.published)"
       throw error.wrapped("in this clone")
+    }
+    if let carried = git.resolve(Self.carried), !git.isAncestor(carried, of: head) {
+      throw EaselError(
+        .refused, .branchRewound, "this clone has dropped a commit that a stick carries",
+        advice: "restore it: git merge \(Self.carried)")
     }
     return head
   }

@@ -23,6 +23,7 @@ extension FleetSession {
 
   /// Writes the orders, and the files that the sites lack by their last reports. Other files leave the stick.
   func load(_ stick: FleetStick, round: LabelSelector?) throws {
+    try git.run("update-ref", Fleet.carried, fleet.head())
     try stick.writeOrders(of: git)
     let sites = view.sites.filter { $0.key != nil && (round?.matches($0.labels) ?? ($0.report?.byStick == true)) }
     let content = try orderContent()
