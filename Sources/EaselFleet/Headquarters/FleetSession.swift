@@ -29,9 +29,10 @@ package final class FleetSession {
   /// Why the branch at the git host is not followed.
   private var rejection: EaselError?
 
-  package init(_ fleet: Fleet, lockSeconds: Int = 120) throws {
+  /// - Parameter isBackground: it neither waits for another session nor signs a merge.
+  package init(_ fleet: Fleet, isBackground: Bool = false) throws {
     (self.fleet, git, remote, lock) = (
-      fleet, fleet.git, fleet.remote, try FleetLock(in: fleet.cache, timeoutSeconds: lockSeconds)
+      fleet, fleet.git, fleet.remote, try FleetLock(in: fleet.cache, timeoutSeconds: isBackground ? 0 : 120)
     )
     index = try FleetIndex(fleet)
     view = index.view
@@ -41,13 +42,15 @@ package final class FleetSession {
         "ControlPath=\"\(try SSHSettings.inState(fleet.cache).controlFolder ?? "")/\(shortDigest([remote, ssh]))\""
       git.sshCommand =
         "\(ssh) -o ConnectTimeout=20 -o ServerAliveInterval=15 -o ControlMaster=auto -o ControlPersist=3 -o \(socket.shellWord)"
-      do { try pull(from: remote) } catch let error as EaselError { (problems, isBehind) = (problems + [error], true) }
+      do { try pull(from: remote, merges: !isBackground) } catch let error as EaselError {
+        (problems, isBehind) = (problems + [error], true)
+      }
     }
     try index.followBranch()
     try fetchReports()
   }
 
-  private func pull(from remote: String) throws {
+  private func pull(from remote: String, merges: Bool) throws {
     let (head, published) = (try fleet.head(), git.resolve(Fleet.published))
     do { tip = try git.fetchOrders(from: remote, into: "refs/remotes/origin/main") } catch var error as EaselError {
       isReachable = error.is(.repositoryLost)
@@ -69,8 +72,10 @@ package final class FleetSession {
       rejection = error.wrapped("at the git host")
       return
     }
+    let isFastForward = git.isAncestor(head, of: tip)
+    guard isFastForward || merges else { return }
     // A rebase would rewrite commits that a stick may already carry.
-    try git.isAncestor(head, of: tip)
+    try isFastForward
       ? fleet.merge(tip, "--ff-only", by: git) : fleet.merge(tip, "-S", by: fleet.signingGit())
     try git.run("update-ref", Fleet.published, tip)
   }
@@ -178,5 +183,5 @@ package final class FleetSession {
 
 extension Fleet {
   /// For a console. Its result, and what is wrong at the git host, is in the next view.
-  package func fetchUnlessBusy() { _ = try? FleetSession(self, lockSeconds: 0) }
+  package func fetchUnlessBusy() { _ = try? FleetSession(self, isBackground: true) }
 }
