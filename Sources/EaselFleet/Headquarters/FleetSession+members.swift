@@ -96,6 +96,7 @@ extension FleetSession {
         try git.push([":" + Git.reportRefs + name], to: url)
       }
     }
+    try git.run("update-ref", "-d", Git.reportRefs + name)
     index.forget(name)
     try save()
   }

@@ -82,7 +82,8 @@ package final class FleetSession {
 
   /// Reads the refs that have changed since the last time, in the fleet's repository and in its shards.
   func fetchReports() throws {
-    let urls = remote.flatMap { isReachable ? [$0] + index.view.settings.shardURLs(beside: $0) : nil } ?? []
+    // Without a git host, sites can join this clone itself.
+    let urls = remote.map { isReachable ? [$0] + index.view.settings.shardURLs(beside: $0) : [] } ?? [git.folder]
     let results = try OwnThreads(count: 4).map(Array(urls.enumerated())) { [git, cache = fleet.cache] number, url in
       Result {
         let mirror = try git.cache(at: "\(cache)/mirrors/\(number)")

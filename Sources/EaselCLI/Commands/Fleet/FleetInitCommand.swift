@@ -7,7 +7,8 @@ let fleetInitCommand = CommandDefinition(
   name: "init", summary: "Create the repository of a fleet, with you as its first signer",
   arguments: [ArgumentDefinition(name: "DIR", help: "A new folder; it names the fleet", completes: .newFiles)],
   options: [
-    .value("remote", "URL", "An empty repository at a git host; without one, only sticks carry the fleet"),
+    .value(
+      "remote", "URL", "An empty repository at a git host; without one, sites join the folder itself, or by stick"),
     .value(
       "key", "FILE", "Your SSH key (default: git's user.signingkey, one in ~/.ssh, or a new one)", completes: .files),
     .value("signer", "NAME", "Your name in the sites' audit logs (default: your user)"),
@@ -43,7 +44,7 @@ let fleetInitCommand = CommandDefinition(
       at each site: easel fleet join \(url ?? "URL") --name NAME --id \(session.view.id)
       """)
     if url == nil {
-      Terminal.out("before that, add a git host with git remote add origin URL, then: \(program) fleet sync")
+      Terminal.out("for a git host, first run git remote add origin URL in the folder, then: \(program) fleet sync")
     }
   }
 }
