@@ -103,6 +103,8 @@ extension Machine {
 extension SiteSnapshot {
   /// The members that lack some of their cluster's settings, for example after a skip.
   package func lackingSettings(_ cluster: Cluster) -> [Machine] {
+    // Cluster API gives its machines their settings, which are not recorded.
+    guard cluster.spec.has(.hosts) else { return [] }
     let settings = NodeSettings(cluster.spec)
     return machines.filter { $0.spec.cluster.uid == cluster.uid && !$0.missingParts(of: settings).isEmpty }
   }
