@@ -12,7 +12,7 @@ import FoundationEssentials
 
 extension StateDirectory {
   /// A copy of the fleet's repository, and what ssh needs. All that must last is in the store.
-  var fleetFolder: String { path + "/fleet" }
+  var fleetFolder: String { path + "/fleet-cache" }
 }
 
 /// One exchange of a site with its fleet: fetch, verify, apply, report.
