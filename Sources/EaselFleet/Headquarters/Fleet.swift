@@ -204,7 +204,14 @@ package struct Fleet: Sendable {
   /// Reads the orders that have changed, so that a mistyped file is found here and not at the sites.
   func checkOrders(at commit: String, changedSince base: String?) throws {
     _ = try (FleetSettings(at: commit, in: git, isStrict: true), Rollout.read(at: commit, in: git))
-    guard try !git.signerLines(at: commit).isEmpty else {
+    let signers = try git.signerLines(at: commit)
+    for line in signers
+    where !line.split(whereSeparator: \.isWhitespace).dropFirst(2).contains(where: { $0.hasPrefix("AAAA") }) {
+      throw EaselError(
+        .usage, .invalidKey, "\"\(line.prefix(30))...\" is not a name followed by a public SSH key",
+        file: Git.signersFile)
+    }
+    guard !signers.isEmpty else {
       throw EaselError(
         .refused, .invalidOrder, "without a signer, nobody could ever change it again", file: Git.signersFile)
     }

@@ -54,7 +54,7 @@ package final class FleetSession {
     let (head, published) = (try fleet.head(), git.resolve(Fleet.published))
     do { tip = try git.fetchOrders(from: remote, into: "refs/remotes/origin/main") } catch var error as EaselError {
       isReachable = error.is(.repositoryLost)
-      if isReachable { error.remedy = "a sync fills an empty repository again" }
+      if isReachable { error.remedy = "if it is gone, create it again, empty: a sync fills it" }
       if !isReachable || published != nil { problems.append(error) }
     }
     guard let tip else { return }
@@ -142,7 +142,10 @@ package final class FleetSession {
 
   /// Runs work that needs the git host, unless that is known to be out of reach.
   func atRemote(_ work: (String) throws -> Void) {
-    do { if let remote, isReachable { try work(remote) } } catch { problems.append(EaselError(wrapping: error)) }
+    do { if let remote, isReachable { try work(remote) } } catch {
+      let problem = EaselError(wrapping: error)
+      if !problems.contains(where: { $0.message == problem.message }) { problems.append(problem) }
+    }
   }
 
   /// Checks and pushes the branch.
@@ -178,6 +181,9 @@ package final class FleetSession {
       problems.append(error.wrapped("releasing the next wave"))
     }
     try finish(overwrites: overwrites)
+    if try !git.run("status", "--porcelain").isEmpty {
+      notes.append("changes in the folder become orders only after git commit")
+    }
     try stick.map { try load($0, round: round) }
   }
 }

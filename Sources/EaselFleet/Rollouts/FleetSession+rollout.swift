@@ -21,11 +21,15 @@ extension FleetSession {
 
   /// The newest of a minor in the fleet's content; without one, upstream is asked.
   package func target(version wish: VersionWish) throws -> Rollout.Target {
+    VersionTable.adopt(from: fleet.contentFolder)
+    guard wish.minor <= KubernetesMinor.newest.number else {
+      throw EaselError(.refused, .versionNotSupported, "Easel knows Kubernetes \(KubernetesMinor.range), not \(wish)")
+    }
     let stored = content?.index.kubernetesVersions.compactMap { KubernetesVersion($0) }.filter {
       $0.minor == wish.minor
     }.max()
     if let version = wish.exact ?? stored { return .init(version: version) }
-    if view.settings.simulated == true {
+    if view.settings.simulated == true || view.sites.allSatisfy({ fleet.report(of: $0)?.simulated == true }) {
       return .init(version: KubernetesVersion(major: 1, minor: wish.minor, patch: 1))
     }
     let environment = ProcessEnvironment.current()
