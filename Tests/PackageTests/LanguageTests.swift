@@ -74,7 +74,9 @@ import Testing
   }
 
   /// What is typed on a command line is the same in every language.
-  private static let commands = ["Site/CommandText.swift", "Command/Destination.swift", "Verbs/Shortcut.swift"]
+  private static let commands = [
+    "Site/CommandText.swift", "Command/Destination.swift", "Verbs/Shortcut.swift", "Fleet/Shortcut+fleet.swift",
+  ]
 
   /// Two words beside each other are a text that somebody reads.
   @Test func `no sentence for people stands outside the catalogue`() throws {

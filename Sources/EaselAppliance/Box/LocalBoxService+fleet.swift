@@ -22,8 +22,6 @@ package struct FleetEntry: Decodable, Sendable, Hashable {
 
 extension LocalBoxService {
   /// Uses the stick that has the fleet's orders, or else the network.
-  ///
-  /// - Returns: what `easel fleet status` says then.
   func syncFleet(as user: BoxUser, progress: @escaping @Sendable (String) -> Void) throws -> String {
     let client = try site(user.name)
     var failure: EaselError?
@@ -34,9 +32,7 @@ extension LocalBoxService {
         let (membership, note) = try Sticks.using([stick.folder], writes: true) {
           try client.send(SyncFleet(stick: stick.folder))
         }
-        let advice =
-          membership.status.order.state == .applying ? " To take the result along, sync again when it has ended." : ""
-        return try easel("fleet", "status") + "\n\n" + note + advice
+        return try describe(membership) + "\n\n" + note
       } catch let error as EaselError { failure = failure == nil || !error.is(.noFleet) ? error : failure }
     }
     guard try client.snapshot().requireMembership().spec.url != nil else {
@@ -45,7 +41,19 @@ extension LocalBoxService {
           .notFound, .noFleet, "found no stick", advice: "insert the fleet's stick, then choose Sync with the fleet")
     }
     progress("syncing with the git host")
-    try client.send(SyncFleet())
-    return try easel("fleet", "status")
+    return try describe(client.send(SyncFleet()))
+  }
+
+  /// What `easel fleet status` says, with advice for someone who has no shell.
+  private func describe(_ membership: Membership) throws -> String {
+    let state = membership.status.order.state
+    let advice =
+      switch state {
+      case .notAccepted: "Tell headquarters the name and the fingerprint, and compare the fleet's id."
+      case .applying where membership.spec.url == nil: "To take the result along, sync again when it has ended."
+      default: state.needsPerson ? "Open the site: its Overview shows what you can do." : ""
+      }
+    return try (easel("fleet", "status").split(separator: "\nNext: ").first ?? "")
+      + (advice.isEmpty ? "" : "\n\n" + advice)
   }
 }

@@ -77,6 +77,9 @@ struct FleetScreen: ListTabsScreen {
         (site: $0, now: now)
       })
     findings.update(feed.findings)
+    // What has failed or is awaited comes first, and a selection at the top stays there.
+    let isAtTop = rollout.table.scroll.selected == 0
+    defer { if isAtTop { rollout.table.scroll.selected = 0 } }
     rollout.update(RolloutStatus.Result.allCases.flatMap { byResult[$0] ?? [] })
   }
 

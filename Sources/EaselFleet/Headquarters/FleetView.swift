@@ -26,7 +26,9 @@ package struct FleetView: Codable, Sendable {
   /// The sites as they are judged at a time, the most urgent first.
   package func statuses(at now: Timestamp) -> [SiteStatus] {
     let byHealth = Dictionary(grouping: sites.map { SiteStatus($0, settings, now: now) }, by: \.health)
-    return SiteStatus.Health.allCases.flatMap { byHealth[$0] ?? [] }
+    return SiteStatus.Health.allCases.compactMap { byHealth[$0] }.flatMap {
+      $0.filter { !$0.causes.isEmpty } + $0.filter(\.causes.isEmpty)
+    }
   }
 }
 

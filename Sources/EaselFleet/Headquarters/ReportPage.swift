@@ -66,7 +66,8 @@ package struct ReportPage: Sendable {
     }
     add("Easel", [report.build])
     add("Audit head", [report.auditHead])
-    add("Fingerprint", [Member.fingerprint(of: report.key)])
+    // That of a site that waits to be accepted must come from the site itself.
+    add("Fingerprint", [site.key.map(Member.fingerprint)])
   }
 
   package var text: String {

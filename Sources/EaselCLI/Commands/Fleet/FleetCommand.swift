@@ -17,7 +17,7 @@ let fleetSiteArgument = ArgumentDefinition(name: "SITE", help: "The site's name 
 let stickOption = OptionDefinition.value("stick", "DIR", "The folder at which a stick is mounted", completes: .newFiles)
 let fleetYesOption = OptionDefinition.flag("yes", "Do not ask for confirmation", short: "y")
 
-func selectorOption(_ help: String) -> OptionDefinition { .value("selector", "LABELS", help, short: "l") }
+func selectorOption(_ help: String) -> OptionDefinition { .value("selector", "KEY=VALUE", help, short: "l") }
 
 extension Invocation {
   /// The fleet of `--fleet`, or the one in the current folder; nil at a site.

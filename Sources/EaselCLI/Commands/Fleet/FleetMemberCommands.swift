@@ -19,7 +19,7 @@ let fleetAcceptCommand = CommandDefinition(
   discussion: "The definitions of its clusters are taken into the repository from its report.",
   arguments: [ArgumentDefinition(name: "SITE", help: fleetSiteArgument.help, required: false)],
   options: [
-    .value("fingerprint", "SHA256:...", "What the site itself shows; never copy it from the report"), labelOption,
+    .value("fingerprint", "SHA256:...", "What easel fleet status shows at the site"), labelOption,
     sshOption,
     .value("file", "FILE", "Many sites, a line each: NAME FINGERPRINT KEY=VALUE ...", completes: .files),
   ]

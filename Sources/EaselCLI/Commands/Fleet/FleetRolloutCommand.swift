@@ -13,7 +13,7 @@ let fleetRolloutCommand = CommandDefinition(
     .value("image", "NAME@NUMBER", "For boxes: an image in the fleet's content"),
     .value("profile", "NAME@VERSION", "A profile in the fleet's repository"),
     selectorOption("Only the sites with these labels, such as region=south"),
-    .value("waves", "STEPS", "How many sites have the order after each wave (default 1,10%,100%)"),
+    .value("waves", "1,10%,100%", "How many sites have the order after each wave (default 1,10%,100%)"),
     .value("max-failures", "N", "How many sites may fail before it stops (default 0)"),
     .flag("abort", "End the rollout; sites that have the order keep it"), fleetYesOption,
     .flag("dry-run", "Print the plan and change nothing"),
