@@ -210,7 +210,7 @@ let package = Package(
       "SiteTests",
       [
         "EaselSiteAPI", "EaselSite", "EaselRuntime", "EaselModel", "EaselSimulation", "EaselContent", "EaselAppliance",
-        "EaselCLI",
+        "EaselCLI", "EaselFleet", "EaselHosts", "EaselFiles",
       ]),
     tests("TerminalTests", ["EaselTerminal", "CSys"]),
     tests(
@@ -218,7 +218,7 @@ let package = Package(
       [
         "EaselConsole", "EaselTerminal", "EaselModel", "EaselPlans", "EaselEngine", "EaselSimulation", "EaselYAML",
         "EaselSiteAPI", "EaselSite", "CSys", "CVterm", "easel", "EaselClusterAPI", "EaselAppliance",
-        "EaselAgentProtocol", "EaselCLI", "EaselProcess", "EaselContent",
+        "EaselAgentProtocol", "EaselCLI", "EaselProcess", "EaselContent", "EaselFleet", "EaselFiles",
       ],
       exclude: ["Goldens"]),
     tests(

@@ -12,7 +12,7 @@ import Testing
   /// What users decide: the generations of the objects that they define, and the site's files.
   private func settings(of site: TestSite) throws -> [String] {
     let objects = try site.client(.inProcess, as: .viewer).snapshot().objects
-    let kinds: [Kind] = [.site, .cluster, .host, .profile, .account, .management]
+    let kinds: [Kind] = [.site, .cluster, .host, .profile, .account, .management, .membership]
     let files = try Shell.sh(
       "cd \"$1\"; find . '(' -name '*.json' -o -name '*.yaml' ')' ! -name 'engine*' ! -path './logs/*' ! -path './gateway/*' -exec cksum {} + | sort",
       site.path)

@@ -346,4 +346,17 @@ struct BoxTests {
     await player.press(.enter)
     #expect(player.shows("Accept shop-2"))
   }
+
+  @Test func `a site joins a fleet by a form, and syncs by one key`() async {
+    let box = FakeBox { ($0.hasPassword, $0.role) = (true, .site([])) }
+    let user = await open(box)
+    await answer(user, "", "", "F", "", "no id")
+    #expect(user.screen.contains("not the id of a fleet"))
+    user.press(.control("u"))
+    box.state.withLock { $0.status.isInFleet = true }
+    await answer(user, "", "", "")
+    user.type("F")
+    await user.settle()
+    #expect(box.actions == [.joinFleet(FleetEntry(url: nil, name: "box-1", id: nil)), .syncFleet, .syncFleet])
+  }
 }

@@ -41,6 +41,19 @@ import Testing
     #expect(!upstream.server.requests.contains { $0.path.contains("/blobs/") || $0.path.hasSuffix("/kubelet") })
   }
 
+  @Test(arguments: ["kubeadm", "kube-proxy", "runc"])
+  func `a source cannot replace a file whose digest an order names`(name: String) throws {
+    let upstream = try Upstream()
+    var pull = try upstream.pull("v1.35.6")
+    _ = try pull.run(to: stick)
+    pull.pinned = try ContentDirectory(path: stick).index.items
+    _ = try pull.run(to: stick)
+    pull.pinned[try #require(pull.pinned.firstIndex { $0.name == name })].digest = "sha256:other"
+    let error = #expect(throws: EaselError.self) { try pull.run(to: site) }
+    #expect(error?.code == "ContentDigest")
+    #expect((try? ContentDirectory(path: site))?.index.items.contains { $0.name == name } != true)
+  }
+
   @Test func `the same release gives the same bytes wherever it is pulled`() throws {
     let upstream = try Upstream()
     _ = try upstream.pull("v1.35.6").run(to: stick)
