@@ -10,8 +10,10 @@ extension SiteSnapshot {
     if let stopped = open.first(where: { $0.status.phase == .stopped }) {
       return (.failed, "\(stopped.name) has stopped: \(stopped.status.message)")
     }
-    if let running = open.first(where: { !$0.isWaitingAsPlanned }) { return (.applying, "\(running.name) is running") }
-    if let waiting = open.first { return (.waiting, "\(waiting.name) waits for its window") }
+    if let running = open.first(where: { $0.status.phase != .blocked }) {
+      return (.applying, "\(running.name) is running")
+    }
+    if let waiting = open.first { return (.waiting, "\(waiting.name): \(waiting.status.message)") }
     for cluster in names.compactMap(clusters.first(named:))
     where cluster.status.initializedAt == nil || !behind(cluster).isEmpty || !lackingSettings(cluster).isEmpty {
       return operations.active(on: cluster.uid).map { (.applying, "\($0.name) is running") }
