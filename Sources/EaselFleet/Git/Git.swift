@@ -8,7 +8,7 @@ import FoundationEssentials
 package struct Git: Sendable {
   package let folder: String
   /// Passed in the environment, where other users cannot read a login.
-  package var config: [String: String] = [:]
+  package var config = ["core.fsync": "committed"]
   package var sshCommand: String?
   /// Whether git and ssh may ask for a passphrase on the terminal.
   package var isInteractive = false
@@ -16,7 +16,7 @@ package struct Git: Sendable {
   /// Only SSH signatures count: git would also accept every key in the user's GnuPG keyring.
   private static let fixedConfig = [
     "gpg.format": "ssh", "gpg.openpgp.program": "false", "gpg.x509.program": "false", "gc.autoDetach": "false",
-    "maintenance.autoDetach": "false", "core.fsync": "committed", "log.showSignature": "false", "log.follow": "false",
+    "maintenance.autoDetach": "false", "log.showSignature": "false", "log.follow": "false",
     "http.lowSpeedLimit": "1", "http.lowSpeedTime": "60",
   ]
 
@@ -27,6 +27,8 @@ package struct Git: Sendable {
     var git = Git(path)
     (git.config, git.sshCommand, git.isInteractive) = (config, sshCommand, isInteractive)
     git.config["safe.bareRepository"] = "all"
+    // Each report makes the one before it garbage, which git would keep for two weeks.
+    git.config["gc.pruneExpire"] = "1.hour.ago"
     guard !TextFile.exists(path + "/objects") else { return git }
     try makeFolder(path)
     try git.run("init", "--quiet", "--bare", "--template=", "--object-format=sha1", "--initial-branch=main")

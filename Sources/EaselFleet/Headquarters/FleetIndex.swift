@@ -90,7 +90,10 @@ struct FleetIndex {
 
   mutating func current() throws -> FleetView {
     try followBranch()
-    view.sites = sites.keys.sorted(by: NaturalOrder.precedes).compactMap { sites[$0] }
+    view.sites = view.sites.compactMap { sites[$0.name] }
+    if view.sites.count < sites.count {
+      view.sites = sites.keys.sorted(by: NaturalOrder.precedes).compactMap { sites[$0] }
+    }
     return view
   }
 

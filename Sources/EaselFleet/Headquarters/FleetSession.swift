@@ -86,9 +86,12 @@ package final class FleetSession {
     let urls = remote.map { isReachable ? [$0] + index.view.settings.shardURLs(beside: $0) : [] } ?? [git.folder]
     let results = try OwnThreads(count: 4).map(Array(urls.enumerated())) { [git, cache = fleet.cache] number, url in
       Result {
-        let mirror = try git.cache(at: "\(cache)/mirrors/\(number)")
+        var mirror = try git.cache(at: "\(cache)/mirrors/\(number)")
+        // Reports have no history to negotiate, and a damaged mirror is fetched again.
+        (mirror.config["fetch.negotiationAlgorithm"], mirror.config["core.fsync"]) = ("noop", "none")
         return try mirror.repairing {
           try mirror.fetch("+\(Git.reportRefs)*:\(Git.reportRefs)*", from: url)
+          try mirror.run("pack-refs", "--all")
           return (
             mirror: mirror, refs: try mirror.output(["for-each-ref", "--format=%(objectname) %(refname:lstrip=3)"])
           )
@@ -181,7 +184,8 @@ package final class FleetSession {
       problems.append(error.wrapped("releasing the next wave"))
     }
     try finish(overwrites: overwrites)
-    if try !git.run("status", "--porcelain").isEmpty {
+    // Searching the folders of a large fleet for new files would slow each sync down.
+    if try !git.run("status", "--porcelain", view.sites.count > 1000 ? "-uno" : "-unormal").isEmpty {
       notes.append("changes in the folder become orders only after git commit")
     }
     try stick.map { try load($0, round: round) }

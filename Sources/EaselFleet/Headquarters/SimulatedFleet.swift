@@ -86,7 +86,8 @@ package enum SimulatedFleet {
     }
     for (url, own) in Dictionary(grouping: reports, by: { view.settings.reportURL(of: $0.report.site, beside: remote) })
     {
-      let host = try session.git.cache(at: url)
+      var host = try session.git.cache(at: url)
+      host.config["core.fsync"] = "none"
       try host.store(own)
       // As a git host does from time to time.
       if own.count > 100 { try host.run("gc", "--quiet") }
