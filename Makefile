@@ -103,7 +103,7 @@ check: test-build ## Build in debug and run the unit tests (FILTER=REGEX for any
 	@$(call tested,check,$(if $(FILTER),--filter '$(FILTER)',--skip 'BinaryTests|SoakTests|$(COMMANDS)|$(TERMINALS)'))
 
 test: test-build ## Run all tests that need no lab
-	@$(MAKE) --jobs --keep-going --output-sync=none test-commands test-more-commands test-terminals test-units test-engine
+	@$(MAKE) --jobs --keep-going --output-sync=none test-commands test-more-commands test-terminals test-units test-engine test-fleet
 
 test-units:
 	@$(PYTHON) -m unittest discover --start-directory Tests/Runner
@@ -112,6 +112,13 @@ test-units:
 test-engine:
 	@$(call tested,engine,--filter '$(ENGINE)' --skip 'SoakTests|$(COMMANDS)|$(TERMINALS)',nice)
 	@$(call tested,soak,--filter SoakTests,nice)
+
+.PHONY: test-fleet fleet-soak fleet-bench
+FLEET_TESTS := EASEL=$(abspath $(SCRATCH))/debug/easel $(PYTHON) -m unittest discover --buffer --start-directory Tests/Fleet
+
+# Those that guard against harm. fleet-soak runs all.
+test-fleet:
+	@$(FLEET_TESTS) -k forged -k signer -k newest_report -k local_change -k deletes -k round_lacks
 
 test-commands:
 	@$(call tested,commands,--no-parallel --filter '$(FIRST_COMMANDS)')
@@ -153,6 +160,13 @@ bench: test-packages bench-packages build ## Measure engine, store, console and 
 soak: TEST_TIMEOUT = $$((1200 + 2 * $(SEEDS)))
 soak: test-build ## Run the simulated disasters with SEEDS=N seeds, from SEED=N on
 	@EASEL_SEEDS=$(SEEDS) EASEL_SEED=$(SEED) $(call tested,soak,--filter SoakTests)
+
+fleet-soak: SEEDS = 20
+fleet-soak: portable ## Run all of Tests/Fleet, which loses, repeats and reorders exchanges with SEEDS=N seeds from SEED=N on
+	@EASEL_SEEDS=$(SEEDS) EASEL_SEED=$(SEED) $(FLEET_TESTS)
+
+fleet-bench: test-packages build ## Measure a fleet of 10,000 simulated sites over a real sshd, beside git alone
+	@EASEL=$(abspath bin/easel) $(PYTHON) Tests/Fleet/bench.py
 
 lives: TEST_TIMEOUT = $$((1200 + 30 * $(LIVES)))
 lives: test-build ## Let LIVES=N clusters in controller mode live among faults, with the seeds from LIFE=N on
