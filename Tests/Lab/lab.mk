@@ -160,6 +160,11 @@ $(TOOLS)/monitoring/promtool: | packages
 	  apt-get -qq -oAPT::Sandbox::User=root download $$package; \
 	  dpkg-deb -x $${package}_*.deb .; rm $${package}_*.deb; done; mv usr/bin/* .
 
+.PHONY: fleet-test
+fleet-test: portable ## Upgrade three sites with one order: one connected, one behind NAT, one by stick
+	@$(call install,tmux nftables)
+	@EASEL=$(abspath $(PORTABLE))/easel $(LAB_DIR)/fleet-test.sh $(PHASES)
+
 .PHONY: roles-test
 roles-test: package ## Install the package on a lab host, and use it by ssh as viewer, operator and administrator
 	@$(call install,tmux)

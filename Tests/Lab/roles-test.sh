@@ -4,6 +4,8 @@
 set -uo pipefail
 # shellcheck source=scenario.sh
 . "$(dirname "$0")/scenario.sh"
+# shellcheck source=screen.sh
+. "$here/screen.sh"
 PACKAGE=${PACKAGE:-$(ls "$LAB_CHECKOUT"/bin/easel_*.deb)}
 
 as() { on "$1@lab1" "${@:2}"; }
@@ -109,11 +111,7 @@ personal_kubeconfigs() {
 }
 
 # The console is in a tmux of this test.
-screen() { tmux -S "$WORK/tmux" "$@"; }
 open_console() { screen kill-server 2>/dev/null; sleep 0.5; in_lab env PATH="$WORK/bin:$PATH" HOME="$WORK/home/vera" LANG=C.UTF-8 tmux -S "$WORK/tmux" new-session -d -x 80 -y 24 "$@"; }
-shows() { grep -qE "$1" <<<"$(screen capture-pane -p)"; }
-see() { eventually 90 "'$1' on the screen" shows "$1" || { screen capture-pane -p; return 1; }; }
-answer() { local text; for text; do screen send-keys -l -- "$text"; screen send-keys Enter; sleep 0.2; done; }
 
 console_survives_the_link() {
   open_console "$EASEL" --site ssh://vera@lab1
