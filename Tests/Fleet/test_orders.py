@@ -158,11 +158,11 @@ class OrderTests(unittest.TestCase):
     def test_a_cluster_in_controller_mode_is_taken_unchanged_and_upgraded(self):
         fleet, lyon = self.fleet, self.lyon
         lyon.easel("account add demo --environment aws")
-        lyon.easel("create cluster cloud --environment aws --set region=eu-central-1 --version v1.32.2 --yes --wait")
+        lyon.easel("create cluster cloud --environment aws --set region=eu-central-1 --version v1.33.4 --yes --wait")
         lyon.sync()
         fleet.hq("resolve lyon --keep site --yes")
         self.assertIn("Applied", lyon.easel("fleet sync"))
-        fleet.hq("rollout --version v1.33.1 --yes")
+        fleet.hq("rollout --version v1.34.2 --yes")
         lyon.sync()
         self.assertIn("done", fleet.hq("sync"))
-        self.assertEqual(fleet.status("lyon")["versions"], ["v1.33.1"])
+        self.assertEqual(fleet.status("lyon")["versions"], ["v1.34.2"])

@@ -67,7 +67,12 @@ class TrustTests(unittest.TestCase):
         fleet.commit({"notes.txt": "at the same time"})
         fleet.hq("sync")
         self.assertIn("signed by bob", lyon.sync())
-        fleet.commit({"allowed_signers": before})
+        # By an unsigned draft and a signed merge, as the manual advises for reviews.
+        fleet.git("switch -q -c draft")
+        (fleet.clone / "allowed_signers").write_text(before)
+        fleet.git("commit -q --no-gpg-sign -am draft")
+        fleet.git("switch -q main")
+        fleet.git("merge -q --no-ff --no-verify-signatures -S draft")
         fleet.hq("sync")
         self.push_as("bob", "v1.34.2")
         self.assertIn("forged", lyon.sync(status=1))
