@@ -78,7 +78,6 @@ class Soak:
         self.sync_site(site)
 
     def change_locally(self, site):
-        site.easel("engine --until-idle", status=None)
         site.settle()
         site.easel("scale cluster edge --workers 2 --yes --wait")
         self.changed.add(site.name)

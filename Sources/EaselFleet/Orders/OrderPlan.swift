@@ -87,13 +87,13 @@ package struct OrderPlan {
     } ?? spec
   }
 
-  /// A spec with what the order has changed since the last one.
-  private func updated(_ spec: JSON?, _ key: String) -> JSON? {
-    guard let new = ordered[key] else { return spec }
+  /// The current spec with what the order has changed since the last one; nil for a cluster whose deletion the site has kept.
+  private func updated(_ key: String) -> JSON? {
+    let new = ordered[key] ?? .null
     guard let old = ledger.ordered[key] ?? (key == OrderLedger.siteKey ? [:] : nil) else {
       return new
     }
-    return spec?.taking(new, where: old, differsFrom: new)
+    return current[key]?.taking(new, where: old, differsFrom: new)
   }
 
   private mutating func compare() throws {
@@ -119,8 +119,7 @@ package struct OrderPlan {
       {
         continue
       }
-      // A process that is killed after its submission leaves the ledger behind the site.
-      if own != ledger.baseline[key], try own != updated(ledger.baseline[key], key).map({ try stored($0, key) }) {
+      if own != ledger.baseline[key] {
         diverged.append(key)
       }
     }
@@ -150,10 +149,10 @@ package struct OrderPlan {
       guard ledger.ordered[key] != ordered[key] else { return nil }
       guard record.kind == .site else { return try record.object.change(in: site, generation: nil) }
       var changed = site.site
-      changed.spec = try updated(current[key], key)?.decoded() ?? changed.spec
+      changed.spec = try updated(key)?.decoded() ?? changed.spec
       return try changed.change(in: site, generation: changed.metadata.generation)
     }
-    guard var spec: Cluster.Spec = try updated(current[key], key)?.decoded() else { return nil }
+    guard var spec: Cluster.Spec = try updated(key)?.decoded() else { return nil }
     let (name, known) = (cluster.name, site.clusters.first(named: cluster.name))
     if let known, spec.image == nil,
       let next = OrderContent.path(from: known.spec.kubernetesVersion, to: spec.kubernetesVersion, among: versions)

@@ -62,6 +62,7 @@ extension SyncFleet: HandledRequest {
       throw EaselError(
         .usage, .usage, "only a stick reaches this site", advice: "use: \(easel: "fleet sync --stick DIR")")
     }
+    if site.isMoving { try call.site.ensureEngine() }
     for cluster in site.clusters where !site.engineRuns { try call.poll(cluster: cluster.name, resumes: true) }
     return try SiteSync(call.site, observer: call.observer).run(stick: stick, alwaysReports: true)
   }

@@ -96,31 +96,39 @@ extension SiteSync {
       try submit(plan, as: result.signer ?? state.signer)
     }
     let changed = plan.changes.isEmpty ? snapshot : try site.snapshot()
-    state.ledger = try plan.ledger(after: changed)
+    if plan.changes.isEmpty { state.ledger = try plan.ledger(after: changed) }
     let isComplete = try plan.changes.isEmpty || compare(changed).changes.isEmpty
     return changed.orderProgress(of: ordered) ?? (isComplete ? (.applied, "") : (.applying, "the next step follows"))
   }
 
   private func submit(_ plan: OrderPlan, as signer: String) throws {
     let secrets = try plan.sealed.mapValues { values in
-      try values.reduce(into: [String: SentSecret]()) { opened, value in
+      try values.reduce(into: [String: Secret]()) { opened, value in
         guard let bytes = key.open(value.value) else {
           throw EaselError(
             .refused, .invalidOrder, "the value of \(value.key) is encrypted to another key", advice: "seal it again")
         }
-        opened[value.key] = SentSecret(Secret(bytes))
+        opened[value.key] = Secret(bytes)
       }
     }
     let snapshot = try site.snapshot()
     let intents = try plan.changes.map {
       try snapshot.withinWindows($0.intent, hasSecrets: secrets[$0.intent.sealedObject ?? ""] != nil)
     }
-    let handler = SiteHandler(site.directory) {
-      SiteUser(Actor(name: signer.oneLine(150) + OrderPlan.actorSuffix), role: .administrator)
-    }
-    handler.session.withLock { $0.site = site }
+    let user = SiteUser(Actor(name: signer.oneLine(150) + OrderPlan.actorSuffix), role: .administrator)
+    let call = Call(handler: SiteHandler(site.directory), user: user, observer: observer)
+    call.handler.session.withLock { $0.site = site }
+    // Whether the transaction has failed or only the start of an engine, the store knows what counts.
+    try site.store.write(epoch: nil, storeState)
+    defer { state = (try? site.store.read(storedState)) ?? state }
     _ = try locating({ plan.changes[$0].manifest?.placed($1) ?? $1 }) {
-      try handler.send(SubmitChanges(Changes(intents), secrets: secrets))
+      try call.prepare(Changes(intents), resumes: true) { completed in
+        // With the ledger in one transaction: otherwise an order would look like a local change after a power cut.
+        try site.submit(completed, sealing: secrets, as: user.actor, placing: indexed) { [self] changed, writer in
+          state.ledger = try plan.ledger(after: changed)
+          try storeState(writer)
+        }
+      }
     }
   }
 

@@ -153,6 +153,15 @@ final class SiteSync {
     (state.sentOutline, state.sentAt) = (report.outline, now)
   }
 
+  func storedState(_ reader: any StoreReader) throws -> State? {
+    try reader.secret(ObjectReference(membership).secret("state"))?.withBytes(State.init(json:))
+  }
+
+  func storeState(_ writer: any StoreWriter) throws {
+    guard try storedState(writer) != state else { return }
+    try writer.setSecret(ObjectReference(membership).secret("state"), Secret(JSONWriter.encode(state)), expiresAt: nil)
+  }
+
   /// - Parameter isLast: only the last save of an exchange knows its problem.
   private func save(isLast: Bool = false) throws {
     try site.store.write(epoch: nil) { writer in
@@ -163,10 +172,7 @@ final class SiteSync {
       )
       if !isLast { changed.status.problem = stored.status.problem }
       if changed != stored { try writer.put(changed, expecting: nil) }
-      let name = ObjectReference(stored).secret("state")
-      if try writer.secret(name)?.withBytes(State.init(json:)) != state {
-        try writer.setSecret(name, Secret(JSONWriter.encode(state)), expiresAt: nil)
-      }
+      try storeState(writer)
       guard let problem = changed.status.problem, problem != stored.status.problem,
         [ErrorCode.forgedOrder, .branchRewound, .otherFleet].map(\.text).contains(problem.code)
       else { return }

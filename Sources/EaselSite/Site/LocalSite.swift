@@ -105,10 +105,12 @@ package final class LocalSite: Sendable {
     return watch?.tell(onChange) ?? false
   }
 
+  /// - Parameter completion: gets the changed site, and writes in the same transaction.
   @discardableResult
   package func submit(
     _ intents: [Intent], sealing values: [String: [String: Secret]] = [:], as actor: Actor,
-    authorize: (Intent, SiteSnapshot) throws -> Void = { _, _ in }, placing: (Int, EaselError) -> EaselError = { $1 }
+    authorize: (Intent, SiteSnapshot) throws -> Void = { _, _ in }, placing: (Int, EaselError) -> EaselError = { $1 },
+    completion: ((SiteSnapshot, any StoreWriter) throws -> Void)? = nil
   ) throws -> [Submission] {
     try requireSite()
     // Who is told of the change looks at once: the engine that it needs is then on its way.
@@ -121,7 +123,8 @@ package final class LocalSite: Sendable {
     if intents.count == 1, case .run = intents[0] {
       intents[0] = try directory.verifyBackup(of: intents[0], in: snapshot(), store: store).intent
     }
-    let admitted = try admit(intents, sealing: values, as: actor, authorize: authorize, placing: placing)
+    let admitted = try admit(
+      intents, sealing: values, as: actor, authorize: authorize, placing: placing, completion: completion)
     if intents.contains(where: \.changesProfiles), let profiles = try? store.read({ try $0.objects(Profile.self) }) {
       directory.layers.prune(keeping: profiles, at: .wallClock())
     }
@@ -133,7 +136,8 @@ package final class LocalSite: Sendable {
   ///   changed, for example that a host is in maintenance no more.
   private func admit(
     _ intents: [Intent], sealing values: [String: [String: Secret]], as actor: Actor,
-    authorize: (Intent, SiteSnapshot) throws -> Void, placing: (Int, EaselError) -> EaselError
+    authorize: (Intent, SiteSnapshot) throws -> Void, placing: (Int, EaselError) -> EaselError,
+    completion: ((SiteSnapshot, any StoreWriter) throws -> Void)?
   ) throws -> (submissions: [Submission], lease: Lease, isAwaited: Bool) {
     try cache.withLock { cache in
       try store.write(epoch: nil) { writer in
@@ -152,6 +156,7 @@ package final class LocalSite: Sendable {
             throw placing(index, error)
           }
         }
+        try completion?(seen.snapshot(from: writer), writer)
         let isAwaited =
           submissions.contains { $0.operation != nil } || known.operations.contains { !$0.status.phase.isFinal }
           || intents.contains { intent in
