@@ -55,6 +55,16 @@ class TrustTests(unittest.TestCase):
         self.assertEqual(lyon.spec()["kubernetesVersion"], "v1.32.2")
         self.assertEqual(lyon.easel("audit list").count("reject"), 3)
 
+    def test_overwriting_keeps_a_colleagues_order(self):
+        fleet = self.fleet
+        fleet.key("mallory")
+        self.push_as("alice", "v1.33.1")
+        self.lyon.sync()
+        self.push_as("mallory", "v1.34.2")
+        fleet.hq("sync --overwrite")
+        self.assertIn("Applied", self.lyon.sync())
+        self.assertIn("v1.33.1", (fleet.clone / FILE).read_text())
+
     def test_a_signer_counts_between_being_added_and_removed(self):
         fleet, lyon = self.fleet, self.lyon
         before = (fleet.clone / "allowed_signers").read_text()

@@ -65,19 +65,26 @@ package final class FleetSession {
           .refused, .branchRewound, "the branch at the git host was rewound to \(tip.prefix(10))",
           advice: "a sync restores it"))
     }
+    var good = tip
     do {
       if tip != published { try git.verify(tip, after: published) }
     } catch var error as EaselError {
-      error.remedy = "sites ignore it too; replace it with this clone's branch: \(easel: "fleet sync --overwrite")"
+      error.remedy = "replace it with this clone's branch: \(easel: "fleet sync --overwrite")"
+      if error.is(.branchRewound) {
+        error.remedy = "if its commits are wanted: git merge origin/main; or \(error.remedy)"
+      }
       rejection = error.wrapped("at the git host")
-      return
+      // Sites may have applied a colleague's order below it, which overwriting must keep.
+      let below = try git.run("rev-list", "--topo-order", "--max-count=100", tip, "^" + head).split(separator: "\n")
+        .map(String.init)
+      guard let found = below.first(where: { (try? git.verify($0, after: published ?? head)) != nil }) else { return }
+      good = found
     }
-    let isFastForward = git.isAncestor(head, of: tip)
+    let isFastForward = git.isAncestor(head, of: good)
     guard isFastForward || merges else { return }
     // A rebase would rewrite commits that a stick may already carry.
-    try isFastForward
-      ? fleet.merge(tip, "--ff-only", by: git) : fleet.merge(tip, "-S", by: fleet.signingGit())
-    try git.run("update-ref", Fleet.published, tip)
+    try fleet.merge(good, isFastForward ? "--ff-only" : "-S", by: isFastForward ? git : fleet.signingGit())
+    try git.run("update-ref", Fleet.published, good)
   }
 
   /// Reads the refs that have changed since the last time, in the fleet's repository and in its shards.
@@ -105,11 +112,9 @@ package final class FleetSession {
       guard known != refs else { continue }
       let old = Set(known.split(separator: 10))
       let changed = Array(refs.split(separator: 10).filter { !old.contains($0) }.joined(separator: [10]))
-      var rest = try mirror.run("cat-file", "--batch-check=%(objectname) %(objectsize) %(rest)", input: changed).split(
-        separator: "\n"
-      )
-      .map { $0.split(separator: " ").map(String.init) }.filter { $0.count == 3 && Syntax.labelProblem($0[2]) == nil }[
-        ...]
+      let sizes = try mirror.run("cat-file", "--batch-check=%(objectname) %(objectsize) %(rest)", input: changed)
+      let rows = sizes.split(separator: "\n").map { $0.split(separator: " ").map(String.init) }
+      var rest = rows.filter { $0.count == 3 && Syntax.labelProblem($0[2]) == nil }[...]
       // In parts, which bounds the memory.
       while case let part = rest.prefix(100), !part.isEmpty {
         rest = rest.dropFirst(100)
