@@ -179,13 +179,8 @@ def measure(fleet: Fleet, count: int) -> None:
     row("bytes of a report, with ssh", size / 1000, "KB", None, ("a push without shards", plain_size / 1000))
     bare_size, bare_cpu = host.last_connection(lambda: fleet.run(f"git ls-remote --heads {url}"))
     host.connections.clear()
-    with subprocess.Popen(
-        [EASEL, "--state", "lyon", "engine"], cwd=fleet.root, env=fleet.environment, stderr=subprocess.DEVNULL
-    ) as engine:
-        try:
-            eventually(lambda: len(host.connections) >= RUNS + 2)
-        finally:
-            engine.terminate()
+    with lyon.engine():
+        eventually(lambda: len(host.connections) >= RUNS + 2)
     idle = host.connections[2:]
     row(
         "idle sync of a site, with ssh, largest",

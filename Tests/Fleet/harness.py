@@ -2,12 +2,13 @@
 
 from __future__ import annotations
 
+import contextlib
 import json
 import os
 import subprocess
 import tempfile
 import time
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
 from pathlib import Path
 from typing import Any
 
@@ -100,6 +101,15 @@ class Site:
 
     def easel(self, line: str, *more: object, status: int | None = 0) -> str:
         return self.fleet.run(f"{EASEL} --state {self.name} {line}", *more, status=status)
+
+    @contextlib.contextmanager
+    def engine(self) -> Iterator[None]:
+        arguments, fleet = [EASEL, "--state", self.name, "engine"], self.fleet
+        with subprocess.Popen(arguments, cwd=fleet.root, env=fleet.environment, stderr=subprocess.DEVNULL) as process:
+            try:
+                yield
+            finally:
+                process.terminate()
 
     def get(self, what: str) -> Any:
         return json.JSONDecoder().raw_decode(self.easel(f"get {what} -o json"))[0]

@@ -2,10 +2,9 @@
 
 import json
 import shutil
-import subprocess
 import unittest
 
-from harness import EASEL, ROOT, Fleet, eventually
+from harness import ROOT, Fleet, eventually
 
 FILE = "sites/lyon/cluster-edge.yaml"
 HEAD = "apiVersion: easel.internal/v1\nkind: Cluster\nmetadata: {name: edge}\n"
@@ -114,12 +113,8 @@ class OrderTests(unittest.TestCase):
         fleet = self.fleet
         fleet.edit("fleet.yaml", "syncSeconds: 300", "syncSeconds: 5")
         fleet.hq("rollout --version v1.34.2 --yes")
-        arguments = [EASEL, "--state", "lyon", "engine"]
-        with subprocess.Popen(arguments, cwd=fleet.root, env=fleet.environment, stderr=subprocess.DEVNULL) as engine:
-            try:
-                eventually(lambda: "done; 1 of 1 healthy" in fleet.hq("sync"))
-            finally:
-                engine.terminate()
+        with self.lyon.engine():
+            eventually(lambda: "done; 1 of 1 healthy" in fleet.hq("sync"))
         self.assertEqual(fleet.status("lyon")["versions"], ["v1.34.2"])
 
     def test_a_restored_site_is_still_a_member_and_only_observes(self):
@@ -166,3 +161,22 @@ class OrderTests(unittest.TestCase):
         lyon.sync()
         self.assertIn("done", fleet.hq("sync"))
         self.assertEqual(fleet.status("lyon")["versions"], ["v1.34.2"])
+
+    def test_a_site_that_is_installed_again_inherits_no_deletion(self):
+        fleet = self.fleet
+        fleet.hq("delete-cluster lyon edge --yes")
+        (fleet.root / "lyon").rename(fleet.root / "lost")
+        self.assertNotIn("Differences", fleet.add_site("lyon").sync())
+
+    def test_an_unchanged_site_sends_heartbeats(self):
+        fleet, reports = self.fleet, set()
+        fleet.edit("fleet.yaml", "syncSeconds: 300\nheartbeatSeconds: 1800", "syncSeconds: 5\nheartbeatSeconds: 5")
+        fleet.hq("sync")
+        self.lyon.sync()
+
+        def has_two_more():
+            reports.add(fleet.run("git -C host.git rev-parse refs/easel/reports/lyon"))
+            return len(reports) > 2
+
+        with self.lyon.engine():
+            eventually(has_two_more)

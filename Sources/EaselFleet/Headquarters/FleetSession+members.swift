@@ -41,8 +41,8 @@ extension FleetSession {
       return member
     }
     for var order in orders {
-      files[Member.path(of: order.site)] = try ManifestWriter.yaml(value: order.member)
       for (path, text) in try definitions(in: accepted[order.site]?.report, for: &order) { files[path] = text }
+      files[Member.path(of: order.site)] = try ManifestWriter.yaml(value: order.member)
     }
     try commit(files, "Accept \(abridged(sites.map(\.name)))")
   }
