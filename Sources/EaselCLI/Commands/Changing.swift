@@ -3,12 +3,15 @@ import EaselModel
 import EaselSimulation
 import EaselSiteAPI
 
+let yesOption = OptionDefinition.flag("yes", "Do not ask for confirmation", short: "y")
+let dryRunOption = OptionDefinition.flag("dry-run", "Print the plan and change nothing")
+
 /// Options of every verb that changes something.
 let changeOptions: [OptionDefinition] = [
-  .flag("yes", "Do not ask for confirmation", short: "y"),
+  yesOption,
   .flag("wait", "Wait until the operation has ended", short: "w"),
   .value("timeout", "SECONDS", "With --wait: exit with status 6 after this time; the operation continues"),
-  .flag("dry-run", "Print the plan and change nothing"),
+  dryRunOption,
 ]
 
 /// The same for changes of clusters, whose objects Cluster API can check.

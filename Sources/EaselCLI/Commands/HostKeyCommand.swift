@@ -13,11 +13,11 @@ let hostKeyCommand = CommandDefinition(
   subcommands: [
     CommandDefinition(
       name: "install", summary: "Install the site's key on a host", arguments: [hostName],
-      options: [.flag("yes", "Do not ask for confirmation", short: "y")]
+      options: [yesOption]
     ) { try setSiteKey(on: true, $0) },
     CommandDefinition(
       name: "revoke", summary: "Remove the site's key from a host", arguments: [hostName],
-      options: [.flag("yes", "Do not ask for confirmation", short: "y")]
+      options: [yesOption]
     ) { try setSiteKey(on: false, $0) },
     CommandDefinition(
       name: "show", summary: "Print the site's public key and the hosts that have it", formats: OutputFormat.structures

@@ -16,8 +16,8 @@ let moveCommand = CommandDefinition(
     .value("to-context", "NAME", "A context of the second kubeconfig"),
     .value("namespace", "NAME", "The cluster's namespace (default: the context's)", short: "n"),
     .flag("abort", "End an interrupted move: the cluster stays where it was"),
-    .flag("dry-run", "Print the plan and change nothing"),
-    .flag("yes", "Do not ask for confirmation", short: "y"),
+    dryRunOption,
+    yesOption,
   ]
 ) { invocation in
   guard invocation.has("to") || invocation.has("to-context") else {

@@ -4,7 +4,7 @@ import EaselModel
 extension Git {
   static let reportRefs = "refs/easel/reports/"
 
-  /// The tip of the branch at a git host or in a bundle, not yet verified.
+  /// The tip of the branch at a git host, not yet verified.
   ///
   /// - Throws: `RepositoryLost` or `RepositoryUnreachable`.
   package func fetchOrders(from url: String, into ref: String = "refs/easel/fetched") throws -> String {

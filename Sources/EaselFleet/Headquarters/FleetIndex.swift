@@ -18,7 +18,7 @@ struct FleetIndex {
     let cached = fleet.cachedView()
     (self.fleet, isNew) = (fleet, cached == nil)
     view = try cached ?? FleetView(id: fleet.git.fleetID(at: fleet.head()), settings: FleetSettings(name: ""))
-    sites = Dictionary(view.sites.map { ($0.name, $0) }) { first, _ in first }
+    sites = view.sitesByName
   }
 
   /// Reads the members whose folders have changed.

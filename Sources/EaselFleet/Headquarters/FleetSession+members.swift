@@ -15,7 +15,7 @@ extension FleetSession {
   /// Trusts the keys of sites, and takes the definitions of their clusters from their reports, so that accepting changes none of them.
   package func accept(_ sites: [Acceptance], ssh: String? = nil) throws {
     var accepted: [String: (report: SiteReport, labels: [String: String])] = [:]
-    let byName = Dictionary(view.sites.map { ($0.name, $0) }) { first, _ in first }
+    let byName = view.sitesByName
     for given in sites {
       let site = try byName[given.name] ?? view.site(given.name)
       guard

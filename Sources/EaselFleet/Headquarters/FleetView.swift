@@ -13,6 +13,8 @@ package struct FleetView: Codable, Sendable {
   /// What has gone wrong in the last sync.
   package var problems: [String] = []
 
+  var sitesByName: [String: FleetSite] { Dictionary(sites.map { ($0.name, $0) }) { first, _ in first } }
+
   /// - Throws: `UnknownSite`.
   package func site(_ name: String) throws -> FleetSite {
     guard let site = sites.first(where: { $0.name == name }) else {

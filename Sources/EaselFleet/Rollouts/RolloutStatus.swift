@@ -29,7 +29,7 @@ package struct RolloutStatus: Encodable, Sendable {
 
   package init?(of view: FleetView, now: Timestamp) {
     guard let rollout = view.rollout else { return nil }
-    let byName = Dictionary(view.sites.map { ($0.name, $0) }) { first, _ in first }
+    let byName = view.sitesByName
     let entries = rollout.waves.enumerated().flatMap { index, names in
       names.compactMap { byName[$0] }.map {
         Entry(

@@ -15,7 +15,6 @@ let fleetCommand = CommandDefinition(
 
 let fleetSiteArgument = ArgumentDefinition(name: "SITE", help: "The site's name in the fleet")
 let stickOption = OptionDefinition.value("stick", "DIR", "The folder at which a stick is mounted", completes: .newFiles)
-let fleetYesOption = OptionDefinition.flag("yes", "Do not ask for confirmation", short: "y")
 
 func selectorOption(_ help: String) -> OptionDefinition { .value("selector", "KEY=VALUE", help, short: "l") }
 

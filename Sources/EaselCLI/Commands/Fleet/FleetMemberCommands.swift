@@ -100,7 +100,7 @@ let fleetSealCommand = CommandDefinition(
 
 let fleetDeleteCommand = CommandDefinition(
   name: "delete-cluster", summary: "Order a site to delete a cluster with all its data",
-  arguments: [fleetSiteArgument, clusterArgument], options: [fleetYesOption]
+  arguments: [fleetSiteArgument, clusterArgument], options: [yesOption]
 ) { invocation in
   let (name, cluster) = (invocation.arguments[0], invocation.arguments[1])
   try invocation.atHeadquarters { session in
@@ -123,7 +123,7 @@ let fleetDeleteCommand = CommandDefinition(
 
 let fleetRemoveCommand = CommandDefinition(
   name: "remove", summary: "Remove a site from the fleet; its clusters stay", arguments: [fleetSiteArgument],
-  options: [fleetYesOption]
+  options: [yesOption]
 ) { invocation in
   try invocation.atHeadquarters { session in
     let name = try session.view.site(invocation.arguments[0]).name

@@ -15,8 +15,8 @@ let fleetRolloutCommand = CommandDefinition(
     selectorOption("Only the sites with these labels, such as region=south"),
     .value("waves", "1,10%,100%", "How many sites have the order after each wave (default 1,10%,100%)"),
     .value("max-failures", "N", "How many sites may fail before it stops (default 0)"),
-    .flag("abort", "End the rollout; sites that have the order keep it"), fleetYesOption,
-    .flag("dry-run", "Print the plan and change nothing"),
+    .flag("abort", "End the rollout; sites that have the order keep it"), yesOption,
+    dryRunOption,
   ]
 ) { invocation in
   let (actions, budget) = (

@@ -38,7 +38,7 @@ let fleetJoinCommand = CommandDefinition(
 }
 
 let fleetApproveCommand = CommandDefinition(
-  name: "approve", summary: "Approve the order that waits at this site", options: [fleetYesOption]
+  name: "approve", summary: "Approve the order that waits at this site", options: [yesOption]
 ) { invocation in
   let order = try invocation.snapshot.requireMembership().status.order
   guard order.state == .needsApproval, let digest = order.digest else {
@@ -60,7 +60,7 @@ let fleetModeCommand = CommandDefinition(
 }
 
 let fleetLeaveCommand = CommandDefinition(
-  name: "leave", summary: "Take this site out of its fleet; its clusters stay", options: [fleetYesOption]
+  name: "leave", summary: "Take this site out of its fleet; its clusters stay", options: [yesOption]
 ) { invocation in
   try invocation.confirmFleetChange("Leave the fleet, and delete the site's key for it?")
   Terminal.out(try invocation.site.send(LeaveFleet()))

@@ -38,7 +38,7 @@ let fleetResolveCommand = CommandDefinition(
   options: [
     .value(
       "keep", "SIDE", "Whose definitions stay: the site's or the fleet's",
-      choices: Member.Decision.Side.allCases.map(\.rawValue)), fleetYesOption,
+      choices: Member.Decision.Side.allCases.map(\.rawValue)), yesOption,
   ]
 ) { invocation in
   guard let side = invocation.value("keep").flatMap(Member.Decision.Side.init) else {
