@@ -49,9 +49,10 @@ import Testing
     try await finishLifecycle(of: site)
   }
 
-  @Test func `a site backup is restored and continues`() async throws {
+  @Test(arguments: Fixtures.builds.dropFirst())
+  func `a site backup is restored and continues`(build: String) async throws {
     let site = try TestSite()
-    let restored = try await site.restore(backup: Fixtures.path("f52f45e/site.backup"))
+    let restored = try await site.restore(backup: Fixtures.path("\(build)/site.backup"))
     try #require(restored.status == 0, "\(restored.errors)")
     #expect(
       try await site.items(of: "clusters").map { $0["metadata.name"]?.string } == ["cloud", "edge", "new", "shop"])

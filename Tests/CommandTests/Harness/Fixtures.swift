@@ -6,7 +6,7 @@ import Testing
 /// The files that earlier builds wrote: see Tests/Fixtures/README.md.
 enum Fixtures {
   static let checkout = "/" + #filePath.split(separator: "/").dropLast(4).joined(separator: "/")
-  static let builds = ["324f2b8", "f52f45e"]
+  static let builds = ["324f2b8", "f52f45e", "383e6d72"]
 
   static func path(_ name: String) -> String { "\(checkout)/Tests/Fixtures/\(name)" }
 
