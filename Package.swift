@@ -144,7 +144,8 @@ let package = Package(
     library("EaselHostPlan", ["COpenSSL"], small),
     library("EaselAgentProtocol", ["EaselHostPlan", "EaselProcess"], small),
     library(
-      "EaselAgent", ["EaselHostPlan", "EaselAgentProtocol", "EaselModel", "EaselProcess", "CSys", "CTLS"], small),
+      "EaselAgent", ["EaselHostPlan", "EaselAgentProtocol", "EaselModel", "EaselProcess", "EaselYAML", "CSys", "CTLS"],
+      small),
     library("EaselProcess", ["CSys"]),
 
     .target(name: "CSys"),

@@ -79,3 +79,29 @@ bool ctls_is_issued(const char *certificate, const char *key, const char *author
   X509_free(own);
   return is_issued;
 }
+
+static bool includes_names(X509 *whole, X509 *part) {
+  GENERAL_NAMES *present = X509_get_ext_d2i(whole, NID_subject_alt_name, NULL, NULL);
+  GENERAL_NAMES *needed = X509_get_ext_d2i(part, NID_subject_alt_name, NULL, NULL);
+  bool is_found = true;
+  for (int i = 0; is_found && i < sk_GENERAL_NAME_num(needed); i++) {
+    is_found = false;
+    for (int j = 0; !is_found && j < sk_GENERAL_NAME_num(present); j++) {
+      is_found = GENERAL_NAME_cmp(sk_GENERAL_NAME_value(needed, i), sk_GENERAL_NAME_value(present, j)) == 0;
+    }
+  }
+  GENERAL_NAMES_free(needed);
+  GENERAL_NAMES_free(present);
+  return is_found;
+}
+
+bool ctls_has_same_names(const char *first, const char *second) {
+  initialize();
+  X509 *one = read_certificate(first);
+  X509 *other = read_certificate(second);
+  bool is_same =
+      one && other && X509_subject_name_cmp(one, other) == 0 && includes_names(one, other) && includes_names(other, one);
+  X509_free(other);
+  X509_free(one);
+  return is_same;
+}

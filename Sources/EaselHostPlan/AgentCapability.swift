@@ -11,6 +11,8 @@ package enum AgentCapability: String, Sendable, CaseIterable {
   case containerLogs = "container-logs"
   /// It keeps a baseline of the host, and has the subcommands of `MemberVerb`.
   case member
+  /// It reports differences, mismatches and logins, and restores and accepts single items.
+  case items
 
   /// What an agent of this build reports.
   package static let allNames: [String] = allCases.map(\.rawValue)

@@ -1,8 +1,10 @@
-/// What Easel and kubeadm put on a member's host. The agent records these items after each plan, compares them at each poll, and
+/// What Easel and kubeadm put on a member's host. The agent records these items as plans write them, compares them at each poll, and
 /// restores them in a repair. A test fails for a plan that writes a path which is not covered here.
 package enum MemberDeclaration {
   /// The recorded state, with copies of the files.
   package static let baseline = "/var/lib/easel-baseline"
+  /// Earlier versions of the recorded items, under their paths.
+  package static let history = "\(baseline)/history"
   /// Copies of what a plan has overwritten, under their paths. A reset keeps them.
   package static let saved = "/var/lib/easel-saved"
   /// A line for each time that the routes unit had to restore something other than a route.
@@ -17,6 +19,19 @@ package enum MemberDeclaration {
   package static let manifests = "/etc/kubernetes/manifests"
   package static let staticPods = ["etcd", "kube-apiserver", "kube-controller-manager", "kube-scheduler"]
   package static let authorities = ["ca", "front-proxy-ca", "etcd/ca"].map { "/etc/kubernetes/pki/\($0)" }
+
+  package static let etcdData = "/var/lib/etcd"
+
+  /// The names of the items that are not files.
+  package static let hostsBlock = "names in /etc/hosts"
+  package static let imagePrefix = "image "
+  package static let rulePrefix = "packet filter rule "
+
+  /// The name under which plans run kubeadm. An API server records it as the writer of an object.
+  package static let fieldManager = "easel-kubeadm"
+
+  /// The link that starts a unit at boot.
+  package static func bootLink(_ unit: String) -> String { "/etc/systemd/system/multi-user.target.wants/\(unit)" }
 
   /// Below /proc/sys; each must be 1.
   package static let sysctls = [
@@ -43,7 +58,7 @@ package enum MemberDeclaration {
     + ["bridge", "host-local", "loopback", "portmap"].map { "/opt/cni/bin/\($0)" }
     + ["containerd", "containerd-shim-runc-v2", "ctr", "runc"].map { "/opt/easel/bin/\($0)" }
 
-  /// Files and directories that are recorded whenever they exist.
+  /// Files and directories that are recorded if they exist when the host becomes a member.
   package static let owned: [String] = {
     let kubelet =
       ["config.yaml", "instance-config.yaml", "kubeadm-flags.env"]
@@ -70,6 +85,23 @@ package enum MemberDeclaration {
     ["/etc/kubernetes", "/etc/containerd/certs.d", "/etc/systemd/system/containerd.service"]
     + [InstallLayout.standard, .readOnlyUsr].map { $0.program("ctr") }
 
+  package static let roots: [String] = shared + owned
+
+  /// Whether a cluster needs the file, image or object to start, or Easel needs it to run the cluster.
+  package static func isEssential(_ item: String) -> Bool {
+    if item.hasPrefix(imagePrefix) { return (staticPods + ["pause"]).contains { item.contains("/\($0):") } }
+    let optional = ["/super-admin.conf", "/crictl", "/NetworkManager/conf.d/90-easel.conf", "/90-easel-proxy.conf"]
+    let others = [
+      hostsBlock, "/etc/systemd/system/containerd.service",
+      "ClusterRoleBinding kubeadm:cluster-admins", "ClusterRoleBinding kubeadm:node-autoapprove-certificate-rotation",
+      "ConfigMap kube-system/kubeadm-config", "ConfigMap kube-system/kubelet-config",
+      "ConfigMap easel-system/easel-cluster",
+    ]
+    // The other files there are those that the flags of a component name.
+    let isConfiguration = isPath(item, in: ["/etc/kubernetes"]) && !isPath(item, in: [manifests])
+    return (isConfiguration || isPath(item, in: owned + others)) && !optional.contains(where: item.hasSuffix)
+  }
+
   /// kubeadm's own backups, and the manifests of a fenced host.
   package static let ignored = ["/etc/kubernetes/tmp", "/etc/kubernetes/fenced"]
 
@@ -81,12 +113,21 @@ package enum MemberDeclaration {
 
 /// The subcommands of `easel-agent member`, which plans and polls run on a member.
 package enum MemberVerb: String, Sendable, CaseIterable {
-  /// Around each plan, with its number.
+  /// Around each plan.
   case begin, end
+  /// Around each step that has a `WriteScope`.
+  case beginStep = "begin-step"
+  case endStep = "end-step"
   /// The part of a poll that is about the host.
   case inspect
   /// The part of a poll that is about the cluster.
   case observe
+  /// Succeeds if someone has written one of the given items.
+  case edited
+  /// With the chosen items and their digests as a JSON object. For objects, the address of an API server follows.
+  case restoreItems = "restore-items"
+  case acceptItems = "accept-items"
+  /// For all items, as sites and agents before 0.3.0 have them.
   case restore, accept
   case restoreObjects = "restore-objects"
   case acceptObjects = "accept-objects"

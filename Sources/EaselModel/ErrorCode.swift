@@ -10,7 +10,7 @@ package enum ErrorCode: String, Sendable, CaseIterable {
   case contentChanged, contentDigest, contentDiskFull, contentFileTooLarge, contentIncomplete, contentInUse
   case contentInvalid, contentMediumGone, contentMissing, contentNotWritable, contentOutside, contentRefused
   case contentUnreadable, contentUnsigned, contentUnwritable, contractMismatch, controlPlaneSize, copiesLost, corrupt
-  case credentialsExpire, credentialsRefused, definitionDamaged, definitionExists, definitionNotFound
+  case credentialsExpire, credentialsRefused, dataAtRisk, definitionDamaged, definitionExists, definitionNotFound
   case definitionUnreadable, differentClusters, digestDiffers, directoryNotEmpty, diskFull, disruptionBudget
   case distributionUnknown, downgrade, downloadFailed, duplicateField, duplicateHost, duplicateLayer
   case duplicateManifest, duplicateMirror, duplicateObject, duplicatePool, duplicateProfile, duplicateRegistry

@@ -135,8 +135,8 @@ extension Intent {
     switch self {
     case .deleteCluster(let name): name
     case .removeMachine(_, let machine): machine
-    case .run(let verb, let cluster, let machine, _):
-      WorkflowCommand.of(verb)?.confirmation == .typedName ? machine ?? cluster : nil
+    case .run(let verb, let cluster, let machine, let arguments):
+      WorkflowCommand.of(verb)?.confirmation == .typedName || ItemChoice(arguments).isForced ? machine ?? cluster : nil
     default: nil
     }
   }

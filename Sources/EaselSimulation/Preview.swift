@@ -132,7 +132,7 @@ package enum Preview {
       + controllerWarnings(operation, from: site, to: after) + spareMachineWarnings(plan, operation, in: after)
       + boxWarnings(plan, image: after.clusters.first(operation.spec.target.uid)?.spec.image, in: site)
     let hazards =
-      (site.clusters.first(operation.spec.target.uid).map(Diagnosis.hazards) ?? [])
+      (site.clusters.first(operation.spec.target.uid).map { Diagnosis.hazards(of: $0, for: operation) } ?? [])
       + versionWarnings(operation, in: after) + redundancyWarnings(operation, in: after)
     plan.warnings = warnings.isEmpty && hazards.isEmpty ? nil : warnings + hazards
     return plan

@@ -30,6 +30,8 @@ package struct SimulatedCluster: Codable, Sendable, Hashable {
   package var agent: SimulatedAgent?
   /// What keeps a version of a layer from becoming healthy, by `NAME@VERSION`.
   package var defects: [String: String]?
+  /// Of etcd; nil for that of a new cluster.
+  package var revision: Int64?
   /// `NOSPACE`; nil for none.
   package var alarm: String?
   /// Why CoreDNS fails; nil if it works.

@@ -25,11 +25,14 @@ package struct SimulatedHost: Codable, Sendable, Hashable {
     package var bootID: String?
     /// What `install-agent` gives to the cluster's agent.
     package var agent: ClusterAgentSpec?
-    /// The nodes that `reconcile-objects` deletes or `check-cluster` uses, or the members that `rejoin-etcd` removes.
+    /// The nodes that `reconcile-objects` deletes or `check-cluster` uses, the members that `rejoin-etcd` removes, or the items
+    /// that are restored or accepted.
     package var others: [String]?
     /// What `stage-image` and `boot-image` are about, and the trial of the latter.
     package var image: OSImage.Reference?
     package var trial: String?
+    /// True if `restore-host` starts no service.
+    package var keepsRunning: Bool?
   }
 
   /// What is broken on a member whose host runs.
@@ -66,6 +69,9 @@ package struct SimulatedHost: Codable, Sendable, Hashable {
   package var newLease: String?
   package var diskFull = false
   package var defects: Set<Defect> = []
+  package var edits: [HandEdit]?
+  /// Nil while nobody is logged in.
+  package var login: String?
   package var clockSkewSeconds = 0.0
   /// What lies in its agent's content store.
   package var contentBytes: Int64 = 0

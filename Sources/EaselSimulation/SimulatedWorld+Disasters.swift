@@ -138,6 +138,7 @@ extension SimulatedWorld {
             SimulatedCluster.Member(node: machine.spec.nodeName, host: uid, votesFrom: .zero))
         }
       }
+      world.revision = cluster.status.observed?.lastRevision
       world.alarm = cluster.status.observed?.alarms.first
       if let agent = cluster.status.agent {
         var copy = SimulatedAgent(

@@ -102,6 +102,7 @@ extension SimulatedWorld {
     default:
       do { outcome = try repair(task, on: uid, at: time) } catch { return .failure(error) }
     }
+    applyToEdits(task, on: uid)
     return .success(outcome)
   }
 

@@ -49,6 +49,7 @@ extension SimulatedWorld {
           on: node)
       ]
     }
+    host.reportHandWork(in: &report)
     if host.diskFull { report.probe.fullFilesystems = [.init(path: "/", totalBytes: 100 << 30, freeBytes: 0)] }
     if host.defects.contains(.kubeletCertificateExpired) {
       report.certificates.append(.init(node: node, name: "kubelet-client", expiresAt: .zero))
@@ -71,7 +72,7 @@ extension SimulatedWorld {
       ? cluster.members.first { isHealthy($0, of: cluster) }.map { id(of: $0, in: cluster) } : nil
     report.status = MemberReport.EtcdStatus(
       clusterID: 1, memberID: id(of: member, in: cluster), leader: leader ?? 0,
-      revision: Self.revision - (member.lag ?? 0),
+      revision: (cluster.revision ?? Self.revision) - (member.lag ?? 0),
       databaseBytes: 20 << 20, alarms: cluster.alarm.map { [leader ?? 0: [$0]] } ?? [:])
     report.probe.apiReady = leader != nil && !host.defects.contains(.apiServerHung)
     return report

@@ -63,12 +63,19 @@ extension SimulatedWorld {
       edit(host: uid) { $0.defects.subtract(stopped.union([.runtimeStopped, .apiServerHung])) }
       pollSoon(task.cluster)
     case .restoreHost:
-      edit(host: uid) { $0.defects.subtract(stopped.union([.runtimeStopped, .routesMissing, .fileMissing])) }
+      let hasFile = task.others?.contains { $0.hasSuffix("scheduler.yaml") || $0.hasSuffix(".conflist") } ?? true
+      edit(host: uid) {
+        if hasFile { $0.defects.remove(.fileMissing) }
+        if task.keepsRunning != true {
+          $0.defects.subtract(stopped.union([.runtimeStopped, .routesMissing, .apiServerHung]))
+        }
+      }
       pollSoon(task.cluster)
-    case .restoreObjects, .acceptChanges:
-      if task.verb == .acceptChanges { edit(host: uid) { $0.defects.remove(.fileMissing) } }
+    case .restoreObjects, .acceptObjects:
       cluster {
-        $0.objectDefects?.removeAll { $0.kind == .missing || $0.kind == .changed }
+        $0.objectDefects?.removeAll {
+          [.missing, .changed].contains($0.kind) && task.others?.contains($0.subject) != false
+        }
         if task.verb == .restoreObjects, $0.failingPart == .service { $0.failingPart = nil }
       }
     case .checkCluster:

@@ -150,9 +150,9 @@ package struct SimulatedWorld: Sendable {
       role: role(of: task), startedAt: now, endsAt: now.adding(seconds: seconds), fault: fault,
       bootID: (task.input as? PowerInput)?.bootID, agent: (task.input as? AgentInput)?.agent,
       others: (task.input as? ReconcileInput)?.retiredNodes ?? (task.input as? RejoinInput)?.staleMembers
-        ?? (task.input as? CheckInput)?.nodes,
+        ?? (task.input as? CheckInput)?.nodes ?? (task.input as? RestoreInput)?.digests?.keys.sorted(),
       image: (task.input as? StageImageInput)?.image ?? (task.input as? BootImageInput)?.image,
-      trial: (task.input as? BootImageInput)?.trial)
+      trial: (task.input as? BootImageInput)?.trial, keepsRunning: (task.input as? RestoreInput)?.keepsRunning)
     host.running.append(running)
     schedule(running, on: host.uid)
     if fault == .reboot { queue.add(.boot(host.uid), at: now.adding(seconds: seconds / 2)) }

@@ -8,61 +8,9 @@ import Testing
 
 @testable import EaselAgent
 
-/// A member's host below a folder. Certificates are OpenSSL's.
-private final class Member: Sendable {
-  let folder = TestFolder()
-  let rules = Mutex("-A FORWARD -m comment --comment easel-forward -j ACCEPT\n")
-  static let scheduler = "/etc/kubernetes/manifests/kube-scheduler.yaml"
-  static let pki = "/etc/kubernetes/pki"
-
-  /// With all files of the declaration, as plan 1 has left them.
-  init() async throws {
-    try await baseline().begin()
-    for path in MemberDeclaration.owned where path != "/etc/easel" {
-      try write(path, "  name: \(path.split(separator: "/").last!.dropLast(5))\n")
-    }
-    try write(Baseline.memberFile, "{}")
-    try write("/etc/easel/member-complete", "uid")
-    try write("/var/lib/etcd/member/snap/db", "data")
-    try await baseline().end(plan: 1)
-  }
-
-  func baseline() throws -> Baseline {
-    try Baseline(HostReader(root: folder.path) { [self] in $0.contains("FORWARD") ? rules.withLock { $0 } : "" })
-  }
-
-  func write(_ path: String, _ text: String) throws {
-    try Files.makeDirectories(Files.parent(of: folder.path + path))
-    try Files.replace(folder.path + path, mode: 0o600, bytes: Array(text.utf8))
-  }
-
-  func remove(_ path: String) throws { try FileManager.default.removeItem(atPath: folder.path + path) }
-  func text(_ path: String) -> String? { Files.text(folder.path + path) }
-  func defects() async throws -> [String] { try await baseline().defects().map { "\($0.kind.rawValue) \($0.subject)" } }
-
-  func plan(_ number: Int64, _ work: () async throws -> Void) async throws {
-    try await baseline().begin()
-    try await work()
-    try await baseline().end(plan: number)
-  }
-
-  /// - Parameter signer: nil for an authority.
-  func issue(_ name: String, by signer: String?) async throws {
-    let (file, ca) = (folder.path + "\(Self.pki)/\(name)", signer.map { folder.path + "\(Self.pki)/\($0)" })
-    let signing = ca.map { ["-CA", "\($0).crt", "-CAkey", "\($0).key", "-addext", "basicConstraints=CA:FALSE"] } ?? []
-    let request = [
-      "openssl", "req", "-x509", "-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:P-256", "-nodes", "-subj",
-      "/CN=\(name)",
-    ]
-    let outcome = await Subprocess.run(
-      request + ["-keyout", "\(file).key", "-out", "\(file).crt"] + signing, seconds: 600)
-    try #require(outcome?.status == .exited(0), "\(outcome?.lastErrors ?? [])")
-  }
-}
-
 @Suite struct BaselineTests {
   @Test func `each declared file is reported and restored when it is deleted or damaged`() async throws {
-    let member = try await Member()
+    let member = try await MemberHost()
     #expect(try await member.defects() == [])
     var random = Seeded(state: 37)
     let paths = MemberDeclaration.owned.filter { $0 != "/etc/easel" } + [Baseline.memberFile]
@@ -76,96 +24,187 @@ private final class Member: Sendable {
         expected.append("\(isDeleted ? "Missing" : "Changed") \(path)")
       }
       #expect(try await member.defects().sorted() == expected.sorted())
-      _ = try await member.baseline().restore()
+      try await member.restoreAll()
       #expect(try await member.defects() == [])
       #expect(paths.map(member.text) == before)
     }
     #expect(member.folder.exists("var/lib/easel-saved/etc/kubernetes/manifests"))
   }
 
-  @Test func `a plan's own changes are recorded, and earlier damage is not`() async throws {
-    let member = try await Member()
-    try member.remove(Member.scheduler)
-    try await member.plan(2) {
+  @Test func `a step's own changes are recorded, and nothing from before or meanwhile`() async throws {
+    let member = try await MemberHost()
+    let virtualIP = "/etc/kubernetes/manifests/kube-vip.yaml"
+    try member.remove(MemberHost.scheduler)
+    try await member.step(.writes, ["/etc/easel/routes", virtualIP]) {
       try member.write("/etc/easel/routes", "new")
-      try member.write("/etc/kubernetes/made-by-a-later-kubeadm", "new")
-      try member.remove("/etc/kubernetes/manifests/kube-vip.yaml")
-      #expect(try await member.defects() == ["Missing \(Member.scheduler)"])
+      try member.remove(virtualIP)
+      #expect(try await member.defects() == ["Missing \(MemberHost.scheduler)"])
+      try member.write("/etc/containerd/config.toml", "by hand")
+      try member.write("/etc/easel/notes", "by hand")
     }
-    #expect(try await member.defects() == ["Missing \(Member.scheduler)"])
-    try member.remove("/etc/kubernetes/made-by-a-later-kubeadm")
-    #expect(try await member.defects().count == 2)
+    for path in ["/etc/easel/routes", "/etc/easel/notes"] { try member.remove(path) }
+    // As when the agent starts.
+    try await member.baseline().endPlan()
+    #expect(
+      try await member.defects() == [
+        "Changed /etc/containerd/config.toml", "Missing /etc/easel/routes", "Missing \(MemberHost.scheduler)",
+      ])
   }
 
-  @Test func `the work of a plan that another agent ran is not taken for damage`() async throws {
-    let member = try await Member()
-    try member.write(Member.scheduler, "upgraded")
-    try await member.baseline().end(plan: 1)
-    #expect(try await member.defects() == ["Changed \(Member.scheduler)"])
-    try await member.baseline().end(plan: 2)
-    #expect(try await member.defects() == [])
+  @Test func `an edit in place reaches the recorded file, without the person's lines`() async throws {
+    let member = try await MemberHost()
+    try await member.install(MemberHost.scheduler, "a\nold address\nb\n")
+    try member.write(MemberHost.scheduler, "a\nold address\nmine\nb\n")
+    try await member.step(.edits, ["/etc/kubernetes"]) {
+      try member.write(MemberHost.scheduler, "a\nnew address\nmine\nb\n")
+    }
+    #expect(try await member.defect(MemberHost.scheduler).difference == ["+ mine"])
+    try await member.restoreAll()
+    #expect(member.text(MemberHost.scheduler) == "a\nnew address\nb")
+  }
+
+  @Test func `a plan that rolls back to an edited file has not written that edit`() async throws {
+    let member = try await MemberHost()
+    try member.write(MemberHost.scheduler, "name: mine")
+    for text in ["name: rejected", "name: mine"] {
+      try await member.baseline().beginStep(WriteScope(.writes, [MemberHost.scheduler]))
+      try member.write(MemberHost.scheduler, text)
+      _ = try await member.baseline().endStep()
+    }
+    try await member.baseline().endPlan()
+    #expect(try await member.defect(MemberHost.scheduler).difference == ["- name: kube-scheduler", "+ name: mine"])
+  }
+
+  @Test func `what a patch command overwrites returns as it was before the patch`() async throws {
+    let member = try await MemberHost()
+    let config = "/etc/containerd/config.toml"
+    try member.write(config, "mine")
+    try await member.step(.protects, ["/etc"]) {
+      try member.write(config, "the package's")
+      try member.remove("/etc/sysctl.d/90-easel.conf")
+      try member.write(MemberHost.scheduler, "name: meanwhile")
+    }
+    #expect(
+      member.text(config) == "mine" && member.copies(of: config, in: MemberDeclaration.saved) == ["the package's"])
+    #expect(try await member.defects() == ["Changed \(config)", "Changed \(MemberHost.scheduler)"])
+  }
+
+  @Test func `only the chosen items are taken, and only as they were observed`() async throws {
+    let member = try await MemberHost()
+    let paths = ["/etc/containerd/config.toml", "/etc/sysctl.d/90-easel.conf", "/var/lib/kubelet/config.yaml"]
+    for path in paths { try member.write(path, "mine") }
+    try await member.accept(paths[0])
+    let (second, third) = (try await member.selection(paths[1]), try await member.selection(paths[2]))
+    try member.write(paths[2], "mine again")
+    _ = try await member.baseline().restore(second)
+    await #expect(throws: APIError.self) { try await member.baseline().restore(third) }
+    await #expect(throws: APIError.self) { try await member.baseline().accept(third) }
+    #expect(try await member.defects() == ["Changed \(paths[2])"])
+    #expect(paths.map(member.text) == ["mine", "name: 90-easel", "mine again"])
+    for (path, isEdited) in zip(paths, [true, false, true]) {
+      #expect(try await member.baseline().hasEdit(among: [path]) == isEdited)
+    }
+  }
+
+  @Test func `a service restarts for a restored file, unless it would also read an edit`() async throws {
+    let member = try await MemberHost()
+    for path in ["/etc/containerd/config.toml", "/etc/kubernetes/kubelet.conf"] { try member.remove(path) }
+    let missing = try await member.selection()
+    try member.write("/var/lib/kubelet/config.yaml", "unfinished")
+    _ = try await member.baseline().restore(missing)
+    #expect(
+      member.commands.withLock { $0.filter { $0.contains("restart") } } == ["systemctl try-restart containerd.service"])
+  }
+
+  @Test func `earlier versions are kept, up to a limit`() async throws {
+    let member = try await MemberHost()
+    for number in 0...SavedCopies.historyLimit + 1 {
+      try member.write(MemberHost.scheduler, "name: \(number)")
+      try await member.accept(MemberHost.scheduler)
+    }
+    let history = member.copies(of: MemberHost.scheduler, in: MemberDeclaration.history)
+    #expect(Set(history) == Set((1...SavedCopies.historyLimit).map { "name: \($0)" }))
+  }
+
+  @Test func `a baseline of 383e6d72 still compares and restores`() async throws {
+    let member = try await MemberHost()
+    try await member.loadFixture()
+    let names = ["21 lab1"] + [21, 22, 23].map { "\($0) api.edge.easel.internal" }
+    let hosts = (["# BEGIN easel"] + names.map { "10.79.0.\($0)" } + ["# END easel"]).joined(separator: "\n")
+    try member.write("/etc/hosts", hosts)
+    let before = (try await member.defects(), member.text(MemberHost.scheduler))
+    #expect(!before.0.contains { $0.contains(MemberHost.scheduler) || $0.contains("/etc/hosts") })
+    for path in [MemberHost.scheduler, "/etc/hosts"] { try member.remove(path) }
+    let selection = try await member.selection(MemberHost.scheduler, MemberDeclaration.hostsBlock)
+    _ = try await member.baseline().restore(selection)
+    #expect(
+      try await (member.defects(), member.text(MemberHost.scheduler)) == before && member.text("/etc/hosts") == hosts)
   }
 
   @Test func `a rule that is missing after a reboot stays recorded`() async throws {
-    let member = try await Member()
-    try await member.plan(2) { member.rules.withLock { $0 = "" } }
+    let member = try await MemberHost()
+    try await member.step(.writes, ["/etc"]) { member.rules.withLock { $0 = "" } }
     #expect(try await member.defects().map { $0.prefix(14) } == ["NetworkSetting"])
   }
 
   @Test func `the user's own files are left alone, and a second manifest is moved away`() async throws {
-    let member = try await Member()
-    try member.write("\(Member.pki)/oidc.crt", "mine")
+    let member = try await MemberHost()
+    try member.write("\(MemberHost.pki)/oidc.crt", "mine")
     try member.write("/etc/kubernetes/manifests/mine.yaml", "  name: mine\n")
-    try member.write(Member.scheduler + ".bak", "metadata:\r\n  name: kube-scheduler\r\n")
-    try await member.plan(2) {}
-    try member.remove("\(Member.pki)/oidc.crt")
+    try member.write(MemberHost.scheduler + ".bak", "metadata:\r\n  name: kube-scheduler\r\n")
+    try await member.step(.writes, ["/etc"]) {}
+    try member.remove("\(MemberHost.pki)/oidc.crt")
     #expect(
       try await member.defects() == [
-        "DuplicateManifest \(Member.scheduler).bak", "ForeignManifest /etc/kubernetes/manifests/mine.yaml",
+        "DuplicateManifest \(MemberHost.scheduler).bak", "ForeignManifest /etc/kubernetes/manifests/mine.yaml",
       ])
-    _ = try await member.baseline().restore()
-    try member.remove("\(Member.pki)/ca.key")
-    try await member.baseline().accept()
-    #expect(try await member.defects() == [])
-    #expect(member.text("/etc/kubernetes/manifests/mine.yaml") != nil && member.text(Member.scheduler + ".bak") == nil)
+    try await member.restoreAll()
+    try member.remove("\(MemberHost.pki)/ca.key")
+    try await member.baseline().accept(ItemSelection())
+    #expect(try await member.defects() == ["Missing \(MemberHost.pki)/ca.key"])
+    #expect(
+      member.text("/etc/kubernetes/manifests/mine.yaml") != nil && member.text(MemberHost.scheduler + ".bak") == nil)
   }
 
   @Test func `etcd is not started without its data`() async throws {
-    let member = try await Member()
+    let member = try await MemberHost()
     for path in ["/var/lib/etcd/member", "/etc/kubernetes/manifests/etcd.yaml"] { try member.remove(path) }
-    #expect(try await member.baseline().restore() == [])
+    #expect(try await member.restoreAll() == [])
     #expect(try await member.defects() == ["Lost /etc/kubernetes/manifests/etcd.yaml"])
   }
 
   @Test func `a member of an older build gets a baseline, and what it lacks already is reported`() async throws {
-    let member = try await Member()
-    for path in [MemberDeclaration.baseline, "\(Member.pki)/ca.key"] { try member.remove(path) }
-    try await member.baseline().end(plan: 7)
-    try member.remove(Member.scheduler)
-    #expect(try await member.defects() == ["Missing \(Member.scheduler)", "Lost \(Member.pki)/ca.key"])
+    let member = try await MemberHost()
+    for path in [MemberDeclaration.baseline, "\(MemberHost.pki)/ca.key"] { try member.remove(path) }
+    try await member.baseline().endPlan()
+    try member.remove(MemberHost.scheduler)
+    #expect(try await member.defects() == ["Missing \(MemberHost.scheduler)", "Lost \(MemberHost.pki)/ca.key"])
   }
 
   @Test func `the copies of the keys leave with the cluster`() async throws {
-    let member = try await Member()
-    try await member.plan(2) { try member.remove(Baseline.memberFile) }
+    let member = try await MemberHost()
+    try await member.step(.writes, ["/etc"]) { try member.remove(Baseline.memberFile) }
     #expect(
       member.text(MemberDeclaration.baseline + "/state.json") == nil && !member.folder.exists("var/lib/easel-baseline"))
   }
 
   @Test func `a renewed certificate is recorded, and a foreign one or a new authority is not`() async throws {
-    let member = try await Member()
-    try await member.plan(2) {
+    let member = try await MemberHost()
+    try await member.step(.writes, ["/etc"]) {
       for (name, signer) in [("ca", nil), ("apiserver", "ca"), ("other", nil)] {
         try await member.issue(name, by: signer)
       }
     }
-    try await member.issue("apiserver", by: "ca")
-    let renewed = member.text("\(Member.pki)/apiserver.key")
+    try await member.issue("apiserver", by: "ca", names: "DNS:b,DNS:a")
+    let renewed = member.text("\(MemberHost.pki)/apiserver.key")
     #expect(try await member.defects() == [])
+    try await member.issue("apiserver", by: "ca", names: "DNS:a")
+    #expect(try await member.defects().count == 2)
     try await member.issue("apiserver", by: "other")
     try await member.issue("ca", by: nil)
     #expect(try await member.defects().count == 4)
-    _ = try await member.baseline().restore()
-    #expect(member.text("\(Member.pki)/apiserver.key") == renewed)
+    #expect(try await member.baseline().defects().compactMap(\.mismatch?.kind) == [.otherCluster, .otherSigningKey])
+    try await member.restoreAll()
+    #expect(member.text("\(MemberHost.pki)/apiserver.key") == renewed)
   }
 }

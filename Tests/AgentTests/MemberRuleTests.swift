@@ -1,4 +1,5 @@
 import EaselModel
+import Glibc
 import Testing
 
 @testable import EaselAgent
@@ -65,25 +66,24 @@ import Testing
     #expect(question.problem(with: reply, expecting: "10.96.0.7") == "NXDOMAIN")
   }
 
-  @Test func `an object counts as changed only if someone else has changed its content`() {
-    let written: JSON = ["manager": "kubeadm", "time": "2026-01-01T00:00:00Z"]
-    var object: JSON = ["kind": "Deployment", "metadata": ["uid": "1", "generation": 1, "managedFields": [written]]]
-    (object.spec.replicas, object.spec.template.spec.image) = (2, "coredns:1")
-    let recorded = ObjectBaseline.copy(object)
-    func difference(_ edit: (inout JSON) -> Void) -> ClusterObservation.Defect.Kind? {
-      var current = object
-      current.metadata.generation = 2
-      edit(&current)
-      return ObjectBaseline.difference(current, recorded)
+  @Test(arguments: [
+    ("(bash) S 1 7 7 34816", "-bash", "host", true), ("(rsync) S 2 7 7 0", "rsync\0--server", "host", true),
+    ("(a) (b) S 2 7 7 0", "vi\0/etc/easel/routes", "host", true), ("(agetty) S 1 7 7 1025", "agetty", "host", false),
+    ("(sh) S 1 7 7 0", "sh\0job", "host", false), ("(sh) S 1 7 7 34816", "sh", "pod", false),
+    ("(sudo) S 2 7 7 0", "sudo\0/usr/local/lib/easel/easel-agent\0serve", "host", false),
+    ("(easel) S 2 7 7 34816", "/usr/bin/easel\0box\0console", "host", false),
+    ("(sshd-session) S 2 7 7 0", "sshd-session: op@notty", "host", false), ("(bash) Z 2 7 7 34816", "", "host", false),
+  ])
+  func `a shell on a terminal and a command by ssh are logins`(
+    stat: String, command: String, namespace: String, isLogin: Bool
+  ) throws {
+    let folder = TestFolder()
+    for (id, stat, namespace) in [("self", "", "host"), ("2", "(sshd) S 1 2 2 0", "host"), ("7", stat, namespace)] {
+      try Files.makeDirectories("\(folder.path)/\(id)/ns")
+      try Files.replace("\(folder.path)/\(id)/stat", mode: 0o600, bytes: Array("\(id) \(stat) -1 0".utf8))
+      try Files.replace("\(folder.path)/\(id)/cmdline", mode: 0o600, bytes: Array(command.utf8))
+      symlink(namespace, "\(folder.path)/\(id)/ns/pid")
     }
-    #expect(ObjectBaseline.difference(nil, recorded) == .missing)
-    #expect(difference { $0.spec.template.spec.nodeSelector = ["never": "true"] } == .changed)
-    #expect(difference { $0.spec.template.spec.image = .null } == .changed)
-    #expect(difference { $0.spec.replicas = 5 } == nil)
-    #expect(difference { $0.spec.template.metadata.annotations["kubectl.kubernetes.io/restartedAt"] = "now" } == nil)
-    #expect(difference { ($0.spec.newDefault, $0.metadata.generation) = (true, 1) } == nil)
-    #expect(difference { ($0.spec.other, $0.metadata.generation, $0.metadata.uid) = (true, 1, "2") } == .changed)
-    let upgrade: JSON = [["manager": "kubeadm", "time": "2026-02-01T00:00:00Z"]]
-    #expect(difference { ($0.spec.template.spec.image, $0.metadata.managedFields) = ("coredns:2", upgrade) } == nil)
+    #expect((Logins(proc: folder.path).first != nil) == isLogin)
   }
 }

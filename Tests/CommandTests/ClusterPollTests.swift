@@ -47,6 +47,14 @@ import Testing
     return (await poll.run(), attempts.withLock { $0 })
   }
 
+  @Test(arguments: ["", "inspected\thost\n"])
+  func `an inspection that does not end is no verdict on the API server`(output: String) async {
+    var request = request(planes: 1)
+    (request.targets[0].canInspect, request.targets[0].comparesItems) = (true, true)
+    let poll = MemberPoll(request: request, inventories: [:], timeout: .seconds(600)) { _, _ in ["inspect": output] }
+    #expect(await poll.run().isBlind == output.isEmpty)
+  }
+
   @Test func `an agent that restarts is not reported as an API failure`() async {
     #expect(await poll([.connectionLost, .agentNotRunning]).observed.apiHealthy)
   }

@@ -158,6 +158,22 @@ import Testing
   }
 
   @Test(.enabled(if: mayMount, "mounting needs root and CAP_SYS_ADMIN"))
+  func `a diagnosis on a full disk names that first, and shows nothing to work`() async throws {
+    let site = try TestSite()
+    try await site.output(of: "site init --simulated 4 --sample")
+    try await site.output(of: "engine --until-idle")
+    let script = """
+      mkdir "$1.full" && mount -t tmpfs -o size=12m,mode=0700 none "$1.full" && cp -a "$1/." "$1.full" || exit 1
+      dd if=/dev/zero of="$1.full/ballast" bs=4k 2>/dev/null
+      "$0" --state "$1.full" diagnose sample -o json
+      """
+    let run = try await TestSite.end(
+      of: Loopback.start(["unshare", "-m", "sh", "-c", script, TestSite.program, site.path]))
+    let diagnosis = try JSON(run.output)
+    #expect(diagnosis["findings"]?.array.first?["cause"] == .string("DiskFull") && diagnosis["verified"]?.array == [])
+  }
+
+  @Test(.enabled(if: mayMount, "mounting needs root and CAP_SYS_ADMIN"))
   func `a state directory that cannot be written to is looked at in a copy, named, and not changed`() async throws {
     let site = try await site()
     let script = """

@@ -36,7 +36,7 @@ import Testing
     let repair = try scene.repair(scene.diagnosis().findings.first?.intent)
     #expect(
       try scene.tasks(of: repair) == [
-        "restore-host h1", "restore-host h4", "restore-host h2", "restore-objects h1", "publish h1", "check-cluster h1",
+        "restore-host h1", "restore-host h4", "restore-host h2", "restore-objects h1", "check-cluster h1",
       ])
     #expect(try scene.diagnosis().verified.contains("pods resolve its name"))
   }

@@ -66,7 +66,7 @@ import Testing
   }
 
   @Test func aRepairThatDoesNotHoldBacksOffAndStopsAlsoAcrossRestarts() throws {
-    let site = try site(["repair": "all"])
+    let site = try site(["repair": "all", "repair-after": "2"])
     for _ in 0..<100 {
       site.site.world.setDefect(.kubeletStopped, on: "host-1")
       try site.restartEngine()

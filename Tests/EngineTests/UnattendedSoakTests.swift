@@ -3,7 +3,7 @@ import EaselModel
 import EaselSimulation
 import Testing
 
-/// Two simulated years for each seed, in which nobody submits anything. It takes one seed for each 200 of `SoakTests`.
+/// Two simulated years for each seed, in which an administrator works by hand and only accepts that work. It takes one seed for each 200 of `SoakTests`.
 @Suite struct UnattendedSoakTests {
   @Test(arguments: 0..<2)
   func aSiteLivesForTwoYears(shard: Int) throws {
@@ -46,11 +46,18 @@ private final class UnattendedYears {
   }
 
   func live() throws {
+    var administrator = Administrator(unattended, seed: seed)
     while site.now.seconds(since: Scene.start) < 2 * 365 * 86_400, site.violations.isEmpty {
       site.forgetTranscript()
+      let worksByHand = try administrator.random.chance() < 0.4 && scene.clusterWorks()
+      if worksByHand { try administrator.begin() }
       for _ in 0...random.below(3) {
         try cause(Fault.allCases[random.below(Fault.allCases.count)])
         try unattended.run(seconds: [1, 20, 150, 400][random.below(4)])
+      }
+      if worksByHand {
+        try unattended.run(days: 1)
+        try administrator.finish()
       }
       try unattended.run(days: 2)
       unattended.isReceiverUp = true
@@ -60,7 +67,9 @@ private final class UnattendedYears {
       unattended.isTargetFull = false
       for host in hosts where host.clockSkewSeconds != 0 { site.world.setClockSkew(0, on: host.uid) }
       for host in hosts where !host.alive && random.chance() < 0.5 { site.world.revive(host.uid) }
+      try administrator.acceptChanges()
       try unattended.run(days: 2 + random.below(20))
+      try administrator.check()
       try checkOutcome()
     }
     try checkBounds()
@@ -129,7 +138,7 @@ private final class UnattendedYears {
     let counts = [
       ("operations", snapshot.operations.count, 503),
       ("alerts", snapshot.objects[Alert.self].count { !$0.isFiring }, 100),
-      ("backups", snapshot.objects[Backup.self].count, 11), ("copies", unattended.copies.count, 14),
+      ("backups", snapshot.objects[Backup.self].count, 14), ("copies", unattended.copies.count, 14),
       ("counts of attempts", snapshot.site.status.attempts?.count ?? 0, 20),
       (
         "tasks without an operation",

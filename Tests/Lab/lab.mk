@@ -32,6 +32,10 @@ disaster-test: build ## Cause each disaster of docs/recovery.md on the lab's hos
 health-test: build ## Break a cluster in ways that leave its nodes Ready; check status, diagnosis and repair
 	@$(LAB_DIR)/health-test.sh
 
+.PHONY: automation-test
+automation-test: portable ## Rotate a key, move etcd and upgrade by hand, beside the automation (PHASES for some)
+	@EASEL=$(abspath $(PORTABLE))/easel $(LAB_DIR)/automation-test.sh $(PHASES)
+
 advice-test: build ## Check backups, and the advice in partitions and blocked drains, on the lab's hosts
 	@$(LAB_DIR)/advice-test.sh
 

@@ -33,6 +33,18 @@ import Testing
     #expect(!HostNeeds(inventory).blocksJoining)
   }
 
+  @Test(arguments: [
+    ("echo k8s:enc:secretbox:v1:key1:x; echo plain", ""), ("echo k8s:enc:secretbox:v1:key2:x", "lacks the key key2"),
+    ("echo k8s:enc:aescbc:v1:key1:x", "lacks the key key1 of aescbc"), ("exit 1", "does not list"),
+  ])
+  func `a backup needs each key that a Secret names`(etcdctl: String, error: String) throws {
+    try folder.write("keys", "- secretbox:\n    keys:\n    - name: key1 # not key2\n    - name: key22\n")
+    try folder.write("manifest", "    - --encryption-provider-config=\(folder.path)/keys\n")
+    let output = try run(
+      KubeadmPlan.hasKeysOfSecrets, ["\(folder.path)/manifest", "/registry", "etcdctl"], programs: ["etcdctl": etcdctl])
+    #expect(error.isEmpty ? output.isEmpty : output.contains(error))
+  }
+
   @Test func `the check names all that is missing`() throws {
     #expect(
       try run(KubeadmPlan.hasRequirements, ["sh no-such-a no-such-b"], programs: [:]) == "it lacks no-such-a no-such-b")

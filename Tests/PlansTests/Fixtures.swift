@@ -61,10 +61,11 @@ func input(for verb: TaskVerb, role: Machine.Role = .controlPlane, about subject
     DescribeNodeInput(subject: subject, labels: ["disk": "fast", "example.org/rack": "r1"], taints: taints)
   case .join: JoinInput(taints: role == .worker ? taints : [])
   case .checkCluster: CheckInput(nodes: ["one", subject.nodeName])
-  case .restoreHost, .restoreObjects:
-    RestoreInput(items: [
-      "/usr/local/bin/kubelet", "/etc/containerd/config.toml", "kube-scheduler", "DaemonSet kube-system/kube-proxy",
-    ])
+  case .restoreHost, .restoreObjects, .acceptChanges, .acceptObjects:
+    RestoreInput(
+      items: [
+        "/usr/local/bin/kubelet", "/etc/containerd/config.toml", "kube-scheduler", "ConfigMap kube-system/kube-proxy",
+      ], digests: ["/etc/containerd/config.toml": "0a1b"])
   case .publish: PublishInput(definition: "{\"a\":1}")
   case .upgradeComponents: ComponentsInput(fromVersion: nil, isFirst: role == .controlPlane)
   case .upgradeKubelet: KubeletInput(fromVersion: nil)

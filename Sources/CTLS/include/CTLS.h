@@ -17,3 +17,5 @@ void ctls_close(ctls_session *_Nonnull session);
 
 /// Whether the first certificate is no authority, belongs to the key, and is signed by one of `authorities`. Its dates are not checked.
 bool ctls_is_issued(const char *_Nonnull certificate, const char *_Nonnull key, const char *_Nonnull authorities);
+/// Whether the first certificates of both texts have the same subject and the same alternative names, in any order.
+bool ctls_has_same_names(const char *_Nonnull first, const char *_Nonnull second);

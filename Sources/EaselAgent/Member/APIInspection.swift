@@ -102,7 +102,7 @@ struct APIInspection {
       }
   }
 
-  private func objects() throws -> [Row] { try ObjectBaseline(api).defects().map(Row.init) }
+  private func objects() throws -> [Row] { try ObjectBaseline(api).defects().flatMap(Row.all) }
 
   /// Webhooks and APIServices whose Service has no ready endpoint.
   private func extensions() throws -> [Row] {

@@ -14,7 +14,10 @@ struct CheckRun {
   private static let startSeconds: Int64 = 90
 
   static var pauseImage: String {
-    let line = Files.text("/etc/containerd/config.toml")?.split(separator: "\n").first { $0.contains("sandbox_image") }
+    let files = ["/etc/easel/settings/containerd.toml", "/etc/containerd/config.toml"]
+    let line = files.compactMap(Files.text).joined(separator: "\n").split(separator: "\n").first {
+      $0.contains("sandbox_image")
+    }
     return line?.split(separator: "\"").dropFirst().first.map(String.init) ?? "registry.k8s.io/pause"
   }
 
@@ -31,7 +34,7 @@ struct CheckRun {
       try removeLeftovers()
       let baseline = try ObjectBaseline(api)
       // The check does not depend on it, and the next one tries again.
-      try? baseline.record(acceptsChanges: false)
+      try? baseline.record()
       let hasDNS = try baseline.hasDNS || api.get("/apis/apps/v1/namespaces/kube-system/deployments/coredns") != nil
       let service = try create("services", service)
       for (index, node) in nodes.enumerated() { try create("pods", pod(index, on: node)) }

@@ -23,11 +23,11 @@ struct EtcdHealth {
     }
     // The gateway omits empty values. The key is "health", which etcdctl reads too.
     guard let status = call("maintenance/status"), status.leader != .null, status.errors == .null,
-      call("kv/range", ["key": "aGVhbHRo"]) != nil, let members = call("cluster/member/list")?.members.array,
+      let read = call("kv/range", ["key": "aGVhbHRo"]), let members = call("cluster/member/list")?.members.array,
       members.allSatisfy({ $0["name"].string != nil && $0.isLearner != true })
     else { return [] }
     let header = status.header
-    let numbers = [header["cluster_id"], header["member_id"], status.leader, header.revision, status.dbSize]
+    let numbers = [header["cluster_id"], header["member_id"], status.leader, read.header.revision, status.dbSize]
     return [Row(["etcd"] + numbers.map(\.orEmpty))]
       + members.map { ["etcd-member", $0["ID"].orEmpty, $0["name"].orEmpty] }
   }

@@ -12,9 +12,13 @@ struct HostInspection {
 
   let address: String
 
+  /// The row `inspected` says that all was observed.
   func rows() async -> [Row] {
+    // The site ends this process after 12 s, and would lose all rows.
+    let deadline = csys_boot_milliseconds() + 11_000
     async let listed = UnitStatus.read(["kubelet", "easel-routes"])
-    var defects = (try? await Baseline().defects()) ?? []
+    let differences = try? await Baseline().defects()
+    var defects = differences ?? []
     let units = await listed
     var rows: [Row] = []
     let kubelet = units["kubelet"]
@@ -28,14 +32,29 @@ struct HostInspection {
     }
     defects += readOnlyFilesystems() + addresses() + restorations()
     if hasManifest("etcd") {
-      defects += etcdData()
+      let directory = PodManifest(pod: "etcd")?.dataDirectory ?? MemberDeclaration.etcdData
+      if directory != MemberDeclaration.etcdData { rows.append(["data-directory", directory]) }
+      // A changed manifest may not be the one that runs.
+      if !defects.contains(where: { $0.mismatch?.kind == .otherData }) {
+        defects += etcdData(in: directory + "/member")
+      }
       rows += EtcdHealth.local.rows()
     }
     if kubelet?.activeSeconds ?? 0 >= Self.startSeconds { defects += stoppedComponents() }
-    if hasManifest("kube-apiserver"), (try? APIClient(address: address).request("GET", "/readyz"))?.status == 200 {
-      rows.append(["api", "ok"])
+    if let login = Logins().first { rows.append(["login", login]) }
+    var isComplete = differences != nil
+    if hasManifest("kube-apiserver") {
+      if let file = PodManifest(pod: "kube-apiserver")?.value(of: NodeSettings.encryptionFlag) {
+        rows.append(["encryption-file", file])
+      }
+      let api = APIClient(address: address)
+      api.deadline = deadline
+      let hadTime = deadline - csys_boot_milliseconds() > 3000
+      let isReady = (try? api.request("GET", "/readyz"))?.status == 200
+      if isReady { rows.append(["api", "ok"]) }
+      isComplete = isComplete && (isReady || hadTime)
     }
-    return rows + defects.map(Row.init)
+    return rows + defects.flatMap(Row.all) + (isComplete ? [["inspected", "host"]] : [])
   }
 
   private func hasManifest(_ pod: String) -> Bool { Files.status("\(MemberDeclaration.manifests)/\(pod).yaml") != nil }
@@ -78,11 +97,11 @@ struct HostInspection {
   }
 
   /// A running etcd keeps its deleted files open, and fails only later.
-  private func etcdData() -> [ClusterObservation.Defect] {
+  private func etcdData(in member: String) -> [ClusterObservation.Defect] {
     guard Socket.isListening(address, port: 2379) else { return [] }
-    let hasLog = Files.names(in: "/var/lib/etcd/member/wal")?.contains { $0.hasSuffix(".wal") } == true
-    return hasLog && Files.status("/var/lib/etcd/member/snap/db") != nil
-      ? [] : [.init(.etcdDataMissing, "/var/lib/etcd/member")]
+    let hasLog = Files.names(in: "\(member)/wal")?.contains { $0.hasSuffix(".wal") } == true
+    return hasLog && Files.status("\(member)/snap/db") != nil
+      ? [] : [.init(.etcdDataMissing, member)]
   }
 
   private func stoppedComponents() -> [ClusterObservation.Defect] {

@@ -13,13 +13,31 @@ package enum MemberCommand {
       }
       return arguments[index]
     }
+    func selection() throws -> ItemSelection { ItemSelection(digests: try .init(json: Array(argument(0).utf8))) }
+    // The address of an API server, and the path of a kubeconfig unless it is the administrator's.
+    func objects(at index: Int) throws -> ObjectBaseline {
+      let kubeconfig = arguments.dropFirst(index + 1).first.flatMap(Files.text)
+      return try ObjectBaseline(APIClient(address: argument(index), kubeconfig: kubeconfig))
+    }
     switch verb {
-    case .begin: try await Baseline().begin()
+    case .begin: try await Baseline().beginPlan()
     case .end:
       await UnitStatus.resetRestarts(of: "kubelet")
-      try await Baseline().end(plan: Int64(try argument(0)) ?? 0)
-    case .accept: try await Baseline().accept()
-    case .restore: return try await Baseline().restore()
+      try await Baseline().endPlan()
+    case .beginStep:
+      let mode = WriteScope.Mode(rawValue: try argument(0)) ?? .writes
+      try await Baseline().beginStep(WriteScope(mode, Array(arguments.dropFirst())))
+    case .endStep: return try await Baseline().endStep(isComplete: arguments == ["complete"])
+    case .edited:
+      guard try await Baseline().hasEdit(among: arguments) else { throw SystemError("find an edit", number: ENOENT) }
+    case .acceptItems where arguments.count > 1: try objects(at: 1).accept(selection())
+    case .restoreItems where arguments.count > 1: return try objects(at: 1).restore(selection())
+    case .acceptItems: try await Baseline().accept(selection())
+    case .restoreItems: return try await Baseline().restore(selection())
+    case .accept: try await Baseline().accept(ItemSelection())
+    case .restore: return try await Baseline().restore(ItemSelection())
+    case .acceptObjects: try objects(at: 0).accept(ItemSelection())
+    case .restoreObjects: return try objects(at: 0).restore(ItemSelection())
     case .inspect: return await HostInspection(address: try argument(0)).rows().map(\.text)
     case .observe:
       let inspection = APIInspection(
@@ -29,9 +47,6 @@ package enum MemberCommand {
         await UnitStatus.read(["kubelet"])["kubelet"]?.isStarting == true
       else { return rows.map(\.text) }
       return rows.filter { !APIInspection.mayLag($0) }.map(\.text)
-    case .acceptObjects: try ObjectBaseline(APIClient(address: try argument(0))).record(acceptsChanges: true)
-    case .restoreObjects:
-      return try ObjectBaseline(APIClient(address: try argument(0), kubeconfig: Files.text(try argument(1)))).restore()
     case .check:
       let result = await CheckRun(api: APIClient(address: try argument(0)), nodes: Array(arguments.dropFirst())).run()
       return [String(decoding: try JSONWriter.encode(result), as: UTF8.self)]

@@ -76,13 +76,13 @@ actor PlanExecution {
     "\(SHA256.hex("\(state.path)\n\(key)".utf8).prefix(24))/\(step)"
   }
 
-  func run() async -> End {
+  func run(recordedBy baseline: BaselineRecorder? = nil) async -> End {
     for (index, step) in task.plan.steps.enumerated() where !skip.contains(step.name) {
       if stop.isRaised { return .stopped }
       task.begin(step: index + 1, title: step.title)
       do {
         try record(.started(step: step.name))
-        let output = try await run(step)
+        let output = try await run(step, baseline)
         try record(.finished(step: step.name, output: output))
       } catch is Interrupted {
         return .stopped
@@ -105,15 +105,18 @@ actor PlanExecution {
   }
 
   /// Returns the part of the step's output for the journal.
-  private func run(_ step: PlanStep) async throws -> String? {
+  private func run(_ step: PlanStep, _ baseline: BaselineRecorder?) async throws -> String? {
     deadline = csys_boot_milliseconds() + PlanExecution.milliseconds(step.timeLimitSeconds)
     if try await isAlreadySo(step.check, step) {
       task.say("unchanged: \(step.title)")
       return nil
     }
     let startedAt = time(nil)
+    for line in await baseline?.begin(step.action) ?? [] { task.say(line) }
     let result: Result<String?, any Error>
     do { result = .success(try await perform(step)) } catch { result = .failure(error) }
+    let hasSucceeded = if case .success = result { true } else { false }
+    for line in await baseline?.end(step.action, hasSucceeded: hasSucceeded) ?? [] { task.say(line) }
     await relabel(after: step, startedAt: startedAt)
     return try result.get()
   }

@@ -47,7 +47,7 @@ package actor PlanRunner {
   /// secrets.
   package func resume() async {
     await resumePlans()
-    if running == nil { await baseline?.end(plan: nextNumber - 1) }
+    if running == nil { await baseline?.endPlan() }
   }
 
   private func resumePlans() async {
@@ -302,13 +302,12 @@ package actor PlanRunner {
     let execution = PlanExecution(
       state, secrets: secrets, finished: finished, stop: stop, configuration: configuration, executor: steps,
       record: { try writer.append($0) })
-    let (bootID, number) = (bootID, tasks[state.key]?.number ?? 0)
+    let bootID = bootID
     Task {
       do {
         try writer.append(.running(bootID: bootID))
-        await baseline?.begin()
-        let end = await execution.run()
-        if case .stopped = end {} else { await baseline?.end(plan: number) }
+        let end = await execution.run(recordedBy: baseline?.beginPlan())
+        if case .stopped = end {} else { await baseline?.endPlan() }
         ended(state, end, writer)
       } catch {
         let failure = StepFailure(error)

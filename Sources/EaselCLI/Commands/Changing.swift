@@ -1,4 +1,5 @@
 import EaselConsole
+import EaselEngine
 import EaselModel
 import EaselSimulation
 import EaselSiteAPI
@@ -49,13 +50,15 @@ extension Invocation {
     if timeout != nil, !has("wait") { throw usage("--timeout needs --wait") }
     let schedule = value("at").flatMap(Operation.Schedule.init)
     if let text = value("at"), schedule == nil { throw usage("--at takes window or approval, not \"\(text)\"") }
-    let intents = value("dry-run") == "server" ? intents : intents.map { $0.at(schedule) }
+    var intents = value("dry-run") == "server" ? intents : intents.map { $0.at(schedule) }
     if has("dry-run") { return try locating(locate) { try dryRun(Changes(intents)) } }
     _ = try site.snapshot(toChange: true)
     if Terminal.embedded != nil, first == nil { throw Proposal(intents, secrets: secrets, typedName: typedName) }
     if asks, !has("yes") {
       try requireTerminal()
       let planned = try locating(locate) { try printPlans(PlanChanges(Changes(intents)), format: .table) }
+      let observed = try site.send(GetSnapshot()).snapshot
+      intents = intents.map { $0.expectingDifferences(of: observed) }
       var names: [String] = []
       for case let name? in zip(planned.changes.intents, planned.plans).map({ $1.nameToType(for: $0) }) + [typedName]
       where !names.contains(name) { names.append(name) }

@@ -31,13 +31,14 @@ private func diagnose(_ invocation: Invocation) throws {
     try cluster.flatMap { before.writeError == nil ? try poll(cluster: $0, in: invocation.site) : nil }
     ?? invocation.snapshot
   let current = try cluster.map { try site.require(Cluster.self, $0) }
-  let diagnosis: Diagnosis
+  var diagnosis: Diagnosis
   if let current, host == nil {
     diagnosis = Diagnosis(of: current, in: site)
   } else {
     let known = try site.require(Host.self, host ?? "")
     diagnosis = Diagnosis(of: current == nil ? try invocation.site.send(ProbeHost(host: known.name)) : known, in: site)
   }
+  if let error = before.writeError { diagnosis.noteUnwritableSite(error) }
   let (format, text) = (invocation.format, diagnosis.text(at: site.now, program: invocation.site.program))
   if format.isStructured { try printValue(diagnosis, format: format) } else { Terminal.out(text) }
   guard let file = invocation.value("bundle").map(OperatorFile.absolute) else { return }
@@ -88,6 +89,7 @@ extension Diagnosis {
       lines += finding.remedies.filter { $0.command != finding.command }.map {
         "  or:  \(commandLine($0.command, program))\n       \($0.advice)"
       }
+      lines += (finding.automation ?? []).map { "  \($0.replacing(": easel ", with: ": \(program) "))" }
     }
     if !verified.isEmpty, findings.allSatisfy({ $0.severity == .notice }) {
       lines += ["", "shown to work:"] + verified.map { "  - \($0)" }

@@ -50,7 +50,8 @@ let hostCommand = CommandDefinition(
       formats: OutputFormat.all,
       run: trustHost),
     CommandDefinition(
-      name: "maintenance", summary: "Turn maintenance on or off: no new machines are placed on the host",
+      name: "maintenance",
+      summary: "Turn maintenance on or off: the host gets no new machine, and its cluster no automatic repair",
       arguments: [
         hostName,
         ArgumentDefinition(name: "STATE", help: "on or off", completes: .choices(["on", "off"])),

@@ -30,8 +30,16 @@ extension CommandDefinition {
     let name = command.path.last ?? ""
     let aliases = ["machine": machineWords, "cluster": ["clusters", "cl"]]
     let completions: [Kind: Completes] = [.machine: .machines, .host: .hosts, .backup: .backups]
-    let options: [OptionDefinition] = command.arguments.map {
+    var options: [OptionDefinition] = command.arguments.map {
       .value($0.name, $0.kind.rawValue.uppercased(), $0.help, completes: completions[$0.kind] ?? .nothing)
+    }
+    if command.choosesItems {
+      options.append(
+        .value(
+          "item", "ITEM", "Only this file or object, such as n1:/etc/containerd/config.toml or coredns", repeats: true))
+    }
+    if command.verb == .repairCluster {
+      options.append(.flag("force", "With --item: restore it although that can lose data, which the plan describes"))
     }
     let subject =
       command.subject == .cluster
@@ -47,7 +55,7 @@ extension CommandDefinition {
 private func start(_ command: WorkflowCommand, _ invocation: Invocation) throws {
   let (site, name) = (try invocation.snapshot, invocation.arguments[0])
   let subject = command.subject == .cluster ? nil : try machine(named: name, in: site)
-  var arguments: [String: String] = [:]
+  var arguments = ItemChoice(names: invocation.values["item"] ?? [], isForced: invocation.has("force")).arguments
   for argument in command.arguments { arguments[argument.name] = invocation.value(argument.name) }
   try invocation.perform(
     .run(

@@ -97,8 +97,10 @@ enum CommandText {
 
   private static func run(_ verb: Operation.Verb, on subject: String, _ arguments: [String: String]) -> String {
     let path = WorkflowCommand.of(verb)?.path.joined(separator: " ") ?? verb.words
-    let options = arguments.sorted { $0.key < $1.key }.map { " --\($0.key) \($0.value.shellWord)" }
-    return "easel \(path) \(subject)\(options.joined())"
+    let options = arguments.filter { !ItemChoice.keys.contains($0.key) }.sorted { $0.key < $1.key }.map {
+      " --\($0.key) \($0.value.shellWord)"
+    }
+    return "easel \(path) \(subject)\(options.joined())\(ItemChoice(arguments).options)"
   }
 
   /// The machines on the hosts, as used by the verbs for nodes.

@@ -1,4 +1,5 @@
 import FoundationEssentials
+internal import EaselEngine
 internal import EaselModel
 internal import EaselTerminal
 
@@ -107,6 +108,11 @@ struct Premise: Sendable {
     if let started = started(on: cluster.uid, site) { return started }
     if isPlanned, now.metadata.generation != cluster.metadata.generation {
       return Change(words: tr("the definition of \(cluster.name) was changed by someone else"))
+    }
+    if case .run(let verb, _, _, let arguments) = intent, WorkflowCommand.of(verb)?.choosesItems == true,
+      case let choice = ItemChoice(arguments), choice.fingerprint(of: now) != choice.fingerprint(of: cluster)
+    {
+      return Change(words: tr("files or objects of \(cluster.name) were changed meanwhile"))
     }
     return nil
   }

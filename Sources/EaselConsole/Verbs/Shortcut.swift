@@ -45,7 +45,8 @@ struct Shortcut: Sendable {
       "forget cluster {name}"),
     Shortcut(
       "site.automation", nil, tr("Choose what the site does automatically"), on: "overview settings",
-      "site set --renew-certificates ON --repair WHAT --follow-addresses ON --replace-after MINUTES --health-gate ON"),
+      "site set --renew-certificates ON --repair WHAT --repair-after MINUTES --enforce ITEM --follow-addresses ON --replace-after MINUTES --health-gate ON"
+    ),
     Shortcut(
       "site.copies", nil, tr("Choose where copies of the site go"), on: "overview settings",
       "site set --backup-to TARGET --backup-key KEY"),

@@ -31,13 +31,16 @@ extension IntentRules {
         .refused, .notApplicable, "--\(key) does not apply in \(known.spec.mode.words) mode", advice: "leave it out")
     }
     var resolved: [String: ObjectReference] = [:]
-    for (key, value) in arguments.sorted(by: { $0.key < $1.key }) {
+    let choice = ItemChoice(arguments)
+    for (key, value) in arguments.sorted(by: { $0.key < $1.key })
+    where !command.choosesItems || !ItemChoice.keys.contains(key) {
       resolved[key] = try resolve(key, value, of: command, in: cluster, acceptsAny: workflow?.admit != nil)
     }
     var repair: Operation.Repair?
     var writes = superseded
     if let admit = workflow?.admit {
       var request = RepairRequest(rules: self, cluster: cluster, machine: machine, arguments: resolved)
+      request.choice = choice
       try admit(&request)
       (cluster, resolved, repair) = (request.changedCluster, request.arguments, request.repair)
       writes += request.writes
@@ -50,7 +53,14 @@ extension IntentRules {
     for (key, value) in resolved.sorted(by: { $0.key < $1.key }) { detail += " \(key) \(value.name)" }
     operation.spec.arguments = resolved.isEmpty ? nil : resolved
     operation.spec.repair = repair?.superseding(superseded)
-    return accept(operation, word, detail, writing: writes + (cluster == known ? [] : [Record(cluster)]))
+    var admitted = accept(
+      operation, word, detail + choice.options, writing: writes + (cluster == known ? [] : [Record(cluster)]))
+    // With --yes, nobody has read the plan.
+    if let untouched = repair?.untouched, choice.names.isEmpty {
+      admitted.submission.message +=
+        "; left out: \(untouched[0])" + (untouched.count > 1 ? "; and \(untouched.count - 1) more" : "")
+    }
+    return admitted
   }
 
   private func resolve(

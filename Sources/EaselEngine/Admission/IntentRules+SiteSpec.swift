@@ -54,6 +54,15 @@ extension IntentRules {
       minutes == 0 || (5...525_600).contains(minutes), "automation.replaceAfterMinutes",
       "a dead machine is replaced after 5 to 525600 minutes, or never with 0")
     require(
+      spec.automation.repairAfterMinutes.map((2...525_600).contains) ?? true, "automation.repairAfterMinutes",
+      "an automatic repair waits for 2 to 525600 minutes")
+    let enforceable = Site.Automation.enforceable
+    for item in spec.automation.enforce ?? [] {
+      require(
+        enforceable.contains(item), "automation.enforce", "\"\(item)\" cannot be enforced",
+        "choose among the items that no data and no pod depends on: \(enforceable.joined(separator: ", "))")
+    }
+    require(
       spec.backupTargets == nil || spec.backupKey != nil, "backupKey", "copies need a key",
       "create one with: \(easel: "site set --backup-key new")")
     require(

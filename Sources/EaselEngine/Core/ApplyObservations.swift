@@ -54,6 +54,10 @@ extension DecisionState {
       let machine = machines.values.first { seen.etcd[index].name == "https://\($0.address):2380" }
       if let machine { seen.etcd[index].name = machine.spec.nodeName }
     }
+    if cluster?.spec.has(.hosts) == true {
+      compareRevision(in: &seen)
+      compareVersions(in: &seen)
+    }
     updateCluster { cluster in
       let previous = cluster.status.observed
       cluster.status.observed = previous.map { seen.keeping($0, of: lastObserved(cluster, before: time)) } ?? seen

@@ -51,6 +51,7 @@ extension ClusterObservation {
       probes.map { probe in
         guard let now = other.probe(of: probe.node) else { return probe }
         var probe = probe
+        if probe.login != nil, now.login != nil { probe.login = now.login }
         if probe.logs?.keys == now.logs?.keys { probe.logs = now.logs }
         if probe.fullFilesystems?.map(\.path) == now.fullFilesystems?.map(\.path) {
           probe.fullFilesystems = now.fullFilesystems
@@ -59,11 +60,14 @@ extension ClusterObservation {
       }
     }
     if failedPulls?.map(\.image) == other.failedPulls?.map(\.image) { copy.failedPulls = other.failedPulls }
-    if defects?.map({ [$0.kind.rawValue, $0.node, $0.subject] })
-      == other.defects?.map({ [$0.kind.rawValue, $0.node, $0.subject] })
-    {
-      copy.defects = other.defects
+    copy.defects = defects.map { defects in
+      zip(defects, other.defects ?? []).map { defect, now in
+        var defect = defect
+        defect.detail = now.detail
+        return defect
+      }
     }
-    return etcd.count == other.etcd.count && copy == other
+    if let lastRevision, lastRevision <= other.lastRevision ?? 0 { copy.lastRevision = other.lastRevision }
+    return etcd.count == other.etcd.count && defects?.count == other.defects?.count && copy == other
   }
 }

@@ -29,6 +29,9 @@ package struct WorkflowCommand: Sendable {
   /// Whether admission decides on the observed state of the cluster, which should be current then.
   package internal(set) var isRepair = false
 
+  /// Whether it takes an `ItemChoice`.
+  package var choosesItems: Bool { verb == .repairCluster || verb == .acceptChanges }
+
   /// - Parameter path: nil for the parts of the verb.
   init(
     _ verb: Operation.Verb, path: [String]? = nil, summary: String, role: UserRole = .administrator,

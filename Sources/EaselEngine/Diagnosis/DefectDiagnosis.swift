@@ -3,8 +3,6 @@ internal import EaselPlans
 
 /// The findings from a poll's defects and from the check. What is missing comes before the failures that it causes.
 struct DefectDiagnosis {
-  private typealias Defect = ClusterObservation.Defect
-
   private let cluster: Cluster
   private let members: [Machine]
   private let site: SiteSnapshot
@@ -25,7 +23,7 @@ struct DefectDiagnosis {
   func completing(_ others: [Finding]) -> [Finding] {
     var others = others
     var found = members.flatMap { findings(of: $0, explaining: &others) }
-    found += [objects(explaining: &others)].compactMap(\.self) + observed.defects(.deadWebhook).map(webhook)
+    found += [revision, objects(explaining: &others)].compactMap(\.self) + observed.defects(.deadWebhook).map(webhook)
     found += others
     for symptom in symptoms {
       let index = found.firstIndex { $0.explainsSymptoms && (symptom.hosts.isEmpty || $0.hosts == symptom.hosts) }
@@ -54,7 +52,7 @@ struct DefectDiagnosis {
     {
       guard !defects.isEmpty else { return nil }
       var finding = Finding(
-        cause: cause, summary: summary, evidence: Self.evidence(defects), hosts: [host], remedies: [remedy])
+        cause: cause, summary: summary, evidence: defects.evidence, hosts: [host], remedies: [remedy])
       if defects.first?.kind == .lost {
         finding.remedies.append(Remedy("easel host add NAME", "adds a host, so that this machine can be replaced"))
       }
@@ -62,14 +60,9 @@ struct DefectDiagnosis {
       return finding
     }
     let drift = defects(.missing, .changed, .duplicateManifest, .networkSetting)
-    let isEdit = drift.allSatisfy { $0.kind == .changed }
-    let cause: Finding.Cause =
-      isEdit
-      ? .changed
-      : drift.contains { $0.kind == .missing }
-        ? .missing : drift.contains { $0.kind == .networkSetting } ? .routesMissing : .strayManifest
-    var restore = finding(cause, Self.summary(drift, on: host), drift, restoring(drift), .restoreHost)
+    var restore = Finding(drift: drift, on: machine, of: cluster)
     if var explaining = restore {
+      let cause = explaining.cause
       let affectsEtcd =
         drift.contains { $0.subject.contains("etcd") }
         || observed.probe(of: machine.spec.nodeName)?.isIncomplete == true
@@ -80,7 +73,7 @@ struct DefectDiagnosis {
           + (affectsEtcd ? [.memberDamaged] : [])
       Self.fold(&others, into: &explaining) { $0.hosts == [host] && effects.contains($0.cause) }
       // The quorum may return with the files, so nothing is given up before that was tried.
-      if machine.isControlPlane, !observed.apiHealthy, cause == .missing || cause == .changed {
+      if machine.isControlPlane, !observed.apiHealthy, [.missing, .changed, .mismatch].contains(cause) {
         explaining.severity = .critical
       }
       restore = explaining
@@ -124,13 +117,13 @@ struct DefectDiagnosis {
     return found
   }
 
+  private var revision: Finding? {
+    Finding(drift: observed.mismatches.filter { $0.subject == Defect.revisionSubject }, on: nil, of: cluster)
+  }
+
   private func objects(explaining others: inout [Finding]) -> Finding? {
-    let defects = observed.defects(.missing, .changed).filter { $0.node == nil }
-    guard !defects.isEmpty else { return nil }
-    var finding = Finding(
-      cause: defects.contains { $0.kind == .missing } ? .missing : .changed, summary: Self.summary(defects, on: nil),
-      evidence: Self.evidence(defects), remedies: [restoring(defects)], fixes: [(.restoreObjects, [cluster.name])],
-      defects: defects)
+    let defects = observed.defects(.missing, .changed).filter { $0.node == nil && $0.isInBaseline }
+    guard var finding = Finding(drift: defects, on: nil, of: cluster) else { return nil }
     if defects.contains(where: { $0.subject.contains("dns") }), others.contains(where: { $0.cause == .dnsDown }) {
       Self.fold(&others, into: &finding) { $0.cause == .dnsDown }
       (finding.cause, finding.summary) = (.dnsDown, "cluster DNS is down: \(finding.summary)")
@@ -251,7 +244,7 @@ struct DefectDiagnosis {
     var found = observed.defects(.foreignManifest, .restored, .deadExtension).map { defect in
       let machine = members.first { $0.spec.nodeName == defect.node }
       var finding = Finding(
-        cause: .deadExtension, severity: .notice, summary: Self.summary([defect], on: machine?.host?.name),
+        cause: .deadExtension, severity: .notice, summary: [defect].summary(on: machine?.host?.name),
         evidence: [defect.text],
         hosts: [machine?.host?.name].compactMap(\.self),
         remedies: [
@@ -261,7 +254,12 @@ struct DefectDiagnosis {
         ])
       if defect.kind == .foreignManifest {
         (finding.cause, finding.remedies) = (
-          .strayManifest, [Remedy(.acceptChanges, on: cluster.name, "keeps it; if it is not yours, delete the file")]
+          .strayManifest,
+          [
+            Remedy(
+              .acceptChanges, on: cluster.name, choosing: ItemChoice(names: [defect.item]),
+              "keeps it; if it is not yours, delete the file")
+          ]
         )
       } else if defect.kind == .restored, let machine {
         (finding.cause, finding.fixes, finding.defects) = (.restored, [(.routes, [machine.name])], [defect])
@@ -272,14 +270,18 @@ struct DefectDiagnosis {
       return finding
     }
     let old = members.compactMap { $0.host.flatMap { site.hosts.first($0.uid) } }.filter { host in
-      host.status.phase == .ready && host.spec.transport != .simulated && !host.canInspect(in: site.site)
+      host.status.phase == .ready && host.spec.transport != .simulated && !host.comparesItems(in: site.site)
     }
     guard let first = old.first else { return found }
     found.append(
       Finding(
         cause: .agentOutdated, severity: .notice,
         summary: "older agents cannot check \(old.count == 1 ? first.name : "\(old.count) hosts")",
-        evidence: ["their files are not compared, and no test pod runs on them"], hosts: old.map(\.name),
+        evidence: [
+          old.allSatisfy { $0.canInspect(in: site.site) }
+            ? "they cannot tell what a repair would destroy, so nothing is repaired automatically there"
+            : "their files are not compared, and no test pod runs on them"
+        ], hosts: old.map(\.name),
         remedies: [
           first.appliance == nil
             ? Remedy("easel host upgrade --all", "upgrades the agents; nothing else restarts")
@@ -298,33 +300,10 @@ struct DefectDiagnosis {
 
   private func repair(_ advice: Advice) -> Remedy { Remedy(.repairCluster, on: cluster.name, advice) }
 
-  private func restoring(_ defects: [Defect]) -> Remedy {
-    guard defects.contains(where: { $0.kind == .missing || $0.kind == .changed }) else {
-      return repair(
-        defects.contains { $0.kind == .networkSetting }
-          ? "applies the network settings again" : "moves the file to \(HandEdits.directory)")
-    }
-    return repair(
-      "restores what Easel made, and saves what it replaces; to keep the changes instead: \(easel: "accept changes \(cluster.name)")"
-    )
-  }
-
-  /// Short enough for a row of the overview: of a path, only the file's name.
-  private static func summary(_ defects: [Defect], on host: String?) -> String {
-    guard var first = defects.first(where: { $0.kind == .missing }) ?? defects.first else { return "" }
-    if first.subject.hasPrefix("/") { first.subject = String(first.subject.split(separator: "/").last ?? "") }
-    if first.subject.hasPrefix("packet filter rule") { first.subject = "a packet filter rule" }
-    first.detail = nil
-    return first.text + (host.map { " on \($0)" } ?? "") + (defects.count > 1 ? ", and \(defects.count - 1) more" : "")
-  }
-
-  private static func evidence(_ defects: [Defect]) -> [String] {
-    defects.prefix(12).map(\.text) + (defects.count > 12 ? ["and \(defects.count - 12) more"] : [])
-  }
-
   private static func fold(_ others: inout [Finding], into cause: inout Finding, where isEffect: (Finding) -> Bool) {
     for effect in others where isEffect(effect) {
       cause.evidence += [effect.summary] + effect.evidence.prefix(2).map { "  \($0)" }
+      cause.effects.append(effect)
       cause.severity = min(cause.severity, effect.severity)
       if cause.cause == .changed { cause.cause = .damaged }
     }

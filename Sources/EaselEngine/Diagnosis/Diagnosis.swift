@@ -17,9 +17,13 @@ package struct Diagnosis: Encodable, Sendable {
     package let intent: Intent?
     /// All that would work now, cheapest first. The advised one is among them.
     package let remedies: [Option]
+    /// What `--item` takes for its differences; nil if it has none.
+    package let items: [String]?
+    /// When the site acts on it, and how to prevent that; nil outside a cluster on hosts.
+    package let automation: [String]?
 
     private enum CodingKeys: CodingKey {
-      case cause, severity, summary, hosts, since, evidence, command, advice, commands, remedies
+      case cause, severity, summary, hosts, since, evidence, command, advice, commands, remedies, items, automation
     }
   }
 
@@ -41,11 +45,11 @@ package struct Diagnosis: Encodable, Sendable {
   package let observedAt: Timestamp?
   /// The operation that is changing the cluster, which can explain findings.
   package let operation: String?
-  package let healthy: Bool
+  package private(set) var healthy: Bool
   /// The most severe first.
-  package let findings: [Entry]
+  package private(set) var findings: [Entry]
   /// What was shown to work, a sentence each.
-  package let verified: [String]
+  package private(set) var verified: [String]
 
   package init(of cluster: Cluster, in site: SiteSnapshot) {
     // No repair of the cluster depends on it, and the overview has a row for each of its hosts.
@@ -77,6 +81,9 @@ package struct Diagnosis: Encodable, Sendable {
     let all =
       found.filter { $0.severity != .notice } + [stuck].compactMap(\.self) + found.filter { $0.severity == .notice }
     (operation, healthy) = (open?.name, all.isEmpty)
+    let schedule = cluster.map { cluster in
+      RepairSchedule(cluster, machines: site.machines.filter { $0.spec.cluster.uid == cluster.uid }, in: site)
+    }
     findings = all.map { finding in
       let usable = Self.remedies(for: finding, in: site, during: open)
       let remedy = usable[0]
@@ -85,8 +92,23 @@ package struct Diagnosis: Encodable, Sendable {
         since: finding.since,
         evidence: finding.evidence, command: remedy.command, advice: remedy.advice.text,
         commands: remedy.advice.commands.isEmpty ? nil : remedy.advice.commands, intent: remedy.intent,
-        remedies: Self.options(usable))
+        remedies: Self.options(usable), items: finding.defects.filter(\.kind.isDrift).map(\.item).nilIfEmpty,
+        automation: schedule?.forecast(of: finding).nilIfEmpty)
     }
+  }
+
+  /// A site that cannot write has not polled, so nothing is known to work.
+  package mutating func noteUnwritableSite(_ error: EaselError) {
+    let option = Option(
+      command: "easel doctor", advice: "shows the details; free space on that disk first", intent: nil)
+    let entry = Entry(
+      cause: .diskFull, severity: .critical, summary: "the site cannot write its state, so it observes nothing",
+      hosts: [],
+      since: nil, evidence: [error.message, "other findings are from the last observation"], command: option.command,
+      advice: option.advice, commands: nil, intent: nil, remedies: [option], items: nil, automation: nil)
+    findings.insert(entry, at: 0)
+    healthy = false
+    verified = []
   }
 
   private static func options(_ usable: [Remedy]) -> [Option] {

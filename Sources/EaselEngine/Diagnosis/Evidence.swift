@@ -38,11 +38,15 @@ extension Diagnosis {
     return shown + check.passed.enumerated().map { $1.claim + ($0 == 0 ? " \(age)" : "") }
   }
 
-  /// What can make any change of a cluster fail or hang, for its plan.
-  package static func hazards(of cluster: Cluster) -> [String] {
-    cluster.status.observed?.defects(
-      .duplicateManifest, .foreignManifest, .deadWebhook, .deadExtension, .writeRefused, .leaseStalled
-    )
-    .map(\.sentence) ?? []
+  /// What can make an operation fail, hang or lose something, and what a repair leaves as it is: for its plan.
+  package static func hazards(of cluster: Cluster, for operation: Operation) -> [String] {
+    guard let observed = cluster.status.observed else { return [] }
+    let defects = observed.defects(
+      .duplicateManifest, .foreignManifest, .deadWebhook, .deadExtension, .writeRefused, .leaseStalled)
+    // What a forced repair loses must not disappear below a long list.
+    let isForced = operation.spec.verb == .repairCluster && operation.spec.repair?.mismatches != nil
+    let decidesOnItems = WorkflowCommand.of(operation.spec.verb)?.choosesItems == true
+    return (defects + (decidesOnItems ? [] : observed.mismatches)).map(\.sentence)
+      + (isForced ? [] : operation.spec.repair?.untouched ?? [])
   }
 }

@@ -36,6 +36,9 @@ package struct Finding: Sendable {
     case changed = "Changed"
     /// Changed, and something fails that depends on it.
     case damaged = "Damaged"
+    /// Changed so that data can depend on it.
+    case mismatch = "Mismatch"
+    case unknownMember = "UnknownMember"
     case restored = "Restored"
     case strayManifest = "StrayManifest"
     case nodeMarks = "NodeMarks"
@@ -85,10 +88,14 @@ package struct Finding: Sendable {
   var fixes: [(fix: Operation.Repair.Fix, names: [String])] = []
   /// What those fixes must end.
   var defects: [ClusterObservation.Defect] = []
+  /// The findings that it explains.
+  var effects: [Finding] = []
 
   /// Whether it can be the cause of other failures, which then need no finding of their own.
   package var explainsSymptoms: Bool {
-    severity != .notice && ![.clockSkew, .imagePull, .agentDown, .changed, .nodeMarks, .condition].contains(cause)
+    if cause == .mismatch { return !effects.isEmpty || defects.contains { $0.kind == .missing } }
+    return severity != .notice
+      && ![.clockSkew, .imagePull, .agentDown, .changed, .nodeMarks, .condition].contains(cause)
   }
 }
 
@@ -113,6 +120,7 @@ package struct Remedy: Sendable {
     case nil where command.hasPrefix("easel kubeconfig"): 2  // It needs a shell and kubectl.
     case nil: command.hasPrefix("easel diagnose") ? 0 : 1
     case .host(.powerOn, _)?, .changeAddresses?: 0
+    case .run(_, _, _, let arguments)? where ItemChoice(arguments).isForced: 3
     case .run(let verb, _, _, _)?: WorkflowCommand.of(verb)?.confirmation == .typedName ? 3 : 2
     case .removeMachine?, .removeHost?: 3
     default: 2
@@ -126,6 +134,12 @@ package struct Remedy: Sendable {
   init(_ verb: Operation.Verb, on cluster: String, machine: String? = nil, _ advice: Advice) {
     let path = WorkflowCommand.of(verb)?.path.joined(separator: " ") ?? verb.words
     self.init("easel \(path) \(machine ?? cluster)", advice, intent: .run(verb, cluster: cluster, machine: machine))
+  }
+
+  init(_ verb: Operation.Verb, on cluster: String, choosing choice: ItemChoice, _ advice: Advice) {
+    self.init(verb, on: cluster, advice)
+    command += choice.options
+    intent = .run(verb, cluster: cluster, arguments: choice.arguments)
   }
 
   /// The same remedy, with what to try first for hosts that do not respond.

@@ -59,6 +59,9 @@ struct AlertTracker {
           (presentSince[entry.fingerprint] ?? site.now).adding(seconds: Self.pendingSeconds(entry.finding.cause)))
       else { continue }
       var spec = Alert.Spec(entry, during: entry.cluster.flatMap { findings.operations[$0.uid] }, in: site)
+      spec.automation = entry.cluster.flatMap {
+        RepairSchedule($0, machines: findings.machines[$0.uid] ?? [], in: site).forecast(of: entry.finding).nilIfEmpty
+      }
       try redact(&spec)
       number += 1
       alerts.append(

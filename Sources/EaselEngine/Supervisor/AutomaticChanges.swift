@@ -4,12 +4,10 @@ internal import EaselModel
 struct AutomaticChanges {
   /// How long the engine, a host or a finding must have been there. Much mends itself after a start.
   static let graceSeconds = 120.0
-  /// Whoever has edited a file by hand gets time to accept that.
-  private static let handEditSeconds = 3600.0
   /// After this, an automatic operation that does not move is aborted or retried.
   private static let stuckSeconds = 600.0
   /// The pauses between the attempts at one action. Their number limits the attempts of a day.
-  private static let backoffSeconds = [300.0, 900, 2700, 8100]
+  fileprivate static let backoffSeconds = [300.0, 900, 2700, 8100]
 
   struct Change {
     /// What the attempts are counted by.
@@ -37,18 +35,23 @@ struct AutomaticChanges {
       // Leases end one after another, and a move depends on a poll after the last one.
       let isSteady = own.filter { [.hostDown, .noAccess, .addressChanged, .quorumLost].contains($0.finding.cause) }
         .allSatisfy { hasLasted($0, 30) }
-      var changes = (isSteady ? followAddresses(of: cluster) : []) + release(cluster, own)
+      let hold = AutomationHold(cluster, machines: findings.machines[cluster.uid] ?? [], in: site)
+      func unlessHeld(_ verb: Operation.Verb, _ changes: [Change]) -> [Change] {
+        changes.isEmpty || hold.reason(against: verb) == nil ? changes : []
+      }
+      var changes = unlessHeld(.changeAddresses, isSteady ? followAddresses(of: cluster) : []) + release(cluster, own)
       // A host that keeps coming and going must not keep the cluster from its certificates.
       let lastReturn = hosts.compactMap { $0.status.conditions["Reachable"]?.since }.filter { $0 <= site.now }.sorted()
         .dropLast(hosts.count > 2 ? 1 : 0).last
       if hasPassed((lastReturn ?? .zero).adding(seconds: Self.graceSeconds)) {
-        changes += renewal(of: cluster, own)
-        if !hosts.contains(where: \.spec.maintenance) { changes += repairs(of: cluster, own) }
+        changes += unlessHeld(.renewCertificates, renewal(of: cluster, own))
+        changes += repair(of: cluster)
+        changes += unlessHeld(.replaceMachine, replacements(in: cluster, own))
       }
       candidates.append(changes)
     }
     return candidates.compactMap { changes in
-      changes.first { hasPassed(nextAttempt(at: $0.key)) && isAdmitted($0.intent) }
+      changes.first { hasPassed(site.nextAttempt(at: $0.key)) && isAdmitted($0.intent) }
     }
   }
 
@@ -59,14 +62,6 @@ struct AutomaticChanges {
 
   private mutating func hasLasted(_ entry: SiteFindings.Entry, _ seconds: Double) -> Bool {
     hasPassed((presentSince[entry.fingerprint] ?? site.now).adding(seconds: seconds))
-  }
-
-  private func nextAttempt(at key: String) -> Timestamp {
-    guard let times = site.site.status.attempts?[key], let first = times.first, let last = times.last else {
-      return .zero
-    }
-    return times.count > Self.backoffSeconds.count
-      ? first.adding(seconds: 86_400) : last.adding(seconds: Self.backoffSeconds[times.count - 1])
   }
 
   /// Whether admission accepts it, and it changes something.
@@ -132,23 +127,23 @@ struct AutomaticChanges {
       ? [Change(key: key, intent: intent.at(.window))] : []
   }
 
-  private mutating func repairs(of cluster: Cluster, _ entries: [SiteFindings.Entry]) -> [Change] {
-    var changes: [Change] = []
-    for entry in entries {
-      let finding = entry.finding
-      if policy.repair.includes(finding),
-        hasLasted(entry, finding.cause == .changed ? Self.handEditSeconds : Self.graceSeconds)
-      {
-        changes.insert(
-          Change(key: "\(cluster.name) repair", intent: .run(.repairCluster, cluster: cluster.name)), at: 0)
-      }
-      // The diagnosis advises it only with a quorum, and not for a host that its cluster still reaches.
-      guard policy.replaceAfterMinutes > 0, finding.cause == .hostDown, let intent = finding.remedies.first?.intent,
-        case .run(.replaceMachine, _, _, _) = intent, hasLasted(entry, Double(policy.replaceAfterMinutes) * 60)
-      else { continue }
-      changes.append(Change(key: "\(cluster.name) replace", intent: intent))
+  /// Admission chooses the faults that are due.
+  private mutating func repair(of cluster: Cluster) -> [Change] {
+    let schedule = RepairSchedule(cluster, machines: findings.machines[cluster.uid] ?? [], in: site)
+    let due = (findings.faults[cluster.uid] ?? []).filter {
+      if case .due(let time) = schedule.verdict(on: $0) { hasPassed(time) } else { false }
     }
-    return changes
+    guard due.contains(where: { hasPassed(schedule.nextAttempt(at: $0)) }) else { return [] }
+    return [Change(key: schedule.attemptKey(due), intent: .run(.repairCluster, cluster: cluster.name))]
+  }
+
+  private mutating func replacements(in cluster: Cluster, _ entries: [SiteFindings.Entry]) -> [Change] {
+    entries.compactMap { entry in
+      guard policy.replaceAfterMinutes > 0, let intent = entry.finding.replacement,
+        hasLasted(entry, Double(policy.replaceAfterMinutes) * 60)
+      else { return nil }
+      return Change(key: "\(cluster.name) replace", intent: intent)
+    }
   }
 
   /// An automatic operation that does not move would keep every other change out. Those of people are left to them.
@@ -157,6 +152,11 @@ struct AutomaticChanges {
       !operation.hasOpenControls
     else { return [] }
     let stuck = entries.first { [.operationStopped, .operationBlocked].contains($0.finding.cause) }
+    let items = operation.status.steps.flatMap(\.items)
+    if operation.abortedAt == nil, items.contains(where: { $0.state == .stopped && $0.stage == WorkflowStep.heldStage })
+    {
+      return [Change(key: "\(operation.name) abort", intent: .abort(operation: operation.name))]
+    }
     guard operation.heldAt == .schedule || stuck.map({ hasLasted($0, Self.stuckSeconds) }) == true else { return [] }
     let name = operation.name
     let retry = Change(key: "\(name) retry", intent: .retry(operation: name, step: nil, item: nil))
@@ -177,13 +177,22 @@ struct AutomaticChanges {
   }
 }
 
-extension Site.Automation.Repairs {
-  func includes(_ finding: Finding) -> Bool {
-    guard self != .off, !finding.fixes.isEmpty, finding.cause != .hostStarting else { return false }
-    return self == .all || finding.cause == .routesMissing
-      || finding.defects.contains {
-        [.missing, .changed, .networkSetting, .nodeMark, .duplicateManifest].contains($0.kind)
-      }
+extension SiteSnapshot {
+  /// When the automation may try an action again.
+  func nextAttempt(at key: String) -> Timestamp {
+    guard let times = site.status.attempts?[key], let first = times.first, let last = times.last else { return .zero }
+    let pauses = AutomaticChanges.backoffSeconds
+    return times.count > pauses.count ? first.adding(seconds: 86_400) : last.adding(seconds: pauses[times.count - 1])
+  }
+}
+
+extension Finding {
+  /// Of a dead host. The diagnosis advises it only with a quorum, and not for a host that its cluster still reaches.
+  var replacement: Intent? {
+    guard cause == .hostDown, let intent = remedies.first?.intent, case .run(.replaceMachine, _, _, _) = intent else {
+      return nil
+    }
+    return intent
   }
 }
 

@@ -166,6 +166,6 @@ struct JobScheduler {
   }
 }
 
-extension Dictionary {
+extension Collection {
   var nilIfEmpty: Self? { isEmpty ? nil : self }
 }

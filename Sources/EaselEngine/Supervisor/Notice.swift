@@ -62,7 +62,7 @@ package struct Notice: Sendable {
     ]
     let annotations: [String: String?] = [
       "summary": spec?.summary ?? text(of: site), "description": spec?.evidence.joined(separator: "\n"),
-      "command": spec?.command, "advice": spec?.advice,
+      "command": spec?.command, "advice": spec?.advice, "automation": spec?.automation?.joined(separator: "\n"),
     ]
     func object(_ values: [String: String?]) -> JSON {
       .object(values.compactMapValues { $0?.isEmpty == false ? $0.map(JSON.string) : nil })

@@ -11,6 +11,8 @@ package struct SiteFindings {
   package private(set) var entries: [Entry] = []
   /// The clusters that are being changed, are starting or were not observed. Their findings are unknown.
   package private(set) var undecided: Set<String> = []
+  /// Of each cluster that no operation is changing.
+  private(set) var faults: [UID: [Fault]] = [:]
   let machines: [UID: [Machine]]
   let operations: [UID: Operation]
 
@@ -46,6 +48,7 @@ package struct SiteFindings {
       if found.contains(where: { $0.cause == .hostStarting || $0.cause == .notObserved && $0.hosts.isEmpty }) {
         undecided.insert(cluster.name)
       }
+      faults[cluster.uid] = found.flatMap(\.faults)
       // A failed backup is a notice.
       add(
         found.filter { $0.severity != .notice || $0.cause == .condition } + Self.expiring(cluster, at: site.now),

@@ -54,21 +54,41 @@ package final class Supervisor {
     guard isPassDue || !results.isEmpty || nextJobTime ?? .never <= executor.now,
       let before = loop.state.siteSnapshot(version: loop.version, epoch: loop.epoch, now: now)
     else { return false }
+    // A fault that it has not watched itself may have ended and begun again, or the clock has jumped.
+    let hasGap = last.map { before.site.spec.simulation == nil && now.seconds(since: $0.at) > 600 } ?? true
     if isPassDue { (last, startedAt) = ((now, loop.version), startedAt ?? now) }
     var site = before
     for result in results { jobs.take(result, into: &site, now: executor.now) }
     var intents: [Intent] = []
     if isPassDue, isSupervised {
       let findings = SiteFindings(site, freeBytes: executor.freeBytes)
-      site.objects[Alert.self] = Objects(try alerts.update(findings, in: site) { try executor.redact(&$0, in: before) })
-      intents = automaticChanges(findings, in: &site)
+      if hasGap { site.site.status.faultsSince = nil }
+      site.site.status.faultsSince = Self.faultTimes(findings, in: site).nilIfEmpty
       let relies = site.site.spec.actsByItself || site.membership != nil && site.site.spec.simulation == nil
       site.site.status.needsEngine = isTemporary && relies && !site.clusters.isEmpty ? true : nil
+      site.objects[Alert.self] = Objects(try alerts.update(findings, in: site) { try executor.redact(&$0, in: before) })
+      intents = automaticChanges(findings, in: &site)
     }
     let due = jobs.due(in: &site, now: executor.now, isTemporary: isTemporary)
     let hasWritten = try commit(site, replacing: before, intents)
     for job in due { executor.start(job, in: site) }
     return hasWritten || !due.isEmpty
+  }
+
+  /// During an operation, the faults that it does not repair keep their times.
+  private static func faultTimes(_ findings: SiteFindings, in site: SiteSnapshot) -> [String: [String: Timestamp]] {
+    var times: [String: [String: Timestamp]] = [:]
+    for cluster in site.clusters {
+      guard let faults = findings.faults[cluster.uid] else {
+        let repaired = findings.operations[cluster.uid]?.spec.repair?.faults ?? []
+        times[cluster.name] =
+          site.site.status.faultsSince?[cluster.name]?.filter { !repaired.contains($0.key) }.nilIfEmpty
+        continue
+      }
+      let schedule = RepairSchedule(cluster, machines: findings.machines[cluster.uid] ?? [], in: site)
+      times[cluster.name] = schedule.times(of: faults).nilIfEmpty
+    }
+    return times
   }
 
   private func automaticChanges(_ findings: SiteFindings, in site: inout SiteSnapshot) -> [Intent] {

@@ -15,39 +15,97 @@ extension Workflow {
     admit: { try $0.admitAcceptance() },
     steps: [
       WorkflowStep(
-        "accept-changes", "Record the present state", machines: { $0.machines(needing: .acceptChanges) },
+        "accept-changes", "Record the files", machines: { $0.machines(needing: .acceptChanges) },
         [
-          .task("accept-changes", "recording its state", skip: .item("its changes are still reported")) {
-            $0.request(.acceptChanges, on: $1)
+          .task("accept-changes", "recording its files", skip: .item("its changes are still reported")) {
+            $0.request(.acceptChanges, $0.restoreInput(for: $1.name, on: $1), on: $1)
           }
         ]),
+      .objects(.acceptChanges, "accept-objects", "Record the objects", "recording the objects", .acceptObjects),
+      recordMismatches,
       .confirmRestored.renamed("confirm-accepted") { _ in true },
+      withNewVersion(.publishDefinition),
+      withNewVersion(.packAgent),
+      withNewVersion(.importImages),
+      withNewVersion(.installAgent),
     ])
+
+  /// The cluster gets the highest version of its control planes. An upgrade to that version brings the other machines there.
+  private static let recordMismatches = WorkflowStep(
+    "record-versions", "Record the versions and etcd's revision",
+    items: { $0.repair?.mismatches == nil ? [] : Item.cluster($0) }, expected: { $0.repair?.mismatches != nil },
+    [
+      Stage(
+        name: "record-versions", title: "recording them", sticky: true, isDone: { state, _ in state.checkedThisTime },
+        act: { state, _ in
+          for defect in state.repair?.mismatches ?? [] { state.record(defect) }
+          state.checkedThisTime = true
+          return .done
+        })
+    ])
+
+  private static func withNewVersion(_ step: WorkflowStep) -> WorkflowStep {
+    step.renamed(step.name) { state in
+      state.cluster?.status.observed?.apiHealthy == true
+        && state.repair?.mismatches?.contains { $0.kubernetesVersion != nil } == true
+    }
+  }
+}
+
+extension DecisionState {
+  fileprivate func record(_ defect: Defect) {
+    if !defect.isInBaseline {
+      let others = cluster?.status.observed?.defects?.filter { $0 != defect }
+      updateCluster { $0.status.observed?.defects = others?.nilIfEmpty }
+    }
+    guard let version = defect.kubernetesVersion,
+      let machine = joinedMachines.first(where: { $0.spec.nodeName == defect.node })
+    else { return }
+    updateMachine(machine.uid) {
+      if defect.kubeletVersion != nil { $0.status.kubeletVersion = version }
+      if defect.componentVersion != nil || !$0.isControlPlane { $0.status.componentVersion = version }
+    }
+    updateCluster { cluster in
+      guard version > cluster.spec.kubernetesVersion else { return }
+      cluster.spec.kubernetesVersion = version
+      cluster.metadata.generation += 1
+    }
+  }
 }
 
 extension RepairRequest {
   fileprivate mutating func admitAcceptance() throws {
-    let observed = try observation()
-    let defects = observed.defects(.missing, .changed, .lost, .foreignManifest)
-    guard !defects.isEmpty else {
+    let all =
+      try observation().defects?.filter { $0.kind.isDrift || [.lost, .foreignManifest].contains($0.kind) } ?? []
+    try choice.check(against: all, in: cluster)
+    let refusals = all.filter(choice.includes).compactMap { defect in
+      defect.obstacleToAcceptance(in: cluster).map { "\(defect.sentence); that cannot be accepted, as \($0)" }
+    }
+    let defects = all.filter { choice.includes($0) && $0.obstacleToAcceptance(in: cluster) == nil }
+    guard !defects.isEmpty, choice.names.isEmpty || refusals.isEmpty else {
       throw EaselError(
-        .refused, .nothingToAccept, "no file or object of cluster \(name) was changed by hand",
+        .refused, .nothingToAccept, refusals.first ?? "no file or object of cluster \(name) was changed by hand",
         advice: "see: \(easel: "diagnose \(name)")")
     }
-    let speaker = controlPlanes.first { observed.probe(of: $0.spec.nodeName)?.isServing == true }
-    repair[.acceptChanges] = machines.filter { machine in
-      defects.contains { $0.node == machine.spec.nodeName || $0.node == nil && machine.uid == speaker?.uid }
-    }.map(\.name)
+    repair[.acceptChanges] = Set(defects.filter(\.isInBaseline).map(place)).sorted(by: NaturalOrder.precedes)
+    try requireAgents(toLeave: all.filter { !defects.contains($0) }, of: repair[.acceptChanges])
     note(defects)
-    repair.consequences += defects.map { "\($0.sentence); a repair will no longer undo that" }
+    repair.untouched = refusals.nilIfEmpty
+    repair.mismatches = defects.filter { !$0.isInBaseline || $0.kubernetesVersion != nil }.nilIfEmpty
+    repair.consequences += defects.map { "\($0.sentence); \(Self.consequence(ofAccepting: $0))" }
+    if let version = defects.compactMap(\.kubernetesVersion).max() {
+      repair.consequences.append(
+        "the cluster continues from \(version); for machines that are behind: easel upgrade cluster \(name) --version \(version)"
+      )
+    }
   }
 
-  /// Records what the operation must end.
-  mutating func note(_ defects: [ClusterObservation.Defect]) {
-    var items = repair.items ?? [:]
-    for defect in defects {
-      items[machines.first { $0.spec.nodeName == defect.node }?.name ?? name, default: []].append(defect.subject)
+  private static func consequence(ofAccepting defect: Defect) -> String {
+    switch defect.mismatch?.kind {
+    case .lowerRevision: "the cluster continues with that data"
+    case .removedEncryptionKey: "data and backups that still use the old key cannot be read without it"
+    case .otherData where defect.isManifest: "Easel upgrades and restores only an etcd whose data is at /var/lib/etcd"
+    default: "a repair will no longer undo that"
     }
-    repair.items = items.isEmpty ? nil : items
   }
 }

@@ -19,6 +19,7 @@ extension Workflow {
     },
     admit: { $0.admitRenewal() },
     steps: [
+      .safeguard,
       .renewCertificates,
       .renewKubeletCertificates,
       .waitReady,

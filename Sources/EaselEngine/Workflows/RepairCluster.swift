@@ -15,6 +15,7 @@ extension Workflow {
         key: "F", label: "Repair files, objects, services, disks and DNS", title: "Repair {1}", confirm: "Repair")),
     admit: { try $0.admitFixes() },
     steps: [
+      .safeguard,
       fix(.freeDisk, "free-disk", "Free disk space", "freeing disk space", .freeDisk),
       .restoreHosts,
       WorkflowStep(
@@ -28,6 +29,7 @@ extension Workflow {
       .rejoinEtcd,
       fix(.routes, "apply-routes", "Apply the routes", "applying the routes", .connect),
       .restoreObjects,
+      .publishAgain,
       .markNodes,
       chooseNameServers,
       repairDNS,
@@ -64,7 +66,7 @@ extension Workflow {
   private static let chooseNameServers = WorkflowStep(
     "choose-name-servers", "Give the kubelets their name servers", isParallel: true,
     machines: { state in
-      guard state.repair?[.restartDNS].isEmpty == false else { return [] }
+      guard state.repair?[.restartDNS].isEmpty == false, !state.isAutomatic else { return [] }
       return state.joinedMachines.filter { state.takesPart($0, in: "configure-kubelet") }
     },
     [
@@ -91,40 +93,5 @@ extension DecisionState {
   func machines(needing fix: Operation.Repair.Fix) -> [Machine] {
     let names = repair?[fix] ?? []
     return names.isEmpty ? [] : orderedMachines.filter { names.contains($0.name) }
-  }
-}
-
-extension RepairRequest {
-  fileprivate mutating func admitFixes() throws {
-    let observed = try observation()
-    let findings = Diagnosis.findings(of: cluster, machines: machines, in: rules.site).filter {
-      rules.actor != .automation || rules.site.site.spec.automation.repair.includes($0)
-    }
-    for (fix, names) in findings.flatMap(\.fixes) where fix != .rejoinEtcd || observed.hasQuorum == true {
-      repair[fix] += names.filter { !repair[fix].contains($0) }
-    }
-    let restarted = repair[.restartServices] + repair[.restoreHost]
-    if !repair[.restoreHost].isEmpty {
-      repair[.restartServices] = repair[.restartServices].filter { !repair[.restoreHost].contains($0) }
-    }
-    // A kubelet registers a deleted node again, but without its role, labels and taints.
-    for machine in machines where restarted.contains(machine.name) && !repair[.markNode].contains(machine.name) {
-      if !observed.nodes.contains(where: { $0.name == machine.spec.nodeName }) {
-        repair[.markNode].append(machine.name)
-      }
-    }
-    repair.fixes = repair.fixes.filter { !$0.value.isEmpty }
-    let defects = findings.flatMap(\.defects)
-    note(defects)
-    repair.consequences += defects.filter { [.changed, .duplicateManifest].contains($0.kind) }.map {
-      "\($0.sentence); that is undone, and a copy is saved in \(HandEdits.directory)"
-    }
-    markRepaired(restarted + repair[.rejoinEtcd])
-    guard repair.fixes.isEmpty else { return }
-    throw EaselError(
-      .refused, .nothingToRepair,
-      findings.first.map { "this command does not repair the problem of \(name): \($0.summary)" }
-        ?? "cluster \(name) has no known problem",
-      advice: "see: \(easel: "diagnose \(name)")")
   }
 }

@@ -13,6 +13,7 @@ extension Workflow {
       confirmation: .typedName, action: WorkflowAction(label: "Replace", title: "Replace {1}", confirm: "Replace")),
     changes: .members, phase: { _ in .scaling }, admit: { try $0.admitReplacement() },
     steps: [
+      .safeguard,
       removal("remove-failed", "Remove the old machine first", isFirst: true),
       .chooseHosts,
       .preflight,

@@ -17,6 +17,8 @@ package struct Alert: Resource {
     package var evidence: [String] = []
     package var command = ""
     package var advice = ""
+    /// When the site acts on it, and how to prevent that; nil where that does not apply.
+    package var automation: [String]?
 
     package init() {}
   }

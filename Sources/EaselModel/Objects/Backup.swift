@@ -13,6 +13,8 @@ package struct Backup: Resource {
     /// Nil in the backups of earlier releases.
     package var clusterUID: UID?
     package var kubernetesVersion: KubernetesVersion?
+    /// True if it was taken before an automatic operation.
+    package var isPrecaution: Bool?
 
     package init(cluster: String, takenAt: Timestamp) { (self.cluster, self.takenAt) = (cluster, takenAt) }
   }
@@ -31,6 +33,8 @@ package struct Backup: Resource {
 extension Backup {
   /// How many backups of each cluster are kept.
   private static let ofEachCluster = 10
+  /// How many more are kept of those before automatic operations, which must not displace the history.
+  private static let precautions = 3
 
   /// The backups that can be deleted. The newest of each cluster is always kept, and one that was taken without a quorum displaces
   /// only others of its kind.
@@ -41,8 +45,11 @@ extension Backup {
     return Dictionary(grouping: backups, by: \.spec.cluster).values.flatMap { backups in
       let sorted = backups.sorted { $0.spec.takenAt > $1.spec.takenAt }
       return sorted.enumerated().filter { index, backup in
-        let newer = sorted[..<index].count { backup.lacksQuorum || !$0.lacksQuorum }
-        return newer >= ofEachCluster || newer > 0 && backup.spec.takenAt < start
+        let newer = sorted[..<index].filter { backup.lacksQuorum || !$0.lacksQuorum }
+        let isDisplaced =
+          backup.spec.isPrecaution == true
+          ? newer.count >= precautions : newer.count { $0.spec.isPrecaution != true } >= ofEachCluster
+        return isDisplaced || !newer.isEmpty && backup.spec.takenAt < start
       }.map(\.element)
     }
   }

@@ -30,6 +30,16 @@ extension Operation {
     package var fixes: [String: [String]] = [:]
     /// The subjects of the defects that it must end, by the name of their machine or of the cluster; nil for none.
     package var items: [String: [String]]?
+    /// The digests of those defects by `Defect.item`, where they have one. An item that has changed again is left alone.
+    package var digests: [String: String]?
+    /// The faults that it repairs, by their keys in the site's `faultsSince`.
+    package var faults: [String]?
+    /// The machines whose files are restored without a restart of all their services.
+    package var keptRunning: [String]?
+    /// The differences that it leaves as they are, as sentences for the plan.
+    package var untouched: [String]?
+    /// The differences that it accepts or undoes although data depends on them.
+    package var mismatches: [ClusterObservation.Defect]?
     /// What cannot be undone, as sentences for the plan.
     package var consequences: [String] = []
     /// The names of machines with a failure that this repair does not address. It does not wait for them.

@@ -83,6 +83,8 @@ package struct Site: Resource {
     package var deliveryErrors: [String: String]?
     /// When the automation has tried something within the last day, by cluster and action.
     package var attempts: [String: [Timestamp]]?
+    /// Since when the running engine has observed each fault that it may repair, by cluster and fault.
+    package var faultsSince: [String: [String: Timestamp]]?
     /// A time at which an engine ran, at most a day before its end. It tells a wrong clock.
     package var activeAt: Timestamp?
     /// True if it is set to act automatically, but its last engine was one that ends when it is idle.

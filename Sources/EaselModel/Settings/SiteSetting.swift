@@ -14,8 +14,21 @@ package struct SiteSetting: Sendable {
     toggle("renew-certificates", "Renew certificates before they expire", \.automation.renewCertificates),
     choice(
       "repair",
-      "What is repaired automatically: nothing, the files and objects that Easel made, or all that loses no data",
+      "What is repaired automatically: nothing, what is missing or stopped, or also what hangs or is full",
       \.automation.repair, Site.Automation.Repairs.allCases.map { ($0.rawValue, $0) }),
+    SiteSetting(
+      name: "repair-after", placeholder: "MINUTES",
+      help: "Wait this many minutes before an automatic repair, if the cluster still works",
+      get: { ["\($0.automation.repairAfterMinutes ?? Site.Automation.defaultRepairMinutes)"] },
+      set: { spec, given in
+        let minutes = given.last.flatMap { Int($0) } ?? -1
+        spec.automation.repairAfterMinutes = minutes == Site.Automation.defaultRepairMinutes ? nil : minutes
+      }),
+    SiteSetting(
+      name: "enforce", placeholder: "ITEM",
+      help: "Also undo changes of this file or object, such as /etc/containerd/config.toml; none turns it off",
+      repeats: true, get: { $0.automation.enforce ?? ["none"] },
+      set: { $0.automation.enforce = $1 == ["none"] ? nil : $1 }),
     toggle(
       "follow-addresses", "Search the subnet for hosts that have a new address, and move their cluster",
       \.automation.followAddresses),

@@ -29,6 +29,9 @@ extension ClusterObservation {
       /// The same with `failurePolicy: Ignore`, or an APIService that is not available.
       case deadExtension = "DeadExtension"
 
+      /// Whether it is a difference from a baseline or from the definition, which a repair undoes.
+      package var isDrift: Bool { [.missing, .changed, .duplicateManifest, .networkSetting, .nodeMark].contains(self) }
+
       /// Whether the cluster, or a node, cannot start new pods.
       package var stopsPods: Bool {
         [.readOnly, .addressesExhausted, .leaseStalled, .writeRefused, .sandboxFails].contains(self)
@@ -41,6 +44,13 @@ extension ClusterObservation {
     /// A path, or a kind and a name: `DaemonSet kube-system/kube-proxy`.
     package var subject: String
     package var detail: String?
+    /// Identifies the present state of a file or an object. Nil if it is missing, and from agents before 0.3.0.
+    package var digest: String?
+    /// What someone has written: removed lines begin with `-`, added ones with `+`. A missing item has it if it was edited before.
+    package var difference: [String]?
+    package var mismatch: Mismatch?
+    /// True for a changed file that is empty or malformed.
+    package var isDamaged: Bool?
 
     package init(_ kind: Kind, _ subject: String, on node: String? = nil, detail: String? = nil) {
       (self.kind, self.subject, self.node, self.detail) = (kind, subject, node, detail)
@@ -65,7 +75,19 @@ extension ClusterObservation {
         case .sandboxFails: "pod \(subject) gets no sandbox"
         case .deadWebhook, .deadExtension: "\(subject) has no server"
         }
-      return words + (detail.map { ": \($0)" } ?? "")
+      return words + ((mismatch?.message ?? detail).map { ": \($0)" } ?? "")
+    }
+
+    /// Short enough for a row of the overview: of a path, only the file's name.
+    package var shortSubject: String {
+      if subject.hasPrefix("packet filter rule") { return "a packet filter rule" }
+      return subject.hasPrefix("/") ? String(subject.split(separator: "/").last ?? "") : subject
+    }
+
+    /// What `--item` takes: `n1:/etc/containerd/config.toml`, or `ConfigMap/kube-system/coredns`.
+    package var item: String {
+      if let node { return "\(node):\(subject)" }
+      return subject.first?.isUppercase == true ? subject.replacing(" ", with: "/") : subject
     }
 
     /// The same with the node.

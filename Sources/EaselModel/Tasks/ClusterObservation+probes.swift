@@ -31,6 +31,12 @@ extension ClusterObservation {
     package var logs: [String: String]?
     /// Nil unless etcd or the API was in trouble, and the inspection has found something.
     package var inspection: EtcdInspection?
+    /// A process of someone who is logged in; nil if nobody is.
+    package var login: String?
+    /// Where etcd's manifest keeps its data on the host; nil for /var/lib/etcd.
+    package var dataDirectory: String?
+    /// The encryption configuration that the API server's manifest names; nil for none.
+    package var encryptionFile: String?
 
     package init(node: String, error: String? = nil) { (self.node, self.error) = (node, error) }
 

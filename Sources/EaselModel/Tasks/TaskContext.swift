@@ -30,10 +30,14 @@ package struct TaskContext: Codable, Sendable, Hashable {
   package var endpointAddress: String
   /// Nil for the defaults.
   package var settings: NodeSettings?
+  /// True if the plan must not write a file from the definition over someone's edit.
+  package var keepsEdits: Bool?
+  /// True if nobody has asked for the operation.
+  package var isAutomatic: Bool?
 
   enum CodingKeys: String, CodingKey {
     case clusterName, clusterUID, distribution, version, endpoint, clusterPodCIDR, networkLayer, serviceCIDR, member,
-      others, endpointAddress, settings
+      others, endpointAddress, settings, keepsEdits, isAutomatic
   }
 
   package init(

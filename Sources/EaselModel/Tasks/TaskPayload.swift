@@ -39,6 +39,8 @@ extension TaskPayload: Codable {
       try container.encode(context.others, forKey: Key(.others))
       try container.encode(context.endpointAddress, forKey: Key(.endpointAddress))
       try container.encodeIfPresent(context.settings, forKey: Key(.settings))
+      try container.encodeIfPresent(context.keepsEdits, forKey: Key(.keepsEdits))
+      try container.encodeIfPresent(context.isAutomatic, forKey: Key(.isAutomatic))
     }
     for (name, value) in try input.fields().sorted(by: { $0.key < $1.key }) {
       try container.encode(value, forKey: Key(stringValue: name))

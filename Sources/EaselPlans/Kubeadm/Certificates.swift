@@ -18,7 +18,7 @@ extension KubeadmPlan {
       writeMintConfiguration,
       PlanStep(
         "renew", "Renew the certificates and kubeconfig files",
-        .run(Command([kubeadm, "certs", "renew", "all", "--config", Paths.mintConfig])),
+        .run(Command([kubeadm, "certs", "renew", "all", "--config", Paths.mintConfig]).writing(renewedFiles)),
         check: .idempotent(because: renewed),
         timeLimitSeconds: 120),
       PlanStep(
@@ -28,7 +28,8 @@ extension KubeadmPlan {
             [kubeadm] + rules.kubeconfigCommand + [
               "user", "--config", Paths.mintConfig, "--org", "system:nodes", "--client-name",
               "system:node:\(member.nodeName)",
-            ])), check: .idempotent(because: renewed), timeLimitSeconds: 120),
+            ]
+          ).writing([Self.kubeletPKI])), check: .idempotent(because: renewed), timeLimitSeconds: 120),
     ]
   }
 
@@ -38,7 +39,8 @@ extension KubeadmPlan {
     bootstrap.inputSecret = SecretName.joinToken
     return [startContainerd, removeServingCertificate] + hosts() + [
       PlanStep(
-        "bootstrap-kubelet", "Let the kubelet request a new client certificate", .run(bootstrap),
+        "bootstrap-kubelet", "Let the kubelet request a new client certificate",
+        .run(bootstrap.writing([Paths.kubeletConfig, Self.kubeletPKI, MemberDeclaration.bootLink("kubelet.service")])),
         check: .idempotent(because: "each run gets a new certificate, or keeps the old one"), timeLimitSeconds: 300)
     ]
   }

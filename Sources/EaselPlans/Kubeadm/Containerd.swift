@@ -43,7 +43,10 @@ extension KubeadmPlan {
         PlanStep("reload-containerd-unit", "Tell systemd about it", .reloadUnits, check: own),
         PlanStep(
           "link-ctr", "Let containerd's client be found",
-          .run(Command(["ln", "-s", "\(Paths.runtime)/ctr", layout.writable.program("ctr")])),
+          .run(
+            Command(["ln", "-s", "\(Paths.runtime)/ctr", layout.writable.program("ctr")]).writing([
+              layout.writable.program("ctr")
+            ])),
           check: Script("command -v ctr >/dev/null").check(), undo: .remove([layout.writable.program("ctr")])),
       ]
     }
@@ -61,7 +64,10 @@ extension KubeadmPlan {
     steps.append(
       PlanStep(
         "name-containerd-config", "Let containerd's unit use \(Paths.containerdConfig)",
-        .run(Self.overrideConfigPath.command([Paths.containerdConfigDropIn, Paths.containerdConfig])),
+        .run(
+          Self.overrideConfigPath.command([Paths.containerdConfigDropIn, Paths.containerdConfig]).writing([
+            Paths.containerdConfigDropIn
+          ])),
         check: Self.readsConfig.check([Paths.containerdConfig]), undo: .remove([Paths.containerdConfigDropIn])))
     return steps + writeContainerdSettings() + [
       recordChecksums(containerdFiles),
@@ -79,7 +85,7 @@ extension KubeadmPlan {
         .wait(.reading(["ctr", "-n", "k8s.io", "version"]), everySeconds: 1), timeLimitSeconds: 60),
       PlanStep(
         "stamp-containerd", "Record the configuration that containerd runs with",
-        .run(Script(stamp + #"write_stamp "$1""#).command([Paths.containerdStamp])),
+        .run(Script(stamp + #"write_stamp "$1""#).command([Paths.containerdStamp]).writing([Paths.containerdStamp])),
         check: Script(stamp + #"stamp | cmp -s "$1" -"#).check([Paths.containerdStamp])),
     ] + checkContainerdSettings()
   }

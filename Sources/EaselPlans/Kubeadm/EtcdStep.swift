@@ -40,7 +40,8 @@ extension KubeadmPlan {
     return quorumCheck(unless: isNewEnough) + [
       evictionThresholdCheck(unless: isNewEnough),
       PlanStep(
-        "replace-image", "Let etcd run \(image)", .run(Self.replaceEtcdImage.command([Self.etcdManifest, image])),
+        "replace-image", "Let etcd run \(image)",
+        .run(Self.replaceEtcdImage.command([Self.etcdManifest, image]).editing(Paths.etcdManifestFiles)),
         check: isNewEnough),
       PlanStep(
         "wait-for-image", "Wait until it does",

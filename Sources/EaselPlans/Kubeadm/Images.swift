@@ -71,7 +71,8 @@ extension KubeadmPlan {
   func releaseImages() -> PlanStep {
     let kept = images.flatMap(\.images)
     return PlanStep(
-      "release-images", "Let go of the images of other versions", .run(Self.unpinOthers.command(kept)),
+      "release-images", "Let go of the images of other versions",
+      .run(Self.unpinOthers.command(kept).writing([WriteScope.images])),
       check: .idempotent(because: "an image that is not pinned is left as it is"), timeLimitSeconds: 60)
   }
 

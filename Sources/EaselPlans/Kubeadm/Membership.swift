@@ -30,7 +30,8 @@ extension KubeadmPlan {
     steps += createEncryptionKey()
     steps += [
       PlanStep(
-        "init", "Initialize the first control plane", .run(Command(arguments)), check: initialized.check,
+        "init", "Initialize the first control plane",
+        .run(Command(Self.attributed(arguments)).writing(Self.joinedFiles)), check: initialized.check,
         undo: .run(Command(resetCommand)), timeLimitSeconds: 900),
       recordChecksums(kubeadmFiles), markComplete,
     ]
@@ -68,7 +69,9 @@ extension KubeadmPlan {
         check: joined.check, undo: .remove([Paths.joinConfig]), timeLimitSeconds: 300),
       PlanStep(
         "join", "Join \(context.clusterName) as a \(member.role.words) node",
-        .run(Command([layout.program("kubeadm"), "join", "--config", Paths.joinConfig])), check: joined.check,
+        .run(
+          Command(Self.attributed([layout.program("kubeadm"), "join", "--config", Paths.joinConfig])).writing(
+            Self.joinedFiles)), check: joined.check,
         undo: .run(Command(resetCommand)), timeLimitSeconds: 900),
       PlanStep("remove-config", "Remove the configuration with the token", .remove([Paths.joinConfig])),
       recordChecksums(kubeadmFiles), markComplete,
@@ -82,6 +85,8 @@ extension KubeadmPlan {
   }
 
   // MARK: - Both
+
+  private static let joinedFiles = ["/etc/kubernetes", "/var/lib/kubelet"]
 
   var resetCommand: [String] { [layout.program("kubeadm"), "reset", "-f", "--cri-socket", rules.criSocket] }
 

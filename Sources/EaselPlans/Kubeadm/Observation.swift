@@ -62,6 +62,10 @@ enum KubeadmObservation {
     let inspection = outputs["inspect"].map(InspectionOutput.init)
     let outputs = outputs.merging(inspection?.outputs ?? [:]) { $1 }
     report.defects = inspection?.defects(of: member.nodeName) ?? []
+    report.isInspected = inspection?.isComplete == true
+    report.probe.login = inspection?.value("login")
+    report.probe.dataDirectory = inspection?.value("data-directory")
+    report.probe.encryptionFile = inspection?.value("encryption-file")
     if let error = inspection?.kubeletError {
       report.probe.kubelet = "restarting again and again"
       if !error.isEmpty {

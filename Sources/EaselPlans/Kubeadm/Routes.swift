@@ -31,7 +31,10 @@ extension KubeadmPlan {
         check: .idempotent(because: "applying a route again changes nothing, and only Easel's own routes are removed")),
       PlanStep(
         "enable-routes", "Enable the routes unit",
-        .run(Command(["systemctl", "enable", "easel-routes.service"])),
+        .run(
+          Command(["systemctl", "enable", "easel-routes.service"]).writing([
+            MemberDeclaration.bootLink("easel-routes.service")
+          ])),
         check: .command(["systemctl", "is-enabled", "--quiet", "easel-routes.service"])),
       // The unit waits for network-online.target, which can take minutes on a host without a default route.
       PlanStep(

@@ -21,9 +21,11 @@ extension KubeadmPlan {
       PlanStep(
         "upload-certificates", "Upload the certificates to the cluster, encrypted with a new key",
         .capture(
-          Command([
-            layout.program("kubeadm"), "init", "phase", "upload-certs", "--upload-certs", "--config", Paths.mintConfig,
-          ]), output: "upload-certs", secret: true),
+          Command(
+            Self.attributed([
+              layout.program("kubeadm"), "init", "phase", "upload-certs", "--upload-certs", "--config",
+              Paths.mintConfig,
+            ])), output: "upload-certs", secret: true),
         check: .idempotent(because: "each run encrypts them with a new key, and the copy expires after two hours"),
         timeLimitSeconds: 120),
       PlanStep("remove-config", "Remove the configuration", .remove([Paths.mintConfig])),

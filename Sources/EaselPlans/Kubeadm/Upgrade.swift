@@ -85,8 +85,10 @@ extension KubeadmPlan {
   /// When kubeadm fails on a control plane, the newest warnings among Kubernetes' own events are its last words: that an image is
   /// missing, or that a pod finds no place, stands nowhere else.
   private func tellingWhy(_ command: [String]) -> Command {
-    isControlPlane
-      ? Self.supervisedUpgrade.command([kubectl([]).joined(separator: " ")] + command) : Command(command)
+    let files = kubeadmFiles + Self.kubeletFiles.dropFirst() + renewedFiles + [Paths.kubeletConfig]
+    guard isControlPlane else { return Command(command).writing(files) }
+    return Self.supervisedUpgrade.command([kubectl([]).joined(separator: " ")] + Self.attributed(command)).writing(
+      files)
   }
 
   /// Not every version takes --yes together with a configuration; all take the answer. kubeadm's check `CreateJob` precedes every change,

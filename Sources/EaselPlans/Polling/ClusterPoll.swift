@@ -30,6 +30,8 @@ package struct MemberReport: Sendable {
   package var status: EtcdStatus?
   package var certificates: [ClusterObservation.Certificate] = []
   package var defects: [ClusterObservation.Defect] = []
+  /// Whether its agent has said that its inspection was complete.
+  package var isInspected = false
 
   package init(_ member: TaskContext.Member, error: String? = nil) {
     (role, probe) = (member.role, ClusterObservation.Probe(node: member.nodeName, error: error))

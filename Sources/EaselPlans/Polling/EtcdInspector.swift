@@ -32,6 +32,12 @@ package enum EtcdInspector {
     return try HostPlan(title: "inspect etcd on \(context.member.nodeName)", readOnly: true, steps: [step])
   }
 
+  /// The command that removes a member, for a shell on a control plane.
+  package static func removalCommand(of id: String, on inventory: Inventory?) -> String {
+    let etcdctl = InstallLayout(inventory).etcdctl(["member", "remove", id])
+    return (["sudo"] + etcdctl.filter { !$0.contains("-timeout=") }).map(\.shellWord).joined(separator: " ")
+  }
+
   /// Lines that cannot be read are left out.
   package static func read(_ outputs: [String: String]) -> ClusterObservation.EtcdInspection {
     var found = ClusterObservation.EtcdInspection()
@@ -58,6 +64,11 @@ package enum EtcdInspector {
     -> ClusterObservation
   {
     var observed = observed
+    var inspections = inspections
+    // For an etcd that does not respond, the script has searched the usual directory.
+    for probe in observed.probes ?? [] where probe.dataDirectory != nil && probe.etcd != .serving {
+      inspections[probe.node]?.dataLoss = nil
+    }
     observed.probes = observed.probes?.map { probe in
       var probe = probe
       probe.inspection = inspections[probe.node].flatMap { $0 == .init() ? nil : $0 }

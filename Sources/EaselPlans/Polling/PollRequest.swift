@@ -9,6 +9,8 @@ package struct PollRequest: Sendable, Hashable {
     package var failure: String?
     /// Whether its agent has `easel-agent member`, which finds defects and takes the place of kubectl.
     package var canInspect = false
+    /// Whether that reports mismatches, and the end of its inspection.
+    package var comparesItems = false
     /// What its node should have.
     package var marks: NodeMarks?
 

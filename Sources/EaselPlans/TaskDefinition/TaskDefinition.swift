@@ -28,10 +28,10 @@ package struct TaskDefinition<Input: TaskInput, Output: TaskData>: Sendable {
       erasedPlan = { builder, stored in
         let input = try Self.input(stored, of: verb)
         try input.validate()
-        return try HostPlan(
-          title: plan.title(builder.context, input), readOnly: isReadOnly,
-          steps: try plan.steps(builder, input)
-            + ([.joins, .servicesRestart].contains(impact) ? builder.restrictPermissions() : []))
+        var steps = try plan.steps(builder, input)
+        if [.joins, .servicesRestart].contains(impact) { steps += builder.restrictPermissions() }
+        if builder.context.keepsEdits == true, impact != .dataLost { steps = steps.map(\.keepingEdits) }
+        return try HostPlan(title: plan.title(builder.context, input), readOnly: isReadOnly, steps: steps)
       }
     }
     type = TaskType(

@@ -13,6 +13,8 @@ package struct BackupInput: TaskInput {
   /// The nodes that etcd should have as its members.
   package var members: [String]?
   package var requiresQuorum: Bool?
+  /// True before an automatic operation.
+  package var isPrecaution: Bool?
 
   package init(members: [String], requiresQuorum: Bool) {
     (self.members, self.requiresQuorum) = (members, requiresQuorum)
@@ -71,6 +73,7 @@ extension TaskDefinition<BackupInput, BackupResult> {
     else { return }
     var spec = Backup.Spec(cluster: cluster, takenAt: task.endedAt)
     (spec.clusterUID, spec.kubernetesVersion) = (owner.uid, version)
+    spec.isPrecaution = task.input?.isPrecaution
     var backup = Backup(
       metadata: Metadata(name: name, uid: UID("backup-\(name)"), createdAt: task.endedAt), spec: spec,
       status: .init(sizeBytes: size))

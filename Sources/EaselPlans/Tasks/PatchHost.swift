@@ -17,7 +17,9 @@ package struct PatchInput: TaskInput {
     [
       PlanStep(
         "update", "Run the patch command",
-        .run(Command(["sh", "-ec", "--", command], environment: ["DEBIAN_FRONTEND": "noninteractive"])),
+        .run(
+          Command(["sh", "-ec", "--", command], environment: ["DEBIAN_FRONTEND": "noninteractive"]).declaring(
+            .protects, Self.protected)),
         check: .idempotent(because: "an update that is installed is not installed again"), timeLimitSeconds: 7200),
       PlanStep(
         "check-reboot", "Find out whether the host needs a reboot",
@@ -25,6 +27,9 @@ package struct PatchInput: TaskInput {
         check: .idempotent(because: "it only marks the host until its next boot"), timeLimitSeconds: 300),
     ]
   }
+
+  /// A package can bring its own configuration for containerd or the kubelet.
+  private static let protected = ["/etc", "/var/lib/kubelet", MemberDeclaration.hostsBlock]
 
   /// Not every system writes a marker, so the modules of a kernel that was installed since the boot count too.
   private static let needsReboot = Script(

@@ -7,6 +7,6 @@ extension TaskVerb {
 
 extension TaskDefinition<NoInput, NoResult> {
   package static let repairDNS = TaskDefinition(
-    .repairDNS, words: "repair CoreDNS in", impact: .none, timeLimitSeconds: 540, simulation: Simulation((8, 4)),
+    .repairDNS, words: "repair CoreDNS in", impact: .none, timeLimitSeconds: 780, simulation: Simulation((8, 4)),
     plan: Plan(title: { "repair CoreDNS in \($0.clusterName)" }, steps: { $0.repairDNS() }))
 }

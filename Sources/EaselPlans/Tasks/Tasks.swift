@@ -58,6 +58,7 @@ extension TaskType {
     TaskDefinition.restoreHost.type,
     TaskDefinition.restoreObjects.type,
     TaskDefinition.acceptChanges.type,
+    TaskDefinition.acceptObjects.type,
     TaskDefinition.checkCluster.type,
     TaskDefinition.changeAddress.type,
     TaskDefinition.renewKubeletCertificate.type,

@@ -19,6 +19,11 @@ extension Host {
     status.agentCapabilities?.contains(AgentCapability.member.rawValue) ?? (site.spec.simulation != nil)
   }
 
+  /// Whether its agent tells what a repair would destroy, and restores single items.
+  package func comparesItems(in site: Site) -> Bool {
+    status.agentCapabilities?.contains(AgentCapability.items.rawValue) ?? (site.spec.simulation != nil)
+  }
+
   /// Whether its agent lacks a capability that this build's has. A simulated host has all, unless it reports otherwise.
   package var lacksAgentCapabilities: Bool {
     if appliance != nil { return false }

@@ -26,7 +26,7 @@ final class HostExecutor {
   private var hosts: [UID: Host] = [:]
   private var sessions: [UID: HostSession] = [:]
   private var health: [UID: HostHealthPoll] = [:]
-  private var looks: [UID: Task<Void, Never>] = [:]
+  private var looks: [UID: Task<Int64?, Never>] = [:]
 
   init(
     store: any SiteStore, inbox: Inbox, ways: HostAccess, content: ContentSource, backups: BackupFolder,
@@ -123,13 +123,16 @@ final class HostExecutor {
         let poll = poll(request)
         let finished = Flag()
         lookEnds[uid] = finished
-        looks[uid] = Task { [inbox] in
+        looks[uid] = Task { [inbox, previous = looks[uid]] in
           let start = Timestamp.wallClock()
-          let observed = await poll.run()
+          var observed = await poll.run()
+          // The store has the revision only of the last poll that brought news.
+          observed.lastRevision = await previous?.value
           // Its facts are as old as its start. A slow poll must still count as recent, or nothing that waits for one would continue.
           let time = max(start, Timestamp.wallClock().adding(seconds: -10))
           finished.raise()
           inbox.put(.cluster(observed), about: uid, source: "cluster", observedAt: time)
+          return observed.revision ?? observed.lastRevision
         }
       }
     }

@@ -51,6 +51,10 @@ struct MemberPoll: Sendable {
   private func report(of target: PollRequest.Target, _ distribution: any Distribution) async throws -> MemberReport {
     let outputs = try await ask(target.canInspect ? .inspectedMember : .member, target, distribution)
     let report = distribution.report(outputs: outputs, of: target.member, now: .wallClock())
+    guard report.isInspected || !target.comparesItems else {
+      return MemberReport(
+        target.member, error: "the inspection of \(target.member.nodeName) did not finish; the host may be overloaded")
+    }
     guard target.canInspect, report.role == .controlPlane, report.status == nil, report.probe.etcd != .notRunning,
       let status = try? await ask(.etcdStatus, target, distribution)
     else { return report }

@@ -15,7 +15,7 @@ extension Intent {
       let isUsed = site.clusters.first(named: cluster)?.spec.profiles.contains { $0.name == profile.name } ?? true
       return isUsed ? .operator : .administrator
     case .scheduled: return unscheduled.role(in: site, stored: stored)
-    case .run(let verb, _, _, _): return verb.role
+    case .run(let verb, _, _, let arguments): return ItemChoice(arguments).isForced ? .administrator : verb.role
     case .removeMachine, .setMaintenance, .retry, .approve: return .operator
     case .skip(let operation, _, _), .abort(let operation):
       return site.operations.first(named: operation)?.spec.verb.role ?? .operator

@@ -40,6 +40,21 @@ struct RepairScenarios {
     #expect(player.shows("Succeeded"), "\(player.screen)")
   }
 
+  @Test func `differences are shown, and restored one by one`() async throws {
+    let player = try await play()
+    for kind in [HandEdit.Kind.runtimeSetting, .encryptionKey, .dataDirectory] {
+      site.strike("sim-1") { $0.editByHand(kind, on: $1) }
+    }
+    site.wait(seconds: 40)
+    await player.look()
+    await player.press(.character("2"), .enter, .character("F"))
+    #expect(player.shows("+ runtimeSetting (simulated)"), "\(player.screen)")
+    await player.press(.down, .space)
+    #expect(player.shows("no repair removes a key") && !player.shows("[x]"), "\(player.screen)")
+    await player.press(.down, .space, .enter)
+    #expect(player.shows("etcd.yaml --force") && player.shows("loses all that was written"), "\(player.screen)")
+  }
+
   @Test func `a dead host is one whole row, and its remedies have the plan that replaces it`() async throws {
     let player = try await play(killing: "sim-1")
     #expect(

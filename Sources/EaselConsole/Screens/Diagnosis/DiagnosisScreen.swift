@@ -125,7 +125,10 @@ struct DiagnosisScreen: ConsoleScreen {
   }
 
   private func evidence(of finding: Diagnosis.Entry) -> [[Span]] {
-    [[Span(tr("Evidence"), .heading)]] + finding.evidence.map { [Span("  "), Span(Words.prose($0))] }
+    var lines = [[Span(tr("Evidence"), .heading)]]
+    lines += finding.evidence.map { [Span("  "), Span(difference: $0) ?? Span(Words.prose($0))] }
+    guard let sentences = finding.automation else { return lines }
+    return lines + [[], [Span(tr("Automation"), .heading)]] + sentences.map { [Span("  "), Span($0)] }
   }
 
   mutating func draw(on canvas: Canvas, _ surroundings: Surroundings) {

@@ -34,6 +34,9 @@ enum WorkflowActions {
     else {
       return [.say(tr("not in \(Words.word(cluster.spec.mode)) mode"), isProblem: true)]
     }
+    if command.choosesItems, let screen = DifferencesScreen(verb, on: cluster, title: title, confirm: confirm) {
+      return [.open(screen)]
+    }
 
     // In controller mode, no machine can be chosen.
     let arguments = command.arguments.filter { cluster.spec.has(.hosts) || $0.kind == .backup }

@@ -20,7 +20,8 @@ extension DecisionState {
   }
 
   func backupRequest(on machine: Machine, requiresQuorum: Bool = true) -> TaskRequest? {
-    let input = BackupInput(members: servingControlPlanes.map(\.spec.nodeName), requiresQuorum: requiresQuorum)
+    var input = BackupInput(members: servingControlPlanes.map(\.spec.nodeName), requiresQuorum: requiresQuorum)
+    if isAutomatic, operation?.heldAt == nil { input.isPrecaution = true }
     return placement(on: machine).map { TaskRequest(.backup, input, on: $0) }
   }
 

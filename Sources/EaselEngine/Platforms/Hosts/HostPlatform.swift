@@ -61,6 +61,7 @@ struct HostPlatform: Platform {
         var target = PollRequest.Target(
           host: host.uid, member: state.member(machine), failure: isAsked ? nil : "\(host.name) does not respond")
         (target.canInspect, target.marks) = (state.canInspect(machine), isQuiet ? state.marks(of: machine) : nil)
+        target.comparesItems = host.comparesItems(in: state.site)
         return target
       }
     }

@@ -51,6 +51,8 @@ extension DecisionState {
       serviceCIDR: cluster.spec.network.serviceCIDR, member: member(machine), others: others(than: machine),
       endpointAddress: endpointAddress(for: machine))
     if nodeSettings != NodeSettings() { context.settings = nodeSettings }
+    if isAutomatic { context.isAutomatic = true }
+    if isAutomatic || repair != nil && operation?.spec.verb == .repairCluster { context.keepsEdits = true }
     return context
   }
 

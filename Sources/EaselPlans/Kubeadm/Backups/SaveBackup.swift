@@ -19,6 +19,11 @@ extension KubeadmPlan {
         .require(
           Self.hasOwnData.reading(identityArguments(timeoutSeconds: 10)), code: "BackupOfWrongData",
           message: "its etcd cannot be backed up")),
+      PlanStep(
+        "check-secrets", "Check that the host has each key that the stored Secrets name",
+        .require(
+          Self.hasKeysOfSecrets.reading([Paths.apiServerManifest] + identityArguments(timeoutSeconds: 120).dropFirst()),
+          code: "BackupIncomplete", message: "a restore could not read its Secrets"), timeLimitSeconds: 180),
     ]
     if input.requiresQuorum != false {
       steps.append(
@@ -34,10 +39,11 @@ extension KubeadmPlan {
         .require(
           Script(
             #"""
-            need=$(du -sk /var/lib/etcd/member/snap | awk '{print $1 + 100000}')
-            test "$(df -Pk -- "$1" | awk 'NR == 2 {print $4}')" -ge "$need"
+            directory=$1; shift
+            bytes=$("$@" endpoint status -w json | sed -n 's/.*"dbSize":\([0-9]*\).*/\1/p')
+            test "$(df -Pk -- "$directory" | awk 'NR == 2 {print $4}')" -ge $((${bytes:-0} / 1024 + 100000))
             """#
-          ).reading([Paths.backups]), code: "DiskFull",
+          ).reading([Paths.backups] + etcdctl), code: "DiskFull",
           message: "\(Paths.backups) has not enough space for an etcd snapshot: free space, then retry"),
         timeLimitSeconds: 60))
     return steps + findTool(at: tool, isRequired: false) + [
@@ -71,6 +77,23 @@ extension KubeadmPlan {
       shift 2
     done
     test -z "$lacking" || { echo "missing or damaged:$lacking" >&2; exit 1; }
+    """#)
+
+  /// An encrypted value begins with `k8s:enc:PROVIDER:VERSION:KEY:`. A file that only the API server's container has at that path is
+  /// not compared.
+  static let hasKeysOfSecrets = Script(
+    #"""
+    file=$(sed -n 's/^ *- "*--encryption-provider-config=\([^"[:space:]]*\).*/\1/p' "$1"); prefix=$2; shift 2
+    test -f "$file" || exit 0
+    { "$@" get --consistency=s --prefix --print-value-only "$prefix/secrets/" || printf '\nk8s:enc:unread:v1::\n'; } |
+      LC_ALL=C grep -aoE '^k8s:enc:[a-z]+:v[0-9]:[^:]*:' | sort -u | while IFS=: read -r _ _ provider _ key _; do
+        test "$provider" != unread || { echo "etcd does not list them" >&2; exit 1; }
+        for word in "$provider" "$key"; do
+          sed 's/#.*//' "$file" | grep -qwF -e "$word" && continue
+          echo "$file lacks the key $key of $provider; earlier versions are in \#(MemberDeclaration.history) and \#(Paths.savedEdits)" >&2
+          exit 1
+        done
+      done
     """#)
 
   private static let hasOwnData = Script(

@@ -22,7 +22,8 @@ extension KubeadmPlan {
         writeMintConfiguration,
         PlanStep(
           "issue-certificates", "Issue the certificates of the API server and etcd for the address",
-          .run(Self.reissue.command([layout.program("kubeadm"), Paths.mintConfig])), check: isChanged,
+          .run(Self.reissue.command([layout.program("kubeadm"), Paths.mintConfig]).writing(Self.reissued)),
+          check: isChanged,
           timeLimitSeconds: 120),
       ]
     }
@@ -30,9 +31,16 @@ extension KubeadmPlan {
       removeServingCertificate,
       PlanStep(
         "replace-address", "Replace the address in manifests, kubeconfig files and the kubelet's flags",
-        .run(Self.replaceAddress.command([member.address, Self.kubeletFlags])), check: isChanged),
+        .run(
+          Self.replaceAddress.command([member.address, Self.kubeletFlags]).editing([
+            "/etc/kubernetes", Paths.kubeadmConfig, Paths.checksums, Self.kubeletFlags,
+          ])), check: isChanged),
     ]
     return steps + hosts() + (isControlPlane ? [] : [startKubelet])
+  }
+
+  private static let reissued: [String] = ["apiserver", "etcd/server", "etcd/peer"].flatMap { name in
+    ["crt", "key", "crt.old", "key.old"].map { "/etc/kubernetes/pki/\(name).\($0)" }
   }
 
   private static let reissue = Script(

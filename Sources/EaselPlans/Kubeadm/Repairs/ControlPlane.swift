@@ -7,7 +7,8 @@ extension KubeadmPlan {
 
   var startContainerd: PlanStep {
     PlanStep(
-      "start-containerd", "Start containerd", .run(Self.startsContainerd.command()),
+      "start-containerd", "Start containerd",
+      .run(Self.startsContainerd.command().writing([MemberDeclaration.bootLink("containerd.service")])),
       check: .idempotent(because: "a containerd that responds is left alone"), timeLimitSeconds: 180)
   }
 
@@ -91,7 +92,10 @@ extension KubeadmPlan {
       stopKubelet,
       PlanStep(
         "move-manifests", "Move the static pods to /etc/kubernetes/fenced",
-        .run(Command(["mv", "--backup=numbered", "-T", Paths.manifests, "/etc/kubernetes/fenced"])),
+        .run(
+          Command(["mv", "--backup=numbered", "-T", Paths.manifests, "/etc/kubernetes/fenced"]).writing([
+            Paths.manifests
+          ])),
         check: .absent(Paths.manifests)),
       startContainerd, stopContainers("stop-containers", "Stop all containers", [], graceSeconds: 10),
     ]

@@ -6,6 +6,10 @@ extension KubeadmPlan {
   /// Compacting drops the history of all members; defragmenting gives this member's free pages back.
   func defragmentEtcd() -> [PlanStep] {
     let etcdctl = layout.etcdctl([], commandTimeoutSeconds: 600)
+    let raise = PlanStep(
+      "raise-quota", "Raise the member's quota if its data still fills it",
+      .run(Self.raiseQuota.command(etcdctl).editing(Paths.etcdManifestFiles)),
+      check: .idempotent(because: "it changes only a quota that is nearly full"), timeLimitSeconds: 300)
     return [
       PlanStep(
         "compact", "Compact etcd's history", .run(Self.compact.command(etcdctl)),
@@ -13,9 +17,7 @@ extension KubeadmPlan {
       PlanStep(
         "defragment", "Defragment the member's database", .run(Command(etcdctl + ["defrag"])),
         check: .idempotent(because: "it does not change the data"), timeLimitSeconds: 660),
-      PlanStep(
-        "raise-quota", "Raise the member's quota if its data still fills it", .run(Self.raiseQuota.command(etcdctl)),
-        check: .idempotent(because: "it changes only a quota that is nearly full"), timeLimitSeconds: 300),
+      context.isAutomatic == true ? raise.unlessEdited : raise,
     ]
   }
 
@@ -40,17 +42,23 @@ extension KubeadmPlan {
 
   func repairDNS() -> [PlanStep] {
     let kubectl = kubectl(["-n", "kube-system"], timeoutSeconds: 150)
-    return [
+    // kubeadm would also write the Corefile and the Service again, and a person has scaled it down.
+    let onRequest = [
       PlanStep(
         "create-dns", "Create CoreDNS if it is missing",
         .run(
           Command(
-            [layout.program("kubeadm"), "init", "phase", "addon", "coredns", "--config", "/dev/stdin"],
+            Self.attributed([layout.program("kubeadm"), "init", "phase", "addon", "coredns", "--config", "/dev/stdin"]),
             input: mintConfiguration)),
         check: .command(kubectl + ["get", "deployment/coredns", "service/kube-dns"]), timeLimitSeconds: 120),
       PlanStep(
-        "restart-dns", "Restart CoreDNS, with two pods if it has none", .run(Self.restartCoreDNS.command(kubectl)),
-        check: .idempotent(because: "new pods replace the old ones"), timeLimitSeconds: 120),
+        "scale-dns", "Give CoreDNS two pods if it has none",
+        .run(Command(kubectl + ["scale", "deployment", "coredns", "--replicas=2"])),
+        check: Script(#"test "$("$@")" != 0"#).check(
+          kubectl + ["get", "deployment", "coredns", "-o", "jsonpath={.spec.replicas}"])),
+    ]
+    return (context.isAutomatic == true ? [] : onRequest) + [
+      replacePods(of: .coreDNS),
       PlanStep(
         "check-dns", "Wait until a pod of CoreDNS is ready",
         .require(
@@ -109,16 +117,14 @@ extension KubeadmPlan {
       full=$(stat -f -c '%n %b %a %c %d' \#(paths.joined(separator: " ")) 2>/dev/null |
         awk '$3 < $2 * \#(ClusterObservation.Filesystem.minimumFree.bytes) || $5 < $4 * \#(ClusterObservation.Filesystem.minimumFree.inodes) {print $1; exit}')
       test -n "$full" || exit 0
+      if stat -f -c '%c %d' "$full" | awk '{exit $2 >= $1 * \#(ClusterObservation.Filesystem.minimumFree.inodes)}'; then
+        echo "the most files in $full: $(du -xS --inodes "$full" 2>/dev/null | sort -rn | head -n 4 | tr '\t\n' ' ,')" >&2
+        exit 1
+      fi
       echo "the largest in $full, in MiB: $(du -xam -d 3 "$full" 2>/dev/null | sort -rn | sed -n 2,5p | tr '\t\n' ' ,')" >&2
       exit 1
       """#)
   }
-
-  private static let restartCoreDNS = Script(
-    #"""
-    replicas=$("$@" get deployment coredns -o 'jsonpath={.spec.replicas}') || exit 1
-    if [ "$replicas" = 0 ]; then "$@" scale deployment coredns --replicas=2; else "$@" delete pods -l k8s-app=kube-dns --wait=false; fi
-    """#)
 
   private static let coreDNSIsReady = Script(
     #"""

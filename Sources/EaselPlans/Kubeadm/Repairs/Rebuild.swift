@@ -30,7 +30,9 @@ extension KubeadmPlan {
   private var forgetFormerMembers: PlanStep {
     PlanStep(
       "forget-members", "Remove the former members from etcd's manifest",
-      .run(Script(Self.setMembersFunction + #"set_members "$1""#).command(["\(member.nodeName)=\(peerURL)"])),
+      .run(
+        Script(Self.setMembersFunction + #"set_members "$1""#).command(["\(member.nodeName)=\(peerURL)"]).editing(
+          Paths.etcdManifestFiles)),
       check: .idempotent(because: "it writes the same flags again"))
   }
 
@@ -75,7 +77,9 @@ extension KubeadmPlan {
       saveData(input.etcd),
       PlanStep(
         "add-member", "Add the machine to etcd as a learner",
-        .run(Self.addLearner.command([member.nodeName, peerURL, input.staleMembers.joined(separator: " ")] + etcdctl)),
+        .run(
+          Self.addLearner.command([member.nodeName, peerURL, input.staleMembers.joined(separator: " ")] + etcdctl)
+            .editing(Paths.etcdManifestFiles)),
         check: .exists(Self.etcdMember), timeLimitSeconds: 180),
     ] + start(input.etcd) + [
       PlanStep(

@@ -4,38 +4,46 @@ internal import EaselModel
 /// Puts back what Easel made. Small files and objects come from the agent's baselines, and all else from the steps that made it.
 extension KubeadmPlan {
   func restoreHost(_ input: RestoreInput) throws -> [PlanStep] {
+    let restartsAll = input.keepsRunning != true
     var steps = [
       PlanStep(
         "restore-files", "Restore the recorded files, and save what they replace in \(Paths.savedEdits)",
-        .run(Command(MemberVerb.restore.command())), check: .idempotent(because: "only files that differ are written"),
-        timeLimitSeconds: 120),
+        .run(Command(input.command(.restoreItems, orAll: .restore))),
+        check: .idempotent(because: "only files that differ are written"), timeLimitSeconds: 300),
       PlanStep("reload-units", "Reload systemd units", .reloadUnits),
     ]
-    if input.items.contains(where: MemberDeclaration.programs.contains) {
+    if input.subjects.contains(where: MemberDeclaration.programs.contains) {
       steps += try prepare().compactMap { step in
-        guard case .place(_, let path, _) = step.action, input.items.contains(path) else { return nil }
-        return PlanStep(step.name, step.title, step.action, timeLimitSeconds: step.timeLimitSeconds)
+        guard case .place(_, let path, _) = step.action, input.subjects.contains(path) else { return nil }
+        // The agent has moved a changed program away, or has restored one that was accepted.
+        return PlanStep(
+          step.name, step.title, step.action, check: input.digests == nil ? .none : .exists(path),
+          timeLimitSeconds: step.timeLimitSeconds)
       }
     }
-    steps += kernel()
-    if input.mentions("/containerd") {
+    if restartsAll || input.mentions("kernel parameter", Paths.sysctls, Paths.modules) { steps += kernel() }
+    if restartsAll, input.mentions("/containerd") {
       steps.append(
         PlanStep(
           "restart-containerd", "Restart containerd", .unit(name: "containerd.service", state: .restarted),
           check: .idempotent(because: "containers keep running while it restarts"), timeLimitSeconds: 120))
     }
-    steps.append(startContainerd)
-    if input.items.contains(where: { $0.hasPrefix("image ") }) {
+    if restartsAll { steps.append(startContainerd) }
+    if input.subjects.contains(where: { $0.hasPrefix(MemberDeclaration.imagePrefix) }) {
       try requireContent()
       steps += try importExtraImages() + importImages(for: layout.program("kubeadm"))
     }
-    steps += routes()
+    if restartsAll || input.mentions(MemberDeclaration.rulePrefix, "routes", Paths.networkScript) { steps += routes() }
     // One that hangs would not be started again.
-    let hanging = ["kube-scheduler", "kube-controller-manager"].filter(input.items.contains)
+    let hanging = ["kube-scheduler", "kube-controller-manager"].filter(input.subjects.contains)
     if !hanging.isEmpty {
       steps.append(stopContainers("stop-components", "Stop the components that do not work", hanging, graceSeconds: 2))
     }
-    steps += restartServices().filter { $0.name != startContainerd.name }
+    if restartsAll {
+      steps += restartServices().filter { $0.name != startContainerd.name }
+    } else if input.mentions(MemberDeclaration.hostsBlock) {
+      steps += hosts()
+    }
     guard isControlPlane else { return steps }
     return steps + [
       PlanStep(
@@ -51,36 +59,36 @@ extension KubeadmPlan {
     let issue =
       [layout.program("kubeadm")] + rules.kubeconfigCommand
       + ["user", "--config", Paths.mintConfig, "--org", "system:masters", "--client-name", "easel-repair"]
-    // Their tokens end with their service account.
-    let restarted = [
-      ("kube-proxy", "kube-system", "k8s-app=kube-proxy"), ("coredns", "kube-system", "k8s-app=kube-dns"),
-      ("easel-agent", ClusterResource.namespace, "app.kubernetes.io/name=easel-agent"),
-    ].filter { input.mentions($0.0) }
+    // Their tokens end with their service account, and they read their ConfigMap when they start.
+    let restarted = [SystemWorkload.kubeProxy, .coreDNS, .agent].filter { workload in
+      let readAtStart = ["ServiceAccount", "ConfigMap"].map { "\($0) \(workload.namespace)/\(workload.name)" }
+      return (readAtStart + [workload.name]).contains(where: input.subjects.contains)
+    }
+    let restore = input.command(.restoreItems, orAll: .restoreObjects) + [member.address, "/dev/stdin"]
     return [
       writeMintConfiguration,
       PlanStep(
         "restore-objects", "Restore the recorded objects, and save what they replace in \(Paths.savedEdits)",
-        .run(Self.restoreRecordedObjects.command([member.address] + issue)),
+        .run(Self.withKubeconfig.command([issue.joined(separator: " ")] + restore)),
         check: .idempotent(because: "only objects that differ are written"), timeLimitSeconds: 180),
       PlanStep("remove-config", "Remove the configuration", .remove([Paths.mintConfig])),
-    ]
-      + restarted.map { name, namespace, label in
-        PlanStep(
-          "restart-\(name)", "Replace the pods of \(name)",
-          .run(Command(kubectl(["-n", namespace, "delete", "pods", "-l", label, "--wait=false"]))),
-          check: .idempotent(because: "new pods replace the old ones"))
-      }
+    ] + restarted.map(replacePods)
   }
 
-  func acceptChanges() -> [PlanStep] {
-    let same = StepCheck.idempotent(because: "it records what is there")
+  func acceptFiles(_ input: RestoreInput) -> [PlanStep] {
     let files = PlanStep(
-      "accept-files", "Record the host's files as they are", .run(Command(MemberVerb.accept.command())), check: same)
-    let objects = PlanStep(
-      "accept-objects", "Record the cluster's objects as they are",
-      .run(Command(MemberVerb.acceptObjects.command([member.address]))),
-      check: same)
-    return isControlPlane ? [files, objects] : [files]
+      "accept-files", "Record the files as they are", .run(Command(input.command(.acceptItems, orAll: .accept))),
+      check: .idempotent(because: "it records what is there"), timeLimitSeconds: 300)
+    return [files] + (input.items == nil && isControlPlane ? acceptObjects(input) : [])
+  }
+
+  func acceptObjects(_ input: RestoreInput) -> [PlanStep] {
+    [
+      PlanStep(
+        "accept-objects", "Record the objects as they are",
+        .run(Command(input.command(.acceptItems, orAll: .acceptObjects) + [member.address])),
+        check: .idempotent(because: "it records what is there"))
+    ]
   }
 
   /// While the kubelet is stopped. It does not start with a checkpoint that it cannot read, and writes a new one without it.
@@ -93,11 +101,8 @@ extension KubeadmPlan {
       timeLimitSeconds: 120)
   }
 
-  private static let restoreRecordedObjects = Script(
-    #"""
-    address=$1; shift
-    { "$@" || cat \#(Paths.adminConfig); } | \#(MemberVerb.restoreObjects.command().joined(separator: " ")) "$address" /dev/stdin
-    """#)
+  /// The command of `$1` prints a kubeconfig for the command that follows.
+  private static let withKubeconfig = Script(#"issue=$1; shift; { $issue || cat \#(Paths.adminConfig); } | "$@""#)
 
   private static let removeKubeletLeftovers = Script(
     #"""
@@ -113,4 +118,10 @@ extension KubeadmPlan {
       if [ -z "$id" ] || ! echo "$live" | grep -qxF -e "$id"; then rm -f "$file"; fi
     done
     """#)
+}
+
+extension RestoreInput {
+  fileprivate func command(_ verb: MemberVerb, orAll older: MemberVerb) -> [String] {
+    digests.map { verb.command([JSON.object($0.mapValues(JSON.string)).text]) } ?? older.command()
+  }
 }

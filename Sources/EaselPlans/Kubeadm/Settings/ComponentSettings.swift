@@ -67,7 +67,9 @@ extension KubeadmPlan {
     composeConfiguration([.apiServer]) + [
       PlanStep(
         "issue-certificate", "Issue the API server's certificate with the new names",
-        .run(Self.issue.command([layout.program("kubeadm"), Self.composedConfig, "/etc/kubernetes/pki"])),
+        .run(
+          Self.issue.command([layout.program("kubeadm"), Self.composedConfig, "/etc/kubernetes/pki"]).writing(
+            ["crt", "key"].map { "/etc/kubernetes/pki/apiserver.\($0)" })),
         check: .idempotent(because: "each run signs a new certificate with the same authority"), timeLimitSeconds: 120)
     ] + uploadConfiguration()
   }
@@ -81,7 +83,9 @@ extension KubeadmPlan {
       evictionThresholdCheck(), saveHandEdits([pod.manifest]), rollback.snapshot,
       PlanStep(
         "write-manifest", "Write the manifest of \(pod.name)",
-        .run(Self.writeManifest.command([layout.program("kubeadm"), Self.composedConfig, pod.manifest] + pod.phase)),
+        .run(
+          Self.writeManifest.command([layout.program("kubeadm"), Self.composedConfig, pod.manifest] + pod.phase)
+            .writing([pod.manifest])),
         check: .idempotent(because: "the same configuration gives the same manifest"), timeLimitSeconds: 120),
     ] + rollback.activate(Self.restartPod, [pod.manifest, pod.name] + readiness(of: pod), timeLimitSeconds: 900)
       + (pod.part == .etcd ? [membersAreHealthy, waitForAPI] : []) + [recordChecksums([pod.manifest])]
@@ -140,9 +144,10 @@ extension KubeadmPlan {
       PlanStep(
         "upload-config", "Write the settings into the ConfigMap kubeadm-config",
         .run(
-          Command([
-            layout.program("kubeadm"), "init", "phase", "upload-config", "kubeadm", "--config", Self.composedConfig,
-          ])),
+          Command(
+            Self.attributed([
+              layout.program("kubeadm"), "init", "phase", "upload-config", "kubeadm", "--config", Self.composedConfig,
+            ]))),
         check: .idempotent(because: "uploading the same again changes nothing"), timeLimitSeconds: 300),
       PlanStep("remove-config", "Remove the configuration", .remove([Self.section, Self.composedConfig])),
     ]

@@ -20,7 +20,7 @@ extension KubeadmPlan {
         .run(
           Self.installConfiguration.command([
             Paths.containerdConfig, Paths.containerdBase, Paths.containerdLogins, Paths.containerdStamp,
-          ])),
+          ]).writing([Paths.containerdConfig, Paths.containerdStamp])),
         check: Script(#"cat "$2" "$3" 2>/dev/null | cmp -s "$1" -"#).check([
           Paths.containerdConfig, Paths.containerdBase, Paths.containerdLogins,
         ])),
@@ -71,7 +71,7 @@ extension KubeadmPlan {
       files: [
         Paths.containerdConfig, Paths.containerdBase, Paths.containerdLogins, Paths.containerdProxy, Paths.proxyLogin,
         Paths.proxyEnvironment,
-      ])
+      ], stamps: [Paths.containerdStamp])
     return [saveHandEdits(containerdFiles), rollback.snapshot] + (input.parts.contains(.logins) ? writeLogins() : [])
       + writeContainerdSettings() + rollback.activate(Self.restartContainerd, timeLimitSeconds: 300)
       + [recordChecksums(containerdFiles)]
@@ -92,7 +92,7 @@ extension KubeadmPlan {
   func removeRegistries(except hosts: [String] = []) -> PlanStep {
     PlanStep(
       "remove-registries", "Remove Easel's files of other registries",
-      .run(Self.removeOtherRegistries.command([Paths.registries] + hosts)),
+      .run(Self.removeOtherRegistries.command([Paths.registries] + hosts).writing([Paths.registries])),
       check: .idempotent(because: "only files that Easel wrote and that are no longer needed are removed"))
   }
 
@@ -180,7 +180,7 @@ extension KubeadmPlan {
       .run(
         Self.addProxyLogin.command([
           Paths.proxyLogin, Paths.proxyEnvironment, "HTTP_PROXY=\(proxy.http)", "HTTPS_PROXY=\(proxy.https)",
-        ])),
+        ]).writing([Paths.proxyEnvironment])),
       check: .idempotent(because: "the same login gives the same file"))
   }
 

@@ -49,7 +49,8 @@ extension KubeadmPlan {
 
   private var createKey: PlanStep {
     PlanStep(
-      "create-encryption-key", "Create the key for Secrets", .run(Self.generateKey.command([Self.file])),
+      "create-encryption-key", "Create the key for Secrets",
+      .run(Self.generateKey.command([Self.file]).writing([Self.file])),
       check: .exists(Self.file))
   }
 
@@ -62,7 +63,7 @@ extension KubeadmPlan {
   private var preferEncryption: PlanStep {
     PlanStep(
       "prefer-encryption", "Let the API server encrypt what it writes",
-      .run(Self.moveIdentityLast.command([Self.file])),
+      .run(Self.moveIdentityLast.command([Self.file]).editing([Self.file])),
       check: Script(#"! grep -A 1 '^  providers:' "$1" | grep -qx '  - identity: {}'"#).check([Self.file]))
   }
 

@@ -37,7 +37,7 @@ extension KubeadmPlan {
   func releaseExtraImages() -> PlanStep {
     PlanStep(
       "release-extra-images", "Release the images that are no longer listed",
-      .run(Self.unpinOtherExtras.command(settings.images(for: member.role))),
+      .run(Self.unpinOtherExtras.command(settings.images(for: member.role)).writing([WriteScope.images])),
       check: .idempotent(because: "an image that is not pinned is left as it is"))
   }
 

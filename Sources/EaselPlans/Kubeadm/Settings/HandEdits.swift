@@ -103,14 +103,16 @@ extension KubeadmPlan {
   func saveHandEdits(_ files: [String]) -> PlanStep {
     PlanStep(
       "save-edits", "Save files that were edited by hand in \(Paths.savedEdits)",
-      .capture(HandEdits.save.command(HandEdits.places(layout) + files), output: HandEdits.output, secret: false),
+      .capture(
+        HandEdits.save.command(HandEdits.places(layout) + files).writing([Paths.checksums]), output: HandEdits.output,
+        secret: false),
       check: .idempotent(because: "a copy is named after the time of the edit"))
   }
 
   func recordChecksums(_ files: [String]) -> PlanStep {
     PlanStep(
       "record-checksums", "Record the checksums of the written files",
-      .run(HandEdits.record.command([Paths.checksums] + files)),
+      .run(HandEdits.record.command([Paths.checksums] + files).writing([Paths.checksums])),
       check: .idempotent(because: "the same files have the same checksums"))
   }
 }

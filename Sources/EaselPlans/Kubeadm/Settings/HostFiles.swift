@@ -16,7 +16,10 @@ extension KubeadmPlan {
   func keepFiles(_ paths: [String]) -> PlanStep {
     PlanStep(
       "track-files", "Save what the definition's files replace, and put back what former ones had replaced",
-      .run(Self.trackFiles.command([Paths.replacedFiles] + paths)),
+      .run(
+        Self.trackFiles.command([Paths.replacedFiles] + paths).writing([
+          Paths.replacedFiles, "/etc/kubernetes", Paths.registries,
+        ])),
       check: paths.isEmpty
         ? .absent(Paths.replacedFiles) : .idempotent(because: "a path that is listed is not saved again"))
   }

@@ -36,7 +36,7 @@ extension KubeadmPlan {
       check,
       PlanStep(
         "write-kube-proxy", "Write kube-proxy's ConfigMap",
-        .run(Command([kubeadm, "init", "phase", "addon", "kube-proxy", "--config", config])),
+        .run(Command(Self.attributed([kubeadm, "init", "phase", "addon", "kube-proxy", "--config", config]))),
         check: .idempotent(because: "the same configuration gives the same objects"), timeLimitSeconds: 300),
       PlanStep(
         "restart-kube-proxy", "Replace its pods, one after another",

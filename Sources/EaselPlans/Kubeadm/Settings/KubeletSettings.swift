@@ -40,7 +40,7 @@ extension KubeadmPlan {
           .run(
             Command([
               layout.program("kubeadm"), "upgrade", "node", "phase", "kubelet-config", "--patches", Paths.patches,
-            ])),
+            ]).writing(Self.kubeletFiles)),
           check: .idempotent(because: "the same ConfigMap and patches give the same file"), timeLimitSeconds: 180))
     }
     return steps + rollback.activate(Self.restartKubelet, timeLimitSeconds: 400)

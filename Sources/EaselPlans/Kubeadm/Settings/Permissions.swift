@@ -9,7 +9,10 @@ extension KubeadmPlan {
     return [
       PlanStep(
         "restrict-permissions", "Let only root read the files of Kubernetes",
-        .run(Self.restrict.command([isControlPlane && layout != .image ? "etcd" : ""])),
+        .run(
+          Self.restrict.command([isControlPlane && layout != .image ? "etcd" : ""]).editing([
+            "/etc/systemd", "/etc/cni", "/etc/kubernetes/pki", Paths.kubeletConfiguration,
+          ])),
         check: .idempotent(because: "it sets the same modes"))
     ]
   }

@@ -5,6 +5,8 @@ struct Rollback {
   /// For people, and for the names of files: `containerd`.
   let component: String
   let files: [String]
+  /// What the restart itself writes.
+  var stamps: [String] = []
 
   private var directory: String { "\(Paths.run)/previous-\(component)" }
 
@@ -19,7 +21,8 @@ struct Rollback {
   func activate(_ script: Script, _ arguments: [String] = [], timeLimitSeconds: Int) -> [PlanStep] {
     [
       PlanStep(
-        "activate", "Restart \(component) if its settings have changed", .run(script.command([directory] + arguments)),
+        "activate", "Restart \(component) if its settings have changed",
+        .run(script.command([directory] + arguments).writing(files + stamps)),
         check: .idempotent(because: "it ends with \(component) running"), timeLimitSeconds: timeLimitSeconds),
       // A step of its own, so that the failure has its own code and is not retried.
       PlanStep(

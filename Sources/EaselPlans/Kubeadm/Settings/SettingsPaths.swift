@@ -27,6 +27,8 @@ extension Paths {
 
   /// The digest of each managed file as Easel left it, under the file's path.
   static let checksums = "\(settings)/checksums"
+  /// What changes when etcd's manifest is edited.
+  static let etcdManifestFiles: [String] = ["", checksums].map { "\($0)\(manifests)/etcd.yaml" }
   /// Copies of files that were edited by hand, under their paths. A reset keeps them.
   static let savedEdits = MemberDeclaration.saved
 }

@@ -59,7 +59,7 @@ extension KubeadmPlan {
         undo: .remove([Paths.kubeVIPManifest])),
       PlanStep(
         "record-kube-vip", "Record its checksum",
-        .run(HandEdits.record.command([Paths.checksums, Paths.kubeVIPManifest])),
+        .run(HandEdits.record.command([Paths.checksums, Paths.kubeVIPManifest]).writing([Paths.checksums])),
         check: .idempotent(because: "the same file has the same checksum")),
       PlanStep(
         "wait-for-virtual-ip", "Wait until kube-vip runs and the API responds at \(address)",
@@ -91,7 +91,9 @@ extension KubeadmPlan {
   func releaseVirtualIP(keeping address: String? = nil) -> PlanStep {
     PlanStep(
       "release-virtual-ip", "Give up a former virtual IP",
-      .run(Self.release.command([Paths.virtualIP, Paths.kubeVIPManifest])),
+      .run(
+        Self.release.command([Paths.virtualIP, Paths.kubeVIPManifest]).writing([Paths.virtualIP, Paths.kubeVIPManifest])
+      ),
       check: Script(#"test ! -e "$1" || test "$(cat "$1")" = "$2""#).check([Paths.virtualIP, address ?? ""]),
       timeLimitSeconds: 120)
   }

@@ -19,7 +19,13 @@ struct HostAdmission: PlatformAdmission {
   }
 
   func checkChange(to spec: Cluster.Spec, of cluster: Cluster, _ rules: IntentRules) throws {
-    guard spec.kubernetesVersion != cluster.spec.kubernetesVersion else { return }
+    let isUpgrade = spec.kubernetesVersion != cluster.spec.kubernetesVersion
+    if !rules.site.isStale(rules.site.observedAt(cluster)), cluster.status.operation == nil,
+      let risk = cluster.risk(ofChanging: cluster.spec, to: spec, isUpgrade: isUpgrade)
+    {
+      throw risk
+    }
+    guard isUpgrade else { return }
     // A restore needs the version of its backup.
     if cluster.status.initializedAt != nil,
       !rules.site.machines.contains(where: { $0.spec.cluster.uid == cluster.uid && $0.isControlPlane })

@@ -95,6 +95,7 @@ extension IntentRules {
         "no control plane can join etcd again while the member of \(other.name) is not healthy",
         advice: "give its new address too, or remove it first: \(easel: "remove machine \(other.name)")")
     }
+    try request.requireUsualDataDirectory(on: moved + (request.repair.rebuildsEtcd ? others : []))
     request.markRepaired((moved + (request.repair.rebuildsEtcd ? others : [])).map(\.name))
     var operation = makeOperation(
       .changeAddresses, "address", on: ObjectReference(cluster), generation: cluster.metadata.generation,

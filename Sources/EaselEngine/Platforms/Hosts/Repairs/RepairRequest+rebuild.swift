@@ -64,6 +64,8 @@ extension RepairRequest {
     markRepaired(controlPlanes.map(\.name))
     let lost = controlPlanes.filter(isGone)
     try requireNoSecondCluster()
+    try requireKnownVersionAndKeys()
+    try requireUsualDataDirectory(on: controlPlanes.filter { !isGone($0) })
     warnOfSecondCluster(lost)
     for machine in lost {
       retire(machine)

@@ -6,6 +6,7 @@ extension RepairRequest {
     guard let machine, let own = host(of: machine) else { return }
     let observed = try observation()
     try requireWorkingCluster(observed, for: machine)
+    try requireKnownVersionAndKeys()
     let target = try chooseHost(for: machine, on: own)
     let isInPlace = target.uid == own.uid
     let hasFailed =

@@ -7,6 +7,7 @@ struct RepairRequest {
   var cluster: Cluster
   let machine: Machine?
   var arguments: [String: ObjectReference]
+  var choice = ItemChoice()
   var repair = Operation.Repair()
   /// Machines whose status it changes.
   var writes: [Record] = []

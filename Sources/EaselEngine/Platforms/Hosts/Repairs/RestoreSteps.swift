@@ -17,25 +17,35 @@ extension WorkflowStep {
         // A worker can have been left out of an upgrade.
         if let version = machine.status.kubeletVersion { placement.context?.version = version }
         return .task(
-          TaskRequest(.restoreHost, RestoreInput(items: state.repair?.items?[machine.name] ?? []), on: placement))
+          TaskRequest(.restoreHost, state.restoreInput(for: machine.name, on: machine), on: placement))
       }
     ])
 
-  static let restoreObjects = WorkflowStep(
-    "restore-objects", "Restore the system objects",
-    items: { $0.repair?[.restoreObjects].map { Item(name: $0) } ?? [] },
-    expected: { $0.repair?[.restoreObjects].isEmpty == false },
-    [
-      Stage(
-        name: "restore-objects", title: "restoring the objects", skip: .stage("the objects stay as they are"),
-        isDone: { state, item in state.succeeded(item: item.name, stage: "restore-objects") },
-        act: { state, item in
-          state.speaker().map {
-            state.request(.restoreObjects, RestoreInput(items: state.repair?.items?[item.name] ?? []), on: $0)
-          }
-            ?? .blocked(Block("NoControlPlane", "no control-plane machine is available"))
-        }), .publish,
-    ])
+  static let restoreObjects = objects(
+    .restoreObjects, "restore-objects", "Restore the system objects", "restoring the objects", .restoreObjects)
+
+  /// The baseline's copy of the definition can be older than the site's.
+  static let publishAgain = publishDefinition.renamed("publish-definition") {
+    $0.repair?.items?[$0.cluster?.name ?? ""]?.contains("ConfigMap easel-system/easel-cluster") == true
+  }
+
+  /// A step with one task about the cluster's objects, if the repair has that fix for the cluster.
+  static func objects(
+    _ fix: Operation.Repair.Fix, _ name: String, _ title: String, _ doing: String,
+    _ task: TaskDefinition<RestoreInput, NoResult>
+  ) -> WorkflowStep {
+    let items: @Sendable (DecisionState) -> [Item] = { state in
+      Item.cluster(state).filter { state.repair?[fix].contains($0.name) == true }
+    }
+    let stage = Stage(
+      name: name, title: doing, skip: .stage("the objects stay as they are"),
+      isDone: { state, item in state.succeeded(item: item.name, stage: name) },
+      act: { state, item in
+        state.speaker().map { state.request(task, state.restoreInput(for: item.name, on: $0), on: $0) }
+          ?? .blocked(Block("NoControlPlane", "no control-plane machine is available"))
+      })
+    return WorkflowStep(name, title, items: items, expected: { !items($0).isEmpty }, [stage])
+  }
 
   static let markNodes = WorkflowStep(
     "mark-nodes", "Restore roles, labels and taints", isParallel: true, machines: { $0.machines(needing: .markNode) },
@@ -46,15 +56,34 @@ extension WorkflowStep {
     "confirm-restored", "Check that the defects are gone", items: { $0.repair?.items == nil ? [] : Item.cluster($0) },
     expected: { $0.repair?.items != nil },
     [
-      .observed("confirm-restored", "checking the restored items") { state, _, observed in
-        let names = Dictionary(state.joinedMachines.map { ($0.spec.nodeName, $0) }) { first, _ in first }
+      .observed("confirm-restored", "checking the restored items", needsAPI: false) { state, item, observed in
+        let items = state.repair?.items ?? [:]
+        if items[item.name] != nil, observed.isInspected != true { return "the cluster's objects were not observed" }
+        let machines = state.joinedMachines.filter { items[$0.name] != nil && !state.isSkippedOrLeftOut($0) }
+        if let error = machines.compactMap({ state.probe(of: $0)?.error }).first { return error }
         return observed.defects?.first { defect in
-          let machine = defect.node.flatMap { names[$0] }
-          return machine.map(state.isSkipped) != true
-            && state.repair?.items?[machine?.name ?? state.cluster?.name ?? ""]?.contains(defect.subject) == true
+          let place = defect.node == nil ? item.name : machines.first { $0.spec.nodeName == defect.node }?.name
+          // A file that has returned with its last edit is a change now.
+          let hasReturned =
+            defect.mismatchAtRisk != nil && defect.digest != state.repair?.digests?[defect.item]
+            && state.operation?.spec.verb == .repairCluster
+          return items[place ?? ""]?.contains(defect.subject) == true && !hasReturned
         }?.sentence
       }
     ])
+}
+
+extension DecisionState {
+  /// - Parameter place: the name of the machine for its files, or of the cluster for the objects.
+  func restoreInput(for place: String, on machine: Machine) -> RestoreInput {
+    let subjects = repair?.items?[place] ?? []
+    let node = place == machine.name ? machine.spec.nodeName : nil
+    let digests = subjects.map { ($0, repair?.digests?[Defect(.changed, $0, on: node).item] ?? "") }
+    return RestoreInput(
+      items: subjects,
+      digests: host(of: machine)?.comparesItems(in: site) == true ? Dictionary(digests) { first, _ in first } : nil,
+      keepsRunning: repair?.keptRunning?.contains(place))
+  }
 }
 
 extension Stage {
@@ -62,7 +91,8 @@ extension Stage {
   ///
   /// - Parameter lack: what the poll does not show yet; nil for nothing.
   static func observed(
-    _ name: String, _ title: String, lack: @escaping @Sendable (DecisionState, Item, ClusterObservation) -> String?
+    _ name: String, _ title: String, needsAPI: Bool = true,
+    lack: @escaping @Sendable (DecisionState, Item, ClusterObservation) -> String?
   ) -> Stage {
     Stage(
       name: name, title: title, skip: .stage("the operation ends although its effect was not observed"), sticky: true,
@@ -70,11 +100,12 @@ extension Stage {
         guard let status = state.cluster?.status, let observed = status.observed,
           status.observedAt ?? .zero > state.lastEnd()
         else { return false }
-        return observed.apiHealthy && lack(state, item, observed) == nil
+        return (observed.apiHealthy || !needsAPI) && lack(state, item, observed) == nil
       },
       act: { state, item in
         guard let observed = state.observation(after: state.lastEnd()) else { return .blocked(.waiting(title)) }
-        let message = observed.apiHealthy ? lack(state, item, observed) ?? title : "the cluster's API does not respond"
+        let message =
+          observed.apiHealthy || !needsAPI ? lack(state, item, observed) ?? title : "the cluster's API does not respond"
         state.recheck()
         let waited = state.now.seconds(since: max(state.lastEnd(), state.lastRetry ?? .zero))
         return .blocked(

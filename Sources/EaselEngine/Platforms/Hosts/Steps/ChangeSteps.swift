@@ -23,7 +23,7 @@ extension WorkflowStep {
               Block(
                 "APINotAnswering", "the cluster's API does not respond: \(seen.message)", needsOperator: true))
           }
-          if let block = state.notReadyYet() {
+          if let block = state.riskOfChange ?? state.notReadyYet() {
             state.recheck()
             return .blocked(Block(block.reason, block.message, needsOperator: true))
           }

@@ -19,6 +19,7 @@ extension WorkflowStep {
         guard let check = state.checks(item, stage: name).last else { return false }
         // The failure may be one that this operation does not address.
         return check.failures.isEmpty || !isRequired || state.joinedMachines.contains(where: state.isSkipped)
+          || state.isAutomatic && state.repair?.untouched != nil
       },
       act: { state, item in
         let retriedAt = state.lastRetry ?? .zero

@@ -48,7 +48,12 @@ extension Stage {
 extension DecisionState {
   /// The operator, or a repair, has left the machine out of the running operation.
   func isSkipped(_ machine: Machine) -> Bool {
-    if isLeftOut(machine) || repair?.stillFailing?.contains(machine.name) == true { return true }
+    repair?.stillFailing?.contains(machine.name) == true || isSkippedOrLeftOut(machine)
+  }
+
+  /// The same without the machines that take part, but have another failure too.
+  func isSkippedOrLeftOut(_ machine: Machine) -> Bool {
+    if isLeftOut(machine) { return true }
     guard let operation, !operation.spec.controls.isEmpty else { return false }
     return operation.status.steps.contains { step in
       step.items.contains { $0.name == machine.name && $0.state == .skipped }

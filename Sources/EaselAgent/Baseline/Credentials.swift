@@ -8,7 +8,7 @@ struct Credentials {
   /// The content of a file in the baseline.
   let recorded: (String) -> [UInt8]?
 
-  /// The files that hold a certificate of one of the cluster's authorities with its key.
+  /// The files that hold a certificate of one of the cluster's authorities with its key, and for the same names as before.
   func renewed(among paths: [String]) -> Set<String> { Set(paths.filter(isRenewed)) }
 
   private func isRenewed(_ path: String) -> Bool {
@@ -18,12 +18,14 @@ struct Credentials {
       let (old, new) = (KubeconfigText(former(path)), KubeconfigText(text))
       return old.withoutCredentials == new.withoutCredentials
         && isIssued(new["client-certificate-data"], key: new["client-key-data"])
+        && ctls_has_same_names(new["client-certificate-data"], old["client-certificate-data"])
     }
     guard path.hasSuffix(".crt") || path.hasSuffix(".key") else { return false }
     let name = path.dropLast(4)
     guard let certificate = current(name + ".crt"), let key = current(name + ".key") else { return false }
     // A kubelet signs its serving certificate with an authority of its own, which follows it in the file.
-    return isIssued(certificate, key: key, orBy: name.hasSuffix("/kubelet") ? certificate : "")
+    if name.hasSuffix("/kubelet") { return isIssued(certificate, key: key, orBy: certificate) }
+    return isIssued(certificate, key: key) && ctls_has_same_names(certificate, former(name + ".crt"))
   }
 
   private func isIssued(_ certificate: String, key: String, orBy other: String = "") -> Bool {

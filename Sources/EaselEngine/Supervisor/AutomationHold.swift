@@ -1,0 +1,61 @@
+internal import EaselModel
+internal import EaselPlans
+
+/// What keeps the automation away from the members that an operation would touch.
+struct AutomationHold {
+  let cluster: Cluster
+  let members: [(machine: Machine, host: Host?)]
+  let site: Site
+  let now: Timestamp
+
+  /// As a clause that follows "while"; nil if nothing does.
+  func reason(against verb: Operation.Verb) -> String? {
+    guard let observed = cluster.status.observed else { return "the cluster is not observed" }
+    if let fall = observed.mismatches.first(where: { $0.subject == Defect.revisionSubject }) {
+      return fall.mismatch?.message
+    }
+    if observed.hasLostData { return "etcd lacks the cluster's data" }
+    return members.lazy.compactMap { reason(against: verb, on: $0.machine, $0.host, observed) }.first
+  }
+
+  /// A restart would put an edit into effect that may be unfinished.
+  var editOfMember: String? { edit { defect in members.contains { $0.machine.spec.nodeName == defect.node } } }
+
+  /// The same clause for the first matching change that no person has decided about.
+  func edit(where matches: (Defect) -> Bool) -> String? {
+    let edits = cluster.status.observed?.defects(.changed, .duplicateManifest) ?? []
+    return edits.first { matches($0) && !$0.isEnforced(by: site.spec.automation) }
+      .map { "the change of \($0.item) is neither restored nor accepted" }
+  }
+
+  private func reason(against verb: Operation.Verb, on machine: Machine, _ host: Host?, _ observed: ClusterObservation)
+    -> String?
+  {
+    let node = machine.spec.nodeName
+    let probe = observed.probe(of: node)
+    if let defect = observed.mismatches.first(where: { $0.node == node }) {
+      return "\(defect.shortSubject) on \(node) is a mismatch"
+    }
+    if probe?.inspection?.dataLoss == .foreign || probe?.etcd == .diverged && probe?.inspection?.dataLoss == nil {
+      return "etcd on \(node) has other data"
+    }
+    if verb == .renewCertificates {
+      // A forgotten shell or edit must not let the certificates expire.
+      let isUrgent = cluster.renewableUntil?.seconds(since: now) ?? 0 <= Cluster.renewalSeconds.urgent
+      let reason = edit { $0.node == node && ($0.isCredential || !isUrgent) }
+      if isUrgent || reason != nil { return reason }
+    }
+    if let login = probe?.login { return "someone is logged in on \(node) (\(login))" }
+    if host?.spec.maintenance == true { return "\(node) is in maintenance" }
+    guard verb == .repairCluster, let host, host.status.phase == .ready else { return nil }
+    if probe?.error != nil { return "\(node) is not observed" }
+    return host.comparesItems(in: site) ? nil : "the agent on \(node) is older than 0.3.0"
+  }
+}
+
+extension AutomationHold {
+  init(_ cluster: Cluster, machines: [Machine], in site: SiteSnapshot) {
+    let members = machines.map { (machine: $0, host: $0.host.flatMap { site.hosts.first($0.uid) }) }
+    self.init(cluster: cluster, members: members, site: site.site, now: site.now)
+  }
+}

@@ -1,0 +1,151 @@
+#!/bin/bash
+# automation-test.sh [PHASE...]: an administrator works by hand beside the automation, on one node and then on 3 + 1.
+# With names of functions, it runs only those, and keeps the lab.
+# shellcheck disable=SC2317 # phases are called by name
+set -uo pipefail
+# shellcheck source=scenario.sh
+. "$(dirname "${BASH_SOURCE[0]}")/scenario.sh"
+# shellcheck source=disasters.sh
+. "$here/disasters.sh"
+# shellcheck source=health.sh
+. "$here/health.sh"
+# shellcheck source=hand-work.sh
+. "$here/hand-work.sh"
+
+DIAGNOSIS_TIMEOUT=240
+
+site_created() {
+  easel site init --name lab && automation_on && keep_engine && add_hosts && easel content pull "$FIRST" && easel content pull "$SECOND" && internet_off
+}
+created() {
+  easel create cluster "$CLUSTER" --control-plane "$1" --workers "$2" --version "$FIRST" --yes --wait && members_are "$1" "$2" "$FIRST" &&
+    write_data before && kubectl create secret generic mine --from-literal a=b && healthy
+}
+one_node_created() { created 1 0; }
+quorum_created() { created 3 1; }
+on_each_plane() { control_plane_hosts | sed "s/.*/$1/" | xargs; }
+
+# --- what data depends on ------------------------------------------------------------------------------------------------
+
+key_rotated() {
+  rotate_key key2 && on lab1 mv /etc/kubernetes/super-admin.conf /root/ && noticed super-admin.conf && left_alone && host_has lab1 $KEYS key2 &&
+    diagnosed "$(on_each_plane Mismatch)" "new encryption key" || return 1
+  ! grep -F "$(grep -om 1 '[^" ]\{43\}=' "$(host_root lab1)$KEYS")" "$WORK/diagnosis" <(cluster_json) || fail "the key is shown" || return 1
+  refused "no repair removes a key" repair cluster "$CLUSTER" --item encryption.yaml --force &&
+    on lab1 rm $KEYS && restored_on_request && host_has lab1 $KEYS key2 && host_has lab1 /etc/kubernetes/super-admin.conf client-key &&
+    accepted && restart_api_server lab1 && kubectl get secret mine && healthy
+}
+backup_without_key_refused() {
+  on lab1 "cp \$(grep -L key2 /var/lib/easel-baseline/history$KEYS.* | tail -n 1) $KEYS" && diagnosed Mismatch "lacks an encryption key" || return 1
+  ! easel backup cluster "$CLUSTER" --wait >"$WORK/backup" 2>&1 && grep -F "lacks the key key2" "$WORK/backup" &&
+    easel abort "$(cluster_json | jq -r .status.operation)" --yes --wait &&
+    restored_on_request --item encryption.yaml --force && easel backup cluster "$CLUSTER" --wait && easel backup verify && healthy
+}
+etcd_moved() {
+  with_etcd_stopped lab1 "cp -a /var/lib/etcd /srv/etcd && sed -i 's| path: /var/lib/etcd\$| path: /srv/etcd|' $MANIFESTS/etcd.yaml" &&
+    write_data after-move && kubectl label node lab1 node-role.kubernetes.io/control-plane- && noticed node-role && left_alone && has_data after-move &&
+    diagnosed "Mismatch NodeMarks" /srv/etcd && restored_on_request && has_data after-move &&
+    refused /srv/etcd upgrade cluster "$CLUSTER" --version "$SECOND"
+}
+# The usual way to stop a static pod.
+moved_manifest_returns() {
+  on lab1 mv $MANIFESTS/etcd.yaml /root/ && noticed "etcd.yaml is missing" && left_alone && restored_on_request && has_data after-move &&
+    diagnosed Mismatch /srv/etcd
+}
+old_data_forced() {
+  easel repair cluster "$CLUSTER" --item etcd.yaml --force --dry-run | tr -s ' \n' ' ' | grep -oF "loses all that was written" &&
+    restored_on_request --item etcd.yaml --force && diagnosed Mismatch "revision fell" && ! has_data after-move &&
+    easel restore cluster "$CLUSTER" --yes --wait && has_data after-move && on lab1 rm -r /srv/etcd && healthy
+}
+member_moved_back() {
+  accepted && healthy && easel backup cluster "$CLUSTER" --from "$(machine_on lab1)" --wait && refused /srv/etcd restore cluster "$CLUSTER" &&
+    with_etcd_stopped lab1 "rm -r /var/lib/etcd/member && mv /srv/etcd/member /var/lib/etcd/ && sed -i 's|/srv/etcd|/var/lib/etcd|' $MANIFESTS/etcd.yaml" &&
+    accepted && has_data after-move && healthy
+}
+upgraded_by_hand() {
+  easel host maintenance lab1 on && upgrade_by_hand lab1 && noticed /usr/local/bin/kubelet && easel host maintenance lab1 off && left_alone &&
+    diagnosed "Mismatch Mismatch" "is $SECOND, not $FIRST" && refused "no repair lowers a version" repair cluster "$CLUSTER" || return 1
+  [[ -n $(workers) ]] || equal "the version" "$(cluster_json | jq -r .status.kubernetesVersion)" "$SECOND" || return 1
+  accepted && easel upgrade cluster "$CLUSTER" --version "$SECOND" --yes --wait &&
+    members_are "$(control_plane_hosts | wc -l)" "$(workers | wc -l)" "$SECOND" && healthy
+}
+
+# --- what the site does unasked ------------------------------------------------------------------------------------------
+
+corefile() { kubectl -n kube-system get configmap coredns -o 'jsonpath={.data.Corefile}'; }
+add_stub_domain() {
+  kubectl -n kube-system patch configmap coredns -p "$(corefile | jq -Rs --arg name "$1" '{data: {Corefile: "\(.)\($name):53 {\n    whoami\n}\n"}}')"
+}
+running_dns_pods() { kubectl -n kube-system get pods -l k8s-app=kube-dns --field-selector status.phase=Running -o name; }
+dns_pods_kept() {
+  local pods
+  pods=$(running_dns_pods) && add_stub_domain shop.test && kubectl cordon lab1 && on lab1 systemctl stop kubelet &&
+    kubectl -n kube-system delete daemonset kube-proxy && repaired_unasked && backed_up_first && diagnosed Changed coredns &&
+    diagnosis_has "+ shop.test:53 {" && restored_on_request --item coredns && equal "the pods of CoreDNS" "$(running_dns_pods)" "$pods" &&
+    kubectl uncordon lab1 && kubectl -n kube-system rollout status deployment/coredns --timeout 3m && healthy
+}
+# With the hour of a new site.
+outage_waits_for_logout() {
+  easel site set --repair drift --repair-after 60 && on lab1 mv /etc/kubernetes/super-admin.conf /root/ || return 1
+  on lab1 "touch /root/busy; mv $MANIFESTS/kube-apiserver.yaml /root/; timeout 900 sh -c 'while test -e /root/busy; do sleep 1; done'" &
+  noticed kube-apiserver.yaml && left_alone && diagnosed Missing lab1 && diagnosis_has "while someone is logged in on lab1" &&
+    on lab1 rm /root/busy && repaired_unasked && diagnosed Missing super-admin.conf && grep -E "the site repairs this at .* in 5[0-9]m" "$WORK/diagnosis" &&
+    repaired && automation_on
+}
+item_enforced() {
+  local config=/etc/containerd/config.toml
+  easel site set --enforce $config && on lab4 "echo '# mine' | tee -a $config >>/etc/sysctl.d/90-easel.conf; systemctl stop easel-routes" &&
+    repaired_unasked && diagnosed Changed "90-easel.conf was changed on lab4" && ! host_has lab4 $config mine 2>/dev/null &&
+    easel site set --enforce none && repaired
+}
+
+# --- the baseline --------------------------------------------------------------------------------------------------------
+
+lost_keys_not_accepted() {
+  easel host maintenance lab1 on && add_stub_domain kept.test && on lab1 'rm /etc/kubernetes/pki/{ca,sa}.key' &&
+    refused "cannot start without it" accept changes "$CLUSTER" --item sa.key && accepted && diagnosed Missing ca.key && repaired &&
+    corefile | grep -F kept.test && easel backup cluster "$CLUSTER" --wait && easel host maintenance lab1 off
+}
+# Someone edits a manifest while the command runs.
+patch_undone() {
+  easel set cluster "$CLUSTER" --patch-command "echo 'disabled_plugins = [\"cri\"]' >/etc/containerd/config.toml
+    systemctl restart containerd; touch /root/patching; while test -e /root/patching; do sleep 1; done" || return 1
+  on lab1 "timeout 300 sh -c 'until test -e /root/patching; do sleep 1; done'; echo '# meanwhile' >>$MANIFESTS/kube-scheduler.yaml; rm /root/patching" &
+  easel patch cluster "$CLUSTER" --yes --wait && host_has lab1 /etc/containerd/config.toml sandbox_image &&
+    diagnosed Changed kube-scheduler.yaml && diagnosis_has "+ # meanwhile" && repaired
+}
+
+# --- the status ----------------------------------------------------------------------------------------------------------
+
+inspection_too_slow() {
+  on lab1 systemd-run -q --unit slow flock /var/lib/easel-baseline sleep 900 && noticed "did not finish" && phase_is Unknown &&
+    diagnosed NotObserved && left_alone && on lab1 systemctl stop slow && healthy
+}
+site_disk_full() {
+  local status=0
+  kill_easel engine && mkdir -p "$WORK/small" && mount -t tmpfs -o size=64m,mode=0700 none "$WORK/small" || return 1
+  tar -C "$WORK/site" -c --exclude ./content --exclude ./backups --exclude ./ssh . | tar -C "$WORK/small" -x && mount --bind "$WORK/small" "$WORK/site" &&
+    keep_engine && healthy && ! dd if=/dev/zero of="$WORK/site/ballast" bs=4k 2>/dev/null && on lab1 systemctl stop kubelet && sleep 50 &&
+    easel diagnose "$CLUSTER" -o json | jq -e '.findings[0].cause == "DiskFull" and .verified == []' || status=1
+  kill_easel engine && umount -l "$WORK/site" && cp -a "$WORK/small"/{state.db*,audit.head} "$WORK/site/" && umount -l "$WORK/small" && keep_engine &&
+    on lab1 systemctl start kubelet && healthy && return "$status"
+}
+unknown_member_removed() {
+  etcd_on lab1 member add ghost --learner --peer-urls https://127.0.0.1:12380 >/dev/null && diagnosed UnknownMember &&
+    on lab1 "$(jq -r '.findings[0].command' "$WORK/diagnosis")" && healthy
+}
+inodes_used_up() {
+  easel host maintenance lab1 on && on lab1 'mount -t tmpfs -o nr_inodes=2000 none /var/log && mkdir /var/log/app && cd /var/log/app &&
+    ! seq 2000 | xargs touch 2>/dev/null' && ! restored_on_request >"$WORK/repair" 2>&1 && grep -E "the most files.* /var/log/app" "$WORK/repair" &&
+    easel abort "$(cluster_json | jq -r .status.operation)" --yes --wait && on lab1 umount -l /var/log && easel host maintenance lab1 off && healthy
+}
+cluster_deleted() { easel delete cluster "$CLUSTER" --yes --wait && on lab1 test ! -e /var/lib/easel-baseline; }
+
+(($# == 0)) || export LAB_KEEP=1 LAB_CONTINUE=1
+begin_scenario
+[[ ! -d $WORK/site ]] || keep_engine
+(($# > 0)) || set -- site_created one_node_created key_rotated backup_without_key_refused etcd_moved moved_manifest_returns old_data_forced \
+  dns_pods_kept outage_waits_for_logout lost_keys_not_accepted patch_undone inspection_too_slow site_disk_full unknown_member_removed inodes_used_up \
+  upgraded_by_hand cluster_deleted quorum_created key_rotated etcd_moved member_moved_back item_enforced unknown_member_removed upgraded_by_hand
+for name in "$@"; do phase "$name" "$name"; done
+end_scenario
