@@ -157,6 +157,8 @@ extension SimulatedHost {
     newLease = try fields.decodeIfPresent(String.self, forKey: .newLease)
     diskFull = try read(.diskFull, or: diskFull)
     defects = try read(.defects, or: defects)
+    edits = try fields.decodeIfPresent([HandEdit].self, forKey: .edits)
+    login = try fields.decodeIfPresent(String.self, forKey: .login)
     clockSkewSeconds = try read(.clockSkewSeconds, or: clockSkewSeconds)
     contentBytes = try read(.contentBytes, or: contentBytes)
     boots = try read(.boots, or: boots)

@@ -30,6 +30,7 @@ import Testing
     host.newLease = "192.0.2.9"
     host.box = SimulatedBox(ApplianceStatus(OSImage.demos[0]))
     (host.defects, host.clockSkewSeconds) = ([.etcdDamaged], 7)
+    (host.edits, host.login) = ([], "bash")
     let fresh = SimulatedHost(uid: "h", name: "h1", address: "192.0.2.1")
     for (set, unset) in zip(Mirror(reflecting: host).children, Mirror(reflecting: fresh).children) {
       let label = set.label ?? ""

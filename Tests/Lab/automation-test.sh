@@ -37,8 +37,7 @@ key_rotated() {
 }
 backup_without_key_refused() {
   on lab1 "cp \$(grep -L key2 /var/lib/easel-baseline/history$KEYS.* | tail -n 1) $KEYS" && diagnosed Mismatch "lacks an encryption key" || return 1
-  ! easel backup cluster "$CLUSTER" --wait >"$WORK/backup" 2>&1 && grep -F "lacks the key key2" "$WORK/backup" &&
-    easel abort "$(cluster_json | jq -r .status.operation)" --yes --wait &&
+  stopped "lacks the key key2" backup cluster "$CLUSTER" && stopped "lacks the key key2" accept changes "$CLUSTER" &&
     restored_on_request --item encryption.yaml --force && easel backup cluster "$CLUSTER" --wait && easel backup verify && healthy
 }
 etcd_moved() {
@@ -136,8 +135,8 @@ unknown_member_removed() {
 }
 inodes_used_up() {
   easel host maintenance lab1 on && on lab1 'mount -t tmpfs -o nr_inodes=2000 none /var/log && mkdir /var/log/app && cd /var/log/app &&
-    ! seq 2000 | xargs touch 2>/dev/null' && ! restored_on_request >"$WORK/repair" 2>&1 && grep -E "the most files.* /var/log/app" "$WORK/repair" &&
-    easel abort "$(cluster_json | jq -r .status.operation)" --yes --wait && on lab1 umount -l /var/log && easel host maintenance lab1 off && healthy
+    ! seq 2000 | xargs touch 2>/dev/null' && stopped "the most files.* /var/log/app" repair cluster "$CLUSTER" &&
+    on lab1 umount -l /var/log && easel host maintenance lab1 off && healthy
 }
 cluster_deleted() { easel delete cluster "$CLUSTER" --yes --wait && on lab1 test ! -e /var/lib/easel-baseline; }
 

@@ -25,6 +25,11 @@ refused() {
   cat "$WORK/refused"
   equal "the exit status" "$status" 3 && grep -qF -e "$1" "$WORK/refused"
 }
+# stopped PATTERN WORD...: the operation stops for that reason, and is aborted.
+stopped() {
+  ! easel "${@:2}" --yes --wait >"$WORK/stopped" 2>&1 && grep -Em 1 "$1" "$WORK/stopped" || fail "$(tail -n 3 "$WORK/stopped")" || return 1
+  easel abort "$(cluster_json | jq -r .status.operation)" --yes --wait >/dev/null
+}
 accepted() { easel accept changes "$CLUSTER" "$@" --yes --wait; }
 restored_on_request() { easel repair cluster "$CLUSTER" "$@" --yes --wait; }
 host_has() { grep -qF -e "$3" "$(host_root "$1")$2" || fail "$2 on $1 lacks '$3'"; }

@@ -7,7 +7,8 @@ struct BaselineRecorder: Sendable {
   init?(_ configuration: AgentConfiguration) {
     guard configuration.state == .installed else { return nil }
     try? Files.makeDirectories(Files.parent(of: MemberDeclaration.agentLink), mode: 0o700)
-    _ = unlink(MemberDeclaration.agentLink)
+    // containerd creates a directory there if it starts a pod of a check while the agent restarts.
+    _ = remove(MemberDeclaration.agentLink)
     _ = symlink(Sandbox.ownProgram(), MemberDeclaration.agentLink)
   }
 

@@ -72,6 +72,7 @@ import Testing
       endpoint: "api:6443", clusterPodCIDR: "10.244.0.0/16", networkLayer: "flannel", serviceCIDR: "10.96.0.0/12",
       member: member,
       others: [member], endpointAddress: "192.0.2.1")
+    (context.keepsEdits, context.isAutomatic) = (true, true)
     context.settings = NodeSettings()
     context.settings?.values.kubelet.config = ["maxPods": 200]
     try check(context)

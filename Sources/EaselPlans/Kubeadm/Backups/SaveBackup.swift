@@ -19,11 +19,7 @@ extension KubeadmPlan {
         .require(
           Self.hasOwnData.reading(identityArguments(timeoutSeconds: 10)), code: "BackupOfWrongData",
           message: "its etcd cannot be backed up")),
-      PlanStep(
-        "check-secrets", "Check that the host has each key that the stored Secrets name",
-        .require(
-          Self.hasKeysOfSecrets.reading([Paths.apiServerManifest] + identityArguments(timeoutSeconds: 120).dropFirst()),
-          code: "BackupIncomplete", message: "a restore could not read its Secrets"), timeLimitSeconds: 180),
+      checkKeysOfSecrets(code: "BackupIncomplete", "a restore could not read its Secrets", needsEtcd: true),
     ]
     if input.requiresQuorum != false {
       steps.append(
@@ -63,6 +59,15 @@ extension KubeadmPlan {
     ]
   }
 
+  func checkKeysOfSecrets(code: String, _ message: String, needsEtcd: Bool) -> PlanStep {
+    let etcd = identityArguments(timeoutSeconds: needsEtcd ? 120 : 20).dropFirst()
+    var command = Self.hasKeysOfSecrets.reading([Paths.apiServerManifest] + etcd)
+    if !needsEtcd { command.successStatuses = [0, 3] }
+    return PlanStep(
+      "check-secrets", "Check that the host has each key that the stored Secrets name",
+      .require(command, code: code, message: message), timeLimitSeconds: 180)
+  }
+
   /// The arguments are pairs of a flag and its file. A flag that the API server does not have yet needs no file.
   private static let hasKeys = Script(
     #"""
@@ -80,17 +85,18 @@ extension KubeadmPlan {
     """#)
 
   /// An encrypted value begins with `k8s:enc:PROVIDER:VERSION:KEY:`. A file that only the API server's container has at that path is
-  /// not compared.
+  /// not compared. The status is 3 if etcd does not respond.
   static let hasKeysOfSecrets = Script(
     #"""
-    file=$(sed -n 's/^ *- "*--encryption-provider-config=\([^"[:space:]]*\).*/\1/p' "$1"); prefix=$2; shift 2
-    test -f "$file" || exit 0
+    file=$(sed -n "s/^[^#]*--encryption-provider-config=*\([^\"',[:space:]]*\).*/\/\1/p" "$1") || exit 0
+    prefix=$2; shift 2
+    test -z "$file" || test -f "$file" || exit 0
     { "$@" get --consistency=s --prefix --print-value-only "$prefix/secrets/" || printf '\nk8s:enc:unread:v1::\n'; } |
       LC_ALL=C grep -aoE '^k8s:enc:[a-z]+:v[0-9]:[^:]*:' | sort -u | while IFS=: read -r _ _ provider _ key _; do
-        test "$provider" != unread || { echo "etcd does not list them" >&2; exit 1; }
+        test "$provider" != unread || { echo "etcd does not list them" >&2; exit 3; }
         for word in "$provider" "$key"; do
-          sed 's/#.*//' "$file" | grep -qwF -e "$word" && continue
-          echo "$file lacks the key $key of $provider; earlier versions are in \#(MemberDeclaration.history) and \#(Paths.savedEdits)" >&2
+          sed 's/#.*//' "${file:-/dev/null}" | grep -qwF -e "$word" && continue
+          echo "the API server's configuration lacks the key $key of $provider; earlier versions are in \#(MemberDeclaration.history) and \#(Paths.savedEdits)" >&2
           exit 1
         done
       done

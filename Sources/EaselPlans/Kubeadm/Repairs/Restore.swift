@@ -79,7 +79,10 @@ extension KubeadmPlan {
     let files = PlanStep(
       "accept-files", "Record the files as they are", .run(Command(input.command(.acceptItems, orAll: .accept))),
       check: .idempotent(because: "it records what is there"), timeLimitSeconds: 300)
-    return [files] + (input.items == nil && isControlPlane ? acceptObjects(input) : [])
+    let keys = checkKeysOfSecrets(
+      code: "EncryptionKeyMissing", "the cluster could not read its Secrets after a restart", needsEtcd: false)
+    let mayChangeKeys = isControlPlane && input.mentions(NodeSettings.encryptionFile, Paths.apiServerManifest)
+    return (mayChangeKeys ? [keys] : []) + [files] + (input.items == nil && isControlPlane ? acceptObjects(input) : [])
   }
 
   func acceptObjects(_ input: RestoreInput) -> [PlanStep] {

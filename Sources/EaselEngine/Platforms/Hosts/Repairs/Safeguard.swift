@@ -70,7 +70,11 @@ extension [Machine] {
 extension ClusterObservation {
   /// Whether a control plane has all that a backup needs.
   fileprivate var allowsBackup: Bool {
-    let lacking = (defects ?? []).filter { $0.isNeededForBackup && ($0.kind != .changed || $0.isDamaged == true) }
+    let lacking = (defects ?? []).filter {
+      $0.mismatch?.kind == .removedEncryptionKey
+        || $0.isNeededForBackup
+          && ($0.kind != .changed || $0.isDamaged == true || $0.mismatchAtRisk?.isReversible == true)
+    }
     let able = probes?.filter {
       $0.etcd == .serving && $0.fullFilesystems == nil && !lacking.map(\.node).contains($0.node)
     }
