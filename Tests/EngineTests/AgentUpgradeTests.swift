@@ -37,6 +37,18 @@ import Testing
     #expect(plan.steps.prefix(2).map(\.verb) == [.upgradeHostAgent, .backup])
   }
 
+  @Test func `an agent that restores all or nothing gets no automatic or partial repair`() throws {
+    let site = try UnattendedSite(scene)
+    try report(["send-files", "member"], from: "h2")
+    scene.site.world.editByHand(.runtimeSetting, on: "host-2")
+    scene.site.world.setDefect(.fileMissing, on: "host-2")
+    try site.run(days: 1)
+    #expect(site.submitted.isEmpty && site.firing.first?.automation?.first?.contains("older than 0.3.0") == true)
+    #expect(
+      scene.refusal(.run(.repairCluster, cluster: "edge", arguments: ["item": "00-easel.conflist"])) == "DataAtRisk")
+    #expect(try scene.run(.run(.repairCluster, cluster: "edge")).status.phase == .succeeded)
+  }
+
   @Test func `a step about a host names the host`() throws {
     let plan = try Preview.of(.host(.upgrade, names: ["h3"]), as: Actor(name: "test"), in: try scene.site.snapshot())
     #expect(plan.text.contains("upgrade the agent on h3"))

@@ -120,11 +120,13 @@ inspection_too_slow() {
   on lab1 systemd-run -q --unit slow flock /var/lib/easel-baseline sleep 900 && noticed "did not finish" && phase_is Unknown &&
     diagnosed NotObserved && left_alone && on lab1 systemctl stop slow && healthy
 }
+# SQLite's log is emptied first, as the site could still write into its old pages.
 site_disk_full() {
   local status=0
   kill_easel engine && mkdir -p "$WORK/small" && mount -t tmpfs -o size=64m,mode=0700 none "$WORK/small" || return 1
   tar -C "$WORK/site" -c --exclude ./content --exclude ./backups --exclude ./ssh . | tar -C "$WORK/small" -x && mount --bind "$WORK/small" "$WORK/site" &&
-    keep_engine && healthy && ! dd if=/dev/zero of="$WORK/site/ballast" bs=4k 2>/dev/null && on lab1 systemctl stop kubelet && sleep 50 &&
+    keep_engine && healthy && sqlite3 -cmd '.timeout 10000' "$WORK/site/state.db" 'PRAGMA wal_checkpoint(TRUNCATE)' &&
+    ! dd if=/dev/zero of="$WORK/site/ballast" bs=4k 2>/dev/null && on lab1 systemctl stop kubelet && sleep 50 &&
     easel diagnose "$CLUSTER" -o json | jq -e '.findings[0].cause == "DiskFull" and .verified == []' || status=1
   kill_easel engine && umount -l "$WORK/site" && cp -a "$WORK/small"/{state.db*,audit.head} "$WORK/site/" && umount -l "$WORK/small" && keep_engine &&
     on lab1 systemctl start kubelet && healthy && return "$status"

@@ -34,6 +34,7 @@ health-test: build ## Break a cluster in ways that leave its nodes Ready; check 
 
 .PHONY: automation-test
 automation-test: portable ## Rotate a key, move etcd and upgrade by hand, beside the automation (PHASES for some)
+	@$(call install,sqlite3)
 	@EASEL=$(abspath $(PORTABLE))/easel $(LAB_DIR)/automation-test.sh $(PHASES)
 
 advice-test: build ## Check backups, and the advice in partitions and blocked drains, on the lab's hosts

@@ -27,9 +27,13 @@ private func diagnose(_ invocation: Invocation) throws {
   let before = try invocation.site.send(GetSnapshot())
   let (cluster, host) = try subject(invocation, in: before.snapshot)
   // A site on a full disk can still be read.
-  let site =
-    try cluster.flatMap { before.writeError == nil ? try poll(cluster: $0, in: invocation.site) : nil }
-    ?? invocation.snapshot
+  var writeError = before.writeError
+  var site = before.snapshot
+  do {
+    if let cluster, writeError == nil { site = try poll(cluster: cluster, in: invocation.site) }
+  } catch let error as EaselError where error.is(.diskFull) {
+    writeError = error
+  }
   let current = try cluster.map { try site.require(Cluster.self, $0) }
   var diagnosis: Diagnosis
   if let current, host == nil {
@@ -38,7 +42,7 @@ private func diagnose(_ invocation: Invocation) throws {
     let known = try site.require(Host.self, host ?? "")
     diagnosis = Diagnosis(of: current == nil ? try invocation.site.send(ProbeHost(host: known.name)) : known, in: site)
   }
-  if let error = before.writeError { diagnosis.noteUnwritableSite(error) }
+  if let writeError { diagnosis.noteUnwritableSite(writeError) }
   let (format, text) = (invocation.format, diagnosis.text(at: site.now, program: invocation.site.program))
   if format.isStructured { try printValue(diagnosis, format: format) } else { Terminal.out(text) }
   guard let file = invocation.value("bundle").map(OperatorFile.absolute) else { return }
