@@ -54,9 +54,16 @@ struct Administrator {
     try acceptChanges()
   }
 
-  /// Also those of a host that the site finds again meanwhile.
+  /// A mismatch on any member keeps the site from following new addresses, so the administrator gives them.
   func acceptChanges() throws {
     for _ in 0..<12 where site.world.hosts.values.contains(where: { $0.edits?.contains { !$0.isAccepted } == true }) {
+      var specs: [String: Host.Spec] = [:]
+      for var host in try site.snapshot().hosts where site.world.hosts[host.uid]?.alive == true {
+        guard let address = site.world.hosts[host.uid]?.newLease else { continue }
+        host.spec.address = address
+        specs[host.name] = host.spec
+      }
+      _ = try? site.submit(.changeAddresses(specs))
       try unattended.run(seconds: 1000)
       _ = try? site.submit(.run(.acceptChanges, cluster: "edge"))
       try unattended.run(seconds: 200)

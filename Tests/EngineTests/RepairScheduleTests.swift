@@ -83,6 +83,19 @@ import Testing
     #expect(try site.scene.clusterWorks())
   }
 
+  @Test(arguments: [1, 3], [false, true])
+  func `a new address does not return etcd to its old directory`(planes: Int, isAccepted: Bool) throws {
+    let site = try site(["follow-addresses": "on"], planes: planes)
+    site.site.world.editByHand(.dataDirectory, on: "host-1")
+    if isAccepted {
+      try site.run(seconds: 60)
+      try site.scene.run(.run(.acceptChanges, cluster: "edge"))
+    }
+    site.site.world.lease("192.168.77.99", to: "host-1")
+    try site.run(days: 1)
+    #expect(site.site.world.hosts["host-1"]?.edits?.map(\.kind) == [.dataDirectory])
+  }
+
   @Test func `a control plane is not touched if its backup fails`() throws {
     let site = try site(planes: 1)
     for defect in [SimulatedHost.Defect.keysMissing, .fileMissing] { site.site.world.setDefect(defect, on: "host-1") }

@@ -45,6 +45,10 @@ struct AutomationHold {
       let reason = edit { $0.node == node && ($0.isCredential || !isUrgent) }
       if isUrgent || reason != nil { return reason }
     }
+    if verb == .changeAddresses {
+      if let directory = probe?.dataDirectory { return "etcd on \(node) has its data in \(directory)" }
+      if let reason = edit(where: { $0.node == node && $0.isCredential }) { return reason }
+    }
     if let login = probe?.login { return "someone is logged in on \(node) (\(login))" }
     if host?.spec.maintenance == true { return "\(node) is in maintenance" }
     guard verb == .repairCluster, let host, host.status.phase == .ready else { return nil }

@@ -13,7 +13,7 @@ extension ClusterObservation {
     }
 
     package var node: String
-    /// Why the host could not be probed; all other fields are nil then.
+    /// Why the host could not be probed; all other fields but the last known `dataDirectory` are nil then.
     package var error: String?
     /// systemd's word for a unit that is not active; nil for an active one.
     package var kubelet: String?
@@ -111,6 +111,9 @@ extension ClusterObservation {
     }
     if let probes {
       let silent = Set(probes.lazy.filter { $0.error != nil }.map(\.node))
+      for index in probes.indices where probes[index].error != nil {
+        merged.probes?[index].dataDirectory = old.probe(of: probes[index].node)?.dataDirectory
+      }
       merged.certificates += old.certificates.filter { silent.contains($0.node) }
     } else if !apiHealthy, certificates.isEmpty {
       merged.certificates = old.certificates

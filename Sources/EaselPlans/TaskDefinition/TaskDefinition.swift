@@ -29,7 +29,9 @@ package struct TaskDefinition<Input: TaskInput, Output: TaskData>: Sendable {
         let input = try Self.input(stored, of: verb)
         try input.validate()
         var steps = try plan.steps(builder, input)
-        if [.joins, .servicesRestart].contains(impact) { steps += builder.restrictPermissions() }
+        if [.joins, .servicesRestart].contains(impact) {
+          steps += builder.restrictPermissions().map { builder.context.isAutomatic == true ? $0.unlessEdited : $0 }
+        }
         if builder.context.keepsEdits == true, impact != .dataLost { steps = steps.map(\.keepingEdits) }
         return try HostPlan(title: plan.title(builder.context, input), readOnly: isReadOnly, steps: steps)
       }

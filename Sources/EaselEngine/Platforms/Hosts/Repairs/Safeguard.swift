@@ -8,7 +8,19 @@ extension WorkflowStep {
   /// The first step of an automatic operation, and of a repair that undoes a mismatch.
   static let safeguard = WorkflowStep(
     "safeguard", "Back up, and check what is being repaired", items: { $0.needsSafeguard ? Item.cluster($0) : [] },
-    expected: \.needsSafeguard, [backUpFirst, checkHolds])
+    expected: \.needsSafeguard, [observe, backUpFirst, checkHolds])
+
+  /// Before the backup, and again after it. Admission knew nothing current of a host that has moved.
+  private static let observe = Stage(
+    name: "observe", title: "checking the hosts", sticky: true,
+    isDone: { state, _ in state.currentObservation != nil && state.unobservedMove == nil },
+    act: { state, _ in
+      guard state.observation(after: state.lastEnd()) != nil, let machine = state.unobservedMove else {
+        return .blocked(.waiting("checking the hosts"))
+      }
+      return .blocked(
+        state.waitFor("NotObserved", "\(machine.name) was not observed at its new address", since: state.lastEnd()))
+    })
 
   /// A backup needs etcd and the keys. Where the fault is that they are missing or stopped, they come back first.
   private static let backUpFirst = Stage(
@@ -20,22 +32,14 @@ extension WorkflowStep {
       }
       return state.currentObservation?.allowsBackup == false && !state.hasOpenTask(item, "backup")
     },
-    gate: { state, _ in
-      guard state.observation(after: state.lastEnd()) != nil else { return .waiting("checking the cluster first") }
-      return BackupSchedule.waitForPrevious(in: state)
-    },
+    gate: { state, _ in BackupSchedule.waitForPrevious(in: state) },
     act: { state, item in state.takeBackup(for: item) })
 
   /// Someone may have begun to work since the operation was admitted.
   private static let checkHolds = Stage(
     name: heldStage, title: "checking the hosts", sticky: true,
-    isDone: { state, _ in !state.isAutomatic || state.currentObservation != nil && state.hold == nil },
-    act: { state, _ in
-      guard state.observation(after: state.lastEnd()) != nil, let hold = state.hold else {
-        return .blocked(.waiting("checking the hosts"))
-      }
-      return .blocked(Block("AutomationHeld", hold, needsOperator: true))
-    })
+    isDone: { state, _ in !state.isAutomatic || state.hold == nil },
+    act: { state, _ in .blocked(Block("AutomationHeld", state.hold ?? "", needsOperator: true)) })
 }
 
 extension DecisionState {
@@ -45,6 +49,11 @@ extension DecisionState {
 
   fileprivate var currentObservation: ClusterObservation? {
     cluster?.status.observedAt ?? .zero > lastEnd() ? cluster?.status.observed : nil
+  }
+
+  fileprivate var unobservedMove: Machine? {
+    guard operation?.spec.verb == .changeAddresses else { return nil }
+    return joinedMachines.first { hasMoved($0) && probe(of: $0)?.error != nil }
   }
 
   /// A renewal, a move and a replacement run plans on every member.
