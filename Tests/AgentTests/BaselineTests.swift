@@ -106,14 +106,36 @@ import Testing
     }
   }
 
-  @Test func `a service restarts for a restored file, unless it would also read an edit`() async throws {
+  @Test(arguments: [
+    "/var/lib/kubelet/config.yaml", "/etc/default/kubelet", "/etc/systemd/system/kubelet.service.d/mine.conf",
+  ])
+  func `a service restarts for a restored file, unless it would also read an edit`(edited: String) async throws {
     let member = try await MemberHost()
     for path in ["/etc/containerd/config.toml", "/etc/kubernetes/kubelet.conf"] { try member.remove(path) }
     let missing = try await member.selection()
-    try member.write("/var/lib/kubelet/config.yaml", "unfinished")
+    try member.write(edited, "unfinished")
     _ = try await member.baseline().restore(missing)
     #expect(
       member.commands.withLock { $0.filter { $0.contains("restart") } } == ["systemctl try-restart containerd.service"])
+  }
+
+  @Test(arguments: [
+    ("/etc/cni/net.d/00-easel.conflist", "/etc/cni/net.d/05-other.conf"),
+    (MemberHost.scheduler, "/etc/kubernetes/manifests/renamed"),
+  ])
+  func `a missing file names the one that has taken its place`(path: String, other: String) async throws {
+    let member = try await MemberHost()
+    rename(member.folder.path + path, member.folder.path + other)
+    #expect(try await member.defect(path).successor == other)
+  }
+
+  @Test func `the mask of a package's containerd is reported and removed`() async throws {
+    let member = try await MemberHost()
+    let unit = "/etc/systemd/system/containerd.service"
+    symlink("/dev/null", member.folder.path + unit)
+    #expect(try await member.defect(unit).isDamaged == true)
+    try await member.restoreAll()
+    #expect(try await member.defects() == [])
   }
 
   @Test func `earlier versions are kept, up to a limit`() async throws {

@@ -49,6 +49,7 @@ import Testing
       (keyFile, keys("AE"), keys("EA"), nil),
       (keyFile, keys("AE"), keys("A"), .removedEncryptionKey),
       (keyFile, "[secrets]", "[secrets, configmaps]", .newEncryptionKey),
+      (keyFile, "secret: AAA", "secret: BBB", .replacedEncryptionKey),
       (keyFile, "secretbox", "aescbc", .newEncryptionKey),
     ] as [(String, String, String, Mismatch.Kind?)])
   func `an edit is judged the same however it is saved`(path: String, old: String, new: String, kind: Mismatch.Kind?)
@@ -85,12 +86,20 @@ import Testing
     let member = try await MemberHost()
     try await member.install(Self.keyFile, Self.keys("A"))
     try member.write(Self.keyFile, Self.keys("EA"))
-    #expect(try await member.defect(Self.keyFile).difference == ["its content is not shown, as it may be secret"])
+    #expect(try await member.defect(Self.keyFile).difference?.first == "its content is not shown, as it may be secret")
     await #expect(throws: APIError.self) { try await member.baseline().restore(ItemSelection()) }
     if let damage { try member.write(Self.keyFile, damage) } else { try member.remove(Self.keyFile) }
     #expect(try await member.defect(Self.keyFile).mismatch?.kind == .newEncryptionKey)
     try await member.restoreAll()
     #expect(member.text(Self.keyFile) == Self.keys("EA"))
+  }
+
+  @Test func `containerd's data directory can be in an imported file`() async throws {
+    let member = try await MemberHost()
+    try member.write(NodeService.containerdConfig, "imports = ['conf.d/*.toml']")
+    #expect(try await member.defect(NodeService.containerdConfig).mismatch == nil)
+    try member.write("/etc/containerd/conf.d/disk.toml", "root = '/srv/images'")
+    #expect(try await member.defect(NodeService.containerdConfig).mismatch?.kind == .otherData)
   }
 
   @Test func `a changed program is read once, and returns as it was accepted`() async throws {

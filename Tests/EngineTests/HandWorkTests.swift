@@ -92,6 +92,26 @@ import Testing
     #expect(try scene.diagnosis().findings.flatMap(\.remedies).map(\.command) == ["easel repair cluster edge"])
   }
 
+  @Test func `a key that only one control plane has cannot be accepted`() throws {
+    let scene = try scene(.encryptionKey)
+    scene.site.world.edit(cluster: try scene.cluster().uid) {
+      $0.objectDefects = [.init(.keysDiffer, HandEdit.Kind.encryptionKey.path)]
+    }
+    try scene.site.settle(seconds: 60)
+    #expect(try scene.refusal(intent(.acceptChanges)) == "NothingToAccept" && scene.cluster().status.phase == .failed)
+  }
+
+  @Test func `a certificate is restored with its key`() throws {
+    let scene = try scene()
+    let files = ["apiserver.crt", "apiserver.key", "front-proxy-client.key"].map { "/etc/kubernetes/pki/\($0)" }
+    scene.site.world.edit(cluster: try scene.cluster().uid) {
+      $0.objectDefects = files.map { .init(.changed, $0, on: "h1") }
+    }
+    try scene.site.settle(seconds: 60)
+    #expect(
+      try scene.run(intent(.repairCluster, "apiserver.crt")).spec.repair?.items == ["edge-cp-1": files.dropLast()])
+  }
+
   @Test func `what changes after the plan was read is not accepted with it`() throws {
     let scene = try scene(.runtimeSetting)
     let read = try intent(.acceptChanges).expectingDifferences(of: scene.site.snapshot())

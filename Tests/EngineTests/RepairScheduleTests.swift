@@ -137,6 +137,16 @@ import Testing
     }
   }
 
+  @Test func `a host that was reset with kubeadm is not brought back`() throws {
+    let site = try site()
+    let files = ["/etc/kubernetes/pki/ca.crt", "/etc/kubernetes/kubelet.conf", "/var/lib/kubelet/config.yaml"]
+    site.site.world.edit(cluster: try site.scene.cluster().uid) {
+      $0.objectDefects = files.map { .init(.missing, $0, on: "h4") }
+    }
+    try site.run(days: 1)
+    #expect(try site.submitted.isEmpty && forecast(site).contains("easel remove machine edge-workers-1"))
+  }
+
   @Test func `a second manifest and a label with another value stay`() throws {
     let site = try site()
     var label = ClusterObservation.Defect(.nodeMark, "label rack=r1", on: "h4")

@@ -61,6 +61,23 @@ member_moved_back() {
     with_etcd_stopped lab1 "rm -r /var/lib/etcd/member && mv /srv/etcd/member /var/lib/etcd/ && sed -i 's|/srv/etcd|/var/lib/etcd|' $MANIFESTS/etcd.yaml" &&
     accepted && has_data after-move && healthy
 }
+member_restored_alone() {
+  local url
+  url=https://$(lab_address lab3):2380
+  etcd_on lab3 snapshot save /root/etcd.db >/dev/null 2>&1 &&
+    on lab3 "etcdctl snapshot restore /root/etcd.db --data-dir /root/restored --name lab3 --initial-cluster lab3=$url --initial-advertise-peer-urls $url \
+      --bump-revision 1000000000 --mark-compacted" >/dev/null 2>&1 &&
+    with_etcd_stopped lab3 "rm -r /var/lib/etcd/member && mv /root/restored/member /var/lib/etcd/" && write_data majority &&
+    diagnosed MemberDamaged lab3 && left_alone && restored_on_request && has_data majority && healthy
+}
+token_works_on() {
+  in_lab curl -skf -o /dev/null -H "Authorization: Bearer $(kubectl create token default)" "https://$(lab_address "$1"):6443/api"
+}
+signing_key_restored() {
+  on lab3 'rm /etc/kubernetes/pki/sa.* && kubeadm init phase certs sa' && restart_api_server lab3 && ! token_works_on lab3 &&
+    diagnosed "Mismatch KeysDiffer" lab3 && refused "the same keys" accept changes "$CLUSTER" &&
+    restored_on_request --item sa.key --force && eventually 60 "a valid token" token_works_on lab3 && healthy
+}
 upgraded_by_hand() {
   easel host maintenance lab1 on && upgrade_by_hand lab1 && noticed /usr/local/bin/kubelet && easel host maintenance lab1 off && left_alone &&
     diagnosed "Mismatch Mismatch" "is $SECOND, not $FIRST" && refused "no repair lowers a version" repair cluster "$CLUSTER" || return 1
@@ -147,6 +164,7 @@ begin_scenario
 [[ ! -d $WORK/site ]] || keep_engine
 (($# > 0)) || set -- site_created one_node_created key_rotated backup_without_key_refused etcd_moved moved_manifest_returns old_data_forced \
   dns_pods_kept outage_waits_for_logout lost_keys_not_accepted patch_undone inspection_too_slow site_disk_full unknown_member_removed inodes_used_up \
-  upgraded_by_hand cluster_deleted quorum_created key_rotated etcd_moved member_moved_back item_enforced unknown_member_removed upgraded_by_hand
+  upgraded_by_hand cluster_deleted quorum_created key_rotated etcd_moved member_moved_back member_restored_alone signing_key_restored \
+  item_enforced unknown_member_removed upgraded_by_hand
 for name in "$@"; do phase "$name" "$name"; done
 end_scenario

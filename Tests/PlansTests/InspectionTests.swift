@@ -45,6 +45,32 @@ import Testing
     #expect(KubeadmObservation.report(["inspect": ""], of: plane, now: .zero).probe.apiReady == false)
   }
 
+  private func poll(_ outputs: String...) -> ClusterObservation {
+    let reports = outputs.enumerated().map { index, output in
+      var member = plane
+      member.nodeName = "n\(index + 1)"
+      return KubeadmObservation.report(["inspect": output.replacing(" ", with: "\t")], of: member, now: .zero)
+    }
+    return ClusterPoll(reports).observation(api: nil, members: nil)
+  }
+
+  /// A restore gives it another cluster ID, and `--force-new-cluster` does not.
+  @Test(arguments: [7, 8])
+  func `a member that leads alone does not outvote the others by its revision`(cluster: Int) {
+    let observed = poll("etcd 7 1 1 500 1", "etcd 7 2 1 500 1", "etcd \(cluster) 3 3 1000000500 1\netcd-member 3 n3")
+    #expect(observed.probes?.map(\.etcd) == [.serving, .serving, .diverged])
+  }
+
+  @Test func `the keys of the control planes are compared`() {
+    let observed = poll("keys sa a\nkeys ca a", "keys sa b\nkeys ca a", "keys sa a")
+    #expect(observed.defects == [.init(.keysDiffer, "sa", detail: "n1, n3 against n2")])
+  }
+
+  @Test func `an older agent's changed manifest may hold anything`() {
+    let observed = poll("defect Changed  /etc/kubernetes/manifests/etcd.yaml \ndefect Changed  /etc/easel/routes ")
+    #expect(observed.defects?.map(\.mismatch?.kind) == [.unknown, nil])
+  }
+
   @Test func `a node that has registered again lacks its role, and DNS needs its Service`() {
     var poll = ClusterPoll([KubeadmObservation.report(["inspect": "api\tok\n"], of: plane, now: .zero)])
     poll.marks["one"] = NodeMarks(role: .controlPlane, pool: nil, isSchedulable: false, version: goldenVersions[4])

@@ -46,14 +46,14 @@ extension Baseline {
     let strays = strayManifests(in: current)
     let differing = differences(in: current).filter { !renewed.contains($0) }.map { name -> Defect in
       if name.hasPrefix(MemberDeclaration.rulePrefix) { return Defect(.networkSetting, name) }
-      return current.items[name].map { change(of: name, to: $0) } ?? absence(of: name)
+      return current.items[name].map { change(of: name, to: $0) } ?? absence(of: name, strays)
     }
     // An older agent has recorded nothing, so these may have been missing when the baseline was taken.
     let isControlPlane = host.exists(MemberDeclaration.completeMark) && items["/etc/kubernetes/scheduler.conf"] != nil
     let unrecorded = MemberDeclaration.controlPlaneFiles.filter {
       isControlPlane && items[$0] == nil && current.items[$0] == nil && !stored.waived.contains($0)
     }
-    return differing + unrecorded.map { Defect(.lost, $0) } + strays
+    return differing + unrecorded.map { Defect(.lost, $0) } + strays + masks(in: current)
   }
 
   /// The version that a repair writes. Where data may depend on an edit, a file that is missing or damaged returns with that edit.
@@ -61,7 +61,7 @@ extension Baseline {
     !isIntact && mismatchOfEdit(name) != nil ? edits[name] : items[name]
   }
 
-  private func differences(in current: HostState) -> [String] {
+  func differences(in current: HostState) -> [String] {
     items.filter { current.isObserved($0) && !$1.isLike(current.items[$0]) }.keys.sorted()
   }
 
@@ -77,6 +77,9 @@ extension Baseline {
     defect.digest = digest(of: item)
     defect.difference = difference(of: name, to: item, bytes)
     defect.mismatch = mismatch(of: name, item, bytes)
+    if defect.mismatch?.isReversible == false, let recorded = items[name], recorded.signature == nil {
+      defect.difference?.append("the recorded version is \(MemberDeclaration.baseline)/\(recorded.digest)")
+    }
     guard isDamaged(name, item) else { return defect }
     defect.detail = "it is empty or malformed"
     // A new key in a malformed file is still a key.
@@ -86,12 +89,18 @@ extension Baseline {
     return defect
   }
 
-  private func absence(of name: String) -> Defect {
+  private func absence(of name: String, _ strays: [Defect]) -> Defect {
     let comesFromPlan = !name.hasPrefix("/") || MemberDeclaration.programs.contains(name)
     var defect = Defect(comesFromPlan || isRestorable(name) ? .missing : .lost, name)
     defect.difference = edits[name].map { difference(of: name, to: $0, content(of: $0, as: name)) }
     defect.mismatch = mismatchOfEdit(name)
     if edits[name] != nil { defect.detail = "someone had edited it" }
+    // Other pod networks move Easel's configuration aside, and containerd uses the first one that is left.
+    let networks =
+      name.hasPrefix("/etc/cni/")
+      ? ["conf", "conflist", "json"].flatMap { host.paths(matching: "/etc/cni/net.d/*.\($0)") } : []
+    defect.successor = networks.min() ?? strays.first { $0.detail.map(PodManifest.path) == name }?.subject
+    if let successor = defect.successor { defect.detail = "\(successor) is used in its place" }
     return defect
   }
 
@@ -100,7 +109,7 @@ extension Baseline {
       item?.link.map { "a link to \($0)" } ?? "a file with mode \(String(item?.mode ?? 0, radix: 8))"
     }
     let forms = form(items[name]) == form(item) ? [] : ["- \(form(items[name]))", "+ \(form(item))"]
-    guard items[name]?.digest != item.digest else { return forms }
+    guard items[name]?.digest != item.digest, bytes == nil || bytes != copy(of: name) else { return forms }
     return forms + LineDifference.describe(file: name, from: copy(of: name), to: bytes)
   }
 
@@ -109,7 +118,9 @@ extension Baseline {
     if MemberDeclaration.programs.contains(name) {
       return item.signature == nil ? nil : Mismatch(program: name, version: item.version, recorded: recorded.version)
     }
-    return bytes.flatMap { ContentComparison(name, recorded: copy(of: name) ?? [], current: $0).mismatch }
+    guard let bytes else { return nil }
+    let texts = [copy(of: name) ?? [], bytes].map { name == NodeService.containerdConfig ? host.withImports($0) : $0 }
+    return ContentComparison(name, recorded: texts[0], current: texts[1]).mismatch
   }
 
   private func mismatchOfEdit(_ name: String) -> Mismatch? {
@@ -143,6 +154,17 @@ extension Baseline {
     // Without its data, etcd would start as a new and empty cluster.
     return path != PodManifest.path(of: "etcd")
       || host.exists("\(PodManifest(bytes)?.dataDirectory ?? MemberDeclaration.etcdData)/member")
+  }
+
+  /// The unit of a containerd from a package has no file in the baseline that a mask would replace.
+  private func masks(in current: HostState) -> [Defect] {
+    NodeService.all.map(\.unitFile).compactMap { path in
+      guard items[path] == nil, let item = current.items[path], item.link == "/dev/null" else { return nil }
+      var defect = Defect(.changed, path, detail: "the unit is masked")
+      defect.digest = digest(of: item)
+      defect.isDamaged = true
+      return defect
+    }
   }
 
   /// The kubelet reads every file in the directory, whatever its name ends with.

@@ -5,24 +5,6 @@ import Glibc
 
 /// Ends differences: by changing the host, or by changing the baseline.
 extension Baseline {
-  /// The configuration that each service reads when it starts.
-  private static let services: [(unit: String, files: [String])] = [
-    (
-      "containerd.service",
-      [
-        "/etc/containerd/config.toml", "/etc/systemd/system/containerd.service",
-        "/etc/systemd/system/containerd.service.d",
-      ]
-    ),
-    (
-      "kubelet.service",
-      [
-        "/var/lib/kubelet", "/etc/kubernetes/kubelet.conf", "/etc/systemd/system/kubelet.service",
-        "/etc/systemd/system/kubelet.service.d",
-      ]
-    ),
-  ]
-
   /// Puts recorded files back, and saves what they replace. A program without a copy is only moved away, as the plan brings it.
   ///
   /// - Returns: a line for each change.
@@ -123,9 +105,11 @@ extension Baseline {
   /// A stopped service stays stopped. One with another difference is not restarted, as it might not start with that.
   private func restartServices(reading restored: [String]) async -> [String] {
     var lines: [String] = []
-    for (unit, files) in Self.services where restored.contains(where: { MemberDeclaration.isPath($0, in: files) }) {
-      let current = await host.read(WriteScope(.writes, files + MemberDeclaration.programs))
-      guard items.allSatisfy({ !current.isObserved($0) || $1.isLike(current.items[$0]) }) else {
+    for service in NodeService.all where restored.contains(where: { MemberDeclaration.isPath($0, in: service.files) }) {
+      let unit = "\(service.name).service"
+      let current = await host.read(WriteScope(.writes, service.files + MemberDeclaration.programs))
+      let status = await UnitStatus.read([service.name], on: host)[service.name]
+      guard differences(in: current).isEmpty, service.unreadFile(on: host, status) == nil else {
         lines.append("\(unit) reads that at its next start")
         continue
       }

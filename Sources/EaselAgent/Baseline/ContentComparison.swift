@@ -82,6 +82,12 @@ struct ContentComparison {
     func words(_ text: String) -> Set<Substring> { Set(text.words.flatMap { $0.split(separator: ":") }) }
     func isKey(_ word: Substring) -> Bool { [16, 24, 32].contains(Data(base64Encoded: String(word))?.count) }
     let added = words(current).subtracting(words(recorded)).subtracting(["---"])
+    let keys = current.encryptionKeys
+    let lost = recorded.encryptionKeys.filter { old in !keys.contains { $0 == old } }
+    if added.contains(where: isKey), let replaced = lost.first(where: { keys.map(\.name).contains($0.name) }) {
+      return Mismatch(
+        .replacedEncryptionKey, "its encryption key \(replaced.name) was replaced by another of that name")
+    }
     if added.contains(where: isKey) { return Mismatch(.newEncryptionKey, "it has a new encryption key") }
     guard !isMalformed else { return nil }
     if !added.isEmpty { return Mismatch(.newEncryptionKey, "it encrypts under other names, or other resources") }
@@ -110,7 +116,7 @@ struct ContentComparison {
 
   /// containerd keeps the images there, which a site without a registry cannot pull again, and the kubelet the pods' volumes.
   private var runtimeRoot: Mismatch? {
-    let isContainerd = name == "/etc/containerd/config.toml"
+    let isContainerd = name == NodeService.containerdConfig
     func root(_ text: String) -> Substring {
       let words = text.words.flatMap { $0.split(separator: "=") }
       let setting = zip(words, words.dropFirst()).first {
@@ -137,43 +143,5 @@ extension Mismatch {
       return
     }
     self.init(name, version: found, expected: expected)
-  }
-}
-
-extension KubernetesVersion {
-  /// Reads the numbers of `v1.2.3`, `3.5.21-0` or `1.6.20~ds1`.
-  init?(release word: Substring) { self.init("v" + word.trimmingPrefix("v").prefix { $0.isNumber || $0 == "." }) }
-}
-
-extension String {
-  /// The words of YAML, JSON or TOML without quotes and comments, also where the text is malformed.
-  var words: [Substring] {
-    utf8.split { $0 == 10 || $0 == 13 }.flatMap { line in
-      line.split { $0 <= 32 || $0 > 126 || "\"',{}[]".utf8.contains($0) }.map(Substring.init).prefix {
-        !$0.hasPrefix("#")
-      }
-    }
-  }
-
-  /// The base64 of each complete block.
-  fileprivate var pemBlocks: Set<String> {
-    let parts = split(separator: "-----")
-    let bodies = zip(parts, parts.dropFirst()).filter { $1.hasPrefix("END ") }.map {
-      String($0.0.filter { !$0.isWhitespace })
-    }
-    return Set(bodies.filter { Data(base64Encoded: $0)?.isEmpty == false })
-  }
-
-  /// By the last part of each image's name. kubeadm's own record counts as the image "Kubernetes".
-  fileprivate var imageVersions: [String: KubernetesVersion] {
-    var versions: [String: KubernetesVersion] = [:]
-    let words = words.filter { $0 != ":" }
-    for (key, value) in zip(words, words.dropFirst()) {
-      let field = key.split { $0 == "." || $0 == ":" }.last
-      let parts = (value.prefix { $0 != "@" }.split(separator: "/").last ?? "").split(separator: ":")
-      if field == "kubernetesVersion" { versions["Kubernetes"] = KubernetesVersion(release: value) }
-      if field == "image", parts.count == 2 { versions[String(parts[0])] = KubernetesVersion(release: parts[1]) }
-    }
-    return versions
   }
 }

@@ -16,7 +16,7 @@ struct HostInspection {
   func rows() async -> [Row] {
     // The site ends this process after 12 s, and would lose all rows.
     let deadline = csys_boot_milliseconds() + 11_000
-    async let listed = UnitStatus.read(["kubelet", "easel-routes"])
+    async let listed = UnitStatus.read(["kubelet", "containerd", "easel-routes"])
     let differences = try? await Baseline().defects()
     var defects = differences ?? []
     let units = await listed
@@ -41,12 +41,11 @@ struct HostInspection {
       rows += EtcdHealth.local.rows()
     }
     if kubelet?.activeSeconds ?? 0 >= Self.startSeconds { defects += stoppedComponents() }
+    rows += NodeService.all.compactMap { $0.unreadFile(on: HostReader(), units[$0.name]) }.map { ["unread", $0] }
     if let login = Logins().first { rows.append(["login", login]) }
     var isComplete = differences != nil
     if hasManifest("kube-apiserver") {
-      if let file = PodManifest(pod: "kube-apiserver")?.value(of: NodeSettings.encryptionFlag) {
-        rows.append(["encryption-file", file])
-      }
+      rows += keys()
       let api = APIClient(address: address)
       api.deadline = deadline
       let hadTime = deadline - csys_boot_milliseconds() > 3000
@@ -55,6 +54,21 @@ struct HostInspection {
       isComplete = isComplete && (isReady || hadTime)
     }
     return rows + defects.flatMap(Row.all) + (isComplete ? [["inspected", "host"]] : [])
+  }
+
+  /// What all control planes must have alike. A file without keys is reported otherwise.
+  private func keys() -> [Row] {
+    let manifest = PodManifest(pod: "kube-apiserver")
+    var keys = (MemberDeclaration.authorities.map { "\($0).crt" } + ["/etc/kubernetes/pki/sa.pub"]).map {
+      (file: $0, keys: Array(Files.text($0)?.pemBlocks ?? []))
+    }
+    if let file = manifest?.hostPath(of: NodeSettings.encryptionFlag) {
+      keys.append((file, Files.text(file)?.encryptionKeys.map { "\($0.name) \($0.secret)" } ?? []))
+    }
+    let rows = keys.filter { !$0.keys.isEmpty }.map {
+      Row(["keys", $0.file, SHA256.hex(Set($0.keys).sorted().joined().utf8)])
+    }
+    return rows + (manifest?.value(of: NodeSettings.encryptionFlag).map { [["encryption-file", $0]] } ?? [])
   }
 
   private func hasManifest(_ pod: String) -> Bool { Files.status("\(MemberDeclaration.manifests)/\(pod).yaml") != nil }
@@ -134,9 +148,9 @@ struct UnitStatus {
   }
 
   /// By name, without `.service`.
-  static func read(_ names: [String]) async -> [String: UnitStatus] {
+  static func read(_ names: [String], on host: HostReader = HostReader()) async -> [String: UnitStatus] {
     let properties = "--property=Id,ActiveState,NRestarts,ActiveEnterTimestampMonotonic,Job,Type"
-    let text = await Subprocess.output(["systemctl", "show", properties] + names.map { "\($0).service" }) ?? ""
+    let text = await host.output(["systemctl", "show", properties] + names.map { "\($0).service" }) ?? ""
     var now = timespec()
     clock_gettime(CLOCK_MONOTONIC, &now)
     var units: [String: UnitStatus] = [:]

@@ -14,7 +14,8 @@ struct Row: ExpressibleByArrayLiteral, Equatable {
   /// The row of a defect, and rows with the details that sites before 0.3.0 do not know.
   static func all(of defect: Defect) -> [Row] {
     let details: [[String]?] = [
-      defect.digest.map { ["digest", $0] }, defect.isDamaged == true ? ["damaged", ""] : nil,
+      defect.successor.map { ["successor", $0] }, defect.digest.map { ["digest", $0] },
+      defect.isDamaged == true ? ["damaged", ""] : nil,
       defect.mismatch.map { ["mismatch", $0.message, $0.kind.rawValue, $0.version?.description ?? ""] },
     ]
     let lines = (defect.difference ?? []).map { ["line", $0] }

@@ -24,7 +24,7 @@ struct DefectDiagnosis {
     var others = others
     var found = members.flatMap { findings(of: $0, explaining: &others) }
     found += [revision, objects(explaining: &others)].compactMap(\.self) + observed.defects(.deadWebhook).map(webhook)
-    found += others
+    found += observed.defects(.keysDiffer).map(keys) + others
     for symptom in symptoms {
       let index = found.firstIndex { $0.explainsSymptoms && (symptom.hosts.isEmpty || $0.hosts == symptom.hosts) }
       guard let index else {
@@ -129,6 +129,17 @@ struct DefectDiagnosis {
       (finding.cause, finding.summary) = (.dnsDown, "cluster DNS is down: \(finding.summary)")
     }
     return finding
+  }
+
+  private func keys(_ defect: Defect) -> Finding {
+    Finding(
+      cause: .keysDiffer, summary: "\(defect.shortSubject) differs between the control planes",
+      evidence: [defect.text, "what one of them encrypts or signs, another may be unable to read"],
+      remedies: [
+        Remedy(
+          "easel diagnose \(cluster.name)",
+          "first give each control plane all keys that are in use, and restart its API server; then check again")
+      ])
   }
 
   private func webhook(_ defect: Defect) -> Finding {

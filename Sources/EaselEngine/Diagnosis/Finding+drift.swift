@@ -22,9 +22,11 @@ extension Finding {
   private static func remedies(for drift: [Defect], of cluster: Cluster) -> [Remedy] {
     let name = cluster.name
     let acceptable = drift.filter { $0.obstacleToAcceptance(in: cluster) == nil }
+    // An upgrade changes many files and objects together.
+    let isWhole = acceptable.count > 4 || acceptable.contains { $0.componentVersion != nil }
     let accept = Remedy(
-      .acceptChanges, on: name, choosing: ItemChoice(names: acceptable.count == 1 ? [acceptable[0].item] : []),
-      acceptable.count == 1 ? "keeps it as it is now" : "keeps all changes in the cluster; --item NAME keeps only one")
+      .acceptChanges, on: name, choosing: ItemChoice(names: isWhole ? [] : acceptable.map(\.item)),
+      isWhole ? "keeps all changes in the cluster; --item NAME keeps only one" : "keeps that as it is now")
     let keep = acceptable.isEmpty ? [] : [accept]
     let safe = drift.filter { $0.mismatchAtRisk == nil }
     let restore = safe.isEmpty ? [] : [repair(of: safe, in: cluster)]
@@ -40,6 +42,19 @@ extension Finding {
     if drift[0].subject == Defect.revisionSubject {
       remedies.append(
         Remedy("easel get backups", "shows whether a backup has the newer data, which you can then restore"))
+    }
+    for defect in risky where defect.obstacleToRepair != nil {
+      let words = defect.item.split(separator: "/").map { $0.lowercased().shellWord }
+      guard words.count == 3, ["deployment", "daemonset"].contains(words[0]) else { continue }
+      remedies.append(
+        Remedy(
+          "kubectl -n \(words[1]) rollout undo \(words[0])/\(words[2])", "takes it back, if it was a mistake",
+          losesData: true))
+    }
+    if remedies.isEmpty, risky.allSatisfy({ $0.obstacleToRepair != nil }),
+      let reason = risky[0].obstacleToAcceptance(in: cluster)
+    {
+      return [Remedy("easel diagnose \(name)", "correct it on the host, then check again: \(reason)")]
     }
     let reversible = risky.filter { $0.obstacleToRepair == nil }
     guard let loss = reversible.first?.mismatch?.loss else { return remedies }

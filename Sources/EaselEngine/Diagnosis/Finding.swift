@@ -38,6 +38,7 @@ package struct Finding: Sendable {
     case damaged = "Damaged"
     /// Changed so that data can depend on it.
     case mismatch = "Mismatch"
+    case keysDiffer = "KeysDiffer"
     case unknownMember = "UnknownMember"
     case restored = "Restored"
     case strayManifest = "StrayManifest"

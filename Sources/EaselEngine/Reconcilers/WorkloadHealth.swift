@@ -12,7 +12,7 @@ extension ClusterHealth {
     func message(_ defects: [ClusterObservation.Defect]) -> String {
       (defects.first?.sentence ?? "") + (defects.count > 1 ? "; and \(defects.count - 1) more" : "")
     }
-    let missing = observed.defects(.missing, .lost, .etcdDataMissing, .networkSetting)
+    let missing = observed.defects(.missing, .lost, .etcdDataMissing, .networkSetting, .keysDiffer)
     let changed = observed.defects(.changed, .nodeMark, .duplicateManifest)
     conditions.report(
       Self.intact,

@@ -14,12 +14,22 @@ struct AutomationHold {
     if let fall = observed.mismatches.first(where: { $0.subject == Defect.revisionSubject }) {
       return fall.mismatch?.message
     }
+    if let split = observed.probes?.first(where: \.hasOtherData) { return "etcd on \(split.node) has other data" }
+    if members.contains(where: \.machine.isControlPlane), let keys = observed.defects(.keysDiffer).first {
+      return keys.text
+    }
     if observed.hasLostData { return "etcd lacks the cluster's data" }
     return members.lazy.compactMap { reason(against: verb, on: $0.machine, $0.host, observed) }.first
   }
 
   /// A restart would put an edit into effect that may be unfinished.
-  var editOfMember: String? { edit { defect in members.contains { $0.machine.spec.nodeName == defect.node } } }
+  var editOfMember: String? {
+    let nodes = members.map(\.machine.spec.nodeName)
+    let unread = nodes.lazy.compactMap { node in
+      cluster.status.observed?.probe(of: node)?.unreadFile.map { "a restart on \(node) would put \($0) into effect" }
+    }
+    return edit { nodes.contains($0.node ?? "") } ?? unread.first
+  }
 
   /// The same clause for the first matching change that no person has decided about.
   func edit(where matches: (Defect) -> Bool) -> String? {
@@ -36,13 +46,14 @@ struct AutomationHold {
     if let defect = observed.mismatches.first(where: { $0.node == node }) {
       return "\(defect.shortSubject) on \(node) is a mismatch"
     }
-    if probe?.inspection?.dataLoss == .foreign || probe?.etcd == .diverged && probe?.inspection?.dataLoss == nil {
-      return "etcd on \(node) has other data"
+    let missing = observed.defects(.missing).filter { $0.node == node }.map(\.shortSubject)
+    if ["ca.crt", "kubelet.conf", "config.yaml"].allSatisfy(missing.contains) {
+      return "\(node) looks as after kubeadm reset; to let it go: easel remove machine \(machine.name)"
     }
     if verb == .renewCertificates {
       // A forgotten shell or edit must not let the certificates expire.
       let isUrgent = cluster.renewableUntil?.seconds(since: now) ?? 0 <= Cluster.renewalSeconds.urgent
-      let reason = edit { $0.node == node && ($0.isCredential || !isUrgent) }
+      let reason = isUrgent ? edit { $0.node == node && $0.isCredential } : editOfMember
       if isUrgent || reason != nil { return reason }
     }
     if verb == .changeAddresses {

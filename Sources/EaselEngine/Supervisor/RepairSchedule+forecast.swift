@@ -42,7 +42,7 @@ extension RepairSchedule {
 
   private func prevention(_ finding: Finding) -> String {
     let host = finding.hosts.first ?? machines.compactMap(\.host?.name).min() ?? "HOST"
-    return "to prevent that: easel host maintenance \(host) on"
+    return "to keep the site away: easel host maintenance \(host) on"
   }
 
   private func otherAction(on finding: Finding) -> String? {

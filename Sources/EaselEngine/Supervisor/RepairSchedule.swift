@@ -68,7 +68,7 @@ struct RepairSchedule {
     guard policy.repair != .off else { return "automatic repairs are off" }
     guard !fault.isDrift else {
       if fault.defects.contains(where: { $0.mismatch != nil }) { return "data may depend on the change" }
-      let overwrites = fault.defects.contains { $0.isWritten && !$0.isEnforced(by: policy) }
+      let overwrites = fault.defects.contains { $0.isWritten && (!$0.isEnforced(by: policy) || $0.successor != nil) }
       return overwrites ? "it never overwrites what someone has written" : nil
     }
     if fault.cause == .hostStarting { return "the host is still starting" }
@@ -89,10 +89,10 @@ struct RepairSchedule {
       let workload = fault.defects.first?.subject.split(separator: "/").last ?? "coredns"
       return hold.edit { $0.node == nil && $0.subject.hasSuffix("/\(workload)") }
     }
-    if let defect = fault.defects.first, defect.isManifest {
-      return hold.edit { $0.kind == .duplicateManifest && $0.node == defect.node }
-    }
-    return fault.isDrift || fault.onlyStarts ? nil : hold.editOfMember
+    if fault.isDrift { return nil }
+    guard fault.onlyStarts else { return hold.editOfMember }
+    // The service would not start with that file.
+    return hold.edit { $0.isDamaged == true && fault.causes.contains($0) }
   }
 
   // MARK: Outages

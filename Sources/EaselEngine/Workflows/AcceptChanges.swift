@@ -77,7 +77,7 @@ extension RepairRequest {
   fileprivate mutating func admitAcceptance() throws {
     let all =
       try observation().defects?.filter { $0.kind.isDrift || [.lost, .foreignManifest].contains($0.kind) } ?? []
-    try choice.check(against: all, in: cluster)
+    try choice.resolve(among: all, in: cluster)
     let refusals = all.filter(choice.includes).compactMap { defect in
       defect.obstacleToAcceptance(in: cluster).map { "\(defect.sentence); that cannot be accepted, as \($0)" }
     }

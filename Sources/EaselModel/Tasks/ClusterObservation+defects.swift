@@ -18,6 +18,8 @@ extension ClusterObservation {
       case duplicateManifest = "DuplicateManifest"
       /// The manifest of a static pod that Easel did not write.
       case foreignManifest = "ForeignManifest"
+      /// A file whose keys are not the same on all control planes.
+      case keysDiffer = "KeysDiffer"
       case readOnly = "ReadOnly"
       case addressesExhausted = "AddressesExhausted"
       case componentDown = "ComponentDown"
@@ -49,6 +51,8 @@ extension ClusterObservation {
     /// What someone has written: removed lines begin with `-`, added ones with `+`. A missing item has it if it was edited before.
     package var difference: [String]?
     package var mismatch: Mismatch?
+    /// The file that has taken the place of a missing one.
+    package var successor: String?
     /// True for a changed file that is empty or malformed.
     package var isDamaged: Bool?
 
@@ -67,6 +71,7 @@ extension ClusterObservation {
         case .restored: "\(subject) was lost, and has been restored"
         case .duplicateManifest: "\(subject) is a second manifest of a static pod"
         case .foreignManifest: "\(subject) is a static pod that Easel did not write"
+        case .keysDiffer: "the control planes have different keys in \(subject)"
         case .readOnly: "\(subject) is on a read-only file system"
         case .addressesExhausted: "no pod address is free in \(subject)"
         case .componentDown: "\(subject) does not run"
@@ -80,6 +85,7 @@ extension ClusterObservation {
 
     /// Short enough for a row of the overview: of a path, only the file's name.
     package var shortSubject: String {
+      if subject.contains(".wants/") { return "the boot link of \(subject.split(separator: "/").last ?? "")" }
       if subject.hasPrefix("packet filter rule") { return "a packet filter rule" }
       return subject.hasPrefix("/") ? String(subject.split(separator: "/").last ?? "") : subject
     }

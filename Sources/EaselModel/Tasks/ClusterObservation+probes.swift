@@ -33,6 +33,8 @@ extension ClusterObservation {
     package var inspection: EtcdInspection?
     /// A process of someone who is logged in; nil if nobody is.
     package var login: String?
+    /// A file of the user's own that the running kubelet or containerd has not read yet; nil for none.
+    package var unreadFile: String?
     /// Where etcd's manifest keeps its data on the host; nil for /var/lib/etcd.
     package var dataDirectory: String?
     /// The encryption configuration that the API server's manifest names; nil for none.
@@ -40,6 +42,10 @@ extension ClusterObservation {
 
     package init(node: String, error: String? = nil) { (self.node, self.error) = (node, error) }
 
+    /// Whether its etcd has left the others, with data of its own.
+    package var hasOtherData: Bool {
+      inspection?.dataLoss == .foreign || etcd == .diverged && inspection?.dataLoss == nil
+    }
     package var hasStoppedService: Bool { kubelet != nil || runtime != nil }
     /// An API server whose etcd has failed can still say that it is ready.
     package var isServing: Bool { apiReady == true && etcd == .serving }

@@ -6,6 +6,8 @@ package struct Mismatch: Codable, Sendable, Hashable {
     case lowerVersion = "LowerVersion"
     /// A key for encryption at rest that Easel's version of the item lacks.
     case newEncryptionKey = "NewEncryptionKey"
+    /// Another key under the name of a known one.
+    case replacedEncryptionKey = "ReplacedEncryptionKey"
     case removedEncryptionKey = "RemovedEncryptionKey"
     /// Of a certificate authority, or for the tokens of service accounts.
     case otherSigningKey = "OtherSigningKey"
@@ -35,7 +37,9 @@ package struct Mismatch: Codable, Sendable, Hashable {
   }
 
   /// Whether a person may have it undone.
-  package var isReversible: Bool { ![.higherVersion, .newEncryptionKey, .lowerRevision].contains(kind) }
+  package var isReversible: Bool {
+    ![.higherVersion, .newEncryptionKey, .replacedEncryptionKey, .lowerRevision].contains(kind)
+  }
 
   /// What undoing it loses, or why no repair undoes it.
   package var loss: String {
@@ -44,6 +48,7 @@ package struct Mismatch: Codable, Sendable, Hashable {
     case .higherVersion: "no repair lowers a version"
     case .lowerVersion: "undoing that raises the version again"
     case .newEncryptionKey: "no repair removes a key that data may need"
+    case .replacedEncryptionKey: "data may need either key, so put the old one back yourself"
     case .removedEncryptionKey: "undoing that puts the earlier key in use again"
     case .otherSigningKey: "undoing that invalidates all certificates and tokens that the new key has signed"
     case .otherData: "undoing that returns to the old data, and loses all that was written since the change"

@@ -63,6 +63,8 @@ enum KubeadmObservation {
     let outputs = outputs.merging(inspection?.outputs ?? [:]) { $1 }
     report.defects = inspection?.defects(of: member.nodeName) ?? []
     report.isInspected = inspection?.isComplete == true
+    report.sharedKeys = inspection?.sharedKeys ?? [:]
+    report.probe.unreadFile = inspection?.value("unread")
     report.probe.login = inspection?.value("login")
     report.probe.dataDirectory = inspection?.value("data-directory")
     report.probe.encryptionFile = inspection?.value("encryption-file")

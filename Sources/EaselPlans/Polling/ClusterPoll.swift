@@ -30,6 +30,8 @@ package struct MemberReport: Sendable {
   package var status: EtcdStatus?
   package var certificates: [ClusterObservation.Certificate] = []
   package var defects: [ClusterObservation.Defect] = []
+  /// A digest of the keys in each file that all control planes must have alike.
+  package var sharedKeys: [String: String] = [:]
   /// Whether its agent has said that its inspection was complete.
   package var isInspected = false
 
@@ -52,7 +54,14 @@ package struct ClusterPoll: Sendable {
   package init(_ given: [MemberReport]) {
     var reports = given
     let led = reports.indices.filter { reports[$0].status.map { $0.leader != 0 } ?? false }
-    let newest = led.max { reports[$0].status?.revision ?? 0 < reports[$1].status?.revision ?? 0 }
+    // A member that was restored by hand leads an etcd of its own, which can have any revision.
+    let ranks = reports.map { report in
+      let followers = given.count {
+        $0.status?.clusterID == report.status?.clusterID && $0.status?.leader == report.status?.leader
+      }
+      return (followers, report.status?.revision ?? 0)
+    }
+    let newest = led.max { ranks[$0] < ranks[$1] }
     let reference = newest.flatMap { reports[$0].status }
     for index in reports.indices {
       guard let status = reports[index].status else { continue }
@@ -78,7 +87,8 @@ package struct ClusterPoll: Sendable {
   ) -> ClusterObservation.Probe.Etcd {
     guard let reference else { return .noLeader }
     guard status.leader != 0 else { return status.clusterID == reference.clusterID ? .noLeader : .diverged }
-    let isAlone = status.leader != reference.leader && status.revision < reference.revision / 2
+    let hasLeft = !status.members.isEmpty && status.members[reference.memberID] == nil
+    let isAlone = status.leader != reference.leader && (hasLeft || status.revision < reference.revision / 2)
     return status.clusterID != reference.clusterID || isAlone ? .diverged : .serving
   }
 
@@ -88,7 +98,7 @@ package struct ClusterPoll: Sendable {
   package func observation(api: ClusterObservation?, members: [ClusterObservation.EtcdMember]?) -> ClusterObservation {
     var observed = api ?? ClusterObservation(apiHealthy: false, message: apiFailure)
     observed.certificates = reports.flatMap(\.certificates)
-    let defects = reports.flatMap(\.defects) + (observed.defects ?? [])
+    let defects = reports.flatMap(\.defects) + differingKeys + (observed.defects ?? [])
     observed.defects = defects.isEmpty ? nil : defects
     observed.probes = reports.compactMap { report in
       report.role == .controlPlane || report.probe != ClusterObservation.Probe(node: report.probe.node)
@@ -113,6 +123,14 @@ package struct ClusterPoll: Sendable {
     }
     observed.etcd.sort { $0.name < $1.name }
     return observed
+  }
+
+  private var differingKeys: [ClusterObservation.Defect] {
+    Set(controlPlanes.flatMap(\.sharedKeys.keys)).sorted().compactMap { file in
+      let groups = Dictionary(grouping: controlPlanes.filter { $0.sharedKeys[file] != nil }) { $0.sharedKeys[file] }
+      let nodes = groups.values.map { $0.map(\.probe.node).joined(separator: ", ") }.sorted()
+      return nodes.count > 1 ? .init(.keysDiffer, file, detail: nodes.joined(separator: " against ")) : nil
+    }
   }
 
   private var controlPlanes: [MemberReport] { reports.filter { $0.role == .controlPlane } }

@@ -12,7 +12,9 @@ extension ClusterObservation.Defect {
   package var isProgram: Bool { MemberDeclaration.programs.contains(subject) }
   package var isManifest: Bool { MemberDeclaration.isPath(subject, in: [Paths.manifests]) }
   /// Whether restoring it takes away something that a person has written.
-  package var isWritten: Bool { [.changed, .duplicateManifest].contains(kind) || difference != nil }
+  package var isWritten: Bool {
+    [.changed, .duplicateManifest].contains(kind) || difference != nil || successor != nil
+  }
 
   /// A certificate, a key or a kubeconfig.
   package var isCredential: Bool {

@@ -62,6 +62,7 @@ struct InspectionOutput {
   private static func add(_ detail: [String], to defect: inout ClusterObservation.Defect) {
     switch detail[0] {
     case "digest": defect.digest = detail[1]
+    case "successor": defect.successor = detail[1]
     case "damaged": defect.isDamaged = true
     case "line": defect.difference = (defect.difference ?? []) + [detail[1]]
     case "mismatch" where detail.count >= 4:
@@ -69,6 +70,11 @@ struct InspectionOutput {
         .init(rawValue: detail[2]) ?? .unknown, detail[1], version: KubernetesVersion(detail[3]))
     default: break
     }
+  }
+
+  var sharedKeys: [String: String] {
+    let pairs = rows("keys").prefix(10).filter { $0.count == 2 }.map { (ProbeOutput.plain($0[0]), String($0[1])) }
+    return Dictionary(pairs) { first, _ in first }
   }
 
   func value(_ section: Substring) -> String? { sections[section]?.first.map(ProbeOutput.plain) }

@@ -32,6 +32,7 @@ final class MemberHost: Sendable {
     try Baseline(
       HostReader(root: folder.path) { [self] words in
         commands.withLock { $0.append(words.joined(separator: " ")) }
+        if words.contains("show") { return "Id=kubelet.service\nActiveState=active\nActiveEnterTimestampMonotonic=1" }
         guard words[0] == "/bin/sh" else { return words.contains("FORWARD") ? rules.withLock { $0 } : "" }
         // A program is a large file whose first line is what it prints.
         return (try? Files.read(words[4])).map { String(decoding: $0.prefix { $0 != 10 }, as: UTF8.self) }

@@ -6,7 +6,9 @@ extension Cluster {
   /// Nil if nothing stands against installing that version, with the keys that the site knows.
   func risk(ofInstalling version: KubernetesVersion, except node: String? = nil) -> EaselError? {
     let defect = status.observed?.mismatches.first {
-      $0.node != node && ($0.mismatch?.kind == .newEncryptionKey || $0.kubernetesVersion ?? version > version)
+      $0.node != node
+        && ([.newEncryptionKey, .replacedEncryptionKey].contains($0.mismatch?.kind)
+          || $0.kubernetesVersion ?? version > version)
     }
     return defect.map {
       EaselError(

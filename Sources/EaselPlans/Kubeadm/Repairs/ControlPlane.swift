@@ -77,13 +77,17 @@ extension KubeadmPlan {
     api.check = .command(kubectl(["get", "--raw", "/readyz"], timeoutSeconds: 5))
     return [startContainerd, stopKubelet, removeDamagedState] + hosts() + (isControlPlane ? [api] : []) + [
       startKubelet,
-      PlanStep(
-        "check-kubelet", "Check that the kubelet keeps running",
-        .require(
-          Self.kubeletStaysUp.reading(), code: "KubeletFails",
-          message: "the kubelet exits after its start; its log: easel logs \(member.nodeName)/kubelet"),
-        timeLimitSeconds: 60),
+      checkKubelet,
     ]
+  }
+
+  var checkKubelet: PlanStep {
+    PlanStep(
+      "check-kubelet", "Check that the kubelet keeps running",
+      .require(
+        Self.kubeletStaysUp.reading(), code: "KubeletFails",
+        message: "the kubelet exits after its start; its log: easel logs \(member.nodeName)/kubelet"),
+      timeLimitSeconds: 60)
   }
 
   /// Stops everything of a cluster on a host that is no member any more. Its data stays until it is reset.

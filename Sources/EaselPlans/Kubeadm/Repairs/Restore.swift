@@ -39,10 +39,13 @@ extension KubeadmPlan {
     if !hanging.isEmpty {
       steps.append(stopContainers("stop-components", "Stop the components that do not work", hanging, graceSeconds: 2))
     }
-    if restartsAll {
-      steps += restartServices().filter { $0.name != startContainerd.name }
-    } else if input.mentions(MemberDeclaration.hostsBlock) {
-      steps += hosts()
+    if isControlPlane { steps += restartReaders(of: input) }
+    if restartsAll { steps += restartServices().filter { $0.name != startContainerd.name } }
+    if !restartsAll, input.mentions(MemberDeclaration.hostsBlock) { steps += hosts() }
+    if !restartsAll, input.mentions("/kubelet") {
+      var check = checkKubelet
+      check.check = Script.prints.check(["inactive", "systemctl", "is-active", "kubelet.service"])
+      steps.append(check)
     }
     guard isControlPlane else { return steps }
     return steps + [
@@ -52,6 +55,20 @@ extension KubeadmPlan {
           Script(#"for try in $(seq 20); do "$@" && break; sleep 1; done; true"#)
             .reading(kubectl(["get", "--raw", "/readyz"], timeoutSeconds: 2)), everySeconds: 1), timeLimitSeconds: 120)
     ]
+  }
+
+  /// A static pod reads its keys and configuration when it starts, so it may still run with the version that was replaced.
+  private func restartReaders(of input: RestoreInput) -> [PlanStep] {
+    let replaced = (input.digests ?? [:]).filter { !$0.value.isEmpty }.keys.filter { path in
+      path.hasPrefix("/etc/kubernetes/") && !path.hasPrefix(Paths.manifests)
+        && !["admin.conf", "kubelet.conf"].contains(where: path.hasSuffix)
+    }
+    guard !replaced.isEmpty else { return [] }
+    // etcd reads its own certificates again for each connection.
+    let hasAuthority = replaced.contains("/etc/kubernetes/pki/etcd/ca.crt")
+    let pods = Self.apiComponents + (hasAuthority ? ["etcd"] : [])
+    return (hasAuthority ? quorumCheck(unless: .none) : [])
+      + [stopContainers("restart-readers", "Restart the components that read a restored file", pods, graceSeconds: 5)]
   }
 
   /// With credentials of its own: those of admin.conf depend on one of the objects.

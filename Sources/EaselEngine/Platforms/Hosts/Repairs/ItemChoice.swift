@@ -43,8 +43,10 @@ package struct ItemChoice: Sendable {
 
   func includes(_ defect: Defect) -> Bool { names.isEmpty || names.contains(where: defect.isNamed) }
 
+  /// Adds the items that belong to the named ones.
+  ///
   /// - Throws: unless each name stands for one item, which may be on several hosts.
-  func check(against defects: [Defect], in cluster: Cluster) throws {
+  mutating func resolve(among defects: [Defect], in cluster: Cluster) throws {
     if let expecting, expecting != fingerprint(of: cluster) {
       throw EaselError(
         .conflict, .conflict, "files or objects of \(cluster.name) were changed since the plan was made",
@@ -62,6 +64,8 @@ package struct ItemChoice: Sendable {
         advice: others.isEmpty
           ? "see: \(easel: "diagnose \(cluster.name)")" : "choose among: \(others.prefix(20).joined(separator: ", "))")
     }
+    let named = defects.filter(includes)
+    names += defects.filter { !named.contains($0) && named.contains(where: $0.belongs) }.map(\.item)
   }
 }
 
@@ -70,6 +74,12 @@ extension ClusterObservation.Defect {
   fileprivate func isNamed(_ name: String) -> Bool {
     let rest = node.map { name.trimmingPrefix("\($0):") } ?? name[...]
     return name == item || rest == subject || !rest.isEmpty && item.hasSuffix("/\(rest)")
+  }
+
+  /// A certificate and its key, or a file and the one that has taken its place.
+  fileprivate func belongs(to other: Defect) -> Bool {
+    let isPair = subject.contains("/pki/") && subject.dropLast(4) == other.subject.dropLast(4)
+    return node == other.node && (isPair || successor == other.subject || other.successor == subject)
   }
 
   /// The mismatch that a repair would undo. A file that is missing or damaged returns with its last edit instead.
@@ -85,10 +95,16 @@ extension ClusterObservation.Defect {
     case .nodeMark: return "labels and taints come from the cluster's definition"
     case .duplicateManifest: return "the kubelet could run either of the two manifests"
     case .networkSetting: return "the pod network needs it"
-    case .missing, .lost: return isEssential ? "the cluster cannot start without it" : nil
+    case .missing, .lost:
+      return isEssential && (successor == nil || isManifest) ? "the cluster cannot start without it" : nil
     default: break
     }
     if isDamaged == true, isEssential { return "the cluster cannot start with it" }
+    if mismatch?.kind == .replacedEncryptionKey { return "the stored Secrets need the old key of that name" }
+    let differing = cluster.status.observed?.defects(.keysDiffer) ?? []
+    if mismatch != nil, differing.contains(where: { $0.subject.dropLast(4) == subject.dropLast(4) }) {
+      return "the control planes must have the same keys first"
+    }
     guard let version = kubernetesVersion else { return nil }
     if mismatch?.kind == .lowerVersion { return "Kubernetes cannot be downgraded" }
     if version.minor > KubernetesMinor.newest.number { return "this Easel does not know Kubernetes \(version)" }

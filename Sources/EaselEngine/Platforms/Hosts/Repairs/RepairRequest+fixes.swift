@@ -8,12 +8,12 @@ extension RepairRequest {
     let findings = Diagnosis.findings(of: cluster, machines: machines, in: rules.site)
     let faults = findings.flatMap(\.faults)
     let drift = faults.filter(\.isDrift).flatMap(\.defects)
-    try choice.check(against: drift, in: cluster)
+    try choice.resolve(among: drift, in: cluster)
     let chosen = try choose(among: faults, observed)
     for (fix, names) in chosen.flatMap(\.fixes) where fix != .rejoinEtcd || observed.hasQuorum == true {
       repair[fix] += names.filter { !repair[fix].contains($0) }
     }
-    try requireUsualDataDirectory(on: machines.filter { repair[.rejoinEtcd].contains($0.name) })
+    try admitRejoining(observed)
     let defects = chosen.flatMap(\.defects)
     try requireAgents(
       toLeave: drift.filter { !defects.contains($0) }, of: repair[.restoreHost] + repair[.restoreObjects])
@@ -51,6 +51,25 @@ extension RepairRequest {
         .refused, .dataAtRisk, "\(defect.sentence), and the agent on \(old.name) cannot leave that out",
         advice: old.appliance == nil
           ? "upgrade it first: \(easel: "host upgrade --all")" : "name each of its differences with --item")
+    }
+  }
+
+  /// A member's own data gives way only to that of a majority.
+  private mutating func admitRejoining(_ observed: ClusterObservation) throws {
+    let rejoining = machines.filter { repair[.rejoinEtcd].contains($0.name) }
+    try requireUsualDataDirectory(on: rejoining)
+    let serving = controlPlanes.filter(isHealthyMember).map(\.spec.nodeName)
+    for machine in rejoining where machine.status.hasStaleEtcd != true {
+      let node = machine.spec.nodeName
+      guard serving.count * 2 > controlPlanes.count else {
+        throw refusal(
+          "only \(rules.list(serving)) of \(controlPlanes.count) control planes would keep the data, and \(node) may have newer data"
+        )
+      }
+      guard observed.probe(of: node)?.hasOtherData == true else { continue }
+      repair.consequences.append(
+        "etcd on \(node) gets the data of \(rules.list(serving)); what only \(node) has is lost to the cluster, and stays in /var/lib/etcd"
+      )
     }
   }
 

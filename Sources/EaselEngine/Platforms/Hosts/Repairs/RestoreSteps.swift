@@ -56,7 +56,7 @@ extension WorkflowStep {
     "confirm-restored", "Check that the defects are gone", items: { $0.repair?.items == nil ? [] : Item.cluster($0) },
     expected: { $0.repair?.items != nil },
     [
-      .observed("confirm-restored", "checking the restored items", needsAPI: false) { state, item, observed in
+      .observed("confirm-restored", "checking the items", needsAPI: false) { state, item, observed in
         let items = state.repair?.items ?? [:]
         if items[item.name] != nil, observed.isInspected != true { return "the cluster's objects were not observed" }
         let machines = state.joinedMachines.filter { items[$0.name] != nil && !state.isSkippedOrLeftOut($0) }
