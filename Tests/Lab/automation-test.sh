@@ -57,7 +57,7 @@ old_data_forced() {
     easel restore cluster "$CLUSTER" --yes --wait && has_data after-move && on lab1 rm -r /srv/etcd && healthy
 }
 member_moved_back() {
-  accepted && healthy && easel backup cluster "$CLUSTER" --from "$(machine_on lab1)" --wait && refused /srv/etcd restore cluster "$CLUSTER" &&
+  accepted --item etcd.yaml && healthy && easel backup cluster "$CLUSTER" --from "$(machine_on lab1)" --wait && refused /srv/etcd restore cluster "$CLUSTER" &&
     with_etcd_stopped lab1 "rm -r /var/lib/etcd/member && mv /srv/etcd/member /var/lib/etcd/ && sed -i 's|/srv/etcd|/var/lib/etcd|' $MANIFESTS/etcd.yaml" &&
     accepted && has_data after-move && healthy
 }

@@ -1,5 +1,6 @@
 # hand-work.sh: what an administrator does by hand, and checks of what the automation does meanwhile; sourced after health.sh.
 # shellcheck shell=bash disable=SC2154 # scenario.sh sets the variables
+# shellcheck disable=SC2034 # for the suites
 MANIFESTS=/etc/kubernetes/manifests
 KEYS=/etc/kubernetes/pki/encryption.yaml
 

@@ -6,7 +6,11 @@ import Testing
 
 @Suite struct WriteScopeTests {
   /// The steps whose commands name a recorded file or kubeadm, but write nothing that the baseline lacks.
-  private static let reading: Set<String> = ["accept-files", "accept-objects", "apply-definition", "apply-routes", "apply-sysctls", "create-dns", "free-space", "keep-previous", "mint-token", "restore-files", "restore-objects", "save-containerd-config", "save-keys", "set-version", "upload-certificates", "upload-config", "write-kube-proxy"]
+  private static let reading: Set<String> = [
+    "accept-files", "accept-objects", "apply-definition", "apply-routes", "apply-sysctls", "create-dns", "free-space",
+    "keep-previous", "mint-token", "restore-files", "restore-objects", "save-containerd-config", "save-keys",
+    "set-version", "upload-certificates", "upload-config", "write-kube-proxy",
+  ]
 
   private func steps(of verbs: [TaskVerb], _ edit: (inout TaskContext) -> Void = { _ in }) throws -> [PlanStep] {
     try verbs.flatMap { verb in

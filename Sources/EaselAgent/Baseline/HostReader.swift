@@ -98,6 +98,7 @@ struct HostReader {
     let arguments = Self.versionArguments[program.split(separator: "/").last ?? ""] ?? ["--version"]
     let text = await output(
       ["/bin/sh", "-c", #"text=$("$@" 2>&1) && echo "$text"; true"#, "easel", root + program] + arguments)
-    return text.map { String($0.prefix { $0 != "\n" }).words.lazy.compactMap(KubernetesVersion.init(release:)).first?.description ?? "" }
+    guard let firstLine = text?.prefix(while: { $0 != "\n" }) else { return nil }
+    return String(firstLine).words.lazy.compactMap(KubernetesVersion.init(release:)).first?.description ?? ""
   }
 }
