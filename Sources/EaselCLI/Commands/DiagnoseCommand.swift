@@ -86,12 +86,11 @@ extension Diagnosis {
     for finding in findings {
       lines += ["", "\(finding.severity.rawValue): \(finding.summary) [\(finding.cause.rawValue)]"]
       lines += finding.evidence.map { $0.hasPrefix(" ") ? "    \($0)" : "  - \($0)" }
-      lines += [
-        "  run: \(commandLine(finding.command, program))",
-        "       \(Advice(finding.advice, commands: finding.commands).addressed(to: program))",
-      ]
-      lines += finding.remedies.filter { $0.command != finding.command }.map {
-        "  or:  \(commandLine($0.command, program))\n       \($0.advice)"
+      for (index, remedy) in finding.remedies.enumerated() {
+        lines += [
+          "  \(index == 0 ? "run:" : "or: ") \(commandLine(remedy.command, program))",
+          "       \(Advice(remedy.advice, commands: finding.commands).addressed(to: program))",
+        ]
       }
       lines += (finding.automation ?? []).map { "  \($0.replacing(": easel ", with: ": \(program) "))" }
     }

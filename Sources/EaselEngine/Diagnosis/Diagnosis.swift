@@ -111,7 +111,8 @@ package struct Diagnosis: Encodable, Sendable {
     verified = []
   }
 
-  private static func options(_ usable: [Remedy]) -> [Option] {
+  /// The cheapest first.
+  static func options(_ usable: [Remedy]) -> [Option] {
     let all = (usable + usable.flatMap(\.alternatives)).enumerated().sorted {
       ($0.element.cost, $0.offset) < ($1.element.cost, $1.offset)
     }

@@ -39,7 +39,7 @@ struct AlertTracker {
     var absent: [String: Timestamp] = [:]
     for (index, alert) in alerts.enumerated() where alert.isFiring {
       let key = alert.spec.fingerprint
-      guard presentSince[key] == nil, !findings.undecided.contains(alert.spec.cluster ?? "") else { continue }
+      guard presentSince[key] == nil, findings.hasEnded(alert.spec, in: site) else { continue }
       let since = absentSince[key] ?? site.now
       let isFlapping = alerts.contains {
         $0.spec.fingerprint == key
@@ -90,12 +90,13 @@ struct AlertTracker {
 extension Alert.Spec {
   fileprivate init(_ entry: SiteFindings.Entry, during operation: Operation?, in site: SiteSnapshot) {
     let finding = entry.finding
-    let remedy = Diagnosis.remedies(for: finding, in: site, during: operation)[0]
+    let options = Diagnosis.options(Diagnosis.remedies(for: finding, in: site, during: operation))
     self.init()
     (fingerprint, cause, severity, cluster) = (
       entry.fingerprint, finding.cause.rawValue, finding.severity.rawValue, entry.cluster?.name
     )
     (hosts, summary, evidence) = (finding.hosts, finding.summary, Array(finding.evidence.prefix(20)))
-    (command, advice) = (remedy.command, remedy.advice.text)
+    command = options[0].command
+    advice = options[0].advice + options.dropFirst().map { "; or: \($0.command) (\($0.advice))" }.joined()
   }
 }

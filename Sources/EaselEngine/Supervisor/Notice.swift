@@ -30,7 +30,7 @@ package struct Notice: Sendable {
     return kind == .resolved
       ? "\(place): resolved: \(spec.summary) [\(spec.cause)]"
       : (["\(place): \(spec.severity): \(spec.summary) [\(spec.cause)]"] + spec.evidence.prefix(2) + [
-        "run: \(spec.command)"
+        "run: \(spec.command)", spec.advice,
       ]).joined(separator: "; ")
   }
 

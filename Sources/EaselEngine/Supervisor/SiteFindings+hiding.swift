@@ -1,0 +1,35 @@
+internal import EaselModel
+
+/// A finding also disappears when a worse one explains it, or when its place can no longer be observed.
+extension SiteFindings {
+  /// Whether the cause of an alert without a finding is known to have ended.
+  func hasEnded(_ alert: Alert.Spec, in site: SiteSnapshot) -> Bool {
+    guard !undecided.contains(alert.cluster ?? "") else { return false }
+    guard let cause = Finding.Cause(rawValue: alert.cause), cause.isOfPoll,
+      alert.cluster != nil || !alert.hosts.isEmpty
+    else { return true }
+    if cause == .hostDown, alert.hosts.contains(where: { site.hosts.first(named: $0)?.status.phase == .ready }) {
+      return true
+    }
+    return !entries.contains { $0.cluster?.name == alert.cluster && $0.finding.mayHide(cause, on: alert.hosts) }
+  }
+}
+
+extension Finding {
+  fileprivate func mayHide(_ other: Cause, on otherHosts: [String]) -> Bool {
+    guard cause.isOfPoll else { return false }
+    // Without the API, only the hosts are observed.
+    if severity == .critical { return true }
+    let isSamePlace = otherHosts.isEmpty ? hosts.isEmpty : otherHosts.allSatisfy(hosts.contains)
+    if isSamePlace, explainsSymptoms || cause == .mismatch { return true }
+    let symptoms: [Cause] = [.dnsDown, .checkFailed, .writesFail, .componentDown, .unknownMember, .condition]
+    return explainsSymptoms && otherHosts.isEmpty && symptoms.contains(other)
+  }
+}
+
+extension Finding.Cause {
+  /// False for what the site knows without a current observation.
+  fileprivate var isOfPoll: Bool {
+    ![.operationStopped, .operationBlocked, .operationStalled, .certificatesExpiring].contains(self)
+  }
+}

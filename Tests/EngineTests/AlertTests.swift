@@ -1,0 +1,44 @@
+import EaselEngine
+import EaselModel
+import EaselSimulation
+import Testing
+
+@Suite struct AlertTests {
+  private func site() throws -> UnattendedSite { try UnattendedSite(Scene.running(3, 1, free: 0), ["repair": "off"]) }
+
+  @Test func `a silent host is to be switched on before it is removed`() throws {
+    let site = try site()
+    site.site.world.kill("host-2")
+    try site.run(seconds: 120)
+    let alert = try #require(site.firing.first)
+    #expect(try alert.command == site.scene.diagnosis().findings[0].remedies[0].command)
+    #expect(!alert.command.contains("remove") && alert.advice.contains("easel remove machine edge-cp-2"))
+  }
+
+  @Test func `a lost quorum resolves no dead host, and ends with the first that returns`() throws {
+    let site = try site()
+    for host in ["host-2", "host-3"] as [UID] {
+      site.site.world.kill(host)
+      try site.run(seconds: 600)
+    }
+    #expect(site.firing.map(\.cause) == ["HostDown", "QuorumLost"])
+    site.site.world.revive("host-3")
+    try site.run(seconds: 600)
+    #expect(site.firing.map(\.hosts) == [["h2"]] && site.received.count == 3)
+  }
+
+  @Test(arguments: HandEdit.Kind.allCases, [["host-1"], ["host-2", "host-3"]] as [[UID]])
+  func `what a failure hides is not resolved`(kind: HandEdit.Kind, failing: [UID]) throws {
+    let site = try site()
+    site.site.world.editByHand(kind, on: "host-1")
+    try site.run(seconds: 600)
+    let before = site.firing
+    for host in failing { site.site.world.kill(host) }
+    try site.run(seconds: 600)
+    #expect(!before.isEmpty && site.firing.starts(with: before))
+    for host in failing { site.site.world.revive(host) }
+    try site.run(seconds: 3600)
+    #expect(
+      site.firing.starts(with: before) && !site.firing.contains { ["HostDown", "QuorumLost"].contains($0.cause) })
+  }
+}
