@@ -80,6 +80,30 @@ bool ctls_is_issued(const char *certificate, const char *key, const char *author
   return is_issued;
 }
 
+bool ctls_has_name(const char *certificate, const char *name) {
+  initialize();
+  X509 *own = read_certificate(certificate);
+  bool has_name =
+      own && (X509_check_ip_asc(own, name, 0) == 1 || X509_check_host(own, name, 0, X509_CHECK_FLAG_NEVER_CHECK_SUBJECT, NULL) == 1);
+  X509_free(own);
+  return has_name;
+}
+
+bool ctls_is_pair(const char *text, const char *key) {
+  initialize();
+  X509 *certificate = read_certificate(text);
+  EVP_PKEY *secret = read_key(key);
+  bool is_pair = certificate && secret && X509_check_private_key(certificate, secret) == 1;
+  BIO *input = BIO_new_mem_buf(text, -1);
+  for (EVP_PKEY *next; secret && !is_pair && (next = PEM_read_bio_PUBKEY(input, NULL, NULL, "")); EVP_PKEY_free(next)) {
+    is_pair = EVP_PKEY_eq(next, secret) == 1;
+  }
+  BIO_free(input);
+  EVP_PKEY_free(secret);
+  X509_free(certificate);
+  return is_pair;
+}
+
 static bool includes_names(X509 *whole, X509 *part) {
   GENERAL_NAMES *present = X509_get_ext_d2i(whole, NID_subject_alt_name, NULL, NULL);
   GENERAL_NAMES *needed = X509_get_ext_d2i(part, NID_subject_alt_name, NULL, NULL);

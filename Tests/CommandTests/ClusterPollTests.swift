@@ -51,8 +51,23 @@ import Testing
   func `an inspection that does not end is no verdict on the API server`(output: String) async {
     var request = request(planes: 1)
     (request.targets[0].canInspect, request.targets[0].comparesItems) = (true, true)
-    let poll = MemberPoll(request: request, inventories: [:], timeout: .seconds(600)) { _, _ in ["inspect": output] }
+    let poll = MemberPoll(request: request, inventories: [:], timeout: .seconds(600)) { _, _ in
+      ["inspect": output, "probe": ""]
+    }
     #expect(await poll.run().isBlind == output.isEmpty)
+  }
+
+  @Test(arguments: [nil, "probe", "inspect", "observe"])
+  func `each query that fails leaves a reason`(failing: String?) async {
+    var request = request(planes: 1)
+    (request.targets[0].canInspect, request.targets[0].comparesItems, request.includesPods) = (true, true, true)
+    let poll = MemberPoll(request: request, inventories: [:], timeout: .seconds(600)) { _, plan in
+      let name = String(plan.steps[0].name.dropFirst("read-".count))
+      guard name != failing else { throw HostFailure.timeout.error("h0", "") }
+      return [name: "api\tok\ninspected\tall\n"]
+    }
+    let observed = await poll.run()
+    #expect(((observed.inspectionError ?? observed.probe(of: "h0")?.error) == nil) == (failing == nil))
   }
 
   @Test func `an agent that restarts is not reported as an API failure`() async {

@@ -35,6 +35,17 @@ import Testing
     for intent in intents { #expect(scene.refusal(intent) == "DataAtRisk") }
   }
 
+  @Test func `what a restart would fail with is not Running, and cannot be accepted`() throws {
+    let scene = try scene(.runtimeSetting)
+    #expect(try scene.cluster().status.phase == .running)
+    scene.site.world.edit(cluster: try scene.cluster().uid) { cluster in
+      cluster.objectDefects = ["h1", "h2"].map { .init(.unusable, HandEdit.Kind.runtimeSetting.path, on: $0) }
+    }
+    try scene.site.settle(seconds: 60)
+    #expect(try scene.diagnosis().findings.map(\.cause) == [.damaged, .wouldNotStart])
+    #expect(try scene.cluster().status.phase == .failed && scene.refusal(intent(.acceptChanges)) == "NothingToAccept")
+  }
+
   @Test func `a whole repair leaves moved data alone, and a forced one says what is lost and backs it up`() throws {
     let scene = try scene(.dataDirectory, .runtimeSetting)
     #expect(try plan(intent(.repairCluster), scene).contains("that stays, as undoing that returns to the old data"))

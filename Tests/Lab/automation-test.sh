@@ -133,6 +133,23 @@ patch_undone() {
 
 # --- the status ----------------------------------------------------------------------------------------------------------
 
+# would_not_start CAUSE TEXT SCRIPT: the script breaks something on lab1 that no running service notices.
+would_not_start() { on lab1 "$3" && diagnosed "$1" && diagnosis_has "$2" && phase_is Failed && condition_is Restartable False; }
+restart_judged() {
+  local pki=/etc/kubernetes/pki
+  would_not_start WouldNotStart "unknown flag: --max-pod" "echo KUBELET_EXTRA_ARGS=--max-pod=9 >/etc/default/kubelet" &&
+    on lab1 "echo KUBELET_EXTRA_ARGS=--max-pods=90 >/etc/default/kubelet" && healthy && on lab1 rm /etc/default/kubelet &&
+    would_not_start Damaged maxPods "echo 'maxPods: many' >>/var/lib/kubelet/config.yaml" &&
+    would_not_start Damaged "disables the plugin" "sed -i '1i disabled_plugins = [\"io.containerd.grpc.v1.cri\"]' /etc/containerd/config.toml" &&
+    would_not_start Damaged "cannot load it" "echo '[plugins' >>/etc/containerd/config.toml" &&
+    would_not_start Damaged "does not belong to" "cp $pki/sa.key $pki/front-proxy-client.key" &&
+    refused "a restart would fail" accept changes "$CLUSTER" && repaired
+}
+check_refused() {
+  kubectl label namespace kube-system pod-security.kubernetes.io/enforce=baseline 2>/dev/null && diagnosed CheckRefused && phase_is Running &&
+    condition_is Working Unknown && ! easel check cluster "$CLUSTER" &&
+    kubectl label namespace kube-system pod-security.kubernetes.io/enforce- && healthy
+}
 inspection_too_slow() {
   on lab1 systemd-run -q --unit slow flock /var/lib/easel-baseline sleep 900 && noticed "did not finish" && phase_is Unknown &&
     diagnosed NotObserved && left_alone && on lab1 systemctl stop slow && healthy
@@ -163,8 +180,9 @@ cluster_deleted() { easel delete cluster "$CLUSTER" --yes --wait && on lab1 test
 begin_scenario
 [[ ! -d $WORK/site ]] || keep_engine
 (($# > 0)) || set -- site_created one_node_created key_rotated backup_without_key_refused etcd_moved moved_manifest_returns old_data_forced \
-  dns_pods_kept outage_waits_for_logout lost_keys_not_accepted patch_undone inspection_too_slow site_disk_full unknown_member_removed inodes_used_up \
-  upgraded_by_hand cluster_deleted quorum_created key_rotated etcd_moved member_moved_back member_restored_alone signing_key_restored \
+  dns_pods_kept outage_waits_for_logout lost_keys_not_accepted patch_undone restart_judged check_refused inspection_too_slow site_disk_full \
+  unknown_member_removed inodes_used_up upgraded_by_hand cluster_deleted \
+  quorum_created key_rotated etcd_moved member_moved_back member_restored_alone signing_key_restored \
   item_enforced unknown_member_removed upgraded_by_hand
 for name in "$@"; do phase "$name" "$name"; done
 end_scenario

@@ -8,6 +8,16 @@ import Testing
 @Suite struct InspectionTests {
   private let plane = context(goldenVersions[3]).member
 
+  @Test(arguments: [
+    (#"admission webhook "a" denied the request: no"#, true), (#"violates PodSecurity "baseline:latest""#, true),
+    ("exceeded quota: q", true), (#"failed calling webhook "a""#, false), ("error looking up service account", false),
+  ])
+  func `only a policy's refusal is no failure of the check`(message: String, isRefusal: Bool) {
+    var check = ClusterCheck(checkedAt: .zero, nodes: 1, passed: [], failures: [.init(.pods, message)])
+    check.separateRefusals()
+    #expect(check.failures.isEmpty == isRefusal && (check.refusal == message) == isRefusal)
+  }
+
   @Test func `every file that a plan writes is declared, or is temporary`() throws {
     let temporary = [Paths.run, Paths.archives, Paths.backups, "/run"] + InstallLayout.allCases.map(\.writable.library)
     for verb in plannedVerbs where ![.stageImage, .bootImage, .factoryReset].contains(verb) {

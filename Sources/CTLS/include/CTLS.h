@@ -17,5 +17,9 @@ void ctls_close(ctls_session *_Nonnull session);
 
 /// Whether the first certificate is no authority, belongs to the key, and is signed by one of `authorities`. Its dates are not checked.
 bool ctls_is_issued(const char *_Nonnull certificate, const char *_Nonnull key, const char *_Nonnull authorities);
+/// Whether the first certificate is valid for a host name or an IP address.
+bool ctls_has_name(const char *_Nonnull certificate, const char *_Nonnull name);
+/// Whether a private key belongs to the first certificate of the text, or to one of its public keys.
+bool ctls_is_pair(const char *_Nonnull text, const char *_Nonnull key);
 /// Whether the first certificates of both texts have the same subject and the same alternative names, in any order.
 bool ctls_has_same_names(const char *_Nonnull first, const char *_Nonnull second);

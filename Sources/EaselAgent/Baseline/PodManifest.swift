@@ -25,10 +25,20 @@ struct PodManifest {
   var hasVolumes: Bool { !volumes.isEmpty }
   var dataDirectory: String? { hostPath(of: "data-dir") }
 
+  private var words: [String] { ((container.command.array ?? []) + (container.args.array ?? [])).map(\.orEmpty) }
+
+  /// The host's files and directories that must exist when it starts.
+  var requiredPaths: [String] {
+    let flags = words.filter { $0.hasPrefix("--") }.map { String($0.dropFirst(2).prefix { $0 != "=" }) }.filter {
+      ["file", "config", "certificate", "client-key"].contains(where: $0.hasSuffix) && $0 != "log-file"
+    }
+    let mounted = volumes.map(\.hostPath).filter { ["File", "Directory"].contains($0.type.orEmpty) }
+    return flags.compactMap(hostPath) + mounted.compactMap(\.path.string)
+  }
+
   /// The value of a flag's last occurrence.
   func value(of flag: String) -> String? {
-    let words = ((container.command.array ?? []) + (container.args.array ?? [])).map(\.orEmpty)
-    return zip(words, words.dropFirst() + [""]).compactMap { word, next in
+    zip(words, words.dropFirst() + [""]).compactMap { word, next in
       word == "--\(flag)" ? next : word.hasPrefix("--\(flag)=") ? String(word.dropFirst(flag.count + 3)) : nil
     }.last
   }

@@ -27,7 +27,10 @@ struct APIInspection {
     for part in parts {
       do { rows += try part() } catch {
         isComplete = false
-        guard (error as? APIError)?.status == 403, rows.isEmpty else { continue }
+        guard (error as? APIError)?.status == 403, rows.isEmpty else {
+          rows.append(["error", "\(error)"])
+          continue
+        }
         // admin.conf has all its rights from this object.
         return [Row(.init(.missing, "ClusterRoleBinding kubeadm:cluster-admins", detail: "\(error)"))]
       }

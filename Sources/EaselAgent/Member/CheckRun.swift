@@ -48,6 +48,11 @@ struct CheckRun {
       let parts: [ClusterCheck.Part] =
         [.pods] + (pods.count > 1 ? [.network, .largePackets] : []) + [.service] + (hasDNS ? [.dns] : [])
       result.passed = Array(parts.prefix { part in !result.failures.contains { $0.part == part } })
+      if let failure = result.failures.first, ![.pods, .largePackets].contains(failure.part), let policy = networkPolicy
+      {
+        result.refusal = "the NetworkPolicy \(policy) applies to the test pods, and \(failure.message)"
+        result.failures = []
+      }
     } catch {
       result.failures.append(.init(.pods, "the test pods could not be created: \(error)"))
     }
@@ -68,6 +73,13 @@ struct CheckRun {
       }
     }
     return Array(lines.prefix(5))
+  }
+
+  /// One that selects all pods of the namespace, unless another one is meant for the test pods.
+  private var networkPolicy: String? {
+    let policies = (try? api.list("/apis/networking.k8s.io/v1/namespaces/kube-system/networkpolicies")) ?? []
+    guard !policies.contains(where: { $0.spec.podSelector.text.contains(Self.label) }) else { return nil }
+    return policies.first { $0.spec.podSelector.object?.isEmpty != false }?.qualifiedName
   }
 
   // MARK: Objects

@@ -19,6 +19,9 @@ struct HostInspection {
     async let listed = UnitStatus.read(["kubelet", "containerd", "easel-routes"])
     let differences = try? await Baseline().defects()
     var defects = differences ?? []
+    if let differences, Files.status(Baseline.pendingFile) == nil {
+      defects += await RestartInspection(differences: differences).defects()
+    }
     let units = await listed
     var rows: [Row] = []
     let kubelet = units["kubelet"]

@@ -33,8 +33,9 @@ private struct CheckReport: Encodable {
     if current.status.check?.checkedAt ?? .zero <= since { current.status.check = nil }
     let findings = Diagnosis(of: cluster, in: site).findings
     var problems = current.status.check?.failures.map(\.message) ?? []
+    if let refusal = current.status.check?.refusal { problems.append("a policy refuses the check: \(refusal)") }
     if cluster.status.phase != .running || current.status.check == nil {
-      problems += findings.filter { $0.cause != .checkFailed }.map(\.summary)
+      problems += findings.filter { ![.checkFailed, .checkRefused].contains($0.cause) }.map(\.summary)
     }
     if let operation = cluster.status.operation, current.status.check == nil {
       problems.append("no test pod was started, as operation \(operation) has not ended")

@@ -14,7 +14,7 @@ struct ClusterDiagnosis {
       return (cluster.spec.has(.hosts) ? [] : cluster.status.observed.map(managedFindings) ?? []) + conditions
     }
     let time = site.observedAt(cluster)
-    guard let observed = cluster.status.observed, !site.isStale(time) else {
+    guard let observed = cluster.status.observed, site.hasCurrentObservation(of: cluster) else {
       return [
         Finding(
           cause: .notObserved, summary: "its current state is unknown",

@@ -11,7 +11,7 @@ struct DefectDiagnosis {
   /// Nil where nothing current is known.
   init?(cluster: Cluster, machines: [Machine], site: SiteSnapshot) {
     guard cluster.spec.has(.hosts), cluster.status.conditions[Host.owned]?.status != .no,
-      !site.isStale(site.observedAt(cluster)),
+      site.hasCurrentObservation(of: cluster),
       let observed = cluster.status.observed
     else { return nil }
     (self.cluster, self.site, self.observed) = (cluster, site, observed)
@@ -34,7 +34,13 @@ struct DefectDiagnosis {
       found[index].evidence += symptom.evidence.prefix(2)
       if symptom.cause != .checkFailed { found[index].severity = min(found[index].severity, symptom.severity) }
     }
-    return found + notices
+    if let error = observed.inspectionError, !found.contains(where: \.explainsSymptoms) {
+      found.append(
+        Finding(
+          cause: .notObserved, summary: "its objects, pods and leases were not observed", evidence: [error],
+          remedies: [Remedy("easel diagnose \(cluster.name)", "check again in a minute")]))
+    }
+    return found + [refusedCheck].compactMap(\.self) + notices
   }
 
   // MARK: Causes
@@ -61,8 +67,15 @@ struct DefectDiagnosis {
     }
     let drift = defects(.missing, .changed, .duplicateManifest, .networkSetting)
     var restore = Finding(drift: drift, on: machine, of: cluster)
+    var unusable = defects(.unusable)
     if var explaining = restore {
       let cause = explaining.cause
+      // One changed file, such as an authority, can make several others unusable.
+      let explainsAll = drift.contains { $0.isCredential || $0.isDamaged == true || $0.isHostsBlock }
+      let explained = unusable.filter { explainsAll || drift.contains(where: $0.isAbout) }
+      explaining.evidence += explained.map(\.text)
+      if cause == .changed, !explained.isEmpty { explaining.cause = .damaged }
+      unusable.removeAll(where: explained.contains)
       let affectsEtcd =
         drift.contains { $0.subject.contains("etcd") }
         || observed.probe(of: machine.spec.nodeName)?.isIncomplete == true
@@ -90,6 +103,10 @@ struct DefectDiagnosis {
           "mounts it again; the kernel does this after disk errors, so first read: \(easel: "logs \(host)/kubelet"), and dmesg on the host",
           intent: .host(.reboot, names: [host]))),
       restore,
+      finding(
+        .wouldNotStart, unusable.summary(on: host), unusable,
+        Remedy(
+          "easel diagnose \(cluster.name)", "correct that on \(host) before anything restarts there, then check again")),
       isDamaged
         ? nil : finding(.memberDamaged, "\(host) has lost files that cannot be restored", defects(.lost), replace),
       isDamaged
@@ -250,6 +267,20 @@ struct DefectDiagnosis {
   }
 
   // MARK: Notices
+
+  private var refusedCheck: Finding? {
+    guard let working = cluster.status.conditions[ClusterHealth.working], working.reason == "CheckRefused" else {
+      return nil
+    }
+    return Finding(
+      cause: .checkRefused, severity: .notice, summary: "a policy refuses the test pods",
+      evidence: [working.message, "it is unknown whether pods, Services and DNS work"], since: working.since,
+      remedies: [
+        Remedy(
+          "easel check cluster \(cluster.name)",
+          "run it again when the policy exempts the pods in kube-system that have the label easel.internal/check")
+      ])
+  }
 
   private var notices: [Finding] {
     var found = observed.defects(.foreignManifest, .restored, .deadExtension).map { defect in

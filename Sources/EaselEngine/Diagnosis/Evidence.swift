@@ -1,12 +1,21 @@
 package import EaselModel
 
+extension SiteSnapshot {
+  /// False also while a poll that a user has asked for is overdue. A command gives up on it after 45 seconds.
+  func hasCurrentObservation(of cluster: Cluster) -> Bool {
+    guard !isStale(observedAt(cluster)) else { return false }
+    guard site.spec.simulation == nil, let requested = cluster.status.pollRequestedAt else { return true }
+    return cluster.status.observedAt ?? .zero > requested || now.seconds(since: requested) < 45
+  }
+}
+
 extension Diagnosis {
   private static let leases = "scheduler and controller manager renew their leases"
   private static let write = "a dry-run write passes"
 
   /// What the last poll and the last check have shown to work, a sentence each.
   package static func evidence(of cluster: Cluster, in site: SiteSnapshot) -> [String] {
-    guard let observed = cluster.status.observed, observed.apiHealthy, !site.isStale(site.observedAt(cluster)) else {
+    guard let observed = cluster.status.observed, observed.apiHealthy, site.hasCurrentObservation(of: cluster) else {
       return []
     }
     var shown = [
@@ -29,7 +38,8 @@ extension Diagnosis {
           observed.defects(.missing, .changed, .lost, .networkSetting, .nodeMark, .duplicateManifest)
         ),
       ]
-      shown += claims.filter(\.1.isEmpty).map(\.0)
+      let lacksHost = observed.probes?.contains { $0.error != nil } == true
+      shown += claims.dropLast(lacksHost ? 1 : 0).filter(\.1.isEmpty).map(\.0)
     }
     guard let check = cluster.status.check, cluster.status.conditions[ClusterHealth.working]?.reason != "NotChecked"
     else { return shown }
@@ -42,7 +52,7 @@ extension Diagnosis {
   package static func hazards(of cluster: Cluster, for operation: Operation) -> [String] {
     guard let observed = cluster.status.observed else { return [] }
     let defects = observed.defects(
-      .duplicateManifest, .foreignManifest, .deadWebhook, .deadExtension, .writeRefused, .leaseStalled)
+      .duplicateManifest, .foreignManifest, .deadWebhook, .deadExtension, .writeRefused, .leaseStalled, .unusable)
     // What a forced repair loses must not disappear below a long list.
     let isForced = operation.spec.verb == .repairCluster && operation.spec.repair?.mismatches != nil
     let decidesOnItems = WorkflowCommand.of(operation.spec.verb)?.choosesItems == true

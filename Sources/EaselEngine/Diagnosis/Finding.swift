@@ -39,6 +39,7 @@ package struct Finding: Sendable {
     /// Changed so that data can depend on it.
     case mismatch = "Mismatch"
     case keysDiffer = "KeysDiffer"
+    case wouldNotStart = "WouldNotStart"
     case unknownMember = "UnknownMember"
     case restored = "Restored"
     case strayManifest = "StrayManifest"
@@ -51,6 +52,7 @@ package struct Finding: Sendable {
     case deadWebhook = "DeadWebhook"
     case deadExtension = "DeadExtension"
     case checkFailed = "CheckFailed"
+    case checkRefused = "CheckRefused"
     case agentOutdated = "AgentOutdated"
     case machineNotJoining = "MachineNotJoining"
     case drainStuck = "DrainStuck"
@@ -96,7 +98,7 @@ package struct Finding: Sendable {
   package var explainsSymptoms: Bool {
     if cause == .mismatch { return !effects.isEmpty || defects.contains { $0.kind == .missing } }
     return severity != .notice
-      && ![.clockSkew, .imagePull, .agentDown, .changed, .nodeMarks, .condition].contains(cause)
+      && ![.clockSkew, .imagePull, .agentDown, .changed, .nodeMarks, .condition, .wouldNotStart].contains(cause)
   }
 }
 

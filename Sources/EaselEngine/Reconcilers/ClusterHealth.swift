@@ -188,11 +188,12 @@ struct ClusterHealth {
     guard cluster.status.initializedAt != nil else { return .pending }
     let wanted = [
       "ControlPlaneReady", "WorkersReady", "APIServing", "EtcdQuorum", "MembersConsistent", "EtcdWritable", "PodRoutes",
-      Host.owned,
+      Host.owned, Self.observed,
     ]
-    let wrong = (wanted + ["DNSReady", Self.working, Self.intact]).compactMap { conditions[$0] }.contains {
-      $0.status == .no && $0.reason != Condition.awayOnRequest && $0.reason != Self.changed
-    }
+    let wrong = (wanted + ["DNSReady", Self.working, Self.intact, Self.restartable]).compactMap { conditions[$0] }
+      .contains {
+        $0.status == .no && $0.reason != Condition.awayOnRequest && $0.reason != Self.changed
+      }
     if wrong || conditions["CertificatesValid"]?.status == .no { return .failed }
     return wanted.contains { conditions[$0]?.reason == "NotObserved" && $0 != "EtcdWritable" && $0 != "PodRoutes" }
       ? .unknown : .running

@@ -1,9 +1,12 @@
 internal import EaselModel
+internal import EaselPlans
 
 /// The conditions that say whether workloads can use a cluster, and whether it is as Easel made it.
 extension ClusterHealth {
   static let working = "Working"
   static let intact = "Intact"
+  static let restartable = "Restartable"
+  static let observed = "Observed"
   /// The reason of `Intact` for edits by hand, which do not change the phase.
   static let changed = "Changed"
 
@@ -12,13 +15,24 @@ extension ClusterHealth {
     func message(_ defects: [ClusterObservation.Defect]) -> String {
       (defects.first?.sentence ?? "") + (defects.count > 1 ? "; and \(defects.count - 1) more" : "")
     }
+    let unobserved = gap(in: observed)
+    if let unobserved {
+      conditions.set(Self.observed, .unknown, reason: "NotObserved", message: unobserved, at: state.now)
+    } else {
+      conditions.report(Self.observed, problem: nil, isObserved: true, at: state.now)
+    }
+    let isComplete = !observed.isBlind && unobserved == nil
+    let obstacles = observed.obstaclesToRestart.filter { $0.kind == .unusable || $0.isEssential }
+    conditions.report(
+      Self.restartable, problem: obstacles.isEmpty ? nil : ("WouldNotStart", message(obstacles)),
+      isObserved: isComplete, at: state.now)
     let missing = observed.defects(.missing, .lost, .etcdDataMissing, .networkSetting, .keysDiffer)
     let changed = observed.defects(.changed, .nodeMark, .duplicateManifest)
     conditions.report(
       Self.intact,
       problem: !missing.isEmpty
         ? ("Missing", message(missing)) : changed.isEmpty ? nil : (Self.changed, message(changed)),
-      isObserved: !observed.isBlind, at: state.now)
+      isObserved: isComplete, at: state.now)
 
     let blocking = observed.defects?.filter(\.kind.stopsPods) ?? []
     if let first = blocking.first {
@@ -40,9 +54,20 @@ extension ClusterHealth {
     } else if let failure = check.failures.first {
       conditions.set(
         Self.working, .no, reason: "CheckFailed", message: "\(failure.message) (at \(check.checkedAt))", at: state.now)
+    } else if let refusal = check.refusal {
+      conditions.set(Self.working, .unknown, reason: "CheckRefused", message: refusal, at: state.now)
     } else {
       conditions.set(
         Self.working, .yes, reason: "Checked", message: "test pods passed at \(check.checkedAt)", at: state.now)
     }
+  }
+
+  /// Why the poll lacks a part, although its host responds.
+  private func gap(in observed: ClusterObservation) -> String? {
+    if let error = observed.inspectionError { return "the cluster's objects were not observed: \(error)" }
+    let failed = observed.probes?.lazy.filter { $0.error != nil }.first { probe in
+      state.joinedMachines.contains { $0.spec.nodeName == probe.node && standing($0).isReachable && !isAway($0) }
+    }
+    return failed?.error
   }
 }

@@ -28,7 +28,12 @@ struct AutomationHold {
     let unread = nodes.lazy.compactMap { node in
       cluster.status.observed?.probe(of: node)?.unreadFile.map { "a restart on \(node) would put \($0) into effect" }
     }
-    return edit { nodes.contains($0.node ?? "") } ?? unread.first
+    return edit { nodes.contains($0.node ?? "") } ?? obstacleToRestart ?? unread.first
+  }
+
+  private var obstacleToRestart: String? {
+    let nodes = members.map(\.machine.spec.nodeName)
+    return cluster.status.observed?.defects(.unusable).first { nodes.contains($0.node ?? "") }?.sentence
   }
 
   /// The same clause for the first matching change that no person has decided about.

@@ -85,6 +85,7 @@ struct RepairSchedule {
 
   private func restartHold(for fault: Fault, _ hold: AutomationHold) -> String? {
     if fault.fixes.contains(where: { $0.names.contains(cluster.name) }) {
+      if observed.inspectionError != nil, !fault.isDrift { return "the cluster's objects are not observed" }
       // New pods would start with that change.
       let workload = fault.defects.first?.subject.split(separator: "/").last ?? "coredns"
       return hold.edit { $0.node == nil && $0.subject.hasSuffix("/\(workload)") }

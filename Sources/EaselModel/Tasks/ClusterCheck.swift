@@ -33,6 +33,8 @@ package struct ClusterCheck: Codable, Sendable, Hashable {
   /// A part that does not apply, such as DNS in a cluster without CoreDNS, neither passes nor fails.
   package var passed: [Part]
   package var failures: [Failure]
+  /// What a policy of the cluster has refused. The parts that have not passed are then unknown.
+  package var refusal: String?
 
   package init(checkedAt: Timestamp, nodes: Int, passed: [Part], failures: [Failure] = []) {
     (self.checkedAt, self.nodes, self.passed, self.failures) = (checkedAt, nodes, passed, failures)

@@ -20,6 +20,8 @@ extension ClusterObservation {
       case foreignManifest = "ForeignManifest"
       /// A file whose keys are not the same on all control planes.
       case keysDiffer = "KeysDiffer"
+      /// A file or a name that a service would fail with at its next start.
+      case unusable = "Unusable"
       case readOnly = "ReadOnly"
       case addressesExhausted = "AddressesExhausted"
       case componentDown = "ComponentDown"
@@ -72,6 +74,7 @@ extension ClusterObservation {
         case .duplicateManifest: "\(subject) is a second manifest of a static pod"
         case .foreignManifest: "\(subject) is a static pod that Easel did not write"
         case .keysDiffer: "the control planes have different keys in \(subject)"
+        case .unusable: "a restart would fail with \(subject)"
         case .readOnly: "\(subject) is on a read-only file system"
         case .addressesExhausted: "no pod address is free in \(subject)"
         case .componentDown: "\(subject) does not run"
@@ -99,6 +102,9 @@ extension ClusterObservation {
     /// The same with the node.
     package var sentence: String { (node.map { "\($0): " } ?? "") + text }
   }
+
+  /// What a service may still run with, but would not start with.
+  package var obstaclesToRestart: [Defect] { defects?.filter { $0.kind == .unusable || $0.isDamaged == true } ?? [] }
 
   package func defects(_ kinds: Defect.Kind...) -> [Defect] { defects?.filter { kinds.contains($0.kind) } ?? [] }
 }

@@ -169,6 +169,8 @@ package struct ClusterObservation: Codable, Sendable, Hashable {
   package var defects: [Defect]?
   /// True if the poll has searched the whole cluster for defects.
   package var isInspected: Bool?
+  /// Why that search has not finished; nil if it has, or was not asked for.
+  package var inspectionError: String?
   /// The revision of etcd when a majority of its members was last observed.
   package var lastRevision: Int64?
 

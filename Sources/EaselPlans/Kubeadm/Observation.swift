@@ -5,7 +5,9 @@ internal import EaselModel
 enum KubeadmObservation {
   static func plans(_ part: PollPart, _ plan: KubeadmPlan) throws -> [HostPlan] {
     func query(_ name: String, _ title: String, _ arguments: [String]) throws -> HostPlan {
-      let command = Command(["timeout", "12"] + arguments, successStatuses: Array(0...127), changesHost: false)
+      // What a probe has not printed before its timeout would seem to be missing.
+      let statuses: [Int32] = (0...127).filter { $0 != 124 || name != "probe" }
+      let command = Command(["timeout", "12"] + arguments, successStatuses: statuses, changesHost: false)
       return try HostPlan(
         title: "observe \(plan.context.clusterName) from \(plan.member.nodeName)", readOnly: true,
         steps: [PlanStep("read-\(name)", title, .capture(command, output: name, secret: false), timeLimitSeconds: 15)])
@@ -91,6 +93,7 @@ enum KubeadmObservation {
       api?.dns = KubectlOutput.dns(outputs["dns"])
       api?.failedPulls = KubectlOutput.failedPulls(outputs["pending"])
       api?.defects = inspection.map { $0.defects(of: nil) + $0.missingMarks(of: poll.marks) }
+      api?.inspectionError = inspection?.value("error")
       if inspection?.isComplete == true { api?.isInspected = true }
     }
     return poll.observation(

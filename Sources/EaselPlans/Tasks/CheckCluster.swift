@@ -42,6 +42,7 @@ extension TaskDefinition<CheckInput, CheckResult> {
         throw output.unreadable("the check")
       }
       check.passed = ClusterCheck.Part.allCases.filter(check.passed.contains)
+      check.separateRefusals()
       check.failures = check.failures.prefix(10).map { .init($0.part, ProbeOutput.plain($0.message[...])) }
       return CheckResult(check: check)
     },
@@ -50,4 +51,21 @@ extension TaskDefinition<CheckInput, CheckResult> {
       check?.checkedAt = task.endedAt
       status.updateCluster { $0.status.check = check }
     })
+}
+
+extension ClusterCheck {
+  /// The words of the API server's admission plugins. A webhook that cannot be reached has others, and is a failure.
+  private static let refusals = [
+    "denied the request", "ValidatingAdmissionPolicy", "PodSecurity", "exceeded quota", "failed quota",
+    "usage per Container", "usage per Pod",
+  ]
+
+  mutating func separateRefusals() {
+    // A refusal comes first, and applies to all pods.
+    if let first = failures.first, Self.refusals.contains(where: { first.message.contains($0) }) {
+      refusal = first.message
+      failures = []
+    }
+    refusal = refusal.map { ProbeOutput.plain($0[...]) }
+  }
 }

@@ -43,15 +43,19 @@ struct MemberPoll: Sendable {
       return (try? await ask(part, request.targets[index], distribution)) ?? [:]
     }
     async let etcd = outputs(.etcd, from: poll.healthyMembers == nil ? poll.etcdSource : nil)
-    let part = poll.apiSource.map { request.targets[$0].canInspect } == true ? PollPart.inspectedAPI : PollPart.api
+    let inspects = poll.apiSource.map { request.targets[$0].canInspect } == true
+    let part = inspects ? PollPart.inspectedAPI : PollPart.api
     async let api = outputs(part(request.hasAgent, request.includesPods), from: poll.apiSource)
-    return await inspectingEtcd(distribution.observation(outputs: etcd.merging(api) { $1 }, completing: poll))
+    var observed = await distribution.observation(outputs: etcd.merging(api) { $1 }, completing: poll)
+    let isUnfinished = inspects && request.includesPods && observed.isInspected != true
+    observed.inspectionError = isUnfinished ? observed.inspectionError ?? "the queries did not finish" : nil
+    return await inspectingEtcd(observed)
   }
 
   private func report(of target: PollRequest.Target, _ distribution: any Distribution) async throws -> MemberReport {
     let outputs = try await ask(target.canInspect ? .inspectedMember : .member, target, distribution)
     let report = distribution.report(outputs: outputs, of: target.member, now: .wallClock())
-    guard report.isInspected || !target.comparesItems else {
+    guard report.isInspected && outputs["probe"] != nil || !target.comparesItems else {
       return MemberReport(
         target.member, error: "the inspection of \(target.member.nodeName) did not finish; the host may be overloaded")
     }

@@ -110,7 +110,7 @@ final class MemberHost: Sendable {
     let signing = ca.map { ["-CA", "\($0).crt", "-CAkey", "\($0).key", "-addext", "basicConstraints=CA:FALSE"] } ?? []
     let request = [
       "openssl", "req", "-x509", "-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:P-256", "-nodes", "-subj",
-      "/CN=\(name)", "-addext", "subjectAltName=\(names)",
+      "/CN=\(name.replacing("/", with: "-"))", "-addext", "subjectAltName=\(names)",
     ]
     let outcome = await Subprocess.run(
       request + ["-keyout", "\(file).key", "-out", "\(file).crt"] + signing, seconds: 600)

@@ -82,6 +82,8 @@ extension ClusterObservation.Defect {
     return node == other.node && (isPair || successor == other.subject || other.successor == subject)
   }
 
+  func isAbout(_ other: Defect) -> Bool { item == other.item || belongs(to: other) }
+
   /// The mismatch that a repair would undo. A file that is missing or damaged returns with its last edit instead.
   package var mismatchAtRisk: Mismatch? { (kind == .missing || isDamaged == true) && !isProgram ? nil : mismatch }
 
@@ -100,6 +102,7 @@ extension ClusterObservation.Defect {
     default: break
     }
     if isDamaged == true, isEssential { return "the cluster cannot start with it" }
+    if let unusable = cluster.status.observed?.defects(.unusable).first(where: isAbout) { return unusable.text }
     if mismatch?.kind == .replacedEncryptionKey { return "the stored Secrets need the old key of that name" }
     let differing = cluster.status.observed?.defects(.keysDiffer) ?? []
     if mismatch != nil, differing.contains(where: { $0.subject.dropLast(4) == subject.dropLast(4) }) {

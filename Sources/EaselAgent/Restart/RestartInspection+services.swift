@@ -1,0 +1,88 @@
+import CSys
+import EaselHostPlan
+import EaselModel
+
+/// containerd and the kubelet are asked themselves whether they can load their configuration.
+extension RestartInspection {
+  private static let kubeletConfig = "/var/lib/kubelet/config.yaml"
+  private static let kubeletFlags = ["/var/lib/kubelet/kubeadm-flags.env", "/etc/default/kubelet"]
+  /// A kubelet has no dry run. Each of these ends it after it has validated its configuration, and before it touches the host: a
+  /// directory that cannot exist, and a lock without a file.
+  private static let stoppingFlags = ["--cert-dir=/dev/null/pki", "--exit-on-lock-contention", "--lock-file="]
+  private static let kubeletErrors = [
+    "failed to parse kubelet flag", "unknown command", "failed to load kubelet config file",
+    "failed to validate kubelet",
+    "failed to set feature gates", "unrecognized feature gate",
+  ]
+
+  func services() async -> [Defect] { await containerd() + kubelet() + swap() }
+
+  private func containerd() async -> [Defect] {
+    let path = NodeService.containerdConfig
+    guard let config = host.content(path), let program = program("containerd") else { return [] }
+    let dropIns = host.paths(matching: "/etc/containerd/conf.d/*.toml").compactMap(text)
+    let whole = String(decoding: host.withImports(config), as: UTF8.self)
+    return await judge(path, by: [whole, program.signature] + dropIns) {
+      guard let run = await run([program.path, "--config", host.root + path, "config", "dump"]) else { return nil }
+      // Its error can quote the password of a registry.
+      guard run.succeeded else { return "containerd cannot load it; to see why, run there: containerd config dump" }
+      let disabled = run.lines.first { $0.hasPrefix("disabled_plugins") }.map(String.init)?.words ?? []
+      return disabled.contains { $0.split(separator: ".").contains("cri") }
+        ? "it disables the plugin that the kubelet uses" : ""
+    }
+  }
+
+  /// What Easel has written was tried by its plan, and what was accepted has passed here before.
+  private func kubelet() async -> [Defect] {
+    guard let config = text(Self.kubeletConfig), let program = program("kubelet") else { return [] }
+    let changed = differences.filter { $0.kind == .changed }.map(\.subject)
+    var flags: [String] = []
+    for path in [Self.kubeletConfig] + Self.kubeletFlags {
+      let added = path == Self.kubeletConfig ? [] : Self.arguments(in: text(path) ?? "")
+      flags += added
+      guard changed.contains(path) || path == Self.kubeletFlags.last && !added.isEmpty else { continue }
+      let arguments = [program.path, "--config=\(host.root)\(Self.kubeletConfig)"] + flags + Self.stoppingFlags
+      let found = await judge(path, by: [config, program.signature] + flags) {
+        guard let lines = await run(arguments)?.lines else { return nil }
+        let error = lines.first { line in Self.kubeletErrors.contains { line.contains($0) } }
+        return error.map { "the kubelet says: " + ($0.split(separator: "err=").last ?? "").suffix(250) } ?? ""
+      }
+      if !found.isEmpty { return found }
+    }
+    return []
+  }
+
+  private func swap() -> [Defect] {
+    guard text("/proc/swaps")?.split(separator: "\n").count ?? 0 > 1,
+      let config = host.content(Self.kubeletConfig).flatMap(JSON.init(yaml:)), config.failSwapOn != false,
+      !Self.kubeletFlags.compactMap(text).flatMap(Self.arguments).contains("--fail-swap-on=false")
+    else { return [] }
+    return [Defect(.unusable, "swap", detail: "it was turned on, and the kubelet has failSwapOn")]
+  }
+
+  /// The words of the last assignment in an environment file of the kubelet's unit.
+  static func arguments(in file: String) -> [String] {
+    let lines = file.replacing("\r\n", with: "\n").replacing("\\\n", with: "").split(separator: "\n")
+    let line = lines.last { $0.hasPrefix("KUBELET_EXTRA_ARGS=") || $0.hasPrefix("KUBELET_KUBEADM_ARGS=") } ?? ""
+    return line.drop { $0 != "=" }.dropFirst().filter { !"\"'".contains($0) }.split(whereSeparator: \.isWhitespace)
+      .map(String.init)
+  }
+
+  private func program(_ name: String) -> (path: String, signature: String)? {
+    for folder in ["/opt/easel/bin"] + InstallLayout.allCases.map(\.binaries) + ["/usr/sbin"] {
+      let path = "\(host.root)\(folder)/\(name)"
+      guard let file = Files.status(path, followLinks: true) else { continue }
+      return (path, "\(file.inode) \(file.size) \(file.modified_ms)")
+    }
+    return nil
+  }
+
+  /// Nil if it has not ended in time, or could not be started.
+  private func run(_ arguments: [String]) async -> (succeeded: Bool, lines: [Substring])? {
+    let output = await host.output(["/bin/sh", "-c", #""$@" 2>&1; printf '\n%s' $?"#, "easel"] + arguments)
+    guard let lines = output?.split(separator: "\n"), let status = lines.last.flatMap({ Int($0) }), status < 126 else {
+      return nil
+    }
+    return (status == 0, lines.dropLast())
+  }
+}

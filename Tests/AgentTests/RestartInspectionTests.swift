@@ -1,0 +1,78 @@
+import EaselHostPlan
+import EaselModel
+import FoundationEssentials
+import Testing
+
+@testable import EaselAgent
+
+/// The manifests are those of a real control plane. `make automation-test` asks a real kubelet and containerd.
+@Suite struct RestartInspectionTests {
+  private let member: MemberHost
+
+  init() async throws {
+    member = try await MemberHost()
+    try await member.loadFixture()
+    let manifest = try #require(PodManifest(Array(member.text(PodManifest.path(of: "kube-apiserver"))!.utf8)))
+    let address = try #require(manifest.value(of: "advertise-address"))
+    let names = "DNS:kubernetes.default.svc,DNS:api.easel.internal,IP:127.0.0.1,IP:\(address)"
+    for path in MemberDeclaration.controlPlaneFiles where path.hasSuffix(".crt") {
+      let name = String(path.dropFirst(MemberHost.pki.count + 1).dropLast(4))
+      let signer = name.contains("etcd") ? "etcd/ca" : name.contains("proxy") ? "front-proxy-ca" : "ca"
+      try await member.issue(name, by: name == signer ? nil : signer, names: names)
+    }
+    try await member.issue("sa", by: nil)
+    let key = member.folder.path + MemberHost.pki + "/sa"
+    _ = await Subprocess.run(["openssl", "pkey", "-in", "\(key).key", "-pubout", "-out", "\(key).pub"], seconds: 600)
+    try member.write("/etc/kubernetes/admin.conf", "    server: https://api.easel.internal:6443")
+    try member.write(
+      NodeSettings.encryptionFile,
+      "resources: [providers: [secretbox: {keys: [{name: key1, secret: \(Data(count: 32).base64EncodedString())}]}]]")
+  }
+
+  private func problems(resolves: Bool = true) async -> [String] {
+    let host = HostReader(root: member.folder.path) { $0[2].hasPrefix("getent") && !resolves ? "2\n" : nil }
+    return await RestartInspection(host, differences: []).defects().map { "\($0.shortSubject): \($0.detail ?? "")" }
+  }
+
+  @Test func `each key and certificate is judged, also when another valid one takes its place`() async throws {
+    try await member.issue("other", by: nil)
+    for path in MemberDeclaration.controlPlaneFiles where path.contains("/pki/") {
+      #expect(await problems() == [])
+      let before = try #require(member.text(path)) + "\n"
+      try member.write(path, member.text(MemberHost.pki + (path.hasSuffix(".key") ? "/other.key" : "/other.crt"))!)
+      #expect(await problems().first?.contains("does not belong to") == true, "\(path)")
+      try member.write(path, before)
+    }
+  }
+
+  @Test func `a server's certificate needs its names and its own authority`() async throws {
+    try await member.issue("apiserver", by: "ca", names: "DNS:kubernetes.default.svc")
+    try await member.issue("apiserver-etcd-client", by: "ca")
+    let found = await problems()
+    #expect(found.count == 2 && found[0].hasSuffix(".easel.internal") && found[1].hasSuffix("has not signed it"))
+  }
+
+  @Test func `a file that a flag names must exist and be usable`() async throws {
+    let keys = NodeSettings.encryptionFile
+    try member.write(keys, member.text(keys)!.replacing("secret: ", with: "secret: AAAA"))
+    #expect(await problems() == ["encryption.yaml: the key secretbox/key1 is not 32 bytes in base64"])
+    try member.write(keys, "a: [")
+    #expect(await problems() == ["encryption.yaml: kube-apiserver reads it, and it is empty or malformed"])
+    try member.remove(keys)
+    #expect(await problems() == ["encryption.yaml: kube-apiserver needs it, and it is missing"])
+  }
+
+  @Test func `the endpoint must resolve, and swap must be allowed`() async throws {
+    #expect(await problems(resolves: false).first?.hasPrefix("admin.conf: the host cannot resolve") == true)
+    try member.write("/proc/swaps", "Filename Type\n/swap file\n")
+    #expect(await problems().map { $0.prefix(5) } == ["swap:"])
+    try member.write("/etc/default/kubelet", "KUBELET_EXTRA_ARGS=--fail-swap-on=false")
+    #expect(await problems() == [])
+  }
+
+  @Test(arguments: ["--a=1 --b", "\"--a=1  --b\"", "'--a=1 \\\n --b'", "--a=\"1\" --b "], ["\n", "\r\n"])
+  func `the kubelet's flags are read as people write them`(value: String, end: String) {
+    let file = "KUBELET_EXTRA_ARGS=--old\nKUBELET_EXTRA_ARGS=\(value)\n#KUBELET_EXTRA_ARGS=--c\n"
+    #expect(RestartInspection.arguments(in: file.replacing("\n", with: end)) == ["--a=1", "--b"])
+  }
+}
