@@ -114,7 +114,7 @@ let package = Package(
       [
         "EaselModel", "EaselPlans", "EaselEngine", "EaselSimulation", "EaselStore", "EaselHosts", "EaselHostPlan",
         "EaselAgentProtocol", "EaselProcess", "EaselContent", "EaselYAML", "EaselKube", "EaselClusterAgent",
-        "EaselClusterAPI", "EaselManagement", "EaselFiles", "CSys",
+        "EaselClusterAPI", "EaselManagement", "EaselFiles", "CSys", "CSodium", "CLibcrypto",
       ], small),
     library("EaselSimulation", ["EaselModel", "EaselPlans", "EaselEngine", "EaselClusterAPI"]),
     library("EaselEngine", ["EaselModel", "EaselPlans", "EaselClusterAPI"]),

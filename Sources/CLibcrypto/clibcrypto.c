@@ -4,6 +4,7 @@
 #include <openssl/evp.h>
 #include <openssl/pem.h>
 #include <openssl/x509v3.h>
+#include <string.h>
 #include <sys/random.h>
 
 /// A function of libcrypto under its own name.
@@ -132,4 +133,28 @@ const char *clibcrypto_request(const char *name, const char *group, char *text, 
   load_X509_REQ_free(request);
   load_BIO_free(output);
   return is_whole ? NULL : is_named ? "the request cannot be signed" : "a name in a certificate has at most 64 characters";
+}
+
+const char *clibcrypto_decrypt(const char *cipher, const unsigned char *key, const unsigned char *iv, const unsigned char *bytes, int count,
+                               const unsigned char *tag, const char *context, unsigned char *plain, int *size) {
+  void *library = dlopen("libcrypto.so.3", RTLD_NOW);
+  if (!library) return dlerror();
+  LOAD(EVP_CIPHER_CTX_ctrl);
+  LOAD(EVP_CIPHER_CTX_free);
+  LOAD(EVP_CIPHER_CTX_new);
+  LOAD(EVP_DecryptFinal_ex);
+  LOAD(EVP_DecryptInit_ex);
+  LOAD(EVP_DecryptUpdate);
+  LOAD(EVP_get_cipherbyname);
+  EVP_CIPHER_CTX *state = load_EVP_CIPHER_CTX_new();
+  int length = 0, rest = 0;
+  int fits = state && load_EVP_DecryptInit_ex(state, load_EVP_get_cipherbyname(cipher), NULL, key, iv) == 1;
+  if (fits && tag) {
+    fits = load_EVP_CIPHER_CTX_ctrl(state, EVP_CTRL_GCM_SET_TAG, 16, (void *)tag) == 1
+      && load_EVP_DecryptUpdate(state, NULL, &length, (const unsigned char *)context, (int)strlen(context)) == 1;
+  }
+  fits = fits && load_EVP_DecryptUpdate(state, plain, &length, bytes, count) == 1 && load_EVP_DecryptFinal_ex(state, plain + length, &rest) == 1;
+  *size = fits ? length + rest : -1;
+  load_EVP_CIPHER_CTX_free(state);
+  return NULL;
 }

@@ -131,6 +131,9 @@ package enum MemberVerb: String, Sendable, CaseIterable {
   case restore, accept
   case restoreObjects = "restore-objects"
   case acceptObjects = "accept-objects"
+  /// With the name of a key for Secrets. The first one makes it, unless its input is another host's file.
+  case addKey = "add-key"
+  case useKey = "use-key"
   case check
   /// In the pods of a check.
   case echo, reach

@@ -60,7 +60,7 @@ extension SimulatedWorld {
       if let failure = needsAPI(task) { return .failure(failure) }
       outcome.secrets = secrets(at: time)
       outcome.secrets["encryption-config"] = .never
-    case .distributeEncryptionKey: outcome.secrets["encryption-config"] = .never
+    case .distributeEncryptionKey, .renewKey: outcome.secrets["encryption-config"] = .never
     case .upgradeComponents:
       host.components = task.version
       update(uid, host)

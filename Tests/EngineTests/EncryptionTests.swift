@@ -34,6 +34,21 @@ import Testing
     #expect(steps.filter { $0.inside.contains("Store every Secret again") }.map(\.item) == ["edge-cp-3"])
   }
 
+  @Test func `a renewal reaches every control plane in each round, or does not begin`() throws {
+    let renewal = Intent.run(.renewKeys, cluster: "edge")
+    #expect(try unencrypted().refusal(renewal) == "InvalidArgument")
+    let scene = try Scene.running(3, 1, free: 0)
+    let steps = try Preview.of(renewal, as: Actor(name: "test"), in: scene.site.snapshot()).steps
+    let rounds = steps.filter { $0.verb == .renewKey }.map {
+      "\($0.inside[0].prefix { $0 != " " })\($0.item.suffix(1))"
+    }
+    #expect(rounds == ["Create1", "Add2", "Add3", "Let1", "Let2", "Let3", "Store1"])
+    #expect(try scene.run(renewal).status.phase == .succeeded)
+    scene.site.world.kill("host-3")
+    try scene.site.settle(seconds: 60)
+    #expect(scene.refusal(renewal) == "DataAtRisk")
+  }
+
   @Test(arguments: [NodeSettings.Part.encryptionKey, .encryption])
   func `an abort keeps the key once something may be encrypted`(reached: NodeSettings.Part) throws {
     let scene = try unencrypted()

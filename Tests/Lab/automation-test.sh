@@ -40,6 +40,23 @@ backup_without_key_refused() {
   stopped "lacks the key key2" backup cluster "$CLUSTER" && stopped "lacks the key key2" accept changes "$CLUSTER" &&
     restored_on_request --item encryption.yaml --force && easel backup cluster "$CLUSTER" --wait && easel backup verify && healthy
 }
+newest_backup() { easel get backups -o json | jq -r '.items | max_by(.spec.takenAt).metadata.name'; }
+keys_in_snapshot() {
+  etcd_on "$1" snapshot save /root/etcd.db >/dev/null 2>&1 && grep -aoE 'k8s:enc:secretbox:v1:[^:]*' "$(host_root "$1")/root/etcd.db" | sort -u
+}
+keys_renewed() {
+  local backup host
+  easel backup cluster "$CLUSTER" --wait && backup=$(newest_backup) && under_kills renew keys "$CLUSTER" && healthy || return 1
+  for host in $(control_plane_hosts); do
+    [[ $(keys_in_snapshot "$host") =~ ^k8s:enc:secretbox:v1:key-[0-9]+$ ]] || fail "$host has: $(keys_in_snapshot "$host")" || return 1
+  done
+  kubectl delete secret mine && easel restore cluster "$CLUSTER" --from "$backup" --yes --wait && kubectl get secret mine && healthy
+}
+backup_with_wrong_key_refused() {
+  easel backup verify | grep -F "decrypted with its own keys" &&
+    on lab1 "cp $KEYS /root/keys && sed -i -E 's|[A-Za-z0-9+/]{43}=|$(head -c 32 /dev/zero | base64)|' $KEYS" &&
+    stopped "do not decrypt" backup cluster "$CLUSTER" --from "$(machine_on lab1)" && on lab1 cp /root/keys $KEYS && healthy
+}
 etcd_moved() {
   with_etcd_stopped lab1 "cp -a /var/lib/etcd /srv/etcd && sed -i 's| path: /var/lib/etcd\$| path: /srv/etcd|' $MANIFESTS/etcd.yaml" &&
     write_data after-move && kubectl label node lab1 node-role.kubernetes.io/control-plane- && noticed node-role && left_alone && has_data after-move &&
@@ -179,10 +196,11 @@ cluster_deleted() { easel delete cluster "$CLUSTER" --yes --wait && on lab1 test
 (($# == 0)) || export LAB_KEEP=1 LAB_CONTINUE=1
 begin_scenario
 [[ ! -d $WORK/site ]] || keep_engine
-(($# > 0)) || set -- site_created one_node_created key_rotated backup_without_key_refused etcd_moved moved_manifest_returns old_data_forced \
+(($# > 0)) || set -- site_created one_node_created key_rotated backup_without_key_refused keys_renewed \
+  etcd_moved moved_manifest_returns old_data_forced \
   dns_pods_kept outage_waits_for_logout lost_keys_not_accepted patch_undone restart_judged check_refused inspection_too_slow site_disk_full \
   unknown_member_removed inodes_used_up upgraded_by_hand cluster_deleted \
-  quorum_created key_rotated etcd_moved member_moved_back member_restored_alone signing_key_restored \
-  item_enforced unknown_member_removed upgraded_by_hand
+  quorum_created key_rotated keys_renewed backup_with_wrong_key_refused etcd_moved member_moved_back member_restored_alone \
+  signing_key_restored item_enforced unknown_member_removed upgraded_by_hand
 for name in "$@"; do phase "$name" "$name"; done
 end_scenario

@@ -30,6 +30,10 @@ created() {
 encrypted() {
   local host
   change '.encryptSecrets = true' && equal "the stored Secret" "$(stored_as lab3 early)" encrypted && secret_is_readable early || return 1
+  for host in "${PLANES[@]}"; do
+    etcd_on "$host" snapshot save /root/etcd.db >/dev/null 2>&1 && on "$host" '! grep -qa open-sesame /root/etcd.db' ||
+      fail "a snapshot of $host has the plain Secret" || return 1
+  done
   for host in "${PLANES[@]}"; do on "$host" sha256sum /etc/kubernetes/pki/encryption.yaml; done >"$WORK/keys"
   equal "the number of different keys" "$(sort -u "$WORK/keys" | wc -l)" 1 && ! change '.encryptSecrets = false'
 }

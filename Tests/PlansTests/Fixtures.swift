@@ -66,6 +66,7 @@ func input(for verb: TaskVerb, role: Machine.Role = .controlPlane, about subject
       items: [
         "/usr/local/bin/kubelet", "/etc/containerd/config.toml", "kube-scheduler", "ConfigMap kube-system/kube-proxy",
       ], digests: ["/etc/containerd/config.toml": "0a1b"])
+  case .renewKey: KeyInput(name: "key-1", round: .receive)
   case .publish: PublishInput(definition: "{\"a\":1}")
   case .upgradeComponents: ComponentsInput(fromVersion: nil, isFirst: role == .controlPlane)
   case .upgradeKubelet: KubeletInput(fromVersion: nil)

@@ -25,3 +25,13 @@ const char *_Nullable clibcrypto_issue(const char *_Nonnull authority, long from
 /// - Parameter size: the room in `text`, then its length.
 /// - Returns: null, or what went wrong.
 const char *_Nullable clibcrypto_request(const char *_Nonnull name, const char *_Nonnull group, char *_Nonnull text, size_t *_Nonnull size);
+
+/// Decrypts with a cipher such as `AES-256-CBC` or `AES-128-GCM`. The key and the IV must have that cipher's lengths.
+///
+/// - Parameter tag: 16 bytes for GCM, which also authenticates `context`; null for CBC.
+/// - Parameter plain: has room for `count` bytes and a block.
+/// - Parameter size: gets the length of the plain text, or -1 if the key does not fit.
+/// - Returns: null, or why libcrypto cannot be used.
+const char *_Nullable clibcrypto_decrypt(
+  const char *_Nonnull cipher, const unsigned char *_Nonnull key, const unsigned char *_Nonnull iv, const unsigned char *_Nonnull bytes, int count,
+  const unsigned char *_Nullable tag, const char *_Nonnull context, unsigned char *_Nonnull plain, int *_Nonnull size);

@@ -1,4 +1,5 @@
 import EaselModel
+import EaselYAML
 import FoundationEssentials
 
 extension KubernetesVersion {
@@ -18,10 +19,7 @@ extension String {
 
   /// Of an encryption configuration. A name begins with that of its provider.
   var encryptionKeys: [(name: String, secret: String)] {
-    let providers = (JSON(yaml: Array(utf8))?.resources.array ?? []).flatMap { $0.providers.array ?? [] }
-    return providers.flatMap { $0.object ?? [:] }.flatMap { provider, settings in
-      (settings["keys"].array ?? []).map { ("\(provider)/\($0["name"].orEmpty)", $0.secret.orEmpty) }
-    }
+    EncryptionConfiguration(Array(utf8)).keys.map { ("\($0.provider)/\($0.name)", $0.secret) }
   }
 
   /// The base64 of each complete block.

@@ -47,6 +47,10 @@ package enum MemberCommand {
         await UnitStatus.read(["kubelet"])["kubelet"]?.isStarting == true
       else { return rows.map(\.text) }
       return rows.filter { !APIInspection.mayLag($0) }.map(\.text)
+    case .addKey:
+      let input = sequence(state: ()) { _ in readLine(strippingNewline: false) }.joined()
+      try KeyRotation().add(argument(0), from: Array(input.utf8))
+    case .useKey: try KeyRotation().use(argument(0))
     case .check:
       let result = await CheckRun(api: APIClient(address: try argument(0)), nodes: Array(arguments.dropFirst())).run()
       return [String(decoding: try JSONWriter.encode(result), as: UTF8.self)]

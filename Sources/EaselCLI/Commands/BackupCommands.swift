@@ -44,7 +44,7 @@ let restoreCommand = CommandDefinition(
 }
 
 let verifyBackupCommand = CommandDefinition(
-  name: "verify", summary: "Restore backups into a scratch etcd, and count their objects",
+  name: "verify", summary: "Restore backups into a scratch etcd, and decrypt their Secrets",
   discussion: "That etcd runs on the site's machine, from the site's content. No cluster is touched.",
   arguments: [
     ArgumentDefinition(
@@ -67,6 +67,10 @@ let verifyBackupCommand = CommandDefinition(
     }
     try invocation.print(result) {
       Terminal.out("\(result.backup) restores with \(result.objects) objects (\(counts.joined(separator: ", ")))")
+      if let count = result.decrypted, count > 0 { Terminal.out("  decrypted with its own keys: \(count)") }
+      if let count = result.externallyEncrypted, count > 0 {
+        Terminal.out("  not read, as a key management service has their keys: \(count)")
+      }
     }
   }
 }

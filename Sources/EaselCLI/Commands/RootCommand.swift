@@ -21,7 +21,10 @@ let rootCommand: CommandDefinition = CommandDefinition(
       "verbs for clusters", createCommand, applyCommand, kubeconfigCommand, scaleCommand, upgradeCommand,
       rolloutCommand, setCommand, diffCommand, deleteCommand)
     + group(
-      "verbs to repair", diagnoseCommand, checkCommand, clusterBackupCommand, removeCommand, adoptCommand, forgetCommand
+      "verbs to repair", diagnoseCommand, checkCommand, clusterBackupCommand,
+      CommandDefinition(
+        name: "renew", summary: "Renew the certificates of a cluster, or the key of its Secrets", subcommands: []),
+      removeCommand, adoptCommand, forgetCommand
     )
     + group("verbs for operations", approveCommand, retryCommand, skipCommand, abortCommand)
     + group(

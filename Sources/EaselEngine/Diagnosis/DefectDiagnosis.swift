@@ -149,10 +149,11 @@ struct DefectDiagnosis {
   }
 
   private func keys(_ defect: Defect) -> Finding {
-    Finding(
+    let renewal = Remedy(.renewKeys, on: cluster.name, "if a renewal was aborted: gives all of them the same keys")
+    return Finding(
       cause: .keysDiffer, summary: "\(defect.shortSubject) differs between the control planes",
       evidence: [defect.text, "what one of them encrypts or signs, another may be unable to read"],
-      remedies: [
+      remedies: (defect.subject == NodeSettings.encryptionFile ? [renewal] : []) + [
         Remedy(
           "easel diagnose \(cluster.name)",
           "first give each control plane all keys that are in use, and restart its API server; then check again")

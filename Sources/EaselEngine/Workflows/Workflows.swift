@@ -8,7 +8,7 @@ extension Workflow {
     .upgradeCluster,
     .changeProfile,
     .upgradeAgent, .upgradeTools, .patchCluster,
-    .renewCertificates,
+    .renewCertificates, .renewKeys,
     .backupCluster,
     .restoreCluster,
     .recoverCluster,

@@ -13,8 +13,6 @@ package struct BackupInput: TaskInput {
   /// The nodes that etcd should have as its members.
   package var members: [String]?
   package var requiresQuorum: Bool?
-  /// True if the host has another key under the name that the stored Secrets use.
-  package var hasReplacedKey: Bool?
   /// True before an automatic operation.
   package var isPrecaution: Bool?
 

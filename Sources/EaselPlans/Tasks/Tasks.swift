@@ -47,7 +47,7 @@ extension TaskType {
     TaskDefinition.factoryReset.type,
     TaskDefinition.powerOff.type,
     TaskDefinition.powerOn.type,
-    TaskDefinition.renewCertificates.type,
+    TaskDefinition.renewCertificates.type, TaskDefinition.renewKey.type,
     TaskDefinition.stageSnapshot.type,
     TaskDefinition.stopControlPlane.type,
     TaskDefinition.rebuildEtcd.type,

@@ -2,6 +2,7 @@ import EaselEngine
 import EaselFiles
 import EaselModel
 import EaselPlans
+import EaselYAML
 import FoundationEssentials
 
 /// Checks what is in the files of a backup: when it is taken, and again before it is restored.
@@ -11,6 +12,7 @@ extension BackupFolder {
     var kubernetesVersion: KubernetesVersion?
     /// Whether it has the certificate authority of the kubeconfig; nil without either.
     var hasAuthority: Bool?
+    package var decryption: SnapshotDecryption
   }
 
   /// Reads the whole backup.
@@ -25,18 +27,33 @@ extension BackupFolder {
     var archive: [UInt8] = []
     try read("pki.tar", of: name) { archive += $0 }
     var keys: [String: [UInt8]] = [:]
+    var encryptionKeys: [EncryptionConfiguration.Key] = []
     do {
       try TarReader.read(archive, named: "pki.tar") { entry in
-        if ClusterKeys.files.contains(entry.path) { keys[entry.path] = try entry.bytes() }
+        let bytes = try entry.bytes()
+        if ClusterKeys.files.contains(entry.path) { keys[entry.path] = bytes }
+        encryptionKeys += EncryptionConfiguration(bytes).keys
       }
     } catch { throw Self.damaged(name, "its archive of keys cannot be read") }
     let certificate = keys["pki/ca.crt"]
     var problems = needsKeys || certificate == nil ? ClusterKeys.problems(in: keys) : []
     if !snapshot.hasClusterData { problems.append("its snapshot is of an empty etcd") }
+    let decryption =
+      needsKeys && snapshot.hasEncryptedData ? try decryptObjects(of: name, with: encryptionKeys) : SnapshotDecryption()
+    problems += decryption.problems
     guard problems.isEmpty else { throw Self.incomplete(name, problems.joined(separator: ", ")) }
     return Contents(
       kubernetesVersion: snapshot.kubernetesVersion,
-      hasAuthority: kubeconfig.flatMap(Self.authority).map { certificate?.firstRange(of: $0) != nil })
+      hasAuthority: kubeconfig.flatMap(Self.authority).map { certificate?.firstRange(of: $0) != nil },
+      decryption: decryption)
+  }
+
+  private func decryptObjects(of name: String, with keys: [EncryptionConfiguration.Key]) throws -> SnapshotDecryption {
+    do {
+      return try SnapshotDecryption(SnapshotReader { try read("etcd.db", of: name, $0) }, keys: keys)
+    } catch is SnapshotReader.Malformed {
+      throw Self.damaged(name, "its snapshot is not an intact database")
+    }
   }
 
   /// Checks a backup that has just arrived, and deletes it if no restore could use it.

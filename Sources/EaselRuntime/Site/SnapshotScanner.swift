@@ -18,6 +18,7 @@ struct SnapshotScanner {
   /// The highest one: older revisions of the ConfigMap can still be in the file.
   private(set) var kubernetesVersion: KubernetesVersion?
   private var hasRoles = false
+  private(set) var hasEncryptedData = false
 
   /// False for an etcd that has started over empty: an API server creates none of kubeadm's objects.
   var hasClusterData: Bool { hasRoles || kubernetesVersion != nil }
@@ -34,6 +35,7 @@ struct SnapshotScanner {
       kubernetesVersion = max(version, kubernetesVersion ?? version)
     }
     hasRoles = hasRoles || Self.index(of: Self.roleMarker, in: bytes, from: 0) != nil
+    hasEncryptedData = hasEncryptedData || Self.index(of: SnapshotDecryption.marker, in: bytes, from: 0) != nil
     hash.update(bytes.dropLast(Self.overlap))
     tail = Array(bytes.suffix(Self.overlap))
   }
@@ -49,7 +51,7 @@ struct SnapshotScanner {
     bytes.withUnsafeBytes { buffer in
       guard let base = buffer.baseAddress else { return nil }
       var index = start
-      // The "C" of the first marker is rare enough. The second is searched only until it is found.
+      // The "C" of the first marker is rare enough. The others are searched only until they are found.
       let anchor = 7
       while index + marker.count <= buffer.count,
         let found = memchr(base + index + anchor, Int32(marker[anchor]), buffer.count - index - marker.count + 1)

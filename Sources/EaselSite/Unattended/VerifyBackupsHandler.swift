@@ -26,15 +26,18 @@ extension VerifyBackups: HandledRequest {
       return try chosen(in: store.read { try cache.snapshot(from: $0) }).map { backup in
         try call.checkInterruption()
         let (folder, scratch) = (BackupFolder(directory: source), try TemporaryFolder(prefix: "\(work.path)/"))
-        _ = try folder.check(backup.name, kubeconfig: nil)
+        let decryption = try folder.check(backup.name, kubeconfig: nil).decryption
         try requireSpace(for: 2 * backup.status.sizeBytes + (256 << 20), in: work.path)
         _ = try folder.write(backup.name, to: scratch.path)
         let etcd = try ScratchEtcd(
           for: backup.spec.kubernetesVersion, content: call.directory.content(of: site),
           in: call.directory.contentFolder(of: site))
-        return VerifiedBackup(
+        var result = VerifiedBackup(
           backup: backup.name,
           resources: try withExtendedLifetime(scratch) { try etcd.countObjects(in: "\(scratch.path)/etcd.db") })
+        result.decrypted = decryption.decrypted
+        result.externallyEncrypted = decryption.external
+        return result
       }
     }
   }

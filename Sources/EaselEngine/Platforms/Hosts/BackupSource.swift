@@ -21,8 +21,6 @@ extension DecisionState {
 
   func backupRequest(on machine: Machine, requiresQuorum: Bool = true) -> TaskRequest? {
     var input = BackupInput(members: servingControlPlanes.map(\.spec.nodeName), requiresQuorum: requiresQuorum)
-    let mismatches = cluster?.status.observed?.mismatches.filter { $0.node == machine.spec.nodeName } ?? []
-    if mismatches.contains(where: { $0.mismatch?.kind == .replacedEncryptionKey }) { input.hasReplacedKey = true }
     if isAutomatic, operation?.heldAt == nil { input.isPrecaution = true }
     return placement(on: machine).map { TaskRequest(.backup, input, on: $0) }
   }

@@ -21,13 +21,6 @@ extension KubeadmPlan {
           message: "its etcd cannot be backed up")),
       checkKeysOfSecrets(code: "BackupIncomplete", "a restore could not read its Secrets", needsEtcd: true),
     ]
-    if input.hasReplacedKey == true {
-      steps.append(
-        PlanStep(
-          "check-replaced-key", "Check that no encryption key was replaced",
-          .require(
-            .reading(["false"]), code: "BackupIncomplete", message: "the host has another key under a known name")))
-    }
     if input.requiresQuorum != false {
       steps.append(
         PlanStep(

@@ -36,16 +36,57 @@ extension KubeadmPlan {
 
   /// The second round.
   func encryptSecrets(_ input: SettingsInput) -> [PlanStep] {
-    let rewrite = PlanStep(
-      "rewrite-secrets", "Store every Secret again",
-      .run(Self.rewriteSecrets.command(kubectl([], timeoutSeconds: 300))),
-      check: .idempotent(because: "a Secret that is encrypted is not written"), timeLimitSeconds: 1800)
-    return [
-      preferEncryption,
-      stopContainers("restart-api-server", "Restart the API server", ["kube-apiserver"], graceSeconds: 5), waitForAPI,
-    ]
-      + (input.isLast == true ? [rewrite] : [])
+    [preferEncryption] + restartAPIServer + (input.isLast == true ? storeSecretsAgain : [])
   }
+
+  /// One round of a renewal on this control plane. The site keeps the file for the next one, and for machines that join.
+  func renewKey(_ input: KeyInput) -> [PlanStep] {
+    func edit(_ verb: MemberVerb, _ title: String, secret: String? = nil) -> [PlanStep] {
+      let command = Command(verb.command([input.name]), inputSecret: secret).writing([Self.file])
+      let step = PlanStep(
+        verb.rawValue, title, .run(command), check: .idempotent(because: "the file has each key once"))
+      return [step] + restartAPIServer + captureEncryptionKey()
+    }
+    return switch input.round {
+    case .create: edit(.addKey, "Create a new key for Secrets")
+    case .receive: edit(.addKey, "Add the new key for Secrets", secret: SecretName.encryption)
+    case .use: edit(.useKey, "Let the API server write with the new key")
+    case .rewrite: storeSecretsAgain
+    }
+  }
+
+  private var restartAPIServer: [PlanStep] {
+    [stopContainers("restart-api-server", "Restart the API server", ["kube-apiserver"], graceSeconds: 5), waitForAPI]
+  }
+
+  /// A snapshot copies etcd's whole file, with old revisions and free pages.
+  private var storeSecretsAgain: [PlanStep] {
+    let etcdctl = layout.etcdctl([], commandTimeoutSeconds: 240).filter { !$0.hasPrefix("--endpoints=") }
+    return [
+      PlanStep(
+        "rewrite-secrets", "Store every Secret again",
+        .run(Self.rewriteSecrets.command(kubectl([], timeoutSeconds: 300))),
+        check: .idempotent(because: "a Secret that is encrypted is not written"), timeLimitSeconds: 1800),
+      PlanStep(
+        "purge-secrets", "Remove their earlier versions: compact and defragment each member of etcd",
+        .run(Self.purgeHistory.command(etcdctl)), check: .idempotent(because: "it does not change the data"),
+        timeLimitSeconds: 780),
+    ]
+  }
+
+  /// A member answers a repeated compaction with an error, but only after it has finished the first one.
+  private static let purgeHistory = Script(
+    #"""
+    own=--endpoints=https://127.0.0.1:2379
+    revision=$("$@" $own get / -w json | sed -n 's/.*"revision":\([0-9]*\).*/\1/p')
+    members=$("$@" $own member list | awk -F', ' '$6 != "true" {sub(/,.*/, "", $5); print $5}')
+    test -n "$revision" && test -n "$members" || exit 1
+    for member in $members; do
+      said=$("$@" "--endpoints=$member" compaction --physical "$revision" 2>&1) ||
+        case $said in *"has been compacted"*) ;; *) echo "$said" >&2; exit 1 ;; esac
+      "$@" "--endpoints=$member" defrag || exit 1
+    done
+    """#)
 
   private var createKey: PlanStep {
     PlanStep(
