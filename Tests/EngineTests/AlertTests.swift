@@ -27,6 +27,14 @@ import Testing
     #expect(site.firing.map(\.hosts) == [["h2"]] && site.received.count == 3)
   }
 
+  @Test func `certificates that expire have not stopped expiring`() throws {
+    let site = try UnattendedSite(Scene.running(1, 0, free: 0), ["renew-certificates": "off"])
+    let end = site.now.adding(seconds: 100_000)
+    site.site.world.edit(cluster: try site.scene.cluster().uid) { $0.certificatesEnd = end }
+    try site.run(days: 2)
+    #expect(site.firing.map(\.cause).starts(with: ["CertificatesExpiring", "CertificatesExpired"]))
+  }
+
   @Test(arguments: HandEdit.Kind.allCases, [["host-1"], ["host-2", "host-3"]] as [[UID]])
   func `what a failure hides is not resolved`(kind: HandEdit.Kind, failing: [UID]) throws {
     let site = try site()

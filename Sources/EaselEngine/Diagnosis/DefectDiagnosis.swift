@@ -94,6 +94,8 @@ struct DefectDiagnosis {
     let replace = Remedy(
       .replaceMachine, on: cluster.name, machine: machine.name, "a new machine takes the place of \(machine.name)")
     let isDamaged = others.contains { $0.cause == .memberDamaged && $0.hosts == [host] }
+    // A whole repair would also undo the edits of other findings.
+    let marks = observed.defects(.changed).isEmpty ? [] : defects(.nodeMark).map(\.item)
     let rejoin = observed.etcd.count { $0.voting && $0.healthy } >= 3
     var found = [
       finding(
@@ -124,7 +126,9 @@ struct DefectDiagnosis {
         repair("releases the addresses of pods that are gone"), .restoreHost),
       finding(
         .nodeMarks, "node \(machine.spec.nodeName) lacks its role, labels or taints", defects(.nodeMark),
-        repair("sets them again; to do without them, change the cluster's definition"), .markNode),
+        Remedy(
+          .repairCluster, on: cluster.name, choosing: ItemChoice(names: marks),
+          "sets them again; to do without them, change the cluster's definition"), .markNode),
     ].compactMap(\.self)
     if found.first?.cause == .readOnlyFilesystem {
       Self.fold(&others, into: &found[0]) {

@@ -138,7 +138,8 @@ struct RollingGates {
 
   private var problem: String? {
     let addOn = state.cluster?.status.observed?.addOns?.first { $0.phase != .healthy }
-    return state.notReadyYet()?.message ?? addOn.map { "add-on \($0.name) is \($0.phase.words)" }
+    let unusable = state.cluster?.status.observed?.defects(.unusable).first?.sentence
+    return state.notReadyYet()?.message ?? unusable ?? addOn.map { "add-on \($0.name) is \($0.phase.words)" }
   }
 }
 
