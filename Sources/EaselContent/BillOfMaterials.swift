@@ -26,12 +26,13 @@ extension ContentIndex {
           item.source.flatMap { $0.hasPrefix("https://") ? $0.withoutLogin : nil } ?? "NOASSERTION"),
         "checksums": [["algorithm": "SHA256", "checksumValue": .string(item.sha256)]],
         "primaryPackagePurpose": .string(
-          ["image": "CONTAINER", "binary": "APPLICATION", "cni": "APPLICATION", "os": "OPERATING-SYSTEM"][item.role]
+          ["image": "CONTAINER", "binary": "APPLICATION", "cni": "APPLICATION", "os": "OPERATING_SYSTEM"][item.role]
             ?? "FILE"),
       ]
       let version =
         item.images.first.flatMap { try? ImageReference($0).version } ?? item.osImage?.description ?? item.version
-      if !version.isEmpty { package["versionInfo"] = .string(version) }
+      package["versionInfo"] = .string(version.isEmpty ? "sha256:\(item.sha256)" : version)
+      package["supplier"] = .string(Self.supplier(of: item).map { "Organization: \($0)" } ?? "NOASSERTION")
       if let url = Self.packageURL(of: item) {
         package["externalRefs"] = [
           ["referenceCategory": "PACKAGE-MANAGER", "referenceType": "purl", "referenceLocator": .string(url)]
@@ -50,17 +51,25 @@ extension ContentIndex {
     ]
   }
 
+  /// Who distributes it: the registry of an image, the project of a program, or the server that a file came from.
+  private static func supplier(of item: Item) -> String? {
+    if let image = item.images.first.flatMap({ try? ImageReference($0) }) { return image.registry }
+    if item.role == "os" || item.name == "kubernetes-versions" { return "Easel" }
+    return module(of: item) ?? item.source.flatMap { $0.contains("://") ? host(of: $0.withoutLogin) : nil }
+  }
+
+  private static func module(of item: Item) -> String? {
+    if item.role == "cni" { return "github.com/containernetworking/plugins" }
+    return item.role == "binary" ? modules.first { $0.names.contains(item.name) }?.module : nil
+  }
+
   private static func packageURL(of item: Item) -> String? {
     if let image = item.images.first.flatMap({ try? ImageReference($0) }) {
       let digest = item.digest.map { "@" + $0.replacing(":", with: "%3A") } ?? ""
       return "pkg:oci/\(image.name)\(digest)?arch=\(item.arch)&repository_url=\(image.registry)/\(image.repository)"
         + (image.isDigest ? "" : "&tag=\(image.version)")
     }
-    let module =
-      item.role == "cni"
-      ? "github.com/containernetworking/plugins"
-      : item.role == "binary" ? modules.first { $0.names.contains(item.name) }?.module : nil
-    guard let module, let version = KubernetesVersion(item.version) else { return nil }
+    guard let module = module(of: item), let version = KubernetesVersion(item.version) else { return nil }
     let name = module.hasSuffix("/etcd") ? "\(module)/\(item.name)" : module
     return "pkg:golang/\(name)\(version.major > 1 ? "/v\(version.major)" : "")@\(version)"
   }

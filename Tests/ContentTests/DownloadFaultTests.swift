@@ -26,7 +26,8 @@ import Testing
   }
 
   @Test(arguments: [
-    (401, "docker login"), (429, "mirror in sources.yaml, or wait"), (407, "proxy:"), (200, "login portal"),
+    (401, "credential helpers are not asked"), (429, "mirror in sources.yaml, or wait"), (407, "proxy:"),
+    (200, "login portal"),
   ])
   func `the advice follows the cause`(status: Int, advice: String) throws {
     let server = try TestServer { _ in
@@ -91,6 +92,7 @@ import Testing
     let index = try ContentDirectory(path: folder.path).index
     let packages = index.billOfMaterials(created: .zero).packages.array ?? []
     #expect(Set(packages.map { $0.checksums.array?[0].checksumValue }) == Set(index.items.map { .string($0.sha256) }))
+    #expect(packages.allSatisfy { $0.supplier.string?.hasPrefix("Organization: ") == true && $0.versionInfo != .null })
     let urls = packages.compactMap { $0.externalRefs.array?[0].referenceLocator.string }
     #expect(urls.count == index.items.count { $0.role != "source" })
     #expect(

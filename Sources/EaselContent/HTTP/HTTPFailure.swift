@@ -28,7 +28,8 @@ package struct HTTPFailure: Error, CustomStringConvertible {
         "GitHub answers only some requests an hour: repeat the command later, set EASEL_GITHUB_TOKEN, or name a mirror in sources.yaml"
     case 401:
       return isRegistry
-        ? "log in with: docker login \(server)" : "put the login into the mirror's address in sources.yaml"
+        ? "log in with podman login or docker login \(server); credential helpers are not asked, so the login must be in their file"
+        : "put the login into the mirror's address in sources.yaml"
     case 407: return "put the login into the proxy's address: proxy: http://USER:PASSWORD@HOST:PORT in sources.yaml"
     case 429:
       return

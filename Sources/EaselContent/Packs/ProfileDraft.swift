@@ -26,7 +26,7 @@ package struct ProfileDraft {
 
   /// What the layers need of the hosts, a line each.
   package var needs: [String] {
-    layers.compactMap { layer in layer.needs.map { "\(layer.name) needs \($0.joined(separator: "; "))" } }
+    layers.compactMap { layer in layer.needs.map { "\(layer.name), on the hosts: \($0.joined(separator: "; "))" } }
   }
 
   /// - Throws: `FolderExists` unless the folder is new or empty.
