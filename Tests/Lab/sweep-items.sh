@@ -101,6 +101,27 @@ damage() {
     *) return 2 ;;
   esac >/dev/null
 }
+# A change with which all still works.
+edit() {
+  local patch
+  case $2 in
+    file) on "$1" "if [ -L '$3' ]; then exit 2; elif [ '$3' = /etc/hosts ]; then sed -i 's/^# END easel/192.0.2.1 mine\n&/' '$3'
+      else cp -p '$3' /root/edited && echo >>/root/edited && mv /root/edited '$3'; fi" ;;
+    object)
+      case ${3%% *} in
+        ConfigMap) patch='"/data/mine", "value": "yes"' ;;
+        *Role) patch='"/rules/-", "value": {"apiGroups": [""], "resources": ["events"], "verbs": ["get"]}' ;;
+        *Binding) patch='"/subjects/-", "value": {"kind": "Group", "name": "mine"}' ;;
+        Service) patch='"/spec/sessionAffinity", "value": "ClientIP"' ;;
+        ServiceAccount) patch='"/automountServiceAccountToken", "value": true' ;;
+        *) patch='"/spec/revisionHistoryLimit", "value": 7' ;;
+      esac
+      # shellcheck disable=SC2046 # several words
+      admin patch $(object_words "$3") --type json -p "[{\"op\": \"add\", \"path\": $patch}]" ;;
+    mark) damage "$@" ;;
+    *) return 2 ;;
+  esac >/dev/null
+}
 
 # keyword KIND NAME: the words by which Easel names it.
 keyword() {

@@ -1,6 +1,7 @@
 #!/bin/bash
 # sweep-test.sh: finds what a create has left by comparing the hosts and their API before and after. It deletes each item, and then
-# damages it. Within a minute Easel must name the item or have it back, and after a repair it must be as it was.
+# damages it. Within a minute Easel must name the item or have it back, and after a repair it must be as it was. Last, it makes a valid
+# edit of each item with the automation on, which must leave them all.
 #
 # SWEEP_BATCH items are broken at a time on each host, or in the API (default 1). Those that others hide are tried again, at last alone.
 # SWEEP_ONLY is a pattern for the items to sweep. With LAB_CONTINUE=1, it uses the cluster that LAB_KEEP=1 has left.
@@ -14,6 +15,8 @@ set -uo pipefail
 . "$here/health.sh"
 # shellcheck source=sweep-items.sh
 . "$here/sweep-items.sh"
+# shellcheck source=hand-work.sh
+. "$here/hand-work.sh"
 
 all_host_items() { local host; for host in "${LAB_HOSTS[@]}"; do host_items "$host" || return 1; done; }
 recorded_before() {
@@ -122,6 +125,30 @@ swept() {
   ((${#hidden[@]} == 0)) || fail "not named within a minute: $(printf '\n      %s' "${hidden[@]}")"
 }
 
+edited_fingerprints() {
+  local item place kind name
+  for item in "$@"; do
+    IFS=$'\t' read -r place kind name <<<"$item"
+    echo "$item" && fingerprint "$place" "$kind" "$name"
+  done
+}
+nothing_is_missing() { cluster_json | jq -e '.status.phase == "Running" and .status.operation == null' || { sleep 3; false; }; }
+# Each host and the API also lack an item, so that the automation has work beside the edits.
+edits_kept() {
+  local items item place kind name host edited=() file=/etc/modules-load.d/easel.conf role=kubeadm:get-nodes
+  mapfile -t items < <(grep -vF -e $file -e $role "$WORK/items")
+  for item in "${items[@]}"; do
+    IFS=$'\t' read -r place kind name <<<"$item"
+    edit "$place" "$kind" "$name"
+    case $? in 0) edited+=("$item") ;; 2) ;; *) fail "edit $item: it has failed" || return 1 ;; esac
+  done
+  echo "    ${#edited[@]} items edited" && edited_fingerprints "${edited[@]}" >"$WORK/edited"
+  for host in "${LAB_HOSTS[@]}"; do on "$host" "rm $file && systemctl stop easel-routes" || return 1; done
+  on lab4 systemctl stop kubelet && admin delete clusterrole $role && automation_on && repaired_unasked &&
+    eventually 600 "the return of all that is missing" nothing_is_missing && left_alone &&
+    diff "$WORK/edited" <(edited_fingerprints "${edited[@]}") && repairs_off && repair_all
+}
+
 begin_scenario
 if [[ -d $WORK/site ]]; then keep_engine; else phase "3 + 1 created" four_nodes_created recorded_before; fi
 phase "what the create has left" items_found
@@ -130,5 +157,6 @@ phase "each item of the hosts deleted" swept delete ^lab
 phase "each item of the hosts damaged" swept damage ^lab
 phase "each object and mark deleted" swept delete ^api
 phase "each object and mark damaged" swept damage ^api
+phase "each item edited, and none undone" edits_kept
 phase "healthy, with its data" eval 'healthy && data_is_kept'
 end_scenario
