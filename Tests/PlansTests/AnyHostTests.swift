@@ -68,7 +68,29 @@ import Testing
       "firewall-cmd": "case $* in *list-sources) echo \(trusted) ;; *) exit 1 ;; esac",
     ]
     #expect(
-      try run(KubeadmPlan.firewallIsOpen, ["10.244.0.0/16", "192.0.2.2=192.0.2.0/24"], programs: programs) == advice)
+      try run(KubeadmPlan.firewallIsOpen, ["10.244.0.0/16", "", "192.0.2.2=192.0.2.0/24"], programs: programs) == advice
+    )
+  }
+
+  @Test(arguments: [("true", "--permanent --add-port=6443/tcp && "), ("false", " && ufw allow 6443/tcp && ")])
+  func `the advice for a control plane lets kubectl in`(hasFirewalld: String, advice: String) throws {
+    let programs = ["systemctl": hasFirewalld, "ufw": "echo Status: active", "firewall-cmd": "false"]
+    #expect(try run(KubeadmPlan.firewallIsOpen, ["10.244.0.0/16", "6443/tcp"], programs: programs).contains(advice))
+  }
+
+  @Test(arguments: [
+    ("#http_proxy=old", "cluster"), ("http_proxy=$(own)\r\n", "$(own)"), ("A=b\n export HTTP_PROXY=\"own\"", "own"),
+  ])
+  func `packages come through the host's proxy, or else the cluster's`(file: String, proxy: String) throws {
+    try folder.write("environment", file)
+    let arguments = ["\(folder.path)/environment", "cluster", "", "", "printenv", "http_proxy"]
+    #expect(try run(KubeadmPlan.withProxy, arguments, programs: [:]) == proxy)
+  }
+
+  @Test func `a patch names what apt has kept back`() throws {
+    let said =
+      "The following packages have been kept back:\n  linux-image-amd64 a\n  b\nThe following packages will be upgraded:\n  c"
+    #expect(try run(PatchInput.keptBack, [], programs: ["apt-get": "echo '\(said)'"]) == "linux-image-amd64 a b")
   }
 
   @Test(arguments: [1280, 1281, 1399, 1450, 1499, 1500])

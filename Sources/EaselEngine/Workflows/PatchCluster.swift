@@ -62,6 +62,7 @@ extension IntentRules {
       .refused, .nothingToPatch, "cluster \(cluster.name) has no patch command, and no host requires a reboot",
       advice: cluster.spec.has(.images)
         ? "boxes are patched by a new image: \(easel: "upgrade cluster \(cluster.name) --image IMAGE")"
-        : "set one such as 'apt-get -y upgrade': \(easel: "set cluster \(cluster.name) --patch-command COMMAND")")
+        : "set one such as 'apt-get update && apt-get -y --with-new-pkgs -o Dpkg::Options::=--force-confold -o DPkg::Lock::Timeout=600 upgrade': \(easel: "set cluster \(cluster.name) --patch-command COMMAND")"
+    )
   }
 }

@@ -14,15 +14,17 @@ extension KubeadmPlan {
     }
     return require(
       "firewall", "Check that the host's firewall lets the cluster's traffic through",
-      Self.firewallIsOpen.reading([context.clusterPodCIDR] + members), "FirewallActive",
+      Self.firewallIsOpen.reading([context.clusterPodCIDR, isControlPlane ? "6443/tcp" : ""] + members),
+      "FirewallActive",
       "the host's firewall would drop the traffic of pods or members. Run this there as root, then retry")
   }
 
-  /// The arguments after the pod network are `ADDRESS=SOURCE`: who must get in, and what to admit for that. A host that has opened the
+  /// `$2` is the port for kubectl, which is advised but not required.
+  /// The arguments after it are `ADDRESS=SOURCE`: who must get in, and what to admit for that. A host that has opened the
   /// kubelet's port is taken to have opened the others too.
   static let firewallIsOpen = Script(
     #"""
-    pods=$1; shift
+    pods=$1; api=$2; shift 2
     uncovered() {
       tr -s ' \t' '\n' | awk -v wanted="$*" '
         function number(text, p) { split(text, p, "[./]"); return ((p[1] * 256 + p[2]) * 256 + p[3]) * 256 + p[4] }
@@ -40,12 +42,12 @@ extension KubeadmPlan {
       if firewall-cmd -q --query-port=10250/tcp || [ "$(firewall-cmd --get-default-zone)" = trusted ]; then members=; else members=$*; fi
       sources=$(firewall-cmd --zone=trusted --list-sources | uncovered "$pods=$pods" $members)
       test -z "$sources" ||
-        { echo "firewall-cmd --permanent --zone=trusted$(printf ' --add-source=%s' $sources) && firewall-cmd --reload" >&2; exit 1; }
+        { echo "firewall-cmd --permanent --zone=trusted$(printf ' --add-source=%s' $sources)${api:+ && firewall-cmd --permanent --add-port=$api} && firewall-cmd --reload" >&2; exit 1; }
     fi
     if command -v ufw >/dev/null && rules=$(ufw status) && echo "$rules" | grep -q '^Status: active'; then
       if echo "$rules" | grep -qw 10250; then members=; else members=$*; fi
       sources=$(echo "$rules" | grep ALLOW | uncovered "$pods=$pods" $members)
-      test -z "$sources" || { echo "$(printf 'ufw allow from %s && ' $sources)ufw route allow from $pods" >&2; exit 1; }
+      test -z "$sources" || { echo "$(printf 'ufw allow from %s && ' $sources)${api:+ufw allow $api && }ufw route allow from $pods" >&2; exit 1; }
     fi
     """#)
 }

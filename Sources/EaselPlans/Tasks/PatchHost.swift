@@ -13,20 +13,28 @@ package struct PatchInput: TaskInput {
 
   package func validate() throws {}
 
-  fileprivate var steps: [PlanStep] {
+  fileprivate func steps(_ plan: KubeadmPlan) -> [PlanStep] {
     [
       PlanStep(
         "update", "Run the patch command",
         .run(
-          Command(["sh", "-ec", "--", command], environment: ["DEBIAN_FRONTEND": "noninteractive"]).declaring(
+          plan.packageCommand(["sh", "-ec", "--", command]).declaring(
             .protects, Self.protected)),
         check: .idempotent(because: "an update that is installed is not installed again"), timeLimitSeconds: 7200),
       PlanStep(
         "check-reboot", "Find out whether the host needs a reboot",
         .capture(Self.needsReboot.command(RebootMarker.paths), output: "reboot", secret: false),
         check: .idempotent(because: "it only marks the host until its next boot"), timeLimitSeconds: 300),
+      PlanStep(
+        "list-kept-back", "List the updates that apt has kept back",
+        .capture(Self.keptBack.reading(), output: "kept-back", secret: false), timeLimitSeconds: 90),
     ]
   }
+
+  static let keptBack = Script(
+    #"""
+    LC_ALL=C timeout 60 apt-get -s upgrade 2>/dev/null | awk '!/^ / {listed = /kept back/; next} listed' | xargs
+    """#)
 
   /// A package can bring its own configuration for containerd or the kubelet.
   private static let protected = ["/etc", "/var/lib/kubelet", MemberDeclaration.hostsBlock]
@@ -43,6 +51,8 @@ package struct PatchInput: TaskInput {
 
 package struct PatchResult: TaskData {
   package var rebootRequired: Bool
+  /// The packages whose updates apt has not installed; nil for none.
+  package var keptBack: String?
 
   package init(rebootRequired: Bool) { self.rebootRequired = rebootRequired }
 }
@@ -51,9 +61,19 @@ extension TaskDefinition<PatchInput, PatchResult> {
   package static let patchHost = TaskDefinition(
     .patchHost, words: "run the patch command on", impact: .servicesRestart, timeLimitSeconds: 7600,
     simulation: Simulation((60, 30)),
-    plan: Plan(title: { context, _ in "patch \(context.here)" }, steps: { $1.steps }),
-    read: { PatchResult(rebootRequired: $0.outputs["reboot"]?.contains("required") == true) },
+    plan: Plan(title: { context, _ in "patch \(context.here)" }, steps: { $1.steps($0) }),
+    read: { output in
+      var result = PatchResult(rebootRequired: output.outputs["reboot"]?.contains("required") == true)
+      result.keptBack = output.outputs["kept-back"]?.split(separator: "\n").first.map(ProbeOutput.plain)
+      return result
+    },
     risk: { task, _ in
       "as root: \((task.input as? PatchInput)?.command.split(whereSeparator: \.isNewline).joined(separator: "; ") ?? "")"
+    },
+    succeeded: { task, site in
+      guard let packages = task.result?.keptBack else { return }
+      site.hostEvent("UpdatesKeptBack") {
+        "apt has kept back updates on \($0): \(packages); a new kernel needs --with-new-pkgs"
+      }
     })
 }
