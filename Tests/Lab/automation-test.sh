@@ -1,7 +1,7 @@
 #!/bin/bash
 # automation-test.sh [PHASE...]: an administrator works by hand beside the automation, on one node and then on 3 + 1.
 # With names of functions, it runs only those, and keeps the lab.
-# shellcheck disable=SC2317 # phases are called by name
+# shellcheck disable=SC2317,SC2119 # phases are called by name; add_hosts without arguments adds all
 set -uo pipefail
 # shellcheck source=scenario.sh
 . "$(dirname "${BASH_SOURCE[0]}")/scenario.sh"
