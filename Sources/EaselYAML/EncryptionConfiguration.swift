@@ -23,6 +23,12 @@ package struct EncryptionConfiguration {
     json = (try? YAMLReader.documents(bytes: bytes, file: "", dialect: .kubernetes))?.first?.root.json ?? .null
   }
 
+  /// Whether an API server knows its kind. The second form is an older one that it still reads.
+  package var hasKnownKind: Bool {
+    ["apiserver.config.k8s.io/v1 EncryptionConfiguration", "v1 EncryptionConfig"]
+      .contains("\(json.apiVersion.string ?? "") \(json.kind.string ?? "")")
+  }
+
   /// Of all resources.
   package var keys: [Key] { entries.flatMap { $0.providers.array ?? [] }.flatMap(Self.keys) }
 

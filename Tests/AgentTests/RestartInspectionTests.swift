@@ -21,12 +21,17 @@ import Testing
       try await member.issue(name, by: name == signer ? nil : signer, names: names)
     }
     try await member.issue("sa", by: nil)
+    for end in ["crt", "key"] {
+      try member.write("/var/lib/kubelet/pki/kubelet.\(end)", member.text("\(MemberHost.pki)/sa.\(end)")!)
+    }
     let key = member.folder.path + MemberHost.pki + "/sa"
     _ = await Subprocess.run(["openssl", "pkey", "-in", "\(key).key", "-pubout", "-out", "\(key).pub"], seconds: 600)
     try member.write("/etc/kubernetes/admin.conf", "    server: https://api.easel.internal:6443")
     try member.write(
       NodeSettings.encryptionFile,
-      "resources: [providers: [secretbox: {keys: [{name: key1, secret: \(Data(count: 32).base64EncodedString())}]}]]")
+      "apiVersion: v1\nkind: EncryptionConfig\n"
+        + "resources: [providers: [secretbox: {keys: [{name: key1, secret: \(Data(count: 32).base64EncodedString())}]}]]"
+    )
   }
 
   private func problems(resolves: Bool = true) async -> [String] {
@@ -36,7 +41,7 @@ import Testing
 
   @Test func `each key and certificate is judged, also when another valid one takes its place`() async throws {
     try await member.issue("other", by: nil)
-    for path in MemberDeclaration.controlPlaneFiles where path.contains("/pki/") {
+    for path in MemberDeclaration.owned where path.contains("/pki/") && !path.hasSuffix(".pem") {
       #expect(await problems() == [])
       let before = try #require(member.text(path)) + "\n"
       try member.write(path, member.text(MemberHost.pki + (path.hasSuffix(".key") ? "/other.key" : "/other.crt"))!)
@@ -56,6 +61,8 @@ import Testing
     let keys = NodeSettings.encryptionFile
     try member.write(keys, member.text(keys)!.replacing("secret: ", with: "secret: AAAA"))
     #expect(await problems() == ["encryption.yaml: the key secretbox/key1 is not 32 bytes in base64"])
+    try member.write(keys, "kind: Encryption")
+    #expect(await problems() == ["encryption.yaml: its apiVersion or kind is wrong"])
     try member.write(keys, "a: [")
     #expect(await problems() == ["encryption.yaml: kube-apiserver reads it, and it is empty or malformed"])
     try member.remove(keys)
@@ -68,6 +75,30 @@ import Testing
     #expect(await problems().map { $0.prefix(5) } == ["swap:"])
     try member.write("/etc/default/kubelet", "KUBELET_EXTRA_ARGS=--fail-swap-on=false")
     #expect(await problems() == [])
+  }
+
+  @Test func `an accepted file is untried until its reader has started with it`() async throws {
+    var baseline = try member.baseline().stored
+    let files = MemberDeclaration.owned.filter { MemberDeclaration.isPath($0, in: NodeService.all.flatMap(\.files)) }
+    for path in files + [NodeSettings.encryptionFile, "/etc/kubernetes/scheduler.conf", "/usr/local/bin/kubelet"] {
+      baseline.accepted = [path]
+      for seconds in [0, 86_400] as [Int64] {
+        let unit = UnitStatus(state: "active", restarts: 0, activeSeconds: seconds, isQueued: false, isOneshot: false)
+        let inspection = RestartInspection(HostReader(root: member.folder.path) { _ in "\(seconds)" }, differences: [])
+        let found = await inspection.untriedFile(units: ["kubelet": unit, "containerd": unit], baseline: baseline)
+        #expect(found == (seconds == 0 ? nil : path))
+      }
+    }
+  }
+
+  @Test(arguments: [
+    ("00:00Z Corefile changed but reload failed", true),
+    ("00:00Z Corefile changed but reload failed\nReloading complete", false),
+    ("09:30.1Z Corefile parse failed", true), ("00:00.1Z Corefile parse failed", false),
+  ])
+  func `the last reload of CoreDNS counts`(log: String, hasFailed: Bool) {
+    #expect(
+      CorefileInspection.hasFailed(log: "2026-01-01T00:" + log, now: Timestamp("2026-01-01T00:10:00Z")!) == hasFailed)
   }
 
   @Test(arguments: ["--a=1 --b", "\"--a=1  --b\"", "'--a=1 \\\n --b'", "--a=\"1\" --b "], ["\n", "\r\n"])

@@ -155,12 +155,22 @@ would_not_start() { on lab1 "$3" && diagnosed "$1" && diagnosis_has "$2" && phas
 restart_judged() {
   local pki=/etc/kubernetes/pki
   would_not_start WouldNotStart "unknown flag: --max-pod" "echo KUBELET_EXTRA_ARGS=--max-pod=9 >/etc/default/kubelet" &&
-    on lab1 "echo KUBELET_EXTRA_ARGS=--max-pods=90 >/etc/default/kubelet" && healthy && on lab1 rm /etc/default/kubelet &&
+    on lab1 "echo KUBELET_EXTRA_ARGS=--max-pods=90 >/etc/default/kubelet" && diagnosed Untried && on lab1 rm /etc/default/kubelet &&
     would_not_start Damaged maxPods "echo 'maxPods: many' >>/var/lib/kubelet/config.yaml" &&
     would_not_start Damaged "disables the plugin" "sed -i '1i disabled_plugins = [\"io.containerd.grpc.v1.cri\"]' /etc/containerd/config.toml" &&
     would_not_start Damaged "cannot load it" "echo '[plugins' >>/etc/containerd/config.toml" &&
     would_not_start Damaged "does not belong to" "cp $pki/sa.key $pki/front-proxy-client.key" &&
     refused "a restart would fail" accept changes "$CLUSTER" && repaired
+}
+edit_untried() {
+  local file=/etc/containerd/config.toml
+  would_not_start Damaged registry.mirrors "printf '%s\n' '[plugins.\"io.containerd.grpc.v1.cri\".registry.mirrors.a]' 'endpoint = [\"https://b\"]' >>$file" &&
+    on lab1 "sed -i -E 's/^.*mirrors.a|^endpoint/# &/' $file && echo >>$KEYS" && accepted && diagnosed Untried config.toml && condition_is Restartable Unknown &&
+    on lab1 systemctl restart containerd && diagnosed Untried encryption.yaml && restart_api_server lab1 && healthy
+}
+corefile_rejected() {
+  kubectl -n kube-system get configmap coredns -o yaml | sed 's/^\( *\)ready$/\1read/' | kubectl replace -f - &&
+    diagnosed "Changed WouldNotStart" coredns && refused "CoreDNS cannot load it" accept changes "$CLUSTER" && repaired
 }
 check_refused() {
   kubectl label namespace kube-system pod-security.kubernetes.io/enforce=baseline 2>/dev/null && diagnosed CheckRefused && phase_is Running &&
@@ -198,7 +208,8 @@ begin_scenario
 [[ ! -d $WORK/site ]] || keep_engine
 (($# > 0)) || set -- site_created one_node_created key_rotated backup_without_key_refused keys_renewed \
   etcd_moved moved_manifest_returns old_data_forced \
-  dns_pods_kept outage_waits_for_logout lost_keys_not_accepted patch_undone restart_judged check_refused inspection_too_slow site_disk_full \
+  dns_pods_kept outage_waits_for_logout lost_keys_not_accepted patch_undone restart_judged edit_untried \
+  corefile_rejected check_refused inspection_too_slow site_disk_full \
   unknown_member_removed inodes_used_up upgraded_by_hand cluster_deleted \
   quorum_created key_rotated keys_renewed backup_with_wrong_key_refused etcd_moved member_moved_back member_restored_alone \
   signing_key_restored item_enforced unknown_member_removed upgraded_by_hand

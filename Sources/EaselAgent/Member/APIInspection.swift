@@ -70,7 +70,8 @@ struct APIInspection {
         (kind, $0)
       }
     }
-    return objects.map { kind, object in
+    let corefile = CorefileInspection(api: api, pods: objects.filter { $0.0 == "Pod" }.map(\.1)).defect
+    let rows: [Row] = objects.map { kind, object in
       let container = object.status.containerStatuses.array?.first ?? .null
       return [
         "dns", kind, object.metadata.name.orEmpty, object.condition("Ready").status.orEmpty,
@@ -78,6 +79,7 @@ struct APIInspection {
         container.state.waiting.reason.orEmpty, object.condition("PodScheduled").message.orEmpty,
       ]
     }
+    return rows + (corefile.map(Row.all) ?? [])
   }
 
   private func pendingPods() throws -> [Row] {

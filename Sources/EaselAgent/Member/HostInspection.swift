@@ -19,11 +19,13 @@ struct HostInspection {
     async let listed = UnitStatus.read(["kubelet", "containerd", "easel-routes"])
     let differences = try? await Baseline().defects()
     var defects = differences ?? []
-    if let differences, Files.status(Baseline.pendingFile) == nil {
-      defects += await RestartInspection(differences: differences).defects()
-    }
     let units = await listed
     var rows: [Row] = []
+    if let differences, Files.status(Baseline.pendingFile) == nil, let baseline = try? Baseline().stored {
+      let restart = RestartInspection(differences: differences)
+      defects += await restart.defects()
+      if let file = await restart.untriedFile(units: units, baseline: baseline) { rows.append(["unread", file]) }
+    }
     let kubelet = units["kubelet"]
     if let kubelet, kubelet.restarts >= 2, kubelet.activeSeconds < Self.startSeconds {
       rows.append(["restarting", "kubelet", await kubeletError() ?? ""])
@@ -44,7 +46,6 @@ struct HostInspection {
       rows += EtcdHealth.local.rows()
     }
     if kubelet?.activeSeconds ?? 0 >= Self.startSeconds { defects += stoppedComponents() }
-    rows += NodeService.all.compactMap { $0.unreadFile(on: HostReader(), units[$0.name]) }.map { ["unread", $0] }
     if let login = Logins().first { rows.append(["login", login]) }
     var isComplete = differences != nil
     if hasManifest("kube-apiserver") {

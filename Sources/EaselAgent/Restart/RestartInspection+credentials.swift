@@ -15,7 +15,7 @@ extension RestartInspection {
   }
 
   func credentials() async -> [Defect] {
-    var found = await pair("sa.pub", "sa.key")
+    var found = await pair("sa.pub", "sa.key") + pair("kubelet.crt", "kubelet.key", in: "/var/lib/kubelet/pki")
     for (authority, names) in Self.issued.sorted(by: { $0.key < $1.key }) {
       found += await pair("\(authority).crt", "\(authority).key")
       for name in names { found += await pair("\(name).crt", "\(name).key") + certificate(name, by: authority) }
@@ -24,9 +24,9 @@ extension RestartInspection {
     return found
   }
 
-  private func pair(_ name: String, _ keyName: String) async -> [Defect] {
-    guard let own = text("\(Self.pki)/\(name)"), let key = text("\(Self.pki)/\(keyName)") else { return [] }
-    return await judge("\(Self.pki)/\(name)", by: [own, key]) {
+  private func pair(_ name: String, _ keyName: String, in folder: String = pki) async -> [Defect] {
+    guard let own = text("\(folder)/\(name)"), let key = text("\(folder)/\(keyName)") else { return [] }
+    return await judge("\(folder)/\(name)", by: [own, key]) {
       ctls_is_pair(own, key) ? "" : "it does not belong to \(keyName)"
     }
   }

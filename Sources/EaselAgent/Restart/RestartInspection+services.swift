@@ -15,7 +15,20 @@ extension RestartInspection {
     "failed to set feature gates", "unrecognized feature gate",
   ]
 
-  func services() async -> [Defect] { await containerd() + kubelet() + swap() }
+  func services() async -> [Defect] { await containerd() + kubelet() + swap() + programs() + checkpoints() }
+
+  private func programs() -> [Defect] {
+    differences.map(\.subject).filter(MemberDeclaration.programs.contains)
+      .filter { Files.status(host.root + $0, followLinks: true).map { $0.mode & 0o111 } == 0 }
+      .map { Defect(.unusable, $0, detail: "it is not executable") }
+  }
+
+  private func checkpoints() -> [Defect] {
+    ["cpu", "memory"].map { "/var/lib/kubelet/\($0)_manager_state" }.compactMap { path in
+      guard let bytes = host.content(path), (try? JSON(parsing: bytes)) == nil else { return nil }
+      return Defect(.unusable, path, detail: "it is malformed; delete it, and the kubelet writes a new one")
+    }
+  }
 
   private func containerd() async -> [Defect] {
     let path = NodeService.containerdConfig
@@ -26,6 +39,11 @@ extension RestartInspection {
       guard let run = await run([program.path, "--config", host.root + path, "config", "dump"]) else { return nil }
       // Its error can quote the password of a registry.
       guard run.succeeded else { return "containerd cannot load it; to see why, run there: containerd config dump" }
+      if run.lines.contains(where: { $0.contains(".registry.mirrors.") }),
+        run.lines.contains(where: { $0.contains(" config_path = ") && $0.contains("/certs.d") })
+      {
+        return "containerd refuses registry.mirrors beside config_path; use settings.registries in the definition"
+      }
       let disabled = run.lines.first { $0.hasPrefix("disabled_plugins") }.map(String.init)?.words ?? []
       return disabled.contains { $0.split(separator: ".").contains("cri") }
         ? "it disables the plugin that the kubelet uses" : ""

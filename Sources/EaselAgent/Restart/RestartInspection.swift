@@ -1,6 +1,7 @@
 import CSys
 import EaselHostPlan
 import EaselModel
+import EaselYAML
 import FoundationEssentials
 
 /// Judges what the services of a member would read at their next start, whoever has written or accepted it.
@@ -57,6 +58,9 @@ final class RestartInspection {
 
   private func encryptionKeys() -> [Defect] {
     guard let path = manifests["kube-apiserver"]?.hostPath(of: NodeSettings.encryptionFlag) else { return [] }
+    if let bytes = host.content(path), !EncryptionConfiguration(bytes).hasKnownKind {
+      return [Defect(.unusable, path, detail: "its apiVersion or kind is wrong")]
+    }
     return (text(path)?.encryptionKeys ?? []).compactMap { name, secret in
       let lengths = name.hasPrefix("secretbox/") ? [32] : [16, 24, 32]
       guard !lengths.contains(Data(base64Encoded: secret.filter { !$0.isNewline })?.count ?? 0) else { return nil }

@@ -3,10 +3,10 @@ internal import EaselPlans
 
 /// The findings from a poll's defects and from the check. What is missing comes before the failures that it causes.
 struct DefectDiagnosis {
-  private let cluster: Cluster
-  private let members: [Machine]
-  private let site: SiteSnapshot
-  private let observed: ClusterObservation
+  let cluster: Cluster
+  let members: [Machine]
+  let site: SiteSnapshot
+  let observed: ClusterObservation
 
   /// Nil where nothing current is known.
   init?(cluster: Cluster, machines: [Machine], site: SiteSnapshot) {
@@ -24,6 +24,7 @@ struct DefectDiagnosis {
     var others = others
     var found = members.flatMap { findings(of: $0, explaining: &others) }
     found += [revision, objects(explaining: &others)].compactMap(\.self) + observed.defects(.deadWebhook).map(webhook)
+    found += observed.defects(.unusable).filter { $0.node == nil }.map(unusableObject)
     found += observed.defects(.keysDiffer).map(keys) + others
     for symptom in symptoms {
       let index = found.firstIndex { $0.explainsSymptoms && (symptom.hosts.isEmpty || $0.hosts == symptom.hosts) }
@@ -40,7 +41,7 @@ struct DefectDiagnosis {
           cause: .notObserved, summary: "its objects, pods and leases were not observed", evidence: [error],
           remedies: [Remedy("easel diagnose \(cluster.name)", "check again in a minute")]))
     }
-    return found + [refusedCheck].compactMap(\.self) + notices
+    return found + notices
   }
 
   // MARK: Causes
@@ -90,6 +91,12 @@ struct DefectDiagnosis {
         explaining.severity = .critical
       }
       restore = explaining
+    }
+    if let index = others.firstIndex(where: {
+      $0.hosts == [host] && [.kubeletStopped, .runtimeStopped].contains($0.cause)
+    }) {
+      others[index].evidence += unusable.map(\.text)
+      unusable = []
     }
     let replace = Remedy(
       .replaceMachine, on: cluster.name, machine: machine.name, "a new machine takes the place of \(machine.name)")
@@ -150,6 +157,12 @@ struct DefectDiagnosis {
       (finding.cause, finding.summary) = (.dnsDown, "cluster DNS is down: \(finding.summary)")
     }
     return finding
+  }
+
+  private func unusableObject(_ defect: Defect) -> Finding {
+    Finding(
+      cause: .wouldNotStart, summary: [defect].summary(on: nil), evidence: [defect.text],
+      remedies: [Remedy("easel diagnose \(cluster.name)", "correct it before its pods restart, then check again")])
   }
 
   private func keys(_ defect: Defect) -> Finding {
@@ -271,81 +284,13 @@ struct DefectDiagnosis {
     return finding
   }
 
-  // MARK: Notices
-
-  private var refusedCheck: Finding? {
-    guard let working = cluster.status.conditions[ClusterHealth.working], working.reason == "CheckRefused" else {
-      return nil
-    }
-    return Finding(
-      cause: .checkRefused, severity: .notice, summary: "a policy refuses the test pods",
-      evidence: [working.message, "it is unknown whether pods, Services and DNS work"], since: working.since,
-      remedies: [
-        Remedy(
-          "easel check cluster \(cluster.name)",
-          "run it again when the policy exempts the pods in kube-system that have the label easel.internal/check")
-      ])
-  }
-
-  private var notices: [Finding] {
-    var found = observed.defects(.foreignManifest, .restored, .deadExtension).map { defect in
-      let machine = members.first { $0.spec.nodeName == defect.node }
-      var finding = Finding(
-        cause: .deadExtension, severity: .notice, summary: [defect].summary(on: machine?.host?.name),
-        evidence: [defect.text],
-        hosts: [machine?.host?.name].compactMap(\.self),
-        remedies: [
-          Remedy(
-            "kubectl get apiservices,validatingwebhookconfigurations,mutatingwebhookconfigurations",
-            "start its server again, or delete it")
-        ])
-      if defect.kind == .foreignManifest {
-        (finding.cause, finding.remedies) = (
-          .strayManifest,
-          [
-            Remedy(
-              .acceptChanges, on: cluster.name, choosing: ItemChoice(names: [defect.item]),
-              "keeps it; if it is not yours, delete the file")
-          ]
-        )
-      } else if defect.kind == .restored, let machine {
-        (finding.cause, finding.fixes, finding.defects) = (.restored, [(.routes, [machine.name])], [defect])
-        finding.remedies = [
-          repair("only clears this notice; look for what reloads the firewall or the kernel parameters on the host")
-        ]
-      }
-      return finding
-    }
-    let old = members.compactMap { $0.host.flatMap { site.hosts.first($0.uid) } }.filter { host in
-      host.status.phase == .ready && host.spec.transport != .simulated && !host.comparesItems(in: site.site)
-    }
-    guard let first = old.first else { return found }
-    found.append(
-      Finding(
-        cause: .agentOutdated, severity: .notice,
-        summary: "older agents cannot check \(old.count == 1 ? first.name : "\(old.count) hosts")",
-        evidence: [
-          old.allSatisfy { $0.canInspect(in: site.site) }
-            ? "they cannot tell what a repair would destroy, so nothing is repaired automatically there"
-            : "their files are not compared, and no test pod runs on them"
-        ], hosts: old.map(\.name),
-        remedies: [
-          first.appliance == nil
-            ? Remedy("easel host upgrade --all", "upgrades the agents; nothing else restarts")
-            : Remedy(
-              "easel upgrade cluster \(cluster.name) --image IMAGE",
-              "an image that this Easel has built contains the newer agent")
-        ]))
-    return found
-  }
-
   // MARK: Words
 
   private func isReady(_ machine: Machine) -> Bool {
     machine.host.flatMap { site.hosts.first($0.uid) }?.status.phase == .ready
   }
 
-  private func repair(_ advice: Advice) -> Remedy { Remedy(.repairCluster, on: cluster.name, advice) }
+  func repair(_ advice: Advice) -> Remedy { Remedy(.repairCluster, on: cluster.name, advice) }
 
   private static func fold(_ others: inout [Finding], into cause: inout Finding, where isEffect: (Finding) -> Bool) {
     for effect in others where isEffect(effect) {

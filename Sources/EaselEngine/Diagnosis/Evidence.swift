@@ -9,6 +9,15 @@ extension SiteSnapshot {
   }
 }
 
+extension ClusterObservation {
+  /// One for each host: a person has written it, and its service has not started since.
+  var untriedFiles: [Defect] {
+    (probes ?? []).compactMap { probe in
+      probe.unreadFile.map { Defect(.changed, $0, on: probe.node, detail: "its service has not started with it yet") }
+    }
+  }
+}
+
 extension Diagnosis {
   private static let leases = "scheduler and controller manager renew their leases"
   private static let write = "a dry-run write passes"
@@ -56,7 +65,7 @@ extension Diagnosis {
     // What a forced repair loses must not disappear below a long list.
     let isForced = operation.spec.verb == .repairCluster && operation.spec.repair?.mismatches != nil
     let decidesOnItems = WorkflowCommand.of(operation.spec.verb)?.choosesItems == true
-    return (defects + (decidesOnItems ? [] : observed.mismatches)).map(\.sentence)
+    return (defects + observed.untriedFiles + (decidesOnItems ? [] : observed.mismatches)).map(\.sentence)
       + (isForced ? [] : operation.spec.repair?.untouched ?? [])
   }
 }

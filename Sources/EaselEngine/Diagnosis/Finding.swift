@@ -40,6 +40,7 @@ package struct Finding: Sendable {
     case mismatch = "Mismatch"
     case keysDiffer = "KeysDiffer"
     case wouldNotStart = "WouldNotStart"
+    case untried = "Untried"
     case unknownMember = "UnknownMember"
     case restored = "Restored"
     case strayManifest = "StrayManifest"

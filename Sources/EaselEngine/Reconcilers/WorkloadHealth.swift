@@ -23,9 +23,13 @@ extension ClusterHealth {
     }
     let isComplete = !observed.isBlind && unobserved == nil
     let obstacles = observed.obstaclesToRestart.filter { $0.kind == .unusable || $0.isEssential }
-    conditions.report(
-      Self.restartable, problem: obstacles.isEmpty ? nil : ("WouldNotStart", message(obstacles)),
-      isObserved: isComplete, at: state.now)
+    if obstacles.isEmpty, let untried = observed.untriedFiles.first {
+      conditions.set(Self.restartable, .unknown, reason: "Untried", message: untried.sentence, at: state.now)
+    } else {
+      conditions.report(
+        Self.restartable, problem: obstacles.isEmpty ? nil : ("WouldNotStart", message(obstacles)),
+        isObserved: isComplete, at: state.now)
+    }
     let missing = observed.defects(.missing, .lost, .etcdDataMissing, .networkSetting, .keysDiffer)
     let changed = observed.defects(.changed, .nodeMark, .duplicateManifest)
     conditions.report(

@@ -32,7 +32,8 @@ extension BackupFolder {
       try TarReader.read(archive, named: "pki.tar") { entry in
         let bytes = try entry.bytes()
         if ClusterKeys.files.contains(entry.path) { keys[entry.path] = bytes }
-        encryptionKeys += EncryptionConfiguration(bytes).keys
+        let configuration = EncryptionConfiguration(bytes)
+        if configuration.hasKnownKind { encryptionKeys += configuration.keys }
       }
     } catch { throw Self.damaged(name, "its archive of keys cannot be read") }
     let certificate = keys["pki/ca.crt"]
