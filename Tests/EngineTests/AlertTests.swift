@@ -35,6 +35,18 @@ import Testing
     #expect(site.firing.map(\.cause).starts(with: ["CertificatesExpiring", "CertificatesExpired"]))
   }
 
+  @Test func `a second loss on a host has its own alert, and a key waits for its changed certificate`() throws {
+    let site = try UnattendedSite(Scene.running(1, 0, free: 0))
+    for name in ["apiserver", "etcd/peer"] {
+      let path = "/etc/kubernetes/pki/\(name)"
+      site.site.world.edit(cluster: try site.scene.cluster().uid) {
+        $0.objectDefects = [.init(.missing, "\(path).key", on: "h1"), .init(.changed, "\(path).crt", on: "h1")]
+      }
+      try site.run(seconds: 7200)
+    }
+    #expect(site.firing.last?.summary.hasPrefix("peer.key") == true && site.times(of: .repairCluster).isEmpty)
+  }
+
   @Test(arguments: HandEdit.Kind.allCases, [["host-1"], ["host-2", "host-3"]] as [[UID]])
   func `what a failure hides is not resolved`(kind: HandEdit.Kind, failing: [UID]) throws {
     let site = try site()

@@ -168,6 +168,12 @@ edit_untried() {
     on lab1 "sed -i -E 's/^.*mirrors.a|^endpoint/# &/' $file && echo >>$KEYS" && accepted && diagnosed Untried config.toml && condition_is Restartable Unknown &&
     on lab1 systemctl restart containerd && diagnosed Untried encryption.yaml && restart_api_server lab1 && healthy
 }
+rotation_undone() {
+  on lab1 "cp $KEYS /root/before && sed -i '/identity/d; s/^  providers:/&\n  - identity: {}/' $KEYS" &&
+    refused "no longer encrypts" accept changes "$CLUSTER" && on lab1 cp /root/before $KEYS && rotate_key undone && diagnosed Mismatch &&
+    would_not_start WouldNotStart secretbox/undone "cp $KEYS /root/after && cp /root/before $KEYS" &&
+    on lab1 cp /root/after $KEYS && accepted && restart_api_server lab1 && healthy
+}
 corefile_rejected() {
   kubectl -n kube-system get configmap coredns -o yaml | sed 's/^\( *\)ready$/\1read/' | kubectl replace -f - &&
     diagnosed "Changed WouldNotStart" coredns && refused "CoreDNS cannot load it" accept changes "$CLUSTER" && repaired
@@ -206,7 +212,7 @@ cluster_deleted() { easel delete cluster "$CLUSTER" --yes --wait && on lab1 test
 (($# == 0)) || export LAB_KEEP=1 LAB_CONTINUE=1
 begin_scenario
 [[ ! -d $WORK/site ]] || keep_engine
-(($# > 0)) || set -- site_created one_node_created key_rotated backup_without_key_refused keys_renewed \
+(($# > 0)) || set -- site_created one_node_created key_rotated backup_without_key_refused rotation_undone keys_renewed \
   etcd_moved moved_manifest_returns old_data_forced \
   dns_pods_kept outage_waits_for_logout lost_keys_not_accepted patch_undone restart_judged edit_untried \
   corefile_rejected check_refused inspection_too_slow site_disk_full \

@@ -1,5 +1,6 @@
 import EaselHostPlan
 import EaselModel
+import EaselYAML
 
 typealias Defect = ClusterObservation.Defect
 
@@ -79,6 +80,12 @@ extension Baseline {
     defect.mismatch = mismatch(of: name, item, bytes)
     if defect.mismatch?.isReversible == false, let recorded = items[name], recorded.signature == nil {
       defect.difference?.append("the recorded version is \(MemberDeclaration.baseline)/\(recorded.digest)")
+    }
+    if name == NodeSettings.encryptionFile, defect.mismatch?.kind != .newEncryptionKey,
+      EncryptionConfiguration(bytes ?? []).keysOfSecrets.isEmpty,
+      !EncryptionConfiguration(copy(of: name) ?? []).keysOfSecrets.isEmpty
+    {
+      defect.detail = "it no longer encrypts Secrets"
     }
     guard isDamaged(name, item) else { return defect }
     defect.detail = "it is empty or malformed"

@@ -75,11 +75,16 @@ struct CheckRun {
     return Array(lines.prefix(5))
   }
 
-  /// One that selects all pods of the namespace, unless another one is meant for the test pods.
+  /// One that restricts all pods of the namespace, unless another one is meant for the test pods.
   private var networkPolicy: String? {
     let policies = (try? api.list("/apis/networking.k8s.io/v1/namespaces/kube-system/networkpolicies")) ?? []
     guard !policies.contains(where: { $0.spec.podSelector.text.contains(Self.label) }) else { return nil }
-    return policies.first { $0.spec.podSelector.object?.isEmpty != false }?.qualifiedName
+    let general = policies.filter { $0.spec.podSelector.object?.isEmpty != false }
+    // An empty rule admits everything.
+    let closed = ["Ingress", "Egress"].filter { direction in
+      !general.contains { $0.spec[direction.lowercased()].array?.contains([:]) == true }
+    }
+    return general.first { ($0.spec.policyTypes.array ?? []).contains { closed.contains($0.orEmpty) } }?.qualifiedName
   }
 
   // MARK: Objects

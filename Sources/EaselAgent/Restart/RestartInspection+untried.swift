@@ -21,14 +21,39 @@ extension RestartInspection {
         [".yaml", ".yml", ".json", ".conf"].contains(where: $0.hasSuffix)
           && (byHand.contains($0) || baseline.state.items[$0] == nil)
       }
-      // The kernel keeps 15 characters of a program's name.
-      guard !files.isEmpty,
-        let age = await host.output(["ps", "-o", "etimes=", "-C", String(pod.prefix(15))])?.words.first,
-        let file = first(of: files, youngerThan: Int64(age) ?? 0)
-      else { continue }
-      return file
+      if let file = await first(of: files, unreadBy: pod) { return file }
     }
     return nil
+  }
+
+  /// A file that was put back equals the baseline, while the running API server still writes with the key of the edit.
+  func droppedKeys() async -> [Defect] {
+    let path = NodeSettings.encryptionFile
+    guard !differences.map(\.subject).contains(path),
+      !host.paths(matching: "\(MemberDeclaration.history)\(path).*").isEmpty,
+      let config = text(path), await first(of: [path], unreadBy: "kube-apiserver") != nil
+    else { return [] }
+    // It reads all Secrets, so only every five minutes.
+    return await judge(path, by: [config, "\(time(nil) / 300)"]) {
+      let prefix = manifests["kube-apiserver"]?.value(of: "etcd-prefix") ?? "/registry"
+      guard let used = await host.output(["/bin/sh", "-c", Self.listUsedKeys, "easel", prefix]) else { return nil }
+      let lacking = Set(used.split(separator: "\n").map(String.init)).subtracting(config.encryptionKeys.map(\.name))
+      return lacking.min().map { "stored Secrets need the key \($0); take it from \(MemberDeclaration.history)" } ?? ""
+    }
+  }
+
+  private static let listUsedKeys = #"""
+    cd /etc/kubernetes/pki/etcd &&
+      etcdctl --endpoints=https://127.0.0.1:2379 --cacert=ca.crt --cert=healthcheck-client.crt --key=healthcheck-client.key \
+        get --consistency=s --prefix --print-value-only "$1/secrets/" |
+      LC_ALL=C sed -nE 's,^k8s:enc:(secretbox|aescbc|aesgcm):v1:([^:]*):.*,\1/\2,p' | sort -u
+    """#
+
+  private func first(of files: [String], unreadBy pod: String) async -> String? {
+    guard !files.isEmpty else { return nil }
+    // The kernel keeps 15 characters of a program's name.
+    let age = await host.output(["ps", "-o", "etimes=", "-C", String(pod.prefix(15))])?.words.first
+    return first(of: files, youngerThan: age.flatMap { Int64($0) } ?? 0)
   }
 
   /// By the time of the inode, which `mv` and `chmod` change too.

@@ -28,7 +28,7 @@ final class RestartInspection {
   /// Without the files that are already reported as missing or malformed.
   func defects() async -> [Defect] {
     guard host.exists(MemberDeclaration.completeMark) else { return [] }
-    let found = await namedFiles() + encryptionKeys() + credentials() + services()
+    let found = await namedFiles() + encryptionKeys() + droppedKeys() + credentials() + services()
     if verdicts != earlierVerdicts { try? Files.save(verdicts, to: cachePath) }
     var reported = Set(differences.filter { $0.kind != .changed || $0.isDamaged == true }.map(\.subject))
     return found.filter { reported.insert($0.subject).inserted }

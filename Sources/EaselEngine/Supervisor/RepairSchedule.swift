@@ -68,6 +68,10 @@ struct RepairSchedule {
     guard policy.repair != .off else { return "automatic repairs are off" }
     guard !fault.isDrift else {
       if fault.defects.contains(where: { $0.mismatch != nil }) { return "data may depend on the change" }
+      let edits = observed.defects(.changed)
+      if fault.defects.contains(where: { $0.kind == .missing && edits.contains(where: $0.isAbout) }) {
+        return "it belongs to a file that someone has written"
+      }
       let overwrites = fault.defects.contains { $0.isWritten && (!$0.isEnforced(by: policy) || $0.successor != nil) }
       return overwrites ? "it never overwrites what someone has written" : nil
     }

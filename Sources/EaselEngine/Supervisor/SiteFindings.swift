@@ -26,7 +26,7 @@ package struct SiteFindings {
     func add(_ findings: [Finding], of cluster: Cluster? = nil) {
       for finding in findings {
         // Other summaries contain numbers that change.
-        let isGeneric = [.condition, .backupNotCopied, .deliveryFailed].contains(finding.cause)
+        let isGeneric = [.condition, .backupNotCopied, .deliveryFailed, .missing].contains(finding.cause)
         let identity =
           [cluster?.name ?? "", isGeneric ? finding.summary : ""] + finding.hosts + [
             finding.cause.rawValue, finding.severity.rawValue,

@@ -103,6 +103,7 @@ extension ClusterObservation.Defect {
     }
     if isDamaged == true, isEssential { return "the cluster cannot start with it" }
     if let unusable = cluster.status.observed?.defects(.unusable).first(where: isAbout) { return unusable.text }
+    if subject == NodeSettings.encryptionFile, detail != nil { return "the definition asks for encrypted Secrets" }
     if mismatch?.kind == .replacedEncryptionKey { return "the stored Secrets need the old key of that name" }
     let differing = cluster.status.observed?.defects(.keysDiffer) ?? []
     if mismatch != nil, differing.contains(where: { $0.subject.dropLast(4) == subject.dropLast(4) }) {
