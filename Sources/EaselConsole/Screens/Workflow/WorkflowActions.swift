@@ -11,8 +11,8 @@ enum WorkflowActions {
 
   static let all: [Entry] = WorkflowCommand.all.compactMap { command in
     guard command.subject == .cluster, let action = command.action else { return nil }
-    // The word "upgrade" alone is the upgrade of Kubernetes.
-    let words = command.path[0] == "upgrade" ? command.path : [command.path[0]]
+    // The word "upgrade" alone is the upgrade of Kubernetes, and "renew" is for certificates.
+    let words = command.path[0] == "upgrade" || command.verb == .renewKeys ? command.path : [command.path[0]]
     let id = ActionID(rawValue: "cluster.\(words.joined(separator: "-"))")
     return Entry(
       verb: command.verb,
