@@ -75,7 +75,7 @@ write_data_first() { easel kubeconfig "$CLUSTER" >"$WORK/kubeconfig" && write_da
 all_turned_on() {
   serve_alertmanager && on lab4 "mkdir -p \"/srv/it's [a] copy\"" &&
     on lab1 'mkdir -p /srv/{folder,remote,metrics} && rclone -q config create store alias remote /srv/remote >/dev/null' || return 1
-  easel site set --repair all --follow-addresses on --notify "alertmanager+$ALERTMANAGER" --heartbeat "alertmanager+$ALERTMANAGER" \
+  easel site set --repair all --repair-after 2 --follow-addresses on --notify "alertmanager+$ALERTMANAGER" --heartbeat "alertmanager+$ALERTMANAGER" \
     --metrics-file /srv/metrics/easel.prom --backup-key new --backup-to /srv/folder --backup-to control-planes --backup-to rclone:store: \
     --backup-to "ssh://root@$(lab_address lab4)/srv/it's [a] copy#$LAB_HOST_KEY_lab4" | sed -n 's/^The recovery key is: //p' >"$WORK/recovery-key"
   easel site test-notify && copied 4 && eventually 30 "the heartbeat" is_firing EaselHeartbeat
