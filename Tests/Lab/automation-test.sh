@@ -176,7 +176,8 @@ rotation_undone() {
 }
 corefile_rejected() {
   kubectl -n kube-system get configmap coredns -o yaml | sed 's/^\( *\)ready$/\1read/' | kubectl replace -f - &&
-    diagnosed "Changed WouldNotStart" coredns && refused "CoreDNS cannot load it" accept changes "$CLUSTER" && repaired
+    kubectl -n kube-system delete "$(running_dns_pods | head -n 1)" && diagnosed "Changed WouldNotStart" coredns &&
+    refused "CoreDNS cannot load it" accept changes "$CLUSTER" && repaired
 }
 check_refused() {
   kubectl label namespace kube-system pod-security.kubernetes.io/enforce=baseline 2>/dev/null && diagnosed CheckRefused && phase_is Running &&

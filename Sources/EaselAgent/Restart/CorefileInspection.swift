@@ -16,6 +16,12 @@ struct CorefileInspection {
       let changedAt = writers.map(\.time.orEmpty).max(),
       let startedAt = pod.status.containerStatuses.array?.first?.state.running.startedAt.string, changedAt > startedAt
     else { return nil }
+    // CoreDNS exits with 1 for its configuration.
+    let failing = pods.first {
+      let exit = $0.status.containerStatuses.array?.first?.lastState.terminated ?? .null
+      return $0.condition("Ready").status != "True" && exit.exitCode == 1 && exit.startedAt.orEmpty > changedAt
+    }
+    if let failing { return Self.defect(shownBy: failing) }
     // The pod's node may be dead.
     let deadline = api.deadline
     api.deadline = min(deadline, csys_boot_milliseconds() + 2000)
@@ -24,7 +30,11 @@ struct CorefileInspection {
     guard let log = try? api.request("GET", "\(Self.namespace)/pods/\(pod.metadata.name.orEmpty)/log?\(query)"),
       Self.hasFailed(log: String(decoding: log.body, as: UTF8.self), now: .wallClock())
     else { return nil }
-    return Defect(
+    return Self.defect(shownBy: pod)
+  }
+
+  private static func defect(shownBy pod: JSON) -> Defect {
+    Defect(
       .unusable, "ConfigMap kube-system/coredns",
       detail: "CoreDNS cannot load it; the log of the pod \(pod.qualifiedName) says why")
   }
