@@ -57,14 +57,17 @@ final class RestartInspection {
   }
 
   private func encryptionKeys() -> [Defect] {
-    guard let path = manifests["kube-apiserver"]?.hostPath(of: NodeSettings.encryptionFlag) else { return [] }
-    if let bytes = host.content(path), !EncryptionConfiguration(bytes).hasKnownKind {
+    guard let path = manifests["kube-apiserver"]?.hostPath(of: NodeSettings.encryptionFlag),
+      let bytes = host.content(path)
+    else { return [] }
+    let configuration = EncryptionConfiguration(bytes)
+    guard configuration.hasKnownKind else {
       return [Defect(.unusable, path, detail: "its apiVersion or kind is wrong")]
     }
-    return (text(path)?.encryptionKeys ?? []).compactMap { name, secret in
-      let lengths = name.hasPrefix("secretbox/") ? [32] : [16, 24, 32]
-      guard !lengths.contains(Data(base64Encoded: secret.filter { !$0.isNewline })?.count ?? 0) else { return nil }
-      return Defect(.unusable, path, detail: "the key \(name) is not 32 bytes in base64")
+    return configuration.keys.compactMap { key in
+      let lengths = key.provider == "secretbox" ? [32] : [16, 24, 32]
+      guard !lengths.contains(Data(base64Encoded: key.secret.filter { !$0.isNewline })?.count ?? 0) else { return nil }
+      return Defect(.unusable, path, detail: "the key \(key.provider)/\(key.name) is not 32 bytes in base64")
     }
   }
 }

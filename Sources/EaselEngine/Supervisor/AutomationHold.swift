@@ -28,12 +28,8 @@ struct AutomationHold {
     let unread = nodes.lazy.compactMap { node in
       cluster.status.observed?.probe(of: node)?.unreadFile.map { "a restart on \(node) would put \($0) into effect" }
     }
-    return edit { nodes.contains($0.node ?? "") } ?? obstacleToRestart ?? unread.first
-  }
-
-  private var obstacleToRestart: String? {
-    let nodes = members.map(\.machine.spec.nodeName)
-    return cluster.status.observed?.defects(.unusable).first { nodes.contains($0.node ?? "") }?.sentence
+    let unusable = cluster.status.observed?.defects(.unusable).first { nodes.contains($0.node ?? "") }
+    return edit { nodes.contains($0.node ?? "") } ?? unusable?.sentence ?? unread.first
   }
 
   /// The same clause for the first matching change that no person has decided about.
