@@ -106,4 +106,38 @@ import Testing
     let file = "KUBELET_EXTRA_ARGS=--old\nKUBELET_EXTRA_ARGS=\(value)\n#KUBELET_EXTRA_ARGS=--c\n"
     #expect(RestartInspection.arguments(in: file.replacing("\n", with: end)) == ["--a=1", "--b"])
   }
+
+  @Test func `a program that does not answer leaves its subject unjudged, also at the next poll`() async throws {
+    try member.write(NodeService.containerdConfig, "version = 2")
+    try member.write("/opt/easel/bin/containerd", "")
+    var baseline = try member.baseline().stored
+    baseline.accepted = [NodeSettings.encryptionFile]
+    for _ in 1...2 {
+      let inspection = RestartInspection(HostReader(root: member.folder.path) { _ in nil }, differences: [])
+      #expect(await inspection.defects() == [])
+      #expect(await inspection.untriedFile(units: [:], baseline: baseline) == nil)
+      let subjects = [
+        "api.easel.internal", NodeService.containerdConfig, "the units of systemd", NodeSettings.encryptionFile,
+      ]
+      #expect(Set(inspection.unjudged).isSuperset(of: subjects))
+    }
+  }
+
+  @Test(arguments: [("echo k8s:enc:secretbox:v1:a:x", "secretbox/a\n"), ("echo plain", ""), ("return 1", nil)])
+  func `a failed etcdctl is no empty list of keys`(etcdctl: String, keys: String?) async {
+    let script = "etcdctl() { \(etcdctl); }\n" + RestartInspection.listUsedKeys
+    let outcome = await Subprocess.run(["/bin/sh", "-c", script], seconds: 600)
+    let list = outcome.flatMap { $0.succeeded(.reading([])) ? String(decoding: $0.output, as: UTF8.self) : nil }
+    #expect(list == keys)
+  }
+
+  @Test func `a program needs its mode, and a checkpoint must be JSON`() async throws {
+    try member.write("/usr/local/bin/kubelet", "")
+    try FileManager.default.setAttributes(
+      [.posixPermissions: 0o644], ofItemAtPath: member.folder.path + "/usr/local/bin/kubelet")
+    try member.write("/var/lib/kubelet/cpu_manager_state", "{")
+    let host = HostReader(root: member.folder.path) { _ in nil }
+    let found = await RestartInspection(host, differences: [Defect(.changed, "/usr/local/bin/kubelet")]).defects()
+    #expect(found.map(\.shortSubject) == ["kubelet", "cpu_manager_state"])
+  }
 }

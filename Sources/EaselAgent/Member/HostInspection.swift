@@ -25,6 +25,7 @@ struct HostInspection {
       let restart = RestartInspection(differences: differences)
       defects += await restart.defects()
       if let file = await restart.untriedFile(units: units, baseline: baseline) { rows.append(["unread", file]) }
+      if let subject = restart.unjudged.first { rows.append(["unjudged", subject]) }
     }
     let kubelet = units["kubelet"]
     if let kubelet, kubelet.restarts >= 2, kubelet.activeSeconds < Self.startSeconds {

@@ -74,9 +74,11 @@ extension RestartInspection {
   /// A kubelet keeps its connection, and resolves the name only for the next one.
   private func endpoint(in path: String) async -> [Defect] {
     guard let name = text(path).flatMap(Self.server), IPAddress(name) == nil,
-      text("/etc/hosts")?.words.contains(name[...]) != true,
-      await host.output(["/bin/sh", "-c", #"getent hosts -- "$1" >/dev/null; echo $?"#, "easel", name])?.words == ["2"]
+      text("/etc/hosts")?.words.contains(name[...]) != true, !unjudged.contains(name)
     else { return [] }
+    let status = await host.output(["/bin/sh", "-c", #"getent hosts -- "$1" >/dev/null; echo $?"#, "easel", name])
+    if status == nil { unjudged.append(name) }
+    guard status?.words == ["2"] else { return [] }
     return [Defect(.unusable, path, detail: "the host cannot resolve its server's name, \(name)")]
   }
 

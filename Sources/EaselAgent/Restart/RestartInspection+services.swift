@@ -63,11 +63,15 @@ extension RestartInspection {
       let found = await judge(path, by: [config, program.signature] + flags) {
         guard let lines = await run(arguments)?.lines else { return nil }
         let error = lines.first { line in Self.kubeletErrors.contains { line.contains($0) } }
-        return error.map { "the kubelet says: " + ($0.split(separator: "err=").last ?? "").suffix(250) } ?? ""
+        return error.map { "the kubelet says: " + Self.end(of: $0.split(separator: "err=").last ?? "") } ?? ""
       }
       if !found.isEmpty { return found }
     }
     return []
+  }
+
+  private static func end(of error: Substring) -> Substring {
+    error.count <= 250 ? error : "..." + error.suffix(250).drop { $0 != " " }
   }
 
   private func swap() -> [Defect] {

@@ -7,6 +7,7 @@ extension RestartInspection {
   /// A file that a person has written after its reader started; nil if there is none.
   func untriedFile(units: [String: UnitStatus], baseline: Baseline.Stored) async -> String? {
     let byHand = Set(differences.filter { $0.kind == .changed }.map(\.subject)).union(baseline.accepted ?? []).sorted()
+    if units.isEmpty { unjudged.append("the units of systemd") }
     for service in NodeService.all {
       guard let unit = units[service.name], unit.state == "active" else { continue }
       let files = byHand.filter {
@@ -42,18 +43,21 @@ extension RestartInspection {
     }
   }
 
-  private static let listUsedKeys = #"""
-    cd /etc/kubernetes/pki/etcd &&
-      etcdctl --endpoints=https://127.0.0.1:2379 --cacert=ca.crt --cert=healthcheck-client.crt --key=healthcheck-client.key \
-        get --consistency=s --prefix --print-value-only "$1/secrets/" |
-      LC_ALL=C sed -nE 's,^k8s:enc:(secretbox|aescbc|aesgcm):v1:([^:]*):.*,\1/\2,p' | sort -u
+  /// A key without a name stands for a failure of etcdctl, whose status the pipe would lose.
+  static let listUsedKeys = #"""
+    cd /etc/kubernetes/pki/etcd
+    { etcdctl --endpoints=https://127.0.0.1:2379 --cacert=ca.crt --cert=healthcheck-client.crt --key=healthcheck-client.key \
+        get --consistency=s --prefix --print-value-only "$1/secrets/" || printf '\nk8s:enc:aescbc:v1::\n'; } |
+      LC_ALL=C sed -nE 's,^k8s:enc:(secretbox|aescbc|aesgcm):v1:([^:]*):.*,\1/\2,p' | sort -u |
+      awk '/\/$/ { exit 1 } { print }'
     """#
 
   private func first(of files: [String], unreadBy pod: String) async -> String? {
     guard !files.isEmpty else { return nil }
     // The kernel keeps 15 characters of a program's name.
-    let age = await host.output(["ps", "-o", "etimes=", "-C", String(pod.prefix(15))])?.words.first
-    return first(of: files, youngerThan: age.flatMap { Int64($0) } ?? 0)
+    let ages = await host.output(["/bin/sh", "-c", #"ps -o etimes= -C "$1"; true"#, "easel", String(pod.prefix(15))])
+    if ages == nil { unjudged += files }
+    return first(of: files, youngerThan: ages?.words.first.flatMap { Int64($0) } ?? 0)
   }
 
   /// By the time of the inode, which `mv` and `chmod` change too.

@@ -14,6 +14,8 @@ final class RestartInspection {
   private let earlierVerdicts: [String: String]
   private var verdicts: [String: String] = [:]
   private let cachePath: String
+  /// What could not be judged, as a program has failed or was too slow.
+  var unjudged: [String] = []
 
   init(_ host: HostReader = HostReader(), differences: [Defect]) {
     self.host = host
@@ -40,6 +42,7 @@ final class RestartInspection {
   func judge(_ subject: String, by inputs: [String], _ problem: () async -> String?) async -> [Defect] {
     let key = SHA256.hex(([subject] + inputs).joined(separator: "\0").utf8)
     verdicts[key] = if let known = earlierVerdicts[key] { known } else { await problem() }
+    if verdicts[key] == nil { unjudged.append(subject) }
     guard let verdict = verdicts[key], !verdict.isEmpty else { return [] }
     return [Defect(.unusable, subject, detail: verdict)]
   }

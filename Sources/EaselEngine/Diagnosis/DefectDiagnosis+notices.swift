@@ -3,7 +3,19 @@ internal import EaselPlans
 
 /// What a person should know, although nothing has failed.
 extension DefectDiagnosis {
-  var notices: [Finding] { [refusedCheck].compactMap(\.self) + untriedFiles + otherNotices }
+  var notices: [Finding] { [refusedCheck].compactMap(\.self) + untriedFiles + unjudged + otherNotices }
+
+  private var unjudged: [Finding] {
+    members.compactMap { machine in
+      guard let gap = observed.probe(of: machine.spec.nodeName)?.gapInRestart, let host = machine.host?.name else {
+        return nil
+      }
+      return Finding(
+        cause: .notObserved, severity: .notice, summary: "it is unknown whether \(host) would start again",
+        evidence: [gap], hosts: [host],
+        remedies: [Remedy("easel diagnose \(cluster.name)", "tries again; check the host's load and its name servers")])
+    }
+  }
 
   /// A file that still differs from the baseline has a finding already.
   private var untriedFiles: [Finding] {

@@ -67,7 +67,9 @@ package struct Diagnosis: Encodable, Sendable {
     }
     self.init(
       cluster, host,
-      Self.findings(of: cluster, in: site).filter { $0.hosts.contains(host.name) || $0.cause == .notObserved }, site)
+      Self.findings(of: cluster, in: site).filter {
+        $0.hosts.contains(host.name) || $0.cause == .notObserved && $0.hosts.isEmpty
+      }, site)
   }
 
   private init(_ cluster: Cluster?, _ host: Host?, _ found: [Finding], _ site: SiteSnapshot) {

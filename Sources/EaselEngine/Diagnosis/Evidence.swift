@@ -18,6 +18,11 @@ extension ClusterObservation {
   }
 }
 
+extension ClusterObservation.Probe {
+  /// Why it is unknown whether the host's services would start again; nil if all was judged.
+  var gapInRestart: String? { unjudged.map { "\(node): the test of \($0) has failed or was too slow" } }
+}
+
 extension Diagnosis {
   private static let leases = "scheduler and controller manager renew their leases"
   private static let write = "a dry-run write passes"

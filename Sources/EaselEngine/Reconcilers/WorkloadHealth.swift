@@ -25,6 +25,8 @@ extension ClusterHealth {
     let obstacles = observed.obstaclesToRestart.filter { $0.kind == .unusable || $0.isEssential }
     if obstacles.isEmpty, let untried = observed.untriedFiles.first {
       conditions.set(Self.restartable, .unknown, reason: "Untried", message: untried.sentence, at: state.now)
+    } else if obstacles.isEmpty, let gap = observed.probes?.lazy.compactMap(\.gapInRestart).first {
+      conditions.set(Self.restartable, .unknown, reason: "NotObserved", message: gap, at: state.now)
     } else {
       conditions.report(
         Self.restartable, problem: obstacles.isEmpty ? nil : ("WouldNotStart", message(obstacles)),

@@ -29,7 +29,8 @@ struct AutomationHold {
       cluster.status.observed?.probe(of: node)?.unreadFile.map { "a restart on \(node) would put \($0) into effect" }
     }
     let unusable = cluster.status.observed?.defects(.unusable).first { nodes.contains($0.node ?? "") }
-    return edit { nodes.contains($0.node ?? "") } ?? unusable?.sentence ?? unread.first
+    let gap = nodes.lazy.compactMap { cluster.status.observed?.probe(of: $0)?.gapInRestart }
+    return edit { nodes.contains($0.node ?? "") } ?? unusable?.sentence ?? unread.first ?? gap.first
   }
 
   /// The same clause for the first matching change that no person has decided about.

@@ -35,6 +35,8 @@ extension ClusterObservation {
     package var login: String?
     /// A file of the user's own that the running kubelet or containerd has not read yet; nil for none.
     package var unreadFile: String?
+    /// A file or a name that a restart would need, and that the poll could not judge; nil for none.
+    package var unjudged: String?
     /// Where etcd's manifest keeps its data on the host; nil for /var/lib/etcd.
     package var dataDirectory: String?
     /// The encryption configuration that the API server's manifest names; nil for none.

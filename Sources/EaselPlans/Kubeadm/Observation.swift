@@ -67,6 +67,7 @@ enum KubeadmObservation {
     report.isInspected = inspection?.isComplete == true
     report.sharedKeys = inspection?.sharedKeys ?? [:]
     report.probe.unreadFile = inspection?.value("unread")
+    report.probe.unjudged = inspection?.value("unjudged")
     report.probe.login = inspection?.value("login")
     report.probe.dataDirectory = inspection?.value("data-directory")
     report.probe.encryptionFile = inspection?.value("encryption-file")
