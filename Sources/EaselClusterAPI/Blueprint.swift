@@ -17,7 +17,7 @@ package struct Blueprint: Sendable {
   package static let namespace = "default"
 
   /// Of new clusters. Any change to the objects of a released revision would replace machines, or be refused by a webhook.
-  package static let latestRevision = 3
+  package static let latestRevision = 4
   static let controlPlaneGroup = "control-plane"
 
   /// - Throws: `UnknownEnvironment`, or `MissingValue` for a cluster without an environment.

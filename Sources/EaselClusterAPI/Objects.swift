@@ -126,6 +126,14 @@ extension Blueprint {
     ]
   }
 
+  /// kubeadm sets the label also where it sets no taint.
+  private var admitLoadBalancers: [String] {
+    guard machineRevision >= 4, spec.controlPlane.schedulable == true else { return [] }
+    return [
+      "kubectl --kubeconfig /etc/kubernetes/admin.conf label nodes -l node-role.kubernetes.io/control-plane \(Cluster.ControlPlane.balancerLabel)-"
+    ]
+  }
+
   private func kubeadmControlPlane(_ node: Environment.Node, _ machines: JSON) -> JSON {
     var registration = self.registration(node, labels: [:])
     if spec.controlPlane.schedulable == true { registration.taints = [] }
@@ -143,7 +151,7 @@ extension Blueprint {
       "joinConfiguration": ["nodeRegistration": registration, "timeouts": timeouts],
       "files": .list(node.files(.controlPlane, machines.metadata.name.string ?? "") + setupFiles),
       "preKubeadmCommands": .list((setupCommands + node.setupCommands + node.preKubeadmCommands).map { .string($0) }),
-      "postKubeadmCommands": .list(node.postKubeadmCommands.map { .string($0) }),
+      "postKubeadmCommands": .list((admitLoadBalancers + node.postKubeadmCommands).map { .string($0) }),
       "users": users,
     ]
     if node.kubeletArguments["cloud-provider"] == nil { config.clusterConfiguration = .null }

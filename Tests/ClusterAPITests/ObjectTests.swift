@@ -12,9 +12,13 @@ import Testing
     let stored = revision == 1 && environment.name == "gcp" ? ["network": "default"] : [:]
     let objects = try Samples.blueprint(environment, values: stored, revision: revision).objects
     let text = try objects.map { try ManifestWriter.yaml(value: $0) }.joined(separator: "---\n")
+    // Revision 4 changes only schedulable control planes.
+    let folder = revision == 1 ? "" : "revision-\(revision == 4 ? 3 : revision)/"
     let file = URL(filePath: #filePath).deletingLastPathComponent().appending(
-      path: "Goldens/\(revision == 1 ? "" : "revision-\(revision)/")\(environment.name).yaml")
-    if ProcessInfo.processInfo.environment["EASEL_UPDATE_GOLDENS"] == "1", revision == Blueprint.latestRevision {
+      path: "Goldens/\(folder)\(environment.name).yaml")
+    if ProcessInfo.processInfo.environment["EASEL_UPDATE_GOLDENS"] == "1", revision == Blueprint.latestRevision,
+      revision > 4
+    {
       return try text.write(to: file, atomically: true, encoding: .utf8)
     }
     #expect(
@@ -77,5 +81,12 @@ import Testing
       let examples = Dictionary(uniqueKeysWithValues: fields.map { ($0.name, $0.example) })
       _ = try Field.settle(examples, fields, of: environment, at: "", isSimulated: false)
     }
+  }
+
+  @Test(arguments: Environment.all, 3...4)
+  func `load balancers may use control planes that run workloads`(environment: Environment, revision: Int) throws {
+    let objects = try Samples.blueprint(environment, revision: revision) { $0.controlPlane.schedulable = true }.objects
+    let commands = objects.flatMap { $0.spec.kubeadmConfigSpec.postKubeadmCommands.array ?? [] }.compactMap(\.string)
+    #expect(commands.contains { $0.hasSuffix(" \(Cluster.ControlPlane.balancerLabel)-") } == (revision == 4))
   }
 }

@@ -21,8 +21,9 @@ created() {
   easel create cluster "$CLUSTER" --control-plane "$1" --workers "$2" --version "$FIRST" --yes --wait && members_are "$1" "$2" "$FIRST" &&
     write_data before && kubectl create secret generic mine --from-literal a=b && healthy
 }
-one_node_created() { created 1 0; }
-quorum_created() { created 3 1; }
+closed_to_load_balancers() { kubectl get nodes -l node.kubernetes.io/exclude-from-external-load-balancers -o name | wc -l; }
+one_node_created() { created 1 0 && equal "the number of nodes that load balancers avoid" "$(closed_to_load_balancers)" 0; }
+quorum_created() { created 3 1 && equal "the number of nodes that load balancers avoid" "$(closed_to_load_balancers)" 3; }
 on_each_plane() { control_plane_hosts | sed "s/.*/$1/" | xargs; }
 
 # --- what data depends on ------------------------------------------------------------------------------------------------

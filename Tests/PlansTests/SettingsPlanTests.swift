@@ -121,4 +121,17 @@ import Testing
     let printed = try #require(try folder.run(Script(#"python3 -c "$@""#), [program, documents]))
     #expect(try JSON(parsing: Array(printed.joined().utf8)) == .array(values))
   }
+
+  @Test(arguments: [TaskVerb.initialize, .join, .configureScheduling])
+  func `load balancers may use a control plane that runs workloads`(verb: TaskVerb) throws {
+    func removesLabel(isSchedulable: Bool) throws -> Bool {
+      try plan(verb) { $0.settings?.schedulable = isSchedulable }.steps.contains {
+        guard case .run(let command) = $0.action else { return false }
+        return command.arguments.last == Cluster.ControlPlane.balancerLabel + "-"
+      }
+    }
+    #expect(try removesLabel(isSchedulable: true) && !removesLabel(isSchedulable: false))
+    let marks = NodeMarks(role: .controlPlane, pool: nil, isSchedulable: true, version: goldenVersions[4])
+    #expect(marks.labels[Cluster.ControlPlane.balancerLabel] == nil)
+  }
 }

@@ -4,6 +4,14 @@ kind: addon
 versions: [v0.16.1]
 manifests:
   - https://raw.githubusercontent.com/metallb/metallb/{version}/config/manifests/metallb-native.yaml
+patches: |
+  # The speaker runs where workloads do. It also announces from control planes that still have kubeadm's label against load balancers.
+  kind: DaemonSet
+  spec:
+    template:
+      spec:
+        tolerations: null
+        containers: [{name: speaker, args+: [--ignore-exclude-lb]}]
 objects: |
   # MetalLB assigns nothing until it has a pool. Enter free addresses of the hosts' network, and remove the # signs.
   # apiVersion: metallb.io/v1beta1

@@ -129,7 +129,7 @@ extension KubeadmPlan {
         "wait-for-registration", "Wait until the node is registered",
         .wait(.reading(kubectl(["get", "node", member.nodeName, "-o", "name"])), everySeconds: 3),
         timeLimitSeconds: 300),
-    ]
+    ] + admitLoadBalancers()
   }
 
   /// Ready according to the kubelet. The control plane's pods follow up to a minute later and are not waited for.

@@ -180,22 +180,25 @@ extension KubeadmPlan {
     done
     """#)
 
-  /// A kubelet registers its node again without what kubeadm had added. The control planes of `$1` get the taint if others have it.
+  /// A kubelet registers its node again without what kubeadm had added. The control planes of `$1` get the taint, and with it the
+  /// label for load balancers, if others have it.
   /// A worker of `$2` can have been a control plane in the backup.
   private static let markNodes = Script(
     #"""
     planes=$1; workers=" $2 "; socket=$3; shift 3
-    role=node-role.kubernetes.io/control-plane
+    role=node-role.kubernetes.io/control-plane balancers=\#(Cluster.ControlPlane.balancerLabel)
     marked=$("$@" get nodes -l "$role" -o 'jsonpath={.items[*].spec.taints[*].key}') || exit 1
     for node in $planes; do
       until "$@" get node "$node" -o name >/dev/null 2>&1; do sleep 1; done
-      "$@" label node "$node" --overwrite "$role=" node.kubernetes.io/exclude-from-external-load-balancers= >/dev/null || exit 1
-      case " $marked " in *" $role "*) "$@" taint node "$node" --overwrite "$role:NoSchedule" >/dev/null || exit 1 ;; esac
+      "$@" label node "$node" --overwrite "$role=" >/dev/null || exit 1
+      case " $marked " in *" $role "*) ;; *) continue ;; esac
+      "$@" taint node "$node" --overwrite "$role:NoSchedule" >/dev/null &&
+        "$@" label node "$node" --overwrite "$balancers=" >/dev/null || exit 1
     done
     for node in $("$@" get nodes -l "$role" -o 'jsonpath={.items[*].metadata.name}'); do
       case $workers in *" $node "*) ;; *) continue ;; esac
       "$@" taint node "$node" "$role-" >/dev/null 2>&1
-      "$@" label node "$node" "$role-" node.kubernetes.io/exclude-from-external-load-balancers- >/dev/null || exit 1
+      "$@" label node "$node" "$role-" "$balancers-" >/dev/null || exit 1
     done
     "$@" annotate nodes --all --overwrite "kubeadm.alpha.kubernetes.io/cri-socket=$socket" >/dev/null
     """#)
