@@ -2,8 +2,8 @@ package import EaselModel
 
 /// What a definition must satisfy, as far as that is known without asking the environment.
 extension Blueprint {
-  /// Cluster API v1.14 runs on these (its book, "Version support"), and after the pivot it runs in the cluster itself. kube-vip needs v1.32.
-  package static let supportedMinors = KubernetesMinors(33...36)
+  /// Cluster API v1.14.3 runs on these (its book, "Version support"), and after the pivot it runs in the cluster itself. kube-vip needs v1.32.
+  package static let supportedMinors = KubernetesMinors(33...37)
 
   /// - Parameter old: the definition that it replaces; nil for a new cluster.
   package func problems(replacing old: Cluster.Spec?) -> [EaselError] {

@@ -32,7 +32,7 @@ import Testing
     let directory = try ContentDirectory(path: stick)
     // One file for each of five releases, the metadata of Cluster API, and an image for each.
     #expect(result.fetched.count == 11 && directory.present.count == 11)
-    #expect(folder.files("stick/providers").contains("cluster-api-v1.14.0/core-components.yaml"))
+    #expect(folder.files("stick/providers").contains("cluster-api-v1.14.3/core-components.yaml"))
     for release in releases {
       let components = try directory.components(of: release) { _ in nil }
       #expect(components.images.allSatisfy { image in directory.index.items.contains { $0.images == [image] } })
@@ -62,13 +62,13 @@ import Testing
   }
 
   @Test func `a changed file is refused, at its source and at the site`() throws {
-    let file = "/github.com/kubernetes-sigs/cluster-api/releases/download/v1.14.0/core-components.yaml"
+    let file = "/github.com/kubernetes-sigs/cluster-api/releases/download/v1.14.3/core-components.yaml"
     upstream.put(file, Array("kind: Other".utf8))
     let error = #expect(throws: EaselError.self) { try pull().run(to: stick) }
     #expect(error?.code == "ContentDigest")
     try upstream.publish(releases[1])
     _ = try pull(withImages: false).run(to: stick)
-    try folder.run("sed -i s/cluster-api/cluster-apx/ stick/providers/cluster-api-v1.14.0/core-components.yaml")
+    try folder.run("sed -i s/cluster-api/cluster-apx/ stick/providers/cluster-api-v1.14.3/core-components.yaml")
     let directory = try ContentDirectory(path: stick)
     #expect(throws: EaselError.self) { try directory.components(of: releases[1]) { _ in nil } }
   }

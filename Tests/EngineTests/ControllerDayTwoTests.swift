@@ -132,4 +132,12 @@ import Testing
       #expect(error?.each.map(\.field) == ["metadata.name"])
     }
   }
+
+  @Test func `a release of Cluster API that breaks joins is named in the diagnosis and in plans`() throws {
+    try scene.run(creation(1, 1))
+    #expect(try scene.diagnosis().healthy)
+    try observe { $0.controllers?.append(.init(name: "control-plane-kubeadm", namespace: "a", version: "v1.14.0")) }
+    #expect(try scene.diagnosis().findings.map(\.cause) == [.providerOutdated])
+    #expect(try plan(scene.change { $0.controlPlane.replicas = 3 }).contains("v1.14.0"))
+  }
 }

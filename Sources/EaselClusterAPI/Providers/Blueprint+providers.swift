@@ -3,7 +3,9 @@ package import EaselModel
 /// The providers that a cluster has itself. They were copied from its management cluster, and can be older than those that Easel pins.
 extension Blueprint {
   /// By minor of Kubernetes, the first release of each series of Cluster API that supports it; all later series do (its book, "Version support").
-  static let firstSupport = [33: ["v1.11.0"], 34: ["v1.11.1"], 35: ["v1.12.1"], 36: ["v1.12.8", "v1.13.1"]]
+  static let firstSupport = [
+    33: ["v1.11.0"], 34: ["v1.11.1"], 35: ["v1.12.1"], 36: ["v1.12.8", "v1.13.1"], 37: ["v1.14.1"],
+  ]
 
   /// What `easel upgrade providers` installs: the releases of which the cluster has an older version, or the same one broken.
   package func providerUpgrades(from controllers: [ClusterObservation.Controller]) -> [(
@@ -28,5 +30,14 @@ extension Blueprint {
       .refused, .providersOutdated,
       "\(name) has Cluster API \(own), and Kubernetes \(spec.kubernetesVersion) needs \(first)",
       advice: "run this first: \(easel: "upgrade providers \(name)")", field: "spec.kubernetesVersion")
+  }
+}
+
+extension ClusterObservation.Controller {
+  /// What its release is known to break; nil for nothing.
+  package var knownFault: String? {
+    // kubernetes-sigs/cluster-api#14197
+    guard name == "control-plane-kubeadm", let version, ["v1.14.0", "v1.14.1"].contains(version) else { return nil }
+    return "Cluster API \(version) can remove a joining control plane from etcd, which blocks an upgrade or a scale-up"
   }
 }

@@ -31,10 +31,10 @@ package struct ProviderRelease: Sendable, Hashable {
 /// The releases that all environments need. Each environment's own provider is in its file in `Environments`.
 extension ProviderRelease {
   /// Also the version of the development provider, which the same project publishes.
-  static let clusterAPIVersion = "v1.14.0"
+  static let clusterAPIVersion = "v1.14.3"
 
   private static let certManager = ProviderRelease(
-    name: "cert-manager", repository: "cert-manager/cert-manager", version: "v1.21.1", file: "cert-manager.yaml",
+    name: "cert-manager", repository: "cert-manager/cert-manager", version: "v1.21.2", file: "cert-manager.yaml",
     definition: "certificates.cert-manager.io")
   private static let clusterAPI = [
     ("cluster-api", "core-components.yaml"), ("bootstrap-kubeadm", "bootstrap-components.yaml"),

@@ -1,3 +1,4 @@
+internal import EaselClusterAPI
 package import EaselModel
 
 extension SiteSnapshot {
@@ -70,7 +71,9 @@ extension Diagnosis {
     // What a forced repair loses must not disappear below a long list.
     let isForced = operation.spec.verb == .repairCluster && operation.spec.repair?.mismatches != nil
     let decidesOnItems = WorkflowCommand.of(operation.spec.verb)?.choosesItems == true
+    let faults = operation.spec.verb == .upgradeProviders ? [] : (observed.controllers ?? []).compactMap(\.knownFault)
     return (defects + observed.untriedFiles + (decidesOnItems ? [] : observed.mismatches)).map(\.sentence)
+      + faults.map { "\($0); run this first: easel upgrade providers \(cluster.name)" }
       + (isForced ? [] : operation.spec.repair?.untouched ?? [])
   }
 }

@@ -58,6 +58,7 @@ package struct Finding: Sendable {
     case machineNotJoining = "MachineNotJoining"
     case drainStuck = "DrainStuck"
     case providerDown = "ProviderDown"
+    case providerOutdated = "ProviderOutdated"
     case agentDown = "AgentDown"
     case credentialsRefused = "CredentialsRefused"
     case certificatesExpiring = "CertificatesExpiring"

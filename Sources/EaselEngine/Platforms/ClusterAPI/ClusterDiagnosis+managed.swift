@@ -8,8 +8,8 @@ extension ClusterDiagnosis {
     // Before the pivot they are only being installed.
     let controllers = cluster.status.pivotedAt == nil ? [] : observed.controllers ?? []
     let machines = (observed.machines ?? []).map { $0.phase == .deleting ? stuckDrain($0) : notJoining($0) }
-    return ([credentials(observed)] + controllers.map(down) + machines + [managedDNS(observed), agentDown]).compactMap(
-      \.self)
+    let failures = [credentials(observed)] + controllers.map(down) + machines + [managedDNS(observed), agentDown]
+    return (failures + controllers.map(outdated)).compactMap(\.self)
   }
 
   func kubectl(_ arguments: String) -> String {
@@ -54,6 +54,17 @@ extension ClusterDiagnosis {
         Remedy(.upgradeProviders, on: name, "installs it again"),
         Remedy(kubectl("-n \(controller.namespace.shellWord) describe pods"), "shows why its pod does not run"),
       ])
+  }
+
+  private func outdated(_ controller: ClusterObservation.Controller) -> Finding? {
+    controller.knownFault.map { fault in
+      Finding(
+        cause: .providerOutdated, severity: .notice, summary: "its Cluster API has a known fault", evidence: [fault],
+        remedies: [
+          Remedy(.upgradeProviders, on: name, "installs a release without it; no machine is replaced"),
+          Remedy("clusterctl upgrade plan", "shows the releases that it can be upgraded to"),
+        ])
+    }
   }
 
   private func notJoining(_ machine: ClusterObservation.Machine) -> Finding? {
