@@ -4,7 +4,7 @@ extension Environment {
   /// The field that names the machines' image.
   package var imageField: String? { fields.first(where: \.isImage)?.name }
 
-  private var regionField: String? { fields.map(\.name).first(where: ["region", "location"].contains) }
+  fileprivate var regionField: String? { fields.map(\.name).first(where: ["region", "location"].contains) }
 
   /// Refuses a key of `machineImages` that no cluster could match.
   package static func check(imageKey key: String) throws {
@@ -28,6 +28,28 @@ extension Environment {
       infrastructure.values[field] = image
     }
     (infrastructure.osLayer, infrastructure.osLayerImage) = (layer.map { "\($0.name)@\($0.version)" }, image)
+  }
+}
+
+/// Without an image of its own, a cluster has the provider's, which is looked up again for every new machine.
+extension Blueprint {
+  /// The field that would name an image of its own, and the cluster's region; nil if it has one, or needs none.
+  package var publishedImage: (field: String, region: String)? {
+    guard environment.publishedImages != nil, let field = environment.imageField, !has(field) else { return nil }
+    return (field, environment.regionField.map(text) ?? "")
+  }
+
+  /// Asks the environment. Blocks.
+  package func publishedVersions(_ api: Inquiry) throws -> [KubernetesVersion] {
+    try environment.publishedImages?(api) ?? []
+  }
+
+  /// For plans.
+  package var imageWarning: String? {
+    publishedImage.map { field, _ in
+      "the provider's image is not meant for production: once it is withdrawn, no machine can be added or replaced; "
+        + "name an image of your own with --set \(field)=IMAGE"
+    }
   }
 }
 

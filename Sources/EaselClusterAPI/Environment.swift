@@ -33,6 +33,8 @@ package struct Environment: Sendable {
   /// Whether the provider deletes the API servers' address together with the control plane that has it.
   let endpointDiesWithMachine: @Sendable (Blueprint) -> Bool
   let preflight: @Sendable (inout Preflight) throws -> Void
+  /// The versions for which the provider has an image in the cluster's region; nil where it publishes none.
+  let publishedImages: (@Sendable (Inquiry) throws -> [KubernetesVersion])?
   package let leftovers: Leftovers?
   package let machineQueries: MachineQueries
   let infrastructure: @Sendable (Blueprint) -> Infrastructure
@@ -43,6 +45,7 @@ package struct Environment: Sendable {
     rules: (@Sendable (Blueprint) -> [EaselError])? = nil,
     endpointDiesWithMachine: (@Sendable (Blueprint) -> Bool)? = nil,
     preflight: (@Sendable (inout Preflight) throws -> Void)? = nil,
+    publishedImages: (@Sendable (Inquiry) throws -> [KubernetesVersion])? = nil,
     leftovers: Leftovers? = nil, machineQueries: MachineQueries = MachineQueries(),
     infrastructure: @escaping @Sendable (Blueprint) -> Infrastructure
   ) {
@@ -50,6 +53,7 @@ package struct Environment: Sendable {
     (self.accountFields, self.credentials, self.cloudProvider) = (accountFields, credentials, cloudProvider)
     (self.notes, self.infrastructure) = (notes, infrastructure)
     (self.addOns, self.leftovers, self.machineQueries) = (addOns, leftovers, machineQueries)
+    self.publishedImages = publishedImages
     self.rules = rules ?? { @Sendable _ in [] }
     self.endpointDiesWithMachine = endpointDiesWithMachine ?? { @Sendable _ in false }
     self.preflight = preflight ?? { @Sendable _ in }

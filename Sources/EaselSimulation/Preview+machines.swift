@@ -95,7 +95,8 @@ extension Preview {
     {
       warnings.append("nodes run no pods without a cloud provider, and the profile does not have the pack \(name)")
     }
-    return warnings + environment.notes
+    let blueprint = after.clusters.first(operation.spec.target.uid).flatMap { Blueprint(of: $0, in: after) }
+    return warnings + [blueprint?.imageWarning].compactMap(\.self) + environment.notes
   }
 
   private static func changes(

@@ -94,4 +94,12 @@ import Testing
     ]
     #expect(try names.map(Samples.blueprint(.vsphere).ownsMachine) == [true, true, false, false])
   }
+
+  @Test(arguments: Environment.all)
+  func `every default image is warned of, and can be looked up`(environment: Environment) throws {
+    let cluster = try Samples.blueprint(environment)
+    let field = environment.imageField
+    #expect((cluster.imageWarning != nil) == (field.map { !cluster.has($0) } ?? false))
+    if let field { #expect(try Samples.blueprint(environment, values: [field: "own"]).imageWarning == nil) }
+  }
 }

@@ -140,4 +140,18 @@ import Testing
     #expect(try scene.diagnosis().findings.map(\.cause) == [.providerOutdated])
     #expect(try plan(scene.change { $0.controlPlane.replicas = 3 }).contains("v1.14.0"))
   }
+
+  @Test(arguments: [
+    (["v1.34.99", "v1.35.2"], "--version v1.34.99"), (["v1.35.2", "v1.36.1"], "--version v1.35.2"),
+    (["v1.36.1"], "--set ami=IMAGE"), ([], "--set ami=IMAGE"),
+  ])
+  func `a withdrawn image is a finding, with a version that has one`(published: [String], remedy: String) throws {
+    try scene.run(creation(1, 1))
+    let version = try scene.cluster().spec.kubernetesVersion
+    try observe { $0.publishedImages = [version] }
+    #expect(try scene.diagnosis().healthy && version.minor == 34)
+    try observe { $0.publishedImages = published.compactMap(KubernetesVersion.init) }
+    let finding = try #require(try scene.diagnosis().findings.first)
+    #expect(finding.cause == .imageWithdrawn && finding.command.hasSuffix(remedy))
+  }
 }

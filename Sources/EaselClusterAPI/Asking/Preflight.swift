@@ -57,10 +57,12 @@ package struct Preflight {
     }
   }
 
-  /// Checks that the provider publishes an image for the cluster's version.
-  mutating func requireImage(among versions: [KubernetesVersion], in region: String, orUse field: String) {
+  /// Checks that the provider publishes an image for the cluster's version, unless the cluster has its own.
+  mutating func requirePublishedImage() throws {
     let version = cluster.spec.kubernetesVersion
-    guard !versions.contains(version) else { return }
+    guard let (field, region) = cluster.publishedImage,
+      let versions = try ask(about: "the provider's images", cluster.publishedVersions), !versions.contains(version)
+    else { return }
     let others = Set(versions).sorted(by: >).prefix(6).map(\.description).joined(separator: ", ")
     add(
       cluster.problem(

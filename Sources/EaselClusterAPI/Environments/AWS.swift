@@ -40,7 +40,8 @@ extension Environment {
       CloudAddOn("cloud-provider-aws"), CloudAddOn("calico"), CloudAddOn("aws-ebs-csi", configuration: driverSecret),
     ],
     rules: { $0.require("subnets", with: "vpc") + $0.require("vpc", with: "subnets") },
-    preflight: AWSAPI.preflight, leftovers: AWSAPI.leftovers, machineQueries: AWSAPI.machineQueries
+    preflight: AWSAPI.preflight, publishedImages: AWSAPI.publishedImages, leftovers: AWSAPI.leftovers,
+    machineQueries: AWSAPI.machineQueries
   ) { cluster in
     func machine(_ type: String, role: String) -> JSON {
       // With two hops, every pod of a control plane would have the role that creates and deletes instances.

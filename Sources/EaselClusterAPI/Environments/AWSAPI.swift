@@ -106,17 +106,15 @@ enum AWSAPI {
       let names = Set(cluster.groups.map { $0.text("ami") }).subtracting([""]).sorted()
       return try aws.list("DescribeImages", "imagesSet", filter("image-id", names)).map { $0.text("imageId") }
     }
-    guard !cluster.has("ami") else { return }
-    // The provider's own lookup (pkg/cloud/services/ec2/ami.go), for all versions.
-    let names = try check.ask(about: "the provider's images") {
-      try $0.list(
-        "DescribeImages", "imagesSet", [("Owner.1", "819546954734")] + filter("name", ["capa-ami-ubuntu-24.04-*"])
-      ).map { $0.text("name") }
+    try check.requirePublishedImage()
+  }
+
+  /// The provider's own lookup (pkg/cloud/services/ec2/ami.go), for all versions.
+  @Sendable static func publishedImages(_ aws: Inquiry) throws -> [KubernetesVersion] {
+    let query = [("Owner.1", "819546954734")] + filter("name", ["capa-ami-ubuntu-24.04-*"])
+    return try aws.list("DescribeImages", "imagesSet", query).compactMap { image in
+      image.text("name").split(separator: "-").dropFirst(4).first.flatMap { KubernetesVersion(String($0)) }
     }
-    let versions = names?.compactMap {
-      $0.split(separator: "-").dropFirst(4).first.flatMap { KubernetesVersion(String($0)) }
-    }
-    if let versions { check.requireImage(among: versions, in: cluster.text("region"), orUse: "ami") }
   }
 
   private static func checkNetwork(_ check: inout Preflight) throws {

@@ -46,7 +46,8 @@ extension Environment {
       "The pod network must use VXLAN: Azure drops IP in IP.",
     ],
     addOns: [CloudAddOn("cloud-provider-azure"), CloudAddOn("calico-operator"), CloudAddOn("azure-disk-csi")],
-    rules: azureRules, preflight: AzureAPI.preflight, leftovers: AzureAPI.leftovers
+    rules: azureRules, preflight: AzureAPI.preflight, publishedImages: AzureAPI.publishedImages,
+    leftovers: AzureAPI.leftovers
   ) { cluster in
     /// The cloud provider reads it. The infrastructure provider writes it into a Secret beside each machine template.
     func cloudConfiguration(_ role: Machine.Role, _ template: String) -> [JSON] {

@@ -47,7 +47,6 @@ enum AzureAPI {
 
   @Sendable static func preflight(_ check: inout Preflight) throws {
     let cluster = check.cluster
-    let location = cluster.text("location")
     try check.require("location", among: "regions", locations.values)
     try check.require("controlPlaneVMSize", "workerVMSize", among: "sizes", sizes.values)
     try check.require("controlPlaneSubnet", "workerSubnet", among: "subnets of that network") { azure in
@@ -71,19 +70,17 @@ enum AzureAPI {
         }
       }
     }
-    guard !cluster.has("image") else { return }
-    // The provider's defaults (azure/defaults.go).
+    try check.requirePublishedImage()
+  }
+
+  /// The provider's defaults (azure/defaults.go).
+  @Sendable static func publishedImages(_ azure: Inquiry) throws -> [KubernetesVersion] {
+    let location = (azure.values["location"] ?? "").percentEncoded
     let gallery = "communityGalleries/ClusterAPI-f72ceb4f-5159-4c26-a0fe-2ea738f0d019/images/capi-ubun2-2404"
-    let images = try check.ask(about: "the provider's images") { azure in
-      try azure.ifFound {
-        try azure.list(
-          "providers/Microsoft.Compute/locations/\(location.percentEncoded)/\(gallery)/versions?api-version=2023-07-03")
-      } ?? []
+    let images = try azure.ifFound {
+      try azure.list("providers/Microsoft.Compute/locations/\(location)/\(gallery)/versions?api-version=2023-07-03")
     }
-    if let images {
-      check.requireImage(
-        among: images.compactMap { KubernetesVersion("v\($0.name.string ?? "")") }, in: location, orUse: "image")
-    }
+    return (images ?? []).compactMap { KubernetesVersion("v\($0.name.string ?? "")") }
   }
 
   static let leftovers = Leftovers("resources in its resource group") { azure, cluster in

@@ -59,6 +59,7 @@ package struct Finding: Sendable {
     case drainStuck = "DrainStuck"
     case providerDown = "ProviderDown"
     case providerOutdated = "ProviderOutdated"
+    case imageWithdrawn = "ImageWithdrawn"
     case agentDown = "AgentDown"
     case credentialsRefused = "CredentialsRefused"
     case certificatesExpiring = "CertificatesExpiring"
@@ -100,7 +101,8 @@ package struct Finding: Sendable {
   package var explainsSymptoms: Bool {
     if cause == .mismatch { return !effects.isEmpty || defects.contains { $0.kind == .missing } }
     return severity != .notice
-      && ![.clockSkew, .imagePull, .agentDown, .changed, .nodeMarks, .condition, .wouldNotStart].contains(cause)
+      && ![.clockSkew, .imagePull, .agentDown, .changed, .nodeMarks, .condition, .wouldNotStart, .imageWithdrawn]
+        .contains(cause)
   }
 }
 

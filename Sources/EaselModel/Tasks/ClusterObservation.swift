@@ -147,6 +147,8 @@ package struct ClusterObservation: Codable, Sendable, Hashable {
   package var controllers: [Controller]?
   /// In controller mode: why the environment refuses the account's credentials; nil if it does not, or was not asked.
   package var credentialsProblem: String?
+  /// In controller mode: the versions for which the provider has an image, oldest first; nil if that is unknown or of no use.
+  package var publishedImages: [KubernetesVersion]?
   /// Nil in agent mode, and on a simulated site without an autoscaled pool.
   package var wanted: Wanted?
   /// The `host:port` that the environment has given the API servers; nil in agent mode, and before it has.

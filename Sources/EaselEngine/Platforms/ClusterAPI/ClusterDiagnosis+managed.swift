@@ -8,7 +8,10 @@ extension ClusterDiagnosis {
     // Before the pivot they are only being installed.
     let controllers = cluster.status.pivotedAt == nil ? [] : observed.controllers ?? []
     let machines = (observed.machines ?? []).map { $0.phase == .deleting ? stuckDrain($0) : notJoining($0) }
-    let failures = [credentials(observed)] + controllers.map(down) + machines + [managedDNS(observed), agentDown]
+    let failures =
+      [credentials(observed), withdrawnImage(observed)] + controllers.map(down) + machines + [
+        managedDNS(observed), agentDown,
+      ]
     return (failures + controllers.map(outdated)).compactMap(\.self)
   }
 
@@ -43,6 +46,28 @@ extension ClusterDiagnosis {
           "easel account add \(infrastructure.account) --environment \(infrastructure.environment)",
           "takes new credentials, and gives them to all clusters of the account")
       ])
+  }
+
+  private func withdrawnImage(_ observed: ClusterObservation) -> Finding? {
+    let version = cluster.spec.kubernetesVersion
+    // The list can be two hours old, and lack the newest release.
+    guard let published = observed.publishedImages, !published.contains(version), published.last ?? version >= version,
+      let (field, region) = Blueprint(of: cluster, in: site)?.publishedImage
+    else { return nil }
+    let reachable = published.filter { $0 > version && $0.minor <= version.minor + 1 }
+    let next = reachable.last { $0.minor == version.minor } ?? reachable.last
+    let upgrade = next.map {
+      Remedy(
+        "easel upgrade cluster \(name) --version \($0)",
+        "replaces all machines with those of a version that has an image")
+    }
+    let own = Remedy(
+      "easel upgrade cluster \(name) --version \(version) --set \(field)=IMAGE",
+      "replaces all machines with those of your own image")
+    return Finding(
+      cause: .imageWithdrawn, summary: "the provider has withdrawn its image",
+      evidence: ["it publishes none with Kubernetes \(version) in \(region)", "no machine can be added or replaced"],
+      remedies: [upgrade, own].compactMap(\.self))
   }
 
   private func down(_ controller: ClusterObservation.Controller) -> Finding? {

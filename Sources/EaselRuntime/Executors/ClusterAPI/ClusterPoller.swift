@@ -36,6 +36,7 @@ actor ClusterPoller {
   private let components: ComponentMonitor
   private let environments: EnvironmentMonitor?
   private var hasCredentialsProblem = false
+  private var images: (time: ContinuousClock.Instant, versions: [KubernetesVersion]?)?
 
   init(
     _ uid: UID, store: any SiteStore, clients: KubeClientCache, environments: EnvironmentMonitor? = nil, signal: Bell
@@ -75,6 +76,8 @@ actor ClusterPoller {
         observed?.value = completed
         hasCredentialsProblem = completed.credentialsProblem != nil
       }
+      let versions = await publishedVersions()
+      observed?.value.publishedImages = versions
       return observed
     } catch {
       baseline?.value.apiHealthy = false
@@ -83,6 +86,13 @@ actor ClusterPoller {
       return Observed(
         value: ClusterObservation(apiHealthy: false, message: explanation(of: EaselError(wrapping: error))))
     }
+  }
+
+  private func publishedVersions() async -> [KubernetesVersion]? {
+    if let images, images.time.duration(to: .now) < EnvironmentMonitor.imageInterval { return images.versions }
+    let versions = await environments?.publishedVersions(for: uid, in: store).map { Set($0).sorted() }
+    images = (.now, versions ?? images?.versions)
+    return images?.versions
   }
 
   private func explanation(of error: EaselError) -> String {

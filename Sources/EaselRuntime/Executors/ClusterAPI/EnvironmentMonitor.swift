@@ -2,12 +2,15 @@ import EaselClusterAPI
 import EaselEngine
 import EaselModel
 
-/// Asks the environments what no API server knows: whether credentials still work, and why a machine does not join.
+/// Asks the environments what no API server knows: whether credentials still work, why a machine does not join, and whether
+/// its image is still published.
 /// The clusters of an account share its answer.
 actor EnvironmentMonitor {
   private static let interval = Duration.seconds(60)
+  static let imageInterval = Duration.seconds(3600)
 
   private var answers: [String: (time: ContinuousClock.Instant, task: Task<String?, Never>)] = [:]
+  private var images: [String: (time: ContinuousClock.Instant, task: Task<[KubernetesVersion]?, Never>)] = [:]
 
   func completing(_ observation: ClusterObservation, of uid: UID, in store: any SiteStore) async -> ClusterObservation {
     guard let cluster = try? ControllerCluster(uid, in: store), let account = cluster.account,
@@ -31,6 +34,19 @@ actor EnvironmentMonitor {
       observed.machines?[index].bootError = error
     }
     return observed
+  }
+
+  /// - Returns: the versions that have an image; nil if the cluster has its own, or the environment cannot be asked.
+  func publishedVersions(for uid: UID, in store: any SiteStore) async -> [KubernetesVersion]? {
+    guard let cluster = try? ControllerCluster(uid, in: store), let account = cluster.account,
+      cluster.cluster.status.adopted == nil, !cluster.credentials.isEmpty,
+      let region = try? cluster.blueprint().publishedImage?.region
+    else { return nil }
+    let key = "\(account.uid) \(region)"
+    images = images.filter { $0.value.time.duration(to: .now) < Self.imageInterval }
+    let answer = images[key] ?? (.now, Task { try? await cluster.ask(seconds: 10) { try $0.publishedVersions($1) } })
+    images[key] = answer
+    return await answer.task.value
   }
 
   /// - Returns: nil also if the environment cannot be asked.
