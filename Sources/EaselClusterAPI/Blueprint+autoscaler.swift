@@ -6,7 +6,9 @@ extension Blueprint {
 
   /// It contains the scheduler, so it must have the cluster's minor version.
   package static func autoscalerImage(for version: KubernetesVersion) -> String {
-    "registry.k8s.io/autoscaling/cluster-autoscaler:v\(version.major).\(version.minor).0"
+    let first = KubernetesVersion(major: version.major, minor: version.minor, patch: 0)
+    let release = VersionTable.current.autoscalers.first { $0.minor == version.minor } ?? first
+    return "registry.k8s.io/autoscaling/cluster-autoscaler:\(release)"
   }
 
   /// Its objects in the cluster itself; the Deployment is the last.

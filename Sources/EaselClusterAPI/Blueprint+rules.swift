@@ -8,7 +8,7 @@ extension Blueprint {
   /// - Parameter old: the definition that it replaces; nil for a new cluster.
   package func problems(replacing old: Cluster.Spec?) -> [EaselError] {
     versionProblems(replacing: old) + patchProblems + labelProblems(replacing: old) + endpointProblems(replacing: old)
-      + networkProblems(replacing: old) + environment.rules(self)
+      + networkProblems(replacing: old) + emptyPoolProblems(replacing: old) + environment.rules(self)
   }
 
   private func versionProblems(replacing old: Cluster.Spec?) -> [EaselError] {

@@ -79,6 +79,8 @@ package struct Environment: Sendable {
     var emptyCredentials: [String: String] = [:]
     /// The keys of its own Secrets that hold settings instead of credentials.
     var secretSettings: Set<String> = []
+    /// Whether it writes `status.capacity` into its machine templates.
+    var reportsCapacity = true
     /// Nil where it is taken from the objects' conditions.
     package var moves: MoveBehavior?
 

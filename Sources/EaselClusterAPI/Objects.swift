@@ -220,6 +220,7 @@ extension Blueprint {
         ],
       ])
     pool.size.setRange(of: &deployment)
+    describeNodes(of: pool, in: &deployment)
     return deployment
   }
 

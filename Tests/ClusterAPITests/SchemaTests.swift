@@ -40,4 +40,11 @@ struct SchemaTests {
       #expect(Schema(json: schema.properties.spec).problems(object.spec, at: "\(kind).spec") == [])
     }
   }
+
+  @Test(arguments: Environment.all)
+  func `a provider reports capacity if its machine templates have that status`(environment: Environment) throws {
+    let provider = environment.provider
+    let schema = try #require(Definitions.schemas["\(provider.apiVersion)/\(provider.prefix)MachineTemplate"])
+    #expect(provider.reportsCapacity == (schema.properties.status.properties.capacity != .null))
+  }
 }

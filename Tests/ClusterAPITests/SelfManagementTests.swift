@@ -52,7 +52,8 @@ import Testing
     minor: Int
   ) throws {
     let blueprint = try cluster(minor)
-    #expect(blueprint.autoscaler.last?.text.contains("cluster-autoscaler:v1.\(minor).0") == true)
+    let release = try #require(VersionTable.builtIn.autoscalers.first { $0.minor == minor })
+    #expect(blueprint.autoscaler.last?.text.contains("cluster-autoscaler:\(release)") == true)
     let tag = try #require(
       blueprint.objects.compactMap(\.spec.kubeadmConfigSpec.clusterConfiguration.dns.imageTag.string).first)
     #expect(blueprint.spec.kubernetesVersion.knownMinor.coreDNS == "coredns/coredns:\(tag)")
@@ -145,5 +146,19 @@ import Testing
     let time = try #require(Timestamp(since))
     let error = try Environment.maas.machineQueries.bootError(of: "maas:///zone/abc", since: time, api)
     #expect(error == (counts ? "Marking node failed: no disk" : nil))
+  }
+
+  @Test(arguments: Environment.all)
+  func `an empty pool tells the autoscaler of its nodes, or is refused`(environment: Environment) throws {
+    let cluster = try Samples.blueprint(environment) { $0.pools[1].maxReplicas = 3 }
+    let pool = try #require(cluster.objects.first { $0.metadata.name == "cloud-batch" })
+    func fact(_ name: String) -> String? {
+      pool.metadata.annotations["capacity.cluster-autoscaler.kubernetes.io/\(name)"].string
+    }
+    #expect(fact("labels") == "tier=batch" && fact("taints") == "dedicated=batch:NoSchedule")
+    let isKnown = environment.provider.reportsCapacity || fact("cpu") != nil && fact("memory") == "8192Mi"
+    #expect(isKnown == (environment.name != "gcp"))
+    #expect(cluster.problems(replacing: nil).map(\.code) == (isKnown ? [] : ["InvalidReplicas"]))
+    #expect(cluster.problems(replacing: cluster.spec).isEmpty)
   }
 }

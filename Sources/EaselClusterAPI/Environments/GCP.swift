@@ -8,6 +8,7 @@ extension Environment {
       repository: "kubernetes-sigs/cluster-api-provider-gcp",
       // An empty line: only clusters without a Secret of their own would use it.
       variables: ["GCP_B64ENCODED_CREDENTIALS": "Cg=="], emptyCredentials: ["credentials.json": "\n"],
+      reportsCapacity: false,
       moves: MoveBehavior()),
     accountFields: [.required("project", "The project's ID", example: "example-project")],
     fields: [

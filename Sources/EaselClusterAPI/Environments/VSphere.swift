@@ -8,6 +8,7 @@ extension Environment {
       repository: "kubernetes-sigs/cluster-api-provider-vsphere",
       variables: ["VSPHERE_USERNAME": "", "VSPHERE_PASSWORD": ""],
       emptyCredentials: ["credentials.yaml": "username: ''\npassword: ''"],
+      reportsCapacity: false,
       moves: MoveBehavior(acknowledgingKinds: ["VSphereCluster", "VSphereMachine", "VSphereVM"])),
     accountFields: [
       .required("server", "The vCenter's name or address", example: "vcenter.example.com").of(.host),

@@ -11,6 +11,8 @@ package struct VersionTable: Sendable {
   package let minors: [KubernetesMinor]
   /// The minors that a built-in pack is offered for, by `NAME@VERSION`.
   package let packs: [String: String]
+  /// The release of the cluster autoscaler for each minor that it is known for.
+  package let autoscalers: [KubernetesVersion]
   /// The minor that no longer serves an API version, by `APIVERSION` or `APIVERSION KIND`.
   package let removedAPIs: [String: Int]
   /// The types of the stable kinds: `NAME FIELD:TYPE...`, where `[]T` is a list and `{}T` a map.
@@ -36,6 +38,7 @@ package struct VersionTable: Sendable {
     else { throw Self.invalid("it needs a revision from 1 to 9999, minors, and a defaultMinor among them") }
     (self.bytes, self.revision, self.minors, defaultMinor) = (bytes, revision, minors, min(standard, last.minor))
     packs = (file.packs.object ?? [:]).compactMapValues(\.string).filter { KubernetesMinors($0.value) != nil }
+    autoscalers = (file.autoscalers.array ?? []).compactMap { $0.string.flatMap(KubernetesVersion.init) }
     removedAPIs = (file.removedAPIs.object ?? [:]).compactMapValues(\.int)
     schemas = (file.schemas.array ?? []).compactMap(\.string)
   }

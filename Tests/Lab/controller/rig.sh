@@ -44,7 +44,8 @@ publish_controllers() {
   for name in cluster-api bootstrap-kubeadm control-plane-kubeadm "infrastructure-$ENVIRONMENT"; do
     push "lab/$name:1" "$PROGRAMS/$name/manager" || return 1
   done
-  push "autoscaling/cluster-autoscaler:${THIRD%.*}.0" "$PROGRAMS/cluster-autoscaler/manager" cluster-autoscaler || return 1
+  name=$(jq -r --arg minor "${THIRD%.*}." '.autoscalers[] | select(startswith($minor))' "$LAB_CHECKOUT/assets/kubernetes-versions.json")
+  push "autoscaling/cluster-autoscaler:$name" "$PROGRAMS/cluster-autoscaler/manager" cluster-autoscaler || return 1
   mkdir -p "$WORK/image/bin"
   cp "$KUBECTL" /bin/{sh,sleep,base64,cat} "$WORK/image/bin/"
   ldd "$WORK"/image/bin/* 2>/dev/null | grep -oE '\s/lib\S+' | sort -u | xargs cp -L --parents -t "$WORK/image"
