@@ -92,4 +92,10 @@ import Testing
       #expect(draft.warnings.count { $0.contains(lost) } == 1, "\(lost)")
     }
   }
+
+  @Test func `no pack adds an image without a version`() throws {
+    for pack in try library.packs {
+      #expect((pack.images ?? []).allSatisfy { $0.contains(":") && !$0.hasSuffix(":latest") }, "\(pack.name)")
+    }
+  }
 }

@@ -15,5 +15,5 @@ values: |
     # Each replica needs a node of its own.
     replicas: 1
 ports: [4240/tcp (health checks), 4244/tcp (Hubble), 8472/udp (VXLAN)]
-hostNeeds: [Linux 5.10 or newer]
+hostNeeds: [Linux 5.10 to 7.1]
 palette: [cni-cilium, cni-cilium-oss]

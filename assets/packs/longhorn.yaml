@@ -26,5 +26,6 @@ images:
 hostNeeds:
   - open-iscsi with iscsid running
   - an NFSv4 client for shared volumes
+  - no multipathd, or one that leaves its devices alone (Ubuntu Server runs it)
   - ext4 or XFS for /var/lib/longhorn
 palette: [csi-longhorn, csi-longhorn-addon]

@@ -4,4 +4,11 @@ kind: addon
 versions: [v1.1.1]
 namespace: kube-system
 manifests: ["https://raw.githubusercontent.com/kubernetes-sigs/kube-network-policies/{version}/install.yaml"]
+patches: |
+  # The manifest of a release names the image of the release before it.
+  kind: DaemonSet
+  spec:
+    template:
+      spec:
+        containers: [{name: kube-network-policies, image: "registry.k8s.io/networking/kube-network-policies:{version}"}]
 hostNeeds: [the kernel modules nft_queue and nfnetlink_queue]
