@@ -165,4 +165,24 @@ import Testing
     let order = ["clear-half-made", "restore-files", "create-encryption-key", "init"]
     #expect(steps.filter(order.contains) == order)
   }
+
+  @Test(arguments: [#"a: 1\ncgroupDriver: systemd\n"#, #"cgroupDriver: \"cgroupfs\" # ours\r\na: 1\n"#, #"a: 1\n"#])
+  func `the cgroup driver leaves the cluster's kubelet configuration`(text: String) throws {
+    let file = try folder.write("map.json", #"  "kubelet": "\#(text)z: 2\n""#)
+    let kubectl = "case $1 in get) cat \(file) ;; *) cat ;; esac"
+    let replaced = try run(KubeadmPlan.dropCgroupField, ["kubectl"], programs: ["kubectl": kubectl])
+    #expect(replaced == (text.contains("cgroup") ? #"  "kubelet": "a: 1\nz: 2\n""# : ""))
+  }
+
+  @Test func `only an upgrade to a kubelet that refuses a cgroup driver removes it`() throws {
+    let flags = try folder.write("flags", #"ARGS="--cgroup-driver=systemd --node-ip=192.0.2.1""#)
+    try folder.run(KubeadmPlan.dropCgroupFlag, [flags])
+    #expect(folder.read(flags) == #"ARGS="--node-ip=192.0.2.1""#)
+    for minor in KubernetesMinor.known {
+      let place = context(KubernetesVersion(major: 1, minor: minor.number, patch: 0))
+      let steps = try KubeadmPlan(context: place, inventory: server(), content: fullContent).dropCgroupDriver(
+        fromCluster: true)
+      #expect(steps.count == (minor.number >= 38 ? 2 : 0))
+    }
+  }
 }

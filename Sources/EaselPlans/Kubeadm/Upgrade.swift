@@ -45,6 +45,7 @@ extension KubeadmPlan {
           .wait(.reading(kubectl(["get", "--raw", "/readyz"])), everySeconds: 2), timeLimitSeconds: 300))
     }
     steps.append(saveHandEdits(kubeadmFiles))
+    steps += dropCgroupDriver(fromCluster: isApply)
     if isApply {
       let apply = tellingWhy([kubeadm, "upgrade", "apply", "\(context.version)"] + options)
       steps.append(
