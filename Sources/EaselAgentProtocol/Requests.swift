@@ -252,6 +252,8 @@ package struct InventoryReply: Codable, Sendable, Hashable {
   package var missing: [String]?
   package var packageManager: String?
   package var securityModule: String?
+  /// Names of `HostTrait`; nil for none.
+  package var traits: [String]?
   package var rebootRequired: Bool?
   package var leasedAddresses: [String]?
 

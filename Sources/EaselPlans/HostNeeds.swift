@@ -44,11 +44,31 @@ package struct HostNeeds: Sendable {
 
   /// What may go wrong on the host although a cluster can be created.
   package func warnings(host: String) -> [String] {
+    appArmorWarnings(host: host) + (inventory?.traits ?? []).compactMap { HostTrait(rawValue: $0)?.warning(host: host) }
+  }
+
+  private func appArmorWarnings(host: String) -> [String] {
     guard inventory?.securityModule == "AppArmor stacking" else { return [] }
     let setting = "kernel.apparmor_restrict_unprivileged_unconfined=0"
     return [
       "AppArmor on \(host) may deny signals inside containers, which crashes nslookup and others. To lift that restriction for the "
         + "whole host, as root there: echo \(setting) >/etc/sysctl.d/99-containers.conf && sysctl \(setting)"
     ]
+  }
+}
+
+extension HostTrait {
+  fileprivate func warning(host: String) -> String {
+    switch self {
+    case .fips:
+      "\(host) is in FIPS mode, and may refuse the site's own key, which is of the type Ed25519. To let operations continue "
+        + "without you, give the user that runs the engine an ECDSA or RSA key for it"
+    case .cloudSetup:
+      "nm-cloud-setup on \(host) adds a routing table that can bypass the routes to pods. As root there: "
+        + "systemctl disable --now nm-cloud-setup.service nm-cloud-setup.timer && reboot"
+    case .multipath:
+      "multipathd on \(host) takes the devices of storage such as Longhorn, whose volumes then do not mount. If you add such "
+        + "storage and have no multipath disks, as root there: systemctl disable --now multipathd.socket multipathd.service"
+    }
   }
 }

@@ -1,3 +1,4 @@
+import EaselHostPlan
 import FoundationEssentials
 import TestFiles
 import Testing
@@ -24,5 +25,20 @@ import Testing
     #expect(
       missing.isSuperset(of: ["br_netfilter", "iptables"]) && missing.isDisjoint(with: ["ip", "overlay", "xt_comment"]))
     #expect(!survey.missing(kernel: "other").contains("br_netfilter"))
+  }
+
+  @Test(arguments: [
+    ("proc/sys/crypto/fips_enabled", "fips"),
+    ("etc/systemd/system/timers.target.wants/nm-cloud-setup.timer", "nm-cloud-setup"),
+    ("etc/systemd/system/sysinit.target.wants/multipathd.service", "multipathd"),
+    ("etc/systemd/system/multipathd.service", nil),
+  ])
+  func `what can break a cluster later is reported`(path: String, trait: String?) throws {
+    let root = FileManager.default.temporaryDirectory.path + "/easel-survey-\(UUID())"
+    defer { try? FileManager.default.removeItem(atPath: root) }
+    try FileManager.default.createDirectory(
+      atPath: Files.parent(of: "\(root)/\(path)"), withIntermediateDirectories: true)
+    writeTestFile("\(root)/\(path)", "1\n", mode: 0o644)
+    #expect(SystemSurvey(root: root).traits.map(\.rawValue) == [trait].compactMap(\.self))
   }
 }

@@ -185,4 +185,11 @@ import Testing
       #expect(steps.count == (minor.number >= 38 ? 2 : 0))
     }
   }
+
+  @Test(arguments: HostTrait.allCases) func `each trait of a host is a warning`(trait: HostTrait) {
+    var inventory = server()
+    inventory.traits = [trait.rawValue, "of a newer agent"]
+    let warnings = HostNeeds(inventory).warnings(host: "n1")
+    #expect(warnings.count == 1 && warnings[0].contains("n1") && warnings[0].lowercased().contains(trait.rawValue))
+  }
 }

@@ -43,6 +43,7 @@ package struct HostInventory: Sendable {
     reply.appliance = Files.text("/run/easel-box/status")
     let survey = SystemSurvey()
     (reply.packageManager, reply.securityModule) = (survey.packageManager, survey.securityModule)
+    if case let traits = survey.traits, !traits.isEmpty { reply.traits = traits.map(\.rawValue) }
     if RebootMarker.paths.contains(where: { Files.status($0) != nil }) { reply.rebootRequired = true }
     if case let leased = NetworkInterfaces.leasedAddresses(), !leased.isEmpty { reply.leasedAddresses = leased }
     // A member has passed the checks, and is polled often.

@@ -25,6 +25,22 @@ struct SystemSurvey {
     }.map(\.name)
   }
 
+  var traits: [HostTrait] {
+    HostTrait.allCases.filter { trait in
+      switch trait {
+      case .fips: Files.text(root + "/proc/sys/crypto/fips_enabled") == "1"
+      case .cloudSetup, .multipath: isEnabled(trait.rawValue)
+      }
+    }
+  }
+
+  private func isEnabled(_ unit: String) -> Bool {
+    let folder = root + "/etc/systemd/system"
+    return (Files.names(in: folder) ?? []).filter { $0.hasSuffix(".wants") }.contains { wants in
+      ["service", "timer"].contains { Files.status("\(folder)/\(wants)/\(unit).\($0)") != nil }
+    }
+  }
+
   /// One of the values of `Inventory.securityModule`.
   var securityModule: String? {
     if let mode = Files.text(root + "/sys/fs/selinux/enforce") {

@@ -32,6 +32,7 @@ package struct HostFacts: Sendable, Hashable {
     (inventory.packageManager, inventory.securityModule) = (
       reply.packageManager.map(word), reply.securityModule.map(word)
     )
+    inventory.traits = reply.traits?.prefix(UntrustedHostText.most).map(word)
     inventory.rebootRequired = reply.rebootRequired
     inventory.leasedAddresses = reply.leasedAddresses?.prefix(UntrustedHostText.most).map(word)
     inventory.appliance = reply.appliance.flatMap(ApplianceStatus.init(lines:))

@@ -143,7 +143,9 @@ package struct SiteKeyInstaller: Sendable {
       ? "another key is accepted first, or the line does not restrict this one" : HostFailure.summary(said)
     throw EaselError(
       .failed, .siteKeyRefused, "\(target.host) does not accept the site's key as installed: \(why)",
-      advice: "check AuthorizedKeysFile and PubkeyAuthentication in its sshd_config; the key was removed again")
+      advice:
+        "check AuthorizedKeysFile and PubkeyAuthentication in its sshd_config, and that no FIPS mode forbids Ed25519; the key was removed again"
+    )
   }
 
   private func run(_ command: String, _ target: SSHTarget) async throws -> (ExitStatus, said: String, printed: String) {

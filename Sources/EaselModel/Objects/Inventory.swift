@@ -50,6 +50,8 @@ package struct Inventory: Codable, Sendable, Hashable {
   package var packageManager: String?
   /// `SELinux enforcing`, `SELinux permissive`, `AppArmor`, or `AppArmor stacking` where it adds a second label to containers.
   package var securityModule: String?
+  /// `fips`, `nm-cloud-setup` or `multipathd`; nil for none, and from an older agent.
+  package var traits: [String]?
   /// True if an update takes effect only after a reboot; otherwise nil.
   package var rebootRequired: Bool?
   /// The IPv4 addresses with a limited lifetime, as DHCP clients set them; nil for none.
