@@ -69,7 +69,7 @@ extension Diagnosis {
     let defects = observed.defects(
       .duplicateManifest, .foreignManifest, .deadWebhook, .deadExtension, .writeRefused, .leaseStalled, .unusable)
     // What a forced repair loses must not disappear below a long list.
-    let isForced = operation.spec.verb == .repairCluster && operation.spec.repair?.mismatches != nil
+    let isForced = operation.isForcedRepair
     let decidesOnItems = WorkflowCommand.of(operation.spec.verb)?.choosesItems == true
     let faults = operation.spec.verb == .upgradeProviders ? [] : (observed.controllers ?? []).compactMap(\.knownFault)
     return (defects + observed.untriedFiles + (decidesOnItems ? [] : observed.mismatches)).map(\.sentence)

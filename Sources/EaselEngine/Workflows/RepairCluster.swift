@@ -95,3 +95,8 @@ extension DecisionState {
     return names.isEmpty ? [] : orderedMachines.filter { names.contains($0.name) }
   }
 }
+
+extension Operation {
+  /// Whether it is a repair that restores changes although data depends on them.
+  package var isForcedRepair: Bool { spec.verb == .repairCluster && spec.repair?.mismatches != nil }
+}

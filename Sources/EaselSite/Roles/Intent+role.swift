@@ -16,9 +16,9 @@ extension Intent {
       return isUsed ? .operator : .administrator
     case .scheduled: return unscheduled.role(in: site, stored: stored)
     case .run(let verb, _, _, let arguments): return ItemChoice(arguments).isForced ? .administrator : verb.role
-    case .removeMachine, .setMaintenance, .retry, .approve: return .operator
-    case .skip(let operation, _, _), .abort(let operation):
-      return site.operations.first(named: operation)?.spec.verb.role ?? .operator
+    case .removeMachine, .setMaintenance: return .operator
+    case .retry(let operation, _, _), .approve(let operation), .skip(let operation, _, _), .abort(let operation):
+      return site.operations.first(named: operation)?.role ?? .operator
     case .host(let action, _):
       switch action {
       case .reboot, .cordon, .uncordon, .drain, .upgrade, .powerOn: return .operator
@@ -36,8 +36,12 @@ extension Intent {
   }
 }
 
+extension Operation {
+  /// Who may start it, and so approve, retry, skip or abort it.
+  fileprivate var role: UserRole { isForcedRepair ? .administrator : spec.verb.role }
+}
+
 extension Operation.Verb {
-  /// Who may start such an operation, and so skip its steps or abort it.
   fileprivate var role: UserRole {
     let operators: [Self] = [
       .scalePool, .scaleControlPlane, .removeMachine, .upgradeCluster, .changeProfile, .upgradeHost, .rebootHost,
