@@ -171,8 +171,8 @@ package enum Preview {
   private static func backupLeft(_ operation: Operation, _ site: SiteSnapshot) -> [String] {
     guard operation.spec.verb == .deleteCluster else { return [] }
     let name = operation.spec.target.name
-    let newest = site.objects[Backup.self].filter { $0.spec.cluster == name }.max { $0.spec.takenAt < $1.spec.takenAt }
-    guard let newest else { return ["the site has no backup of \(name)"] }
+    let newest = site.objects[Backup.self].filter { $0.spec.cluster == name }.min(by: Backup.isPreferred)
+    guard let newest, newest.status.damage == nil else { return ["the site has no backup of \(name)"] }
     return ["the site keeps a copy of etcd and its keys: backup \(newest.name)"]
   }
 

@@ -3,12 +3,12 @@ import EaselHostPlan
 import EaselModel
 import EaselPlans
 import EaselSimulation
-import EaselSite
 import EaselStore
 import FoundationEssentials
 import Testing
 
 @testable import EaselRuntime
+@testable import EaselSite
 
 /// What the site checks in the files of a backup. The snapshots are made up; `make disaster-test` reads real ones.
 @Suite struct BackupReadingTests {
@@ -139,5 +139,27 @@ import Testing
       rest = rest.dropFirst(count)
     }
     #expect(scanner.hasValidChecksum == !isDamaged && scanner.kubernetesVersion == KubernetesVersion("v1.34.3"))
+  }
+
+  @Test func `a damaged backup stays marked, is not restored by default, and is followed by a new one`() async throws {
+    let site = try await TestSite.simulated(hosts: 1)
+    try await site.output(of: "create cluster edge --version v1.33.4 --yes --wait")
+    for _ in 1...2 { try await site.output(of: "backup cluster edge --wait") }
+    try await site.output(of: "site set --backup-every 0")
+    let store = try SQLiteStore.open(directory: site.path, create: false)
+    let backups = try store.read { try $0.objects(Backup.self) }.sorted(by: Backup.isPreferred)
+    #expect(throws: EaselError.self) {
+      try store.testing(backups[0], isComplete: true) {
+        throw BackupFolder.damaged(backups[0].name, "bits have rotted")
+      }
+    }
+    try await site.output(of: "engine --until-idle")
+    #expect(try await site.output(of: "get backups -o wide").contains("damaged"))
+    #expect(try await site.output(of: "diagnose edge").contains("the newest backup is damaged"))
+    #expect(try await site.output(of: "restore cluster edge --dry-run").contains("\(backups[1].spec.takenAt)"))
+    try await site.output(of: "site set --backup-every 24")
+    try await site.output(of: "engine --until-idle")
+    #expect(try store.read { try $0.objects(Backup.self) }.count == 3)
+    #expect(try await site.output(of: "diagnose edge").contains("no problem found"))
   }
 }

@@ -69,7 +69,7 @@ extension ClusterDiagnosis {
 
   private func restoration(givingUp down: [String], lost: String) -> [Remedy] {
     let hasBackup = site.objects[Backup.self].contains {
-      $0.belongs(to: cluster) && (try? $0.requireSuitable(for: cluster, in: site)) != nil
+      $0.belongs(to: cluster) && $0.status.damage == nil && (try? $0.requireSuitable(for: cluster, in: site)) != nil
     }
     let last =
       hasBackup

@@ -169,8 +169,10 @@ struct ClusterDiagnosis {
     guard let condition = cluster.status.conditions["BackedUp"], condition.status == .no,
       condition.reason != "NotSupported"
     else { return nil }
+    let summary =
+      condition.reason == "BackupDamaged" ? "the newest backup is damaged" : "the scheduled backup has failed"
     return Finding(
-      cause: .condition, severity: .notice, summary: "the scheduled backup has failed", evidence: [condition.message],
+      cause: .condition, severity: .notice, summary: summary, evidence: [condition.message],
       since: condition.since, remedies: [Remedy(.backupCluster, on: name, "tries again; remove the cause first")])
   }
 

@@ -20,7 +20,9 @@ struct BackupSchedule {
     guard hours > 0, state.operation.map({ $0.status.phase.isFinal || $0.heldAt != nil }) ?? true else { return }
     // A backup of another minor version cannot be restored.
     let isOutdated = cluster.status.backedUpVersion.map { $0.minor != cluster.status.kubernetesVersion?.minor } ?? false
-    let due = isOutdated ? .zero : (cluster.status.backedUpAt ?? initializedAt).adding(seconds: hours * 3600)
+    let due =
+      isOutdated || cluster.status.damagedBackup != nil
+      ? .zero : (cluster.status.backedUpAt ?? initializedAt).adding(seconds: hours * 3600)
     let failedAt = last?.status.state == .succeeded || hasFallback ? nil : last?.status.finishedAt
     let retry = failedAt?.adding(seconds: min(hours * 3600, retrySeconds)) ?? .zero
     guard state.now >= max(due, retry), cluster.status.conditions[Host.owned]?.status != .no,
@@ -54,6 +56,12 @@ struct BackupSchedule {
       state.updateCluster {
         $0.status.conditions.set(
           "BackedUp", .no, reason: failure.code, message: "\(failure.message); \(before)", at: state.now)
+      }
+    } else if let damaged = state.cluster?.status.damagedBackup {
+      let message =
+        "backup \(damaged) is damaged; " + (done.map { "the last good one is of \($0)" } ?? "there is no good one")
+      state.updateCluster {
+        $0.status.conditions.set("BackedUp", .no, reason: "BackupDamaged", message: message, at: state.now)
       }
     } else if let done {
       state.updateCluster {

@@ -24,6 +24,8 @@ package struct Backup: Resource {
     /// True if it has passed all checks. False if it was taken without a quorum, so that it may lack the newest data. Nil in the
     /// backups of earlier releases.
     package var verified: Bool?
+    /// Why it failed its last test, after it was taken; nil if it has failed none.
+    package var damage: String?
 
     package init() { self.init(sizeBytes: 0) }
     package init(sizeBytes: Int64) { self.sizeBytes = sizeBytes }
@@ -36,8 +38,8 @@ extension Backup {
   /// How many more are kept of those before automatic operations, which must not displace the history.
   private static let precautions = 3
 
-  /// The backups that can be deleted. The newest of each cluster is always kept, and one that was taken without a quorum displaces
-  /// only others of its kind.
+  /// The backups that can be deleted. The newest of each cluster is always kept, and one that is not good displaces no
+  /// good one.
   package static func outdated(
     _ backups: some Sequence<Backup>, _ history: Site.History, at now: Timestamp
   ) -> [Backup] {
@@ -45,7 +47,7 @@ extension Backup {
     return Dictionary(grouping: backups, by: \.spec.cluster).values.flatMap { backups in
       let sorted = backups.sorted { $0.spec.takenAt > $1.spec.takenAt }
       return sorted.enumerated().filter { index, backup in
-        let newer = sorted[..<index].filter { backup.lacksQuorum || !$0.lacksQuorum }
+        let newer = sorted[..<index].filter { !backup.isGood || $0.isGood }
         let isDisplaced =
           backup.spec.isPrecaution == true
           ? newer.count >= precautions : newer.count { $0.spec.isPrecaution != true } >= ofEachCluster
@@ -55,12 +57,20 @@ extension Backup {
   }
 
   package var lacksQuorum: Bool { status.verified == false }
+  package var isGood: Bool { !lacksQuorum && status.damage == nil }
+
+  /// The order in which a restore prefers backups: good ones first and damaged ones last, and the newest of each sort first.
+  package static func isPreferred(_ one: Backup, to other: Backup) -> Bool {
+    func rank(_ backup: Backup) -> Int { backup.isGood ? 2 : backup.status.damage == nil ? 1 : 0 }
+    return (rank(one), one.spec.takenAt) > (rank(other), other.spec.takenAt)
+  }
 
   package static let columns: [PrintedColumn<Backup>] = [
     .name, PrintedColumn("CLUSTER") { backup, _ in backup.spec.cluster },
     PrintedColumn("SIZE") { backup, _ in "\((backup.status.sizeBytes + (1 << 20) - 1) >> 20) MiB" }, .age,
     PrintedColumn("VERSION", wide: true) { backup, _ in backup.spec.kubernetesVersion?.description ?? "-" },
-    PrintedColumn("VERIFIED", wide: true) { backup, _ in backup.status.verified.map { $0 ? "yes" : "no quorum" } ?? "-"
+    PrintedColumn("VERIFIED", wide: true) { backup, _ in
+      backup.status.damage != nil ? "damaged" : backup.status.verified.map { $0 ? "yes" : "no quorum" } ?? "-"
     },
   ]
 }

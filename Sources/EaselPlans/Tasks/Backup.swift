@@ -65,7 +65,10 @@ extension TaskDefinition<BackupInput, BackupResult> {
       owner = ($0.name, $0.uid)
       // The context has the version of the spec, which an upgrade has already raised.
       version = $0.status.kubernetesVersion
-      if hasQuorum { ($0.status.backedUpAt, $0.status.backedUpVersion) = (task.endedAt, version) }
+      guard hasQuorum else { return }
+      $0.status.backedUpAt = task.endedAt
+      $0.status.backedUpVersion = version
+      $0.status.damagedBackup = nil
     }
     // Where the copy has not left the host, there is no size.
     guard let cluster = owner.name, let name = task.result?.backup,

@@ -29,8 +29,10 @@ extension StateDirectory {
       else { return (intent, []) }
       let hasSurvivor = spec.repair?.retired.count ?? 0 < planes.count
       do {
-        try BackupFolder(directory: self).verify(
-          backup, for: cluster, kubeconfig: kubeconfig, needsKeys: isDefault || !hasSurvivor, in: site)
+        try store().testing(backup, isComplete: false) {
+          try BackupFolder(directory: self).verify(
+            backup, for: cluster, kubeconfig: kubeconfig, needsKeys: isDefault || !hasSurvivor, in: site)
+        }
       } catch let error as EaselError where isDefault && error.is(.backupIncomplete) {
         skipped.append(error)
         site.objects[Backup.self].remove(backup.uid)

@@ -43,10 +43,18 @@ package enum SiteBackup {
 
   /// A backup for the site's key, with only the newest good snapshot of each cluster: the older ones are in older copies.
   static func makeCopy(of directory: StateDirectory, store: SQLiteStore, in file: String, key: BackupKey) throws {
-    let backups = try store.read { try $0.objects(Backup.self) }.sorted {
-      ($0.lacksQuorum ? 0 : 1, $0.spec.takenAt) > ($1.lacksQuorum ? 0 : 1, $1.spec.takenAt)
+    let backups = try store.read { try $0.objects(Backup.self) }.sorted(by: Backup.isPreferred)
+    func isIntact(_ backup: Backup) -> Bool {
+      let contents = try? store.testing(backup, isComplete: false) {
+        try BackupFolder(directory: directory).check(backup.name, kubeconfig: nil, needsKeys: false)
+      }
+      return contents != nil
     }
-    let newest = Set(Dictionary(grouping: backups, by: \.spec.cluster).values.map { $0[0].name[...] })
+    let isSimulated = try store.read { try $0.objects(Site.self).first?.spec.simulation != nil }
+    let newest = Set(
+      Dictionary(grouping: backups, by: \.spec.cluster).values.map { own in
+        (own.first { isSimulated || isIntact($0) } ?? own[0]).name[...]
+      })
     let files = try files(in: directory.path).filter {
       !$0.hasPrefix("backups/") || newest.contains($0.split(separator: "/")[1])
     }

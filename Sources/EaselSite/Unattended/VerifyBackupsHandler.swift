@@ -26,7 +26,8 @@ extension VerifyBackups: HandledRequest {
       return try chosen(in: store.read { try cache.snapshot(from: $0) }).map { backup in
         try call.checkInterruption()
         let (folder, scratch) = (BackupFolder(directory: source), try TemporaryFolder(prefix: "\(work.path)/"))
-        let decryption = try folder.check(backup.name, kubeconfig: nil).decryption
+        let check = { try folder.check(backup.name, kubeconfig: nil).decryption }
+        let decryption = try file == nil ? store.testing(backup, isComplete: true, check) : check()
         try requireSpace(for: 2 * backup.status.sizeBytes + (256 << 20), in: work.path)
         _ = try folder.write(backup.name, to: scratch.path)
         let etcd = try ScratchEtcd(

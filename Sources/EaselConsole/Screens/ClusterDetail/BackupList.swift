@@ -38,7 +38,10 @@ struct BackupRow {
           TableCell(Words.age($0.backup.spec.takenAt, at: $0.now))
         },
         ListColumn(Column("state", tr("STATE"), min: 9, ideal: 9)) { row in
-          row.backup.status.verified.map { $0 ? TableCell(tr("verified"), .ok) : TableCell(tr("no quorum"), .warning) }
+          if row.backup.status.damage != nil { return TableCell(tr("damaged"), .critical) }
+          return row.backup.status.verified.map {
+            $0 ? TableCell(tr("verified"), .ok) : TableCell(tr("no quorum"), .warning)
+          }
             ?? TableCell("-", .muted)
         },
         ListColumn(

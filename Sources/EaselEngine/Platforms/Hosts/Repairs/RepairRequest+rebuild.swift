@@ -135,8 +135,7 @@ extension RepairRequest {
       try named.requireSuitable(for: cluster, in: rules.site)
       return named
     }
-    let own = backups.filter { $0.belongs(to: cluster) }.sorted { $0.spec.takenAt > $1.spec.takenAt }
-    guard let newest = own.first(where: { !$0.lacksQuorum }) ?? own.first else {
+    guard let newest = backups.filter({ $0.belongs(to: cluster) }).min(by: Backup.isPreferred) else {
       throw EaselError(
         .refused, .noBackup, "the site has no backup of cluster \(name)",
         advice: "see what else can be done: \(easel: "diagnose \(name)")")
