@@ -86,4 +86,14 @@ import Testing
     }
     #expect((Logins(proc: folder.path).first != nil) == isLogin)
   }
+
+  @Test func `only a NetworkPolicy that closes the test pods excuses a failed connection`() {
+    func policy(_ spec: JSON) -> JSON { ["metadata": ["namespace": "kube-system", "name": "p"], "spec": spec] }
+    let denial = policy(["podSelector": [:], "policyTypes": ["Ingress"]])
+    let admission = policy(["podSelector": [:], "policyTypes": ["Ingress"], "ingress": [[:]]])
+    let exemption = policy(["podSelector": ["matchExpressions": [["key": .string(CheckRun.label)]]]])
+    let other = policy(["podSelector": ["matchLabels": ["a": "b"]], "policyTypes": ["Ingress"]])
+    let found = [[denial], [denial, admission], [denial, exemption], [other], []].map(CheckRun.restrictingPolicy)
+    #expect(found == ["kube-system/p", nil, nil, nil, nil])
+  }
 }

@@ -81,4 +81,25 @@ import Testing
       scene.change { $0.pools[0].replicas = 0 }, as: Actor(name: "test"), in: scene.site.snapshot())
     #expect(plan.warnings?.contains { $0.contains("etcd.yaml.bak") } == true)
   }
+
+  @Test func `an overdue poll is unknown, and shows nothing to work`() throws {
+    let scene = try Scene.running(1)
+    var site = try scene.site.snapshot()
+    var cluster = try scene.cluster()
+    site.site.spec.simulation = nil
+    cluster.status.observedAt = site.now.adding(seconds: -60)
+    cluster.status.pollRequestedAt = site.now.adding(seconds: -30)
+    #expect(!Diagnosis(of: cluster, in: site).verified.isEmpty)
+    cluster.status.pollRequestedAt = site.now.adding(seconds: -50)
+    let diagnosis = Diagnosis(of: cluster, in: site)
+    #expect(diagnosis.findings.map(\.cause) == [.notObserved] && diagnosis.verified.isEmpty)
+  }
+
+  @Test func `a restart that could not be judged is a notice`() throws {
+    let scene = try Scene.running(1)
+    var cluster = try scene.cluster()
+    cluster.status.observed?.probes?[0].unjudged = "/etc/containerd/config.toml"
+    let findings = Diagnosis(of: cluster, in: try scene.site.snapshot()).findings
+    #expect(findings.map(\.cause) == [.notObserved] && findings.first?.severity == .notice)
+  }
 }

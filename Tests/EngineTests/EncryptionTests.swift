@@ -58,4 +58,19 @@ import Testing
     #expect(try scene.runUntil { try scene.operation(name).status.phase.isFinal })
     #expect(try scene.cluster().spec.settings.encryptSecrets == (reached == .encryption))
   }
+
+  @Test func `keys may differ while they are being renewed`() throws {
+    let scene = try Scene.running(3, 0, free: 0)
+    let difference = ClusterObservation.Defect(.keysDiffer, NodeSettings.encryptionFile, detail: "h1 against h2, h3")
+    func causes() throws -> [Finding.Cause] {
+      let site = try scene.site.snapshot()
+      var cluster = try scene.cluster()
+      cluster.status.observed?.defects = [difference]
+      return Diagnosis(of: cluster, in: site).findings.map(\.cause)
+    }
+    #expect(try causes() == [.keysDiffer])
+    try scene.site.submit(.run(.renewKeys, cluster: "edge"))
+    #expect(try scene.runUntil { try scene.cluster().status.operation != nil })
+    #expect(try causes() == [])
+  }
 }

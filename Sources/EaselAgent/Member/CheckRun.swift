@@ -75,9 +75,13 @@ struct CheckRun {
     return Array(lines.prefix(5))
   }
 
-  /// One that restricts all pods of the namespace, unless another one is meant for the test pods.
   private var networkPolicy: String? {
-    let policies = (try? api.list("/apis/networking.k8s.io/v1/namespaces/kube-system/networkpolicies")) ?? []
+    Self.restrictingPolicy(
+      among: (try? api.list("/apis/networking.k8s.io/v1/namespaces/kube-system/networkpolicies")) ?? [])
+  }
+
+  /// One that restricts all pods of the namespace, unless another one is meant for the test pods.
+  static func restrictingPolicy(among policies: [JSON]) -> String? {
     guard !policies.contains(where: { $0.spec.podSelector.text.contains(Self.label) }) else { return nil }
     let general = policies.filter { $0.spec.podSelector.object?.isEmpty != false }
     // An empty rule admits everything.

@@ -68,7 +68,8 @@ extension DecisionState {
     let working = joinedMachines.filter {
       $0.status.phase != .deleting && canInspect($0) && platform.standing(of: $0, in: self).trouble == nil
     }
-    let nodes = working.map(\.spec.nodeName).filter { ready.contains($0) && !failing.contains($0) }
+    // The kubelet of a control plane uses its own API server.
+    let nodes = working.filter { probe(of: $0)?.apiReady != false }.map(\.spec.nodeName).filter { ready.contains($0) && !failing.contains($0) }
     guard !nodes.isEmpty, let runner = working.first(where: { $0.isControlPlane && probe(of: $0)?.isServing == true })
     else {
       return nil
