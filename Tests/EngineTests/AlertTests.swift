@@ -61,4 +61,16 @@ import Testing
     #expect(
       site.firing.starts(with: before) && !site.firing.contains { ["HostDown", "QuorumLost"].contains($0.cause) })
   }
+
+  @Test func `each stopped operation has its own alert`() throws {
+    let site = try site()
+    site.site.world.setBudget("default/web", on: "h4", of: try site.scene.cluster().uid)
+    for _ in 1...3 {
+      let name = try site.scene.run(.run(.drainMachine, cluster: "edge", machine: "edge-workers-1")).name
+      try site.run(seconds: 120)
+      #expect(site.firing.map(\.summary) == ["operation \(name) has stopped"])
+      try site.scene.run(.abort(operation: name))
+      try site.run(seconds: 120)
+    }
+  }
 }

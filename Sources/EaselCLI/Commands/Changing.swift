@@ -55,7 +55,7 @@ extension Invocation {
     _ = try site.snapshot(toChange: true)
     if Terminal.embedded != nil, first == nil { throw Proposal(intents, secrets: secrets, typedName: typedName) }
     if asks, !has("yes") {
-      try requireTerminal()
+      try requireTerminal(advice: "read the plan with --dry-run, then give --yes")
       let planned = try locating(locate) { try printPlans(PlanChanges(Changes(intents)), format: .table) }
       let observed = try site.send(GetSnapshot()).snapshot
       intents = intents.map { $0.expectingDifferences(of: observed) }
@@ -141,7 +141,7 @@ extension Invocation {
 /// - Parameter names: what must be typed; where there is nothing, yes or no is asked.
 /// - Throws: `NotConfirmed`.
 func confirm(_ question: String, typing names: [String] = []) throws {
-  try requireTerminal()
+  try requireTerminal(advice: "give --yes")
   let isConfirmed =
     names.isEmpty
     ? isYes(Terminal.ask("\n\(question) [y/N] "))
@@ -149,9 +149,9 @@ func confirm(_ question: String, typing names: [String] = []) throws {
   if !isConfirmed { throw EaselError(.interrupted, .notConfirmed, "not confirmed; nothing was changed") }
 }
 
-private func requireTerminal() throws {
+private func requireTerminal(advice: Advice) throws {
   guard !Terminal.canAsk else { return }
   throw EaselError(
     .usage, .notConfirmed, "there is no terminal to ask for confirmation",
-    advice: "read the plan with --dry-run, then give --yes")
+    advice: advice)
 }

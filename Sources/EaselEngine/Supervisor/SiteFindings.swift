@@ -8,6 +8,12 @@ package struct SiteFindings {
     let fingerprint: String
   }
 
+  /// Their summaries name the subject, so each has its own alert. Other summaries contain numbers that change.
+  private static let causesNamedBySummary: [Finding.Cause] = [
+    .condition, .backupNotCopied, .deliveryFailed, .missing, .operationStopped, .operationBlocked, .operationStalled,
+    .deadWebhook, .unknownMember, .keysDiffer, .providerDown,
+  ]
+
   package private(set) var entries: [Entry] = []
   /// The clusters that are being changed, are starting or were not observed. Their findings are unknown.
   package private(set) var undecided: Set<String> = []
@@ -25,8 +31,7 @@ package struct SiteFindings {
     var known: Set<String> = []
     func add(_ findings: [Finding], of cluster: Cluster? = nil) {
       for finding in findings {
-        // Other summaries contain numbers that change.
-        let isGeneric = [.condition, .backupNotCopied, .deliveryFailed, .missing].contains(finding.cause)
+        let isGeneric = Self.causesNamedBySummary.contains(finding.cause)
         let identity =
           [cluster?.name ?? "", isGeneric ? finding.summary : ""] + finding.hosts + [
             finding.cause.rawValue, finding.severity.rawValue,
