@@ -96,4 +96,20 @@ import Testing
     let found = [[denial], [denial, admission], [denial, exemption], [other], []].map(CheckRun.restrictingPolicy)
     #expect(found == ["kube-system/p", nil, nil, nil, nil])
   }
+
+  @Test func `a server that never answers is silent, and a closed port is not`() throws {
+    let server = Socket(taking: socket(AF_INET, Int32(SOCK_STREAM.rawValue), 0), timeoutMilliseconds: 100)
+    var address = sockaddr_in()
+    address.sin_family = sa_family_t(AF_INET)
+    address.sin_addr.s_addr = inet_addr("127.0.0.1")
+    var length = socklen_t(MemoryLayout<sockaddr_in>.size)
+    withUnsafeMutableBytes(of: &address) { bytes in
+      let pointer = bytes.bindMemory(to: sockaddr.self).baseAddress
+      #expect(bind(server.fd, pointer, length) == 0 && getsockname(server.fd, pointer, &length) == 0)
+    }
+    #expect(!Socket.isSilent("127.0.0.1", port: address.sin_port.bigEndian, timeoutMilliseconds: 100))
+    #expect(listen(server.fd, 1) == 0)
+    #expect(Socket.isSilent("127.0.0.1", port: address.sin_port.bigEndian, timeoutMilliseconds: 100))
+    withExtendedLifetime(server) {}
+  }
 }

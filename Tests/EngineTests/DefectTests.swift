@@ -102,4 +102,12 @@ import Testing
     let findings = Diagnosis(of: cluster, in: try scene.site.snapshot()).findings
     #expect(findings.map(\.cause) == [.notObserved] && findings.first?.severity == .notice)
   }
+
+  @Test func `a service that does not respond is unknown while its node is Ready`() throws {
+    let scene = try Scene.running(1)
+    var cluster = try scene.cluster()
+    cluster.status.observed?.probes?[0].silentService = "containerd"
+    let findings = Diagnosis(of: cluster, in: try scene.site.snapshot()).findings
+    #expect(findings.map(\.summary) == ["containerd does not respond on h1"] && findings.first?.cause == .notObserved)
+  }
 }

@@ -123,7 +123,10 @@ api_server_hangs() {
   on lab2 pkill -STOP -x kube-apiserver && noticed "API server is not ready on lab2" && phase_is Failed || status=1
   on lab2 pkill -CONT -x kube-apiserver && healthy && return "$status"
 }
-runtime_hangs() { on lab4 pkill -STOP -x containerd && DIAGNOSIS_TIMEOUT=300 diagnosed NodeNotReady lab4 && repaired; }
+runtime_hangs() {
+  on lab4 pkill -STOP -x containerd && noticed "containerd does not respond on lab4" && phase_is Unknown &&
+    DIAGNOSIS_TIMEOUT=300 diagnosed NodeNotReady lab4 && diagnosis_has "containerd runs, but does not respond" && repaired
+}
 webhook_dead() {
   local status=0
   kubectl create service clusterip gate --tcp 443 && kubectl apply -f - <<END || return 1

@@ -11,6 +11,7 @@ extension Baseline {
     let changing = pending
     guard changing == nil || changing?.scope != nil, !items.isEmpty || host.exists(Self.memberFile) else { return [] }
     let current = await host.read()
+    unobserved = current.unobserved
     // A full or read-only disk must not hide the defects.
     if changing == nil { try? follow(current) }
     return defects(in: current).filter { changing?.isObserved($0.subject) != true }

@@ -22,6 +22,8 @@ final class Baseline {
   let host: HostReader
   let directory: String
   var stored: Stored
+  /// `HostState.unobserved` of the last search for defects.
+  var unobserved: [String] = []
   private var saved: Stored
   private let lock: Int32
 

@@ -10,6 +10,19 @@ struct HostInspection {
   /// How long a restored network setting is reported.
   private static let restorationSeconds = 600.0
 
+  /// What is kept of the baseline, whose lock a poll must not hold for long.
+  private struct Comparison {
+    let differences: [Defect]
+    let baseline: Baseline.Stored
+    let hasListedImages: Bool
+
+    init(with source: Baseline) async throws {
+      differences = try await source.defects()
+      baseline = source.stored
+      hasListedImages = !source.unobserved.contains(MemberDeclaration.imagePrefix)
+    }
+  }
+
   let address: String
 
   /// The row `inspected` says that all was observed.
@@ -17,14 +30,17 @@ struct HostInspection {
     // The site ends this process after 12 s, and would lose all rows.
     let deadline = csys_boot_milliseconds() + 11_000
     async let listed = UnitStatus.read(["kubelet", "containerd", "easel-routes"])
-    let differences = try? await Baseline().defects()
-    var defects = differences ?? []
+    let comparison = try? await Comparison(with: Baseline())
+    var defects = comparison?.differences ?? []
     let units = await listed
     var rows: [Row] = []
-    if let differences, Files.status(Baseline.pendingFile) == nil, let baseline = try? Baseline().stored {
-      let restart = RestartInspection(differences: differences)
+    if let service = await silentService(among: units, comparison) { rows.append(["silent", service]) }
+    if let comparison, Files.status(Baseline.pendingFile) == nil {
+      let restart = RestartInspection(differences: comparison.differences)
       defects += await restart.defects()
-      if let file = await restart.untriedFile(units: units, baseline: baseline) { rows.append(["unread", file]) }
+      if let file = await restart.untriedFile(units: units, baseline: comparison.baseline) {
+        rows.append(["unread", file])
+      }
       if let subject = restart.unjudged.first { rows.append(["unjudged", subject]) }
     }
     let kubelet = units["kubelet"]
@@ -48,7 +64,7 @@ struct HostInspection {
     }
     if kubelet?.activeSeconds ?? 0 >= Self.startSeconds { defects += stoppedComponents() }
     if let login = Logins().first { rows.append(["login", login]) }
-    var isComplete = differences != nil
+    var isComplete = comparison != nil
     if hasManifest("kube-apiserver") {
       rows += keys()
       let api = APIClient(address: address)
@@ -59,6 +75,17 @@ struct HostInspection {
       isComplete = isComplete && (isReady || hadTime)
     }
     return rows + defects.flatMap(Row.all) + (isComplete ? [["inspected", "host"]] : [])
+  }
+
+  /// A service that hangs is still active to systemd, and its node stays Ready for minutes.
+  private func silentService(among units: [String: UnitStatus], _ comparison: Comparison?) async -> String? {
+    if units["containerd"]?.activeSeconds ?? 0 >= 10, comparison?.hasListedImages == false,
+      await Subprocess.run(["ctr", "version"], seconds: 2)?.succeeded(.reading([])) == false
+    {
+      return "containerd"
+    }
+    guard units["kubelet"]?.activeSeconds ?? 0 >= 10 else { return nil }
+    return Socket.isSilent("127.0.0.1", port: 10248, timeoutMilliseconds: 3000) ? "kubelet" : nil
   }
 
   /// What all control planes must have alike. A file without keys is reported otherwise.

@@ -36,6 +36,18 @@ final class Socket: Sendable {
     (try? Socket(to: address, port: port, timeoutMilliseconds: 1000)) != nil
   }
 
+  /// Whether an HTTP server listens there, but does not answer in time.
+  static func isSilent(_ address: String, port: UInt16, timeoutMilliseconds: Int) -> Bool {
+    do {
+      let socket = try Socket(to: address, port: port, timeoutMilliseconds: timeoutMilliseconds)
+      try socket.send(Array("GET /healthz HTTP/1.0\r\n\r\n".utf8))
+      _ = try socket.receive()
+      return false
+    } catch {
+      return [ETIMEDOUT, EAGAIN].contains(error.number)
+    }
+  }
+
   func setTimeout(milliseconds: Int) {
     var limit = timeval(tv_sec: milliseconds / 1000, tv_usec: milliseconds % 1000 * 1000)
     for option in [SO_RCVTIMEO, SO_SNDTIMEO] {

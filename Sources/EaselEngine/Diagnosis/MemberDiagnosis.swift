@@ -35,7 +35,7 @@ struct MemberDiagnosis {
     }
     if hasExpiredCertificate { return nil }
     if let disk { return disk }
-    guard let failure = stoppedService ?? controlPlane ?? unreadyNode else { return nil }
+    guard let failure = stoppedService ?? controlPlane ?? unreadyNode ?? silentService else { return nil }
     guard !isSimulated, !(failure.cause == .memberDamaged && isProvenDamaged),
       let since = host.status.conditions["Reachable"]?.since,
       own.now.seconds(since: since) < Self.startSeconds
@@ -183,9 +183,19 @@ struct MemberDiagnosis {
     else { return nil }
     return repairable(
       .nodeNotReady, "node \(machine.spec.nodeName) is \(node == nil ? "missing" : "not Ready")",
-      ["its kubelet and containerd run"],
+      [probe?.silentService.map { "\($0) runs, but does not respond" } ?? "its kubelet and containerd run"],
       [.restartServices],
-      "restarts the kubelet; if that does not help, its log says why: \(easel: "logs \(host.name)/kubelet")")
+      "restarts the kubelet, and a containerd that hangs; if that does not help, its log says why: \(easel: "logs \(host.name)/kubelet")"
+    )
+  }
+
+  /// A slow host looks the same, so it is no failure until the node is not Ready.
+  private var silentService: Finding? {
+    probe?.silentService.map {
+      finding(
+        .notObserved, "\($0) does not respond on \(host.name)",
+        ["it runs, but hangs or is overloaded; it is unknown whether pods start there"], [again])
+    }
   }
 
   func log(of name: String) -> [String] { probe?.logs?[name].map { ["its log: \($0)"] } ?? [] }

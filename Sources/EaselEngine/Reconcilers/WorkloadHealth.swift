@@ -74,6 +74,9 @@ extension ClusterHealth {
     let failed = observed.probes?.lazy.filter { $0.error != nil }.first { probe in
       state.joinedMachines.contains { $0.spec.nodeName == probe.node && standing($0).isReachable && !isAway($0) }
     }
-    return failed?.error
+    let silent = observed.probes?.lazy.compactMap { probe in
+      probe.silentService.map { "\($0) does not respond on \(probe.node)" }
+    }
+    return failed?.error ?? silent?.first
   }
 }

@@ -18,6 +18,8 @@ extension ClusterObservation {
     /// systemd's word for a unit that is not active; nil for an active one.
     package var kubelet: String?
     package var runtime: String?
+    /// `containerd` or `kubelet`, if that is active but has not responded.
+    package var silentService: String?
     /// Nil on a worker.
     package var etcd: Etcd?
     package var apiReady: Bool?

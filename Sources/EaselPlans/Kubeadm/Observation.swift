@@ -68,6 +68,7 @@ enum KubeadmObservation {
     report.sharedKeys = inspection?.sharedKeys ?? [:]
     report.probe.unreadFile = inspection?.value("unread")
     report.probe.unjudged = inspection?.value("unjudged")
+    report.probe.silentService = inspection?.value("silent")
     report.probe.login = inspection?.value("login")
     report.probe.dataDirectory = inspection?.value("data-directory")
     report.probe.encryptionFile = inspection?.value("encryption-file")

@@ -69,7 +69,9 @@ extension DecisionState {
       $0.status.phase != .deleting && canInspect($0) && platform.standing(of: $0, in: self).trouble == nil
     }
     // The kubelet of a control plane uses its own API server.
-    let nodes = working.filter { probe(of: $0)?.apiReady != false }.map(\.spec.nodeName).filter { ready.contains($0) && !failing.contains($0) }
+    let nodes = working.filter { probe(of: $0)?.apiReady != false && probe(of: $0)?.silentService == nil }.map(
+      \.spec.nodeName
+    ).filter { ready.contains($0) && !failing.contains($0) }
     guard !nodes.isEmpty, let runner = working.first(where: { $0.isControlPlane && probe(of: $0)?.isServing == true })
     else {
       return nil
