@@ -62,8 +62,7 @@ struct HostDiagnosis {
     let reachable = host.status.conditions["Reachable"]
     var finding = Finding(
       cause: .hostDown, summary: "\(host.name) does not respond",
-      evidence: [reachable?.message, host.status.lastSeen.map { "its last response was recorded at \($0)" }].compactMap(
-        \.self),
+      evidence: reachable.map { [$0.message, "the site noticed that at \($0.since)"] } ?? [],
       hosts: [host.name],
       since: reachable?.since, remedies: remedies)
     let access: Remedy
