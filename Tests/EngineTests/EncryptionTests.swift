@@ -73,4 +73,14 @@ import Testing
     #expect(try scene.runUntil { try scene.cluster().status.operation != nil })
     #expect(try causes() == [])
   }
+
+  @Test func `an aborted renewal is a finding until another one has ended`() throws {
+    let scene = try Scene.running(3, 0, free: 0)
+    let name = try #require(try scene.site.submit(.run(.renewKeys, cluster: "edge")).operation).name
+    #expect(try scene.runUntil { try scene.cluster().status.pendingKey != nil })
+    try scene.run(.abort(operation: name))
+    #expect(try scene.diagnosis().findings.map(\.cause) == [.renewalUnfinished])
+    try scene.repair(scene.diagnosis().findings.first?.intent)
+    #expect(try scene.diagnosis().healthy)
+  }
 }

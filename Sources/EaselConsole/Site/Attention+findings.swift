@@ -51,6 +51,7 @@ extension Attention {
     return site.isStale(site.observedAt(cluster)) || !observed.apiHealthy || observed.failedPulls != nil
       || observed.defects != nil || cluster.agentProblem != nil || observed.credentialsProblem != nil
       || observed.publishedImages?.contains(cluster.spec.kubernetesVersion) == false
+      || cluster.status.pendingKey != nil
       || observed.controllers?.contains { $0.problem != nil || $0.knownFault != nil } == true
       || observed.machines?.contains { $0.waitingSince != nil } == true
       || cluster.status.conditions.contains { $0.status != .yes } || observed.nodes.contains { $0.diskPressure == true }

@@ -25,7 +25,7 @@ struct DefectDiagnosis {
     var found = members.flatMap { findings(of: $0, explaining: &others) }
     found += [revision, objects(explaining: &others)].compactMap(\.self) + observed.defects(.deadWebhook).map(webhook)
     found += observed.defects(.unusable).filter { $0.node == nil }.map(unusableObject)
-    found += observed.defects(.keysDiffer).filter { !isBeingRenewed($0) }.map(keys) + others
+    found += keyFindings + others
     for symptom in symptoms {
       let index = found.firstIndex { $0.explainsSymptoms && (symptom.hosts.isEmpty || $0.hosts == symptom.hosts) }
       guard let index else {
@@ -163,24 +163,6 @@ struct DefectDiagnosis {
     Finding(
       cause: .wouldNotStart, summary: [defect].summary(on: nil), evidence: [defect.text],
       remedies: [Remedy("easel diagnose \(cluster.name)", "correct it before its pods restart, then check again")])
-  }
-
-  /// A renewal gives the key to one control plane after another.
-  private func isBeingRenewed(_ defect: Defect) -> Bool {
-    defect.subject == NodeSettings.encryptionFile
-      && cluster.status.operation.flatMap { site.operations.first(named: $0) }?.spec.verb == .renewKeys
-  }
-
-  private func keys(_ defect: Defect) -> Finding {
-    let renewal = Remedy(.renewKeys, on: cluster.name, "if a renewal was aborted: gives all of them the same keys")
-    return Finding(
-      cause: .keysDiffer, summary: "\(defect.shortSubject) differs between the control planes",
-      evidence: [defect.text, "what one of them encrypts or signs, another may be unable to read"],
-      remedies: (defect.subject == NodeSettings.encryptionFile ? [renewal] : []) + [
-        Remedy(
-          "easel diagnose \(cluster.name)",
-          "first give each control plane all keys that are in use, and restart its API server; then check again")
-      ])
   }
 
   private func webhook(_ defect: Defect) -> Finding {

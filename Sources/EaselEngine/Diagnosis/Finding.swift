@@ -39,6 +39,7 @@ package struct Finding: Sendable {
     /// Changed so that data can depend on it.
     case mismatch = "Mismatch"
     case keysDiffer = "KeysDiffer"
+    case renewalUnfinished = "RenewalUnfinished"
     case wouldNotStart = "WouldNotStart"
     case untried = "Untried"
     case unknownMember = "UnknownMember"
@@ -101,8 +102,11 @@ package struct Finding: Sendable {
   package var explainsSymptoms: Bool {
     if cause == .mismatch { return !effects.isEmpty || defects.contains { $0.kind == .missing } }
     return severity != .notice
-      && ![.clockSkew, .imagePull, .agentDown, .changed, .nodeMarks, .condition, .wouldNotStart, .imageWithdrawn]
-        .contains(cause)
+      && ![
+        .clockSkew, .imagePull, .agentDown, .changed, .nodeMarks, .condition, .wouldNotStart, .imageWithdrawn,
+        .renewalUnfinished,
+      ]
+      .contains(cause)
   }
 }
 

@@ -31,5 +31,8 @@ extension TaskDefinition<KeyInput, NoResult> {
     },
     pause: { item, planes in
       planes == 1 ? (20, "the API is unavailable for about 20 s while \(item) changes to the new key") : nil
+    },
+    succeeded: { task, status in
+      status.updateCluster { $0.status.pendingKey = task.input?.round == .rewrite ? nil : task.input?.name }
     })
 }
