@@ -112,4 +112,15 @@ import Testing
     #expect(Socket.isSilent("127.0.0.1", port: address.sin_port.bigEndian, timeoutMilliseconds: 100))
     withExtendedLifetime(server) {}
   }
+
+  @Test(arguments: [
+    (
+      #"Internal error occurred: unable to transform key "/registry/secrets/a/b": no matching prefix found"#,
+      "Secret a/b"
+    ),
+    ("storage is (re)initializing", nil), ("", nil),
+  ])
+  func `a Secret that cannot be read is named`(error: String, subject: String?) {
+    #expect(APIInspection.unreadableSecret(in: error)?.subject == subject)
+  }
 }

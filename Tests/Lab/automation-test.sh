@@ -58,6 +58,11 @@ backup_with_wrong_key_refused() {
     on lab1 "cp $KEYS /root/keys && sed -i -E 's|[A-Za-z0-9+/]{43}=|$(head -c 32 /dev/zero | base64)|' $KEYS" &&
     stopped "do not decrypt" backup cluster "$CLUSTER" --from "$(machine_on lab1)" && on lab1 cp /root/keys $KEYS && healthy
 }
+unreadable_secret_named() {
+  etcd_on lab1 put /registry/secrets/default/old k8s:enc:aescbc:v1:old:0123456789abcdef0123456789abcdef && noticed "Secret default/old" &&
+    diagnosed WouldNotStart default/old && phase_is Failed && refused default/old renew keys "$CLUSTER" &&
+    etcd_on lab1 del /registry/secrets/default/old && healthy
+}
 etcd_moved() {
   with_etcd_stopped lab1 "cp -a /var/lib/etcd /srv/etcd && sed -i 's| path: /var/lib/etcd\$| path: /srv/etcd|' $MANIFESTS/etcd.yaml" &&
     write_data after-move && kubectl label node lab1 node-role.kubernetes.io/control-plane- && noticed node-role && left_alone && has_data after-move &&
@@ -214,7 +219,7 @@ cluster_deleted() { easel delete cluster "$CLUSTER" --yes --wait && on lab1 test
 (($# == 0)) || export LAB_KEEP=1 LAB_CONTINUE=1
 begin_scenario
 [[ ! -d $WORK/site ]] || keep_engine
-(($# > 0)) || set -- site_created one_node_created key_rotated backup_without_key_refused rotation_undone keys_renewed \
+(($# > 0)) || set -- site_created one_node_created key_rotated backup_without_key_refused rotation_undone unreadable_secret_named keys_renewed \
   etcd_moved moved_manifest_returns old_data_forced \
   dns_pods_kept outage_waits_for_logout lost_keys_not_accepted patch_undone restart_judged edit_untried \
   corefile_rejected check_refused inspection_too_slow site_disk_full \

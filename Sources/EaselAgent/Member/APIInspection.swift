@@ -22,7 +22,8 @@ struct APIInspection {
   func rows(includesPods: Bool) -> [Row] {
     // The site ends this process after 12 s, and would lose all rows.
     api.deadline = csys_boot_milliseconds() + 11_000
-    let parts = [nodes, definition] + (includesPods ? [dns, pendingPods, objects, extensions, leases, writes] : [])
+    let parts =
+      [nodes, definition] + (includesPods ? [dns, pendingPods, objects, extensions, leases, writes, secrets] : [])
     var (rows, isComplete) = ([Row](), includesPods)
     for part in parts {
       do { rows += try part() } catch {
@@ -189,6 +190,29 @@ struct APIInspection {
       }
     }
     return []
+  }
+
+  /// One Secret that cannot be decrypted or decoded empties the API server's cache of them, and keeps it from starting again.
+  private func secrets() throws -> [Row] {
+    let nothing = "/api/v1/secrets?resourceVersion=0&fieldSelector=metadata.name%3Deasel-no-such-secret"
+    guard try api.request("GET", nothing, isMetadata: true).status != 200 else { return [] }
+    // Only a list in pages is read from etcd then.
+    var next = ""
+    repeat {
+      let page = try api.request("GET", "/api/v1/secrets?limit=500&continue=\(next.percentEncoded)", isMetadata: true)
+      if let defect = Self.unreadableSecret(in: page.json.message.orEmpty) { return [Row(defect)] }
+      next = try page.value().metadata["continue"].orEmpty
+    } while !next.isEmpty
+    return []
+  }
+
+  /// Nil if the API server's error is not about stored data.
+  static func unreadableSecret(in error: String) -> Defect? {
+    guard ["unable to transform key", "not deserializable", "corrupt"].contains(where: { error.contains($0) }) else {
+      return nil
+    }
+    let key = error.firstRange(of: "/secrets/").map { error[$0.upperBound...].prefix { !"\": ".contains($0) } }
+    return Defect(.unusable, "Secret \(key ?? "of an unknown name")", detail: "the API server cannot read it from etcd")
   }
 
   private static func age(_ time: JSON) -> Double? { Timestamp(time.orEmpty).map(Timestamp.wallClock().seconds) }

@@ -160,9 +160,13 @@ struct DefectDiagnosis {
   }
 
   private func unusableObject(_ defect: Defect) -> Finding {
-    Finding(
+    let advice: Advice =
+      defect == observed.unreadableSecret
+      ? "no API server starts until you put its key back into the encryption configuration, or delete its record with etcdctl; then check again"
+      : "correct it before its pods restart, then check again"
+    return Finding(
       cause: .wouldNotStart, summary: [defect].summary(on: nil), evidence: [defect.text],
-      remedies: [Remedy("easel diagnose \(cluster.name)", "correct it before its pods restart, then check again")])
+      remedies: [Remedy("easel diagnose \(cluster.name)", advice)])
   }
 
   private func webhook(_ defect: Defect) -> Finding {

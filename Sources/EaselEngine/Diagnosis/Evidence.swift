@@ -11,6 +11,9 @@ extension SiteSnapshot {
 }
 
 extension ClusterObservation {
+  /// No API server would start again while it is in etcd.
+  var unreadableSecret: Defect? { defects(.unusable).first { $0.node == nil && $0.subject.hasPrefix("Secret ") } }
+
   /// One for each host: a person has written it, and its service has not started since.
   var untriedFiles: [Defect] {
     (probes ?? []).compactMap { probe in

@@ -28,7 +28,8 @@ struct AutomationHold {
     let unread = nodes.lazy.compactMap { node in
       cluster.status.observed?.probe(of: node)?.unreadFile.map { "a restart on \(node) would put \($0) into effect" }
     }
-    let unusable = cluster.status.observed?.defects(.unusable).first { nodes.contains($0.node ?? "") }
+    let secret = members.contains(where: \.machine.isControlPlane) ? cluster.status.observed?.unreadableSecret : nil
+    let unusable = cluster.status.observed?.defects(.unusable).first { nodes.contains($0.node ?? "") } ?? secret
     let gap = nodes.lazy.compactMap { cluster.status.observed?.probe(of: $0)?.gapInRestart }
     return edit { nodes.contains($0.node ?? "") } ?? unusable?.sentence ?? unread.first ?? gap.first
   }

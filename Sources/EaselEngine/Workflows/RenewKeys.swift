@@ -62,6 +62,7 @@ extension RepairRequest {
     guard rules.site.site.spec.simulation != nil || probe.encryptionFile == NodeSettings.encryptionFile else {
       return "that of \(node) does not read \(NodeSettings.encryptionFile)"
     }
+    if let secret = observed.unreadableSecret { return secret.text }
     let defects = observed.defects(.unusable) + observed.defects(.changed, .missing, .lost).filter(\.isEssential)
     return defects.first { $0.node == node && $0.subject.hasPrefix("/etc/kubernetes/") }?.sentence
   }
