@@ -44,6 +44,7 @@ import Testing
       (server, "--encryption-provider-config", "--audit-policy-file", .removedEncryptionKey),
       ("/etc/containerd/config.toml", "version = 2", "version = 2\nroot = '/srv/images'", .otherData),
       ("/etc/containerd/config.toml", "version = 2", "version = 2\nroot = '/var/lib/containerd'", nil),
+      ("/etc/containerd/config.toml", "version = 2", "version = 2\nroot = '/var/lib/containerd/'", nil),
       ("/var/lib/kubelet/kubeadm-flags.env", "--node-ip", "--root-dir=/srv --node-ip", .otherData),
       (keyFile, keys("AE"), keys("QAE"), .newEncryptionKey),
       (keyFile, keys("AE"), keys("EA"), nil),

@@ -140,4 +140,20 @@ import Testing
     let found = await RestartInspection(host, differences: [Defect(.changed, "/usr/local/bin/kubelet")]).defects()
     #expect(found.map(\.shortSubject) == ["kubelet", "cpu_manager_state"])
   }
+
+  @Test func `containerd needs runc and its shim, unless its configuration names another runtime`() throws {
+    func missing(_ config: String) throws -> [String] {
+      try member.write(NodeService.containerdConfig, config)
+      let unit = UnitStatus(
+        state: "active", restarts: 0, activeSeconds: 9, isQueued: false, isOneshot: false, processID: 7)
+      return RestartInspection(HostReader(root: member.folder.path), differences: []).runtimePrograms(of: unit).map(
+        \.subject)
+    }
+    try member.write("/proc/7/environ", "LANG=C\0PATH=/first:/second\0")
+    #expect(try missing("default_runtime_name = \"runc\"") == ["runc", "containerd-shim-runc-v2"])
+    #expect(try missing("BinaryName = \"/usr/bin/crun\"") == [])
+    try member.write("/second/runc", "")
+    try FileManager.default.setAttributes([.posixPermissions: 0o755], ofItemAtPath: member.folder.path + "/second/runc")
+    #expect(try missing("version = 2") == ["containerd-shim-runc-v2"])
+  }
 }

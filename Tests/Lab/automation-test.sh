@@ -168,6 +168,9 @@ restart_judged() {
     would_not_start Damaged "does not belong to" "cp $pki/sa.key $pki/front-proxy-client.key" &&
     refused "a restart would fail" accept changes "$CLUSTER" && repaired
 }
+runtime_program_missed() {
+  would_not_start "WouldNotStart CheckFailed" runc "mv /usr/sbin/runc /root/" && on lab1 mv /root/runc /usr/sbin/ && healthy
+}
 edit_untried() {
   local file=/etc/containerd/config.toml
   would_not_start Damaged registry.mirrors "printf '%s\n' '[plugins.\"io.containerd.grpc.v1.cri\".registry.mirrors.a]' 'endpoint = [\"https://b\"]' >>$file" &&
@@ -221,7 +224,7 @@ begin_scenario
 [[ ! -d $WORK/site ]] || keep_engine
 (($# > 0)) || set -- site_created one_node_created key_rotated backup_without_key_refused rotation_undone unreadable_secret_named keys_renewed \
   etcd_moved moved_manifest_returns old_data_forced \
-  dns_pods_kept outage_waits_for_logout lost_keys_not_accepted patch_undone restart_judged edit_untried \
+  dns_pods_kept outage_waits_for_logout lost_keys_not_accepted patch_undone restart_judged runtime_program_missed edit_untried \
   corefile_rejected check_refused inspection_too_slow site_disk_full \
   unknown_member_removed inodes_used_up upgraded_by_hand cluster_deleted \
   quorum_created key_rotated keys_renewed backup_with_wrong_key_refused etcd_moved member_moved_back member_restored_alone \

@@ -117,12 +117,13 @@ struct ContentComparison {
   /// containerd keeps the images there, which a site without a registry cannot pull again, and the kubelet the pods' volumes.
   private var runtimeRoot: Mismatch? {
     let isContainerd = name == NodeService.containerdConfig
-    func root(_ text: String) -> Substring {
+    func root(_ text: String) -> String {
       let words = text.words.flatMap { $0.split(separator: "=") }
       let setting = zip(words, words.dropFirst()).first {
         $0 == (isContainerd ? "root" : "--root-dir") && $1.hasPrefix("/")
       }
-      return setting?.1 ?? (isContainerd ? "/var/lib/containerd" : "/var/lib/kubelet")
+      let path = setting?.1 ?? (isContainerd ? "/var/lib/containerd" : "/var/lib/kubelet")
+      return "/" + path.split(separator: "/").joined(separator: "/")
     }
     guard root(current) != root(recorded), !isMalformed else { return nil }
     return Mismatch(.otherData, "the data directory is \(root(current)), not \(root(recorded))")

@@ -37,7 +37,7 @@ struct HostInspection {
     if let service = await silentService(among: units, comparison) { rows.append(["silent", service]) }
     if let comparison, Files.status(Baseline.pendingFile) == nil {
       let restart = RestartInspection(differences: comparison.differences)
-      defects += await restart.defects()
+      defects += await restart.defects() + restart.runtimePrograms(of: units["containerd"])
       if let file = await restart.untriedFile(units: units, baseline: comparison.baseline) {
         rows.append(["unread", file])
       }
@@ -169,6 +169,8 @@ struct UnitStatus {
   /// Whether it waits for another unit, as after a boot.
   let isQueued: Bool
   let isOneshot: Bool
+  /// 0 unless it runs.
+  var processID = 0
 
   var isStarting: Bool { state == "active" && restarts == 0 && activeSeconds < HostInspection.startSeconds }
 
@@ -181,7 +183,7 @@ struct UnitStatus {
 
   /// By name, without `.service`.
   static func read(_ names: [String], on host: HostReader = HostReader()) async -> [String: UnitStatus] {
-    let properties = "--property=Id,ActiveState,NRestarts,ActiveEnterTimestampMonotonic,Job,Type"
+    let properties = "--property=Id,ActiveState,NRestarts,ActiveEnterTimestampMonotonic,Job,Type,MainPID"
     let text = await host.output(["systemctl", "show", properties] + names.map { "\($0).service" }) ?? ""
     var now = timespec()
     clock_gettime(CLOCK_MONOTONIC, &now)
@@ -195,7 +197,7 @@ struct UnitStatus {
       units[String(value("Id").dropLast(".service".count))] = UnitStatus(
         state: String(value("ActiveState")), restarts: Int(value("NRestarts")) ?? 0,
         activeSeconds: value("ActiveState") == "active" ? Int64(now.tv_sec) - started : 0,
-        isQueued: !value("Job").isEmpty, isOneshot: value("Type") == "oneshot")
+        isQueued: !value("Job").isEmpty, isOneshot: value("Type") == "oneshot", processID: Int(value("MainPID")) ?? 0)
     }
     return units
   }

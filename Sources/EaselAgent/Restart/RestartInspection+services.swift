@@ -17,6 +17,32 @@ extension RestartInspection {
 
   func services() async -> [Defect] { await containerd() + kubelet() + swap() + programs() + checkpoints() }
 
+  /// containerd looks them up in its own PATH for each new container, unless its configuration names others.
+  func runtimePrograms(of unit: UnitStatus?) -> [Defect] {
+    guard let unit, unit.processID > 0, let config = host.content(NodeService.containerdConfig),
+      let variable = host.content("/proc/\(unit.processID)/environ")?.split(separator: 0).first(where: {
+        $0.starts(with: "PATH=".utf8)
+      })
+    else { return [] }
+    let folders = String(decoding: variable.dropFirst("PATH=".count), as: UTF8.self).split(separator: ":")
+    let missing = ["runc", "containerd-shim-runc-v2"].filter { name in
+      !folders.contains { (Files.status("\(host.root)\($0)/\(name)", followLinks: true)?.mode ?? 0) & 0o111 != 0 }
+    }
+    guard !missing.isEmpty else { return [] }
+    let words = String(decoding: host.withImports(config), as: UTF8.self).words.filter { $0 != "=" }
+    let namesOthers = zip(words, words.dropFirst()).contains { key, value in
+      ["BinaryName", "runtime_path"].contains(key) && value.hasPrefix("/")
+        || key == "default_runtime_name" && value != "runc"
+    }
+    // It also finds a shim beside itself.
+    let own = Files.linkTarget("\(host.root)/proc/\(unit.processID)/exe").map { Files.parent(of: $0) } ?? ""
+    let reported = differences.filter { $0.kind != .changed }.map(\.shortSubject)
+    return missing.filter { !namesOthers && !reported.contains($0) && ($0 == "runc" || !host.exists("\(own)/\($0)")) }
+      .map {
+        Defect(.unusable, $0, detail: "containerd does not find this program, and starts no container")
+      }
+  }
+
   private func programs() -> [Defect] {
     differences.map(\.subject).filter(MemberDeclaration.programs.contains)
       .filter { Files.status(host.root + $0, followLinks: true).map { $0.mode & 0o111 } == 0 }
