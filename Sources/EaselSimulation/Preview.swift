@@ -133,7 +133,8 @@ package enum Preview {
       + boxWarnings(plan, image: after.clusters.first(operation.spec.target.uid)?.spec.image, in: site)
     let hazards =
       (site.clusters.first(operation.spec.target.uid).map { Diagnosis.hazards(of: $0, for: operation) } ?? [])
-      + versionWarnings(operation, in: after) + redundancyWarnings(operation, in: after)
+      + overwrittenObjects(operation, in: site) + versionWarnings(operation, in: after)
+      + redundancyWarnings(operation, in: after)
     plan.warnings = warnings.isEmpty && hazards.isEmpty ? nil : warnings + hazards
     return plan
   }

@@ -154,4 +154,20 @@ import Testing
     try scene.site.settle(seconds: 60)
     #expect(try scene.diagnosis().findings.map { $0.command.suffix(18) } == ["member remove a003"])
   }
+
+  @Test func `the plan of an upgrade names the objects that were changed by hand, accepted or not`() throws {
+    let scene = try scene(planes: 1)
+    scene.site.world.edit(cluster: try scene.cluster().uid) {
+      $0.objectDefects = ["Deployment", "ConfigMap"].map { .init(.changed, "\($0) kube-system/coredns") }
+    }
+    try scene.site.settle(seconds: 60)
+    func warnings() throws -> [String] {
+      let upgrade = try scene.change { $0.kubernetesVersion = KubernetesVersion(major: 1, minor: 32, patch: 1) }
+      let plan = try Preview.of(upgrade, as: Actor(name: "test"), in: scene.site.snapshot())
+      return (plan.warnings ?? []).map { String($0.prefix { $0 != "," }) }
+    }
+    #expect(try warnings() == ["Deployment kube-system/coredns was changed by hand"])
+    #expect(try scene.run(intent(.acceptChanges)).status.phase == .succeeded)
+    #expect(try warnings() == ["Deployment kube-system/coredns was changed by hand"])
+  }
 }
