@@ -70,6 +70,32 @@ import Testing
         == "BackupDamaged")
   }
 
+  @Test func `a file that cannot be read is not called damaged`() async throws {
+    let code = try await refusal(Self.snapshot(["v1.33.4"])) { path in
+      try FileManager.default.removeItem(atPath: path)
+      try FileManager.default.createDirectory(atPath: path, withIntermediateDirectories: false)
+    }
+    #expect(code == "StoreFailed")
+  }
+
+  @Test(arguments: [true, false])
+  func `a restore records the damage that it finds, and its dry run does not`(isDryRun: Bool) async throws {
+    let site = try await TestSite.simulated(hosts: 1)
+    try await site.output(of: "create cluster edge --version v1.33.4 --yes --wait")
+    try await site.output(of: "backup cluster edge --wait")
+    let store = try SQLiteStore.open(directory: site.path, create: false)
+    var snapshot = try SimulatedSite.snapshot(of: store, now: .wallClock())
+    let observedAt = try #require(snapshot.clusters.first?.status.observedAt)
+    // A simulated backup has no files.
+    (snapshot.site.spec.simulation, snapshot.now) = (nil, observedAt)
+    let error = #expect(throws: EaselError.self) {
+      try StateDirectory(given: site.path).verifyBackup(
+        of: .run(.restoreCluster, cluster: "edge"), in: snapshot, store: store, isDryRun: isDryRun)
+    }
+    #expect(error?.code == "BackupDamaged")
+    #expect(try store.read { try $0.objects(Backup.self) }.allSatisfy(\.isGood) == isDryRun)
+  }
+
   @Test func `a new backup with a wrong key or another authority is deleted`() async throws {
     let site = try await TestSite.simulated(hosts: 1)
     let folder = BackupFolder(directory: StateDirectory(given: site.path))

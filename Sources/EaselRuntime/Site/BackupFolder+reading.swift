@@ -51,10 +51,11 @@ extension BackupFolder {
 
   func read(_ file: String, of name: String, _ take: (ArraySlice<UInt8>) throws -> Void) throws {
     let path = "\(folder)/\(name)/\(file).sealed"
-    guard access(path, F_OK) == 0 else { throw Self.damaged(name, "\(path) is missing") }
+    if access(path, F_OK) != 0, errno == ENOENT { throw Self.damaged(name, "\(path) is missing") }
     do {
       try SealedCopy.open(path, in: directory.path, take)
-    } catch let error as EaselError where !error.is(.fileNotWritten) {
+    } catch let error as EaselError where error.is(.backupDamaged, .wrongPassphrase, .noBackup, .newerBackup) {
+      // Any other failure, such as a lack of rights, says nothing about the content.
       throw Self.damaged(name, "\(path) cannot be decrypted with the site's key")
     }
   }

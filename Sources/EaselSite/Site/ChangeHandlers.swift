@@ -14,7 +14,9 @@ extension PlanChanges: HandledRequest {
   func handle(_ call: Call) throws -> PlannedChanges {
     try call.prepare(changes, resumes: !isDryRun, isPlan: true) { intents in
       let (snapshot, directory) = (try call.snapshot, call.directory)
-      let verified = try intents.map { try directory.verifyBackup(of: $0, in: snapshot, store: call.store) }
+      let verified = try intents.map {
+        try directory.verifyBackup(of: $0, in: snapshot, store: call.store, isDryRun: isDryRun)
+      }
       var plans = try Preview.of(
         verified.map(\.intent), as: call.actor, in: snapshot, content: { try directory.content(for: $0, in: snapshot) },
         tellsPlans: detailed, placing: indexed)

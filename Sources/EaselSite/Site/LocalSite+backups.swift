@@ -7,9 +7,11 @@ extension StateDirectory {
   ///
   /// Earlier releases have stored backups without checking them. If the default is an incomplete one, the returned intent names the
   /// next older one, and `warnings` says why.
-  package func verifyBackup(of intent: Intent, in site: SiteSnapshot, store: @autoclosure () throws -> any SiteStore)
-    throws -> (intent: Intent, warnings: [String])
-  {
+  ///
+  /// - Parameter isDryRun: whether damage is only reported, and not recorded.
+  package func verifyBackup(
+    of intent: Intent, in site: SiteSnapshot, store: @autoclosure () throws -> any SiteStore, isDryRun: Bool = false
+  ) throws -> (intent: Intent, warnings: [String]) {
     guard case .run(.restoreCluster, let name, _, let arguments) = intent, site.site.spec.simulation == nil,
       let cluster = site.clusters.first(named: name)
     else { return (intent, []) }
@@ -28,11 +30,12 @@ extension StateDirectory {
         let backup = spec.arguments?["from"].flatMap({ site.objects[Backup.self].first($0.uid) })
       else { return (intent, []) }
       let hasSurvivor = spec.repair?.retired.count ?? 0 < planes.count
+      func verify() throws {
+        try BackupFolder(directory: self).verify(
+          backup, for: cluster, kubeconfig: kubeconfig, needsKeys: isDefault || !hasSurvivor, in: site)
+      }
       do {
-        try store().testing(backup, isComplete: false) {
-          try BackupFolder(directory: self).verify(
-            backup, for: cluster, kubeconfig: kubeconfig, needsKeys: isDefault || !hasSurvivor, in: site)
-        }
+        if isDryRun { try verify() } else { try store().testing(backup, isComplete: false, verify) }
       } catch let error as EaselError where isDefault && error.is(.backupIncomplete) {
         skipped.append(error)
         site.objects[Backup.self].remove(backup.uid)
