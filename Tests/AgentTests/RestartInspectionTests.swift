@@ -152,6 +152,8 @@ import Testing
     try member.write("/proc/7/environ", "LANG=C\0PATH=/first:/second\0")
     #expect(try missing("default_runtime_name = \"runc\"") == ["runc", "containerd-shim-runc-v2"])
     #expect(try missing("BinaryName = \"/usr/bin/crun\"") == [])
+    #expect(try missing("BinaryName = 'crun'") == [])
+    #expect(try missing("BinaryName = ''\nIoGid = 0") == ["runc", "containerd-shim-runc-v2"])
     try member.write("/second/runc", "")
     try FileManager.default.setAttributes([.posixPermissions: 0o755], ofItemAtPath: member.folder.path + "/second/runc")
     #expect(try missing("version = 2") == ["containerd-shim-runc-v2"])

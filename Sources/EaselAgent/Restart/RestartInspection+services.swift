@@ -29,10 +29,17 @@ extension RestartInspection {
       !folders.contains { (Files.status("\(host.root)\($0)/\(name)", followLinks: true)?.mode ?? 0) & 0o111 != 0 }
     }
     guard !missing.isEmpty else { return [] }
-    let words = String(decoding: host.withImports(config), as: UTF8.self).words.filter { $0 != "=" }
-    let namesOthers = zip(words, words.dropFirst()).contains { key, value in
-      ["BinaryName", "runtime_path"].contains(key) && value.hasPrefix("/")
-        || key == "default_runtime_name" && value != "runc"
+    // By line, as an empty value has no word.
+    let pairs = host.withImports(config).split(separator: 10).flatMap { line in
+      let words = String(decoding: line, as: UTF8.self).words.filter { $0 != "=" }
+      return zip(words, words.dropFirst())
+    }
+    let namesOthers = pairs.contains { key, value in
+      switch key {
+      case "runtime_path": value.hasPrefix("/")
+      case "BinaryName", "default_runtime_name": value != "runc"
+      default: false
+      }
     }
     // It also finds a shim beside itself.
     let own = Files.linkTarget("\(host.root)/proc/\(unit.processID)/exe").map { Files.parent(of: $0) } ?? ""
