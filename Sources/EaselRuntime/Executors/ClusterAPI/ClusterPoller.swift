@@ -36,7 +36,9 @@ actor ClusterPoller {
   private let components: ComponentMonitor
   private let environments: EnvironmentMonitor?
   private var hasCredentialsProblem = false
-  private var images: (time: ContinuousClock.Instant, versions: [KubernetesVersion]?)?
+  /// The last answer of the environment, which outlives a failed request.
+  private var images: [KubernetesVersion]?
+  private var imagesAskedAt: ContinuousClock.Instant?
 
   init(
     _ uid: UID, store: any SiteStore, clients: KubeClientCache, environments: EnvironmentMonitor? = nil, signal: Bell
@@ -76,8 +78,8 @@ actor ClusterPoller {
         observed?.value = completed
         hasCredentialsProblem = completed.credentialsProblem != nil
       }
-      let versions = await publishedVersions()
-      observed?.value.publishedImages = versions
+      await askForImages()
+      observed?.value.publishedImages = images
       return observed
     } catch {
       baseline?.value.apiHealthy = false
@@ -88,11 +90,13 @@ actor ClusterPoller {
     }
   }
 
-  private func publishedVersions() async -> [KubernetesVersion]? {
-    if let images, images.time.duration(to: .now) < EnvironmentMonitor.imageInterval { return images.versions }
-    let versions = await environments?.publishedVersions(for: uid, in: store).map { Set($0).sorted() }
-    images = (.now, versions ?? images?.versions)
-    return images?.versions
+  /// Only the first poll waits for the answer.
+  private func askForImages() async {
+    let last = imagesAskedAt
+    if let last, last.duration(to: .now) < EnvironmentMonitor.retryInterval { return }
+    imagesAskedAt = .now
+    let request = Task { images = await environments?.publishedVersions(for: uid, in: store) ?? images }
+    if last == nil { await request.value }
   }
 
   private func explanation(of error: EaselError) -> String {

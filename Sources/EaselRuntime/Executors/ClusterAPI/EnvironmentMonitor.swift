@@ -5,19 +5,18 @@ import EaselModel
 /// Asks the environments what no API server knows: whether credentials still work, why a machine does not join, and whether
 /// its image is still published.
 /// The clusters of an account share its answer.
-actor EnvironmentMonitor {
-  private static let interval = Duration.seconds(60)
-  static let imageInterval = Duration.seconds(3600)
+struct EnvironmentMonitor {
+  /// After which a failed request for the images is repeated.
+  static let retryInterval: Duration = .seconds(300)
 
-  private var answers: [String: (time: ContinuousClock.Instant, task: Task<String?, Never>)] = [:]
-  private var images: [String: (time: ContinuousClock.Instant, task: Task<[KubernetesVersion]?, Never>)] = [:]
+  private let answers = SharedAnswers<String>(lifetime: .seconds(60), lifetimeOfNil: .seconds(60))
+  private let images = SharedAnswers<[KubernetesVersion]>(lifetime: .seconds(3600), lifetimeOfNil: retryInterval)
 
   func completing(_ observation: ClusterObservation, of uid: UID, in store: any SiteStore) async -> ClusterObservation {
     guard let cluster = try? ControllerCluster(uid, in: store), let account = cluster.account,
       !cluster.credentials.isEmpty
     else { return observation }
     var observed = observation
-    answers = answers.filter { $0.value.time.duration(to: .now) < Self.interval }
     observed.credentialsProblem = await ask("\(account.uid) \(account.spec.updatedAt ?? .zero)", cluster) {
       environment, api in
       do { _ = try environment.check(api) } catch let error as EaselError where error.is(.credentialsRefused) {
@@ -42,19 +41,15 @@ actor EnvironmentMonitor {
       cluster.cluster.status.adopted == nil, !cluster.credentials.isEmpty,
       let region = try? cluster.blueprint().publishedImage?.region
     else { return nil }
-    let key = "\(account.uid) \(region)"
-    images = images.filter { $0.value.time.duration(to: .now) < Self.imageInterval }
-    let answer = images[key] ?? (.now, Task { try? await cluster.ask(seconds: 10) { try $0.publishedVersions($1) } })
-    images[key] = answer
-    return await answer.task.value
+    return await images.value(for: "\(account.uid) \(region)") {
+      try? await cluster.ask(seconds: 10) { Set(try $0.publishedVersions($1)).sorted() }
+    }
   }
 
   /// - Returns: nil also if the environment cannot be asked.
   private func ask(
     _ key: String, _ cluster: ControllerCluster, _ query: @escaping @Sendable (Environment, Inquiry) throws -> String?
   ) async -> String? {
-    let answer = answers[key] ?? (.now, Task { try? await cluster.ask(seconds: 5) { try query($0.environment, $1) } })
-    answers[key] = answer
-    return await answer.task.value
+    await answers.value(for: key) { try? await cluster.ask(seconds: 5) { try query($0.environment, $1) } }
   }
 }
