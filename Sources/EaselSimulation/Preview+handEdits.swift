@@ -14,8 +14,8 @@ extension Preview {
     let accepted = earlier.filter { $0.spec.verb == .acceptChanges && $0.spec.requestedAt > upgradedAt }
       .flatMap { $0.spec.repair?.items?[cluster.name] ?? [] }
     let changed = (cluster.status.observed?.defects(.changed) ?? []).filter { $0.node == nil }.map(\.subject)
-    return Set(accepted + changed).filter { $0.first?.isUppercase == true && !$0.hasPrefix("ConfigMap ") }.sorted().map
-    {
+    let objects = Set(accepted + changed).filter { $0.first?.isUppercase == true }
+    return objects.filter { !$0.hasPrefix("ConfigMap ") && !$0.hasSuffix("easel-agent") }.sorted().map {
       "\($0) was changed by hand, and kubeadm may write it again: save it with kubectl, and repeat the change afterwards"
     }
   }

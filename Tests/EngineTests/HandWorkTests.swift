@@ -159,6 +159,7 @@ import Testing
     let scene = try scene(planes: 1)
     scene.site.world.edit(cluster: try scene.cluster().uid) {
       $0.objectDefects = ["Deployment", "ConfigMap"].map { .init(.changed, "\($0) kube-system/coredns") }
+      $0.objectDefects?.append(.init(.changed, "Deployment easel-system/easel-agent"))
     }
     try scene.site.settle(seconds: 60)
     func warnings() throws -> [String] {
