@@ -9,7 +9,7 @@ extension Blueprint {
     guard pool.startsEmpty else { return }
     var facts = [
       "labels": pool.labels.sorted { $0.key < $1.key }.map { "\($0)=\($1)" }.joined(separator: ","),
-      "taints": pool.taints.map { "\($0.key)=\($0.value ?? ""):\($0.effect.rawValue)" }.joined(separator: ","),
+      "taints": pool.taints.map(\.text).joined(separator: ","),
     ]
     if !environment.provider.reportsCapacity, has("cpus"), has("memoryMiB") {
       facts["cpu"] = text("cpus")

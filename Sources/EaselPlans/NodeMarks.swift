@@ -25,7 +25,7 @@ package struct NodeMarks: Sendable, Hashable {
   /// In the form in which the agent lists them. Without the label for load balancers, which operators may remove.
   var required: [String] {
     labels.filter { $0.key != Cluster.ControlPlane.balancerLabel }.map { "label \($0)=\($1)" }.sorted()
-      + taints.map { "taint \(KubeadmPlan.taintText($0))" }
+      + taints.map { "taint \($0.text)" }
       + (needsSocket ? ["annotation \(Self.socketAnnotation)"] : [])
   }
 }

@@ -57,6 +57,9 @@ package struct Cluster: Resource {
     package init(key: String, value: String? = nil, effect: Effect) {
       (self.key, self.value, self.effect) = (key, value, effect)
     }
+
+    /// As kubectl and the kubelet take it.
+    package var text: String { "\(key)=\(value ?? ""):\(effect.rawValue)" }
   }
 
   package struct Rollout: Codable, Sendable, Hashable {

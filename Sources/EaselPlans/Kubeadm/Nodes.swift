@@ -15,7 +15,7 @@ extension KubeadmPlan {
   /// Labels use server-side apply, which also removes labels that Easel no longer sets. With it, taints would have one
   /// owner for the whole list, so they are set individually, and an annotation records Easel's.
   func describeNode(_ input: DescribeNodeInput) throws -> [PlanStep] {
-    let taints = input.taints.map(Self.taintText).sorted()
+    let taints = input.taints.map(\.text).sorted()
     let manifest = ManifestOfNode(
       name: input.subject.nodeName, labels: input.labels, taints: taints.joined(separator: ","),
       socket: rules.readsSocketFromNode ? rules.criSocket : nil)
@@ -47,10 +47,6 @@ extension KubeadmPlan {
           check: .idempotent(because: "applying the same again changes nothing"), timeLimitSeconds: 60),
         PlanStep("remove-node-file", "Remove the file", .remove([path])),
       ]
-  }
-
-  static func taintText(_ taint: Cluster.Taint) -> String {
-    "\(taint.key)=\(taint.value ?? ""):\(taint.effect.rawValue)"
   }
 
   static let removeStaleTaints = Script(
