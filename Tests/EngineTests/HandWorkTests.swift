@@ -155,6 +155,19 @@ import Testing
     #expect(try scene.diagnosis().findings.map { $0.command.suffix(18) } == ["member remove a003"])
   }
 
+  @Test func `a wrong peer URL comes with the command that corrects it`() throws {
+    let scene = try scene()
+    var cluster = try scene.cluster()
+    let address = try #require(try scene.machines().first { $0.spec.nodeName == "h1" }).address
+    func commands(with urls: String) throws -> [String] {
+      cluster.status.observed?.probes?[0].peerURLs = urls
+      return Diagnosis(of: cluster, in: try scene.site.snapshot()).findings.map(\.command)
+    }
+    #expect(try commands(with: "https://etcd.example:2380,https://\(address):2380") == [])
+    let command = try #require(try commands(with: "https://\(address):12380").first)
+    #expect(command.contains("member update a000") && command.contains("--peer-urls=https://\(address):2380"))
+  }
+
   @Test func `the plan of an upgrade names the objects that were changed by hand, accepted or not`() throws {
     let scene = try scene(planes: 1)
     scene.site.world.edit(cluster: try scene.cluster().uid) {

@@ -212,6 +212,10 @@ unknown_member_removed() {
   etcd_on lab1 member add ghost --learner --peer-urls https://127.0.0.1:12380 >/dev/null && diagnosed UnknownMember &&
     on lab1 "$(jq -r '.findings[0].command' "$WORK/diagnosis")" && healthy
 }
+peer_url_corrected() {
+  etcd_on lab1 member update "$(etcd_on lab1 member list | awk -F ', ' '$3 == "lab2" { print $1 }')" --peer-urls https://127.0.0.1:12380 &&
+    diagnosed WrongPeerURL && on lab2 "$(jq -r '.findings[0].command' "$WORK/diagnosis")" && healthy
+}
 inodes_used_up() {
   easel host maintenance lab1 on && on lab1 'mount -t tmpfs -o nr_inodes=2000 none /var/log && mkdir /var/log/app && cd /var/log/app &&
     ! seq 2000 | xargs touch 2>/dev/null' && stopped "the most files.* /var/log/app" repair cluster "$CLUSTER" &&
@@ -228,6 +232,6 @@ begin_scenario
   corefile_rejected check_refused inspection_too_slow site_disk_full \
   unknown_member_removed inodes_used_up upgraded_by_hand cluster_deleted \
   quorum_created key_rotated keys_renewed backup_with_wrong_key_refused etcd_moved member_moved_back member_restored_alone \
-  signing_key_restored item_enforced unknown_member_removed upgraded_by_hand
+  signing_key_restored item_enforced unknown_member_removed peer_url_corrected upgraded_by_hand
 for name in "$@"; do phase "$name" "$name"; done
 end_scenario

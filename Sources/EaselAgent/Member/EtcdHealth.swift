@@ -28,7 +28,8 @@ struct EtcdHealth {
     else { return [] }
     let header = status.header
     let numbers = [header["cluster_id"], header["member_id"], status.leader, read.header.revision, status.dbSize]
-    return [Row(["etcd"] + numbers.map(\.orEmpty))]
+    let own = members.first { $0["ID"] == header["member_id"] }?["peerURLs"].array ?? []
+    return [Row(["etcd"] + numbers.map(\.orEmpty)), ["peer-urls", own.map(\.orEmpty).joined(separator: ",")]]
       + members.map { ["etcd-member", $0["ID"].orEmpty, $0["name"].orEmpty] }
   }
 }

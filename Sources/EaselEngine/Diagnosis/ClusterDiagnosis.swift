@@ -35,6 +35,7 @@ struct ClusterDiagnosis {
     if !found.contains(where: \.explainsSymptoms), let dns = dns(observed) { found.append(dns) }
     found += (observed.failedPulls ?? []).filter { !$0.isOfAgent }.map(pull) + [agentDown].compactMap(\.self)
     if !found.contains(where: \.explainsSymptoms) { found += unknownMembers(members, observed) }
+    found += members.compactMap { wrongPeerURL(of: $0, observed) }
     let newest = members.compactMap { $0.own.host.appliance?.running }.max {
       $0.reference.version < $1.reference.version
     }
@@ -111,24 +112,6 @@ struct ClusterDiagnosis {
           ? Remedy(.repairCluster, on: name, advice) : Remedy(.restoreCluster, on: name, "restores the newest backup")
       ],
       fixes: canRepair ? [(isFull ? .defragment : .rejoinEtcd, machines)] : [])
-  }
-
-  private func unknownMembers(_ members: [MemberDiagnosis], _ observed: ClusterObservation) -> [Finding] {
-    guard cluster.status.operation == nil, let host = members.first(where: { $0.probe?.etcd == .serving })?.host else {
-      return []
-    }
-    return observed.etcd.filter { member in !machines.contains { $0.spec.nodeName == member.name } }.map { member in
-      Finding(
-        cause: .unknownMember, summary: "etcd has the unknown member \(member.name)",
-        evidence: [
-          "member \(member.id) is \(member.voting ? "a voter" : "a learner"), and no machine of \(name) has its name"
-        ],
-        remedies: [
-          Remedy(
-            EtcdInspector.removalCommand(of: member.id, on: host.status.inventory),
-            "removes it; run this on \(host.name), unless someone is adding that member on purpose")
-        ])
-    }
   }
 
   /// If all members agree with one another, it is this machine's clock that is wrong.

@@ -43,6 +43,7 @@ package struct Finding: Sendable {
     case wouldNotStart = "WouldNotStart"
     case untried = "Untried"
     case unknownMember = "UnknownMember"
+    case wrongPeerURL = "WrongPeerURL"
     case restored = "Restored"
     case strayManifest = "StrayManifest"
     case nodeMarks = "NodeMarks"
@@ -104,7 +105,7 @@ package struct Finding: Sendable {
     return severity != .notice
       && ![
         .clockSkew, .imagePull, .agentDown, .changed, .nodeMarks, .condition, .wouldNotStart, .imageWithdrawn,
-        .renewalUnfinished,
+        .renewalUnfinished, .wrongPeerURL,
       ]
       .contains(cause)
   }

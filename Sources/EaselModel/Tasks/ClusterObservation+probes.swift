@@ -41,6 +41,8 @@ extension ClusterObservation {
     package var unjudged: String?
     /// Where etcd's manifest keeps its data on the host; nil for /var/lib/etcd.
     package var dataDirectory: String?
+    /// Where the other members of etcd are told to reach this one, separated by commas; nil unless it is in order.
+    package var peerURLs: String?
     /// The encryption configuration that the API server's manifest names; nil for none.
     package var encryptionFile: String?
 

@@ -71,6 +71,7 @@ enum KubeadmObservation {
     report.probe.silentService = inspection?.value("silent")
     report.probe.login = inspection?.value("login")
     report.probe.dataDirectory = inspection?.value("data-directory")
+    report.probe.peerURLs = inspection?.value("peer-urls")
     report.probe.encryptionFile = inspection?.value("encryption-file")
     if let error = inspection?.kubeletError {
       report.probe.kubelet = "restarting again and again"

@@ -32,9 +32,9 @@ package enum EtcdInspector {
     return try HostPlan(title: "inspect etcd on \(context.member.nodeName)", readOnly: true, steps: [step])
   }
 
-  /// The command that removes a member, for a shell on a control plane.
-  package static func removalCommand(of id: String, on inventory: Inventory?) -> String {
-    let etcdctl = InstallLayout(inventory).etcdctl(["member", "remove", id])
+  /// A command of `etcdctl member`, for a shell on a control plane.
+  package static func memberCommand(_ arguments: [String], on inventory: Inventory?) -> String {
+    let etcdctl = InstallLayout(inventory).etcdctl(["member"] + arguments)
     return (["sudo"] + etcdctl.filter { !$0.contains("-timeout=") }).map(\.shellWord).joined(separator: " ")
   }
 
