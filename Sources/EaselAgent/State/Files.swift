@@ -11,6 +11,8 @@ enum Files {
     let fd = csys_open_read(path, true)
     guard fd >= 0 else { throw SystemError("open \(path)") }
     defer { _ = close(fd) }
+    var info = stat()
+    if fstat(fd, &info) == 0, info.st_size > limit { throw SystemError("read \(path)", number: EFBIG) }
     var bytes: [UInt8] = []
     while true {
       let piece = try readPiece(fd, path, 256 << 10)
