@@ -70,6 +70,17 @@ import Testing
     #expect(try scene.condition("Working") == .yes)
   }
 
+  @Test func `a node whose API server hangs is left out of a check, unless an operation depends on that`() throws {
+    let scene = try Scene.running(3, 1)
+    try scene.damage("h2", .apiServerHung)
+    func checkedNodes(by intent: Intent) throws -> Int? {
+      _ = try scene.run(intent)
+      return try scene.cluster().status.check?.nodes
+    }
+    #expect(try checkedNodes(by: .run(.checkCluster, cluster: "edge")) == 3)
+    #expect(try checkedNodes(by: scene.change { $0.pools[0].replicas = 0 }) == 3)
+  }
+
   @Test func `a second manifest refuses an upgrade, and other plans warn of it`() throws {
     let scene = try Scene.running(1, 1)
     try edit(scene) {

@@ -133,7 +133,7 @@ struct RollingGates {
     }
     // Older agents cannot run the check.
     guard state.standingControlPlanes.contains(where: state.canInspect) else { return nil }
-    return state.checkRequest().map(Act.task) ?? unhealthy("no control plane can run the test pods")
+    return state.checkRequest(isRequired: true).map(Act.task) ?? unhealthy("no control plane can run the test pods")
   }
 
   private var problem: String? {

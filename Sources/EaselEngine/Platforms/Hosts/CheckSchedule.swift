@@ -53,7 +53,7 @@ struct CheckSchedule {
       let observed = state.cluster?.status.observed, observed.apiHealthy, observed.alarms.isEmpty,
       observed.defects(.leaseStalled, .writeRefused, .missing).isEmpty
     else { return nil }
-    return state.checkRequest()
+    return state.checkRequest(isRequired: false)
   }
 }
 
@@ -61,7 +61,9 @@ extension DecisionState {
   func canInspect(_ machine: Machine) -> Bool { host(of: machine)?.canInspect(in: site) == true }
 
   /// On the nodes that are not known to fail. Nil if there is none, or no control plane that can run it.
-  func checkRequest() -> TaskRequest? {
+  ///
+  /// - Parameter isRequired: whether an operation depends on it. A node that only seems Ready must then take part, and fail it.
+  func checkRequest(isRequired: Bool) -> TaskRequest? {
     let observed = cluster?.status.observed
     let ready = Set(observed?.nodes.lazy.filter { $0.ready && $0.diskPressure != true }.map(\.name) ?? [])
     let failing = Set(observed?.defects(.readOnly, .addressesExhausted).compactMap(\.node) ?? [])
@@ -69,9 +71,9 @@ extension DecisionState {
       $0.status.phase != .deleting && canInspect($0) && platform.standing(of: $0, in: self).trouble == nil
     }
     // The kubelet of a control plane uses its own API server.
-    let nodes = working.filter { probe(of: $0)?.apiReady != false && probe(of: $0)?.silentService == nil }.map(
-      \.spec.nodeName
-    ).filter { ready.contains($0) && !failing.contains($0) }
+    let responding = working.filter { probe(of: $0)?.apiReady != false && probe(of: $0)?.silentService == nil }
+    let nodes = (isRequired ? working : responding).map(\.spec.nodeName)
+      .filter { ready.contains($0) && !failing.contains($0) }
     guard !nodes.isEmpty, let runner = working.first(where: { $0.isControlPlane && probe(of: $0)?.isServing == true })
     else {
       return nil

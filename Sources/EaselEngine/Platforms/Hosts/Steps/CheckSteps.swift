@@ -35,7 +35,7 @@ extension WorkflowStep {
             return .blocked(.waiting("checking again soon: \(failure.message)"))
           }
         }
-        if let request = state.checkRequest() { return .task(request) }
+        if let request = state.checkRequest(isRequired: isRequired) { return .task(request) }
         let since = max(retriedAt, state.lastEnd())
         state.recheck()
         let message = "no control plane serves, or no node is Ready"
