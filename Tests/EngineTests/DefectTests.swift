@@ -81,6 +81,17 @@ import Testing
     #expect(try checkedNodes(by: scene.change { $0.pools[0].replicas = 0 }) == 3)
   }
 
+  @Test func `the table of machines does not call the one on a dead host Running`() throws {
+    let scene = try Scene.running(1, 1)
+    func phases() throws -> [String] {
+      let (site, column) = (try scene.site.snapshot(), try #require(Machine.columns.first { $0.heading == "PHASE" }))
+      return try scene.machines().map { column.text($0, site) }.sorted()
+    }
+    #expect(try phases() == ["Running", "Running"])
+    try scene.kill("h2")
+    #expect(try phases() == ["NotReady", "Running"])
+  }
+
   @Test func `a second manifest refuses an upgrade, and other plans warn of it`() throws {
     let scene = try Scene.running(1, 1)
     try edit(scene) {

@@ -138,7 +138,14 @@ extension Machine {
   package static let columns: [PrintedColumn<Machine>] = [
     .name, PrintedColumn("CLUSTER") { machine, _ in machine.spec.cluster.name },
     PrintedColumn("ROLE") { machine, _ in machine.spec.role.words },
-    PrintedColumn("PHASE") { machine, _ in machine.status.phase.words },
+    // The stored phase only tells how far the machine is in its life.
+    PrintedColumn("PHASE") { machine, site in
+      let nodes = site.clusters.first(machine.spec.cluster.uid)?.status.observed?.nodes ?? []
+      let isDown =
+        machine.host.flatMap { site.hosts.first($0.uid) }?.status.phase == .notReady
+        || nodes.contains { $0.name == machine.spec.nodeName && !$0.ready }
+      return isDown && machine.status.phase == .running ? "NotReady" : machine.status.phase.words
+    },
     PrintedColumn("VERSION") { machine, _ in machine.status.kubeletVersion?.description ?? "-" },
     PrintedColumn("HOST") { machine, _ in machine.host?.name ?? "-" }, .age,
     PrintedColumn("POOL", wide: true) { machine, _ in machine.spec.pool ?? "-" },
