@@ -53,6 +53,57 @@ import Testing
     }
   }
 
+  /// The response to an `exec`, with each message in one to three frames, and pings between them.
+  private func upgraded(_ messages: [[UInt8]], _ random: inout Seeded) -> [UInt8] {
+    var stream = Array("HTTP/1.1 101 Switching Protocols\r\nUpgrade: websocket\r\n\r\n".utf8)
+    for message in messages {
+      let cuts = (0..<Int.random(in: 0...2, using: &random)).map { _ in
+        Int.random(in: 0...message.count, using: &random)
+      }
+      let bounds = [0] + cuts.sorted() + [message.count]
+      for index in 0...cuts.count {
+        let part = message[bounds[index]..<bounds[index + 1]]
+        let digits = (0..<8).reversed().map { UInt8(truncatingIfNeeded: part.count >> (8 * $0)) }
+        stream.append((index == cuts.count ? 128 : 0) + (index == 0 ? 2 : 0))
+        stream += part.count < 126 ? [digits[7]] : part.count < 65_536 ? [126] + digits[6...] : [127] + digits
+        stream += part
+        if Bool.random(using: &random) { stream += [0x89, 1, 7] }
+      }
+    }
+    return stream + [0x88, 0]
+  }
+
+  @Test(arguments: [0, 1, 124, 125, 300, 70_000])
+  func `a command's output is read whole however it is framed, and damage never traps`(size: Int) throws {
+    var random = Seeded(state: UInt64(size))
+    let output = (0..<size).map { UInt8(truncatingIfNeeded: $0) }
+    for _ in 0..<(size > 300 ? 3 : 30) {
+      let success: [UInt8] = [3] + #"{"status":"Success"}"#.utf8
+      var stream = upgraded([[1], [1] + output, [2, 65], [1, 10], success], &random)
+      var whole = reader(stream, &random)
+      #expect(try PodCommand.output(from: &whole) == output + [10])
+      stream[Int.random(in: 0..<min(70, stream.count), using: &random)] = .random(in: 0 ... .max, using: &random)
+      var damaged = reader(stream, &random)
+      _ = try? PodCommand.output(from: &damaged)
+    }
+  }
+
+  @Test func `a command that has not succeeded fails with the reason`() {
+    var random = Seeded(state: 1)
+    func reason(_ stream: [UInt8]) -> String? {
+      var reader = reader(stream, &random)
+      return #expect(throws: APIError.self) { try PodCommand.output(from: &reader) }?.description
+    }
+    func refusal(_ body: String) -> [UInt8] {
+      Array("HTTP/1.1 400 Bad Request\r\nContent-Length: \(body.count)\r\n\r\n\(body)".utf8)
+    }
+    let failure: [UInt8] = [3] + #"{"status":"Failure","message":"exit code 1"}"#.utf8
+    let streams = [[failure], [[2] + "first\nlast\n".utf8, failure], [[1] + "[]".utf8]].map { upgraded($0, &random) }
+    #expect(streams.map(reason) == ["exit code 1", "last", "the connection was closed before the command had ended"])
+    #expect(reason(refusal(#"{"message":"webhook denied the request"}"#)) == "webhook denied the request")
+    #expect(reason(refusal("pod does not exist\n")) == "pod does not exist")
+  }
+
   @Test func `only a reply with the Service's address resolves its name`() {
     let question = DNSQuestion(name: "a.svc", id: 0x0102)
     #expect(question.bytes == [1, 2, 1, 0, 0, 1, 0, 0, 0, 0, 0, 0, 1, 97, 3, 115, 118, 99, 0, 0, 1, 0, 1])

@@ -57,23 +57,44 @@ final class APIClient {
   func request(_ method: String, _ path: String, body: JSON? = nil, isMetadata: Bool = false) throws -> Response {
     let text = body?.text ?? ""
     let accept = "application/json" + (isMetadata ? ";as=PartialObjectMetadataList;g=meta.k8s.io;v=v1" : "")
-    let head = [
-      "\(method) \(path) HTTP/1.1", "Host: \(address):\(port)", "User-Agent: easel-agent", "Accept: \(accept)",
-      "Content-Type: application/json", "Content-Length: \(text.utf8.count)", "", "",
-    ]
-    let bytes = Array((head.joined(separator: "\r\n") + text).utf8)
+    let headers = ["Accept: \(accept)", "Content-Type: application/json", "Content-Length: \(text.utf8.count)"]
+    try send(method, path, headers: headers, body: text)
+    let (status, body) = try receive { try $0.response() }
+    return Response(status: status, body: body)
+  }
+
+  /// Another client of the same server, which makes a connection of its own.
+  func copy() -> APIClient {
+    APIClient(
+      address: address, port: port, authorities: credentials.authorities, certificate: credentials.certificate,
+      key: credentials.key)
+  }
+
+  /// The first half of a request.
+  func send(_ method: String, _ path: String, headers: [String], body: String = "") throws {
+    let head = ["\(method) \(path) HTTP/1.1", "Host: \(address):\(port)", "User-Agent: easel-agent"] + headers
+    let bytes = Array((head + ["", body]).joined(separator: "\r\n").utf8)
     let milliseconds = Int(min(8000, deadline - csys_boot_milliseconds()))
     guard milliseconds > 0 else { throw APIError("the API server responds too slowly") }
+    let open = try connection ?? connect(milliseconds)
+    connection = open
+    open.socket.setTimeout(milliseconds: milliseconds)
+    guard ctls_write(open.session, bytes, Int32(bytes.count)) else {
+      disconnect()
+      throw APIError("the API server closed the connection")
+    }
+  }
+
+  /// The second half.
+  ///
+  /// - Parameter milliseconds: how long the server may be silent; nil for the time limit of the request.
+  func receive<Value>(milliseconds: Int? = nil, _ read: (inout HTTPReader) throws -> Value) throws -> Value {
+    guard var open = connection else { throw APIError("the API server closed the connection") }
+    if let milliseconds { open.socket.setTimeout(milliseconds: milliseconds) }
     do {
-      var open = try connection ?? connect(milliseconds)
+      let value = try read(&open.reader)
       connection = open
-      open.socket.setTimeout(milliseconds: milliseconds)
-      guard ctls_write(open.session, bytes, Int32(bytes.count)) else {
-        throw APIError("the API server closed the connection")
-      }
-      let (status, body) = try open.reader.response()
-      connection = open
-      return Response(status: status, body: body)
+      return value
     } catch {
       disconnect()
       throw error

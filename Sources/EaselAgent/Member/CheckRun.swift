@@ -10,6 +10,9 @@ struct CheckRun {
   static let label = "easel.internal/check"
   /// Each pod connects to the pods of this many other nodes, in a ring.
   static let peers = 8
+  /// How many pods connect at the same time.
+  private static let concurrency = 16
+  private static let container = "check"
   private static let namespace = "/api/v1/namespaces/kube-system"
   private static let startSeconds: Int64 = 90
 
@@ -27,7 +30,7 @@ struct CheckRun {
 
   init(api: APIClient, nodes: [String]) { (self.api, self.nodes) = (api, nodes) }
 
-  func run() async -> ClusterCheck {
+  func run() -> ClusterCheck {
     var result = ClusterCheck(checkedAt: .wallClock(), nodes: nodes.count, passed: [])
     defer { remove(name) }
     do {
@@ -41,7 +44,7 @@ struct CheckRun {
       let pods = try waitForPods(&result.failures)
       result.nodes = pods.count
       guard result.failures.isEmpty, !pods.isEmpty else { return result }
-      result.failures = await reach(from: pods, service: service.spec.clusterIP.orEmpty, resolves: hasDNS)
+      result.failures = reach(from: pods, service: service.spec.clusterIP.orEmpty, resolves: hasDNS)
       if let part = result.failures.first?.part, let system = try? api.list("\(Self.namespace)/pods") {
         result.failures += Self.stuckPods(system).map { .init(part, $0) }
       }
@@ -110,7 +113,8 @@ struct CheckRun {
       "capabilities": ["drop": ["ALL"]], "seLinuxOptions": ["type": "spc_t"],
     ]
     let container: JSON = [
-      "name": "check", "image": .string(Self.pauseImage), "imagePullPolicy": "Never", "securityContext": security,
+      "name": .string(Self.container), "image": .string(Self.pauseImage), "imagePullPolicy": "Never",
+      "securityContext": security,
       "command": ["/easel-agent", "member", .string(MemberVerb.echo.rawValue)],
       "volumeMounts": [["name": "agent", "mountPath": "/easel-agent", "readOnly": true]],
     ]
@@ -182,39 +186,36 @@ struct CheckRun {
 
   // MARK: Connecting
 
-  private func reach(from pods: [JSON], service: String, resolves: Bool) async -> [ClusterCheck.Failure] {
-    let kubectl = [
-      "kubectl", "--kubeconfig=\(APIClient.adminConfig)", "--server=https://\(api.address):6443",
-      "--cache-dir=/run/easel-plans/kubectl-cache", "-n", "kube-system", "exec",
-    ]
-    return await withTaskGroup(of: [ClusterCheck.Failure].self) { group in
-      var failures: [ClusterCheck.Failure] = []
-      for (index, pod) in pods.enumerated() {
-        if index >= 16 { failures += await group.next() ?? [] }
-        guard failures.count < 20 else { break }
-        let peers = (1..<min(pods.count, Self.peers + 1)).map { pods[(index + $0) % pods.count] }
-        let arguments =
-          kubectl + [pod.metadata.name.orEmpty, "--", "/easel-agent", "member", MemberVerb.reach.rawValue]
-          + [service, resolves ? name : "-"] + peers.map { "\($0.spec.nodeName.orEmpty)=\($0.status.podIP.orEmpty)" }
-        group.addTask { Self.failures(await Subprocess.run(arguments, seconds: 60), on: pod.spec.nodeName.orEmpty) }
+  private func reach(from pods: [JSON], service: String, resolves: Bool) -> [ClusterCheck.Failure] {
+    func start(in index: Int) throws -> PodCommand {
+      let peers = (1..<min(pods.count, Self.peers + 1)).map { pods[(index + $0) % pods.count] }
+      let arguments =
+        ["/easel-agent", "member", MemberVerb.reach.rawValue, service, resolves ? name : "-"]
+        + peers.map { "\($0.spec.nodeName.orEmpty)=\($0.status.podIP.orEmpty)" }
+      let pod = "\(Self.namespace)/pods/\(pods[index].metadata.name.orEmpty)"
+      return try PodCommand(arguments, in: Self.container, of: pod, api, seconds: 60)
+    }
+    var failures: [ClusterCheck.Failure] = []
+    for first in stride(from: 0, to: pods.count, by: Self.concurrency) where failures.count < 20 {
+      let commands = pods.indices.dropFirst(first).prefix(Self.concurrency).map { index in
+        (node: pods[index].spec.nodeName.orEmpty, command: Result { try start(in: index) })
       }
-      let all = await group.reduce(failures, +)
-      return ClusterCheck.Part.allCases.flatMap { part in
-        all.filter { $0.part == part }.sorted { $0.message < $1.message }
-      }
+      failures += commands.flatMap { Self.failures(of: $0.command, on: $0.node) }
+    }
+    return ClusterCheck.Part.allCases.flatMap { part in
+      failures.filter { $0.part == part }.sorted { $0.message < $1.message }
     }
   }
 
-  private static func failures(_ outcome: CommandRunner.Outcome?, on node: String) -> [ClusterCheck.Failure] {
-    guard let outcome, let found = try? JSON(parsing: outcome.output).array else {
-      return [
-        .init(
-          .pods,
-          "no command can be run in a pod on \(node): \(outcome?.lastErrors.last ?? "kubectl did not end in time")")
-      ]
-    }
-    return found.map {
-      .init(ClusterCheck.Part(rawValue: $0.part.orEmpty) ?? .pods, "a pod on \(node) \($0.message.orEmpty)")
+  private static func failures(of command: Result<PodCommand, any Error>, on node: String) -> [ClusterCheck.Failure] {
+    do {
+      let output = try command.get().output()
+      guard let found = try? JSON(parsing: output).array else { throw APIError("its output is malformed") }
+      return found.map {
+        .init(ClusterCheck.Part(rawValue: $0.part.orEmpty) ?? .pods, "a pod on \(node) \($0.message.orEmpty)")
+      }
+    } catch {
+      return [.init(.pods, "no command can be run in a pod on \(node): \(error)")]
     }
   }
 }

@@ -29,6 +29,26 @@ struct HTTPReader {
     }
   }
 
+  /// The next message after an upgrade to a WebSocket (RFC 6455, section 5); nil once the server closes it.
+  mutating func message() throws -> [UInt8]? {
+    var message: [UInt8] = []
+    while true {
+      let header = try take(2)
+      let (isFinal, opcode) = (header[0] & 128 != 0, header[0] & 15)
+      // A server does not mask its frames.
+      guard header[1] < 128 else { throw malformed }
+      let digits = header[1] < 126 ? [header[1]] : try take(header[1] == 126 ? 2 : 8)
+      let length = digits.reduce(UInt64(0)) { $0 << 8 | UInt64($1) }
+      guard length <= Self.limit - message.count else { throw malformed }
+      let payload = try take(Int(length))
+      if opcode == 8 { return nil }
+      // Pings and pongs can come between the parts of a message.
+      guard opcode < 8 else { continue }
+      message += payload
+      if isFinal { return message }
+    }
+  }
+
   private var malformed: APIError { APIError("the API server's response is not HTTP, or too large") }
 
   private mutating func line() throws -> String {

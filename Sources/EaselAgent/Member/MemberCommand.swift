@@ -52,7 +52,7 @@ package enum MemberCommand {
       try KeyRotation().add(argument(0), from: Array(input.utf8))
     case .useKey: try KeyRotation().use(argument(0))
     case .check:
-      let result = await CheckRun(api: APIClient(address: try argument(0)), nodes: Array(arguments.dropFirst())).run()
+      let result = CheckRun(api: APIClient(address: try argument(0)), nodes: Array(arguments.dropFirst())).run()
       return [String(decoding: try JSONWriter.encode(result), as: UTF8.self)]
     case .echo: try CheckPod().echo()
     case .reach:
