@@ -47,7 +47,7 @@ keys_in_snapshot() {
 }
 keys_renewed() {
   local backup host
-  easel backup cluster "$CLUSTER" --wait && backup=$(newest_backup) && under_kills renew keys "$CLUSTER" && healthy || return 1
+  easel backup cluster "$CLUSTER" --wait && backup=$(newest_backup) && under_kills renew keys "$CLUSTER" && keep_engine && healthy || return 1
   for host in $(control_plane_hosts); do
     [[ $(keys_in_snapshot "$host") =~ ^k8s:enc:secretbox:v1:key-[0-9]+$ ]] || fail "$host has: $(keys_in_snapshot "$host")" || return 1
   done

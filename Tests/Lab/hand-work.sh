@@ -11,6 +11,7 @@ automatic_count() { automatic_operations | jq length; }
 # left_alone: the site starts nothing for longer than it waits.
 left_alone() {
   local before
+  [[ -n $(easel_processes engine) ]] || fail "no engine runs that could act" || return 1
   before=$(automatic_count) && sleep 170 && equal "the number of automatic operations" "$(automatic_count)" "$before"
 }
 has_repaired() { automatic_operations | jq -e --argjson before "$1" 'length > $before and last.status.phase == "Succeeded"' || { sleep 3; false; }; }
