@@ -96,8 +96,11 @@ member_restored_alone() {
 token_works_on() {
   in_lab curl -skf -o /dev/null -H "Authorization: Bearer $(kubectl create token default)" "https://$(lab_address "$1"):6443/api"
 }
+# The new kube-proxy gets a token that the wrong key has signed.
 signing_key_restored() {
   on lab3 'rm /etc/kubernetes/pki/sa.* && kubeadm init phase certs sa' && restart_api_server lab3 && ! token_works_on lab3 &&
+    kubectl -n kube-system delete pod -l k8s-app=kube-proxy --field-selector spec.nodeName=lab3 &&
+    kubectl -n kube-system rollout status daemonset/kube-proxy --timeout 2m &&
     diagnosed "Mismatch KeysDiffer" lab3 && refused "the same keys" accept changes "$CLUSTER" &&
     restored_on_request --item sa.key --force && eventually 60 "a valid token" token_works_on lab3 && healthy
 }

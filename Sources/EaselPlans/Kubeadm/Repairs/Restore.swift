@@ -54,6 +54,17 @@ extension KubeadmPlan {
         .wait(
           Script(#"for try in $(seq 20); do "$@" && break; sleep 1; done; true"#)
             .reading(kubectl(["get", "--raw", "/readyz"], timeoutSeconds: 2)), everySeconds: 1), timeLimitSeconds: 120)
+    ] + renewTokens(after: input)
+  }
+
+  /// The kubelet has its pods' tokens from its own API server, and would keep those of a replaced key for most of an hour.
+  private func renewTokens(after input: RestoreInput) -> [PlanStep] {
+    guard input.digests?["/etc/kubernetes/pki/sa.key"]?.isEmpty == false else { return [] }
+    return [
+      PlanStep(
+        "renew-tokens", "Restart the kubelet, which gives its pods new tokens",
+        .unit(name: "kubelet.service", state: .restarted),
+        check: .idempotent(because: "pods keep running while it restarts"), timeLimitSeconds: 120)
     ]
   }
 

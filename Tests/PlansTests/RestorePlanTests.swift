@@ -1,0 +1,17 @@
+import EaselHostPlan
+import EaselModel
+import Testing
+
+@testable import EaselPlans
+
+@Suite struct RestorePlanTests {
+  /// A key that was only missing has signed nothing else.
+  @Test(arguments: [("sa.key", "0a1b", true), ("sa.key", "", false), ("apiserver.key", "0a1b", false)])
+  func `pods get new tokens once another signing key is replaced`(file: String, digest: String, isRenewed: Bool) throws
+  {
+    let path = "/etc/kubernetes/pki/\(file)"
+    let plan = try KubeadmPlan(context: context(goldenVersions[4]), inventory: server(), content: fullContent)
+    let steps = try plan.restoreHost(RestoreInput(items: [path], digests: [path: digest], keepsRunning: true))
+    #expect(steps.map(\.name).drop { $0 != "pause-for-api" }.contains("renew-tokens") == isRenewed)
+  }
+}
