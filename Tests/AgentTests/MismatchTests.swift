@@ -82,6 +82,15 @@ import Testing
     }
   }
 
+  @Test func `an encryption configuration that ends in garbage is damaged, wherever that begins`() {
+    let recorded = Array(Self.keys("A").utf8)
+    for count in recorded.indices {
+      let damaged = Array(recorded[..<count]) + Array("damage!\n".utf8)
+      let comparison = ContentComparison(Self.keyFile, recorded: recorded, current: damaged)
+      #expect(comparison.isMalformed && comparison.mismatch == nil, "\(count)")
+    }
+  }
+
   @Test(arguments: [nil, "", "kind: EncryptionConfiguration\nresour"])
   func `a file with a rotated key returns with that key`(damage: String?) async throws {
     let member = try await MemberHost()

@@ -34,7 +34,25 @@ struct ContentComparison {
       let old = JSON(yaml: Array(recorded.utf8)), old.object != nil
     else { return false }
     guard let new = JSON(yaml: Array(current.utf8)), new.object != nil, new.kind == old.kind else { return true }
-    return isEncryptionConfiguration && new.resources.array?.first?.providers.array == nil
+    return isEncryptionConfiguration && !Self.hasUsableProviders(new)
+  }
+
+  /// An API server has never run with any other file, so no data depends on it.
+  private static func hasUsableProviders(_ configuration: JSON) -> Bool {
+    func isUsable(_ name: String, _ settings: JSON) -> Bool {
+      guard ["secretbox", "aescbc", "aesgcm"].contains(name) else {
+        return ["identity", "kms"].contains(name) && settings.object != nil
+      }
+      let keys = settings["keys"].array ?? []
+      return !keys.isEmpty && keys.allSatisfy { isKey($0.secret.orEmpty.filter { !$0.isNewline }[...]) }
+    }
+    let lists = (configuration.resources.array ?? []).map { $0.providers.array ?? [] }
+    return !lists.isEmpty
+      && lists.allSatisfy { !$0.isEmpty && $0.allSatisfy { $0.object?.contains(where: isUsable) == true } }
+  }
+
+  private static func isKey(_ word: Substring) -> Bool {
+    [16, 24, 32].contains(Data(base64Encoded: String(word))?.count)
   }
 
   /// It ends within a line of the recorded version.
@@ -80,18 +98,17 @@ struct ContentComparison {
   private var encryption: Mismatch? {
     guard isEncryptionConfiguration else { return nil }
     func words(_ text: String) -> Set<Substring> { Set(text.words.flatMap { $0.split(separator: ":") }) }
-    func isKey(_ word: Substring) -> Bool { [16, 24, 32].contains(Data(base64Encoded: String(word))?.count) }
     let added = words(current).subtracting(words(recorded)).subtracting(["---"])
     let keys = current.encryptionKeys
     let lost = recorded.encryptionKeys.filter { old in !keys.contains { $0 == old } }
-    if added.contains(where: isKey), let replaced = lost.first(where: { keys.map(\.name).contains($0.name) }) {
+    if added.contains(where: Self.isKey), let replaced = lost.first(where: { keys.map(\.name).contains($0.name) }) {
       return Mismatch(
         .replacedEncryptionKey, "its encryption key \(replaced.name) was replaced by another of that name")
     }
-    if added.contains(where: isKey) { return Mismatch(.newEncryptionKey, "it has a new encryption key") }
+    if added.contains(where: Self.isKey) { return Mismatch(.newEncryptionKey, "it has a new encryption key") }
     guard !isMalformed else { return nil }
     if !added.isEmpty { return Mismatch(.newEncryptionKey, "it encrypts under other names, or other resources") }
-    let lacksKey = words(recorded).subtracting(words(current)).contains(where: isKey)
+    let lacksKey = words(recorded).subtracting(words(current)).contains(where: Self.isKey)
     return lacksKey ? Mismatch(.removedEncryptionKey, "it lacks an encryption key") : nil
   }
 
