@@ -4,7 +4,8 @@
 # edit of each item with the automation on, which must leave them all.
 #
 # SWEEP_BATCH items are broken at a time on each host, or in the API (default 1). Those that others hide are tried again, at last alone.
-# SWEEP_ONLY is a pattern for the items to sweep. With LAB_CONTINUE=1, it uses the cluster that LAB_KEEP=1 has left.
+# SWEEP_ONLY is a pattern for the items to sweep, and SWEEP_PARTS lists some of the parts at the end of this file.
+# With LAB_CONTINUE=1, it uses the cluster that LAB_KEEP=1 has left.
 # shellcheck disable=SC2317 # phases are called by name
 set -uo pipefail
 # shellcheck source=scenario.sh
@@ -153,10 +154,15 @@ begin_scenario
 if [[ -d $WORK/site ]]; then keep_engine; else phase "3 + 1 created" four_nodes_created recorded_before; fi
 phase "what the create has left" items_found
 phase "a pod on each node" pod_on_each_node
-phase "each item of the hosts deleted" swept delete ^lab
-phase "each item of the hosts damaged" swept damage ^lab
-phase "each object and mark deleted" swept delete ^api
-phase "each object and mark damaged" swept damage ^api
-phase "each item edited, and none undone" edits_kept
+for part in ${SWEEP_PARTS:-hosts-deleted hosts-damaged api-deleted api-damaged edited}; do
+  case $part in
+    hosts-deleted) phase "each item of the hosts deleted" swept delete ^lab ;;
+    hosts-damaged) phase "each item of the hosts damaged" swept damage ^lab ;;
+    api-deleted) phase "each object and mark deleted" swept delete ^api ;;
+    api-damaged) phase "each object and mark damaged" swept damage ^api ;;
+    edited) phase "each item edited, and none undone" edits_kept ;;
+    *) phase "$part" fail "the sweep has no such part" ;;
+  esac
+done
 phase "healthy, with its data" eval 'healthy && data_is_kept'
 end_scenario
