@@ -3,7 +3,8 @@ import EaselModel
 
 /// The items that a site has chosen to restore or accept, in the state in which it has observed them.
 struct ItemSelection {
-  /// By subject; empty for an item that was missing. Nil from a site before 0.3.0, which cannot choose.
+  /// By subject; empty for an item that was missing, and `*` for one that could not be read.
+  /// Nil from a site before 0.3.0, which cannot choose.
   var digests: [String: String]?
 
   func toRestore(among defects: [Defect]) throws -> [Defect] {
@@ -24,7 +25,7 @@ struct ItemSelection {
       guard let digest = digests?[defect.subject] else { return false }
       // An earlier attempt may have moved a program away already.
       let isMoved = defect.digest == nil && MemberDeclaration.programs.contains(defect.subject)
-      guard digest == defect.digest ?? "" || isMoved else {
+      guard digest == defect.digest ?? "" || digest == "*" || isMoved else {
         throw APIError("\(defect.subject) has changed since the plan was made: abort, and diagnose the cluster again")
       }
       return true

@@ -92,7 +92,11 @@ extension KubeadmPlan {
       let readAtStart = ["ServiceAccount", "ConfigMap"].map { "\($0) \(workload.namespace)/\(workload.name)" }
       return (readAtStart + [workload.name]).contains(where: input.subjects.contains)
     }
-    let restore = input.command(.restoreItems, orAll: .restoreObjects) + [member.address, "/dev/stdin"]
+    // Without that binding's rights, a poll cannot tell whether it is missing or was changed. Only a person overwrites it.
+    let binding = "ClusterRoleBinding kubeadm:cluster-admins"
+    var chosen = input
+    if context.isAutomatic != true, input.digests?[binding] == "" { chosen.digests?[binding] = "*" }
+    let restore = chosen.command(.restoreItems, orAll: .restoreObjects) + [member.address, "/dev/stdin"]
     return [
       writeMintConfiguration,
       PlanStep(
