@@ -13,6 +13,8 @@ package enum AgentCapability: String, Sendable, CaseIterable {
   case member
   /// It reports differences, mismatches and logins, and restores and accepts single items.
   case items
+  /// It reports that all pods of CoreDNS run on one node, and moves one.
+  case dnsPlacement = "dns-placement"
 
   /// What an agent of this build reports.
   package static let allNames: [String] = allCases.map(\.rawValue)

@@ -134,6 +134,8 @@ package enum MemberVerb: String, Sendable, CaseIterable {
   /// With the name of a key for Secrets. The first one makes it, unless its input is another host's file.
   case addKey = "add-key"
   case useKey = "use-key"
+  /// Deletes a pod of CoreDNS if all run on one node.
+  case spreadDNS = "spread-dns"
   case check
   /// In the pods of a check.
   case echo, reach

@@ -40,6 +40,8 @@ package struct SimulatedCluster: Codable, Sendable, Hashable {
   package var objectDefects: [ClusterObservation.Defect]?
   /// The part of a check that fails for a reason that no poll shows.
   package var failingPart: ClusterCheck.Part?
+  /// The API's error when a check creates its pods.
+  package var checkError: String?
   /// An image that a pod cannot pull.
   package var missingImage: String?
   /// The node on which etcd last started over.

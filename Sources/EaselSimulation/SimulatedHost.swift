@@ -31,6 +31,8 @@ package struct SimulatedHost: Codable, Sendable, Hashable {
     /// What `stage-image` and `boot-image` are about, and the trial of the latter.
     package var image: OSImage.Reference?
     package var trial: String?
+    /// True if `check-cluster` first moves a pod of CoreDNS.
+    package var spreadsDNS: Bool?
     /// True if `restore-host` starts no service.
     package var keepsRunning: Bool?
   }

@@ -81,12 +81,19 @@ extension SimulatedWorld {
     case .checkCluster:
       if let failure = needsAPI(task) { throw failure }
       let known = task.cluster.flatMap { clusters[$0] }
+      if task.spreadsDNS == true, known?.objectDefects != nil {
+        cluster { $0.objectDefects?.removeAll { $0.kind == .onOneNode } }
+      }
       let (failing, nodes) = (known?.failingPart ?? known?.dnsProblem.map { _ in .dns }, task.others?.count ?? 0)
       let parts = ClusterCheck.Part.allCases.filter { nodes > 1 || ![.network, .largePackets].contains($0) }
-      let check = ClusterCheck(
+      var check = ClusterCheck(
         checkedAt: time, nodes: nodes, passed: Array(parts.prefix { $0 != failing }),
         failures: failing.map { [.init($0, "a pod on \(task.node) has failed the part \($0.rawValue) (simulated)")] }
           ?? [])
+      if let error = known?.checkError {
+        check.passed = []
+        check.failures = [.init(.pods, "the test pods could not be created: \(error) (simulated)")]
+      }
       outcome.facts = TaskValue(CheckResult(check: check))
     case .renewKubeletCertificate:
       if let failure = needsAPI(task) { throw failure }

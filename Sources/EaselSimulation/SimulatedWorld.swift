@@ -152,7 +152,8 @@ package struct SimulatedWorld: Sendable {
       others: (task.input as? ReconcileInput)?.retiredNodes ?? (task.input as? RejoinInput)?.staleMembers
         ?? (task.input as? CheckInput)?.nodes ?? (task.input as? RestoreInput)?.digests?.keys.sorted(),
       image: (task.input as? StageImageInput)?.image ?? (task.input as? BootImageInput)?.image,
-      trial: (task.input as? BootImageInput)?.trial, keepsRunning: (task.input as? RestoreInput)?.keepsRunning)
+      trial: (task.input as? BootImageInput)?.trial, spreadsDNS: (task.input as? CheckInput)?.spreadsDNS,
+      keepsRunning: (task.input as? RestoreInput)?.keepsRunning)
     host.running.append(running)
     schedule(running, on: host.uid)
     if fault == .reboot { queue.add(.boot(host.uid), at: now.adding(seconds: seconds / 2)) }

@@ -132,4 +132,39 @@ import Testing
     let findings = Diagnosis(of: cluster, in: try scene.site.snapshot()).findings
     #expect(findings.map(\.summary) == ["containerd does not respond on h1"] && findings.first?.cause == .notObserved)
   }
+
+  @Test func `a person's change and a repair spread the pods of CoreDNS, and a plain check does not`() throws {
+    let scene = try Scene.running(1, 1, free: 1)
+    for intent in [.run(.repairCluster, cluster: "edge"), try scene.change { $0.pools[0].replicas = 2 }] {
+      try edit(scene) { $0.objectDefects = [.init(.onOneNode, "CoreDNS", on: "h1")] }
+      _ = try scene.run(.run(.checkCluster, cluster: "edge"))
+      #expect(try scene.cluster().status.phase == .running)
+      #expect(try scene.diagnosis().findings.map(\.summary) == ["all DNS pods run on h1"])
+      let status = try scene.run(intent).status
+      #expect(status.phase == .succeeded, "\(status.message)")
+      try scene.site.settle(seconds: 60)
+      #expect(try scene.diagnosis().findings.isEmpty)
+    }
+  }
+
+  @Test(arguments: ["the API server did not respond in time", "etcdserver: request timed out"])
+  func `a check that the API server is too slow for says so, and not that pods fail`(error: String) throws {
+    let scene = try Scene.running(1, 1)
+    try edit(scene) { $0.checkError = error }
+    _ = try scene.run(.run(.checkCluster, cluster: "edge"))
+    #expect(try scene.condition("Working") == .unknown && scene.cluster().status.phase == .unknown)
+    #expect(try scene.diagnosis().findings.map(\.cause) == [.apiServerSlow])
+    try edit(scene) { $0.checkError = nil }
+    _ = try scene.run(.run(.checkCluster, cluster: "edge"))
+    #expect(try scene.cluster().status.phase == .running && scene.diagnosis().findings.isEmpty)
+  }
+
+  @Test func `a write that times out is slowness, unless a dead webhook explains it`() throws {
+    let scene = try Scene.running(1)
+    let late = ClusterObservation.Defect(.writeRefused, "Pod", detail: "it did not respond within 6 s")
+    try edit(scene) { $0.objectDefects = [late] }
+    #expect(try scene.cluster().status.phase == .unknown && scene.diagnosis().findings.map(\.cause) == [.apiServerSlow])
+    try edit(scene) { $0.objectDefects = [late, .init(.deadWebhook, "Hook gate")] }
+    #expect(try scene.cluster().status.phase == .failed && scene.diagnosis().findings.map(\.cause) == [.deadWebhook])
+  }
 }

@@ -53,8 +53,9 @@ struct HostReader {
   private func rules() async -> [Substring]? {
     async let forward = output(["iptables", "-w", "2", "-S", "FORWARD"])
     async let nat = output(["iptables", "-w", "2", "-t", "nat", "-S", "POSTROUTING"])
-    guard let forward = await forward, let nat = await nat else { return nil }
-    return (forward + nat).split(separator: "\n").filter { $0.contains("easel-") }
+    async let local = output(["iptables", "-w", "2", "-S", "OUTPUT"])
+    guard let forward = await forward, let nat = await nat, let local = await local else { return nil }
+    return (forward + nat + local).split(separator: "\n").filter { $0.contains("easel-") }
   }
 
   private func images() async -> [Substring]? {

@@ -1,6 +1,7 @@
 import CSys
 import CTLS
 import EaselModel
+import Glibc
 
 struct APIError: Error, CustomStringConvertible {
   /// Of the response; 0 if there was none.
@@ -119,10 +120,15 @@ final class APIClient {
         socket.fd, address, credentials.authorities, credentials.certificate, credentials.key, &reason)
     else { throw APIError("TLS with \(address):\(port): \(reason.map { String(cString: $0) } ?? "no response")") }
     let reader = HTTPReader {
+      var isLate = false
       let bytes = [UInt8](unsafeUninitializedCapacity: 16_384) { buffer, count in
+        errno = 0
         count = buffer.baseAddress.map { max(0, Int(ctls_read(session, $0, 16_384))) } ?? 0
+        isLate = errno == EAGAIN
       }
-      guard !bytes.isEmpty else { throw APIError("the API server did not respond in time") }
+      guard !bytes.isEmpty else {
+        throw APIError(isLate ? "the API server did not respond in time" : "the API server closed the connection")
+      }
       return bytes
     }
     return (socket, session, reader)

@@ -71,7 +71,9 @@ struct APIInspection {
         (kind, $0)
       }
     }
-    let corefile = CorefileInspection(api: api, pods: objects.filter { $0.0 == "Pod" }.map(\.1)).defect
+    let pods = objects.filter { $0.0 == "Pod" }.map(\.1)
+    let corefile = CorefileInspection(api: api, pods: pods).defect
+    let placement = try DNSPlacement(pods: pods) { try api.list("/api/v1/nodes?resourceVersion=0") }
     let rows: [Row] = objects.map { kind, object in
       let container = object.status.containerStatuses.array?.first ?? .null
       return [
@@ -80,7 +82,7 @@ struct APIInspection {
         container.state.waiting.reason.orEmpty, object.condition("PodScheduled").message.orEmpty,
       ]
     }
-    return rows + (corefile.map(Row.all) ?? [])
+    return rows + [corefile, placement?.defect].compactMap(\.self).flatMap(Row.all)
   }
 
   private func pendingPods() throws -> [Row] {

@@ -51,6 +51,7 @@ package enum MemberCommand {
       let input = sequence(state: ()) { _ in readLine(strippingNewline: false) }.joined()
       try KeyRotation().add(argument(0), from: Array(input.utf8))
     case .useKey: try KeyRotation().use(argument(0))
+    case .spreadDNS: return try DNSPlacement.spread(APIClient(address: argument(0)))
     case .check:
       let result = CheckRun(api: APIClient(address: try argument(0)), nodes: Array(arguments.dropFirst())).run()
       return [String(decoding: try JSONWriter.encode(result), as: UTF8.self)]

@@ -3,7 +3,7 @@ internal import EaselPlans
 
 /// What a person should know, although nothing has failed.
 extension DefectDiagnosis {
-  var notices: [Finding] { [refusedCheck].compactMap(\.self) + untriedFiles + unjudged + otherNotices }
+  var notices: [Finding] { [refusedCheck, dnsOnOneNode].compactMap(\.self) + untriedFiles + unjudged + otherNotices }
 
   private var unjudged: [Finding] {
     members.compactMap { machine in
@@ -44,6 +44,15 @@ extension DefectDiagnosis {
           "easel check cluster \(cluster.name)",
           "run it again when the policy exempts the pods in kube-system that have the label easel.internal/check")
       ])
+  }
+
+  private var dnsOnOneNode: Finding? {
+    guard let defect = observed.defects(.onOneNode).first, let node = defect.node else { return nil }
+    return Finding(
+      cause: .dnsOnOneNode, severity: .notice, summary: "all DNS pods run on \(node)",
+      evidence: [defect.text, "if \(node) fails, the pods on the other nodes cannot resolve names"],
+      remedies: [repair("deletes one of these pods, whose successor starts on another node")],
+      fixes: [(.spreadDNS, [cluster.name])])
   }
 
   private var otherNotices: [Finding] {

@@ -186,7 +186,7 @@ struct DefectDiagnosis {
   /// Each is a finding of its own only if no other explains it.
   private var symptoms: [Finding] {
     var found: [Finding] = []
-    if let defect = observed.defects(.writeRefused).first {
+    if let defect = observed.defects(.writeRefused).first, SlowResponses(cluster, observed).write == nil {
       found.append(
         Finding(
           cause: .writesFail, severity: .critical, summary: "the API refuses writes", evidence: [defect.text],
@@ -227,7 +227,25 @@ struct DefectDiagnosis {
           ],
           fixes: [(.restoreHost, [machine.name])], defects: [defect]))
     }
-    return found + [failedCheck].compactMap(\.self)
+    return found + [failedCheck, slowAPIServer].compactMap(\.self)
+  }
+
+  private var slowAPIServer: Finding? {
+    let working = cluster.status.conditions[ClusterHealth.working]
+    let slow = SlowResponses(cluster, observed)
+    let check = working?.reason == ClusterHealth.slow ? slow.check : nil
+    let evidence = [slow.write?.text, check, slow.inspection].compactMap(\.self)
+    guard !evidence.isEmpty else { return nil }
+    let host = members.first { $0.isControlPlane && isReady($0) }?.host?.name ?? "HOST"
+    return Finding(
+      cause: .apiServerSlow, summary: "the API server responds slowly",
+      evidence: evidence + ["pods that run are not affected; it is unknown whether new ones start"],
+      remedies: [
+        Remedy(
+          "easel logs \(host)/etcd",
+          "\"took too long\" there means that the disk or the processors of a control plane are overloaded: move workloads away from it. Otherwise look for a slow webhook in: \(easel: "logs \(host)/kube-apiserver")"
+        )
+      ])
   }
 
   private var failedCheck: Finding? {

@@ -195,6 +195,7 @@ struct ClusterHealth {
         $0.status == .no && $0.reason != Condition.awayOnRequest && $0.reason != Self.changed
       }
     if wrong || conditions["CertificatesValid"]?.status == .no { return .failed }
+    if conditions[Self.working]?.reason == Self.slow { return .unknown }
     return wanted.contains { conditions[$0]?.reason == "NotObserved" && $0 != "EtcdWritable" && $0 != "PodRoutes" }
       ? .unknown : .running
   }

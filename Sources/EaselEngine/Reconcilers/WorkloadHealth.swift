@@ -9,6 +9,8 @@ extension ClusterHealth {
   static let observed = "Observed"
   /// The reason of `Intact` for edits by hand, which do not change the phase.
   static let changed = "Changed"
+  /// The reason of `Working` while the API server's timeouts hide whether it works.
+  static let slow = "APIServerSlow"
 
   func workloads(_ conditions: inout [Condition], _ observed: ClusterObservation?) {
     guard let observed, let cluster = state.cluster else { return }
@@ -40,7 +42,8 @@ extension ClusterHealth {
         ? ("Missing", message(missing)) : changed.isEmpty ? nil : (Self.changed, message(changed)),
       isObserved: isComplete, at: state.now)
 
-    let blocking = observed.defects?.filter(\.kind.stopsPods) ?? []
+    let slow = SlowResponses(cluster, observed)
+    let blocking = observed.defects?.filter { $0.kind.stopsPods && $0 != slow.write } ?? []
     if let first = blocking.first {
       let causeFirst = observed.defects(.deadWebhook) + blocking
       return conditions.set(Self.working, .no, reason: first.kind.rawValue, message: message(causeFirst), at: state.now)
@@ -48,6 +51,9 @@ extension ClusterHealth {
     if observed.apiHealthy, let full = observed.nodes.first(where: { $0.diskPressure == true }) {
       let message = "the kubelet on \(full.name) lacks disk space and starts no pods"
       return conditions.set(Self.working, .no, reason: "DiskPressure", message: message, at: state.now)
+    }
+    if let write = slow.write {
+      return conditions.set(Self.working, .unknown, reason: Self.slow, message: write.sentence, at: state.now)
     }
     guard let check = cluster.status.check else {
       return conditions.report(Self.working, problem: nil, isObserved: false, at: state.now)
@@ -57,6 +63,9 @@ extension ClusterHealth {
     if !observed.apiHealthy || isOld {
       conditions.set(
         Self.working, .unknown, reason: "NotChecked", message: "last checked at \(check.checkedAt)", at: state.now)
+    } else if let timeout = slow.check {
+      conditions.set(
+        Self.working, .unknown, reason: Self.slow, message: "\(timeout) (at \(check.checkedAt))", at: state.now)
     } else if let failure = check.failures.first {
       conditions.set(
         Self.working, .no, reason: "CheckFailed", message: "\(failure.message) (at \(check.checkedAt))", at: state.now)

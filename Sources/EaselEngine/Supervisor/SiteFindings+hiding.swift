@@ -26,7 +26,9 @@ extension Finding {
     if severity == .critical { return true }
     let isSamePlace = otherHosts.isEmpty ? hosts.isEmpty : otherHosts.allSatisfy(hosts.contains)
     if isSamePlace, explainsSymptoms || cause == .mismatch { return true }
-    let symptoms: [Cause] = [.dnsDown, .checkFailed, .writesFail, .componentDown, .unknownMember, .condition]
+    let symptoms: [Cause] = [
+      .dnsDown, .checkFailed, .writesFail, .apiServerSlow, .componentDown, .unknownMember, .condition,
+    ]
     return explainsSymptoms && otherHosts.isEmpty && symptoms.contains(other)
   }
 }

@@ -36,6 +36,7 @@ extension Workflow {
       .waitReady,
       .confirmRestored,
       .checkWorkloads,
+      .confirmSpread,
     ])
 
   private static func fix(

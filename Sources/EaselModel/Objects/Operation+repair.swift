@@ -9,6 +9,7 @@ extension Operation {
       case rejoinEtcd = "rejoin-etcd"
       case routes
       case restartDNS = "restart-dns"
+      case spreadDNS = "spread-dns"
       case restoreHost = "restore-host"
       case restoreObjects = "restore-objects"
       case markNode = "mark-node"

@@ -32,6 +32,8 @@ extension ClusterObservation {
       case deadWebhook = "DeadWebhook"
       /// The same with `failurePolicy: Ignore`, or an APIService that is not available.
       case deadExtension = "DeadExtension"
+      /// All pods of a Deployment run on this node, although another one could run some.
+      case onOneNode = "OnOneNode"
 
       /// Whether it is a difference from a baseline or from the definition, which a repair undoes.
       package var isDrift: Bool { [.missing, .changed, .duplicateManifest, .networkSetting, .nodeMark].contains(self) }
@@ -82,6 +84,7 @@ extension ClusterObservation {
         case .writeRefused: "the API server cannot create a \(subject)"
         case .sandboxFails: "pod \(subject) gets no sandbox"
         case .deadWebhook, .deadExtension: "\(subject) has no server"
+        case .onOneNode: "all pods of \(subject) run on one node"
         }
       return words + ((mismatch?.message ?? detail).map { ": \($0)" } ?? "")
     }

@@ -73,7 +73,7 @@ extension KubeadmPlan {
         read -r value <"/proc/sys/$name" # dash gets the first byte of such a file, and then reports its end
         [ "$value" = 0 ] && echo 1 >"/proc/sys/$name" && echo "the kernel parameter ${name##*/}"
       done 2>/dev/null
-    \(context.networkLayer == nil ? packetFilter + bridge + tunnelRepair : "")  return $status
+    \(context.networkLayer == nil ? packetFilter + bridge + tunnelRepair : "")\(unansweredFilter)  return $status
     }
 
     status=0
@@ -168,6 +168,22 @@ extension KubeadmPlan {
         done
         iptables -w 30 -C FORWARD \(untranslated) 2>/dev/null ||
           { iptables -w 30 -I FORWARD \(untranslated) && echo "the packet filter rule easel-untranslated"; } || status=1
+
+      """
+  }
+
+  /// The same happens to a connection to any Service that kube-proxy does not know yet, also from the host: to a new webhook, for example.
+  /// Dropping all of the Service network would cut off real machines in that range. So only a repeated first packet is refused, as if
+  /// the Service had no endpoints, and the client's next attempt is translated. A network layer works without these rules.
+  private var unansweredFilter: String {
+    let rule =
+      "-d \(context.serviceCIDR) -p tcp -m conntrack --ctstate NEW --ctstatus CONFIRMED -m comment --comment easel-unanswered"
+      + " -j REJECT --reject-with tcp-reset"
+    return """
+        for chain in OUTPUT FORWARD; do
+          iptables -w 30 -C "$chain" \(rule) ||
+            { iptables -w 30 -I "$chain" \(rule) && echo "the packet filter rule easel-unanswered"; }
+        done 2>/dev/null
 
       """
   }

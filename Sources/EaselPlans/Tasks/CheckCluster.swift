@@ -8,8 +8,13 @@ extension TaskVerb {
 
 package struct CheckInput: TaskInput {
   package var nodes: [String]
+  /// True if a pod of CoreDNS is first deleted, should all run on one node. The check then shows that names still resolve.
+  package var spreadsDNS: Bool?
 
-  package init(nodes: [String]) { self.nodes = nodes }
+  package init(nodes: [String], spreadsDNS: Bool = false) {
+    self.nodes = nodes
+    self.spreadsDNS = spreadsDNS ? true : nil
+  }
 
   package func validate() throws { try ContextCheck.check(nodes: nodes, "nodes") }
 }
@@ -30,11 +35,17 @@ extension TaskDefinition<CheckInput, CheckResult> {
       title: { context, _ in "run test pods in \(context.clusterName)" },
       steps: { plan, input in
         let command = Command.reading(MemberVerb.check.command([plan.member.address] + input.nodes))
+        let check = PlanStep(
+          "check", "Start a pod on each node, connect them, and delete them",
+          .capture(command, output: "check", secret: false), timeLimitSeconds: 300)
+        guard input.spreadsDNS == true else { return [check] }
+        // If the API fails, the check says so and is repeated.
+        let spread = Script(#""$@" 2>&1 || true"#).reading(MemberVerb.spreadDNS.command([plan.member.address]))
         return [
           PlanStep(
-            "check", "Start a pod on each node, connect them, and delete them",
-            .capture(command, output: "check", secret: false),
-            timeLimitSeconds: 300)
+            "spread-dns", "Move a pod of CoreDNS if all run on one node",
+            .capture(spread, output: "spread-dns", secret: false), timeLimitSeconds: 60),
+          check,
         ]
       }),
     read: { output in

@@ -63,7 +63,8 @@ extension DecisionState {
   /// On the nodes that are not known to fail. Nil if there is none, or no control plane that can run it.
   ///
   /// - Parameter isRequired: whether an operation depends on it. A node that only seems Ready must then take part, and fail it.
-  func checkRequest(isRequired: Bool) -> TaskRequest? {
+  /// - Parameter spreadsDNS: whether a pod of CoreDNS may be moved first.
+  func checkRequest(isRequired: Bool, spreadsDNS: Bool = false) -> TaskRequest? {
     let observed = cluster?.status.observed
     let ready = Set(observed?.nodes.lazy.filter { $0.ready && $0.diskPressure != true }.map(\.name) ?? [])
     let failing = Set(observed?.defects(.readOnly, .addressesExhausted).compactMap(\.node) ?? [])
@@ -78,6 +79,8 @@ extension DecisionState {
     else {
       return nil
     }
-    return placement(on: runner).map { TaskRequest(.checkCluster, CheckInput(nodes: nodes), on: $0) }
+    let canSpread = nodes.count > 1 && host(of: runner)?.spreadsDNS(in: site) == true
+    let input = CheckInput(nodes: nodes, spreadsDNS: spreadsDNS && canSpread)
+    return placement(on: runner).map { TaskRequest(.checkCluster, input, on: $0) }
   }
 }

@@ -51,7 +51,8 @@ struct HostPlatform: Platform {
       return nil
     }
     let isRequested = cluster.status.pollRequestedAt != nil
-    let isQuiet = isRequested || state.operation?.status.phase.isMoving != true || state.repair?.items != nil
+    let awaitsDefects = state.repair?.items != nil || state.isSpreadingDNS
+    let isQuiet = isRequested || state.operation?.status.phase.isMoving != true || awaitsDefects
     let workers = isQuiet || state.repair != nil ? members.filter { !$0.isControlPlane } : []
     // A host that is known to be down would delay every poll.
     let asksAll = isRequested || !planes.contains { state.host(of: $0)?.status.phase == .ready }

@@ -7,6 +7,16 @@ extension WorkflowStep {
   /// The same for an operation that only asks.
   static let checkOnce = checking(isRequired: false)
 
+  /// In a repair whose purpose it is that the check moves a pod of CoreDNS.
+  static let confirmSpread = WorkflowStep(
+    "confirm-spread", "Check that CoreDNS runs on two nodes", items: { $0.isSpreadingDNS ? Item.cluster($0) : [] },
+    expected: { $0.isSpreadingDNS },
+    [
+      .observed("confirm-spread", "checking the pods of CoreDNS") { _, _, observed in
+        observed.isInspected == true ? observed.defects(.onOneNode).first?.sentence : "the pods were not observed"
+      }
+    ])
+
   /// Seconds in which a failed check is repeated: CoreDNS and kube-proxy may still be starting.
   private static let settleSeconds = 180.0
   private static let pauseSeconds = 5.0
@@ -35,7 +45,8 @@ extension WorkflowStep {
             return .blocked(.waiting("checking again soon: \(failure.message)"))
           }
         }
-        if let request = state.checkRequest(isRequired: isRequired) { return .task(request) }
+        let spreadsDNS = isRequired && checks.isEmpty && (!state.isAutomatic || state.isSpreadingDNS)
+        if let request = state.checkRequest(isRequired: isRequired, spreadsDNS: spreadsDNS) { return .task(request) }
         let since = max(retriedAt, state.lastEnd())
         state.recheck()
         let message = "no control plane serves, or no node is Ready"
@@ -60,6 +71,8 @@ extension DecisionState {
       if case .retry(_, _, let at) = control { at } else { nil }
     }.max()
   }
+
+  var isSpreadingDNS: Bool { repair?[.spreadDNS].isEmpty == false }
 
   /// The results of the running operation's checks, oldest first.
   fileprivate func checks(_ item: Item, stage: String) -> [ClusterCheck] {
