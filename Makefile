@@ -34,7 +34,7 @@ PYTHON    := env PYTHONCOERCECLOCALE=0 PYTHONDONTWRITEBYTECODE=1 /usr/bin/python
 BUILD_PACKAGES := ca-certificates git pkg-config binutils libc6-dev libgcc-12-dev libstdc++-12-dev zlib1g-dev \
 	libncurses-dev libsqlite3-dev libyaml-dev libsodium-dev libssl-dev libarchive-dev libcurl4-openssl-dev
 BENCH_PACKAGES := htop btop strace rsync
-LINT_PACKAGES := shellcheck python3-venv
+LINT_PACKAGES := shellcheck shfmt python3-venv
 TEST_PACKAGES := tmux openssh-server openssh-client sqlite3 procps iproute2 ncurses-term python3 libvterm-dev minisign tzdata e2fsprogs $(LINT_PACKAGES)
 
 # A test must not stop to be debugged, nor its output be coloured by where it runs.
@@ -49,10 +49,11 @@ help: ## Show this list
 run: portable ## Build without optimization and open the console (STATE=DIR for another site)
 	@$(PORTABLE)/easel $(if $(STATE),--state '$(STATE)')
 
+# The file `sources` beside the programs ties the results of scenarios to what was built.
 portable: packages $(STATIC) ## Build .build/portable/easel and its agent from the objects that the tests use
-	@swift build $(SWIFTPM) --product easel
-	@swift build $(SWIFTPM) --product easel-agent
-	@$(MAKE) $(PORTABLE)/easel $(PORTABLE)/easel-agent
+	@sources=$$(packaging/hash-sources.sh); rm -f $(PORTABLE)/sources; \
+	swift build $(SWIFTPM) --product easel; swift build $(SWIFTPM) --product easel-agent; \
+	$(MAKE) $(PORTABLE)/easel $(PORTABLE)/easel-agent; echo $$sources >$(PORTABLE)/sources
 
 $(PORTABLE)/easel: LINKAGE := -static-stdlib
 $(PORTABLE)/easel-agent: LINKAGE := -static-executable
@@ -61,7 +62,8 @@ $(PORTABLE)/%: $(SCRATCH)/debug/% packaging/StaticRuntime.swift
 	@swiftc $(LINKAGE) -use-ld=lld -parse-as-library packaging/StaticRuntime.swift @$<.product/Objects.LinkFileList -o $@ -L$(STATIC) \
 	  -lncursesw -ltinfo -lssl -Xlinker --defsym=main=$(subst -,_,$*)_main -Xlinker --build-id=sha1 -Xlinker --gc-sections -Xlinker --strip-all
 
-build: packages bin/easel bin/easel-agent ## Build bin/easel and bin/easel-agent, in release
+build: packages ## Build bin/easel and bin/easel-agent, in release
+	@sources=$$(packaging/hash-sources.sh); rm -f bin/sources; $(MAKE) bin/easel bin/easel-agent; echo $$sources >bin/sources
 
 # The C and C++ libraries are linked in: a folder that holds only their archives comes first, so the linker finds no shared ones.
 $(STATIC): Makefile
@@ -103,10 +105,13 @@ check: test-build ## Build in debug and run the unit tests (FILTER=REGEX for any
 	@$(call tested,check,$(if $(FILTER),--filter '$(FILTER)',--skip 'BinaryTests|SoakTests|$(COMMANDS)|$(TERMINALS)'))
 
 test: test-build ## Run all tests that need no lab
-	@$(MAKE) --jobs --keep-going --output-sync=none test-commands test-more-commands test-terminals test-units test-engine test-fleet
+	@$(MAKE) --jobs --keep-going --output-sync=none test-commands test-more-commands test-terminals test-units test-engine test-fleet test-runner
+
+.PHONY: test-runner
+test-runner: lint-packages
+	@$(PYTHON) -m unittest discover --start-directory Tests/Runner
 
 test-units:
-	@$(PYTHON) -m unittest discover --start-directory Tests/Runner
 	@$(call tested,units,--skip 'BinaryTests|SoakTests|$(COMMANDS)|$(TERMINALS)|$(ENGINE)',nice)
 
 test-engine:
@@ -139,8 +144,9 @@ endef
 binary-test: build test-build ## Check the size and the linkage of the release
 	@$(call tested,binaries,--filter BinaryTests)
 
-release-test: ## Run CI's stages and all long suites; skips those that have passed on this tree (STAGES="lab sweep" for some)
-	@.ci/run --release $(STAGES)
+release-test: ## Run CI's stages, and all scenarios that have not passed on these sources (STAGES="lab sweep" for only those groups)
+	@$(if $(STAGES),,.ci/run && $(MAKE) binary-test)
+	@$(MAKE) scenarios SCENARIOS="$(STAGES)" OPTIONS="--missing $(OPTIONS)"
 
 check-skips: ## After test and kube-test: fail if a test ran in neither
 	@$(PYTHON) Tests/Runner/check_skips.py .ci/expected-skips.txt $(RESULTS)/*.jsonl
@@ -161,9 +167,8 @@ soak: TEST_TIMEOUT = $$((1200 + 2 * $(SEEDS)))
 soak: test-build ## Run the simulated disasters with SEEDS=N seeds, from SEED=N on
 	@EASEL_SEEDS=$(SEEDS) EASEL_SEED=$(SEED) $(call tested,soak,--filter SoakTests)
 
-fleet-soak: SEEDS = 20
-fleet-soak: portable ## Run all of Tests/Fleet, which loses, repeats and reorders exchanges with SEEDS=N seeds from SEED=N on
-	@EASEL_SEEDS=$(SEEDS) EASEL_SEED=$(SEED) $(FLEET_TESTS)
+fleet-soak: build scenario-packages ## Run all of Tests/Fleet, which loses, repeats and reorders exchanges with SEEDS=N seeds from SEED=N on
+	@$(call play,fleet-soak)
 
 fleet-bench: test-packages build ## Measure a fleet of 10,000 simulated sites over a real sshd, beside git alone
 	@EASEL=$(abspath bin/easel) $(PYTHON) Tests/Fleet/bench.py
@@ -175,7 +180,7 @@ lives: test-build ## Let LIVES=N clusters in controller mode live among faults, 
 texts: packages ## Write assets/easel.pot, the list of the console's texts for translators, anew
 	@EASEL_UPDATE_TEXTS=1 swift test $(SWIFTPM) --filter LanguageTests >/dev/null && ls assets/easel.pot
 
-docs: packages ## Write the pages and pictures in docs/ that are made from the code
+docs: packages tested ## Write the pages and pictures in docs/ that are made from the code
 	@swift build --build-tests $(SWIFTPM)
 	@EASEL_UPDATE_DOCS=1 swift test --skip-build $(SWIFTPM) --filter DocsTests >/dev/null && ls docs
 
@@ -219,4 +224,4 @@ if test -n "$$missing"; then \
   apt-get update -qq && apt-get install -y -qq -o DPkg::Lock::Timeout=600 --no-install-recommends $$missing >/dev/null; fi
 endef
 
--include Tests/Lab/lab.mk Tests/Providers/providers.mk
+-include Tests/Lab/lab.mk Tests/Scenarios/scenarios.mk

@@ -5,7 +5,7 @@ set -euo pipefail
 out=$1
 shift
 export MAMBA_ROOT_PREFIX=$out/.work
-[[ -z ${EASEL_LAB_PROGRAMS:-} ]] || cp -r "$EASEL_LAB_PROGRAMS"/* "$out/"
+[[ -z ${EASEL_LAB_PROGRAMS:-} ]] || cp -r "$EASEL_LAB_PROGRAMS"/{1.*,runtime} "$out/"
 for version in "$@"; do
   [[ ! -d $out/$version ]] || continue
   micromamba create --yes --quiet --no-deps --no-rc --prefix "$out/.work/$version" --channel conda-forge \

@@ -116,7 +116,7 @@ push_images() {
 
   cp -r "$work/busybox" "$work/coredns"
   with_libraries "$tools/coredns" "$work/coredns" usr/local/lib/coredns
-  install "$here/stand-ins/coredns" "$work/coredns/"
+  install "${EASEL_LAB_COREDNS:-$here/stand-ins/coredns}" "$work/coredns/coredns"
 
   cp -r "$work/busybox" "$work/kube-vip"
   with_libraries "$kubernetes/$1/kubectl" "$work/kube-vip" usr/local/bin/kubectl

@@ -28,11 +28,11 @@ base_key() {
   part_key base "$1" "$(dpkg --print-architecture)" "${LAB_BASE_PACKAGES[*]}" "$(package_versions "${LAB_BASE_PACKAGES[@]}")" \
     "$LAB_DIR"/build-base.sh "$LAB_DIR"/host/*
 }
-kubernetes_key() { part_key kubernetes "${LAB_VERSIONS[*]}" "$LAB_DIR/build-kubernetes.sh" ${EASEL_LAB_PROGRAMS:+"$EASEL_LAB_PROGRAMS"/*/*}; }
+kubernetes_key() { part_key kubernetes "${LAB_VERSIONS[*]}" "$LAB_DIR/build-kubernetes.sh" ${EASEL_LAB_PROGRAMS:+"$EASEL_LAB_PROGRAMS"/1.*/* "$EASEL_LAB_PROGRAMS"/runtime/*}; }
 tools_key() { part_key tools "$LAB_DIR/build-tools.sh"; }
 mirror_key() {
   part_key mirror "$(base_key bookworm)" "$(kubernetes_key)" "$(tools_key)" "$(package_versions busybox-static docker-registry)" \
-    "$LAB_DIR"/build-mirror.sh "$LAB_DIR"/push-image.py "$LAB_DIR"/stand-ins/*
+    "$LAB_DIR"/build-mirror.sh "$LAB_DIR"/push-image.py "$LAB_DIR"/stand-ins/* ${EASEL_LAB_COREDNS:+"$EASEL_LAB_COREDNS"}
 }
 
 # build_part PART KEY SCRIPT ARGUMENT...: sets the variable LAB_<PART> to the published directory; builds it when missing.

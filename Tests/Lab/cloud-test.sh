@@ -1,18 +1,19 @@
 #!/bin/bash
-# cloud-test.sh: plays the life of controller-test in your own account. It costs money. controller/README.md lists its variables.
+# cloud-test.sh: plays the life of a cluster in controller mode in your own account. It costs money. controller/README.md lists its variables.
 set -uo pipefail
 : "${ENVIRONMENT:?names the environment, such as aws}" "${MANAGEMENT:?names the kubeconfig of a management cluster}"
 : "${VERSIONS:?names three versions that have images, the second in the next minor, such as v1.34.3 v1.35.1 v1.35.2}"
-# shellcheck source=scenario.sh
-. "$(dirname "${BASH_SOURCE[0]}")/scenario.sh"
+STEPS=$(cd "$(dirname "$0")/../Scenarios/steps" && pwd)
+# shellcheck source=../Scenarios/steps/cluster.sh
+. "$STEPS/cluster.sh"
 # shellcheck source=controller/life.sh
-. "$here/controller/life.sh"
+. "$LAB_DIR/controller/life.sh"
+EASEL=${EASEL:-$LAB_CHECKOUT/bin/easel}
 for program in kubectl jq; do type -P "$program" >/dev/null || die "needs $program on the PATH"; done
 read -r FIRST SECOND THIRD <<<"$VERSIONS"
-eval "fields=(${FIELDS:-}) account=(${ACCOUNT:-})"
+eval "FIELDS=(${FIELDS:-}) account=(${ACCOUNT:-})"
 CLUSTER=easel-test-$RANDOM SLOWNESS=4 WORK=$(mktemp -d "$PWD/cloud-test.XXXXXX") LAB_HOSTS=()
-profile=(--addon-profile web)
-busybox=registry.k8s.io/e2e-test-images/busybox:1.29-4
+PROFILE=(--addon-profile web)
 
 easel() { "$EASEL" --state "$WORK/site" "$@"; }
 kubectl() { command kubectl --kubeconfig "$WORK/kubeconfig" --request-timeout 20s "$@"; }
@@ -25,7 +26,7 @@ stop_site() {
 stop_management() { ! command kubectl --kubeconfig "$MANAGEMENT" -n default get clusters.cluster.x-k8s.io "$CLUSTER" 2>/dev/null; }
 # The machine stays dead also if its provider switches it on again.
 cut_power() {
-  kubectl debug "node/$1" --profile sysadmin --image "$busybox" -- nsenter -t 1 -m sh -c 'systemctl mask kubelet; systemctl poweroff -ff'
+  kubectl debug "node/$1" --profile sysadmin --image "$BUSYBOX" -- nsenter -t 1 -m sh -c 'systemctl mask kubelet; systemctl poweroff -ff'
 }
 # Machines in a cloud have private addresses, so the requests go through the API servers. One that these do not answer is not counted.
 request_forever() {
@@ -37,7 +38,6 @@ request_forever() {
 }
 start_traffic() { request_forever >>"$WORK/traffic.log" & record_process $! "$WORK/traffic.pid"; }
 
-open_operation() { easel get cluster "$CLUSTER" -o json | jq -er .status.operation; }
 is_deleted() { easel get clusters -o json | jq -e '.items == []' >/dev/null; }
 clean_up() {
   local status=$? operation
@@ -62,7 +62,7 @@ up to 7 machines at a time and 19 in all, with their disks, and the networks and
 It deletes them at the end, also after a failure or an interruption.
 END
 read -rp "Continue? [y/N] " answer && [[ $answer == y ]] || exit 1
-install -D "$here/controller/web.yaml" "$WORK/web/web.yaml"
+install -D "$LAB_DIR/controller/web.yaml" "$WORK/web/web.yaml"
 cat >"$WORK/web/profile.yaml" <<END
 apiVersion: easel.internal/v1
 kind: Profile
@@ -72,5 +72,7 @@ END
 # shellcheck disable=SC2154 # set by eval
 easel site init && easel account add test --environment "$ENVIRONMENT" "${account[@]}" --yes && easel apply -f "$WORK/web" --yes &&
   easel management init test --kubeconfig "$MANAGEMENT" --environment "$ENVIRONMENT" --yes || exit 1
-for name in "${LIFE[@]}"; do phase "${name//_/ }" "$name"; done
-end_scenario
+for name in "created $FIRST" upgraded controllers_cut worker_replaced_alone edited_alone autoscaled_alone followed; do
+  echo "==> $name"
+  $name || exit 1
+done

@@ -9,14 +9,16 @@ LAB_ID=${EASEL_LAB_ID:-$(printf '%s' "$LAB_CHECKOUT" | sha256sum | cut -c1-8)}
 [[ $LAB_ID =~ ^[a-z0-9]{1,8}$ ]] || { echo "lab: EASEL_LAB_ID must be 1 to 8 characters a-z0-9, not '$LAB_ID'" >&2; exit 2; }
 
 LAB_CACHE=${EASEL_LAB_CACHE:-/var/cache/easel-lab}
-LAB_STATE=${EASEL_LAB_STATE:-/var/lib/easel-lab}/$LAB_ID
+LAB_HOME=${EASEL_LAB_STATE:-/var/lib/easel-lab}
+LAB_STATE=${EASEL_LAB_MOUNT:-$LAB_HOME/$LAB_ID}   # a scenario has its lab mounted at a path that is the same for all labs
+LAB_SAVED=$LAB_HOME/saved-states
 LAB_REGISTRY=/run/easel-lab            # shared by all labs on this machine: who is up, who added the route
 LAB_PREFIX=easel-$LAB_ID               # namespaces, cgroups and nspawn machines are $LAB_PREFIX-something
 LAB_NETNS=$LAB_PREFIX-net              # the namespace of the bridge; every client runs in it
 LAB_SUBNET=10.79.0.0/24
 LAB_GATEWAY=10.79.0.1
 LAB_INTERNET=10.79.0.10                # where the lab finds what Kubernetes' projects publish
-read -ra LAB_HOSTS <<<"${EASEL_LAB_HOSTS:-lab1 lab2 lab3 lab4}"
+read -ra LAB_HOSTS <<<"${EASEL_LAB_HOSTS-lab1 lab2 lab3 lab4}"
 read -ra LAB_VERSIONS <<<"${EASEL_LAB_VERSIONS:-1.33.4 1.34.3}"   # Kubernetes: where the tests begin, and what they upgrade to
 
 # With EASEL_LAB_MINIMAL the hosts have a bare system, and lab3 and lab4 lie behind a router, in the upper half of the lab's network.

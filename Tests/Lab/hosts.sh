@@ -56,13 +56,17 @@ host_stop() {
   die "the processes of $host do not end"
 }
 
-host_remove() {
+host_unmount() {
   local host=$1 dir
   dir=$(lab_host_dir "$host")
   cgroup_remove "$host"
   while mountpoint -q "$dir/root"; do umount "$dir/root" 2>/dev/null || umount -l "$dir/root"; done
   rm -rf "/run/systemd/nspawn/propagate/$LAB_PREFIX-$host" "/run/systemd/nspawn/unix-export/$LAB_PREFIX-$host"
-  rm -rf --one-file-system "$dir"
+}
+
+host_remove() {
+  host_unmount "$1"
+  rm -rf --one-file-system "$(lab_host_dir "$1")"
 }
 
 # wait_ready HOST...: until sshd lets us in and containerd runs.

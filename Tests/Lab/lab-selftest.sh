@@ -84,6 +84,15 @@ other_lab() {
   route_refuses || { echo "the second lab took the route away"; return 1; }
   on lab1 true
 }
+saved_and_restored() {
+  local name=selftest-$LAB_ID status=0
+  on lab1 'echo saved >/root/word' && "$here/lab.sh" save "$name" && nothing_left || return 1
+  for _ in 1 2; do
+    "$here/lab.sh" restore "$name" && "$here/lab.sh" up >/dev/null 2>&1 && on lab1 'grep -x saved /root/word && echo changed >/root/word' || status=1
+  done
+  rm -rf "${LAB_SAVED:?}/$name"
+  return "$status"
+}
 nothing_left() {
   local left
   left=$(ip netns list | grep -F "$LAB_PREFIX"; grep -F "$LAB_STATE" /proc/mounts; ls -d /sys/fs/cgroup/*/"$LAB_PREFIX"* /sys/fs/cgroup/"$LAB_PREFIX"* \
@@ -110,6 +119,7 @@ check "a host reboots, keeps its files, loses its routes" reboots lab2
 check "a host whose power was cut comes back" eval '"$here/lab.sh" power-cut lab3 && not on lab3 true && "$here/lab.sh" power-on lab3 && on lab3 true'
 check "only the recorded process is ended" only_the_recorded_process_ends
 check "a second lab comes and goes without touching this one" other_lab
+check "a saved lab returns as it was, also the second time" saved_and_restored
 check "up again changes nothing" "$here/lab.sh" up
 "$here/lab.sh" down
 check "nothing is left after down" nothing_left

@@ -1,8 +1,8 @@
 #!/bin/bash
-# lab.sh up|down|status|build|exec|power-cut|power-on: four real hosts on this machine, each with systemd, sshd, containerd and an address of its own.
+# lab.sh up|down|status|build|exec|power-cut|power-on|save|restore: four real hosts on this machine, each with systemd, sshd, containerd and an address of its own.
 set -euo pipefail
 here=$(cd "$(dirname "$0")" && pwd)
-for part in common cgroups requirements network mirror hosts build; do
+for part in common cgroups requirements network mirror hosts build saved; do
   # shellcheck source=/dev/null
   . "$here/$part.sh"
 done
@@ -70,24 +70,32 @@ lab_up() {
   say "up; source $LAB_STATE/lab-env; run clients with: ip netns exec $LAB_NETNS ..."
 }
 
-lab_down() {
-  [[ $EUID == 0 ]] || die "needs root"
-  if [[ ! -d $LAB_STATE && ! -e /run/netns/$LAB_NETNS ]]; then say "not up"; unguard_route; return; fi
-  lab_locked
+# Ends all that runs, and leaves the files.
+lab_stop() {
   local host
   mirror_down
   # Also those that an environment has deployed.
   for host in "$LAB_STATE"/hosts/*; do [[ ! -d $host ]] || LAB_HOSTS+=("${host##*/}"); done
   for host in "${LAB_HOSTS[@]}"; do host_stop "$host"; done
-  for host in "${LAB_HOSTS[@]}"; do host_remove "$host"; done
+  for host in "${LAB_HOSTS[@]}"; do host_unmount "$host"; done
   network_down
-  rm -rf --one-file-system "$LAB_STATE"
   unguard_route
-  say "down"
+}
+
+lab_down() {
+  [[ $EUID == 0 ]] || die "needs root"
+  if [[ ! -d $LAB_STATE && ! -e /run/netns/$LAB_NETNS ]]; then unguard_route; return; fi
+  lab_locked
+  lab_stop
+  rm -rf --one-file-system "$LAB_STATE"
 }
 
 # A host that dies without a word, and comes back with what was on its disk.
-lab_power_cut() { lab_locked; host_stop "$1"; }
+lab_power_cut() {
+  lab_locked
+  host_running "$1" || die "$1 is not running"
+  host_stop "$1"
+}
 lab_power_on() {
   lab_locked
   route_refuses || die "the machine's own namespace has a route to $LAB_SUBNET"
@@ -123,7 +131,9 @@ main() {
     exec) shift; in_lab "$@" ;;
     power-cut) lab_power_cut "$2" ;;
     power-on) step "$2 started" lab_power_on "$2" ;;
-    *) echo "usage: lab.sh up|down|status|build|exec COMMAND...|power-cut HOST|power-on HOST" >&2; exit 2 ;;
+    save) step "saved" lab_save "${2:-}" ;;
+    restore) step "restored" lab_restore "${2:-}" ;;
+    *) echo "usage: lab.sh up|down|status|build|exec COMMAND...|power-cut HOST|power-on HOST|save NAME|restore NAME" >&2; exit 2 ;;
   esac
 }
 

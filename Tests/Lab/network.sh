@@ -10,6 +10,9 @@ route_refuses() { ! ip route get "$LAB_GATEWAY" >/dev/null 2>&1 && ! ip route ge
 # its default route: so it is there, and tried, before any host starts. Makes the bridge as well.
 guard_route() {
   mkdir -p "$LAB_REGISTRY/labs"
+  # A lab counts while one of its processes, which inherit this descriptor, holds the lock. That also shows from other namespaces.
+  exec 6>>"$LAB_REGISTRY/labs/$LAB_ID"
+  flock --shared 6
   registry_locked guard_route_locked
   route_refuses || die "the machine's own namespace still has a route to $LAB_SUBNET: no host is started"
 }
@@ -18,8 +21,7 @@ guard_route_locked() {
     ip route add unreachable "$LAB_SUBNET" || return 1
     touch "$LAB_REGISTRY/route-added"
   fi
-  echo "$LAB_STATE" >"$LAB_REGISTRY/labs/$LAB_ID"
-  bridge_up                            # a registered lab counts only while its bridge is there: both under one lock
+  bridge_up
 }
 
 # The last lab to go takes away what labs share: the route, if one of them added it, and nspawn's tmpfs.
@@ -28,10 +30,7 @@ unguard_route_locked() {
   local other
   rm -f "$LAB_REGISTRY/labs/$LAB_ID"
   for other in "$LAB_REGISTRY"/labs/*; do
-    [[ -e $other ]] || continue
-    # a lab whose bridge is gone did not end well, and does not count
-    if [[ -e /run/netns/easel-${other##*/}-net ]]; then return 0; fi
-    rm -f "$other"
+    [[ ! -e $other ]] || flock --nonblock "$other" true || return 0
   done
   if [[ -e $LAB_REGISTRY/route-added ]]; then
     ip route del unreachable "$LAB_SUBNET" 2>/dev/null || true

@@ -2,7 +2,7 @@
 # shellcheck shell=bash
 
 LAB_COMMANDS=(systemd-nspawn:systemd-container mmdebstrap:mmdebstrap ssh:openssh-client ip:iproute2 flock:util-linux
-  python3:python3 curl:curl jq:jq pgrep:procps openssl:openssl)
+  python3:python3 curl:curl jq:jq pgrep:procps openssl:openssl hardlink:util-linux)
 LAB_BUILD_COMMANDS=(gcc:gcc /usr/lib/x86_64-linux-gnu/libc.a:libc6-dev)
 
 # Installs the packages of all COMMAND:PACKAGE or /PATH:PACKAGE pairs whose command or path is not there.

@@ -5,9 +5,13 @@
 # Time passes this many times slower in the boxes. Otherwise an emulated API server does not start before its probe kills it.
 VM_DILATION=${VM_DILATION:-5}
 VM_FAKETIME=/usr/lib/x86_64-linux-gnu/faketime/libfaketimeMT.so.1
-# shellcheck disable=SC2034 # for install_missing
 VM_COMMANDS=(swtpm:swtpm swtpm_setup:swtpm-tools tmux:tmux
   socat:socat mcopy:mtools openssl:openssl /usr/sbin/sshd:openssh-server sfdisk:fdisk arping:arping xorriso:xorriso "$VM_FAKETIME:libfaketime")
+
+vm_prepare() {
+  install_missing "${VM_COMMANDS[@]}"
+  build_part qemu "$(part_key "$LAB_DIR/build-qemu.sh")" build-qemu.sh
+}
 
 vm_tmux() { tmux -u -S "$WORK/tmux" -f /dev/null "$@"; }
 
@@ -20,8 +24,6 @@ vm_address() { echo "10.79.0.3${1#box}"; }
 
 # vm_create NAME: an empty disk, and firmware in setup mode. `NAME` is box1 to box9.
 vm_create() {
-  [[ ! -d $WORK/$1 ]] || vm_power_cut "$1"
-  rm -rf "${WORK:?}/$1"
   mkdir -p "$WORK/$1/tpm"
   # With all four banks the firmware hashes the kernel image four times.
   swtpm_setup --tpm2 --tpmstate "$WORK/$1/tpm" --pcr-banks sha256 >/dev/null
@@ -88,7 +90,7 @@ vm_start() {
 
 # Its TPM ends with it.
 vm_power_cut() {
-  end_recorded "$WORK/$1/process" KILL || true
+  end_recorded "$WORK/$1/process" KILL || fail "$1 is not running" || return 1
   rm -f "$WORK/$1/qemu.pid"
   eventually 20 "$1 ending" vm_is_off "$1"
 }
@@ -106,9 +108,10 @@ vm_remove_media() { vm_monitor "$1" "eject -f medium1"; }
 vm_unplug() { vm_monitor "$1" "device_del stick"; }
 
 screen_of() { vm_tmux capture-pane -p -t "$1"; }
-screen_has() { screen_of "$1" | tr -s ' \n' ' ' | grep -qE -- "$2"; }
+# screen_has NAME PATTERN
+screen_has() { screen_of "$1" | tr -s ' \n' ' ' | grep -E -- "$2" >/dev/null; }
 
-# see NAME REGEX [SECONDS]: waits for a text on the box's serial line.
+# see NAME PATTERN [SECONDS]: waits for a text on the box's serial line.
 see() { eventually "${3:-60}" "'$2' on $1" screen_has "$1" "$2" || { screen_of "$1" >&2; return 1; }; }
 
 # press NAME KEY...: keys as tmux names them.

@@ -72,7 +72,10 @@ import Testing
         findings += Self.findings(Self.words(literal.text, firstLine: literal.line), file, replaced)
       }
     }
-    let pages = ["README.md", "CONTRIBUTING.md", "CHANGELOG.md", "Tests/Lab/README.md", "assets/easel.pot"]
+    let pages = [
+      "README.md", "CONTRIBUTING.md", "CHANGELOG.md", "Tests/Lab/README.md", "Tests/Scenarios/README.md",
+      "assets/easel.pot",
+    ]
     for file in pages + Checkout.files(below: "docs", ending: ".md") where !Self.drawn.contains(file) {
       findings += Self.findings(Self.words(try Checkout.text(file)), file, replaced)
     }

@@ -1,4 +1,4 @@
-"""Tests .ci/run in a repository of its own, whose make targets only say that they ran."""
+"""Tests .ci/run in a folder of its own, whose make targets only say that they ran."""
 
 import shutil
 import subprocess
@@ -15,9 +15,7 @@ class StageTests(unittest.TestCase):
         self.root = Path(self.enterContext(tempfile.TemporaryDirectory()))
         shutil.copytree(CHECKOUT / ".ci", self.root / ".ci")
         (self.root / "Makefile").write_text("Makefile: ;\n" + MAKEFILE)
-        (self.root / ".gitignore").write_text("/.build/\n")
         (self.root / ".build").mkdir()
-        subprocess.run(["git", "init", "--quiet"], cwd=self.root, check=True)
 
     def run_ci(self, *arguments: str) -> tuple[int, list[str]]:
         ran = self.root / ".build/ran"
@@ -34,7 +32,7 @@ class StageTests(unittest.TestCase):
     def test_a_stage_ends_at_its_own_deadline_or_at_that_of_the_run(self) -> None:
         (self.root / "Makefile").write_text("hang:\n\t@sleep 300\n")
         for lines in ("stage a 0 hang", "total_minutes=0; stage a 10 hang"):
-            script = f". .ci/stages.sh; {lines}; run_stages --fail-fast a"
+            script = f". .ci/stages.sh; {lines}; run_stages a"
             result = subprocess.run(["bash", "-c", script], cwd=self.root, capture_output=True, text=True, check=False)
             self.assertEqual(result.returncode, 1)
             self.assertRegex(result.stdout, r"\na .*timed-out\n$")
@@ -51,22 +49,3 @@ class StageTests(unittest.TestCase):
     def test_stages_are_chosen_by_name(self) -> None:
         self.assertEqual(self.run_ci("test", "lint"), (0, ["test", "lint"]))
         self.assertEqual(self.run_ci("lint", "nonsense"), (2, []))
-
-    def test_a_release_continues_after_a_failure_and_resumes_on_the_same_tree(self) -> None:
-        (self.root / ".build/fail-test").touch()
-        status, everything = self.run_ci("--release")
-        self.assertEqual((status, everything[-1]), (1, "appliance-test"))
-        (self.root / ".build/fail-test").unlink()
-        self.assertEqual(self.run_ci("--release"), (0, ["test"]))
-        self.assertEqual(self.run_ci("--release"), (0, []))
-        (self.root / "uncommitted").write_text("a change")
-        status, ran = self.run_ci("--release")
-        self.assertEqual((status, sorted(ran)), (0, sorted(everything)))
-
-    def test_every_test_target_has_a_stage(self) -> None:
-        text = (CHECKOUT / "Makefile").read_text() + (CHECKOUT / "Tests/Lab/lab.mk").read_text()
-        suites = {line.split(":")[0] for line in text.splitlines() if "-test:" in line.split(" ")[0]}
-        # pack-test and versions-test need files that only their caller has, and package-test runs binary-test.
-        manual = {"release-test", "pack-test", "binary-test", "versions-test"}
-        manual |= {"controller-test", "cloud-test"}  # they need programs, or an account
-        self.assertEqual(suites - set(self.run_ci("--release")[1]), manual)

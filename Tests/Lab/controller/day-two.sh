@@ -1,11 +1,7 @@
-# day-two.sh: the phases of controller-test that break and repair the cluster; sourced.
-# shellcheck shell=bash disable=SC2034
+# day-two.sh: the steps that break and repair a cluster in controller mode; sourced.
+# shellcheck shell=bash
 
-DAY_TWO=(single_rolled_out providers_upgraded agent_diagnosed drain_diagnosed)
-# The vCenter simulator has none of these faults.
-[[ $ENVIRONMENT != maas ]] || DAY_TWO+=(key_diagnosed deployment_diagnosed)
-DAY_TWO+=(restored lost_and_removed)
-
+# diagnoses PATTERN
 diagnoses() { prints "$1" easel diagnose "$CLUSTER" -o json; }
 cut_all() { local host; for host in $(deployed_hosts); do "$LAB_DIR/controller/machine.sh" power-cut "$host"; done; }
 
@@ -25,13 +21,13 @@ agent_diagnosed() {
   done
 }
 key_diagnosed() {
-  touch "$WORK/refuse-key" && await 120 "the diagnosis" diagnoses "CredentialsRefused.*easel account add lab" &&
+  touch "$WORK/refuse-key" && await 120 "the diagnosis" diagnoses "CredentialsRefused.*easel (account add lab)" &&
     rm "$WORK/refuse-key" && await 120 "a clean diagnosis" has_no_finding
 }
 deployment_diagnosed() {
   local workers=(-l cluster.x-k8s.io/deployment-name)
   touch "$WORK/fail-deployment" && kubectl delete machines.cluster.x-k8s.io "${workers[@]}" --wait=false &&
-    await 240 "the diagnosis" diagnoses "MachineNotJoining.*Installation failed.*easel replace machine" && rm "$WORK/fail-deployment" &&
+    await 240 "the diagnosis" diagnoses "MachineNotJoining.*(Installation failed).*easel replace machine" && rm "$WORK/fail-deployment" &&
     easel replace machine "$(machines "${workers[@]}" -o 'jsonpath={.items[0].metadata.name}')" --yes --wait && has_nodes 2 "$THIRD"
 }
 drain_diagnosed() {
@@ -47,7 +43,7 @@ drain_diagnosed() {
 in_maas() { in_lab curl -fsS -o /dev/null "http://$LAB_GATEWAY:5240/MAAS/api/2.0/machines/$1/" -d "$2"; }
 hand_to_another() { [[ $ENVIRONMENT != maas ]] || { in_maas "$1" op=release && in_maas "$1" "op=deploy&distro_series=kube-$THIRD&user_data=IyBvdGhlcnMK"; }; }
 left_to_another() {
-  [[ $ENVIRONMENT != maas ]] || { prints '^# others$' cat "$(host_root "$1")/var/lib/cloud/seed/nocloud/user-data" && in_maas "$1" op=release; }
+  [[ $ENVIRONMENT != maas ]] || { grep -x '# others' "$(host_root "$1")/var/lib/cloud/seed/nocloud/user-data" && in_maas "$1" op=release; }
 }
 restored() {
   local count worker
@@ -56,7 +52,7 @@ restored() {
   kubectl create configmap before && easel backup cluster "$CLUSTER" --wait && backed_up && kubectl create configmap after && cut_all &&
     hand_to_another "$worker" && start_management && diagnoses "easel restore cluster" && easel restore cluster "$CLUSTER" --yes --wait &&
     left_to_another "$worker" &&
-    kubectl get configmap before && ! kubectl get configmap after && has_nodes "$count" "$THIRD" && await 120 "a clean diagnosis" has_no_finding &&
+    kubectl get configmap before && lacks_data after && has_nodes "$count" "$THIRD" && await 120 "a clean diagnosis" has_no_finding &&
     equal "the number of machines in the environment" "$(deployed_hosts | wc -l)" "$count"
 }
 nothing_left() {
@@ -64,16 +60,17 @@ nothing_left() {
     equal "what the management cluster has" "$(on lab1 kubectl --kubeconfig /etc/kubernetes/admin.conf get cluster-api,secrets -o name 2>&1)" ""
 }
 removed() { start_management && easel delete cluster "$CLUSTER" --yes --wait && nothing_left; }
+single_created() {
+  easel create cluster "$CLUSTER" --environment "$ENVIRONMENT" --version "$THIRD" "${FIELDS[@]}" --profile plain@1.0.0 --yes --wait && save_kubeconfig
+}
 # A cluster of one machine, which runs pods itself. Only it has the agent's image when a new system replaces it.
 single_rolled_out() {
-  # shellcheck disable=SC2154 # the scenario's
-  easel create cluster "$CLUSTER" --environment "$ENVIRONMENT" --version "$THIRD" "${fields[@]}" --profile plain@1.0.0 --yes --wait &&
-    easel kubeconfig "$CLUSTER" >"$WORK/kubeconfig" && pod_runs "$THIRD" &&
+  pod_runs "$THIRD" &&
     prints "replaces every machine" easel upgrade cluster "$CLUSTER" --profile plain@2.0.0 --dry-run &&
     easel upgrade cluster "$CLUSTER" --profile plain@2.0.0 --yes --wait && await 120 "a clean diagnosis" has_no_finding &&
     equal "the machine's system" "$(cat "$(host_root "$(deployed_hosts)")/etc/easel-os-layer")" debian@2
 }
 lost_and_removed() {
-  cut_all && ! easel delete cluster "$CLUSTER" --yes --wait &&
+  cut_all && not easel delete cluster "$CLUSTER" --yes --wait &&
     easel skip "$(easel get cluster "$CLUSTER" -o json | jq -r .status.operation)" --yes --wait && nothing_left
 }

@@ -1,16 +1,14 @@
-# life.sh: the phases that controller-test and cloud-test share; sourced. The caller provides the functions easel, kubectl, cut_power,
-# stop_site, stop_management and start_traffic, the versions FIRST, SECOND and THIRD, and the arrays `fields` and `profile`.
-# shellcheck shell=bash disable=SC2154,SC2034
+# life.sh: the steps that the lab's scenarios and cloud-test share; sourced. The caller provides the functions easel, kubectl, cut_power,
+# stop_site, stop_management and start_traffic, the versions SECOND and THIRD, and the arrays FIELDS and PROFILE.
+# shellcheck shell=bash
 
-LIFE=(created upgraded controllers_cut worker_replaced_alone edited_alone autoscaled_alone followed)
-
-# await SECONDS WHAT COMMAND...: like eventually, with pauses that leave the processors to the cluster.
+# await SECONDS WHAT COMMAND...: like eventually, but SLOWNESS stretches the seconds.
 await() {
   local limit=$1 what=$2
   shift 2
-  eventually $((limit * ${SLOWNESS:-1})) "$what" slowly "$@"
+  eventually $((limit * ${SLOWNESS:-1})) "$what" "$@"
 }
-slowly() { "$@" || { sleep 3; false; }; }
+# prints PATTERN COMMAND...: in all of its output.
 prints() { [[ $("${@:2}" 2>&1) =~ $1 ]] || fail "'${*:2}' does not print '$1'"; }
 has_no_finding() { prints "no problem found" easel diagnose "$CLUSTER"; }
 machines() { kubectl get machines.cluster.x-k8s.io "$@"; }
@@ -21,6 +19,8 @@ has_nodes() {
   [[ $(kubectl get nodes --no-headers | awk '{ print $2, $5 }' | uniq -c | xargs) == "$1 Ready $2" &&
     $(machines --no-headers -o custom-columns=:.status.phase | uniq -c | xargs) == "$1 Running" ]]
 }
+# Afterwards no engine runs, whether one did or not.
+without_site() { stop_site 2>/dev/null || true; }
 is_gone() { local found; found=$(machines "$1" --ignore-not-found -o name) && [[ -z $found ]]; }
 replaced() {
   local machine
@@ -36,7 +36,7 @@ answering() {
   "$@" || return 1
   awk -v limit="$limit" -v what="${FUNCNAME[1]}" '$2 == "-" { answers += $4 } $2 != "-" { failures++; if ($3 > longest) longest = $3 }
     END { printf "%s: %d answers, %d failures, the longest for %.1f s\n", what, answers, failures, longest; exit !(answers && longest <= limit) }' \
-    "$WORK/traffic.log" | tee -a "$WORK/outages"
+    "$WORK/traffic.log"
 }
 
 # Easel's own waiting is the time in which none of its tasks runs, and Cluster API has no machine on its way to being Running and Ready.
@@ -53,22 +53,23 @@ report_waiting() {
       - task("hand-over").end) as $others |
     ($total - $first - $others - ($tasks | map(.end - .start) | add)) as $waiting |
     "created in \($total | round) s: own waiting \($waiting | round) s (\(100 * $waiting / $total | round) %), machines \($first + $others | round) s, "
-      + ($tasks | map("\(.stage) \(.end - .start | round) s") | join(", "))' | tee -a "$WORK/outages"
+      + ($tasks | map("\(.stage) \(.end - .start | round) s") | join(", "))'
 }
 has_objects() { easel kubeconfig "$CLUSTER" >"$WORK/kubeconfig" && kubectl get clusters.cluster.x-k8s.io; }
+# created VERSION
 created() {
   cat >"$WORK/patch.yaml" <<END
 kind: Deployment
 spec: {template: {spec: {containers: [{name: autoscaler, args+: [--scale-down-delay-after-add=10s, --scale-down-unneeded-time=10s,
   --unremovable-node-recheck-timeout=10s, --skip-nodes-with-system-pods=false]}]}}}
 END
-  easel create cluster "$CLUSTER" --environment "$ENVIRONMENT" --control-plane 3 --workers 2 --version "$FIRST" "${fields[@]}" \
-    "${profile[@]}" --set unhealthySeconds=30 --patch "$WORK/patch.yaml" --yes && await 900 "Cluster API in the new cluster" has_objects || return 1
+  easel create cluster "$CLUSTER" --environment "$ENVIRONMENT" --control-plane 3 --workers 2 --version "$1" "${FIELDS[@]}" \
+    "${PROFILE[@]}" --set unhealthySeconds=30 --patch "$WORK/patch.yaml" --yes && await 900 "Cluster API in the new cluster" has_objects || return 1
   # The Cluster is the first object that a pivot copies.
   eventually 600 "the pivot" kubectl get clusters.cluster.x-k8s.io "$CLUSTER" && stop_site &&
     equal "the pause of the half-moved cluster" "$(kubectl get clusters.cluster.x-k8s.io "$CLUSTER" -o 'jsonpath={.spec.paused}')" true || return 1
-  easel engine --until-idle && equal "the phase" "$(cluster_phase)" Running && has_nodes 5 "$FIRST" && web_runs &&
-    prints '"isFromAgent":true' kubectl -n easel-system get easelcluster "$CLUSTER" -o 'jsonpath={.metadata.annotations.easel\.dev/applied}' &&
+  easel engine --until-idle && equal "the phase" "$(cluster_phase)" Running && has_nodes 5 "$1" && web_runs &&
+    kubectl -n easel-system get easelcluster "$CLUSTER" -o 'jsonpath={.metadata.annotations.easel\.dev/applied}' | contains '"isFromAgent":true' &&
     report_waiting && stop_management && start_traffic
 }
 # The pods' grace period is the time that the endpoints have to change.
@@ -89,11 +90,10 @@ controllers_cut() {
 }
 # Kubernetes takes up to a minute to notice the dead node, and keeps its pod in the endpoints until then.
 worker_replaced_alone() {
-  stop_site
-  answering 60 replaced "$(kubectl get pods -l app=web -o 'jsonpath={.items[0].spec.nodeName}')"
+  without_site && answering 60 replaced "$(kubectl get pods -l app=web -o 'jsonpath={.items[0].spec.nodeName}')"
 }
 edited_alone() {
-  define '{"kubernetesVersion": "'"$THIRD"'", "pools": [{"name": "workers", "replicas": 3}]}' &&
+  without_site && define '{"kubernetesVersion": "'"$THIRD"'", "pools": [{"name": "workers", "replicas": 3}]}' &&
     answering 5 await 2400 "six nodes at $THIRD" has_nodes 6 "$THIRD"
 }
 # Each of these pods needs a node of its own.

@@ -1,26 +1,11 @@
-# rig.sh: what surrounds a cluster in controller-test: machine images, the controllers' images and files, DNS and the environment; sourced.
-# shellcheck shell=bash disable=SC2034 # the scenario uses the variables
-rig=$LAB_DIR/controller
-
-# serve NAME COMMAND...: in the lab's network, with this machine's mounts and cgroups, so that it can start hosts.
-serve() {
-  local name=$1
-  shift
-  PYTHONDONTWRITEBYTECODE=1 nsenter "--net=/run/netns/$LAB_NETNS" "$@" </dev/null >>"$WORK/$name.log" 2>&1 &
-  record_process $! "$WORK/$name.server"
-  disown
-}
-end_rig() {
-  local record
-  for record in "$WORK"/*.server; do end_recorded "$record" KILL; done
-  rm -rf "/etc/netns/$LAB_NETNS"
-}
+# rig.sh: what surrounds a cluster in controller mode: machine images, the controllers' images and files, DNS and the environment; sourced.
+# shellcheck shell=bash
 
 build_machine_images() {
   build_api_server
   ask_package_versions
   build_part base "$(part_key "$(base_key trixie)" cloud-init)" build-base.sh trixie "${LAB_BASE_PACKAGES[@]}" cloud-init
-  build_part machine "$(part_key "$LAB_BASE" "$LAB_KUBERNETES" "$rig/build-machine.sh" "$rig"/machine/*)" controller/build-machine.sh \
+  build_part machine "$(part_key "$LAB_BASE" "$LAB_KUBERNETES" "$LAB_DIR/controller/build-machine.sh" "$LAB_DIR"/controller/machine/*)" controller/build-machine.sh \
     "$LAB_BASE" "$LAB_KUBERNETES"
   export LAB_MACHINE
 }
@@ -33,14 +18,16 @@ push() {
 # certificate FILE NAMES: self-signed, as FILE.crt and FILE.key.
 certificate() { openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=lab -addext "subjectAltName=$2" -out "$1.crt" -keyout "$1.key" 2>/dev/null; }
 
-publish_controllers() {
-  local name
+serve_controllers() {
   printf 'version: 0.1\nlog: {level: error}\nstorage: {filesystem: {rootdirectory: %s}}\nhttp: {addr: ":5001"}\n' "$WORK/registry" >"$WORK/registry.yml"
   serve registry "$LAB_MIRROR/bin/docker-registry" serve "$WORK/registry.yml"
-  serve releases python3 "$rig/releases.py" "$PROGRAMS" "$ENVIRONMENT"
+  serve releases python3 "$LAB_DIR/controller/releases.py" "$PROGRAMS" "$ENVIRONMENT"
+  eventually 30 "the registry's start" in_lab curl -sf http://127.0.0.1:5001/v2/
+}
+publish_controllers() {
+  local name
   sed -i "s|^  github.com: \[\(.*\)\]|  github.com: [\1, http://$LAB_INTERNET:81]\n  api.github.com: [http://$LAB_INTERNET:81]\n  gcr.io: [http://$LAB_INTERNET:5001]|" \
     "$XDG_CONFIG_HOME/easel/sources.yaml"
-  eventually 30 "the registry's start" in_lab curl -sf http://127.0.0.1:5001/v2/ || return 1
   for name in cluster-api bootstrap-kubeadm control-plane-kubeadm "infrastructure-$ENVIRONMENT"; do
     push "lab/$name:1" "$PROGRAMS/$name/manager" || return 1
   done
@@ -48,9 +35,9 @@ publish_controllers() {
   push "autoscaling/cluster-autoscaler:$name" "$PROGRAMS/cluster-autoscaler/manager" cluster-autoscaler || return 1
   mkdir -p "$WORK/image/bin"
   cp "$KUBECTL" /bin/{sh,sleep,base64,cat} "$WORK/image/bin/"
-  ldd "$WORK"/image/bin/* 2>/dev/null | grep -oE '\s/lib\S+' | sort -u | xargs cp -L --parents -t "$WORK/image"
+  { ldd "$WORK"/image/bin/* 2>/dev/null || true; } | grep -oE '\s/lib\S+' | sort -u | xargs cp -L --parents -t "$WORK/image"
   certificate "$WORK/image/tls" "$(sed -n 's/^  - \(.*\.svc\)$/DNS:\1/p' "$PROGRAMS"/*/components.yaml | paste -sd,)"
-  push lab/cert-manager:1 "$rig/cert-manager.sh"
+  push lab/cert-manager:1 "$LAB_DIR/controller/cert-manager.sh"
 }
 
 start_network() {
@@ -64,22 +51,26 @@ start_network() {
 }
 
 start_maas() {
-  serve maas python3 "$rig/maas.py" "$WORK/dns-records"
-  eventually 30 "the start of MAAS" in_lab curl -s "http://$LAB_GATEWAY:5240" &&
-    printf 'MAAS_ENDPOINT: http://%s:5240/MAAS\nMAAS_API_KEY: consumer:token:right\n' "$LAB_GATEWAY" |
+  serve maas python3 "$LAB_DIR/controller/maas.py" "$WORK/dns-records"
+  eventually 30 "the start of MAAS" in_lab curl -s "http://$LAB_GATEWAY:5240"
+}
+add_maas() {
+  printf 'MAAS_ENDPOINT: http://%s:5240/MAAS\nMAAS_API_KEY: consumer:token:right\n' "$LAB_GATEWAY" |
     easel account add lab --environment maas --from-file - --yes
 }
 
 start_vsphere() {
+  [[ -e $WORK/vcenter.crt ]] || certificate "$WORK/vcenter" "IP:$LAB_GATEWAY"
+  serve vcsim "$PROGRAMS/vcsim/manager" -l 0.0.0.0:443 -autostart=false -tlscert "$WORK/vcenter.crt" -tlskey "$WORK/vcenter.key"
+  eventually 30 "the start of vCenter" in_lab curl -sk "https://$LAB_GATEWAY/about" || return 1
+  rm -f "$WORK/vsphere.log"
+  serve vsphere python3 "$LAB_DIR/controller/vsphere.py" "$WORK/vcenter.crt"
+  eventually 30 "the templates" grep ready "$WORK/vsphere.log"
+}
+add_vsphere() {
   local chart=$PROGRAMS/cloud-provider-vsphere/chart.tgz
   push "cloud-pv-vsphere/cloud-provider-vsphere:$("$LAB_TOOLS/helm" show values "$chart" --jsonpath '{.daemonset.tag}')" \
-    "$PROGRAMS/cloud-provider-vsphere/manager" || return 1
-  certificate "$WORK/vcenter" "IP:$LAB_GATEWAY"
-  serve vcsim "$PROGRAMS/vcsim/manager" -l 0.0.0.0:443 -autostart=false \
-    -tlscert "$WORK/vcenter.crt" -tlskey "$WORK/vcenter.key"
-  eventually 30 "the start of vCenter" in_lab curl -sk "https://$LAB_GATEWAY/about" || return 1
-  serve vsphere python3 "$rig/vsphere.py" "$WORK/vcenter.crt"
-  eventually 30 "the templates" grep ready "$WORK/vsphere.log" && printf 'username: easel@vsphere.local\npassword: right\n' |
+    "$PROGRAMS/cloud-provider-vsphere/manager" && printf 'username: easel@vsphere.local\npassword: right\n' |
     easel account add lab --environment vsphere --set "server=$LAB_GATEWAY" --set-file "ca=$WORK/vcenter.crt" --from-file - --yes
 }
 
@@ -87,7 +78,7 @@ start_vsphere() {
 add_profile() {
   local folder=$WORK/profile
   mkdir -p "$folder"
-  cp "$LAB_DIR/pod-network.yaml" "$rig/web.yaml" "$folder/"
+  cp "$LAB_DIR/pod-network.yaml" "$LAB_DIR/controller/web.yaml" "$folder/"
   cat >"$folder/profile.yaml" <<END
 apiVersion: easel.internal/v1
 kind: Profile

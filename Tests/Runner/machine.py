@@ -1,0 +1,30 @@
+"""Whether this machine can carry one more lab."""
+
+import re
+import time
+from collections import deque
+from pathlib import Path
+
+WINDOW_SECONDS = 10
+MIN_IDLE_CORES = 0.6
+MIN_FREE_KIB = 5 << 20
+
+
+class Machine:
+    def __init__(self) -> None:
+        # Of the time and of the processors' idle seconds, since the last lab has started.
+        self.samples: deque[tuple[float, float]] = deque()
+
+    def note_start(self) -> None:
+        self.samples.clear()
+
+    def has_room(self) -> bool:
+        """Call it regularly. The load average is of no use, as Kubernetes has many threads that wake briefly."""
+        now, idle = time.monotonic(), float(Path("/proc/uptime").read_text().split()[1])
+        self.samples.append((now, idle))
+        while len(self.samples) > 1 and now - self.samples[1][0] >= WINDOW_SECONDS:
+            self.samples.popleft()
+        then, idle_then = self.samples[0]
+        available = re.search(r"MemAvailable: *(\d+)", Path("/proc/meminfo").read_text())
+        has_memory = available is not None and int(available[1]) >= MIN_FREE_KIB
+        return now - then >= WINDOW_SECONDS and (idle - idle_then) / (now - then) >= MIN_IDLE_CORES and has_memory
