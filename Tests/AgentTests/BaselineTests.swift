@@ -148,6 +148,22 @@ import Testing
     #expect(Set(history) == Set((1...SavedCopies.historyLimit).map { "name: \($0)" }))
   }
 
+  @Test(arguments: [
+    ("/etc/containerd/config.toml", "version = 2\nauth = \"LOGIN\"\n"),
+    ("/etc/easel/settings/containerd-logins.toml", "[a]\nauth = \"LOGIN\"\n"),
+    ("/etc/easel/containerd-running", "version = 2\nHTTP_PROXY=http://LOGIN@proxy\n"),
+    ("/etc/easel/settings/proxy.env", "HTTP_PROXY=http://LOGIN@proxy\n"), ("/etc/easel/settings/proxy-login", "LOGIN"),
+  ])
+  func `no earlier version keeps a login`(path: String, text: String) async throws {
+    let member = try await MemberHost()
+    let copies = SavedCopies(root: member.folder.path)
+    try copies.archive(Array(text.utf8), of: path)
+    _ = try copies.save(Array(text.utf8), of: path)
+    for folder in [MemberDeclaration.history, MemberDeclaration.saved] {
+      #expect(member.copies(of: path, in: folder).map { $0.contains("LOGIN") } == [false])
+    }
+  }
+
   @Test func `a baseline of 383e6d72 still compares and restores`() async throws {
     let member = try await MemberHost()
     try await member.loadFixture()

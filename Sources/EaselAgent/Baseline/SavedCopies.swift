@@ -6,6 +6,10 @@ import Glibc
 struct SavedCopies {
   /// How many earlier versions of an item the baseline keeps.
   static let historyLimit = 20
+  /// Plans write these from the proxy's login. The last one records what containerd was started with.
+  private static let proxyLoginFiles = [
+    "/etc/easel/settings/proxy-login", "/etc/easel/settings/proxy.env", "/etc/easel/containerd-running",
+  ]
 
   var root = ""
 
@@ -14,9 +18,7 @@ struct SavedCopies {
   /// - Returns: the path of the copy.
   func save(_ bytes: [UInt8], of path: String) throws -> String {
     let copy = try newCopy(of: path, in: MemberDeclaration.saved)
-    // The copies outlive the cluster, so containerd's registry logins are left out.
-    let lines = bytes.split(separator: 10, omittingEmptySubsequences: false).filter { !$0.starts(with: "auth = ".utf8) }
-    try Files.replace(root + copy, mode: 0o600, bytes: Array(lines.joined(separator: [10])))
+    try Files.replace(root + copy, mode: 0o600, bytes: Self.withoutLogins(bytes, of: path))
     return copy
   }
 
@@ -29,12 +31,19 @@ struct SavedCopies {
   /// Keeps a version that leaves the baseline.
   func archive(_ bytes: [UInt8], of path: String) throws {
     let copy = try root + newCopy(of: path, in: MemberDeclaration.history)
-    try Files.replace(copy, mode: 0o600, bytes: bytes)
+    try Files.replace(copy, mode: 0o600, bytes: Self.withoutLogins(bytes, of: path))
     func withoutTime(_ path: String) -> ArraySlice<Substring> { path.split(separator: ".").dropLast() }
     let directory = Files.parent(of: copy)
     let versions = (Files.names(in: directory) ?? []).map { "\(directory)/\($0)" }
       .filter { $0 != copy && withoutTime($0) == withoutTime(copy) }
     for old in versions.sorted(by: NaturalOrder.precedes).dropLast(Self.historyLimit - 1) { _ = unlink(old) }
+  }
+
+  /// A login of a registry or a proxy must leave the host when it is replaced, or when the cluster is deleted.
+  private static func withoutLogins(_ bytes: [UInt8], of path: String) -> [UInt8] {
+    guard !proxyLoginFiles.contains(path) else { return [] }
+    let lines = bytes.split(separator: 10, omittingEmptySubsequences: false).filter { !$0.starts(with: "auth = ".utf8) }
+    return Array(lines.joined(separator: [10]))
   }
 
   private func newCopy(of name: String, in directory: String) throws -> String {
