@@ -116,6 +116,8 @@ import Testing
     }
     #expect(try await site.easel("engine", "status").output.contains("create-edge-1 is waiting"))
     #expect(try await site.easel("get", "operations", "-o", "json").errors.isEmpty)
+    let dryRun = try await site.easel("scale", "cluster", "edge", "--control-plane", "3", "--dry-run")
+    #expect(dryRun.status == 3 && dryRun.errors.contains("no engine is running"), "\(dryRun.errors)")
     let refused = try await site.easel("scale", "cluster", "edge", "--control-plane", "3", "--yes")
     #expect(refused.status == 3 && refused.errors.contains("create-edge-1 is still changing edge"), "\(refused.errors)")
     try await expectSucceeded("create-edge-1", of: site)

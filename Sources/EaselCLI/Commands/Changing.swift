@@ -51,7 +51,16 @@ extension Invocation {
     let schedule = value("at").flatMap(Operation.Schedule.init)
     if let text = value("at"), schedule == nil { throw usage("--at takes window or approval, not \"\(text)\"") }
     var intents = value("dry-run") == "server" ? intents : intents.map { $0.at(schedule) }
-    if has("dry-run") { return try locating(locate) { try dryRun(Changes(intents)) } }
+    if has("dry-run") {
+      do { return try locating(locate) { try dryRun(Changes(intents)) } } catch let error as EaselError {
+        // A dry run starts no engine, so the operation that it says to wait for may stand still.
+        if error.is(.operationRunning) {
+          let snapshot = try site.snapshot()
+          try warnOfStandstill(of: Array(snapshot.operations), in: snapshot, site)
+        }
+        throw error
+      }
+    }
     _ = try site.snapshot(toChange: true)
     if Terminal.embedded != nil, first == nil { throw Proposal(intents, secrets: secrets, typedName: typedName) }
     if asks, !has("yes") {
