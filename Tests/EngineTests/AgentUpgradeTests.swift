@@ -57,7 +57,10 @@ import Testing
   @Test func `only agents that lack a capability are upgraded, again after a fallback`() throws {
     try report([], from: "h1")
     try report(
-      ["send-files", "owner-only-queries", "usage", "container-logs", "member", "items", "of-a-later-release"],
+      [
+        "send-files", "owner-only-queries", "usage", "container-logs", "member", "items", "dns-placement",
+        "of-a-later-release",
+      ],
       from: "h2")
     #expect(try upgradedAgents(by: upgrade(to: 32)) == ["h1"])
     #expect(try upgradedAgents(by: upgrade(to: 33)) == [])
