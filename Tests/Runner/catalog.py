@@ -9,7 +9,7 @@ from dataclasses import dataclass
 from functools import cached_property
 from pathlib import Path
 
-from shell import Script, Statement, code_of, walk
+from shell import Script, Statement, code_of, files_in
 
 FIELDS = ("state", "deadline", "load", "groups", "needs", "files", "real", "stand-ins")
 # The functions that play.sh calls.
@@ -79,19 +79,22 @@ class Scenario:
     def code(self) -> list[Statement]:
         return self.script.reachable(ENTRY_POINTS if self.state or self.is_state else [])
 
+    @property
+    def files(self) -> list[Path]:
+        """Those that its code or its header names, without documents."""
+        named = {(self.checkout / name).resolve() for statement in self.code for name in files_in(statement)}
+        named |= {self.checkout / name for each in self.lineage for name in each.fields.get("files", "").split()}
+        # The lab finds the checkout as "$LAB_DIR/../..".
+        files = {file for path in named - {self.checkout} for file in [path, *path.rglob("*")] if file.is_file()}
+        return sorted(file for file in files if file.suffix not in (".md", ".pyc"))
+
     @cached_property
     def files_hash(self) -> str:
-        """Of the code that it can reach, and of the files that this code or its header names."""
-        words = (node for statement in self.code for node in walk(statement.node) if "Type" not in node)
-        named = {path for word in words if "Parts" in word and (path := self.script.path_of(word))}
-        named |= {self.checkout / name for each in self.lineage for name in each.fields.get("files", "").split()}
-        files = {file for path in named for file in [path, *path.rglob("*")] if file.is_file()}
+        """Of the code that it can reach, and of its other files."""
         digest = hashlib.sha256("".join(code_of(statement) for statement in self.code).encode())
-        for file in sorted(files):
-            if file.suffix not in (".md", ".pyc"):
-                digest.update(
-                    str(file.relative_to(self.checkout)).encode() + hashlib.sha256(file.read_bytes()).digest()
-                )
+        for file in self.files:
+            digest.update(str(file.relative_to(self.checkout)).encode())
+            digest.update(hashlib.sha256(file.read_bytes()).digest())
         return digest.hexdigest()[:12]
 
 

@@ -5,7 +5,7 @@ import re
 import subprocess
 from collections.abc import Iterator
 from dataclasses import dataclass, field
-from functools import cache
+from functools import cache, cached_property
 from pathlib import Path
 from typing import Any
 
@@ -23,7 +23,7 @@ class Statement:
     path: Path
     node: Node
 
-    @property
+    @cached_property
     def defined_name(self) -> str | None:
         """Of a function, or of a variable that is set without running a command."""
         command = self.node.get("Cmd", {})
@@ -55,16 +55,10 @@ class Script:
             if name := statement.defined_name:
                 self.definitions.setdefault(name, []).append(statement)
             elif len(words) == 2 and text_of(words[0]) == ".":
-                if sourced := self.path_of(words[1]):
-                    self.load(sourced)
+                for sourced in files_in(statement):
+                    self.load((self.checkout / sourced).resolve())
             else:
                 self.commands.append(statement)
-
-    def path_of(self, word: Node) -> Path | None:
-        """Of a word such as "$STEPS/site.sh"."""
-        variable = next((node["Param"]["Value"] for node in walk(word) if node.get("Type") == "ParamExp"), None)
-        match = re.fullmatch(f"{UNKNOWN}/([^{UNKNOWN}]+)", text_of(word))
-        return (self.checkout / FOLDERS[variable] / match[1]).resolve() if match and variable in FOLDERS else None
 
     def reachable(self, roots: list[str]) -> list[Statement]:
         """The commands, and each definition whose name occurs in them or in another such definition."""
@@ -125,6 +119,18 @@ def text_of(word: Node) -> str:
 def names_in(statement: Statement) -> list[str]:
     values = (node["Value"] for node in walk(statement.node) if isinstance(node.get("Value"), str))
     return list(dict.fromkeys(name for value in values for name in re.findall(r"\w+", value)))
+
+
+@cache
+def files_in(statement: Statement) -> list[str]:
+    """The paths in the checkout that words such as "$STEPS/site.sh" name."""
+    found = []
+    for word in walk(statement.node):
+        is_word = "Parts" in word and "Type" not in word
+        if is_word and (match := re.fullmatch(f"{UNKNOWN}/([^{UNKNOWN}]+)", text_of(word))):
+            variable = next((node["Param"]["Value"] for node in walk(word) if "Param" in node), None)
+            found += [f"{FOLDERS[variable]}/{match[1]}"] if variable in FOLDERS else []
+    return found
 
 
 @cache

@@ -74,6 +74,15 @@ class CatalogTests(unittest.TestCase):
         unused = [one.defined_name for one in defined - reached if "Scenarios" in one.path.parts]
         self.assertEqual(unused, [])
 
+    def test_a_scenario_depends_on_no_document_and_on_no_other_scenario(self):
+        scripts = {each.path for each in self.everything}
+        for each in self.catalog.scenarios:
+            for file in each.files:
+                self.assertIn(
+                    file.relative_to(CHECKOUT).parts[0], ("Tests", "assets", "examples", "packaging"), each.name
+                )
+                self.assertNotIn(file, scripts, each.name)
+
     def test_every_group_has_a_make_target(self):
         text = (CHECKOUT / "Tests/Scenarios/scenarios.mk").read_text()
         targets = set(" ".join(re.findall(r"^GROUPS [:+]= (.*)", text, re.MULTILINE)).split())
