@@ -1,6 +1,6 @@
 import Glibc
 
-/// The Workloads tab beside k9s, on the cluster that Tests/Lab/dashboard-bench.sh has filled with pods.
+/// The Workloads tab beside k9s, on the cluster that Tests/Benchmarks/dashboard.sh has filled with pods.
 enum PodBench {
   private static let runs = 3
   private static let idleSeconds = 20.0

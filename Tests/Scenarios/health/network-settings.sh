@@ -1,10 +1,10 @@
 #!/bin/bash
-# A flushed packet filter and forwarding that was turned off return by themselves, with a notice. Leaked pod addresses are released.
+# A flushed packet filter and forwarding that was turned off return automatically, with a notice. Leaked pod addresses are released.
 # state: 3+1
 # deadline: 10
 . "$STEPS/health.sh"
 
-has_rules() { [[ $(on lab4 iptables-save | grep -c easel-) == 6 ]]; }
+has_rules() { [[ $(on lab4 iptables-save | grep -c 'comment easel-') == 6 ]]; }
 has_rules
 on lab4 nft flush ruleset
 eventually 30 "the return of the rules" has_rules

@@ -1,5 +1,5 @@
 #!/bin/bash
-# 3 + 1 with a site that runs by itself on lab1, on hosts that lease their addresses. It repairs, sends alerts, and copies its backups to
+# 3 + 1 with an unattended site on lab1, on hosts that lease their addresses. It repairs, sends alerts, and copies its backups to
 # four kinds of targets.
 # state: hosts
 # deadline: 20
@@ -10,12 +10,11 @@ build() {
   install_missing dnsmasq:dnsmasq-base
   refresh_package_lists
   build_part monitoring 1 build-monitoring.sh
-  serve_leases 21 22 23 24
   for host in "${LAB_HOSTS[@]}"; do
     printf '[Match]\nName=eth0\n[Network]\nDHCP=ipv4\n[DHCPv4]\nClientIdentifier=mac\nUseHostname=no\n' |
-      on "$host" 'cat >/etc/systemd/network/10-lab.network && systemctl -q enable --now --no-block systemd-networkd'
+      on "$host" 'cat >/etc/systemd/network/10-lab.network'
   done
-  eventually 60 "the leases" have_leases
+  hosts_leased
 
   installed
   on lab1 'cat >/etc/systemd/system/easel-engine.service' <"$LAB_CHECKOUT/assets/easel-engine.service"
@@ -49,10 +48,11 @@ build() {
   easel site test-notify
   copied 4
   eventually 30 "the heartbeat" is_firing Heartbeat
+  # A restored host boots before dnsmasq runs.
+  for host in "${LAB_HOSTS[@]}"; do on "$host" systemctl -q disable systemd-networkd; done
 }
 resume() {
-  serve_leases 21 22 23 24
   serve_alertmanager
-  eventually 120 "the leases" have_leases
+  hosts_leased
   cluster_resumed
 }

@@ -44,7 +44,12 @@ installed() {
   ldd "$(command -v curl)" | awk '$3 ~ /^\// {print substr($3, 2)}' | tar -C / -ch -T - | on lab1 tar -C / -x --skip-old-files || return 1
   tar -C "$(dirname "$EASEL")" -c ./easel ./easel-agent -C "$MONITORING" rclone | on lab1 tar -C /usr/local/bin -x
 }
-have_leases() { local host; for host in "${LAB_HOSTS[@]}"; do has_lease "$host" || return 1; done; }
+hosts_leased() {
+  local host
+  serve_leases 21 22 23 24
+  for host in "${LAB_HOSTS[@]}"; do on "$host" systemctl -q enable --now --no-block systemd-networkd || return 1; done
+  for host in "${LAB_HOSTS[@]}"; do eventually 60 "the lease of $host" has_lease "$host" || return 1; done
+}
 
 # copied COUNT: a new backup reaches that many targets.
 copied() {

@@ -1,5 +1,5 @@
 #!/bin/bash
-# box2 takes over from the backup on the stick. box3 follows by itself, and also by a code when it does not know where the others are.
+# box2 takes over from the backup on the stick. box3 follows automatically, and also by a code when it does not know where the others are.
 # state: site-on-stick
 # deadline: 60
 
