@@ -44,7 +44,7 @@ mirror_answers() {
   [[ $(fetched "$kubectl" | sha256sum | cut -d' ' -f1) == "$(fetched "$kubectl.sha256")" ]] || { echo "$kubectl is not what its checksum says"; return 1; }
 }
 registry_wants_a_token() {
-  local pause=http://$LAB_INTERNET:5000/v2/pause/manifests/3.2 token
+  local pause=http://$LAB_INTERNET:5000/v2/pause/manifests/3.10 token
   [[ $(in_lab curl -s -o /dev/null -w '%{http_code}' "$pause") == 401 ]] || { echo "it answers everybody"; return 1; }
   token=$(fetched 'token?scope=repository:pause:pull' | jq -r .token)
   in_lab curl -sf -H "Authorization: Bearer $token" -H 'Accept: application/vnd.oci.image.index.v1+json' "$pause"

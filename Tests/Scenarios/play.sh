@@ -27,6 +27,7 @@ case $mode in
     ancestors=("${@:1:$#-1}")
     for file in "${ancestors[@]}"; do . "$file"; done
     if [[ $mode == build && ${#ancestors[@]} == 0 ]]; then . "$played"; fi
+    # shellcheck source=steps/basics.sh
     if [[ $mode == run && ${#ancestors[@]} == 0 ]]; then . "$STEPS/basics.sh"; else start_lab; fi
     trap - EXIT
     set -o functrace
