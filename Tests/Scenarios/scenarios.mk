@@ -20,7 +20,7 @@ $(GROUPS:%=%-test): %-test: package scenario-packages
 
 package-test: binary-test
 
-lab-test-short: OPTIONS += --build debug --verbose
+lab-test-short: override OPTIONS += --build debug --verbose
 lab-test-short: portable scenario-packages ## Play the scenarios that CI plays, with the debug build
 	@$(call play,short)
 
