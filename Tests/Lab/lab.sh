@@ -131,8 +131,8 @@ main() {
     exec) shift; in_lab "$@" ;;
     power-cut) lab_power_cut "$2" ;;
     power-on) step "$2 started" lab_power_on "$2" ;;
-    save) step "saved" lab_save "${2:-}" ;;
-    restore) step "restored" lab_restore "${2:-}" ;;
+    save) step "lab save" lab_save "${2:-}" ;;
+    restore) step "lab restore" lab_restore "${2:-}" ;;
     *) echo "usage: lab.sh up|down|status|build|exec COMMAND...|power-cut HOST|power-on HOST|save NAME|restore NAME" >&2; exit 2 ;;
   esac
 }
