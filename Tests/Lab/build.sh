@@ -47,7 +47,8 @@ build_part() {
     [[ ! -d $published ]] || exit 0    # built by another one meanwhile
     rm -rf "$scratch"
     mkdir -p "$scratch"
-    step "$part: built" bash "$LAB_DIR/$script" "$scratch" "$@"
+    # mmdebstrap gives its next free descriptor to dash, which knows none above 9.
+    step "$part: built" bash "$LAB_DIR/$script" "$scratch" "$@" 5>&- 6>&- 7>&- 8>&- 9>&-
     sync -f "$scratch"
     mv -T "$scratch" "$published"
   ) 9>"$LAB_CACHE/$part.lock"
