@@ -1,11 +1,14 @@
 #!/bin/bash
 # lab.sh up|down|status|build|exec|power-cut|power-on|save|restore: four real hosts on this machine, each with systemd, sshd, containerd and an address of its own.
 set -euo pipefail
-here=$(cd "$(dirname "$0")" && pwd)
-for part in common cgroups requirements network mirror hosts build saved; do
-  # shellcheck source=/dev/null
-  . "$here/$part.sh"
-done
+. "$(dirname "$0")/common.sh"
+. "$LAB_DIR/cgroups.sh"
+. "$LAB_DIR/requirements.sh"
+. "$LAB_DIR/network.sh"
+. "$LAB_DIR/mirror.sh"
+. "$LAB_DIR/hosts.sh"
+. "$LAB_DIR/build.sh"
+. "$LAB_DIR/saved.sh"
 
 # One command at a time for one lab; different labs do not wait for each other.
 lab_locked() {

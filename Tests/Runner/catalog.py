@@ -9,7 +9,7 @@ from dataclasses import dataclass
 from functools import cached_property
 from pathlib import Path
 
-from shell import Script, Statement, code_of, files_in
+from shell import Script, Statement, code_of, files_in, parse
 
 FIELDS = ("state", "deadline", "load", "groups", "needs", "files", "real", "stand-ins")
 # The functions that play.sh calls.
@@ -81,12 +81,22 @@ class Scenario:
 
     @property
     def files(self) -> list[Path]:
-        """Those that its code or its header names, without documents."""
-        named = {(self.checkout / name).resolve() for statement in self.code for name in files_in(statement)}
-        named |= {self.checkout / name for each in self.lineage for name in each.fields.get("files", "").split()}
+        """Those that its code or its header names, and those that such a script names in turn, without documents."""
+        names = [name for statement in self.code for name in files_in(statement)]
+        names += [name for each in self.lineage for name in each.fields.get("files", "").split()]
+        files: set[Path] = set()
+        for name in names:
+            for file in self.files_named(name) - files:
+                files.add(file)
+                if file.suffix == ".sh":
+                    names += [other for statement in parse(file) for other in files_in(statement)]
+        return sorted(files)
+
+    def files_named(self, pattern: str) -> set[Path]:
         # The lab finds the checkout as "$LAB_DIR/../..".
-        files = {file for path in named - {self.checkout} for file in [path, *path.rglob("*")] if file.is_file()}
-        return sorted(file for file in files if file.suffix not in (".md", ".pyc"))
+        paths = {path.resolve() for path in self.checkout.glob(pattern)} - {self.checkout}
+        files = {file for path in paths for file in [path, *path.rglob("*")] if file.is_file()}
+        return {file for file in files if file.suffix not in (".md", ".pyc")}
 
     @cached_property
     def files_hash(self) -> str:

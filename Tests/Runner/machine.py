@@ -1,6 +1,7 @@
 """Whether this machine can carry one more lab."""
 
 import re
+import shutil
 import time
 from collections import deque
 from pathlib import Path
@@ -8,10 +9,14 @@ from pathlib import Path
 WINDOW_SECONDS = 10
 MIN_IDLE_CORES = 0.6
 MIN_FREE_KIB = 5 << 20
+# With less of the disk free, the kubelets of all labs evict their pods and delete their images.
+KUBELET_RESERVE = 0.15
+LAB_BYTES = 5 << 30
 
 
 class Machine:
-    def __init__(self) -> None:
+    def __init__(self, home: Path) -> None:
+        self.home = home
         # Of the time and of the processors' idle seconds, since the last lab has started.
         self.samples: deque[tuple[float, float]] = deque()
 
@@ -27,4 +32,9 @@ class Machine:
         then, idle_then = self.samples[0]
         available = re.search(r"MemAvailable: *(\d+)", Path("/proc/meminfo").read_text())
         has_memory = available is not None and int(available[1]) >= MIN_FREE_KIB
-        return now - then >= WINDOW_SECONDS and (idle - idle_then) / (now - then) >= MIN_IDLE_CORES and has_memory
+        is_idle = now - then >= WINDOW_SECONDS and (idle - idle_then) / (now - then) >= MIN_IDLE_CORES
+        return is_idle and has_memory and self.has_disk()
+
+    def has_disk(self) -> bool:
+        disk = shutil.disk_usage(self.home)
+        return disk.free - LAB_BYTES >= KUBELET_RESERVE * disk.total

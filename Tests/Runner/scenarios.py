@@ -11,6 +11,7 @@ from collections import Counter
 from pathlib import Path
 
 from catalog import Catalog, UsageError
+from machine import Machine
 from report import write_report
 from results import COMMITTED, Results
 from schedule import Round
@@ -82,6 +83,7 @@ def main() -> int:
         sources=(programs / "sources").read_text().strip(),
         environment=environment | ({"SCENARIO_HOLD": "1"} if arguments.hold else {}),
         max_jobs=arguments.jobs,
+        machine=Machine(home),
         budget_seconds=60 * arguments.minutes,
         is_verbose=arguments.verbose,
     )

@@ -21,11 +21,11 @@ class Round:
     sources: str
     environment: dict[str, str]
     max_jobs: int
+    machine: Machine
     budget_seconds: float = math.inf
     # Outcomes by name, and the reasons of those that have not run.
     outcomes: dict[str, str] = field(default_factory=dict)
     is_verbose: bool = False
-    machine: Machine = field(default_factory=Machine)
     running: list[Job] = field(default_factory=list)
     poll_seconds: float = 0.5
 

@@ -9,7 +9,9 @@ import tempfile
 import time
 import unittest
 from pathlib import Path
+from unittest import mock
 
+import machine
 from catalog import Catalog
 from results import COMMITTED, Results
 from schedule import Round
@@ -119,7 +121,8 @@ class RunnerTests(unittest.TestCase):
 
     def test_a_change_voids_only_the_results_that_depend_on_it(self):
         self.add("a/one", "false || one")
-        self.add("a/two", 'false || two "$STEPS/data.txt"')
+        self.add("a/two", 'false || two "$STEPS/tool.sh"')
+        self.write("Tests/Scenarios/steps/tool.sh", 'cat "$STEPS"/*.txt')
         self.write("Tests/Scenarios/steps/data.txt", "")
         self.play()
         for name, text, voided in [
@@ -167,6 +170,11 @@ class RunnerTests(unittest.TestCase):
         self.wait_for(lambda: subprocess.run(["grep", "-qs", "sleep", command], check=False).returncode != 0)
         self.write("again", "")
         self.assertEqual(self.play("--missing"), (0, ["a/second"]))
+
+    def test_a_further_lab_leaves_the_kubelets_their_share_of_the_disk(self):
+        for free, has_disk in [(21, True), (19, False)]:
+            with mock.patch("shutil.disk_usage", return_value=mock.Mock(total=100 << 30, free=free << 30)):
+                self.assertEqual(machine.Machine(self.root).has_disk(), has_disk)
 
     def test_scenarios_overlap_only_while_the_machine_has_room(self):
         # The first one ends when the second has begun beside it, or else after a moment.
