@@ -22,6 +22,13 @@ package enum MemberDeclaration {
 
   package static let etcdData = "/var/lib/etcd"
 
+  package static let proxyLogin = "/etc/easel/settings/proxy-login"
+  package static let proxyEnvironment = "/etc/easel/settings/proxy.env"
+  /// Contains the configuration with which containerd was started.
+  package static let containerdStamp = "/etc/easel/containerd-running"
+  /// Plans write these from the proxy's login.
+  package static let proxyLoginFiles = [proxyLogin, proxyEnvironment, containerdStamp]
+
   /// The names of the items that are not files.
   package static let hostsBlock = "names in /etc/hosts"
   package static let imagePrefix = "image "

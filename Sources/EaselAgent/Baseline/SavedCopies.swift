@@ -6,10 +6,6 @@ import Glibc
 struct SavedCopies {
   /// How many earlier versions of an item the baseline keeps.
   static let historyLimit = 20
-  /// Plans write these from the proxy's login. The last one records what containerd was started with.
-  private static let proxyLoginFiles = [
-    "/etc/easel/settings/proxy-login", "/etc/easel/settings/proxy.env", "/etc/easel/containerd-running",
-  ]
 
   var root = ""
 
@@ -41,7 +37,7 @@ struct SavedCopies {
 
   /// A login of a registry or a proxy must leave the host when it is replaced, or when the cluster is deleted.
   private static func withoutLogins(_ bytes: [UInt8], of path: String) -> [UInt8] {
-    guard !proxyLoginFiles.contains(path) else { return [] }
+    guard !MemberDeclaration.proxyLoginFiles.contains(path) else { return [] }
     let lines = bytes.split(separator: 10, omittingEmptySubsequences: false).filter { !$0.starts(with: "auth = ".utf8) }
     return Array(lines.joined(separator: [10]))
   }

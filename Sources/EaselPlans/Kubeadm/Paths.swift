@@ -21,8 +21,7 @@ enum Paths {
   /// Arguments of `ip -batch`.
   static let routes = "/etc/easel/routes"
   static let networkScript = "/etc/easel/network.sh"
-  /// Contains the configuration with which containerd was started.
-  static let containerdStamp = "/etc/easel/containerd-running"
+  static let containerdStamp = MemberDeclaration.containerdStamp
 
   /// Temporary files of plans; separate from the agent's directory.
   static let run = "/run/easel-plans"

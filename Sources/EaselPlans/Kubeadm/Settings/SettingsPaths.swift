@@ -8,8 +8,8 @@ extension Paths {
   static let containerdBase = "\(settings)/containerd.toml"
   static let containerdLogins = "\(settings)/containerd-logins.toml"
   static let containerdProxy = "/etc/systemd/system/containerd.service.d/90-easel-proxy.conf"
-  static let proxyLogin = "\(settings)/proxy-login"
-  static let proxyEnvironment = "\(settings)/proxy.env"
+  static let proxyLogin = MemberDeclaration.proxyLogin
+  static let proxyEnvironment = MemberDeclaration.proxyEnvironment
   static let replacedFiles = "\(settings)/files"
   static let registries = "/etc/containerd/certs.d"
 
