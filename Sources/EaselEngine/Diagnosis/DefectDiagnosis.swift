@@ -239,7 +239,7 @@ struct DefectDiagnosis {
     let host = members.first { $0.isControlPlane && isReady($0) }?.host?.name ?? "HOST"
     return Finding(
       cause: .apiServerSlow, summary: "the API server responds slowly",
-      evidence: evidence + ["pods that run are not affected; it is unknown whether new ones start"],
+      evidence: evidence + ["it is unknown whether new pods start"],
       remedies: [
         Remedy(
           "easel logs \(host)/etcd",

@@ -49,7 +49,7 @@ extension WorkflowStep {
         if let request = state.checkRequest(isRequired: isRequired, spreadsDNS: spreadsDNS) { return .task(request) }
         let since = max(retriedAt, state.lastEnd())
         state.recheck()
-        let message = "no control plane serves, or no node is Ready"
+        let message = "no control plane serves, or no node can start a pod; for its cause: easel diagnose \(item.name)"
         return .blocked(
           state.now.seconds(since: since) < state.rules.patience
             ? .waiting(message) : Block("CheckImpossible", message, needsOperator: true))
@@ -58,9 +58,8 @@ extension WorkflowStep {
     let applies: @Sendable (DecisionState) -> Bool = { state in
       state.standingControlPlanes.isEmpty || state.standingControlPlanes.contains(where: state.canInspect)
     }
-    return WorkflowStep(
-      name, "Check that pods, Services and DNS work", items: { applies($0) ? Item.cluster($0) : [] }, expected: applies,
-      [stage])
+    let title = isRequired ? "Spread the DNS pods, and check pods, Services and DNS" : "Check pods, Services and DNS"
+    return WorkflowStep(name, title, items: { applies($0) ? Item.cluster($0) : [] }, expected: applies, [stage])
   }
 }
 
