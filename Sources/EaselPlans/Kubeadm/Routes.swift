@@ -54,7 +54,7 @@ extension KubeadmPlan {
     # Applies this member's routes and network settings; with `watch`, restores them whenever one is missing. Written by easel.
     routes=${0%/*}/routes
 
-    \(tunnelFunctions)\(holdAddress)# Prints the missing routes as commands for ip.
+    \(tunnelFunctions)\(holdAddress)\(withdrawalFunctions)# Prints the missing routes as commands for ip.
     missing() {
       ip -4 route show proto \(Self.routeProtocol) | awk -v file="$routes" '
         { have[$1 " " $3] = 1 }
@@ -78,9 +78,11 @@ extension KubeadmPlan {
 
     status=0
     if [ "$1" = watch ]; then
-      round=0 complete=none
+      round=0 complete=none withdrawn=unknown
+      trap 'admit; exit 0' TERM
       while sleep 2; do
         round=$((round + 1))
+        if [ -n "$withdrawn" ] || [ $((round % 5)) = 0 ]; then withdraw; fi
         if [ $((round % 5)) = 0 ] && restored=$(settings; true) && [ -n "$restored" ]; then
           echo "$restored" | sed 's/^/restoring /'
           log=\(MemberDeclaration.restorations)
