@@ -26,6 +26,9 @@ extension KubeadmPlan {
 
   /// kube-proxy has no readiness probe, so a successor must also stay up for some seconds. The annotation keeps the former settings
   /// until a rollout has ended. A DaemonSet cannot surge before Kubernetes 1.22, and is then rolled one pod at a time.
+  ///
+  /// The controller of DaemonSets keeps only its earliest timer for `minReadySeconds`, so it can miss that the successors have stayed up.
+  /// Any change of the object wakes it; a blank at the annotation's end is one.
   static let surge = Script(
     #"""
     object=$1; field=$2; shift 2
@@ -42,7 +45,11 @@ extension KubeadmPlan {
       "'$field'": {"type": "RollingUpdate", "rollingUpdate": {"maxUnavailable": 0, "maxSurge": "100%"}}}}' ||
       "$@" get --raw /version | grep -qE '"minor": "2[01]"' || exit 1
     "$@" rollout restart "$object" || exit 1
-    if "$@" rollout status "$object" --timeout=90s; then exec "$@" patch "$object" --field-manager=easel-repair --type=json -p "$former"; fi
+    for _ in 1 2 3 4 5 6; do
+      if "$@" rollout status "$object" --timeout=15s; then exec "$@" patch "$object" --field-manager=easel-repair --type=json -p "$former"; fi
+      former="$former "
+      "$@" annotate "$object" --field-manager=easel-repair --overwrite "easel.internal/rollout=$former"
+    done
     echo "not all successors are ready yet; the old pods of $object stay until they are"
     """#)
 }
