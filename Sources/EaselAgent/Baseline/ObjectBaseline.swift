@@ -1,6 +1,7 @@
 import EaselHostPlan
 import EaselModel
 import FoundationEssentials
+import Glibc
 
 /// The objects of kubeadm and of the cluster's agent, as Easel has written them or a person has accepted them.
 ///
@@ -137,5 +138,8 @@ struct ObjectBaseline {
     try api.request(
       stored == nil ? "POST" : "PUT", stored == nil ? Files.parent(of: Self.secret) : Self.secret, body: secret
     ).value()
+    // The API server notes a write's time in whole seconds. Easel's next write must have a later one, or it counts as a person's.
+    let second = Timestamp.wallClock().description.prefix(19)
+    if next.values.contains(where: { $0.metadata.managedFields.orEmpty.hasPrefix(second) }) { sleep(1) }
   }
 }
