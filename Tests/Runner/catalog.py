@@ -81,14 +81,14 @@ class Scenario:
 
     @property
     def files(self) -> list[Path]:
-        """Those that its code or its header names, and those that such a script names in turn, without documents."""
+        """Those that its code or its header names, directly or through scripts of the tests. No documents."""
         names = [name for statement in self.code for name in files_in(statement)]
         names += [name for each in self.lineage for name in each.fields.get("files", "").split()]
         files: set[Path] = set()
         for name in names:
             for file in self.files_named(name) - files:
                 files.add(file)
-                if file.suffix == ".sh":
+                if file.suffix == ".sh" and file.is_relative_to(self.checkout / "Tests"):
                     names += [other for statement in parse(file) for other in files_in(statement)]
         return sorted(files)
 
