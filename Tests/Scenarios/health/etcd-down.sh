@@ -1,7 +1,8 @@
 #!/bin/bash
-# A worker stays Ready, and its Services work, while the API server that it has used runs without its etcd.
+# A worker stays Ready, and starts a pod, while the API server that it has used runs without its etcd.
 # state: 3+1
 # deadline: 8
+. "$STEPS/health.sh"
 
 uses_lab1() { on lab4 ss -Htnp state established dst "$(lab_address lab1):6443" | contains kubelet; }
 ready_since() { kubectl get node lab4 -o 'jsonpath={.status.conditions[?(@.type=="Ready")].lastTransitionTime}'; }
@@ -18,7 +19,8 @@ sleep 70
 on lab1 pgrep -x kube-apiserver
 is_refused
 equal "the time since which lab4 is Ready" "$(ready_since)" "$since"
-eventually 30 "the check" easel check cluster "$CLUSTER"
+waiting_pod
+waiting_pod_runs
 
 # Nothing would take the rule back without the unit.
 on lab1 systemctl stop easel-routes
