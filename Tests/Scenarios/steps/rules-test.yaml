@@ -1,5 +1,5 @@
 # For `promtool test rules`: each rule fires for the site that is broken, and none for the one that is well.
-rule_files: [../../assets/easel-rules.yaml]
+rule_files: [../../../assets/easel-rules.yaml]
 evaluation_interval: 5m
 tests:
   - interval: 5m
