@@ -88,9 +88,12 @@ class Scenario:
         for name in names:
             for file in self.files_named(name) - files:
                 files.add(file)
-                if file.suffix == ".sh" and file.is_relative_to(self.checkout / "Tests"):
+                if self.is_test_script(file):
                     names += [other for statement in parse(file) for other in files_in(statement)]
         return sorted(files)
+
+    def is_test_script(self, file: Path) -> bool:
+        return file.suffix == ".sh" and file.is_relative_to(self.checkout / "Tests")
 
     def files_named(self, pattern: str) -> set[Path]:
         # The lab finds the checkout as "$LAB_DIR/../..".
@@ -104,7 +107,8 @@ class Scenario:
         digest = hashlib.sha256("".join(code_of(statement) for statement in self.code).encode())
         for file in self.files:
             digest.update(str(file.relative_to(self.checkout)).encode())
-            digest.update(hashlib.sha256(file.read_bytes()).digest())
+            content = "".join(map(code_of, parse(file))).encode() if self.is_test_script(file) else file.read_bytes()
+            digest.update(hashlib.sha256(content).digest())
         return digest.hexdigest()[:12]
 
 

@@ -134,6 +134,7 @@ def files_in(statement: Statement) -> list[str]:
 
 
 @cache
+@cache
 def code_of(statement: Statement) -> str:
     """The same whatever its comments and its layout are."""
 

@@ -129,6 +129,8 @@ class RunnerTests(unittest.TestCase):
             ("Sources/README.md", "A document.", []),
             ("Tests/Scenarios/steps/basics.sh", "# A comment.\none() {\n  echo 1\n}\ntwo() { echo 2; }\n", []),
             ("Tests/Scenarios/steps/basics.sh", "one() { echo 3; }\ntwo() { echo 2; }\n", ["a/one"]),
+            ("Tests/Scenarios/steps/tool.sh", '# A comment.\ncat "$STEPS"/*.txt', []),
+            ("Tests/Scenarios/steps/tool.sh", 'tac "$STEPS"/*.txt', ["a/two"]),
             ("Tests/Scenarios/steps/data.txt", "other", ["a/two"]),
             ("Sources/a.swift", "other", ["a/one", "a/two"]),
         ]:
