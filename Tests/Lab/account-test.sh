@@ -173,8 +173,12 @@ keystone "users/$(jq -r .token.user.id token)/application_credentials" '{"applic
 says 0 "an application credential that ends on 2999-01-01" add brief --environment openstack --from-file brief.yaml
 cluster=("${version[@]}" --set externalNetwork=public --set 'image=ubuntu-2404-kube-{version}' --set controlPlaneFlavor=m1.medium --set workerFlavor=m1.medium)
 says 3 "the cloud has no Octavia" check stack "${cluster[@]}"
-says 0 "nothing that was checked is missing" check stack "${cluster[@]}" --set loadBalancer=none
-says 3 "use a password, or an application credential without" check brief "${cluster[@]}" --set loadBalancer=none
+cluster+=(--set loadBalancer=none)
+says 3 "the cluster loses its endpoint" check stack "${cluster[@]}"
+cluster+=(--set controlPlaneAddress=192.0.2.10)
+says 3 '"typo" is not among the networks' check stack "${cluster[@]}" --set network=typo
+says 0 "nothing that was checked is missing" check stack "${cluster[@]}" --set network=inner
+says 3 "use a password, or an application credential without" check brief "${cluster[@]}" --set network=inner
 
 vsphere=(--environment vsphere --set server=127.0.0.1:8989)
 says 0 "VMware vSphere accepts the credentials of lab" add lab "${vsphere[@]}" --from-file login

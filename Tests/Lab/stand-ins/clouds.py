@@ -58,6 +58,7 @@ class OpenStack(Server):
             "/image/v2/images?limit=1000": {"images": [{"id": "1", "name": "cirros"}], "next": "/v2/images?limit=1000&marker=1"},
             "/image/v2/images?limit=1000&marker=1": {"images": named("ubuntu-2404-kube-v1.35.2")},
             "/network/v2.0/networks?router:external=true": {"networks": named("public")},
+            "/network/v2.0/networks": {"networks": named("public", "inner")},
         }[self.path])
 
 
