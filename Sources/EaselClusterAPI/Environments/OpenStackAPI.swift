@@ -68,7 +68,9 @@ enum OpenStackAPI {
     else { return }
     check.add(
       cluster.problem(
-        "loadBalancer", "the cloud has no Octavia", advice: "use --set loadBalancer=none", code: .notInEnvironment))
+        "loadBalancer", "the cloud has no Octavia",
+        advice: "use --set loadBalancer=none --set network=NAME --set controlPlaneAddress=ADDRESS",
+        code: .notInEnvironment))
   }
 
   static let machineQueries = MachineQueries(bootLog: { openstack, id, _ in
