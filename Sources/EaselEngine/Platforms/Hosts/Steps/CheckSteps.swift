@@ -58,7 +58,7 @@ extension WorkflowStep {
     let applies: @Sendable (DecisionState) -> Bool = { state in
       state.standingControlPlanes.isEmpty || state.standingControlPlanes.contains(where: state.canInspect)
     }
-    let title = isRequired ? "Spread the DNS pods, and check pods, Services and DNS" : "Check pods, Services and DNS"
+    let title = "Check pods, Services and DNS" + (isRequired ? ", and spread DNS if needed" : "")
     return WorkflowStep(name, title, items: { applies($0) ? Item.cluster($0) : [] }, expected: applies, [stage])
   }
 }
