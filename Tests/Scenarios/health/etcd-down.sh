@@ -6,7 +6,8 @@
 
 uses_lab1() { on lab4 ss -Htnp state established dst "$(lab_address lab1):6443" | contains kubelet; }
 ready_since() { kubectl get node lab4 -o 'jsonpath={.status.conditions[?(@.type=="Ready")].lastTransitionTime}'; }
-is_refused() { exits 1 on lab4 "timeout 5 bash -c ': </dev/tcp/$(lab_address lab1)/6443'" | contains refused; }
+connects() { on lab4 "timeout 5 bash -c ': </dev/tcp/$(lab_address lab1)/6443'"; }
+is_refused() { exits 1 connects | contains refused; }
 
 on lab4 systemctl restart kubelet
 eventually 30 "the kubelet's connection to lab1" uses_lab1
@@ -24,7 +25,7 @@ waiting_pod_runs
 
 # Nothing would take the rule back without the unit.
 on lab1 systemctl stop easel-routes
-not is_refused
+connects
 on lab1 systemctl start easel-routes
 eventually 30 "the rule's return" is_refused
 
