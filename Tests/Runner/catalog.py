@@ -99,7 +99,9 @@ class Scenario:
         # The lab finds the checkout as "$LAB_DIR/../..".
         paths = {path.resolve() for path in self.checkout.glob(pattern)} - {self.checkout}
         files = {file for path in paths for file in [path, *path.rglob("*")] if file.is_file()}
-        return {file for file in files if file.suffix not in (".md", ".pyc")}
+        # The hash of the sources covers what is built from them.
+        built = self.checkout / "bin"
+        return {file for file in files if file.suffix not in (".md", ".pyc") and not file.is_relative_to(built)}
 
     @cached_property
     def files_hash(self) -> str:

@@ -120,13 +120,14 @@ class RunnerTests(unittest.TestCase):
         self.assertEqual(self.play("typo"), (2, []))
 
     def test_a_change_voids_only_the_results_that_depend_on_it(self):
-        self.add("a/one", "false || one")
+        self.add("a/one", 'false || one "$STEPS/../../../bin/package.deb"')
         self.add("a/two", 'false || two "$STEPS/tool.sh"')
         self.write("Tests/Scenarios/steps/tool.sh", 'cat "$STEPS"/*.txt')
         self.write("Tests/Scenarios/steps/data.txt", "")
         self.play()
         for name, text, voided in [
             ("Sources/README.md", "A document.", []),
+            ("bin/package.deb", "built", []),
             ("Tests/Scenarios/steps/basics.sh", "# A comment.\none() {\n  echo 1\n}\ntwo() { echo 2; }\n", []),
             ("Tests/Scenarios/steps/basics.sh", "one() { echo 3; }\ntwo() { echo 2; }\n", ["a/one"]),
             ("Tests/Scenarios/steps/tool.sh", '# A comment.\ncat "$STEPS"/*.txt', []),
