@@ -134,7 +134,6 @@ def files_in(statement: Statement) -> list[str]:
 
 
 @cache
-@cache
 def code_of(statement: Statement) -> str:
     """The same whatever its comments and its layout are."""
 
