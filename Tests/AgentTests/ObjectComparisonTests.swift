@@ -56,4 +56,23 @@ import Testing
     let next = ObjectComparison(recorded: comparison.expected, current: comparison.current)
     #expect([comparison, next].allSatisfy { $0.defect?.difference == ["+ spec.containers.tty: true"] })
   }
+
+  /// An object's creator goes on owning a map after its keys have passed to others. That is written like a single value.
+  @Test(arguments: ["easel-kubeadm", "kubectl-edit"])
+  func `the owner of a map does not own the keys that another has written`(manager: String) {
+    var recorded = ObjectComparison.copy(object)
+    recorded.data = ["ClusterConfiguration": "old"]
+    var current = object
+    (current.metadata.generation, current.data) = (2, ["ClusterConfiguration": "new"])
+    current.metadata.managedFields = [
+      ["manager": "kubeadm", "time": "2026-01-01T00:00:00Z", "fieldsV1": ["f:data": [:]]],
+      write(by: "easel-kubeadm", "image"),
+      [
+        "manager": .string(manager), "time": "2026-02-01T00:00:00Z",
+        "fieldsV1": ["f:data": ["f:ClusterConfiguration": [:]]],
+      ],
+    ]
+    let comparison = ObjectComparison(recorded: recorded, current: current)
+    #expect((comparison.defect == nil) == (manager == "easel-kubeadm"))
+  }
 }

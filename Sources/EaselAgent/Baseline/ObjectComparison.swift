@@ -21,8 +21,10 @@ struct ObjectComparison {
     let isUnwritten = ["uid", "generation", "resourceVersion"].allSatisfy { copy.metadata[$0] == recorded.metadata[$0] }
     var own = recorded
     if !isUnwritten, Self.hasNewWrite(copy, since: recorded) {
-      own = (current.metadata.managedFields.array ?? []).filter { !Self.isOwn($0, of: current) }
-        .reduce(copy) { Self.taking($1.fieldsV1, from: recorded, into: $0) }
+      let writes = current.metadata.managedFields.array ?? []
+      let ownFields = writes.filter { Self.isOwn($0, of: current) }.map(\.fieldsV1)
+      own = writes.filter { !Self.isOwn($0, of: current) }
+        .reduce(copy) { Self.taking($1.fieldsV1, except: ownFields, from: recorded, into: $0) }
       own.metadata = copy.metadata
       // No version of the object was ever like this copy.
       own.metadata.uid = .null
@@ -82,17 +84,24 @@ struct ObjectComparison {
   }
 
   /// - Parameter fields: in the form FieldsV1, where `f:NAME` is a field and `k:{...}` the element of a list with these values.
-  private static func taking(_ fields: JSON, from source: JSON, into target: JSON) -> JSON {
-    guard let children = fields.object, !children.isEmpty, source != .null, target != .null else { return source }
+  ///   `{}` stands for a whole value, but also for a map whose keys belong to others.
+  /// - Parameter own: Easel's fields at the same path.
+  private static func taking(_ fields: JSON, except own: [JSON], from source: JSON, into target: JSON) -> JSON {
+    let children = fields.object ?? [:]
+    let isWholeValue = children.isEmpty && own.allSatisfy { ($0.object ?? [:]).isEmpty }
+    guard !isWholeValue, source != .null, target != .null else { return source }
     var result = target
     for (key, child) in children {
       let name = String(key.dropFirst(2))
+      func take(from source: JSON, into target: JSON) -> JSON {
+        taking(child, except: own.map { $0[key] }, from: source, into: target)
+      }
       if key.hasPrefix("f:") {
-        result[name] = taking(child, from: source[name], into: result[name])
+        result[name] = take(from: source[name], into: result[name])
       } else if key.hasPrefix("k:"), let values = try? JSON(parsing: Array(name.utf8)).object, let list = result.array {
         func matches(_ element: JSON) -> Bool { values.allSatisfy { element[$0] == $1 } }
         let earlier = source.array?.first(where: matches) ?? .null
-        result = .array(list.map { matches($0) ? taking(child, from: earlier, into: $0) : $0 }.filter { $0 != .null })
+        result = .array(list.map { matches($0) ? take(from: earlier, into: $0) : $0 }.filter { $0 != .null })
       }
     }
     return result
