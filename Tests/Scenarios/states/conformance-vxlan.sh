@@ -1,7 +1,6 @@
 #!/bin/bash
 # The same on minimal hosts whose bridges drop pod addresses, so that the pods are connected by VXLAN, with an MTU of 1400 to one worker.
 # deadline: 25
-# load: all
 # needs: PROGRAMS/conformance/e2e.test
 # real: the caller's e2e.test, test images and CoreDNS; hosts in containers with a shared kernel; conda-forge's Kubernetes; Debian's etcd and containerd
 # stand-ins: the projects' downloads and images, which are built from those programs
