@@ -40,7 +40,7 @@ import Testing
 
   /// Measured as growth of the process, so it runs in one of its own.
   @Test func aSiteInMemoryTakesLittleAnObject() async {
-    await #expect(processExitsWith: .exitCode(0)) {
+    await #expect(processExitsWith: .success) {
       let count = 6000
       let directory = TemporaryDirectory()
       let writer = try SQLiteStore.open(directory: directory.path, create: true)
@@ -51,24 +51,25 @@ import Testing
       }
       let reader = try SQLiteStore.open(directory: directory.path, create: false, memory: .follower)
       _ = try reader.latestVersion()
-      let before = residentBytes()
+      let before = anonymousBytes()
       var hosts: [Host] = []
       try reader.read { try $0.each(.host) { if let host = $0.as(Host.self) { hosts.append(host) } } }
-      let each = (residentBytes() - before) / count
-      precondition(hosts.count == count && each < 2500, "\(each) bytes a host")
-      exit(0)
+      let each = (anonymousBytes() - before) / count
+      #expect(hosts.count == count && each < 2500, "\(each) bytes a host")
     }
   }
 }
 
-private func residentBytes() -> Int {
+/// Resident memory without the pages of files: how much of the program a kernel maps at a fault depends on its page cache.
+private func anonymousBytes() -> Int {
   guard let file = fopen("/proc/self/statm", "r") else { return 0 }
   defer { fclose(file) }
   var line = [CChar](repeating: 0, count: 128)
   guard fgets(&line, 128, file) != nil else { return 0 }
   let fields = String(decoding: line.prefix { $0 != 0 }.map { UInt8(bitPattern: $0) }, as: UTF8.self).split(
     separator: " ")
-  return (Int(fields[1]) ?? 0) * sysconf(Int32(_SC_PAGESIZE))
+  let (resident, ofFiles) = (Int(fields[1]) ?? 0, Int(fields[2]) ?? 0)
+  return (resident - ofFiles) * sysconf(Int32(_SC_PAGESIZE))
 }
 
 /// A host as a real one is: identities of its own, long ones.
