@@ -44,7 +44,9 @@ struct RecordingTests {
   }
 
   private func apply(_ objects: [KubeObject]) async throws {
-    for object in objects { try await client.apply(object, as: "test", force: true) }
+    try await controllers.observeTogether { [client] in
+      for object in objects { try await client.apply(object, as: "test", force: true) }
+    }
   }
 
   private func size(_ cluster: TestCluster, _ count: Int, version: JSON) async throws {
@@ -56,13 +58,9 @@ struct RecordingTests {
   @Test func `create, scale, upgrade, replace and delete`() async throws {
     let cluster = TestCluster(name: "c1", namespace: "c1", machines: 1)
     try await withControllers {
-      try await play("1a-create") { try await cluster.create(on: client) }
+      try await play("1a-create") { try await apply(cluster.definition) }
       try await play("1c-scale-up") { try await size(cluster, 3, version: "v1.34.3") }
-      try await play("2a-upgrade") {
-        try await apply([TestCluster.controlPlane(of: "c1", in: "c1", replicas: 3, version: "v1.35.1")])
-        try await waitUntil("the rollout begins") { server.objects(.machine).contains { $0.spec.version == "v1.35.1" } }
-        try await size(cluster, 3, version: "v1.35.1")
-      }
+      try await play("2a-upgrade") { try await size(cluster, 3, version: "v1.35.1") }
       for (part, seconds) in [("md", 0...25.3), ("cp", 25.4...1000)] {
         let machines = server.objects(.machine).filter { $0.name.hasPrefix("c1-\(part)") }
         let machine = try #require(machines.first)

@@ -43,6 +43,7 @@ package actor SimulatedControllers {
   private var touched: Set<String> = []
   private var due: Set<String> = []
   private var busy: Set<String> = []
+  private var isHeld = false
   /// Why they do not work any more.
   private var failure: (any Error)?
 
@@ -91,24 +92,41 @@ package actor SimulatedControllers {
     try await waitUntil("the controllers have reconciled every object") {
       if let failure { throw failure }
       guard let observed = reconciledVersions else { return false }
-      var stored: [String: Int] = [:]
-      for kind in KubeKind.clusterAPI {
-        for object in try await client.list(kind, in: namespace).objects { stored[object.uid] = object.version }
-      }
-      return stored == observed && reconciledVersions == observed
+      return try await storedVersions() == observed && reconciledVersions == observed
     }
   }
 
-  /// The resource versions by UID; nil while there is work.
-  private var reconciledVersions: [String: Int]? {
-    guard due.isEmpty, busy.isEmpty else { return nil }
-    return Dictionary(objects.values.flatMap(\.values).map { ($0.uid, $0.version) }, uniquingKeysWith: max)
+  /// Lets them see the writes of several requests together, so that what follows does not depend on the time between the requests.
+  package func observeTogether(_ writes: @Sendable () async throws -> Void) async throws {
+    isHeld = true
+    defer { isHeld = false }
+    try await writes()
+    try await waitUntil("the controllers have observed every object") {
+      if let failure { throw failure }
+      return try await storedVersions() == observedVersions
+    }
   }
+
+  /// The resource versions by UID, as the API server has them.
+  private func storedVersions() async throws -> [String: Int] {
+    var stored: [String: Int] = [:]
+    for kind in KubeKind.clusterAPI {
+      for object in try await client.list(kind, in: namespace).objects { stored[object.uid] = object.version }
+    }
+    return stored
+  }
+
+  private var observedVersions: [String: Int] {
+    Dictionary(objects.values.flatMap(\.values).map { ($0.uid, $0.version) }, uniquingKeysWith: max)
+  }
+
+  /// Nil while there is work.
+  private var reconciledVersions: [String: Int]? { due.isEmpty && busy.isEmpty ? observedVersions : nil }
 
   private func work() async throws {
     try await withThrowingDiscardingTaskGroup { group in
       while true {
-        for cluster in due.subtracting(busy).prefix(max(0, 32 - busy.count)) {
+        for cluster in due.subtracting(busy).prefix(isHeld ? 0 : max(0, 32 - busy.count)) {
           due.remove(cluster)
           busy.insert(cluster)
           group.addTask { await self.look(at: cluster) }

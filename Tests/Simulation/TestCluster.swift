@@ -14,15 +14,16 @@ package struct TestCluster: Sendable {
 
   /// 13 objects, and 4 for each machine, when it is complete.
   package func create(on client: KubeClient) async throws {
-    try await client.apply(KubeObject(.namespace, namespace), as: "test")
     for object in definition { try await client.apply(object, as: "test") }
     try await waitUntil("\(name) is available") {
       try await client.get(.cluster, name, in: namespace).condition("Available")?.status == "True"
     }
   }
 
-  private var definition: [KubeObject] {
+  /// What a user applies, in that order.
+  package var definition: [KubeObject] {
     [
+      KubeObject(.namespace, namespace),
       object(
         .cluster, name,
         ["infrastructureRef": reference(.devCluster, name), "controlPlaneRef": reference(.controlPlane, "\(name)-cp")]),
