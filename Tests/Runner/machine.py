@@ -11,7 +11,10 @@ MIN_IDLE_CORES = 0.6
 MIN_FREE_KIB = 5 << 20
 # With less of the disk free, the kubelets of all labs evict their pods and delete their images.
 KUBELET_RESERVE = 0.15
+# Most labs take less. One that upgrades four hosts grows to 12 GiB.
 LAB_BYTES = 5 << 30
+# For what the labs write until one of them has been removed.
+MARGIN_BYTES = 2 << 30
 
 
 class Machine:
@@ -36,5 +39,11 @@ class Machine:
         return is_idle and has_memory and self.has_disk()
 
     def has_disk(self) -> bool:
+        return self.spare_bytes() >= LAB_BYTES
+
+    def is_disk_low(self) -> bool:
+        return self.spare_bytes() < MARGIN_BYTES
+
+    def spare_bytes(self) -> float:
         disk = shutil.disk_usage(self.home)
-        return disk.free - LAB_BYTES >= KUBELET_RESERVE * disk.total
+        return disk.free - KUBELET_RESERVE * disk.total

@@ -28,6 +28,8 @@ class Round:
     is_verbose: bool = False
     running: list[Job] = field(default_factory=list)
     poll_seconds: float = 0.5
+    # From a postponement until the end of another job.
+    is_crowded: bool = False
 
     def rank(self, scenario: Scenario) -> int:
         """0 without a result, 1 with an outdated one, 2 after a failure and 3 after a pass."""
@@ -47,8 +49,11 @@ class Round:
                 for job in list(self.running):
                     if outcome := job.outcome():
                         self.finish(job, outcome)
+                if len(self.running) > 1 and self.machine.is_disk_low():
+                    postponed = self.postpone_newest()
+                    waiting += [postponed] if postponed in selection else []
                 waiting = [each for each in waiting if self.is_waiting(each, end - time.monotonic())]
-                has_room = self.machine.has_room()
+                has_room = self.machine.has_room() and not self.is_crowded
                 for scenario in waiting:
                     step = self.next_step(scenario)
                     if self.can_start(step, has_room):
@@ -95,9 +100,18 @@ class Round:
         self.running.append(Job(step, lab, self.states, self.environment, is_shown))
         self.machine.note_start()
 
+    def postpone_newest(self) -> Scenario:
+        """Ends it without a result: a full disk would fail the scenarios of all labs."""
+        job = self.running.pop()
+        job.stop()
+        self.is_crowded = True
+        print(f"{'postponed':<10} {job.scenario.name}, as the disk is nearly full", flush=True)
+        return job.scenario
+
     def finish(self, job: Job, outcome: str) -> None:
         scenario = job.scenario
         self.running.remove(job)
+        self.is_crowded = False
         has_passed = outcome == "passed"
         if has_passed and scenario.is_state:
             self.states.confirm(scenario)

@@ -29,8 +29,9 @@ echo "==> 1 s $name:7: a step"
 
 
 class Machine:
-    def __init__(self, has_room):
+    def __init__(self, has_room, is_disk_low=lambda: False):
         self.has_room = lambda: has_room
+        self.is_disk_low = is_disk_low
 
     def note_start(self):
         pass
@@ -175,9 +176,24 @@ class RunnerTests(unittest.TestCase):
         self.assertEqual(self.play("--missing"), (0, ["a/second"]))
 
     def test_a_further_lab_leaves_the_kubelets_their_share_of_the_disk(self):
-        for free, has_disk in [(21, True), (19, False)]:
+        for free, has_disk, is_low in [(21, True, False), (19, False, False), (16, False, True)]:
             with mock.patch("shutil.disk_usage", return_value=mock.Mock(total=100 << 30, free=free << 30)):
                 self.assertEqual(machine.Machine(self.root).has_disk(), has_disk)
+                self.assertEqual(machine.Machine(self.root).is_disk_low(), is_low)
+
+    def test_the_newest_lab_gives_way_before_the_disk_is_too_full_and_is_played_again(self):
+        self.write("played", "")
+        self.write("Tests/Lab/lab.sh", f"#!/bin/sh\necho down >>{self.root}/played\n")
+        # The first one ends a moment after a lab has been removed. The second would not end at its first start.
+        waits = "for _ in $(seq 600); do grep -q down played && break; sleep 0.05; done"
+        self.add("a/first", f"{waits}; sleep 1; echo ended >>played")
+        self.add("a/second", "grep -q down played || exec sleep 40")
+        states = SavedStates(self.root / "lab", "release", self.root / "bin")
+        crowded = Machine(True, lambda: (self.root / "played").read_text().count("second") == 1)
+        played = Round(Results(self.root / "none.tsv"), states, "", {}, 2, machine=crowded)
+        played.play(Catalog(self.root).scenarios)
+        self.assertEqual(played.outcomes, {"a/first": "passed", "a/second": "passed"})
+        self.assertEqual((self.root / "played").read_text().split()[2:], ["down", "ended", "a/second"])
 
     def test_scenarios_overlap_only_while_the_machine_has_room(self):
         # The first one ends when the second has begun beside it, or else after a moment.
