@@ -13,8 +13,8 @@ MIN_FREE_KIB = 5 << 20
 KUBELET_RESERVE = 0.15
 # Most labs take less. One that upgrades four hosts grows to 12 GiB.
 LAB_BYTES = 5 << 30
-# For what the labs write until one of them has been removed.
-MARGIN_BYTES = 2 << 30
+# An upgrade writes the images of all hosts within seconds, and stops if they do not fit.
+MARGIN_BYTES = 5 << 30
 
 
 class Machine:
@@ -39,7 +39,7 @@ class Machine:
         return is_idle and has_memory and self.has_disk()
 
     def has_disk(self) -> bool:
-        return self.spare_bytes() >= LAB_BYTES
+        return self.spare_bytes() >= LAB_BYTES + MARGIN_BYTES
 
     def is_disk_low(self) -> bool:
         return self.spare_bytes() < MARGIN_BYTES

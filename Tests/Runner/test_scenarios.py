@@ -176,7 +176,7 @@ class RunnerTests(unittest.TestCase):
         self.assertEqual(self.play("--missing"), (0, ["a/second"]))
 
     def test_a_further_lab_leaves_the_kubelets_their_share_of_the_disk(self):
-        for free, has_disk, is_low in [(21, True, False), (19, False, False), (16, False, True)]:
+        for free, has_disk, is_low in [(26, True, False), (24, False, False), (19, False, True)]:
             with mock.patch("shutil.disk_usage", return_value=mock.Mock(total=100 << 30, free=free << 30)):
                 self.assertEqual(machine.Machine(self.root).has_disk(), has_disk)
                 self.assertEqual(machine.Machine(self.root).is_disk_low(), is_low)
