@@ -189,7 +189,7 @@ class RunnerTests(unittest.TestCase):
         self.add("a/first", f"{waits}; sleep 1; echo ended >>played")
         self.add("a/second", "grep -q down played || exec sleep 40")
         states = SavedStates(self.root / "lab", "release", self.root / "bin")
-        crowded = Machine(True, lambda: (self.root / "played").read_text().count("second") == 1)
+        crowded = Machine(True, lambda: (self.root / "played").read_text().count("\n") == 2)
         played = Round(Results(self.root / "none.tsv"), states, "", {}, 2, machine=crowded)
         played.play(Catalog(self.root).scenarios)
         self.assertEqual(played.outcomes, {"a/first": "passed", "a/second": "passed"})
