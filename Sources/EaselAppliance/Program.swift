@@ -70,7 +70,10 @@ package enum Program {
         if let timeoutSeconds, (try? await watchdog?.value) != nil {
           throw EaselError(.failed, .programFailed, "\(arguments[0]) has not ended within \(timeoutSeconds.asDuration)")
         }
-        let reason = try lines(in: complaints).suffix(6).map { $0.prefix(300) }.joined(separator: "; ")
+        let reason = try lines(in: complaints).suffix(6).map {
+          SecretFilter.ofProgram(String($0.prefix(4000))).prefix(300)
+        }
+        .joined(separator: "; ")
         throw EaselError(.failed, .programFailed, reason.isEmpty ? "\(arguments[0]): \(status)" : reason)
       }
       return output

@@ -92,8 +92,10 @@ extension Invocation {
   func named<Object: Resource>(_ type: Object.Type) throws -> Object { try snapshot.require(type, arguments[0]) }
 
   /// Whoever adds a first host or account wants a site.
-  func createSiteIfMissing() throws {
+  func createSiteIfMissing(named name: String? = nil) throws {
     guard Terminal.embedded == nil, try !site.connect().hasSite, !has("dry-run") else { return }
-    Terminal.err("created the site in \(try site.send(CreateSite()))")
+    var request = CreateSite()
+    request.name = name ?? request.name
+    Terminal.err("created the site in \(try site.send(request))")
   }
 }

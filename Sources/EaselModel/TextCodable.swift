@@ -4,14 +4,22 @@ package protocol TextCodable: Codable, CustomStringConvertible {
 
   /// Completes "... is not", for example `a time such as 2026-01-31T09:30:00Z`.
   static var expectedText: String { get }
+  /// Whether a mistyped value can contain a token, so that errors must not repeat it.
+  static var mayContainSecret: Bool { get }
 }
 
 extension TextCodable {
+  package static var mayContainSecret: Bool { false }
+
+  private static func complaint(about text: String) -> String {
+    "\(mayContainSecret ? "the value" : "\"\(text)\"") is not \(expectedText)"
+  }
+
   package init(from decoder: any Decoder) throws {
     let container = try decoder.singleValueContainer()
     let text = try container.decode(String.self)
     guard let value = Self(text) else {
-      throw DecodingError.dataCorruptedError(in: container, debugDescription: "\"\(text)\" is not \(Self.expectedText)")
+      throw DecodingError.dataCorruptedError(in: container, debugDescription: Self.complaint(about: text))
     }
     self = value
   }
@@ -24,7 +32,7 @@ extension TextCodable {
   /// - Throws: `Usage`, with the name of the option.
   package init(option: String, _ text: String) throws {
     guard let value = Self(text) else {
-      throw EaselError(.usage, .usage, "--\(option): \"\(text)\" is not \(Self.expectedText)")
+      throw EaselError(.usage, .usage, "--\(option): \(Self.complaint(about: text))")
     }
     self = value
   }

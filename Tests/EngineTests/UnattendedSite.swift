@@ -103,7 +103,7 @@ final class UnattendedSite: SupervisorExecutor {
 
   func takeResults() -> [SupervisorJob.Result] { exchange(&results, with: []) }
   func redact(_ alert: inout Alert.Spec, in site: SiteSnapshot) {}
-  func writeToJournal(_ notice: Notice, of site: Site) { journal.append(notice) }
+  func writeToJournal(_ notice: Notice, of site: Notice.Origin) { journal.append(notice) }
 
   func submit(_ intent: Intent, in writer: any StoreWriter) throws {
     let objects = try SiteIndex(reading: writer)

@@ -119,7 +119,7 @@ struct FleetRuleTests {
 
   @Test(arguments: ["ext::sh -c id", "--upload-pack=id", "git://host/x", "a\nb", ""])
   func `an address cannot name a program`(url: String) {
-    #expect(throws: EaselError.self) { try GitAddress.checked(url) }
+    #expect(throws: EaselError.self) { try RemoteAddress(ofRepository: url) }
   }
 
   @Test func `box.yaml names a fleet only for a site`() throws {

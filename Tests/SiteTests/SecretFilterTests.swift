@@ -1,4 +1,4 @@
-import EaselSite
+import EaselModel
 import EaselSimulation
 import FoundationEssentials
 import Testing

@@ -45,7 +45,8 @@ let restoreCommand = CommandDefinition(
 
 let verifyBackupCommand = CommandDefinition(
   name: "verify", summary: "Restore backups into a scratch etcd, and decrypt their Secrets",
-  discussion: "That etcd runs on the site's machine, from the site's content. No cluster is touched.",
+  discussion:
+    "That etcd runs on the site's machine, from the site's content. No cluster is touched. With --file, no site is needed.",
   arguments: [
     ArgumentDefinition(
       name: "BACKUP", help: "The backup's name (default: the newest of each cluster)", required: false,
@@ -53,10 +54,12 @@ let verifyBackupCommand = CommandDefinition(
   ],
   options: [
     .value("file", "FILE", "Verify the snapshots in this copy or backup of a site", completes: .files), passphraseFile,
+    .value("content", "DIR", "Take etcd from this content folder, such as a fleet's", completes: .files),
   ],
   formats: OutputFormat.structures
 ) { invocation in
   var request = VerifyBackups(backup: invocation.argument(0))
+  request.content = invocation.value("content").map(OperatorFile.absolute)
   if let file = invocation.value("file") {
     (request.file, request.passphrase) = (OperatorFile.absolute(file), try passphrase(invocation, isNew: false))
   }

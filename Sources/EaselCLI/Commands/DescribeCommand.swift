@@ -61,6 +61,7 @@ private func description(of object: any Resource, type: Kind, in snapshot: SiteS
     if !addOns.isEmpty {
       lines += section("Add-ons", table(of: .addOn, addOns, in: snapshot, wide: false, without: ["CLUSTER"]))
     }
+  case let site as Site: lines += siteLines(site) + conditions(site.status.conditions, snapshot.now)
   case let profile as Profile: lines += profileLines(profile, in: snapshot)
   case let host as Host: lines += conditions(host.status.conditions, snapshot.now)
   case let machine as Machine: lines += conditions(machine.status.conditions, snapshot.now)
@@ -70,6 +71,20 @@ private func description(of object: any Resource, type: Kind, in snapshot: SiteS
   default: break
   }
   return lines
+}
+
+private func siteLines(_ site: Site) -> [String] {
+  var lines = ["", "Settings:"]
+  for setting in SiteSetting.all { lines += setting.get(site.spec).map { "  --\(setting.name) \($0)" } }
+  var copies = Table(["TARGET", "LAST GOOD COPY", "ERROR"])
+  for target in (site.spec.backupTargets ?? []).map(\.description) {
+    let copy = site.status.copies?[target]
+    let error = copy?.error ?? copy?.deletionError.map { "cannot delete old copies: \($0)" }
+    copies.rows.append([target, copy?.copiedAt?.description ?? "none", error ?? "-"])
+  }
+  if !copies.rows.isEmpty { lines += section("Copies", copies) }
+  let errors = (site.status.deliveryErrors ?? [:]).map { "  cannot \($0): \($1)" }.sorted()
+  return lines + (errors.isEmpty ? [] : ["", "Errors:"] + errors)
 }
 
 private func tree(_ objects: [ManagedObject]) -> String {

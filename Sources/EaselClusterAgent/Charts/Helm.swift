@@ -111,7 +111,7 @@ struct Helm: Sendable {
       let status = await child.wait()
       try Task.checkCancellation()
       guard status == .exited(0) else {
-        let reason = HelmOutput.error(in: complaint)
+        let reason = SecretFilter.ofProgram(HelmOutput.error(in: complaint))
         throw EaselError(.failed, .helmFailed, "helm \(arguments[0]): \(reason.isEmpty ? "\(status)" : reason)")
       }
       return output

@@ -30,8 +30,8 @@ extension IntentRules {
     admitted.forgottenSecrets = old.spec.receivers.filter { $0.isMasked && !new.spec.receivers.contains($0) }.map {
       $0.secretName(in: old)
     }
-    for receiver in given.receivers where receiver.masked(in: old) != receiver {
-      admitted.newSecrets[receiver.masked(in: old).secretName(in: old)] = Secret(receiver.address)
+    for receiver in given.receivers where receiver.hasSecret {
+      admitted.newSecrets[receiver.masked(in: old).secretName(in: old)] = receiver.address
     }
     return admitted
   }

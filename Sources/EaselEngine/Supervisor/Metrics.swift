@@ -4,20 +4,9 @@ package import EaselModel
 package enum Metrics {
   /// - Parameter now: real time.
   package static func text(of site: SiteSnapshot, now: Timestamp) -> String {
-    typealias Sample = (labels: KeyValuePairs<String, String>, value: Int?)
-    var text = ""
-    func gauge(_ name: String, _ help: String, _ samples: [Sample]) {
-      // Samples with the same labels are added up.
-      var values: [String: Int] = [:]
-      for case (let labels, let value?) in samples {
-        let pairs = [("site", site.site.name)] + labels.map { ($0, $1) }
-        values[pairs.map { "\($0)=\"\(escape($1))\"" }.joined(separator: ","), default: 0] += value
-      }
-      guard !values.isEmpty else { return }
-      text +=
-        "# HELP easel_\(name) \(help)\n# TYPE easel_\(name) gauge\n"
-        + values.sorted { $0.key < $1.key }.map { "easel_\(name){\($0)} \($1)\n" }.joined()
-    }
+    let origin = Notice.Origin(site)
+    var page = MetricsPage(commonLabel: ("site", origin.name))
+    func gauge(_ name: String, _ help: String, _ samples: [MetricsPage.Sample]) { page.gauge(name, help, samples) }
     func seconds(_ time: Timestamp?) -> Int? { time.map { Int($0.milliseconds / 1000) } }
     let (clusters, hosts) = (site.clusters.map(site.current), site.hosts.map(site.current))
     func ofClusters(_ name: String, _ help: String, _ value: (Cluster) -> Int?) {
@@ -28,8 +17,8 @@ package enum Metrics {
     }
 
     gauge(
-      "site_info", "The site, and whether it is simulated.", [(["simulated": "\(site.site.spec.simulation != nil)"], 1)]
-    )
+      "site_info", "The site with its id, and whether it is simulated.",
+      [(["simulated": "\(origin.isSimulated)", "site_id": origin.id], 1)])
     gauge("metrics_timestamp_seconds", "When these metrics were written.", [([:], seconds(now))])
     gauge("engine_up", "Whether an engine observes the site.", [([:], site.engineRuns ? 1 : 0)])
     gauge(
@@ -45,7 +34,7 @@ package enum Metrics {
       [([:], site.objects[Alert.self].count { !$0.isDelivered })])
     gauge(
       "findings", "Current findings.",
-      SiteFindings(site).entries.map {
+      SiteFindings(site, freeBytes: site.freeBytes).entries.map {
         (
           [
             "cluster": $0.cluster?.name ?? "", "cause": $0.finding.cause.rawValue,
@@ -83,10 +72,6 @@ package enum Metrics {
     ofClusters("backup_timestamp_seconds", "When etcd was last backed up.") { seconds($0.status.backedUpAt) }
     ofHosts("up", "Whether the host responds.") { $0.status.phase == .ready }
     ofHosts("reboot_required", "Whether an update needs a reboot.") { $0.status.inventory?.rebootRequired == true }
-    return text
-  }
-
-  private static func escape(_ value: String) -> String {
-    value.unicodeScalars.map { $0 == "\n" ? "\\n" : $0 == "\\" || $0 == "\"" ? "\\\($0)" : String($0) }.joined()
+    return page.text
   }
 }

@@ -100,6 +100,11 @@ package struct SiteFindings {
       found.append(Finding(cause: cause, summary: summary, evidence: evidence, remedies: [Remedy(command, advice)]))
     }
     for (target, copy) in (site.status.copies ?? [:]).sorted(by: { $0.key < $1.key }) {
+      if let error = copy.deletionError {
+        add(
+          .deliveryFailed, "cannot delete old copies at \(target)", [error], "easel describe site \(site.name)",
+          "allow deletions there, or delete old copies yourself; new copies arrive all the same")
+      }
       guard let error = copy.error else { continue }
       add(
         .backupNotCopied, "cannot copy the site to \(target)", [error, copy.ageText],

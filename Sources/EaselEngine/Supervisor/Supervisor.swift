@@ -138,7 +138,7 @@ package final class Supervisor {
         do { try executor.submit(intent, in: writer) } catch let error as EaselError where error.category != .failed {}
       }
     }
-    for notice in notices { executor.writeToJournal(notice, of: site.site) }
+    for notice in notices { executor.writeToJournal(notice, of: Notice.Origin(site)) }
     return true
   }
 

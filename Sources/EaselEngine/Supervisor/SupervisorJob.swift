@@ -48,7 +48,7 @@ package protocol SupervisorExecutor: AnyObject {
   /// The jobs that have ended since the last call.
   func takeResults() -> [SupervisorJob.Result]
   func redact(_ alert: inout Alert.Spec, in site: SiteSnapshot) throws
-  func writeToJournal(_ notice: Notice, of site: Site)
+  func writeToJournal(_ notice: Notice, of site: Notice.Origin)
   /// Admits and audits it as `Actor.automation`, in that transaction.
   func submit(_ intent: Intent, in writer: any StoreWriter) throws
 }

@@ -24,7 +24,8 @@ package struct FleetStick: Sendable {
   /// - Parameter fleet: its id; nil for the only one there.
   package init(findingIn root: String, fleet: String?) throws {
     let names = ((try? FileManager.default.contentsOfDirectory(atPath: root)) ?? []).filter {
-      $0.hasPrefix(Self.prefix + (fleet ?? ""))
+      // A copy of the folder has a longer name.
+      $0.hasPrefix(Self.prefix + (fleet ?? "")) && $0.count == Self.prefix.count + 20
     }
     guard names.count == 1 else {
       throw EaselError(

@@ -47,45 +47,23 @@ extension Git {
 
   private func contact(_ url: String, _ arguments: [String]) throws {
     do { _ = try output(arguments) } catch let error as EaselError where error.is(.programFailed) {
+      if config["http.followRedirects"] != nil, error.message.contains("returned error: 30") {
+        return try followingRedirects.contact(url, arguments)
+      }
       let reason = error.message.split(separator: "; fatal: Could not read").first.map { String($0).oneLine(600) } ?? ""
+      let address = RemoteAddress(url)
+      let action = "cannot \(arguments[0] == "push" ? "push to" : "fetch from") \(address)"
+      if ["could not read Username", "Authentication failed"].contains(where: reason.contains) {
+        throw EaselError(
+          .failed, .repositoryUnreachable, "\(action): the git host refuses the token, or needs one",
+          advice: "it may have expired or been revoked; give a valid one as https://USER:TOKEN@HOST/PATH")
+      }
       let isLost = ["couldn't find remote ref", "does not appear to be a git repository", "not found"].contains(
         where: reason.contains)
-      let shown = GitAddress.withoutLogin(url).url
       throw isLost
-        ? EaselError(.failed, .repositoryLost, "the repository \(shown) is missing or empty: \(reason)")
-        : EaselError(
-          .failed, .repositoryUnreachable,
-          "cannot \(arguments[0] == "push" ? "push to" : "fetch from") \(shown): \(reason)")
+        ? EaselError(.failed, .repositoryLost, "the repository \(address) is missing or empty: \(reason)")
+        : EaselError(.failed, .repositoryUnreachable, "\(action): \(reason)")
     }
-  }
-}
-
-package enum GitAddress {
-  /// Separates `USER:TOKEN` from an address for HTTP.
-  package static func withoutLogin(_ url: String) -> (url: String, login: String?) {
-    let parts = url.split(separator: "://", maxSplits: 1)
-    guard parts.count == 2, parts[0].hasPrefix("http"),
-      let at = parts[1].prefix(while: { $0 != "/" }).lastIndex(of: "@")
-    else { return (url, nil) }
-    return ("\(parts[0])://\(parts[1][at...].dropFirst())", String(parts[1][..<at]))
-  }
-
-  /// By git's rule: without a colon before the first slash, it is a path.
-  package static func isLocal(_ url: String) -> Bool {
-    url.hasPrefix("file:") || !url.prefix { $0 != "/" }.contains(":")
-  }
-
-  /// A path is made absolute.
-  package static func checked(_ url: String) throws -> String {
-    let isKnown = !url.contains("://") || ["ssh://", "https://", "http://", "file://"].contains(where: url.hasPrefix)
-    guard isKnown, !url.isEmpty, !url.hasPrefix("-"), !url.prefix(while: { $0 != "[" }).contains("::"),
-      url == url.oneLine(2000)
-    else {
-      throw EaselError(
-        .usage, .invalidURL, "\"\(withoutLogin(url).url)\" is not the address of a git repository",
-        advice: "use USER@HOST:PATH, ssh://... or https://...")
-    }
-    return isLocal(url) && !url.hasPrefix("file:") ? OperatorFile.normalized(url) : url
   }
 }
 

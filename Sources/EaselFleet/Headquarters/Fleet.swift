@@ -78,7 +78,7 @@ package struct Fleet: Sendable {
 
   package var remote: String? {
     (try? git.run("config", "remote.origin.url")).map {
-      GitAddress.isLocal($0) && $0.hasPrefix(".") ? "\(git.folder)/\($0)" : $0
+      RemoteAddress($0).isLocal && $0.hasPrefix(".") ? "\(git.folder)/\($0)" : $0
     }
   }
 

@@ -36,7 +36,7 @@ struct ExecPlugin: Decodable {
     let output = try await child.output?.all() ?? []
     let words = String(decoding: try await complaint ?? [], as: UTF8.self).trimmed
     let status = await child.wait()
-    guard status == .exited(0) else { throw failure(words.isEmpty ? "\(status)" : words) }
+    guard status == .exited(0) else { throw failure(words.isEmpty ? "\(status)" : SecretFilter.ofProgram(words)) }
     guard let answer = try? JSON(parsing: output).status, answer.object != nil else {
       throw failure("it prints no ExecCredential with a status")
     }

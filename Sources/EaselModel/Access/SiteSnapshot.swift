@@ -33,6 +33,8 @@ package struct SiteSnapshot: Codable, Sendable {
   package var engineEnd: EngineEnd?
   /// The file with the host keys that were confirmed for the site, for ssh commands that are advised.
   package var knownHosts: String?
+  /// On the disk of the state directory, if that is known.
+  package var freeBytes: Int64?
 
   package init(
     version: Int64, site: Site, now: Timestamp, objects: SiteIndex = SiteIndex(), lease: Lease, engineRuns: Bool

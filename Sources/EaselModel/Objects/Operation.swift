@@ -72,11 +72,13 @@ package struct Operation: Resource {
     package var approvedBy: String?
     /// The name of a held operation that continues after this one. This one works on the spec in `before`.
     package var interrupts: String?
+    /// The role that was needed to request it, and so to approve, retry, skip, abort or replace it. Nil if its verb tells that.
+    package var role: UserRole?
 
     private enum CodingKeys: String, CodingKey {
       case verb, target, subject, subjects, targetGeneration, actor, requestedAt
       case boxedBefore = "before"
-      case controls, fetches, deletesData, arguments, repair, follows, isInWave, schedule, approvedBy, interrupts
+      case controls, fetches, deletesData, arguments, repair, follows, isInWave, schedule, approvedBy, interrupts, role
     }
 
     package init(

@@ -69,6 +69,8 @@ package struct Site: Resource {
     package var attemptedAt = Timestamp.zero
     package var generation: Int64 = 0
     package var error: String?
+    /// Why older copies could not be deleted after the last good one.
+    package var deletionError: String?
 
     package init() {}
   }

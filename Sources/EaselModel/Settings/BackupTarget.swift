@@ -13,6 +13,8 @@ package struct BackupTarget: TextCodable, Sendable, Hashable {
   package static let expectedText =
     "an absolute folder, stick:LABEL, ssh://USER@HOST/FOLDER, control-planes or rclone:REMOTE:FOLDER"
 
+  package static let mayContainSecret = true
+
   package let location: Location
   package let description: String
 

@@ -29,9 +29,12 @@ package struct CopyRetention: Sendable {
   package func outdated(among names: [String], after new: String) -> [String] {
     let all = Set(names.filter(isCopy) + [new]).sorted(by: >)
     var kept: Set = [new]
-    for (digits, count) in [(20, 3), (8, 7), (6, 6)] {
-      var periods: Set<Substring> = []
-      kept.formUnion(all.filter { periods.insert($0.prefix(prefix.count + digits)).inserted }.prefix(count))
+    // Either they or the new one have a wrong date, so copies from the future take no slots from the others.
+    for group in [all.filter { $0 > new }, all.filter { $0 <= new }] {
+      for (digits, count) in [(20, 3), (8, 7), (6, 6)] {
+        var periods: Set<Substring> = []
+        kept.formUnion(group.filter { periods.insert($0.prefix(prefix.count + digits)).inserted }.prefix(count))
+      }
     }
     return all.filter { !kept.contains($0) }
   }

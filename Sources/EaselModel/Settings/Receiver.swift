@@ -1,38 +1,51 @@
-/// Who gets notifications: a webhook, an Alertmanager or a program.
-package struct Receiver: TextCodable, Sendable, Hashable {
+/// Who gets notifications: a webhook, an Alertmanager or a program. A login, path or query of its URL can be a token, and is not printed.
+package struct Receiver: TextCodable, Sendable, Hashable, CustomReflectable {
   package enum Kind: Sendable { case webhook, alertmanager, program }
 
   package static let expectedText = "a URL, alertmanager+URL or the absolute path of a program"
+  package static let mayContainSecret = true
   private static let alertmanagerPrefix = "alertmanager+"
   private static let maskPrefix = "/hidden-"
 
-  package let description: String
+  private let text: String
 
   package init?(_ text: String) {
-    description = text
+    self.text = text
     let isURL =
-      ["http://", "https://"].contains(where: address.hasPrefix) && WebAddress.isHost(host) && !text.contains(" ")
+      ["http://", "https://"].contains(where: address.text.hasPrefix) && WebAddress.isHost(host) && !text.contains(" ")
     guard !text.unicodeScalars.contains(where: \.drivesTerminals), kind == .program || isURL else { return nil }
   }
 
+  package func encode(to encoder: any Encoder) throws { try text.encode(to: encoder) }
+
+  package var description: String { hasSecret ? origin + "/..." : text }
+  package var customMirror: Mirror { Mirror(self, children: [:]) }
+
   package var kind: Kind {
-    description.hasPrefix("/") ? .program : description.hasPrefix(Self.alertmanagerPrefix) ? .alertmanager : .webhook
+    text.hasPrefix("/") ? .program : text.hasPrefix(Self.alertmanagerPrefix) ? .alertmanager : .webhook
   }
   /// The URL or the path.
-  package var address: String { String(description.trimmingPrefix(Self.alertmanagerPrefix)) }
+  package var address: Secret { Secret(String(text.trimmingPrefix(Self.alertmanagerPrefix))) }
 
   private var host: String {
-    String(description.drop { $0 != "/" }.dropFirst(2).prefix { !"/?#".contains($0) }.split(separator: "@").last ?? "")
+    String(text.drop { $0 != "/" }.dropFirst(2).prefix { !"/?#".contains($0) }.split(separator: "@").last ?? "")
   }
-  private var origin: String { "\(description.prefix { $0 != "/" })//\(host)" }
+  private var origin: String { "\(text.prefix { $0 != "/" })//\(host)" }
 
+  /// Whether it has a part that a site stores as a secret.
+  package var hasSecret: Bool { kind != .program && !isMasked && text != origin && text != origin + "/" }
   /// Whether the whole URL is among the site's secrets.
-  package var isMasked: Bool { kind != .program && description.dropLast(8) == origin + Self.maskPrefix }
-  package func secretName(in site: Site) -> String { ObjectReference(site).secret("receiver.\(description.suffix(8))") }
+  package var isMasked: Bool { kind != .program && text.dropLast(8) == origin + Self.maskPrefix }
+  package func secretName(in site: Site) -> String { ObjectReference(site).secret("receiver.\(text.suffix(8))") }
 
-  /// The form that a site's spec has. A login, path or query can be a token, so a digest stands for them.
+  /// The form that a site's spec has: a digest stands for the secret part.
   package func masked(in site: Site) -> Receiver {
-    guard kind != .program, !isMasked, description != origin, description != origin + "/" else { return self }
-    return Receiver(origin + Self.maskPrefix + site.uid.derived(description).text.suffix(8)) ?? self
+    guard hasSecret else { return self }
+    return Receiver(origin + Self.maskPrefix + site.uid.derived(text).text.suffix(8)) ?? self
+  }
+
+  /// A masked one with its address.
+  package func unmasked(_ address: Secret) -> Receiver {
+    Receiver((kind == .alertmanager ? Self.alertmanagerPrefix : "") + address.text) ?? self
   }
 }

@@ -10,10 +10,10 @@ import FoundationEssentials
 extension JoinFleet: HandledRequest {
   func handle(_ call: Call) throws -> String {
     let (site, address) = (
-      try call.snapshot, try url.map { GitAddress.withoutLogin(try GitAddress.checked($0.secret.text)) }
+      try call.snapshot, try url.map { try RemoteAddress(ofRepository: $0.secret.text) }
     )
     // A push runs the hooks of a local repository, which would be a shell.
-    if let address, GitAddress.isLocal(address.url), LocalBoxService.isBox {
+    if address?.isLocal == true, LocalBoxService.isBox {
       throw EaselError(.refused, .invalidURL, "a box reaches its fleet by ssh or https, or by stick")
     }
     let name = name ?? site.membership?.name ?? site.site.name
@@ -37,7 +37,7 @@ extension JoinFleet: HandledRequest {
       ?? Membership(
         metadata: Metadata(name: name, uid: .fresh(), createdAt: site.now),
         spec: .init(url: nil, mode: .follow, fleetID: nil, publicKey: SiteSync.key(from: seed).publicKey))
-    (membership.metadata.name, membership.spec.url, membership.status.problem) = (name, address?.url, nil)
+    (membership.metadata.name, membership.spec.url, membership.status.problem) = (name, address?.description, nil)
     (membership.spec.mode, membership.spec.fleetID) = (mode ?? membership.spec.mode, fleetID ?? membership.spec.fleetID)
     membership.metadata.generation += 1
     try call.store.write(epoch: nil) { writer in
@@ -47,11 +47,11 @@ extension JoinFleet: HandledRequest {
         try writer.setSecret(reference.secret("key"), seed, expiresAt: nil)
       }
       try writer.deleteSecrets(prefix: reference.secret("login"))
-      try address?.login.map { try writer.setSecret(reference.secret("login"), Secret($0), expiresAt: nil) }
+      try address?.login.map { try writer.setSecret(reference.secret("login"), $0, expiresAt: nil) }
     }
     // Joining again is how a site learns the new key of a git host.
     try? FileManager.default.removeItem(atPath: call.directory.fleetFolder + "/known_hosts")
-    return "as \(name), by \(address?.url ?? "stick"), in the mode \(membership.spec.mode.rawValue)"
+    return "as \(name), by \(address?.description ?? "stick"), in the mode \(membership.spec.mode.rawValue)"
   }
 }
 

@@ -71,11 +71,7 @@ final class SiteSync {
     var git = Git(folder)
     git.sshCommand = ([ProcessEnvironment.current()["GIT_SSH_COMMAND"] ?? "ssh"] + options.map { "-o \($0.shellWord)" })
       .joined(separator: " ")
-    if let login = secrets["login"]?.text, let parts = URLComponents(string: "https://\(login)@host") {
-      git.config["http.extraHeader"] =
-        "Authorization: Basic " + Data("\(parts.user ?? ""):\(parts.password ?? "")".utf8).base64EncodedString()
-      git.config["http.followRedirects"] = "false"
-    }
+    if let login = secrets["login"], let url = membership.spec.url { git.logIn(to: url, with: login) }
     self.git = try git.cache(at: folder + "/repository")
   }
 

@@ -35,6 +35,7 @@ package final class LocalSite: Sendable {
     return try cache.withLock { cache in
       var snapshot = try store.read { try cache.snapshot(from: $0) }
       snapshot.knownHosts = SSHSettings.knownHosts(inState: directory.path)
+      snapshot.freeBytes = directory.freeBytes
       directory.adoptVersionTable(of: snapshot.site)
       // One that was killed holds its lease for some seconds more, which matters to who waits for it.
       if snapshot.engineRuns, snapshot.isMoving {
@@ -151,7 +152,7 @@ package final class LocalSite: Sendable {
             let current = try seen.snapshot(from: writer)
             // Again in the transaction: the role depends on what differs from the stored spec.
             try authorize(intent, current)
-            return try admit(intent, sealing: sealed, as: actor, in: current, writer)
+            return try admit(intent, sealing: sealed, as: actor, in: current, authorize: authorize, writer)
           } catch let error as EaselError {
             throw placing(index, error)
           }
@@ -172,13 +173,15 @@ package final class LocalSite: Sendable {
 
   private func admit(
     _ intent: Intent, sealing values: [String: Secret], as actor: Actor, in snapshot: SiteSnapshot,
-    _ writer: any StoreWriter
+    authorize: (Intent, SiteSnapshot) throws -> Void, _ writer: any StoreWriter
   ) throws -> Submission {
     var admitted = try Admission.admit(
       intent, as: actor, in: snapshot, content: try directory.content(for: intent, in: snapshot),
       sealed: Set(values.keys), now: snapshot.now,
       // The store of an engine leaves ended operations out of its snapshots.
       isTaken: { (try? writer.record(.operation, name: $0)) != nil }, newUID: UID.fresh)
+    for other in admitted.takenOver(in: snapshot) { try authorize(other, snapshot) }
+    admitted.recordRole(of: intent, in: snapshot)
     try admitted.commit(to: writer)
     let object = admitted.auditObject
     let isKubeconfig =

@@ -8,6 +8,9 @@ package enum SiteFounding {
   package static func found(
     in directory: StateDirectory, name: String, simulation: Site.Simulation?, contentDirectory: String?, as actor: Actor
   ) throws -> SQLiteStore {
+    guard !name.trimmed.isEmpty, name.count <= 253, !name.unicodeScalars.contains(where: \.drivesTerminals) else {
+      throw EaselError(.usage, .invalidName, "a site's name must have 1 to 253 characters, and no control characters")
+    }
     let store = try SQLiteStore.open(directory: directory.path, create: true)
     let now = Timestamp.wallClock()
     var site = Site(

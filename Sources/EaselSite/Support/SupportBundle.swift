@@ -29,12 +29,13 @@ private struct SupportBundle {
   }
 
   mutating func collect(with reports: [String: String]) throws -> [String: String] {
-    files = reports.sorted { $0.key < $1.key }.map { ($0.key, $0.value) }
     try addObjects()
     for host in hosts.prefix(Self.limits.hosts) { addLogs(of: host) }
     let filter = SecretFilter(values: try secrets())
     let folder = "easel-\(cluster?.name ?? hosts.first?.name ?? "site")"
-    return Dictionary(files.map { ("\(folder)/\($0.path)", filter.filter($0.text)) }) { $1 }
+    // Filtering the caller's own text by the site's secrets would tell which of its words are right guesses.
+    let all = reports.map { ($0, SecretFilter(values: []).filter($1)) } + files.map { ($0, filter.filter($1)) }
+    return Dictionary(all.map { ("\(folder)/\($0)", $1) }) { $1 }
   }
 
   private func secrets() throws -> [String] {

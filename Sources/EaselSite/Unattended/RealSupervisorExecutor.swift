@@ -1,6 +1,7 @@
 import CSys
 import EaselContent
 import EaselEngine
+import EaselFleet
 import EaselModel
 import EaselProcess
 import EaselRuntime
@@ -32,10 +33,13 @@ package final class RealSupervisorExecutor: SupervisorExecutor, Sendable {
   private func perform(_ result: inout SupervisorJob.Result, in site: SiteSnapshot) throws {
     switch result.job {
     case .notify(let receiver, let notices):
-      try NoticeSender(receiver, site: site.site, store: store).send(notices, delivered: &result.delivered)
+      try NoticeSender(receiver, of: site, store: store).send(notices, delivered: &result.delivered)
     case .heartbeat(let receiver):
-      try NoticeSender(receiver, site: site.site, store: store).send([Notice(.heartbeat)], delivered: &result.delivered)
-    case .writeMetrics(let path): try writeForAll(Metrics.text(of: site, now: now), to: path)
+      try NoticeSender(receiver, of: site, store: store).send([Notice(.heartbeat)], delivered: &result.delivered)
+    case .writeMetrics(let path):
+      var measured = site
+      measured.freeBytes = freeBytes
+      try writeForAll(Metrics.text(of: measured, now: now), to: path)
     case .copy(let targets):
       result.copies = SiteCopier(directory: directory, store: store, site: site).copy(to: targets)
     case .syncFleet: try SiteSync(LocalSite(directory: directory, store: store, starter: nil)).run()
@@ -59,8 +63,8 @@ package final class RealSupervisorExecutor: SupervisorExecutor, Sendable {
   }
 
   /// By syslog(3), which journald serves.
-  package func writeToJournal(_ notice: Notice, of site: Site) {
-    guard site.spec.simulation == nil else { return }
+  package func writeToJournal(_ notice: Notice, of site: Notice.Origin) {
+    guard !site.isSimulated else { return }
     let level =
       notice.kind == .resolved ? LOG_NOTICE : notice.alert?.spec.severity == "critical" ? LOG_CRIT : LOG_WARNING
     notice.text(of: site).escapingControls.withCString { text in

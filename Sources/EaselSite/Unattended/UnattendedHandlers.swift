@@ -1,4 +1,5 @@
 import EaselEngine
+import EaselFleet
 import EaselModel
 import EaselSiteAPI
 import EaselStore
@@ -12,15 +13,15 @@ extension CreateBackupKey: HandledRequest {
 
 extension TestNotifications: HandledRequest {
   func handle(_ call: Call) throws -> String {
-    let site = try call.snapshot.site
-    guard let receivers = site.spec.notify else {
+    let site = try call.snapshot
+    guard let receivers = site.site.spec.notify else {
       throw EaselError(
         .refused, .notDelivered, "the site has no receiver", advice: "add one: \(easel: "site set --notify URL")")
     }
     var (delivered, errors) = (0, [EaselError]())
     for receiver in receivers {
       do {
-        try NoticeSender(receiver, site: site, store: call.store).send([Notice(.test)], delivered: &delivered)
+        try NoticeSender(receiver, of: site, store: call.store).send([Notice(.test)], delivered: &delivered)
       } catch {
         errors.append(EaselError(wrapping: error).wrapped("notifying \(receiver)"))
       }

@@ -1,18 +1,22 @@
+import EaselContent
 import EaselFiles
 import EaselModel
+import EaselPlans
 import EaselRuntime
 import EaselSiteAPI
 import EaselStore
 
 extension VerifyBackups: HandledRequest {
   func authorize(_ call: Call) throws {
-    try call.require(file == nil ? Self.kind.role : .administrator, to: "verify backups")
+    try call.require(usesLocalFiles ? .administrator : Self.kind.role, to: "verify backups")
   }
 
   func handle(_ call: Call) throws -> [VerifiedBackup] {
-    let site = try call.snapshot.site
-    // In the state directory, as it holds Secrets that are not encrypted, and /tmp can be memory.
-    let work = try TemporaryFolder(prefix: "\(call.directory.path)/restoring-")
+    let site = try (file == nil ? call.snapshot : call.existingSnapshot)?.site
+    let contentFolder = content ?? site.map(call.directory.contentFolder)
+    let index = try content.map { try ContentDirectory(path: $0).index } ?? site.map(call.directory.content)
+    // In the state directory if there is one, as it holds Secrets that are not encrypted, and /tmp can be memory.
+    let work = try TemporaryFolder(prefix: site == nil ? "/var/tmp/easel-" : "\(call.directory.path)/restoring-")
     return try withExtendedLifetime(work) {
       var source = call.directory
       if let file {
@@ -31,8 +35,7 @@ extension VerifyBackups: HandledRequest {
         try requireSpace(for: 2 * backup.status.sizeBytes + (256 << 20), in: work.path)
         _ = try folder.write(backup.name, to: scratch.path)
         let etcd = try ScratchEtcd(
-          for: backup.spec.kubernetesVersion, content: call.directory.content(of: site),
-          in: call.directory.contentFolder(of: site))
+          for: backup.spec.kubernetesVersion, content: index ?? ContentIndex(), in: contentFolder ?? "")
         var result = VerifiedBackup(
           backup: backup.name,
           resources: try withExtendedLifetime(scratch) { try etcd.countObjects(in: "\(scratch.path)/etcd.db") })

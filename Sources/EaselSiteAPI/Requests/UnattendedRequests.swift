@@ -30,10 +30,12 @@ package struct VerifyBackups: SiteRequest {
   /// A backup or a copy of a site, whose snapshots are verified instead of the site's own.
   package var file: String?
   package var passphrase: SentSecret?
+  /// A content folder with etcd; nil for the site's.
+  package var content: String?
 
   package init(backup: String?) { self.backup = backup }
 
-  package var usesLocalFiles: Bool { file != nil }
+  package var usesLocalFiles: Bool { file != nil || content != nil }
 }
 
 package struct VerifiedBackup: Codable, Sendable {

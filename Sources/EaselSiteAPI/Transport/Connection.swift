@@ -106,6 +106,10 @@ final class Connection: Sendable {
         .failed, .releaseDiffers, "the Easel at \(name) is too old to serve its site", advice: "upgrade it there")
     }
     guard status == 127 else { return lost("cannot connect to \(name)", errors) }
+    if errors.contains(/sudo: (command )?not found|command not found: sudo/) {
+      return EaselError(
+        .failed, .connectionLost, "there is no sudo at \(name)", advice: "install it there, or use ssh:// as root")
+    }
     return EaselError(
       .failed, .connectionLost, "there is no easel on the PATH at \(name)", advice: "install its package there")
   }

@@ -29,13 +29,13 @@ let fleetInitCommand = CommandDefinition(
   }
   let fleet = try Fleet(
     creating: path, FleetSettings(name: name), signer: signer, key: invocation.value("key").map(OperatorFile.absolute),
-    remote: invocation.value("remote").map(GitAddress.checked),
+    remote: invocation.value("remote").map { try RemoteAddress(ofRepository: $0).whole.text },
     isInteractive: Terminal.embedded == nil && Terminal.canAsk)
   var created = invocation
   created.site = SiteSession(invocation.site.backend, fleet: path)
   try created.atHeadquarters { session in
     let (key, url) = (
-      try fleet.git.run("config", "user.signingkey"), fleet.remote.map { GitAddress.withoutLogin($0).url.shellWord }
+      try fleet.git.run("config", "user.signingkey"), fleet.remote.map { RemoteAddress($0).description.shellWord }
     )
     Terminal.out(
       """

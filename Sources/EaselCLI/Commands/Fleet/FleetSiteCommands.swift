@@ -19,16 +19,20 @@ let fleetJoinCommand = CommandDefinition(
   ], formats: OutputFormat.structures
 ) { invocation in
   let (url, stick) = (
-    try invocation.argument(0).map(GitAddress.checked), invocation.value("stick").map(OperatorFile.normalized)
+    try invocation.argument(0).map(RemoteAddress.init(ofRepository:)),
+    invocation.value("stick").map(OperatorFile.normalized)
   )
   guard url != nil || stick != nil else {
     throw invocation.usage("\(invocation.path) needs the URL of the repository, or --stick DIR")
   }
   _ = try stick.map { try FleetStick(findingIn: $0, fleet: invocation.value("id")) }
-  try invocation.createSiteIfMissing()
+  if let problem = Membership.problem(name: invocation.value("name"), fleetID: invocation.value("id")) {
+    throw EaselError(.usage, .invalidName, problem)
+  }
+  try invocation.createSiteIfMissing(named: invocation.value("name"))
   try invocation.site.send(
     JoinFleet(
-      name: invocation.value("name"), url: url.map { SentSecret(Secret($0)) }, fleetID: invocation.value("id"),
+      name: invocation.value("name"), url: url.map { SentSecret($0.whole) }, fleetID: invocation.value("id"),
       mode: invocation.value("mode").flatMap(Membership.Mode.init)))
   let snapshot = try invocation.snapshot
   if snapshot.site.spec.simulation == nil, snapshot.site.status.needsEngine == true || !snapshot.engineRuns {

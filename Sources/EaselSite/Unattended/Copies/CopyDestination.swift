@@ -18,9 +18,10 @@ extension CopyDestination {
   /// Older copies are removed only after the new one was read back intact.
   ///
   /// - Parameter makeCopy: is not called for a folder that is missing.
-  func store(_ makeCopy: () throws -> OutgoingCopy, retention: CopyRetention) throws {
+  /// - Returns: why older copies could not be removed; the new one counts all the same.
+  func store(_ makeCopy: () throws -> OutgoingCopy, retention: CopyRetention) throws -> String? {
     let names = try list()
-    for name in names where retention.isPartial(name) { try remove(name) }
+    for name in names where retention.isPartial(name) { try? remove(name) }
     let copy = try makeCopy()
     do {
       try upload(copy)
@@ -31,7 +32,10 @@ extension CopyDestination {
       for name in [copy.partialName, copy.name] where !names.contains(name) { try? remove(name) }
       throw error
     }
-    for name in retention.outdated(among: names, after: copy.name) { try remove(name) }
+    do {
+      for name in retention.outdated(among: names, after: copy.name) { try remove(name) }
+      return nil
+    } catch { return EaselError(wrapping: error).message }
   }
 }
 
@@ -43,9 +47,9 @@ struct OutgoingCopy: Sendable {
   let size: Int64
 
   init(name: String, path: String) throws {
-    var status = stat()
-    stat(path, &status)
-    (self.name, self.path, sha256, size) = (name, path, try Self.digest(ofFile: path), Int64(status.st_size))
+    var status = csys_status()
+    csys_status_of(path, true, &status)
+    (self.name, self.path, sha256, size) = (name, path, try Self.digest(ofFile: path), status.size)
   }
 
   var partialName: String { name + ".partial" }
@@ -72,6 +76,7 @@ func requireSpace(for bytes: Int64, in path: String) throws {
 }
 
 func isOnSameFileSystem(_ one: String, _ other: String) -> Bool {
-  var (first, second) = (stat(), stat())
-  return stat(one, &first) == 0 && stat(other, &second) == 0 && first.st_dev == second.st_dev
+  var (first, second) = (csys_status(), csys_status())
+  return csys_status_of(one, true, &first) == 0 && csys_status_of(other, true, &second) == 0
+    && first.device == second.device
 }

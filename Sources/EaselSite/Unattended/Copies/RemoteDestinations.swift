@@ -86,7 +86,12 @@ struct RcloneDestination: CopyDestination {
     return try Program.run(["rclone", "--quiet", "--ask-password=false"] + arguments, timeoutSeconds: timeoutSeconds)
   }
 
-  func list() throws -> [String] { try run("lsf", "--files-only", remote).split(separator: "\n").map(String.init) }
+  /// rclone creates a missing folder with the first file.
+  func list() throws -> [String] {
+    do { return try run("lsf", "--files-only", remote).split(separator: "\n").map(String.init) } catch let error
+      as EaselError where error.message.hasSuffix("directory not found")
+    { return [] }
+  }
 
   func upload(_ copy: OutgoingCopy) throws {
     try run("copyto", copy.path, path(copy.partialName), timeoutSeconds: copy.timeoutSeconds)

@@ -1,3 +1,4 @@
+import CSys
 import EaselAgentProtocol
 import EaselHosts
 import EaselModel
@@ -15,6 +16,8 @@ final class SiteCopier {
   private let retention: CopyRetention
   private let work: String
   private var packed: OutgoingCopy?
+  /// Of the current target.
+  private var deletionError: String?
 
   init(directory: StateDirectory, store: any SiteStore, site: SiteSnapshot) {
     (self.directory, self.store, self.site, retention) = (directory, store, site, CopyRetention(of: site.site))
@@ -34,6 +37,7 @@ final class SiteCopier {
         try send(to: target, &copy)
         copy.file = packed?.name
       } catch { copy.error = EaselError(wrapping: error).description.replacing("\r", with: "") }
+      copy.deletionError = deletionError.take()
       copies["\(target)"] = copy
     }
     if let packed, case let reached = copies.filter({ $1.error == nil }).keys.sorted(), !reached.isEmpty {
@@ -80,20 +84,22 @@ final class SiteCopier {
     guard errors.isEmpty else { throw EaselError(.failed, .copyFailed, errors.joined(separator: "; ")) }
   }
 
-  private func store(at destination: some CopyDestination) throws { try destination.store(pack, retention: retention) }
+  private func store(at destination: some CopyDestination) throws {
+    deletionError = try destination.store(pack, retention: retention) ?? deletionError
+  }
 
   private func pack() throws -> OutgoingCopy {
     if let packed { return packed }
     guard let key = site.site.spec.backupKey, let store = store as? SQLiteStore else {
       throw EaselError(.failed, .keyMissing, "the site has no key for its copies")
     }
-    var database = stat()
-    stat(directory.database, &database)
+    var database = csys_status()
+    csys_status_of(directory.database, true, &database)
     let snapshots = Dictionary(
       site.objects[Backup.self].map { ($0.spec.cluster, $0.status.sizeBytes) }, uniquingKeysWith: max
     ).values
     // Once for the copy, and once for what is read back.
-    try requireSpace(for: 2 * snapshots.reduce(Int64(database.st_size), +), in: directory.path)
+    try requireSpace(for: 2 * snapshots.reduce(database.size, +), in: directory.path)
     mkdir(work, 0o700)
     try SiteBackup.makeCopy(of: directory, store: store, in: "\(work)/copy", key: key)
     let copy = try OutgoingCopy(name: retention.name(at: .wallClock()), path: "\(work)/copy")

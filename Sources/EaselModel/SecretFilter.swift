@@ -1,4 +1,3 @@
-import EaselModel
 import FoundationEssentials
 import Glibc
 
@@ -15,7 +14,11 @@ package struct SecretFilter {
 
   /// Each with a cheap test that spares most lines the expression. The first group stays.
   private let patterns: [(hints: [[UInt8]], expression: Regex<(Substring, Substring)>)] = [
-    (["@"], #/(://)[^/\s]+(?=@)/#),
+    (["@"], #/(://)(?:[^/\s]+|[^/\s:]+:[^\s@]*[^\d\s@/][^\s@]*(?=@[^/\s]+/))(?=@)/#),
+    (
+      ["sig=", "signature=", "credential=", "auth=", "code="],
+      #/(?i)([?&][\w-]*(?:sig|signature|credential|auth|code)=)[^\s&"']+/#
+    ),
     (["eyj"], #/()eyJ[\w-]{8,}\.[\w-]+\.[\w-]*/#),
     (["token ", "token=", "token:", "token\""], #/(^|[^a-z0-9.-])[a-z0-9]{6}\.[a-z0-9]{16}(?![a-z0-9])/#),
     (["bearer ", "basic "], #/(?i)(authorization\W{1,4}(?:bearer|basic) )[^\s"']+/#),
@@ -39,8 +42,18 @@ package struct SecretFilter {
     values = Set(all).filter { $0.count >= Self.minimumLength }.map { Array($0.utf8) }.sorted { $0.count > $1.count }
   }
 
-  init(secretsOf owners: [ObjectReference], in store: any SiteStore) throws {
+  package init(secretsOf owners: [ObjectReference], in store: any SiteStore) throws {
     self.init(values: try store.read { reader in try owners.flatMap { try reader.secrets(of: $0).values.map(\.text) } })
+  }
+
+  /// What an outside program has said about its failure. It repeats the addresses from its own configuration, whose paths and queries
+  /// can be tokens that Easel has never seen.
+  package static func ofProgram(_ output: String) -> String {
+    let filtered = SecretFilter(values: []).filter(output)
+    guard filtered.contains("://") else { return filtered }
+    return filtered.replacing(#/(://[^/?\s"']+)([/?](?:[^\s"']*[^\s"':;,.)])?)/#) { match in
+      match.2 == "/" ? match.0 : match.1 + "/..."
+    }
   }
 
   package func filter(_ text: String) -> String {
