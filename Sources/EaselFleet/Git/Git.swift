@@ -10,6 +10,8 @@ package struct Git: Sendable {
   /// Passed in the environment, where other users cannot read a login.
   package var config = ["core.fsync": "committed"]
   package var sshCommand: String?
+  /// Added to that of this process.
+  var environment: [String: String] = [:]
   /// Whether git and ssh may ask for a passphrase on the terminal.
   package var isInteractive = false
 
@@ -57,7 +59,7 @@ package struct Git: Sendable {
       throw EaselError(
         .failed, .toolMissing, "a fleet needs git, which is not installed", advice: "install git 2.34 or later")
     }
-    var environment = ProcessEnvironment.current()
+    var environment = ProcessEnvironment.current().merging(environment) { $1 }
     // A hook that runs Easel has these.
     for name in ["GIT_DIR", "GIT_WORK_TREE", "GIT_INDEX_FILE", "GIT_OBJECT_DIRECTORY"] { environment[name] = nil }
     var count = environment["GIT_CONFIG_COUNT"].flatMap { Int($0) } ?? 0

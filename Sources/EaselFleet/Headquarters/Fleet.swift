@@ -14,6 +14,7 @@ package struct Fleet: Sendable {
   static let published = "refs/easel/published"
   /// The last commit that it has written to a stick. Sites may have it even if the git host does not.
   static let carried = "refs/easel/carried"
+  static let remoteBranch = "refs/remotes/origin/main"
 
   package var git: Git
   /// Reports and caches.
@@ -32,6 +33,7 @@ package struct Fleet: Sendable {
         .notFound, .noFleet, "\(git.folder) is no clone of a fleet",
         advice: "use git clone --branch main, or create one: easel fleet init DIR")
     }
+    try requireHistory()
   }
 
   /// - Parameter key: the file of the first signer's key; nil for the user's own, or for a new one if there is none.
@@ -62,7 +64,7 @@ package struct Fleet: Sendable {
       try git.run("config", "user.signingkey", file)
       let files = [
         FleetSettings.file: try ManifestWriter.yaml(value: settings),
-        Git.signersFile: "# Who may sign orders: a name, then the line of a public SSH key.\n\(signer) \(publicKey)\n",
+        SignerList.file: "# Who may sign orders: a name, then the line of a public SSH key.\n\(signer) \(publicKey)\n",
         ".gitignore": "/content/*\n!/content/content.json\n", "sites/.keep": "", "groups/all/.keep": "",
         "profiles/.keep": "",
       ]
@@ -82,72 +84,21 @@ package struct Fleet: Sendable {
     }
   }
 
-  func head() throws -> String { try git.run("rev-parse", "--verify", "refs/heads/main") }
-
-  // MARK: Signing
-
-  private var ownKeys: [String] {
-    [try? git.run("config", "--type=path", "user.signingkey")].compactMap(\.self)
-      + ["ed25519", "ed25519_sk", "ecdsa", "ecdsa_sk", "rsa"].map { OperatorFile.absolute("~/.ssh/id_\($0)") }
-  }
-
-  /// The type and the key, for each form of git's `user.signingkey`.
-  private static func publicKey(_ setting: String) -> String? {
-    let text = TextFile.read(setting + ".pub") ?? TextFile.read(setting) ?? String(setting.trimmingPrefix("key::"))
-    let words = text.split(whereSeparator: \.isWhitespace)
-    return words.count > 1 && words[1].hasPrefix("AAAA") ? "\(words[0]) \(words[1])" : nil
-  }
-
-  private func createKey() throws -> String {
-    let file = git.folder + "/.git/signing-key"
-    try Program.run(["ssh-keygen", "-q", "-t", "ed25519", "-N", "", "-C", "easel", "-f", file])
-    return file
-  }
-
-  /// Also lets this clone's own `git commit` sign, and its `git pull` verify.
-  private func configured(for signer: String, key: String) throws -> Git {
-    if (try? git.run("config", "--local", "merge.verifySignatures")) == nil {
-      var settings = [
-        "gpg.format": "ssh", "user.signingkey": key, "commit.gpgSign": "true", "merge.verifySignatures": "true",
-        "gpg.ssh.allowedSignersFile": Git.signersFile,
-      ]
-      for name in ["user.name", "user.email"] where (try? git.run("config", name)) == nil { settings[name] = signer }
-      for (name, value) in settings { try git.run("config", name, value) }
-    }
-    var signing = git
-    signing.config["user.signingkey"] = key
-    return signing
-  }
-
-  /// - Throws: `NotASigner`, or why the branch must not be signed: a signature vouches for all commits below it.
-  func signingGit() throws -> Git {
-    let lines = try git.signerLines(at: verifiedHead())
-    for key in ownKeys {
-      guard let publicKey = Self.publicKey(key), let line = lines.first(where: { $0.contains(publicKey) }) else {
-        continue
-      }
-      return try configured(for: String(line.prefix { !$0.isWhitespace }), key: key)
-    }
-    throw EaselError(
-      .refused, .notASigner, "none of your SSH keys is in the fleet's \(Git.signersFile)",
-      advice: "ask a signer to add it, or choose your key: git config user.signingkey FILE")
-  }
-
-  func verifiedHead() throws -> String {
-    let (head, published) = (try head(), git.resolve(Self.published))
-    do { if head != published { try git.verify(head, after: published) } } catch var error as EaselError {
-      error.remedy =
-        error.is(.forgedOrder)
-        ? "if it is yours: git commit --amend -S; otherwise remove it with git reset"
-        : "restore it: git merge \(Self.published)"
-      throw error.wrapped("in this clone")
-    }
-    if let carried = git.resolve(Self.carried), !git.isAncestor(carried, of: head) {
-      throw EaselError(
-        .refused, .branchRewound, "this clone has dropped a commit that a stick carries",
-        advice: "restore it: git merge \(Self.carried)")
+  func head() throws -> String {
+    guard let head = git.resolve("refs/heads/main") else {
+      throw EaselError(.notFound, .noFleet, "this clone has no branch main", advice: "create it: git switch main")
     }
     return head
+  }
+
+  /// A shallow clone lacks the first commit, which is the fleet's identity.
+  func requireHistory() throws {
+    guard TextFile.exists(git.folder + "/.git/shallow") else { return }
+    do { try git.run("fetch", "--quiet", "--unshallow", "origin") } catch {
+      throw EaselError(
+        .refused, .fleetConflict, "this is a shallow clone, and its history could not be fetched: \(error)",
+        advice: "run git fetch --unshallow, or clone without --depth")
+    }
   }
 
   /// Signs a commit with these files, or without those that are nil. A failure leaves the folder as it was.
@@ -204,17 +155,7 @@ package struct Fleet: Sendable {
   /// Reads the orders that have changed, so that a mistyped file is found here and not at the sites.
   func checkOrders(at commit: String, changedSince base: String?) throws {
     _ = try (FleetSettings(at: commit, in: git, isStrict: true), Rollout.read(at: commit, in: git))
-    let signers = try git.signerLines(at: commit)
-    for line in signers
-    where !line.split(whereSeparator: \.isWhitespace).dropFirst(2).contains(where: { $0.hasPrefix("AAAA") }) {
-      throw EaselError(
-        .usage, .invalidKey, "\"\(line.prefix(30))...\" is not a name followed by a public SSH key",
-        file: Git.signersFile)
-    }
-    guard !signers.isEmpty else {
-      throw EaselError(
-        .refused, .invalidOrder, "without a signer, nobody could ever change it again", file: Git.signersFile)
-    }
+    try checkSigners(at: commit, changedSince: base)
     for file in try git.tree(["-r", commit, "--", "groups"]) + git.tree([commit, "--", "sites/"])
     where Order.isDefinition(file) && !file.path.hasPrefix("groups/all/")
       && !file.path.split(separator: "/").dropLast().contains(where: { $0.contains("=") })

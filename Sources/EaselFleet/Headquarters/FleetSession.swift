@@ -52,7 +52,7 @@ package final class FleetSession {
 
   private func pull(from remote: String, merges: Bool) throws {
     let (head, published) = (try fleet.head(), git.resolve(Fleet.published))
-    do { tip = try git.fetchOrders(from: remote, into: "refs/remotes/origin/main") } catch var error as EaselError {
+    do { tip = try git.fetchOrders(from: remote, into: Fleet.remoteBranch) } catch var error as EaselError {
       isReachable = error.is(.repositoryLost)
       if isReachable { error.remedy = "if it is gone, create it again, empty: a sync fills it" }
       if !isReachable || published != nil { problems.append(error) }
@@ -69,10 +69,11 @@ package final class FleetSession {
     do {
       if tip != published { try git.verify(tip, after: published) }
     } catch var error as EaselError {
-      error.remedy = "replace it with this clone's branch: \(easel: "fleet sync --overwrite")"
-      if error.is(.branchRewound) {
-        error.remedy = "if its commits are wanted: git merge origin/main; or \(error.remedy)"
-      }
+      let adoption: Advice =
+        error.is(.branchRewound)
+        ? "if its commits are wanted: git merge origin/main"
+        : "if it is a merged pull request, review it with \(easel: "fleet plan \(tip.prefix(10))"), then: \(easel: "fleet sync --sign \(tip.prefix(10))")"
+      error.remedy = "\(adoption); otherwise replace it with this clone's branch: \(easel: "fleet sync --overwrite")"
       rejection = error.wrapped("at the git host")
       // Sites may have applied a colleague's order below it, which overwriting must keep.
       let below = try git.run("rev-list", "--topo-order", "--max-count=100", tip, "^" + head).split(separator: "\n")
@@ -85,6 +86,37 @@ package final class FleetSession {
     // A rebase would rewrite commits that a stick may already carry.
     try fleet.merge(good, isFastForward ? "--ff-only" : "-S", by: isFastForward ? git : fleet.signingGit())
     try git.run("update-ref", Fleet.published, good)
+  }
+
+  /// Vouches for what the git host has made of a pull request, by a signed commit on top of it.
+  ///
+  /// - Parameter reviewed: the start of the commit's id, so that nothing is signed that has arrived after the review.
+  package func sign(_ reviewed: String) throws {
+    guard let tip, reviewed.count >= 7, tip.hasPrefix(reviewed) else {
+      throw EaselError(
+        .conflict, .fleetConflict,
+        "the branch at the git host is at \(tip?.prefix(10) ?? "no commit"), not at \(reviewed)",
+        advice: "review that commit, and give at least 7 characters of its id")
+    }
+    let (head, published) = (try fleet.head(), git.resolve(Fleet.published))
+    let isPulled = git.isAncestor(tip, of: head)
+    if isPulled, (try? git.verify(head, after: published)) != nil {
+      return notes.append("\(reviewed) is already signed")
+    }
+    guard let list = try git.listsInForce(before: tip, after: published).first, !isPulled || head == tip else {
+      throw EaselError(
+        .refused, .fleetConflict, "this clone has other unsigned commits", advice: "sign them: git commit --amend -S")
+    }
+    let signing = try fleet.signingGit(listedIn: list)
+    try fleet.checkOrders(at: tip, changedSince: published ?? list)
+    if git.isAncestor(head, of: tip) {
+      let id = try signing.run("commit-tree", "-S", "-m", "Sign \(tip.prefix(10))", "-p", tip, tip + "^{tree}")
+      try fleet.merge(id, "--ff-only", by: git)
+    } else {
+      try fleet.merge(tip, "-S", by: fleet.signingGit())
+    }
+    rejection = nil
+    view = try index.current()
   }
 
   /// Reads the refs that have changed since the last time, in the fleet's repository and in its shards.
@@ -169,7 +201,7 @@ package final class FleetSession {
         try git.push(
           ["\(head):refs/heads/main"], to: $0,
           options: overwrites ? ["--force-with-lease=refs/heads/main:\(tip ?? "")"] : [])
-        try git.run("update-ref", "refs/remotes/origin/main", head)
+        try git.run("update-ref", Fleet.remoteBranch, head)
         tip = head
         notes.append("published \(head.prefix(10))")
       }
@@ -192,6 +224,9 @@ package final class FleetSession {
     // Searching the folders of a large fleet for new files would slow each sync down.
     if try !git.run("status", "--porcelain", view.sites.count > 1000 ? "-uno" : "-unormal").isEmpty {
       notes.append("changes in the folder become orders only after git commit")
+    }
+    if let branch = try? git.run("symbolic-ref", "--short", "HEAD"), branch != "main" {
+      notes.append("this clone is on the branch \(branch), whose commits are not published: only main counts")
     }
     try stick.map { try load($0, round: round) }
   }

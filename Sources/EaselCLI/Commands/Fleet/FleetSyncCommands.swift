@@ -11,14 +11,17 @@ let fleetSyncCommand = CommandDefinition(
     stickOption,
     selectorOption("At headquarters: the sites whose content the stick gets (default: all that only a stick reaches)"),
     .flag("overwrite", "At headquarters: replace a forged commit at the git host with this clone's branch"),
+    .value(
+      "sign", "COMMIT", "At headquarters: sign the unsigned commit at the git host, such as a merged pull request"),
   ]
 ) { invocation in
   let (stick, round) = (invocation.value("stick").map(OperatorFile.normalized), try invocation.selector)
   if round != nil, stick == nil { throw invocation.usage("--selector needs --stick") }
-  guard try invocation.fleet != nil || round != nil || invocation.has("overwrite") else {
+  guard try invocation.fleet != nil || round != nil || invocation.has("overwrite") || invocation.has("sign") else {
     return try invocation.show(invocation.site.send(SyncFleet(stick: stick)))
   }
   try invocation.atHeadquarters(publishes: false) { session in
+    try invocation.value("sign").map(session.sign)
     try session.sync(stick: stick, round: round, overwrites: invocation.has("overwrite"))
     Terminal.out("new reports: \(session.newReports)")
     if case let forged = session.view.sites.filter({ $0.rejection != nil }), !forged.isEmpty {
