@@ -69,6 +69,7 @@ package enum ErrorCode: String, Sendable, CaseIterable {
   case copyFailed, notDelivered, nothingToPatch, notSchedulable, notScheduled, noWindow
   case branchRewound, fingerprintDiffers, fleetBusy, fleetConflict, forgedOrder, forgedReport, invalidOrder, noFleet
   case notASigner, otherFleet, repositoryLost, repositoryUnreachable, rolloutRunning, stickDamaged, unknownSite
+  case invalidRelease, siteUpgrading, upgradeFailed
   case apiDown = "APIDown"
   case apiNotAnswering = "APINotAnswering"
   case sshMissing = "SSHMissing"

@@ -19,8 +19,12 @@ package struct Manifest: Sendable {
   var root: YAMLNode
 
   package var line: Int { root.mark.line }
-  /// The fields of `spec` that the file has.
-  package var specFields: [String] { root["spec"]?.fields.map(\.key) ?? [] }
+  /// The fields that the file has, with each scalar as text.
+  package var written: JSON { root.written }
+  /// Whether it lacks a field that a new cluster needs. Only `ManifestLayers` allows that, and the record then has a placeholder.
+  package var isPartial: Bool {
+    record.kind == .cluster && ["profile", "kubernetesVersion"].contains { root["spec"]?[$0] == nil }
+  }
 }
 
 extension Manifest {

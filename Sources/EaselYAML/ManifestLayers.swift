@@ -31,9 +31,25 @@ package struct ManifestLayers: Sendable {
   package func manifests() throws -> [Manifest] {
     var found: [Manifest] = []
     do {
-      for object in objects { try ManifestReader.read(object.root, path: FieldPath(), file: "", into: &found) }
+      for object in objects {
+        let isCluster = object.kind == Cluster.kind.rawValue
+        try ManifestReader.read(
+          isCluster ? Self.completed(object.root) : object.root, path: FieldPath(), file: "", into: &found)
+        if isCluster { found[found.count - 1].root = object.root }
+      }
     } catch let error as EaselError { throw located(error) }
     return found
+  }
+
+  /// Layers can name a few fields of a cluster that they do not define.
+  private static func completed(_ cluster: YAMLNode) throws -> YAMLNode {
+    let placeholders = ["profile": "{name: none, version: 0.0.0}", "kubernetesVersion": "v1.0.0"]
+    guard case let missing = placeholders.filter({ cluster["spec"]?[$0.key] == nil }), !missing.isEmpty else {
+      return cluster
+    }
+    let text = "spec: {\(missing.map { "\($0): \($1)" }.joined(separator: ", "))}"
+    let added = try YAMLReader.documents(bytes: Array(text.utf8), file: "")
+    return YAMLDocument(merging: [YAMLDocument(root: cluster, file: "")] + added)?.root ?? cluster
   }
 
   /// The merged object as it is written.

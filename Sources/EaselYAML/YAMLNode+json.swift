@@ -12,6 +12,15 @@ extension YAMLNode {
     }
   }
 
+  /// With each scalar as the text that it is written as.
+  package var written: JSON {
+    switch content {
+    case .scalar: writtenText.map(JSON.string) ?? .null
+    case .sequence(let items): .array(items.map(\.written))
+    case .mapping(let fields): .object(Dictionary(fields.map { ($0.key, $0.value.written) }) { $1 })
+    }
+  }
+
   private static func plain(_ text: String) -> JSON {
     switch text {
     case "", "~", "null", "Null", "NULL": return .null

@@ -23,21 +23,44 @@ def eventually(condition: Callable[[], Any], timeout: float = 120) -> None:
         time.sleep(0.1)
 
 
+def cluster(spec: str, name: str = "edge") -> str:
+    return f"{{apiVersion: easel.internal/v1, kind: Cluster, metadata: {{name: {name}}}, spec: {{{spec}}}}}\n"
+
+
+def settings(spec: str) -> str:
+    return f"{{apiVersion: easel.internal/v1, kind: Site, metadata: {{name: any}}, spec: {{{spec}}}}}\n"
+
+
 class Fleet:
     def __init__(self) -> None:
-        self.temporary = tempfile.TemporaryDirectory(prefix="easel-fleet-", ignore_cleanup_errors=True)
+        self.temporary = tempfile.TemporaryDirectory(
+            prefix="easel-fleet-", ignore_cleanup_errors=True
+        )
         self.root = Path(self.temporary.name)
-        self.clone, self.host, self.stick = self.root / "shops", self.root / "host.git", self.root / "my stick"
-        self.environment = {"HOME": str(self.root), "PATH": os.environ["PATH"], "SWIFT_BACKTRACE": "enable=no"}
+        self.clone, self.host, self.stick = (
+            self.root / "shops",
+            self.root / "host.git",
+            self.root / "my stick",
+        )
+        self.environment = {
+            "HOME": str(self.root),
+            "PATH": os.environ["PATH"],
+            "SWIFT_BACKTRACE": "enable=no",
+        }
         # A download by mistake must not leave this machine.
         self.environment["https_proxy"] = "http://127.0.0.1:1"
         self.stick.mkdir()
 
     def create(self) -> None:
         self.run("git init -q --bare -b main", self.host)
-        self.run(f"{EASEL} fleet init shops --signer alice --key {self.key('alice')} --remote", self.host)
+        self.run(
+            f"{EASEL} fleet init shops --signer alice --key {self.key('alice')} --remote",
+            self.host,
+        )
 
-    def run(self, line: str, *more: object, status: int | None = 0, stdin: str = "") -> str:
+    def run(
+        self, line: str, *more: object, status: int | None = 0, stdin: str = ""
+    ) -> str:
         """Returns output and errors. The line is split at blanks."""
         arguments = line.split() + [str(word) for word in more]
         result = subprocess.run(
@@ -50,15 +73,21 @@ class Fleet:
             timeout=600,
             check=False,
         )
-        assert result.returncode == status or (status is None and result.returncode >= 0), result
+        assert result.returncode == status or (
+            status is None and result.returncode >= 0
+        ), result
         return result.stdout + result.stderr
 
     def key(self, name: str, kind: str = "ed25519") -> Path:
         self.run(f"ssh-keygen -q -t {kind} -f {name} -N", "")
         return self.root / name
 
-    def hq(self, line: str, *more: object, status: int | None = 0, stdin: str = "") -> str:
-        return self.run(f"{EASEL} --fleet shops fleet {line}", *more, status=status, stdin=stdin)
+    def hq(
+        self, line: str, *more: object, status: int | None = 0, stdin: str = ""
+    ) -> str:
+        return self.run(
+            f"{EASEL} --fleet shops fleet {line}", *more, status=status, stdin=stdin
+        )
 
     def git(self, line: str, *more: object) -> str:
         return self.run(f"git -C shops {line}", *more).strip()
@@ -71,6 +100,14 @@ class Fleet:
         self.git("add --all")
         self.git("commit -q -m change")
 
+    def order(self, files: dict[str, str]) -> str:
+        self.commit(files)
+        return self.hq("sync")
+
+    def revert(self) -> str:
+        self.git("revert --no-edit HEAD")
+        return self.hq("sync")
+
     def edit(self, name: str, old: str, new: str) -> None:
         text = (self.clone / name).read_text()
         assert old in text, text
@@ -78,20 +115,33 @@ class Fleet:
 
     def status(self, name: str = "") -> Any:
         status = json.loads(self.hq("status -o json"))
-        return next(site for site in status["sites"] if site["name"] == name) if name else status
+        return (
+            next(site for site in status["sites"] if site["name"] == name)
+            if name
+            else status
+        )
 
-    def add_site(self, name: str, by_stick: bool = False, hosts: int = 3, boxes: bool = False) -> Site:
+    def add_site(
+        self, name: str, by_stick: bool = False, hosts: int = 3, boxes: bool = False
+    ) -> Site:
         """An accepted site with the cluster `edge`. Without hosts it is a real site, and has no cluster."""
         site = Site(self, name, ["--stick", self.stick] if by_stick else [])
         if hosts:
-            site.easel(f"site init --simulated {hosts} {'--appliance' if boxes else ''}")
-            site.easel(f"create cluster edge --workers 1 {'' if boxes else '--version v1.32.2'} --yes --wait")
+            site.easel(
+                f"site init --simulated {hosts} {'--appliance' if boxes else ''}"
+            )
+            site.easel(
+                f"create cluster edge --workers 1 {'' if boxes else '--version v1.32.2'} --yes --wait"
+            )
         if by_stick:
             self.hq("sync", *site.route)
         joined = site.easel(f"fleet join --name {name}", *(site.route or [self.host]))
         if by_stick:
             self.hq("sync", *site.route)
-        self.hq(f"accept {name} --label region=south --fingerprint", joined.split("--fingerprint ")[1].split()[0])
+        self.hq(
+            f"accept {name} --label region=south --fingerprint",
+            joined.split("--fingerprint ")[1].split()[0],
+        )
         return site
 
 
@@ -100,12 +150,16 @@ class Site:
         self.fleet, self.name, self.route = fleet, name, route
 
     def easel(self, line: str, *more: object, status: int | None = 0) -> str:
-        return self.fleet.run(f"{EASEL} --state {self.name} {line}", *more, status=status)
+        return self.fleet.run(
+            f"{EASEL} --state {self.name} {line}", *more, status=status
+        )
 
     @contextlib.contextmanager
-    def engine(self) -> Iterator[None]:
-        arguments, fleet = [EASEL, "--state", self.name, "engine"], self.fleet
-        with subprocess.Popen(arguments, cwd=fleet.root, env=fleet.environment, stderr=subprocess.DEVNULL) as process:
+    def engine(self, *options: str) -> Iterator[None]:
+        arguments, fleet = [EASEL, "--state", self.name, "engine", *options], self.fleet
+        with subprocess.Popen(
+            arguments, cwd=fleet.root, env=fleet.environment, stderr=subprocess.DEVNULL
+        ) as process:
             try:
                 yield
             finally:
@@ -120,14 +174,17 @@ class Site:
     def settle(self) -> None:
         eventually(
             lambda: all(
-                item["status"]["phase"] not in ("Pending", "Running") for item in self.get("operations")["items"]
+                item["status"]["phase"] not in ("Pending", "Running")
+                for item in self.get("operations")["items"]
             )
         )
 
     def sync(self, status: int | None = 0) -> str:
         """Until its operations have ended and are reported."""
         for _ in range(10):
-            if "Applying" not in (text := self.easel("fleet sync", *self.route, status=status)):
+            if "Applying" not in (
+                text := self.easel("fleet sync", *self.route, status=status)
+            ):
                 return text
             self.settle()
         raise AssertionError(text)

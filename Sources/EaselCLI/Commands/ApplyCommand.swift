@@ -44,11 +44,11 @@ func changes(
       return (manifest, try DefinedChange(manifest.record, generation: manifest.statedGeneration, in: snapshot))
     } catch let error as EaselError { throw manifest.placed(error) }
   }
-  return all.compactMap { manifest, change in
-    if let intent = change.intent { return (manifest, intent) }
+  return all.flatMap { manifest, change -> [(manifest: Manifest, intent: Intent)] in
+    if !change.intents.isEmpty { return change.intents.map { (manifest, $0) } }
     Terminal.write(
       "\(change.kind.rawValue.lowercased())/\(change.name) unchanged\n", to: format.isForPrograms ? 2 : 1)
-    return nil
+    return []
   }
 }
 

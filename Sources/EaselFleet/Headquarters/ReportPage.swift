@@ -21,6 +21,7 @@ package struct ReportPage: Sendable {
       "Order", [order.state.words + (order.message.isEmpty ? "" : ": \(order.message)")],
       isProblem: order.state.needsPerson)
     add("Differences", order.differences)
+    add("Unused", order.unused ?? [], isProblem: true)
     add("Lacks", [abridged(order.wantedContent)])
     add("Last sync", [problem?.message], isProblem: true)
     add("Commit", [order.commit.map { "\($0.prefix(10)), signed by \(order.signer ?? "")" }])

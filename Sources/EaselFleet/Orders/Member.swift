@@ -14,6 +14,17 @@ package struct Member: Codable, Sendable, Hashable {
     package init(keep: Side, differences: String) { (self.keep, self.differences) = (keep, differences) }
   }
 
+  /// What can be sealed for the site itself.
+  package enum SiteValue: String, CaseIterable {
+    /// Receivers, one per line.
+    case notify, heartbeat
+    /// The address of the fleet's repository, with its login.
+    case repository
+  }
+
+  /// It stands for the site itself among the clusters of `sealed`.
+  package static let siteValues = "the site"
+
   package var key: String
   package var labels: [String: String]?
   /// Where `easel --site` reaches it.

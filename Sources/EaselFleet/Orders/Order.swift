@@ -73,7 +73,10 @@ package struct Order: Sendable {
       + all.filter { $0.record.kind == .cluster && member.deleteClusters?[$0.record.name] == nil }
   }
 
-  package func clusters() throws -> [Cluster] { try manifests().compactMap { $0.record.as(Cluster.self) } }
+  /// Those that it defines in full.
+  package func clusters() throws -> [Cluster] {
+    try manifests().filter { !$0.isPartial }.compactMap { $0.record.as(Cluster.self) }
+  }
 
   /// The last commit that has changed it, with its signer; nil if that is nobody on today's list.
   package func origin(before commit: String, in git: Git) throws -> (commit: String, signer: String)? {

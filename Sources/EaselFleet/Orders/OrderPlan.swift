@@ -2,188 +2,141 @@ import EaselEngine
 import EaselModel
 import EaselYAML
 
-/// Compares a site with its order and its ledger, and decides what to submit. It does no I/O.
+/// Compares a site with its order and its ledger, and decides what to submit. It does no I/O, so headquarters runs it too.
 package struct OrderPlan {
   /// Audit records and operations of an order have this after the signer's name.
   package static let actorSuffix = " (fleet)"
 
-  package private(set) var ledger: OrderLedger
-  /// The objects that were changed at the site, and wait for a decision.
-  package private(set) var diverged: [String] = []
-  package private(set) var differences: [String] = []
-  package private(set) var differencesDigest: String?
-  package private(set) var changes: [(intent: Intent, manifest: Manifest?)] = []
-  /// The encrypted values to submit with them, by cluster and name.
-  package private(set) var sealed: [String: [String: String]] = [:]
+  /// All that an order is made of.
+  package struct Input {
+    package var manifests: [Manifest]
+    package var member: Member
+    /// Those that an upgrade over several minors can pass through.
+    package var versions: [KubernetesVersion]
+    /// Of a person at the site; the member has that of the fleet.
+    package var decision: Member.Decision?
+    /// The member's sealed receivers, by the field of the site that they are added to.
+    package var sealedReceivers: [String: [Receiver]] = [:]
+    /// The whole addresses of masked receivers that the ledger remembers.
+    package var formerReceivers: [Receiver] = []
 
-  private let site: SiteSnapshot
-  private let member: Member
-  private let current: [String: JSON]
-  private let manifests: [Manifest]
-  private let ordered: [String: JSON]
-  /// The objects that the changes bring only a part of the way.
-  private var unfinished: Set<String> = []
-
-  /// - Parameters:
-  ///   - decision: of a person at the site; the member has that of the fleet.
-  ///   - versions: those that an upgrade over several minors can pass through.
-  package init(
-    _ manifests: [Manifest], for member: Member, in site: SiteSnapshot, ledger: OrderLedger, decision: Member.Decision?,
-    versions: [KubernetesVersion]
-  ) throws {
-    (self.manifests, self.member, self.site, self.ledger, current) = (
-      manifests, member, site, ledger, try OrderLedger.specs(of: site)
-    )
-    ordered = try manifests.reduce(into: [:]) { all, manifest in
-      // An order for the site's settings leaves those that it does not name, such as the site's own backup targets.
-      let fields = try JSON(encoding: manifest.record.object).spec.object ?? [:]
-      all[OrderLedger.key(of: manifest.record)] = .object(
-        fields.filter { manifest.record.kind != .site || manifest.specFields.contains($0.key) })
-    }
-    try compare()
-    if let side = [decision, member.decision].compactMap(\.self).first(where: { $0.differences == differencesDigest })?
-      .keep
-    {
-      keep(side)
-      try compare()
-    }
-    guard diverged.isEmpty else { return }
-    self.ledger.baseline = current
-    for cluster in site.clusters
-    where member.deleteClusters?[cluster.name] == cluster.uid.text
-      && self.ledger.ordered["delete/\(cluster.uid)"] == nil
-    {
-      changes.append((.deleteCluster(name: cluster.name), nil))
-    }
-    for manifest in manifests {
-      do { changes += try intent(for: manifest.record, versions).map { [($0, manifest)] } ?? [] } catch let error
-        as EaselError
-      { throw manifest.placed(error) }
+    package init(_ manifests: [Manifest], for member: Member, versions: [KubernetesVersion]) {
+      self.manifests = manifests
+      self.member = member
+      self.versions = versions
     }
   }
 
-  /// The ledger once the changes were admitted.
-  package func ledger(after changed: SiteSnapshot) throws -> OrderLedger {
-    var after = ledger
-    let specs = try OrderLedger.specs(of: changed)
-    for case let key? in changes.map({ $0.manifest.map { OrderLedger.key(of: $0.record) } }) {
-      after.baseline[key] = specs[key]
+  package internal(set) var ledger: OrderLedger
+  /// What was changed at the site, and waits for a decision.
+  package internal(set) var diverged: [String] = []
+  package internal(set) var differences: [String] = []
+  package internal(set) var differencesDigest: String?
+  /// What the order contains and the site has no use for, a sentence each.
+  package internal(set) var unused: [String] = []
+  package internal(set) var changes: [(intent: Intent, manifest: Manifest?)] = []
+  /// The same for people, a field each.
+  package internal(set) var effects: [String] = []
+  /// The encrypted values to submit with the changes, by cluster and name.
+  package internal(set) var sealed: [String: [String: String]] = [:]
+
+  let site: SiteSnapshot
+  let input: Input
+  /// In the order in which they are applied, with those that only the site or the ledger has.
+  private(set) var parts: [OrderPart]
+  /// What the changes are meant to store, by key.
+  var desired: [String: JSON] = [:]
+  /// The ledger once they are admitted, without their results.
+  var next: OrderLedger
+
+  package init(_ input: Input, in site: SiteSnapshot, ledger: OrderLedger) throws {
+    self.input = input
+    self.site = site
+    self.ledger = ledger
+    next = ledger
+    parts = try input.manifests.flatMap { try OrderPart.all(of: $0, for: site.site) }
+    try self.ledger.migrate(for: parts, in: site)
+    try addSealedReceivers()
+    addSilentParts()
+    try findUnused()
+    try compare()
+    let decisions = [input.decision, input.member.decision].compactMap(\.self)
+    if let side = decisions.first(where: { $0.differences == differencesDigest })?.keep {
+      try keep(side)
+      try compare()
     }
-    after.ordered = ordered
-    for key in unfinished { after.ordered[key] = ledger.ordered[key] }
-    // A deletion that is aborted at the site is not repeated.
-    for uid in (member.deleteClusters ?? [:]).values { after.ordered["delete/\(uid)"] = true }
+    next = self.ledger
+    if diverged.isEmpty { try decide() }
+  }
+
+  /// The ledger once the changes were admitted. If the site has stored something else than the order names, its baseline does not follow,
+  /// and so the next comparison finds that they diverge.
+  package func ledger(after changed: SiteSnapshot) throws -> OrderLedger {
+    var after = next
+    for part in parts {
+      guard let meant = desired[part.key] else { continue }
+      let stored = try part.current(in: changed)
+      let expected = try part.stored(meant, in: changed).limited(to: part.named)
+      let isAsOrdered = stored?.limited(to: part.named).realDifferences(to: expected).isEmpty != false
+      after.baseline[part.key] = isAsOrdered ? stored : stored?.overlaid(with: expected)
+    }
     after.sealed.merge(sealed) { $0.merging($1) { $1 } }
     return after
   }
 
-  /// A spec as the site would store it.
-  private func stored(_ spec: JSON, _ key: String) throws -> JSON {
-    if key == OrderLedger.siteKey, let own = current[key] {
-      return try JSON(encoding: site.site.stored(own.taking(spec, where: [:], differsFrom: spec).decoded()))
+  private mutating func addSealedReceivers() throws {
+    for (field, receivers) in input.sealedReceivers {
+      if !parts.contains(where: { $0.kind == .site }) { parts.insert(OrderPart(.site), at: 0) }
+      guard let index = parts.firstIndex(where: { $0.kind == .site }) else { continue }
+      let plain = parts[index].named[field] == .unset ? [] : parts[index].named[field].array ?? []
+      let masked = try receivers.map { try JSON(encoding: $0.masked(in: site.site)) }
+      parts[index].named[field] = .array(plain + masked.filter { !plain.contains($0) })
     }
-    return try current[key].map {
-      try JSON(encoding: spec.decoded(as: Cluster.Spec.self).keepingDefaults(of: $0.decoded()))
-    } ?? spec
   }
 
-  /// The current spec with what the order has changed since the last one; nil for a cluster whose deletion the site has kept.
-  private func updated(_ key: String) -> JSON? {
-    let new = ordered[key] ?? .null
-    guard let old = ledger.ordered[key] ?? (key == OrderLedger.siteKey ? [:] : nil) else {
-      return new
-    }
-    return current[key]?.taking(new, where: old, differsFrom: new)
+  private mutating func addSilentParts() {
+    let keys = Set(site.clusters.map { OrderPart(.cluster, $0.name).key })
+      .union(ledger.baseline.keys).union((ledger.named ?? [:]).keys)
+    parts += keys.subtracting(parts.map(\.key)).sorted().compactMap(OrderPart.init(key:))
+    parts = parts.filter { ![.cluster, .labels].contains($0.kind) || !isDeleted($0.name) }
   }
 
-  private mutating func compare() throws {
-    (diverged, differences) = ([], [])
-    let deleted = (member.deleteClusters ?? [:]).filter {
-      [nil, $1].contains(site.clusters.first(named: $0)?.uid.text)
-    }.map { "cluster/\($0.key)" }
-    let keys = Set(current.keys).union(ledger.baseline.keys).union(ordered.keys).subtracting(deleted)
-    for key in keys.sorted() where key.hasPrefix("cluster/") || key == OrderLedger.siteKey && ordered[key] != nil {
-      let (own, fleet) = (current[key], try ordered[key].map { try stored($0, key) })
-      guard own != fleet else { continue }
-      if let own, let fleet {
-        func text(_ value: JSON) -> String { value == .null ? "not set" : (value.string ?? value.text).oneLine(120) }
-        differences += own.differences(to: fleet).map {
-          "\(key) \($0.joined(separator: ".")): \(text($1)) at the site, \(text($2)) in the fleet"
-        }
-      } else {
-        differences.append("\(key) exists only \(own == nil ? "in the fleet" : "at the site")")
-      }
-      // Of the site's settings, only those count that the order names.
-      if key == OrderLedger.siteKey,
-        ordered[key]?.object?.keys.allSatisfy({ own?[$0] == ledger.baseline[key]?[$0] }) == true
-      {
-        continue
-      }
-      if own != ledger.baseline[key] {
-        diverged.append(key)
-      }
-    }
-    let state = current.sorted { $0.key < $1.key }.map { $0 + $1.text } + ["\(ledger.decisionCount)"]
-    differencesDigest = differences.isEmpty ? nil : shortDigest(state)
+  /// Whether the order deletes the cluster, or has done so.
+  func isDeleted(_ cluster: String) -> Bool {
+    input.member.deleteClusters?[cluster].map { [nil, $0].contains(site.clusters.first(named: cluster)?.uid.text) }
+      ?? false
   }
 
-  private mutating func keep(_ side: Member.Decision.Side) {
-    for (key, new) in ordered {
-      if side == .fleet {
-        ledger.ordered[key] = nil
-      } else if diverged.contains(key) {
-        // The fields that the site has changed count as applied.
-        ledger.ordered[key] =
-          ledger.baseline[key].map {
-            (ledger.ordered[key] ?? (key == OrderLedger.siteKey ? [:] : $0)).taking(
-              new, where: $0, differsFrom: current[key] ?? .null)
-          } ?? new
-      }
-    }
-    (ledger.baseline, ledger.decisionCount) = (current, ledger.decisionCount + 1)
-  }
-
-  private mutating func intent(for record: Record, _ versions: [KubernetesVersion]) throws -> Intent? {
-    let key = OrderLedger.key(of: record)
-    guard let cluster = record.as(Cluster.self) else {
-      guard ledger.ordered[key] != ordered[key] else { return nil }
-      guard record.kind == .site else { return try record.object.change(in: site, generation: nil) }
-      var changed = site.site
-      changed.spec = try updated(key)?.decoded() ?? changed.spec
-      return try changed.change(in: site, generation: changed.metadata.generation)
-    }
-    guard var spec: Cluster.Spec = try updated(key)?.decoded() else { return nil }
-    let (name, known) = (cluster.name, site.clusters.first(named: cluster.name))
-    if let known, spec.image == nil,
-      let next = OrderContent.path(from: known.spec.kubernetesVersion, to: spec.kubernetesVersion, among: versions)
-        .dropLast().first
-    {
-      spec = known.spec
-      spec.kubernetesVersion = next
-      unfinished.insert(key)
-      return .changeCluster(name: name, spec: spec, expecting: known.metadata.generation)
-    }
-    // A value waits until a profile or a registry of the cluster has a use for it.
-    var profiles = site.profiles
-    for case var profile? in manifests.map({ $0.record.as(Profile.self) })
-    where profiles.first(profile.reference) == nil {
+  /// The site's profiles with those that the order brings.
+  var profiles: Objects<Profile> {
+    var all = site.profiles
+    for case var profile? in input.manifests.map({ $0.record.as(Profile.self) })
+    where all.first(profile.reference) == nil {
       profile.metadata.uid = UID(profile.name)
-      profiles.put(profile)
+      all.put(profile)
     }
+    return all
+  }
+
+  /// The names of the sealed values that a cluster can take.
+  func secretNames(of spec: Cluster.Spec) -> [String] {
     var settled = spec
-    let used =
-      (profiles.settle(profilesOf: &settled)?.spec.variables.filter(\.masked).map(\.name) ?? [])
+    return (profiles.settle(profilesOf: &settled)?.spec.variables.filter(\.masked).map(\.name) ?? [])
       + spec.settings.logins.map(\.loginSecret)
-    let values = (member.sealed?[name] ?? [:]).filter {
-      used.contains($0) && (known?.spec.profiles != settled.profiles || ledger.sealed[name]?[$0] != $1)
+  }
+
+  /// A field with its two values, or with neither if it is masked in some profile.
+  func describe(
+    _ difference: (path: [String], old: JSON, new: JSON), of part: OrderPart, _ text: (String, String) -> String
+  ) -> String {
+    let masked =
+      difference.path.first == "variables" ? profiles.flatMap(\.spec.variables).filter(\.masked).map(\.name) : []
+    func shown(_ value: JSON) -> String {
+      if value == .null || value == .unset { return "not set" }
+      if masked.contains(where: { difference.path.last == $0 || value[$0] != .null }) { return SecretFilter.mask }
+      return SecretFilter(values: []).filter(value.string ?? value.text).oneLine(120)
     }
-    sealed[name] = values.isEmpty ? nil : values
-    guard let known else { return .createCluster(name: name, spec: spec, labels: cluster.metadata.labels) }
-    spec = spec.keepingDefaults(of: known.spec)
-    for login in spec.settings.logins where values[login.loginSecret] != nil {
-      spec.settings[login: login.host].loginRevision += 1
-    }
-    return spec == known.spec && values.isEmpty
-      ? nil : .changeCluster(name: name, spec: spec, expecting: known.metadata.generation)
+    return
+      "\(part.key) \(difference.path.joined(separator: ".")): \(text(shown(difference.old), shown(difference.new)))"
   }
 }

@@ -6,13 +6,14 @@ extension SiteSnapshot {
   ///
   /// - Parameter names: the clusters that the order defines.
   package func orderProgress(of names: [String]) -> (state: Membership.Order.State, message: String)? {
-    let open = operations.filter { !$0.status.phase.isFinal && $0.spec.actor.hasSuffix(OrderPlan.actorSuffix) }
+    let open = operations.filter { !$0.status.phase.isFinal && $0.isOrdered }
     if let stopped = open.first(where: { $0.status.phase == .stopped }) {
       return (.failed, "\(stopped.name) has stopped: \(stopped.status.message)")
     }
     if let running = open.first(where: { $0.status.phase != .blocked }) {
       return (.applying, "\(running.name) is running")
     }
+    if let ending = open.first(where: { $0.abortedAt != nil }) { return (.applying, "\(ending.name) is being aborted") }
     if let waiting = open.first { return (.waiting, "\(waiting.name): \(waiting.status.message)") }
     for cluster in names.compactMap(clusters.first(named:))
     where cluster.status.initializedAt == nil || !behind(cluster).isEmpty || !lackingSettings(cluster).isEmpty {
@@ -20,6 +21,16 @@ extension SiteSnapshot {
         ?? (.failed, "the change of cluster \(cluster.name) was aborted or skipped on some machines")
     }
     return nil
+  }
+
+  /// Why the site differs from its order in these objects.
+  package func divergence(of keys: [String]) -> String {
+    let aborted = keys.compactMap(OrderPart.init(key:)).compactMap { part in
+      operations.filter { $0.spec.target.name == part.name && $0.spec.before != nil }
+        .max { $0.spec.requestedAt < $1.spec.requestedAt }
+    }
+    .first { $0.isOrdered && $0.status.phase == .aborted }
+    return aborted.map { "\($0.name) was aborted" } ?? "changed at the site: \(abridged(keys))"
   }
 
   /// An intent of an order, kept to its cluster's windows. One that cannot wait between nodes is submitted only while a window is open.

@@ -171,7 +171,7 @@ package struct Cluster: Resource {
       network = try fields.decodeIfPresent(Network.self, forKey: .network) ?? network
       controlPlane = try fields.decodeIfPresent(ControlPlane.self, forKey: .controlPlane) ?? controlPlane
       pools = try fields.decodeIfPresent([GivenPool].self, forKey: .pools)?.map(completed) ?? pools
-      filledVariables = try fields.decodeIfPresent([String: String].self, forKey: .filledVariables)
+      variables = try fields.decodeIfPresent([String: String].self, forKey: .filledVariables) ?? [:]
       if let given = try fields.decodeIfPresent(Settings.self, forKey: .givenSettings) { settings = given }
       if let given = try fields.decodeIfPresent(Maintenance.self, forKey: .givenMaintenance) { maintenance = given }
     }

@@ -45,8 +45,25 @@ package struct Membership: Resource {
     /// A decision about the differences names this, so that it does not apply to later ones.
     package var differencesDigest: String?
     package var wantedContent: [String] = []
+    /// What the order contains and the site has no use for, a sentence each; nil for nothing.
+    package var unused: [String]?
+    /// What has become of the order's actions, such as a retry; nil if it has none.
+    package var actions: [ActionResult]?
 
     package init() {}
+  }
+
+  package struct ActionResult: Codable, Sendable, Hashable {
+    package var id: String
+    /// Whether it was refused, or has expired.
+    package var hasFailed: Bool
+    package var message: String
+
+    package init(id: String, hasFailed: Bool, message: String) {
+      self.id = id
+      self.hasFailed = hasFailed
+      self.message = message
+    }
   }
 
   package struct Status: ObjectStatus {
@@ -56,6 +73,8 @@ package struct Membership: Resource {
     package var order = Order()
     /// Why the last exchange has failed, or its commit was rejected.
     package var problem: Problem?
+    /// When it last found a report with its own key that it had not sent, unless that is long ago.
+    package var duplicateAt: Timestamp?
 
     package init() {}
   }

@@ -11,6 +11,14 @@ extension Site {
 
     package init(operations: Int = 500, days: Int = 180) { (self.operations, self.days) = (operations, days) }
 
+    /// Both fields are optional in a definition.
+    package init(from decoder: any Decoder) throws {
+      let fields = try decoder.container(keyedBy: CodingKeys.self)
+      self.init()
+      operations = try fields.decodeIfPresent(Int.self, forKey: .operations) ?? operations
+      days = try fields.decodeIfPresent(Int.self, forKey: .days) ?? days
+    }
+
     /// Operations that finished before this time are outdated.
     package func start(at now: Timestamp) -> Timestamp { now.adding(seconds: -86_400 * Double(days)) }
   }

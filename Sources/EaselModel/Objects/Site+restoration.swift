@@ -8,6 +8,12 @@ extension Site {
     set { metadata.annotations[Self.restoredKey] = newValue?.description }
   }
 
+  /// When its store last returned to an earlier state. It stays set, so that a fleet can tell that from a second copy of the site.
+  package var restoredAt: Timestamp? {
+    get { metadata.annotations["easel.dev/restored-at"].flatMap { Timestamp($0) } }
+    set { metadata.annotations["easel.dev/restored-at"] = newValue?.description }
+  }
+
   /// What the first change of a restored site also causes.
   package var takeOver: String? {
     restoredFrom.map {

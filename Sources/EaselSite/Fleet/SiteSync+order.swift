@@ -31,7 +31,7 @@ extension SiteSync {
         (result.state, result.message) = progress
       }
     }
-    result.message = result.message.oneLine(1000)
+    result.message = SecretFilter.ofProgram(result.message).oneLine(1000)
     membership.status.order = result
   }
 
@@ -63,20 +63,24 @@ extension SiteSync {
   private func apply(_ order: Order, _ supply: OrderSupply, _ result: inout Membership.Order) throws -> Outcome {
     ordered = try order.clusters().map(\.name)
     let needs = try supply.needs(of: order)
-    let (snapshot, manifests) = (try site.snapshot(), try needs.profiles + order.manifests())
+    let snapshot = try site.snapshot()
     let versions =
       snapshot.site.spec.simulation == nil
       ? supply.content.versions : KubernetesMinor.known.map { VersionCatalog.simulatedPatch(of: $0.number) }
+    var input = OrderPlan.Input(try needs.profiles + order.manifests(), for: order.member, versions: versions)
+    input.decision = decision
+    input.sealedReceivers = try sealedReceivers(of: order.member)
+    input.formerReceivers = try rememberReceivers(of: snapshot.site)
     func compare(_ current: SiteSnapshot) throws -> OrderPlan {
-      let plan = try OrderPlan(
-        manifests, for: order.member, in: current, ledger: state.ledger, decision: decision, versions: versions)
+      let plan = try OrderPlan(input, in: current, ledger: state.ledger)
+      result.unused = plan.unused.isEmpty ? nil : plan.unused.prefix(100).map { $0.oneLine() }
       (state.ledger, result.differences, result.differencesDigest) = (
         plan.ledger, Array(plan.differences.prefix(100)), plan.differencesDigest
       )
       return plan
     }
     let plan = try compare(snapshot)
-    guard plan.diverged.isEmpty else { return (.diverged, "changed at the site: \(abridged(plan.diverged))") }
+    guard plan.diverged.isEmpty else { return (.diverged, snapshot.divergence(of: plan.diverged)) }
     if !plan.changes.isEmpty {
       result.wantedContent = supply.lacking(needs).prefix(100).map(\.title)
       if snapshot.site.restoredFrom != nil {
@@ -97,19 +101,18 @@ extension SiteSync {
     }
     let changed = plan.changes.isEmpty ? snapshot : try site.snapshot()
     if plan.changes.isEmpty { state.ledger = try plan.ledger(after: changed) }
-    let isComplete = try plan.changes.isEmpty || compare(changed).changes.isEmpty
-    return changed.orderProgress(of: ordered) ?? (isComplete ? (.applied, "") : (.applying, "the next step follows"))
+    let rest = plan.changes.isEmpty ? plan : try compare(changed)
+    guard rest.diverged.isEmpty else {
+      return (.diverged, "the site has stored other values than the order names: \(abridged(rest.diverged))")
+    }
+    if let progress = changed.orderProgress(of: ordered) { return progress }
+    guard rest.changes.isEmpty else { return (.applying, "the next step follows") }
+    return (.applied, rest.differences.isEmpty ? "" : "except for what the site keeps")
   }
 
   private func submit(_ plan: OrderPlan, as signer: String) throws {
     let secrets = try plan.sealed.mapValues { values in
-      try values.reduce(into: [String: Secret]()) { opened, value in
-        guard let bytes = key.open(value.value) else {
-          throw EaselError(
-            .refused, .invalidOrder, "the value of \(value.key) is encrypted to another key", advice: "seal it again")
-        }
-        opened[value.key] = Secret(bytes)
-      }
+      try values.reduce(into: [String: Secret]()) { $0[$1.key] = try open($1.value, named: $1.key) }
     }
     let snapshot = try site.snapshot()
     let intents = try plan.changes.map {
@@ -124,12 +127,24 @@ extension SiteSync {
     _ = try locating({ plan.changes[$0].manifest?.placed($1) ?? $1 }) {
       try call.prepare(Changes(intents), resumes: true) { completed in
         // With the ledger in one transaction: otherwise an order would look like a local change after a power cut.
-        try site.submit(completed, sealing: secrets, as: user.actor, placing: indexed) { [self] changed, writer in
+        try site.submit(
+          completed, sealing: secrets, as: user.actor, authorize: { try requireUntouched($0, of: plan, in: $1) },
+          placing: indexed
+        ) { [self] changed, writer in
           state.ledger = try plan.ledger(after: changed)
           try storeState(writer)
         }
       }
     }
+  }
+
+  /// The window may have opened since the plan has decided to call an operation off.
+  private func requireUntouched(_ intent: Intent, of plan: OrderPlan, in site: SiteSnapshot) throws {
+    guard case .abort(let name) = intent, let operation = site.operations.first(named: name),
+      let cluster = site.clusters.first(operation.spec.target.uid),
+      plan.changes.contains(where: { $0.intent == intent }), !operation.isUntouched(on: cluster)
+    else { return }
+    throw EaselError(.conflict, .conflict, "\(name) has begun to change nodes")
   }
 
   func presentContent(of snapshot: SiteSnapshot) -> [ContentIndex.Item] {

@@ -30,6 +30,8 @@ final class SiteSync {
     var sentOutline = ""
     var sentAt = Timestamp.zero
     var auditSequence: Int64 = 0
+    /// With their whole addresses.
+    var receivers: [Receiver]?
   }
 
   let site: LocalSite

@@ -62,6 +62,7 @@ package enum SiteRestoration {
         throw EaselError(.failed, .siteMissing, "reading \(file): its database contains no site")
       }
       site.restoredFrom = madeAt
+      site.restoredAt = now
       try writer.put(site, expecting: nil)
       let epoch = try writer.lease().epoch + epochs + max(0, Int64(now.seconds(since: madeAt)))
       try writer.setLease(Lease(epoch: epoch, holder: "", expiresAt: .zero))

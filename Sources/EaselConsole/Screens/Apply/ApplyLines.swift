@@ -7,14 +7,14 @@ enum ApplyLines {
 
   /// The change to each object in the file, above the plan.
   static func preface(_ changes: [DefinedChange]) -> [[Span]] {
-    let count = changes.count { $0.intent != nil }
+    let count = changes.count { !$0.intents.isEmpty }
     var lines: [[Span]] = []
     if count > 1 {
       lines.append([Span(tr("\(count) changes, applied together: if one is refused, none is made."))])
     }
     if changes.count > 1 {
       lines += changes.map { change in
-        let (words, style) = effect(change.intent)
+        let (words, style) = effect(change.intents.first)
         return [Span("  "), .padded(name(change), 24), Span(" "), Span(words, style)]
       }
     }

@@ -104,13 +104,13 @@ struct ApplyScreen: ConsoleScreen {
         problems.append(EaselError(.failed, .unexpected, "\(error)", file: path))
       }
     }
-    let wanted = asked.filter { $0.change.intent != nil }
+    let wanted = asked.flatMap { object, change in change.intents.map { (object: object, intent: $0) } }
     guard problems.isEmpty, !wanted.isEmpty else {
       findings = problems.isEmpty ? .nothing(asked.map { ApplyLines.name($0.change) }) : .problems(problems)
       return []
     }
     let (objects, file) = (wanted.map(\.object), path)
-    var changes = ChangeSet(wanted.compactMap(\.change.intent))
+    var changes = ChangeSet(wanted.map(\.intent))
     changes.file = file
     changes.placing = { objects.indices.contains($0) ? objects[$0].placed($1) : $1 }
     let plan = PlanScreen(
