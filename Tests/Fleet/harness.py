@@ -121,6 +121,11 @@ class Fleet:
             else status
         )
 
+    def wait_for(self, name: str, condition: Callable[[Any], Any]) -> None:
+        eventually(
+            lambda: self.hq("sync", status=None) and condition(self.status(name))
+        )
+
     def add_site(
         self, name: str, by_stick: bool = False, hosts: int = 3, boxes: bool = False
     ) -> Site:
@@ -170,6 +175,9 @@ class Site:
 
     def spec(self) -> Any:
         return self.get("cluster edge")["spec"]
+
+    def wait_for_idle(self) -> None:
+        eventually(lambda: "no engine" in self.easel("engine status"))
 
     def settle(self) -> None:
         eventually(

@@ -16,7 +16,8 @@ extension Attention {
   static func unattended(_ site: SiteSnapshot) -> [Attention] {
     let forms: [Finding.Cause: ActionID] = [
       .backupNotCopied: "site.copies", .deliveryFailed: "site.notify", .clockSkew: "site.automation",
-      .fleetSyncFailed: "site.fleet", .orderBlocked: site.membership?.nextAction ?? "site.fleet",
+      .fleetSyncFailed: "site.fleet", .duplicateSite: "site.fleet",
+      .orderBlocked: site.membership?.nextAction ?? "site.fleet",
     ]
     let found = SiteFindings.ofSite(site).compactMap { finding in
       forms[finding.cause].map {

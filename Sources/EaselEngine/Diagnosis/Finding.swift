@@ -70,6 +70,7 @@ package struct Finding: Sendable {
     case backupNotCopied = "BackupNotCopied"
     case deliveryFailed = "DeliveryFailed"
     case siteRestored = "SiteRestored"
+    case duplicateSite = "DuplicateSite"
     case fleetSyncFailed = "FleetSyncFailed"
     case orderBlocked = "OrderBlocked"
     /// A condition of the cluster that no other cause explains.

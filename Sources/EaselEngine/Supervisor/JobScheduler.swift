@@ -64,7 +64,7 @@ struct JobScheduler {
     planned += periodic.map { ($0, time(of: $0, after: Self.repeatSeconds)) }
     planned += (spec.notify ?? []).map { notification(of: $0, site.objects[Alert.self]) }
     if site.site.restoredFrom == nil { planned += copy(of: site, now: now) + search(in: site) }
-    if site.site.restoredFrom == nil, !isTemporary { planned += sync(of: site) }
+    if !isTemporary { planned += sync(of: site) }
     let names = Set(planned.map(\.job.name))
     site.site.status.deliveryErrors = site.site.status.deliveryErrors?.filter { names.contains($0.key) }.nilIfEmpty
     summarizeCopies(of: &site.site, at: site.now)

@@ -120,6 +120,12 @@ package struct SiteFindings {
         .fleetSyncFailed, "cannot sync with the fleet", [problem.message], "easel fleet sync",
         "tries again; the site keeps its last order")
     }
+    if let time = snapshot.membership?.status.duplicateAt {
+      add(
+        .duplicateSite, "a copy of this site reports to the fleet, and can hide its faults",
+        ["a report with its key was found at \(time)"], "easel fleet leave",
+        "run it in the copy, such as a cloned machine, and join under another name")
+    }
     if let order = snapshot.membership?.status.order, order.state.needsPerson {
       add(
         .orderBlocked, "the fleet's order is not applied", [order.message], "easel fleet status",
@@ -135,7 +141,9 @@ package struct SiteFindings {
         .diskFull, "the site's disk is almost full", ["it has \(freeBytes >> 20) MiB free"], "easel content list",
         "shows content that can be removed; a site with a full disk stops")
     }
-    if let time = site.restoredFrom, let cluster = snapshot.clusters.first, site.spec.isSupervised {
+    if let time = site.restoredFrom, let cluster = snapshot.clusters.first,
+      site.spec.isSupervised || snapshot.membership != nil
+    {
       add(
         .siteRestored, "the restored site only observes",
         ["it makes no backups or repairs since its backup of \(time)"], "easel backup cluster \(cluster.name)",

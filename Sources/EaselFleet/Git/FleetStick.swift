@@ -90,8 +90,7 @@ package struct FleetStick: Sendable {
   }
 
   /// Nil if it is too large to be read.
-  func report(of site: String, through git: Git) throws -> [UInt8]? {
-    let id = try fetch(Git.reportRefs + site, from: "reports/\(site)", into: git)
-    return try Int(git.run("cat-file", "-s", id)) ?? .max > SignedReport.maxBytes ? nil : git.read([id])[0]
+  package func report(of site: String, through git: Git) throws -> [UInt8]? {
+    try git.readReport(fetch(Git.reportRefs + site, from: "reports/\(site)", into: git))
   }
 }

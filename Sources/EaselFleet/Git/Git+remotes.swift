@@ -45,6 +45,30 @@ extension Git {
     }
   }
 
+  /// Sends a site's report, unless the git host has another one than the expected commit.
+  ///
+  /// - Returns: whether it was sent.
+  package func replace(_ expected: String?, with report: SignedReport, at url: String) throws -> Bool {
+    try store([report])
+    do {
+      try push(
+        ["\(report.ref):\(report.ref)"], to: url, options: ["--force-with-lease=\(report.ref):\(expected ?? "")"])
+      return true
+    } catch let error as EaselError where error.message.contains("(stale info)") { return false }
+  }
+
+  /// Nil if there is none, or it is too large.
+  package func fetchReport(of site: String, from url: String) throws -> [UInt8]? {
+    do { try fetch("+\(Self.reportRefs)\(site):refs/easel/found", from: url) } catch let error as EaselError
+      where error.is(.repositoryLost)
+    { return nil }
+    return try readReport("refs/easel/found")
+  }
+
+  func readReport(_ name: String) throws -> [UInt8]? {
+    try Int(run("cat-file", "-s", name)) ?? .max > SignedReport.maxBytes ? nil : read([name])[0]
+  }
+
   private func contact(_ url: String, _ arguments: [String]) throws {
     do { _ = try output(arguments) } catch let error as EaselError where error.is(.programFailed) {
       if config["http.followRedirects"] != nil, error.message.contains("returned error: 30") {

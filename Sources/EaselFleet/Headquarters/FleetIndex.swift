@@ -24,7 +24,7 @@ struct FleetIndex {
   /// Reads the members whose folders have changed.
   mutating func followBranch() throws {
     let (git, head) = (fleet.git, try fleet.head())
-    guard head != view.commit else { return }
+    guard head != view.commit || view.isUnpublished else { return }
     (view.settings, view.rollout) = try (FleetSettings(at: head, in: git), Rollout.read(at: head, in: git))
     let folders = try fleet.folders(at: head)
     sites = sites.filter { $1.tree == nil || folders["sites/\($0)"] != nil }
@@ -43,11 +43,17 @@ struct FleetIndex {
       } catch { site.defect = "\(error)" }
       sites[name] = site
     }
+    let atHost = [Fleet.published, Fleet.remoteBranch].compactMap(git.resolve)
+    view.isUnpublished = !atHost.contains(head)
+    let published = try view.isUnpublished ? atHost.map(fleet.folders) : [folders]
+    let carried = try view.isUnpublished ? git.resolve(Fleet.carried).map(fleet.folders) : nil
     sites = sites.mapValues { known in
       var site = known
-      site.digest = site.key.map { _ in
-        shortDigest(Member.folders(of: site.name, labels: site.labels).compactMap { folders[$0] })
-      }
+      let names = Member.folders(of: site.name, labels: site.labels)
+      let trees = names.compactMap { folders[$0] }
+      let sent = published + (site.report?.byStick == true ? [carried].compactMap(\.self) : [])
+      site.digest = site.key.map { _ in shortDigest(trees) }
+      site.isUnpublished = sent.contains { old in names.compactMap { old[$0] } == trees } ? nil : true
       return site
     }
     view.commit = head
@@ -55,8 +61,9 @@ struct FleetIndex {
 
   /// Takes what has arrived under a site's name; nil stands for something too large.
   ///
+  /// - Parameter notBefore: a time at which the git host did not have it yet.
   /// - Returns: whether it is believed, and newer than the known one.
-  mutating func receive(_ commit: [UInt8]?, as name: String) throws -> Bool {
+  mutating func receive(_ commit: [UInt8]?, as name: String, notBefore: Timestamp? = nil) throws -> Bool {
     var site = sites[name] ?? FleetSite(name: name)
     defer { sites[name] = site }
     func reject(_ reason: String) -> Bool {
@@ -67,7 +74,8 @@ struct FleetIndex {
     let report: SiteReport
     do { report = try SignedReport(commit: commit).report } catch { return reject("\(error)") }
     guard report.site == name, report.fleet == view.id else { return reject("it is of another site or fleet") }
-    if report.key == site.key ?? site.claimant, let known = site.report, report.serial <= known.serial { return false }
+    let known = report.key == site.key ?? site.claimant ? site.report : nil
+    if known?.isReplaced(by: report, now: .wallClock()) == false { return false }
     let path = fleet.reportPath(name, key: report.key)
     try makeFolder(fleet.cache + "/reports")
     // Not flushed: after a power cut, the next heartbeat replaces it.
@@ -80,7 +88,9 @@ struct FleetIndex {
         return reject("another key has signed it; if the site was installed again, accept it again")
       }
     }
-    (site.report, site.rejection) = (FleetSite.Summary(report, receivedAt: .wallClock()), nil)
+    site.rejection = nil
+    site.report = FleetSite.Summary(
+      report, receivedAt: .wallClock(), notBefore: notBefore, after: known, heartbeat: view.settings.heartbeatSeconds)
     return true
   }
 
@@ -106,7 +116,7 @@ struct FleetIndex {
 }
 
 extension Fleet {
-  fileprivate var viewPath: String { cache + "/view-1.json" }
+  fileprivate var viewPath: String { cache + "/view-2.json" }
 
   fileprivate func reportPath(_ site: String, key: String) -> String {
     "\(cache)/reports/\(site).\(shortDigest([key]))"
@@ -119,11 +129,12 @@ extension Fleet {
 
   /// With the current branch, and the reports that were fetched so far.
   package func view() throws -> FleetView {
-    if let cached = cachedView(), try cached.commit == head() { return cached }
+    if let cached = cachedView(), try cached.commit == head(), !cached.isUnpublished { return cached }
     let lock = try? FleetLock(in: cache, timeoutSeconds: 0)
     defer { withExtendedLifetime(lock) {} }
     var index = try FleetIndex(self)
-    return try lock == nil || index.isNew ? index.current() : index.save()
+    // A console reads the view again whenever it is saved.
+    return try lock == nil || index.isNew || index.view.commit == head() ? index.current() : index.save()
   }
 
   /// It changes whenever `view` may.

@@ -25,6 +25,7 @@ extension FleetSession {
   func load(_ stick: FleetStick, round: LabelSelector?) throws {
     try git.run("update-ref", Fleet.carried, fleet.head())
     try stick.writeOrders(of: git)
+    if view.isUnpublished { try save() }
     let sites = view.sites.filter { $0.key != nil && (round?.matches($0.labels) ?? ($0.report?.byStick == true)) }
     let content = try orderContent()
     var (lacking, unlisted) = (Set<ContentIndex.Item>(), Set<String>())

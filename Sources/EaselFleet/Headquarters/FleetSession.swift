@@ -121,6 +121,7 @@ package final class FleetSession {
 
   /// Reads the refs that have changed since the last time, in the fleet's repository and in its shards.
   func fetchReports() throws {
+    let (start, notBefore) = (Timestamp.wallClock(), view.settings.simulated == true ? nil : index.view.fetchedAt)
     // Without a git host, sites can join this clone itself.
     let urls = remote.map { isReachable ? [$0] + index.view.settings.shardURLs(beside: $0) : [] } ?? [git.folder]
     let results = try OwnThreads(count: 4).map(Array(urls.enumerated())) { [git, cache = fleet.cache] number, url in
@@ -151,7 +152,7 @@ package final class FleetSession {
       while case let part = rest.prefix(100), !part.isEmpty {
         rest = rest.dropFirst(100)
         let commits = try mirror.read(part.map { Int($0[1]) ?? .max > SignedReport.maxBytes ? "too-large" : $0[0] })
-        for (words, commit) in zip(part, commits) { try receive(commit, as: words[2]) }
+        for (words, commit) in zip(part, commits) { try receive(commit, as: words[2], notBefore: notBefore) }
       }
       processed.append((path, refs))
     }
@@ -159,12 +160,13 @@ package final class FleetSession {
       problems.append(EaselError(wrapping: error))
     }
     if isReachable { index.view.syncedAt = .wallClock() }
+    if isReachable, results.allSatisfy({ (try? $0.get()) != nil }) { index.view.fetchedAt = start }
     try save()
     for (path, refs) in processed { try writeDurably(refs, to: path) }
   }
 
-  func receive(_ commit: [UInt8]?, as name: String) throws {
-    if try index.receive(commit, as: name) { newReports += 1 }
+  func receive(_ commit: [UInt8]?, as name: String, notBefore: Timestamp? = nil) throws {
+    if try index.receive(commit, as: name, notBefore: notBefore) { newReports += 1 }
   }
 
   func save() throws {

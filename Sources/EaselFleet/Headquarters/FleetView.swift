@@ -10,6 +10,10 @@ package struct FleetView: Codable, Sendable {
   package var sites: [FleetSite] = []
   package var rollout: Rollout?
   package var syncedAt: Timestamp?
+  /// The start of the last sync that has fetched all reports.
+  var fetchedAt: Timestamp?
+  /// Whether the git host lacks `commit`.
+  package var isUnpublished = false
   /// What has gone wrong in the last sync.
   package var problems: [String] = []
 
@@ -34,55 +38,6 @@ package struct FleetView: Codable, Sendable {
   }
 }
 
-package struct FleetSite: Codable, Sendable, Equatable {
-  package struct Summary: Codable, Sendable, Equatable {
-    var serial: Int64
-    package var at: Timestamp
-    package var byStick: Bool
-    var mode: Membership.Mode
-    var state: Membership.Order.State
-    var digest: String?
-    var health: SiteStatus.Health
-    /// The Kubernetes versions, images and profiles of its clusters.
-    var runs: [String]
-    var causes: [String]
-    /// The code of what is wrong with its exchanges, which says nothing about its health.
-    var problem: String?
-
-    init(_ report: SiteReport, receivedAt: Timestamp) {
-      (serial, at, byStick, mode, state) = (
-        report.serial, min(report.at, receivedAt), report.byStick, report.mode, report.order.state
-      )
-      (digest, problem) = (report.order.digest?.oneLine(40), report.problem?.code.oneLine(40))
-      func names(_ texts: [String]) -> [String] { Array(Set(texts.map { $0.oneLine(100) }).sorted().suffix(40)) }
-      // The age of a report from the future cannot be told.
-      causes = names(
-        report.findings.map(\.cause) + (report.at > receivedAt.adding(seconds: 3600) ? ["ClockAhead"] : []))
-      runs = names(report.clusters.flatMap(\.runs))
-      health =
-        report.findings.contains { $0.severity == "critical" }
-        ? .critical : !causes.isEmpty ? .warning : report.isChanging ? .changing : .healthy
-    }
-  }
-
-  package var name: String
-  /// The id of its folder in git.
-  var tree: String?
-  /// Nil until it is accepted.
-  package var key: String?
-  package var labels: [String: String] = [:]
-  package var ssh: String?
-  /// Of its current order.
-  var digest: String?
-  package var report: Summary?
-  /// Another key that has signed a report under this name.
-  package var claimant: String?
-  /// Why the last report under this name was not believed.
-  package var rejection: String?
-  /// What is wrong with its member.yaml.
-  package var defect: String?
-}
-
 /// A site as lists and `-o json` show it.
 package struct SiteStatus: Encodable, Sendable {
   package enum Health: String, Codable, Sendable, CaseIterable {
@@ -92,9 +47,11 @@ package struct SiteStatus: Encodable, Sendable {
 
   package let name: String
   package let health: Health
-  /// A `Membership.Order.State`, or `Sent` until the site has reported on its current order.
+  /// A `Membership.Order.State`, or until the site has reported on its current order, `Unpublished` and then `Sent`.
   package let order: String
   package let versions: [String]
+  /// Its release of Easel.
+  package let easel: ReleaseNumber?
   package let labels: [String: String]
   package let reportedAt: Timestamp?
   package let byStick: Bool
@@ -106,20 +63,28 @@ package struct SiteStatus: Encodable, Sendable {
       site.name, site.labels, site.ssh, site.report?.at, site.report?.byStick == true
     )
     let limit = byStick ? settings.stickDays * 86_400 : 3 * settings.heartbeatSeconds
+    // A report from the future means that this machine's clock is wrong.
+    let recent = -FleetSite.Summary.clockToleranceSeconds...Double(limit)
     health =
       site.key == nil
-      ? .pending : site.report.flatMap { now.seconds(since: $0.at) > Double(limit) ? nil : $0.health } ?? .silent
+      ? .pending : site.report.flatMap { recent.contains(now.seconds(since: $0.at)) ? $0.health : nil } ?? .silent
     let state = site.report?.state ?? .notAccepted
-    order =
-      site.key == nil
-      ? "NotAccepted" : site.report?.digest == site.digest || state.needsPerson ? state.rawValue : "Sent"
+    let isAnswered = site.report?.digest == site.digest
+    if site.key == nil {
+      order = "NotAccepted"
+    } else if !isAnswered, site.isUnpublished == true {
+      order = "Unpublished"
+    } else {
+      order = isAnswered || state.needsPerson ? state.rawValue : "Sent"
+    }
+    easel = site.report?.release
     versions = (site.report?.runs ?? []).filter { !$0.utf8.contains(UInt8(ascii: "@")) }
     let own = [
       health == .silent ? "Silent" : nil, site.key == nil && site.claimant != nil ? "NotAccepted" : nil,
-      site.rejection.map { _ in "ForgedReport" }, site.defect.map { _ in "InvalidMemberFile" }, site.report?.problem,
+      site.rejection.map { _ in "ForgedReport" }, site.defect.map { _ in "InvalidMemberFile" },
       state == .failed || state == .refused ? "Order" + state.rawValue : state.needsPerson ? state.rawValue : nil,
     ]
-    causes = own.compactMap(\.self) + (site.report?.causes ?? [])
+    causes = own.compactMap(\.self) + (site.report?.remarks ?? []) + (site.report?.causes ?? [])
   }
 
   package static func counts(of sites: [SiteStatus]) -> [(health: Health, count: Int)] {

@@ -22,6 +22,7 @@ package struct ReportPage: Sendable {
       isProblem: order.state.needsPerson)
     add("Differences", order.differences)
     add("Unused", order.unused ?? [], isProblem: true)
+    add("Actions", (order.actions ?? []).map(\.message), isProblem: order.actions?.contains(where: \.hasFailed) == true)
     add("Lacks", [abridged(order.wantedContent)])
     add("Last sync", [problem?.message], isProblem: true)
     add("Commit", [order.commit.map { "\($0.prefix(10)), signed by \(order.signer ?? "")" }])
@@ -37,6 +38,9 @@ package struct ReportPage: Sendable {
       "Synced",
       [(status.syncedAt.map { "\(now.seconds(since: $0).asDuration) ago" } ?? "never") + ", by \(spec.url ?? "stick")"])
     add(status.order, status.problem, mode: spec.mode)
+    add(
+      "Duplicate", [status.duplicateAt.map { "a copy of this site has reported with the same key at \($0)" }],
+      isProblem: true)
     add("Fingerprint", [Member.fingerprint(of: spec.publicKey)])
     if spec.url != nil, status.problem != nil { add("SSH key", ["ssh-ed25519 \(spec.publicKey)"]) }
   }
@@ -52,8 +56,17 @@ package struct ReportPage: Sendable {
     add("Ignored", [site.rejection.map { "a forged report: \($0)" }, site.defect], isProblem: true)
     add("Labels", [status.labelText])
     guard let report else { return }
-    add("Findings", report.findings.map(\.summary), isProblem: true)
-    if site.digest != report.order.digest { add("New order", ["the site has not reported on it yet"]) }
+    let explanations = [
+      "ClockAhead": "its clock is ahead: the report is dated \(report.at)",
+      "ClockBehind": "its clock is behind, or the git host has held the report back: it is dated \(report.at)",
+      "DuplicateSite": "its reports do not continue each other: a copy of the site may be running, and hide its faults",
+      "NewerRelease": "it runs a later release, whose report is only partly understood: upgrade Easel here",
+    ]
+    let own = status.causes.filter { cause in !report.findings.contains { $0.cause == cause } }
+    add("Findings", report.findings.map(\.summary) + own.map { explanations[$0] }, isProblem: true)
+    if site.digest != report.order.digest {
+      add("New order", [site.isUnpublished == true ? "it is not published yet" : "the site has not reported on it yet"])
+    }
     add(report.order, report.problem, mode: report.mode)
     for cluster in report.clusters.prefix(1000) {
       let conditions = ["True", "False", "Unknown"].map { value in
@@ -65,6 +78,13 @@ package struct ReportPage: Sendable {
         "Cluster",
         ["\(cluster.name): " + ([cluster.phase] + cluster.runs + [backup]).joined(separator: ", ")] + conditions)
     }
+    add(
+      "Operations",
+      (report.operations ?? []).map { operation in
+        let stops = operation.stopped.map { "\($0.step) of \($0.item)" }
+        return "\(operation.name): \(operation.phase.lowercased())"
+          + (stops.isEmpty ? "" : " at \(abridged(stops, limit: 3))")
+      })
     add("Easel", [report.build])
     add("Audit head", [report.auditHead])
     // That of a site that waits to be accepted must come from the site itself.

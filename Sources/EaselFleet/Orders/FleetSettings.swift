@@ -52,7 +52,7 @@ package struct FleetSettings: Codable, Sendable, Hashable {
     return (0..<reportShards).map { "\(base.dropLast(suffix.count))-reports-\($0)\(suffix)" }
   }
 
-  func reportURL(of site: String, beside url: String) -> String {
+  package func reportURL(of site: String, beside url: String) -> String {
     guard reportShards > 0 else { return url }
     return shardURLs(beside: url)[SHA256.digest(site.utf8).prefix(4).reduce(0) { $0 << 8 | Int($1) } % reportShards]
   }

@@ -34,6 +34,7 @@ package struct Member: Codable, Sendable, Hashable {
   package var deleteClusters: [String: String]?
   /// Masked values and logins by cluster and name, encrypted to `key`.
   package var sealed: [String: [String: String]]?
+  package var actions: [Action]?
 
   package init(key: String) { self.key = key }
 

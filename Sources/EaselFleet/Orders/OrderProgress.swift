@@ -16,11 +16,16 @@ extension SiteSnapshot {
     if let ending = open.first(where: { $0.abortedAt != nil }) { return (.applying, "\(ending.name) is being aborted") }
     if let waiting = open.first { return (.waiting, "\(waiting.name): \(waiting.status.message)") }
     for cluster in names.compactMap(clusters.first(named:))
-    where cluster.status.initializedAt == nil || !behind(cluster).isEmpty || !lackingSettings(cluster).isEmpty {
+    where cluster.status.initializedAt == nil || isIncomplete(cluster) {
       return operations.active(on: cluster.uid).map { (.applying, "\($0.name) is running") }
         ?? (.failed, "the change of cluster \(cluster.name) was aborted or skipped on some machines")
     }
     return nil
+  }
+
+  /// Whether some of its machines lack its version or its settings.
+  package func isIncomplete(_ cluster: Cluster) -> Bool {
+    !behind(cluster).isEmpty || !lackingSettings(cluster).isEmpty
   }
 
   /// Why the site differs from its order in these objects.

@@ -10,13 +10,15 @@ package struct SignedReport: Sendable {
   package let report: SiteReport
   package let commit: [UInt8]
 
-  var ref: String { Git.reportRefs + report.site }
+  package var ref: String { Git.reportRefs + report.site }
 
-  /// A report that is too large loses its definitions first, then clusters and content.
+  /// A report that is too large loses its model first, then its definitions, then clusters and content.
   package init(_ whole: SiteReport, key: Ed25519Key) throws {
     var (report, message) = (whole, try JSONWriter.encode(whole))
     while message.count > Self.maxBytes - 1000, !report.clusters.isEmpty || !report.content.isEmpty {
-      if let largest = report.definitions.max(by: { $0.value.text.count < $1.value.text.count }) {
+      if report.model != nil {
+        report.model = nil
+      } else if let largest = report.definitions.max(by: { $0.value.text.count < $1.value.text.count }) {
         if report.definitions.count > 20 { report.definitions = [:] } else { report.definitions[largest.key] = nil }
       } else {
         (report.clusters, report.content) = (
@@ -43,13 +45,14 @@ package struct SignedReport: Sendable {
     guard line(Self.head) == 0, line(Self.begin) == 3, let last = line(Self.end), last > 3, last + 1 < lines.count
     else { throw rejection("it is not signed") }
     let body = Array(commit[lines[last + 1].startIndex...])
-    guard let report = try? SiteReport(json: body), report.format == 1 else {
-      throw rejection("it is no report of format 1")
-    }
+    let whole = (try? SiteReport(json: body)).flatMap { $0.format == 1 ? $0 : nil }
+    let json = whole == nil ? (try? JSON(parsing: body)) ?? .null : .null
+    guard let key = whole?.key ?? json.key.string else { throw rejection("it is no report") }
     let signature = String(decoding: lines[4..<last].flatMap { $0.dropFirst() }, as: UTF8.self)
-    guard Ed25519Key.isSignature(signature, of: commit[..<lines[3].startIndex] + body, by: report.key) else {
+    guard Ed25519Key.isSignature(signature, of: commit[..<lines[3].startIndex] + body, by: key) else {
       throw rejection("its signature is wrong")
     }
+    guard let report = whole ?? SiteReport(reading: json) else { throw rejection("it is no report") }
     (self.report, self.commit) = (report, commit)
   }
 }

@@ -22,7 +22,29 @@ package struct SiteReport: Codable, Sendable, Equatable {
     package var summary: String
   }
 
+  /// One that has not ended.
+  package struct OperationState: Codable, Sendable, Equatable {
+    package struct Stop: Codable, Sendable, Equatable {
+      package var step: String
+      package var item: String
+      package var isSkippable: Bool
+    }
+
+    package var name: String
+    package var uid: String
+    package var target: String
+    package var phase: String
+    package var stopped: [Stop]
+    /// Whether it can still be called off.
+    package var isUntouched: Bool
+  }
+
+  /// A site with more hosts and machines sends no model.
+  package static let maxModelObjects = 200
+
   package var format = 1
+  /// What its orders may contain: 2 adds actions, labels, sealed values of the site, files in waves and Easel's release. Nil for 1.
+  package var orderFormat: Int?
   /// The fleet's id, so that a report counts in no other fleet.
   package var fleet: String
   package var site: String
@@ -46,11 +68,19 @@ package struct SiteReport: Codable, Sendable, Equatable {
   package var auditHead = ""
   /// The specs of the clusters that its order does not define.
   package var definitions: [String: JSON] = [:]
+  package var operations: [OperationState]?
+  /// When its store last returned to an earlier state.
+  package var restoredAt: Timestamp?
+  /// A `SiteModel`, which only a plan decodes.
+  package var model: JSON?
+  /// Set by the reader: the fields that it could not understand.
+  package var unread: [String]?
 
   /// A report is sent before its heartbeat only if this changes. Summaries contain numbers that change all the time.
   package var outline: String {
     var copy = self
     (copy.serial, copy.at, copy.auditHead) = (0, .zero, "")
+    copy.model = model.map { [$0.ledger, $0.snapshot.site.spec] }
     for index in findings.indices { copy.findings[index].summary = "" }
     return shortDigest([(try? JSON(encoding: copy).text) ?? ""])
   }
@@ -61,7 +91,7 @@ extension SiteReport {
   ///   - ordered: the clusters that its order defines.
   ///   - redact: removes secrets from a text.
   package init(
-    of site: SiteSnapshot, as membership: Membership, ordered: [String], freeBytes: Int64?, redact: (String) -> String
+    of site: SiteSnapshot, as membership: Membership, ordered: [String], redact: (String) -> String
   ) throws {
     self.init(
       fleet: membership.spec.fleetID ?? "", site: membership.name, key: membership.spec.publicKey, at: .wallClock())
@@ -72,7 +102,10 @@ extension SiteReport {
       membership.status.order, membership.status.problem, site.clusters.map(ClusterState.init)
     )
     order.message = redact(order.message)
-    let found = SiteFindings(site, freeBytes: freeBytes)
+    orderFormat = 2
+    restoredAt = site.site.restoredAt
+    operations = site.operations.filter { !$0.status.phase.isFinal }.prefix(100).map { OperationState($0, in: site) }
+    let found = SiteFindings(site, freeBytes: site.freeBytes)
     isChanging = !found.undecided.isEmpty
     findings = found.entries.filter { ![.fleetSyncFailed, .orderBlocked].contains($0.finding.cause) }.sorted {
       $0.finding.severity < $1.finding.severity
@@ -85,6 +118,17 @@ extension SiteReport {
     for cluster in site.clusters where !ordered.contains(cluster.name) {
       definitions[cluster.name] = try JSON(encoding: cluster.spec)
     }
+  }
+}
+
+extension SiteReport.OperationState {
+  init(_ operation: Operation, in site: SiteSnapshot) {
+    let stopped = operation.status.phase == .stopped ? operation.stoppedItems.prefix(20) : []
+    self.init(
+      name: operation.name, uid: operation.uid.text, target: operation.spec.target.name,
+      phase: operation.status.phase.rawValue,
+      stopped: stopped.map { Stop(step: $0.step, item: $0.item, isSkippable: $0.isSkippable) },
+      isUntouched: site.clusters.first(operation.spec.target.uid).map(operation.isUntouched) ?? false)
   }
 }
 

@@ -1,15 +1,33 @@
 /// A label selector in Kubernetes' syntax: `zone=a`, `zone==a`, `zone!=a`, `zone in (a,b)`, `zone notin (a,b)`, `zone`,
 /// `!zone`. All requirements, separated by commas, must match.
-package struct LabelSelector: Sendable {
-  private enum Requirement {
+package struct LabelSelector: Codable, Sendable, Hashable {
+  private enum Requirement: Hashable {
     case exists(String), isMissing(String)
     case isOneOf(String, [String]), isNoneOf(String, [String])
   }
 
   private var requirements: [Requirement] = []
+  /// As it was written; empty for `everything`.
+  package private(set) var text = ""
+
+  package static let everything = LabelSelector()
+
+  private init() {}
+
+  package init(from decoder: any Decoder) throws {
+    let container = try decoder.singleValueContainer()
+    let text = try container.decode(String.self)
+    guard let selector = text.isEmpty ? .everything : Self(text) else {
+      throw DecodingError.dataCorruptedError(in: container, debugDescription: "\"\(text)\" is not a label selector")
+    }
+    self = selector
+  }
+
+  package func encode(to encoder: any Encoder) throws { try text.encode(to: encoder) }
 
   /// Nil for an invalid selector.
   package init?(_ text: String) {
+    self.text = text
     for part in Self.parts(text) {
       guard let requirement = Self.requirement(part) else { return nil }
       requirements.append(requirement)

@@ -63,6 +63,10 @@ extension MemoryTransaction {
     Array(contents.audit.dropFirst(Int(max(0, sequence))).prefix(max(0, limit)))
   }
 
+  func lastSequences() throws -> (event: Int64, audit: Int64) {
+    (contents.events.last?.event.sequence ?? 0, Int64(contents.audit.count))
+  }
+
   func lease() throws -> Lease { contents.lease }
 
   func secretNames(prefix: String) throws -> [String: Timestamp] {

@@ -44,6 +44,8 @@ package protocol StoreReader {
   /// operations, tasks and hosts.
   func events(after sequence: Int64, object: UID?, limit: Int) throws -> [Event]
   func auditRecords(after sequence: Int64, limit: Int) throws -> [AuditRecord]
+  /// The numbers of the newest event and of the newest audit record; 0 if there is none. Both count without gaps.
+  func lastSequences() throws -> (event: Int64, audit: Int64)
   func lease() throws -> Lease
   /// The names and expiry times of the secrets with a prefix; `Timestamp.never` for those that do not expire.
   func secretNames(prefix: String) throws -> [String: Timestamp]
@@ -55,6 +57,10 @@ package protocol StoreReader {
 }
 
 extension StoreReader {
+  package func lastAuditRecord() throws -> AuditRecord? {
+    try auditRecords(after: lastSequences().audit - 1, limit: 1).last
+  }
+
   /// The decrypted secrets of an object, by their names within it.
   package func secrets(of object: ObjectReference) throws -> [String: Secret] {
     let prefix = object.secret("")

@@ -54,13 +54,36 @@ extension SiteSync {
     if last.digest != order.digest {
       (result.commit, result.signer) = try order.origin(before: commit, in: git) ?? (commit, state.signer)
     }
+    // They do not depend on the definitions, which may be refused or have diverged.
+    let actions = try runActions(of: order.member, as: result.signer ?? state.signer, mayRun: hold(of: order) == nil)
+    let results = try results(of: order.member)
+    result.actions = results.isEmpty ? nil : results
     let layers = try order.layers()
-    do { return try apply(order, OrderSupply(at: commit, for: self, stick: stick), &result) } catch let error
-      as EaselError
-    { throw layers.located(error) }
+    do {
+      let outcome = try apply(order, OrderSupply(at: commit, for: self, stick: stick), after: actions, &result)
+      guard outcome.state == .applied else { return outcome }
+      if !actions.isEmpty { return (.waiting, abridged(actions)) }
+      return recentFailure(among: results).map { (.failed, $0) } ?? outcome
+    } catch let error as EaselError { throw layers.located(error) }
   }
 
-  private func apply(_ order: Order, _ supply: OrderSupply, _ result: inout Membership.Order) throws -> Outcome {
+  /// Why nothing of the order may be done now; nil if it may.
+  private func hold(of order: Order, signer: String = "", changes: String = "") throws -> Outcome? {
+    let snapshot = try site.snapshot()
+    if snapshot.site.restoredFrom != nil {
+      return (.held, "the site was restored, and only observes until you confirm an operation")
+    }
+    switch try snapshot.requireMembership().spec.mode {
+    case .hold: return (.held, "the site is on hold: \(changes)")
+    case .approve where state.approved != order.digest: return (.needsApproval, "\(signer) orders: \(changes)")
+    default: return nil
+    }
+  }
+
+  /// - Parameter actions: those that have not run yet.
+  private func apply(_ order: Order, _ supply: OrderSupply, after actions: [String], _ result: inout Membership.Order)
+    throws -> Outcome
+  {
     ordered = try order.clusters().map(\.name)
     let needs = try supply.needs(of: order)
     let snapshot = try site.snapshot()
@@ -83,22 +106,18 @@ extension SiteSync {
     guard plan.diverged.isEmpty else { return (.diverged, snapshot.divergence(of: plan.diverged)) }
     if !plan.changes.isEmpty {
       result.wantedContent = supply.lacking(needs).prefix(100).map(\.title)
-      if snapshot.site.restoredFrom != nil {
-        return (.held, "the site was restored, and only observes until you confirm an operation")
-      }
-      if membership.spec.mode != .hold {
+      if try hold(of: order)?.state != .held {
         try supply.provide(needs)
         result.wantedContent = []
       }
-      // A download takes long.
-      let mode = try site.snapshot().requireMembership().spec.mode
-      let changes = abridged(plan.changes.map(\.intent.summary))
-      if mode == .hold { return (.held, "the site is on hold: \(changes)") }
-      if mode == .approve, state.approved != order.digest {
-        return (.needsApproval, "\(result.signer ?? "") orders: \(changes)")
-      }
-      try submit(plan, as: result.signer ?? state.signer)
     }
+    // Again, as a download takes long.
+    if case let changes = actions + plan.changes.map(\.intent.summary), !changes.isEmpty,
+      let held = try hold(of: order, signer: result.signer ?? "", changes: abridged(changes))
+    {
+      return held
+    }
+    if !plan.changes.isEmpty { try submit(plan, as: result.signer ?? state.signer) }
     let changed = plan.changes.isEmpty ? snapshot : try site.snapshot()
     if plan.changes.isEmpty { state.ledger = try plan.ledger(after: changed) }
     let rest = plan.changes.isEmpty ? plan : try compare(changed)
@@ -118,33 +137,41 @@ extension SiteSync {
     let intents = try plan.changes.map {
       try snapshot.withinWindows($0.intent, hasSecrets: secrets[$0.intent.sealedObject ?? ""] != nil)
     }
+    try locating({ plan.changes[$0].manifest?.placed($1) ?? $1 }) {
+      try submit(intents, sealing: secrets, as: signer, callsOff: true) { [self] changed in
+        state.ledger = try plan.ledger(after: changed)
+      }
+    }
+  }
+
+  /// - Parameters:
+  ///   - callsOff: an abort is refused once its operation has touched a node.
+  ///   - record: changes the state, in the same transaction. Otherwise a power cut would repeat an action, or make an order look like a
+  ///     local change.
+  func submit(
+    _ intents: [Intent], sealing secrets: [String: [String: Secret]] = [:], as signer: String, callsOff: Bool,
+    record: @escaping (SiteSnapshot) throws -> Void
+  ) throws {
+    func check(_ intent: Intent, in site: SiteSnapshot) throws {
+      guard callsOff, intents.contains(intent), case .abort(let name) = intent,
+        let operation = site.operations.first(named: name),
+        site.clusters.first(operation.spec.target.uid).map(operation.isUntouched) != true
+      else { return }
+      throw EaselError(.refused, .notAbortable, "\(name) has begun to change nodes, and cannot be called off")
+    }
     let user = SiteUser(Actor(name: signer.oneLine(150) + OrderPlan.actorSuffix), role: .administrator)
     let call = Call(handler: SiteHandler(site.directory), user: user, observer: observer)
     call.handler.session.withLock { $0.site = site }
     // Whether the transaction has failed or only the start of an engine, the store knows what counts.
     try site.store.write(epoch: nil, storeState)
     defer { state = (try? site.store.read(storedState)) ?? state }
-    _ = try locating({ plan.changes[$0].manifest?.placed($1) ?? $1 }) {
-      try call.prepare(Changes(intents), resumes: true) { completed in
-        // With the ledger in one transaction: otherwise an order would look like a local change after a power cut.
-        try site.submit(
-          completed, sealing: secrets, as: user.actor, authorize: { try requireUntouched($0, of: plan, in: $1) },
-          placing: indexed
-        ) { [self] changed, writer in
-          state.ledger = try plan.ledger(after: changed)
-          try storeState(writer)
-        }
+    _ = try call.prepare(Changes(intents), resumes: true) { completed in
+      try site.submit(completed, sealing: secrets, as: user.actor, authorize: check, placing: indexed) {
+        [self] changed, writer in
+        try record(changed)
+        try storeState(writer)
       }
     }
-  }
-
-  /// The window may have opened since the plan has decided to call an operation off.
-  private func requireUntouched(_ intent: Intent, of plan: OrderPlan, in site: SiteSnapshot) throws {
-    guard case .abort(let name) = intent, let operation = site.operations.first(named: name),
-      let cluster = site.clusters.first(operation.spec.target.uid),
-      plan.changes.contains(where: { $0.intent == intent }), !operation.isUntouched(on: cluster)
-    else { return }
-    throw EaselError(.conflict, .conflict, "\(name) has begun to change nodes")
   }
 
   func presentContent(of snapshot: SiteSnapshot) -> [ContentIndex.Item] {

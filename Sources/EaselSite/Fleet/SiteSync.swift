@@ -29,7 +29,14 @@ final class SiteSync {
     var serial: Int64 = 0
     var sentOutline = ""
     var sentAt = Timestamp.zero
+    /// Release 0.2.0 needs it.
     var auditSequence: Int64 = 0
+    /// The commit of that report, the serials of the last ones, and the site's `restoredAt` in the last one.
+    var sentCommit: String?
+    var serials: [Int64]?
+    var restoredAt: Timestamp?
+    /// By their ids.
+    var actions: [String: ActionRecord]?
     /// With their whole addresses.
     var receivers: [Receiver]?
   }
@@ -121,34 +128,6 @@ final class SiteSync {
     // It keeps the commit when the branch is rewound.
     try git.repairing { try state.trusted.map { _ = try git.run("update-ref", "refs/easel/trusted", $0) } }
     membership.status.syncedAt = .wallClock()
-  }
-
-  private func report(to stick: FleetStick?, always: Bool) throws {
-    guard stick != nil || membership.spec.url != nil else { return }
-    let (snapshot, now) = (try site.snapshot(), Timestamp.wallClock())
-    let owners =
-      [ObjectReference(snapshot.site)] + snapshot.clusters.map { ObjectReference($0) }
-      + snapshot.accounts.map { ObjectReference($0) }
-    let filter = try SecretFilter(secretsOf: owners, in: site.store)
-    var report = try SiteReport(
-      of: snapshot, as: membership, ordered: ordered, freeBytes: site.directory.freeBytes, redact: filter.filter)
-    (report.build, report.architectures) = ("\(Build.current)", snapshot.architectures)
-    report.content = presentContent(of: snapshot).map(\.reportedDigest)
-    guard
-      always || report.outline != state.sentOutline
-        || abs(now.seconds(since: state.sentAt)) >= Double(settings.heartbeatSeconds)
-    else { return }
-    var after = state.auditSequence - 1
-    while let last = try site.store.read({ try $0.auditRecords(after: after, limit: 1000) }).last {
-      (report.auditHead, state.auditSequence, after) = ("\(last.sequence) \(last.hash)", last.sequence, last.sequence)
-    }
-    // By the clock too, so that a site that was restored from a backup continues above its lost reports.
-    state.serial = max(state.serial + 1, now.milliseconds)
-    report.serial = state.serial
-    let signed = try SignedReport(report, key: key)
-    if let stick { return try git.repairing { try stick.write(signed, through: git) } }
-    try git.repairing { try git.send([signed], to: membership.spec.url ?? "", settings) }
-    (state.sentOutline, state.sentAt) = (report.outline, now)
   }
 
   func storedState(_ reader: any StoreReader) throws -> State? {

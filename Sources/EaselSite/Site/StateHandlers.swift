@@ -62,7 +62,8 @@ extension Ping: HandledRequest {
 
 extension ListEvents: HandledRequest {
   func handle(_ call: Call) throws -> [Event] {
-    try newest(tail, after: after, by: \.sequence) { last in
+    let end = try object == nil ? call.store.read { try $0.lastSequences().event } : nil
+    return try newest(tail, after: after, upTo: end, by: \.sequence) { last in
       try call.store.read { try $0.events(after: last, object: object, limit: 1000) }
     }
   }
@@ -70,17 +71,21 @@ extension ListEvents: HandledRequest {
 
 extension ListAuditRecords: HandledRequest {
   func handle(_ call: Call) throws -> [AuditRecord] {
-    try newest(tail, after: after, by: \.sequence) { last in
+    let end = try call.store.read { try $0.lastSequences().audit }
+    return try newest(tail, after: after, upTo: end, by: \.sequence) { last in
       try call.store.read { try $0.auditRecords(after: last, limit: 1000) }
     }
   }
 }
 
 /// Reads page by page, and keeps only the last `count` items in memory.
-private func newest<Item>(_ count: Int?, after: Int64, by sequence: (Item) -> Int64, page: (Int64) throws -> [Item])
-  throws -> [Item]
-{
+///
+/// - Parameter end: the number of the newest item, if the numbers have no gaps. Then only the last ones are read.
+private func newest<Item>(
+  _ count: Int?, after: Int64, upTo end: Int64?, by sequence: (Item) -> Int64, page: (Int64) throws -> [Item]
+) throws -> [Item] {
   var (items, last) = ([Item](), after)
+  if let count, let end { last = max(after, end - Int64(max(0, count))) }
   while case let more = try page(last), let end = more.last {
     items += more
     items.removeFirst(max(0, items.count - max(0, count ?? .max)))

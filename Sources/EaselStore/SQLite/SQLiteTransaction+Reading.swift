@@ -131,6 +131,11 @@ extension SQLiteTransaction {
     try auditRows(after: sequence, limit: limit).map(\.record)
   }
 
+  func lastSequences() throws -> (event: Int64, audit: Int64) {
+    let query = "SELECT (SELECT IFNULL(MAX(sequence), 0) FROM events), (SELECT IFNULL(MAX(sequence), 0) FROM audit)"
+    return try connection.rows(query) { ($0.integer(0), $0.integer(1)) }.first ?? (0, 0)
+  }
+
   /// Audit records with the previous hash of each, as stored.
   func auditRows(after sequence: Int64, limit: Int) throws -> [(record: AuditRecord, previous: String)] {
     try connection.rows(

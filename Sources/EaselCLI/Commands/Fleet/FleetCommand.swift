@@ -11,9 +11,11 @@ let fleetCommand = CommandDefinition(
     fleetResolveCommand,
     fleetApproveCommand, fleetModeCommand, fleetSetCommand, fleetSealCommand, fleetDeleteCommand, fleetRemoveCommand,
     fleetLeaveCommand,
-  ])
+  ] + fleetActionCommands)
 
 let fleetSiteArgument = ArgumentDefinition(name: "SITE", help: "The site's name in the fleet")
+let fleetSitesArgument = ArgumentDefinition(name: "SITE", help: "The sites", required: false, repeats: true)
+let siteChoiceOptions = [selectorOption("Also the sites with these labels"), .flag("all", "All sites")]
 let stickOption = OptionDefinition.value("stick", "DIR", "The folder at which a stick is mounted", completes: .newFiles)
 
 func selectorOption(_ help: String) -> OptionDefinition { .value("selector", "KEY=VALUE", help, short: "l") }
@@ -38,6 +40,28 @@ extension Invocation {
         }
         return selector
       }
+    }
+  }
+
+  /// The selector, or for `--all` one that matches every site.
+  var audience: LabelSelector? { get throws { try has("all") ? selector ?? .everything : selector } }
+
+  /// The named sites, and the accepted ones of `--selector` or `--all`.
+  func chosenSites(_ names: some Sequence<String>, in view: FleetView) throws -> [FleetSite] {
+    let (named, audience) = (Set(try names.map { try view.site($0).name }), try audience)
+    let sites = view.sites.filter { named.contains($0.name) || $0.key != nil && audience?.matches($0.labels) == true }
+    guard !sites.isEmpty else { throw usage("no site is named or selected") }
+    return sites
+  }
+
+  /// In seconds.
+  func duration(_ option: String) throws -> Int? {
+    try value(option).map { text in
+      let units: [Character: Int] = ["s": 1, "m": 60, "h": 3600, "d": 86_400]
+      guard let unit = text.last.flatMap({ units[$0] }), let count = Int(text.dropLast()),
+        (1...1000 * 86_400 / unit).contains(count)
+      else { throw usage("--\(option) takes a time from 1s to 1000d, such as 30m or 2h, not \"\(text)\"") }
+      return count * unit
     }
   }
 

@@ -48,11 +48,13 @@ let fleetStatusCommand = CommandDefinition(
     ]
     lines +=
       view.problems.map { "Problem: \($0)" } + [status.rollout.map { "Rollout of \($0.summary)" }].compactMap(\.self)
+    if view.isUnpublished { lines.append("This clone has commits that are not published; easel fleet sync does that.") }
     lines += status.findings.map { "  \($0.text) (\(abridged($0.sites, limit: 3)))" }
-    var table = Table(["NAME", "HEALTH", "ORDER", "VERSION", "AGE", "LABELS", "FINDINGS"])
+    var table = Table(["NAME", "HEALTH", "ORDER", "VERSION", "EASEL", "AGE", "LABELS", "FINDINGS"])
     table.rows = sites.prefix(invocation.has("all") ? .max : 20).map {
       [
-        $0.name, $0.health.rawValue, $0.order, $0.versions.joined(separator: ","), $0.age(at: now), $0.labelText,
+        $0.name, $0.health.rawValue, $0.order, $0.versions.joined(separator: ","), $0.easel?.description ?? "",
+        $0.age(at: now), $0.labelText,
         $0.causeText,
       ].map { $0.isEmpty ? "-" : $0 }
     }
