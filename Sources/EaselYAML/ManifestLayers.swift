@@ -52,6 +52,17 @@ package struct ManifestLayers: Sendable {
     return YAMLDocument(merging: [YAMLDocument(root: cluster, file: "")] + added)?.root ?? cluster
   }
 
+  /// Such as `cluster/edge`, or `site`.
+  package static func key(of root: YAMLNode) -> String {
+    let kind = (root["kind"]?.text ?? "").lowercased()
+    return kind == "site" ? kind : "\(kind)/\(root["metadata"]?["name"]?.text ?? "")"
+  }
+
+  /// The merged specs as they are written, by the keys of their objects.
+  package var specs: [String: JSON] {
+    Dictionary(objects.map { (Self.key(of: $0.root), $0.root["spec"]?.written ?? .null) }) { $1 }
+  }
+
   /// The merged object as it is written.
   package func root(of kind: Kind, named name: String) -> YAMLNode? {
     objects.first { $0.kind == kind.rawValue && $0.name == name }?.root

@@ -2,21 +2,28 @@ import EaselYAML
 import EaselModel
 import EaselSiteAPI
 
-/// How a box's site joins a fleet, in its menu or in box.yaml.
+/// How a site joins a fleet: in a box's menu, in box.yaml, or in an invitation.
 package struct FleetEntry: Decodable, Sendable, Hashable {
   /// Nil for a box that only a stick reaches.
   package var url: String?
   package var name: String?
   private var id: PlainText?
   private var mode: Membership.Mode?
+  private var key: PlainText?
 
   package init(url: String?, name: String?, id: String?) {
     (self.url, self.name, self.id) = (url, name, id.map(PlainText.init))
   }
 
-  package var problem: String? { Membership.problem(name: name, fleetID: id?.text) }
-  var request: JoinFleet {
-    JoinFleet(name: name, url: url.map { SentSecret(Secret($0)) }, fleetID: id?.text, mode: mode)
+  package var problem: String? {
+    // A key that was cut short would be another one, which headquarters does not know.
+    key.map(\.text.count) ?? 44 == 44 ? Membership.problem(name: name, fleetID: id?.text) : "its key is incomplete"
+  }
+
+  package var request: JoinFleet {
+    var request = JoinFleet(name: name, url: url.map { SentSecret(Secret($0)) }, fleetID: id?.text, mode: mode)
+    request.key = key.map { SentSecret(Secret($0.text)) }
+    return request
   }
 }
 

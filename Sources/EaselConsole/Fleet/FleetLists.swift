@@ -70,6 +70,7 @@ enum FleetLists {
   static func rollout() -> ObjectList<RolloutStatus.Entry> {
     let meanings: [RolloutStatus.Result: String] = [
       .failed: tr("counts against the failure budget"), .waiting: tr("has not reported healthy yet"),
+      .soaking: tr("is healthy, and must report so again after the soak time"),
       .silent: tr("holds only the first wave"),
       .byStick: tr("its result comes with the next stick"), .deferred: tr("needs a person, or was unhealthy before"),
     ]

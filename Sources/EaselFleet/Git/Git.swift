@@ -59,9 +59,10 @@ package struct Git: Sendable {
       throw EaselError(
         .failed, .toolMissing, "a fleet needs git, which is not installed", advice: "install git 2.34 or later")
     }
-    var environment = ProcessEnvironment.current().merging(environment) { $1 }
+    var environment = ProcessEnvironment.current()
     // A hook that runs Easel has these.
     for name in ["GIT_DIR", "GIT_WORK_TREE", "GIT_INDEX_FILE", "GIT_OBJECT_DIRECTORY"] { environment[name] = nil }
+    environment.merge(self.environment) { $1 }
     var count = environment["GIT_CONFIG_COUNT"].flatMap { Int($0) } ?? 0
     for (key, value) in config.merging(Self.fixedConfig, uniquingKeysWith: { $1 }) {
       (environment["GIT_CONFIG_KEY_\(count)"], environment["GIT_CONFIG_VALUE_\(count)"]) = (key, value)
@@ -96,6 +97,17 @@ package struct Git: Sendable {
       guard let size = Int(String(decoding: header.split(separator: 32).last ?? [], as: UTF8.self)) else { return nil }
       defer { rest = rest.dropFirst(size + 1) }
       return Array(rest.prefix(size))
+    }
+  }
+
+  /// Nil for a file that does not exist there.
+  func texts(_ paths: [String], at commit: String) throws -> [String?] {
+    try read(paths.map { "\(commit):\($0)" }).map { $0.map { TextEncoding.text($0) ?? "" } }
+  }
+
+  func changedPaths(from old: String, to new: String) throws -> [String] {
+    try output(["diff-tree", "-r", "-z", "--name-only", "--no-renames", old, new]).split(separator: 0).map {
+      String(decoding: $0, as: UTF8.self)
     }
   }
 

@@ -31,7 +31,9 @@ extension RemoteAddress {
 
 extension Git {
   /// Sends the login with each request to that server, and to no other.
-  package mutating func logIn(to url: String, with login: Secret) {
+  package mutating func logIn(to url: String, with login: Secret?) {
+    config = config.filter { !$0.key.hasPrefix("credential.") && !$0.key.hasPrefix("http.") }
+    guard let login else { return }
     let parts = login.text.split(separator: ":", maxSplits: 1, omittingEmptySubsequences: false).map { part in
       URLComponents(string: "x:?\(part.replacing("#", with: "%23"))")?.query ?? String(part)
     }

@@ -84,6 +84,9 @@ package struct Fleet: Sendable {
     }
   }
 
+  /// The repository that the fleet is moving away from. It still gets orders, and its reports are read.
+  var previousRemote: String? { try? git.run("config", "remote.previous.url") }
+
   func head() throws -> String {
     guard let head = git.resolve("refs/heads/main") else {
       throw EaselError(.notFound, .noFleet, "this clone has no branch main", advice: "create it: git switch main")
@@ -106,8 +109,30 @@ package struct Fleet: Sendable {
     if !files.isEmpty { try commit(files, message, after: head(), signing: signingGit()) }
   }
 
+  /// Replaces the commits after a published one by a single commit, which also has these files.
+  func replaceCommits(after base: String, with files: [String: String?], _ message: String) throws {
+    try requireMain()
+    guard let id = try signed(files, message, from: head(), after: base, signing: signingGit()) else { return }
+    try git.verify(id, after: base)
+    try git.run("reset", "--quiet", "--keep", id)
+  }
+
   private func commit(_ files: [String: String?], _ message: String, after parent: String?, signing: Git) throws {
-    var script = "commit refs/easel/draft\ncommitter easel <> 0 +0000\ndata 0\n" + (parent.map { "from \($0)\n" } ?? "")
+    guard let id = try signed(files, message, from: parent, after: parent, signing: signing) else { return }
+    // Its new text comes from the folder.
+    if files[OrderContent.indexPath] != nil { try git.run("add", OrderContent.indexPath) }
+    try merge(id, "--ff-only", by: git)
+  }
+
+  /// A checked commit on no branch; nil if it would change nothing.
+  ///
+  /// - Parameter source: the commit that has the other files.
+  private func signed(
+    _ files: [String: String?], _ message: String, from source: String?, after parent: String?, signing: Git
+  )
+    throws -> String?
+  {
+    var script = "commit refs/easel/draft\ncommitter easel <> 0 +0000\ndata 0\n" + (source.map { "from \($0)\n" } ?? "")
     for (path, text) in files.sorted(by: { $0.key < $1.key }) {
       let quoted =
         "\"\(path.replacing("\\", with: "\\\\").replacing("\"", with: "\\\"").replacing("\n", with: "\\n"))\""
@@ -116,7 +141,7 @@ package struct Fleet: Sendable {
     try git.run("fast-import", "--quiet", "--force", input: Array(script.utf8))
     let tree = try git.run("rev-parse", "refs/easel/draft^{tree}")
     try git.run("update-ref", "-d", "refs/easel/draft")
-    guard try tree != parent.map({ try git.run("rev-parse", $0 + "^{tree}") }) else { return }
+    guard try tree != parent.map({ try git.run("rev-parse", $0 + "^{tree}") }) else { return nil }
     let id: String
     do {
       id =
@@ -130,18 +155,20 @@ package struct Fleet: Sendable {
         advice: "the console and timers need a key in ssh-agent, or one without a passphrase")
     }
     try checkOrders(at: id, changedSince: parent)
-    // Its new text comes from the folder.
-    if files[OrderContent.indexPath] != nil { try git.run("add", OrderContent.indexPath) }
-    try merge(id, "--ff-only", by: git)
+    return id
   }
 
-  func merge(_ commit: String, _ option: String, by git: Git) throws {
+  private func requireMain() throws {
     guard (try? git.run("symbolic-ref", "HEAD")) == "refs/heads/main", !TextFile.exists(git.folder + "/.git/MERGE_HEAD")
     else {
       throw EaselError(
         .conflict, .fleetConflict, "this clone is on another branch, or in a merge",
         advice: "finish that, then: git switch main")
     }
+  }
+
+  func merge(_ commit: String, _ option: String, by git: Git) throws {
+    try requireMain()
     do {
       try git.run("merge", "--quiet", "--no-edit", "--no-verify-signatures", "--no-autostash", "--ff", option, commit)
     } catch {
@@ -155,6 +182,8 @@ package struct Fleet: Sendable {
   /// Reads the orders that have changed, so that a mistyped file is found here and not at the sites.
   func checkOrders(at commit: String, changedSince base: String?) throws {
     _ = try (FleetSettings(at: commit, in: git, isStrict: true), Rollout.read(at: commit, in: git))
+    _ = try GroupValues(at: commit, in: git)
+    if let base { try requireUnstaged(at: commit, changedSince: base) }
     try checkSigners(at: commit, changedSince: base)
     for file in try git.tree(["-r", commit, "--", "groups"]) + git.tree([commit, "--", "sites/"])
     where Order.isDefinition(file) && !file.path.hasPrefix("groups/all/")
@@ -164,11 +193,20 @@ package struct Fleet: Sendable {
         .usage, .invalidOrder, "no site would read it",
         advice: "move it into groups/all, groups/KEY=VALUE or sites/NAME", file: file.path)
     }
-    let (old, new) = (try base.map(folders) ?? [:], try folders(at: commit))
-    let changed = new.filter { $0.hasPrefix("sites/") && (old[$0] != $1 || old["groups"] != new["groups"]) }.keys.map {
-      String($0.dropFirst(6))
+    for order in try Order.read(of: sitesWithNewOrders(at: commit, since: base), at: commit, in: git, isStrict: true) {
+      _ = try order.manifests()
     }
-    for order in try Order.read(of: changed.sorted(), at: commit, in: git, isStrict: true) { _ = try order.manifests() }
+  }
+
+  /// Those whose own folder has changed, or that of one of their groups.
+  func sitesWithNewOrders(at commit: String, since base: String?) throws -> [String] {
+    let (old, new) = (try base.map(folders) ?? [:], try folders(at: commit))
+    let names = new.keys.filter { $0.hasPrefix("sites/") }.map { String($0.dropFirst(6)) }.sorted()
+    guard old["groups"] != new["groups"] else { return names.filter { old["sites/\($0)"] != new["sites/\($0)"] } }
+    return zip(names, try git.read(names.map { "\(new["sites/\($0)"] ?? ""):member.yaml" })).filter { name, bytes in
+      let labels = bytes.flatMap { try? Member(bytes: $0, of: name).labels }
+      return Member.folders(of: name, labels: labels ?? [:]).contains { old[$0] != new[$0] }
+    }.map(\.0)
   }
 
   /// The ids of the folders of sites and groups.

@@ -26,6 +26,7 @@ struct FleetIndex {
     let (git, head) = (fleet.git, try fleet.head())
     guard head != view.commit || view.isUnpublished else { return }
     (view.settings, view.rollout) = try (FleetSettings(at: head, in: git), Rollout.read(at: head, in: git))
+    view.isRolloutReverted = try view.rollout?.isReverted(at: head, in: git) ?? false
     let folders = try fleet.folders(at: head)
     sites = sites.filter { $1.tree == nil || folders["sites/\($0)"] != nil }
     let changed = folders.filter { $0.key.hasPrefix("sites/") }.map { (name: String($0.dropFirst(6)), tree: $1) }
@@ -40,6 +41,7 @@ struct FleetIndex {
           site.report = fleet.report(of: site).map { FleetSite.Summary($0, receivedAt: .wallClock()) }
         }
         (site.labels, site.ssh) = (member?.labels ?? [:], member?.ssh)
+        site.isInvited = member?.invited
       } catch { site.defect = "\(error)" }
       sites[name] = site
     }

@@ -83,7 +83,7 @@ extension FleetSession {
   }
 
   /// - Throws: unless the site has said that it understands all that this release can order.
-  func currentReport(of site: FleetSite, for feature: String) throws -> SiteReport {
+  package func currentReport(of site: FleetSite, for feature: String) throws -> SiteReport {
     guard site.key != nil, let report = fleet.report(of: site) else {
       throw EaselError(.notFound, .unknownSite, "\(site.name) is not accepted, or has not reported yet")
     }

@@ -27,10 +27,13 @@ extension FleetSession {
     try stick.writeOrders(of: git)
     if view.isUnpublished { try save() }
     let sites = view.sites.filter { $0.key != nil && (round?.matches($0.labels) ?? ($0.report?.byStick == true)) }
-    let content = try orderContent()
+    let content = try orderContent(at: view.commit)
     var (lacking, unlisted) = (Set<ContentIndex.Item>(), Set<String>())
     for order in try Order.read(of: sites.map(\.name), at: view.commit, in: git) {
-      guard let report = fleet.report(of: try view.site(order.site)), report.simulated != true else { continue }
+      var invited = SiteReport(fleet: view.id, site: order.site, key: order.member.key, at: .zero)
+      invited.architectures = [Pull.ownArchitecture]
+      let report = fleet.report(of: try view.site(order.site)) ?? invited
+      if report.simulated == true { continue }
       do {
         let (needs, present) = (
           try content.needs(of: order, running: report.clusters, architectures: report.architectures),
@@ -53,8 +56,8 @@ extension FleetSession {
     }
   }
 
-  func orderContent() throws -> OrderContent {
-    try OrderContent(at: view.commit, in: git) { [folder = fleet.contentFolder] in
+  func orderContent(at commit: String) throws -> sending OrderContent {
+    try OrderContent(at: commit, in: git) { [folder = fleet.contentFolder] in
       let sources = ProfileSources()
       sources.contentFolders = [folder]
       return sources

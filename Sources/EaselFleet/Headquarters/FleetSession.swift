@@ -16,6 +16,8 @@ package final class FleetSession {
   package internal(set) var problems: [EaselError] = []
   package private(set) var newReports = 0
 
+  package var allowsPlainURLs = false
+
   var index: FleetIndex
   let remote: String?
   /// With one ssh connection for all repositories.
@@ -29,10 +31,12 @@ package final class FleetSession {
   /// Why the branch at the git host is not followed.
   private var rejection: EaselError?
 
-  /// - Parameter isBackground: it neither waits for another session nor signs a merge.
-  package init(_ fleet: Fleet, isBackground: Bool = false) throws {
+  /// - Parameters:
+  ///   - waits: for another session to end.
+  ///   - merges: false signs no merge, and leaves a clone with commits of its own behind the git host.
+  package init(_ fleet: Fleet, waits: Bool = true, merges: Bool = true) throws {
     (self.fleet, git, remote, lock) = (
-      fleet, fleet.git, fleet.remote, try FleetLock(in: fleet.cache, timeoutSeconds: isBackground ? 0 : 120)
+      fleet, fleet.git, fleet.remote, try FleetLock(in: fleet.cache, timeoutSeconds: waits ? 120 : 0)
     )
     index = try FleetIndex(fleet)
     view = index.view
@@ -42,7 +46,7 @@ package final class FleetSession {
         "ControlPath=\"\(try SSHSettings.inState(fleet.cache).controlFolder ?? "")/\(shortDigest([remote, ssh]))\""
       git.sshCommand =
         "\(ssh) -o ConnectTimeout=20 -o ServerAliveInterval=15 -o ControlMaster=auto -o ControlPersist=3 -o \(socket.shellWord)"
-      do { try pull(from: remote, merges: !isBackground) } catch let error as EaselError {
+      do { try pull(from: remote, merges: merges) } catch let error as EaselError {
         (problems, isBehind) = (problems + [error], true)
       }
     }
@@ -123,7 +127,8 @@ package final class FleetSession {
   func fetchReports() throws {
     let (start, notBefore) = (Timestamp.wallClock(), view.settings.simulated == true ? nil : index.view.fetchedAt)
     // Without a git host, sites can join this clone itself.
-    let urls = remote.map { isReachable ? [$0] + index.view.settings.shardURLs(beside: $0) : [] } ?? [git.folder]
+    let hosts = [isReachable ? remote : nil, fleet.previousRemote].compactMap(\.self)
+    let urls = remote == nil ? [git.folder] : hosts.flatMap { [$0] + index.view.settings.shardURLs(beside: $0) }
     let results = try OwnThreads(count: 4).map(Array(urls.enumerated())) { [git, cache = fleet.cache] number, url in
       Result {
         var mirror = try git.cache(at: "\(cache)/mirrors/\(number)")
@@ -179,7 +184,18 @@ package final class FleetSession {
       throw EaselError(.conflict, .fleetConflict, "this clone is behind the git host, so nothing was ordered")
     }
     try fleet.commit(files, message)
-    view = try index.current()
+    try follow()
+  }
+
+  func follow() throws { view = try index.current() }
+
+  /// Takes back what the work has committed, if it fails or is not confirmed.
+  package func takingBackOnFailure<Value>(_ work: () throws -> Value) throws -> Value {
+    let head = try fleet.head()
+    do { return try work() } catch {
+      if try fleet.head() != head { try git.run("reset", "--quiet", "--keep", head) }
+      throw error
+    }
   }
 
   /// Runs work that needs the git host, unless that is known to be out of reach.
@@ -195,7 +211,7 @@ package final class FleetSession {
   /// - Parameter overwrites: also over a commit at the git host that is not trusted.
   package func finish(overwrites: Bool = false) throws {
     let (head, published) = (try fleet.verifiedHead(), git.resolve(Fleet.published))
-    if head != tip, head != published { try fleet.checkOrders(at: head, changedSince: published ?? tip) }
+    if head != tip, head != published { notes += try checkedPlan(of: head, since: published ?? tip).lines(limit: 8) }
     if let rejected = rejection.take(), !overwrites {
       problems.append(rejected)
     } else if head != tip, !isBehind {
@@ -206,6 +222,11 @@ package final class FleetSession {
         try git.run("update-ref", Fleet.remoteBranch, head)
         tip = head
         notes.append("published \(head.prefix(10))")
+      }
+    }
+    if let previous = fleet.previousRemote, head == tip {
+      do { try git.push(["\(head):refs/heads/main"], to: previous) } catch let error as EaselError {
+        problems.append(error.wrapped("at the remote previous"))
       }
     }
     if head != published, head == tip || remote == nil { try git.run("update-ref", Fleet.published, head) }
@@ -236,5 +257,5 @@ package final class FleetSession {
 
 extension Fleet {
   /// For a console. Its result, and what is wrong at the git host, is in the next view.
-  package func fetchUnlessBusy() { _ = try? FleetSession(self, isBackground: true) }
+  package func fetchUnlessBusy() { _ = try? FleetSession(self, waits: false, merges: false) }
 }

@@ -9,6 +9,8 @@ package struct FleetSite: Codable, Sendable, Equatable {
   package var key: String?
   package var labels: [String: String] = [:]
   package var ssh: String?
+  /// True if it was invited, and so may not exist yet.
+  var isInvited: Bool?
   /// Of its current order.
   var digest: String?
   /// True if that is only in this clone.

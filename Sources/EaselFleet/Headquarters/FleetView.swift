@@ -9,6 +9,7 @@ package struct FleetView: Codable, Sendable {
   /// By name.
   package var sites: [FleetSite] = []
   package var rollout: Rollout?
+  var isRolloutReverted = false
   package var syncedAt: Timestamp?
   /// The start of the last sync that has fetched all reports.
   var fetchedAt: Timestamp?
@@ -66,12 +67,14 @@ package struct SiteStatus: Encodable, Sendable {
     // A report from the future means that this machine's clock is wrong.
     let recent = -FleetSite.Summary.clockToleranceSeconds...Double(limit)
     health =
-      site.key == nil
+      site.key == nil || site.isInvited == true && site.report == nil
       ? .pending : site.report.flatMap { recent.contains(now.seconds(since: $0.at)) ? $0.health : nil } ?? .silent
     let state = site.report?.state ?? .notAccepted
     let isAnswered = site.report?.digest == site.digest
     if site.key == nil {
       order = "NotAccepted"
+    } else if health == .pending, site.isUnpublished != true {
+      order = "Invited"
     } else if !isAnswered, site.isUnpublished == true {
       order = "Unpublished"
     } else {

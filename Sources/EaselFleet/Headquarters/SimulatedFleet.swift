@@ -57,6 +57,11 @@ package enum SimulatedFleet {
       guard key.publicKey == order.member.key else { continue }
       var report = SiteReport(
         fleet: view.id, site: order.site, key: key.publicKey, serial: now.milliseconds, at: now, simulated: true)
+      report.orderFormat = 2
+      report.build = order.member.easel?.description ?? "0.3.0"
+      report.order.actions = order.member.actions?.map {
+        .init(id: $0.id, hasFailed: false, message: "\($0.title): simulated")
+      }
       report.at = now.adding(seconds: number % 47 == 0 ? -5 * 86_400 : -Double(number * 37 % 600))
       (report.order.digest, report.order.state, report.byStick) = (
         order.digest, .applied, number % 20 == 0 && number % 47 != 0

@@ -22,7 +22,8 @@ extension JSON {
   /// This value with the named fields.
   func overlaid(with named: JSON) -> JSON { changed(from: .null, to: named, fallback: .null) }
 
-  /// This value with those named fields that are new or have another value. One that is no longer named gets that of the fallback.
+  /// This value with those named fields that are new or have another value. One that is no longer named gets that of the fallback,
+  /// unless it was named with that value.
   func changed(from old: JSON, to new: JSON, fallback: JSON, key: String = "") -> JSON {
     if old == new { return self }
     if new.object != nil || new == .null && old.object != nil {
@@ -32,7 +33,7 @@ extension JSON {
       }
       return result == [:] && new != [:] ? .null : result
     }
-    if new == .null { return fallback }
+    if new == .null { return (old == .unset ? .null : old) == fallback ? self : fallback }
     if new == .unset { return .null }
     guard key == Self.pools, let pools = new.array else { return new }
     let ordered = pools.compactMap { pool -> JSON? in

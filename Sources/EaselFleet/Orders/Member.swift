@@ -35,6 +35,10 @@ package struct Member: Codable, Sendable, Hashable {
   /// Masked values and logins by cluster and name, encrypted to `key`.
   package var sealed: [String: [String: String]]?
   package var actions: [Action]?
+  /// The release that the site upgrades itself to, unless it has a later one.
+  package var easel: ReleaseNumber?
+  /// True if headquarters has made its key, so that it may not exist yet.
+  package var invited: Bool?
 
   package init(key: String) { self.key = key }
 
@@ -61,14 +65,19 @@ package struct Member: Codable, Sendable, Hashable {
     HostKey(knownHostsLine: "site ssh-ed25519 \(key)")?.fingerprint ?? ""
   }
 
-  package mutating func seal(_ values: [String: Secret], for cluster: String) throws {
+  /// A site's key, from the secret that it stores.
+  package static func key(from seed: Secret) -> Ed25519Key { seed.withBytes { Ed25519Key(from: $0, purpose: "fleet") } }
+
+  /// - Parameter value: nil removes it.
+  mutating func seal(_ value: Secret?, named name: String, of cluster: String) throws {
     var all = sealed ?? [:]
-    for (name, value) in values {
-      guard let text = value.withBytes({ Ed25519Key.seal($0, for: key) }) else {
+    all[cluster, default: [:]][name] = try value?.withBytes { bytes in
+      guard let text = Ed25519Key.seal(bytes, for: key) else {
         throw EaselError(.usage, .invalidKey, "\(key) is no Ed25519 key")
       }
-      all[cluster, default: [:]][name] = text
+      return text
     }
-    sealed = all
+    all = all.filter { !$1.isEmpty }
+    sealed = all.isEmpty ? nil : all
   }
 }

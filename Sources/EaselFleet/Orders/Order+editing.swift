@@ -3,7 +3,7 @@ import EaselYAML
 
 /// Changes to the files of one site. Each returns the new texts by their paths.
 extension Order {
-  private static func document(_ name: String, _ spec: JSON) throws -> String {
+  static func document(_ name: String, _ spec: JSON) throws -> String {
     try ManifestWriter.yaml(
       value: [
         "apiVersion": .string(Manifest.apiVersion), "kind": "Cluster", "metadata": ["name": .string(name)],
@@ -11,11 +11,11 @@ extension Order {
       ] as JSON)
   }
 
-  private func text(of path: String) -> String? {
+  func text(of path: String) -> String? {
     files.first { $0.path == path }.flatMap { TextEncoding.text($0.bytes) }
   }
 
-  private mutating func write(_ text: String, to path: String) {
+  mutating func write(_ text: String, to path: String) {
     if let index = files.firstIndex(where: { $0.path == path }) {
       files[index].bytes = Array(text.utf8)
     } else {
@@ -23,25 +23,29 @@ extension Order {
     }
   }
 
-  private mutating func append(_ document: String, to path: String) -> [String: String] {
+  mutating func append(_ document: String, to path: String) -> [String: String] {
     let text = (text(of: path).map { $0 + ($0.utf8.last == 10 ? "" : "\n") + "---\n" } ?? "") + document
     write(text, to: path)
     return [path: text]
   }
 
-  /// Defines a cluster as its site has reported it, without the fields that its groups already have.
-  mutating func define(_ name: String, as spec: JSON) throws -> [String: String] {
-    func subtract(_ shared: JSON, from own: JSON) -> JSON {
-      guard let fields = own.object, shared != .null else { return own == shared ? .null : own }
-      let rest = fields.reduce(into: JSON.null) { $0[$1.key] = subtract(shared[$1.key], from: $1.value) }
-      return rest == [:] ? .null : rest
+  /// Orders the target of a rollout.
+  ///
+  /// - Parameter kept: the clusters that stay as they are.
+  mutating func move(to target: Rollout.Target, except kept: [String] = []) throws -> [String: String] {
+    var texts: [String: String] = [:]
+    if let release = target.easel, member.easel.map({ $0 < release }) ?? true {
+      member.easel = release
+      texts[Member.path(of: site)] = try ManifestWriter.yaml(value: member)
     }
-    let own = subtract(try layers().root(of: .cluster, named: name)?["spec"]?.json ?? .null, from: spec)
-    return own == .null ? [:] : append(try Self.document(name, own), to: "sites/\(site)/cluster-\(name).yaml")
+    for cluster in try clusters() where !kept.contains(cluster.name) {
+      if let spec = target.applied(to: cluster.spec) { texts.merge(try change(cluster, to: spec)) { $1 } }
+    }
+    return texts
   }
 
   /// Replaces values where the site's own files have them, which keeps comments and layout. Otherwise it overrides the fields.
-  mutating func change(_ cluster: Cluster, to spec: Cluster.Spec) throws -> [String: String] {
+  private mutating func change(_ cluster: Cluster, to spec: Cluster.Spec) throws -> [String: String] {
     let new = try JSON(encoding: spec)
     let differences = try JSON(encoding: cluster.spec).differences(to: new)
     var (edited, texts) = (self, [String: String]())
@@ -52,7 +56,7 @@ extension Order {
       }
       guard let node, let old = node.writtenText, let value = difference.new.string,
         case let (path, line) = layers.position(ofLine: node.mark.line),
-        path.hasPrefix("sites/"),
+        path.hasPrefix("sites/"), !path.hasPrefix(overlayFolder),
         var lines = edited.text(of: path)?.utf8.split(separator: 10, omittingEmptySubsequences: false).map(Array.init),
         line <= lines.count, let range = lines[line - 1].dropFirst(node.mark.column - 1).firstRange(of: Array(old.utf8))
       else { continue }

@@ -14,6 +14,10 @@ package struct Order: Sendable {
   /// The file for fields that a rollout finds in no other file of the site. It is read last.
   var versionsPath: String { "sites/\(site)/versions.yaml" }
 
+  /// It has the site's own versions of its groups' files, from a rollout. Release 0.2.0 skips hidden folders.
+  static func overlayFolder(of site: String) -> String { "sites/\(site)/.rollout/" }
+  var overlayFolder: String { Self.overlayFolder(of: site) }
+
   /// Leaves out the sites that were not accepted.
   package static func read(of sites: [String], at commit: String, in git: Git, isStrict: Bool = false) throws -> [Order]
   {
@@ -30,7 +34,7 @@ package struct Order: Sendable {
     let entries = try git.tree(["-r", "-t", commit, "--", "groups"] + (own.count > 50 ? ["sites"] : own.sorted()))
     let trees = Dictionary(entries.filter(\.isFolder).map { ($0.path, $0.id) }) { first, _ in first }
     let files = entries.filter { entry in
-      isDefinition(entry)
+      (isDefinition(entry) || !entry.isFolder && entry.path.contains("/.rollout/groups/"))
         && (entry.path.hasPrefix("groups/") || own.contains(folder(of: entry.path)))
     }
     let byFolder = Dictionary(grouping: zip(files, try git.read(files.map(\.id))), by: { folder(of: $0.0.path) })
@@ -38,7 +42,16 @@ package struct Order: Sendable {
       let path = Member.path(of: site)
       guard let member = try member(site, byFolder["sites/\(site)"]?.first { $0.0.path == path }?.1) else { return nil }
       let folders = Member.folders(of: site, labels: member.labels ?? [:])
-      let found = folders.flatMap { byFolder[$0] ?? [] }.filter { $0.0.path != path }
+      let overlay = overlayFolder(of: site)
+      let replacing = (byFolder["sites/\(site)"] ?? []).filter { $0.0.path.hasPrefix(overlay) }
+      func place(_ entry: Git.TreeEntry) -> String { String(entry.path.trimmingPrefix(overlay)) }
+      let found = folders.flatMap { name in
+        let shared = (byFolder[name] ?? []).filter { $0.0.path != path && !$0.0.path.contains("/.") }
+        guard case let own = replacing.filter({ folder(of: place($0.0)) == name }), !own.isEmpty else { return shared }
+        return (own + shared.filter { file in !own.contains { place($0.0) == file.0.path } }).sorted {
+          place($0.0).utf8.lexicographicallyPrecedes(place($1.0).utf8)
+        }
+      }
       return Order(
         site: site, member: member, digest: shortDigest(folders.compactMap { trees[$0] }),
         files: found.map { ($0.path, $1 ?? []) },
@@ -48,11 +61,15 @@ package struct Order: Sendable {
 
   static func isDefinition(_ entry: Git.TreeEntry) -> Bool {
     !entry.isFolder && !entry.path.contains("/.")
-      && (entry.isLink || [".yaml", ".yml", ".json"].contains(where: entry.path.lowercased().hasSuffix))
+      && (entry.isLink || hasExtension(entry.path))
+  }
+
+  static func hasExtension(_ path: String) -> Bool {
+    [".yaml", ".yml", ".json"].contains(where: path.lowercased().hasSuffix)
   }
 
   /// That of the site or the group. The key of a label can have a prefix: `groups/example.com/tier=gold`.
-  private static func folder(of path: String) -> String {
+  static func folder(of path: String) -> String {
     let parts = path.split(separator: "/")
     let hasPrefix = parts.count > 2 && parts[0] == "groups" && parts[1] != "all" && !parts[1].contains("=")
     return parts.prefix(hasPrefix ? 3 : 2).joined(separator: "/")

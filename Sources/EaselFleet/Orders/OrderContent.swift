@@ -21,10 +21,10 @@ package final class OrderContent {
   package let directory: ContentDirectory
   private let git: Git
   private let commit: String
-  private let sources: () throws -> ProfileSources
+  private let sources: @Sendable () throws -> ProfileSources
   private var profiles: [Cluster.ProfileReference: (manifest: Manifest?, addresses: [String])] = [:]
 
-  package init(at commit: String, in git: Git, sources: @escaping () throws -> ProfileSources) throws {
+  package init(at commit: String, in git: Git, sources: @escaping @Sendable () throws -> ProfileSources) throws {
     (self.git, self.commit, self.sources) = (git, commit, sources)
     let bytes = try git.read(["\(commit):\(Self.indexPath)"])[0] ?? Array(#"{"version":2,"items":[]}"#.utf8)
     directory = try ContentDirectory(path: git.folder + "/content", index: bytes)

@@ -1,6 +1,15 @@
 import EaselEngine
 import EaselModel
 
+extension EaselError {
+  /// Whether the same order can succeed later, without a change.
+  package var onlyDelaysOrder: Bool {
+    category == .conflict
+      || self.is(
+        .noWindow, .operationRunning, .contentMissing, .downloadFailed, .stickDamaged, .interrupted, .siteUpgrading)
+  }
+}
+
 extension SiteSnapshot {
   /// What has become of the operations of orders; nil if all is done.
   ///

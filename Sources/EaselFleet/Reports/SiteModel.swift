@@ -36,9 +36,6 @@ package struct SiteModel: Codable, Sendable {
         layer.ports = whole.ports
         return layer
       }
-      for index in profile.spec.variables.indices where profile.spec.variables[index].masked {
-        profile.spec.variables[index].default = profile.spec.variables[index].default.map { _ in "" }
-      }
       snapshot.profiles.put(profile)
     }
     for operation in site.operations where !operation.status.phase.isFinal {

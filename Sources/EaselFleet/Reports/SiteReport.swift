@@ -55,6 +55,8 @@ package struct SiteReport: Codable, Sendable, Equatable {
   package var byStick = false
   package var mode = Membership.Mode.follow
   package var build = ""
+  /// True if Easel is part of the image of the site's machine.
+  package var isBox: Bool?
   package var architectures: [String] = []
   package var clusters: [ClusterState] = []
   package var findings: [Finding] = []

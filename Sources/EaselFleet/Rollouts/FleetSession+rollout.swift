@@ -8,16 +8,20 @@ import EaselYAML
 /// A rollout before it is confirmed.
 package struct RolloutPlan {
   package let rollout: Rollout
-  /// The selected sites that have no cluster to change.
-  package let unchanged: [String]
+  /// The selected sites that have nothing to change.
+  package var unchanged: [String] = []
+  /// Those that cannot upgrade Easel by an order.
+  package var unable: [String] = []
   /// What the fleet's content lacks, with the minors on the way.
-  package let downloads: [String]
-  package let architectures: [String]
+  package var downloads: [String] = []
+  package var architectures: [String] = []
+  /// For a change of files: the lines of its plan.
+  package var effects: [String] = []
 }
 
 extension FleetSession {
   /// As it is in the folder: a rollout commits it.
-  private var content: ContentDirectory? { try? ContentDirectory(path: fleet.contentFolder) }
+  var content: ContentDirectory? { try? ContentDirectory(path: fleet.contentFolder) }
 
   /// The newest of a minor in the fleet's content; without one, upstream is asked.
   package func target(version wish: VersionWish) throws -> Rollout.Target {
@@ -52,7 +56,7 @@ extension FleetSession {
   package func target(profile name: String) throws -> Rollout.Target {
     let parts = name.split(separator: "@").map(String.init)
     guard parts.count == 2, case let reference = Cluster.ProfileReference(name: parts[0], version: parts[1]),
-      try orderContent().profile(reference)?.record.as(Profile.self)?.reference == reference
+      try orderContent(at: view.commit).profile(reference)?.record.as(Profile.self)?.reference == reference
     else {
       throw EaselError(
         .notFound, .profileNotFound, "the fleet has no profile \(name)",
@@ -61,15 +65,20 @@ extension FleetSession {
     return .init(profile: reference)
   }
 
-  package func plan(_ target: Rollout.Target, for selector: LabelSelector?, steps: String, maxFailures: Int) throws
-    -> RolloutPlan
-  {
+  func requireNoOpenRollout() throws {
     if let open = view.rollout, open.isOpen {
       throw EaselError(
         .conflict, .rolloutRunning, "the rollout of \(open.target) has waves left",
         advice: "wait, or end it: \(easel: "fleet rollout --abort")")
     }
+  }
+
+  package func plan(_ target: Rollout.Target, for selector: LabelSelector?, _ options: Rollout.Options) throws
+    -> RolloutPlan
+  {
+    try requireNoOpenRollout()
     let selected = view.sites.filter { $0.key != nil && selector?.matches($0.labels) != false }
+    if let release = target.easel { return try plan(release, for: selected, selector, options) }
     var specs: [String: [Cluster.Spec]] = [:]
     for order in try Order.read(of: selected.map(\.name), at: view.commit, in: git) {
       if case let own = try order.clusters().map(\.spec).filter({ target.applied(to: $0) != nil }), !own.isEmpty {
@@ -99,19 +108,29 @@ extension FleetSession {
         !architectures.isSubset(of: releases.filter { ($0.version + ".").hasPrefix(name + ".") }.map(\.arch))
       }
     }
+    var rollout = try Rollout(to: target, for: sites, options, view.settings, now: .wallClock())
+    rollout.selector = selector
     return RolloutPlan(
-      rollout: try Rollout(
-        to: target, for: sites, steps: steps, maxFailures: maxFailures, view.settings, now: .wallClock()),
+      rollout: rollout,
       unchanged: selected.map(\.name).filter { specs[$0] == nil }, downloads: downloads,
       architectures: architectures.sorted())
   }
 
   package func start(_ rollout: Rollout) throws {
+    if let base = rollout.target.base {
+      try stage(rollout, since: base)
+      return try release(rollout, with: [:])
+    }
     try release(
       rollout, with: content.map { [OrderContent.indexPath: String(decoding: $0.bytes, as: UTF8.self)] } ?? [:])
   }
 
   package func continueRollout() throws {
+    if let rollout = view.rollout, view.isRolloutReverted {
+      try changeRollout(maxFailures: nil)
+      return notes.append(
+        "ended the rollout of \(rollout.target), as a wave was reverted; earlier waves keep their order")
+    }
     if let rollout = view.rollout, RolloutStatus(of: view, now: .wallClock())?.state == .ready {
       try release(rollout, with: [:])
     }
@@ -121,9 +140,13 @@ extension FleetSession {
   package func changeRollout(maxFailures: Int?) throws {
     guard var rollout = view.rollout else {
       throw EaselError(
-        .notFound, .invalidRollout, "there is no rollout", advice: "start one with --version, --image or --profile")
+        .notFound, .invalidRollout, "there is no rollout",
+        advice: "start one with --version, --image, --profile, --easel or --changes")
     }
-    guard let maxFailures else { return try commit([Rollout.file: nil], "End the rollout of \(rollout.target)") }
+    guard let maxFailures, !view.isRolloutReverted else {
+      return try commit(
+        [Rollout.file: nil, String(Rollout.folder.dropLast()): nil], "End the rollout of \(rollout.target)")
+    }
     rollout.maxFailures = maxFailures
     try commit(
       [Rollout.file: ManifestWriter.yaml(value: rollout)],
@@ -133,16 +156,22 @@ extension FleetSession {
 
   /// The files contain no time, so two clones that release the same wave merge without a conflict.
   private func release(_ given: Rollout, with others: [String: String]) throws {
-    var (rollout, files) = (given, others)
+    var rollout = given
+    var files: [String: String?] = others
     let wave = rollout.waves[max(0, rollout.released)]
-    for var order in try Order.read(of: wave, at: view.commit, in: git) {
-      for cluster in try order.clusters() {
-        if let spec = rollout.target.applied(to: cluster.spec) {
-          files.merge(try order.change(cluster, to: spec)) { $1 }
-        }
+    if let base = rollout.target.base {
+      files = try releasedFiles(of: rollout, wave: wave, since: base)
+    } else {
+      for var order in try Order.read(of: wave, at: view.commit, in: git) {
+        for (path, text) in try order.move(to: rollout.target) { files[path] = text }
       }
     }
     rollout.released += 1
+    if !rollout.isOpen, rollout.target.base == nil {
+      var groups = try GroupValues(at: view.commit, in: git)
+      groups.add(rollout.target, for: rollout.selector ?? .everything)
+      files[GroupValues.file] = try ManifestWriter.yaml(value: groups)
+    }
     files[Rollout.file] = try ManifestWriter.yaml(value: rollout)
     let text = "wave \(rollout.released) of \(rollout.waves.count) of \(rollout.target) to \(siteCount(wave.count))"
     try commit(files, "Release \(text)")

@@ -4,12 +4,26 @@ import EaselYAML
 /// `rollout.yaml`: which sites get a new version, and in which waves. Its progress is derived from the reports, so every clone sees the same.
 package struct Rollout: Codable, Sendable, Equatable {
   static let file = "rollout.yaml"
+  /// It has the files of a change that are not in place yet.
+  static let folder = "rollout/"
+
+  package struct Options: Sendable {
+    package var steps = "1,10%,100%"
+    package var maxFailures = 0
+    package var soakSeconds: Int?
+
+    package init() {}
+  }
 
   package struct Target: Codable, Sendable, Equatable, CustomStringConvertible {
     package var version: KubernetesVersion?
     /// For boxes, with `version` as its Kubernetes.
     package var image: OSImage.Reference?
     package var profile: Cluster.ProfileReference?
+    package var easel: ReleaseNumber?
+    /// For a change of files: the subject of its last commit, and the published commit that it was made on.
+    var change: String?
+    var base: String?
 
     package init(
       version: KubernetesVersion? = nil, image: OSImage.Reference? = nil, profile: Cluster.ProfileReference? = nil
@@ -17,7 +31,13 @@ package struct Rollout: Codable, Sendable, Equatable {
       (self.version, self.image, self.profile) = (version, image, profile)
     }
 
-    package var description: String { profile?.text ?? image?.description ?? version?.description ?? "" }
+    package var description: String {
+      change.map { "\"\($0)\"" } ?? easel.map { "Easel \($0)" } ?? profile?.text ?? image?.description ?? version?
+        .description ?? ""
+    }
+
+    /// What it is a version of.
+    var subject: [String?] { [easel.map { _ in "Easel" }, profile?.name, image?.name] }
 
     /// Nil for a cluster that it does not concern.
     func applied(to old: Cluster.Spec) -> Cluster.Spec? {
@@ -33,6 +53,10 @@ package struct Rollout: Codable, Sendable, Equatable {
 
   package var target: Target
   package var maxFailures: Int
+  /// How long the sites of a wave must have been healthy; nil for one report.
+  package var soakSeconds: Int?
+  /// Sites that join with these labels get its target, once its last wave is released; nil for all.
+  var selector: LabelSelector?
   /// How many waves have their orders.
   package var released = 0
   package var waves: [[String]]
@@ -41,6 +65,17 @@ package struct Rollout: Codable, Sendable, Equatable {
 
   static func read(at commit: String, in git: Git) throws -> Rollout? {
     try git.read(["\(commit):\(file)"])[0].flatMap { try YAMLReader.value(Self.self, bytes: $0, file: file) }
+  }
+
+  /// Whether the last commit that has changed the file has taken a wave back.
+  func isReverted(at commit: String, in git: Git) throws -> Bool {
+    guard isOpen else { return false }
+    let last = try git.run("log", "-1", "--format=%H %s", commit, "--", Self.file)
+    guard !last.dropFirst(41).hasPrefix("Release wave"), let before = try? Self.read(at: "\(last.prefix(40))^", in: git)
+    else {
+      return false
+    }
+    return before.target == target && before.waves == waves && before.released > released
   }
 
   /// The sizes of the waves for `1,10%,100%`. Each step is how many sites have the order by then; the rest forms a last wave.
@@ -64,24 +99,34 @@ package struct Rollout: Codable, Sendable, Equatable {
 
 extension Rollout {
   /// The sites that will soon tell whether the change works come first: healthy, following and connected.
-  package init(
-    to target: Target, for sites: [FleetSite], steps: String, maxFailures: Int, _ settings: FleetSettings,
+  ///
+  /// - Parameter last: the sites that form a last wave of their own.
+  init(
+    to target: Target, for sites: [FleetSite], last: Set<String> = [], _ options: Options, _ settings: FleetSettings,
     now: Timestamp
   ) throws {
-    self.init(target: target, maxFailures: maxFailures, waves: [])
+    self.init(target: target, maxFailures: options.maxFailures, soakSeconds: options.soakSeconds, waves: [])
     var ranks: [[String]] = [[], [], [], []]
     for site in sites {
       let status = SiteStatus(site, settings, now: now)
       if !site.faults.isEmpty { knownCauses[site.name] = site.faults }
+      if last.contains(site.name) { continue }
       let follows = site.report?.mode == .follow && site.report?.state.needsPerson == false
       ranks[status.health != .healthy ? 3 : !follows ? 2 : status.byStick ? 1 : 0].append(site.name)
     }
     var rest = Array(ranks.joined())[...]
-    for size in try Self.sizes(steps, total: rest.count) {
+    for size in try Self.sizes(options.steps, total: rest.count) {
       waves.append(Array(rest.prefix(size)))
       rest = rest.dropFirst(size)
     }
-    guard waves.count == 1 || ranks[3].count < sites.count else {
+    guard !waves.isEmpty else {
+      throw EaselError(
+        .refused, .invalidRollout, "these sites have an earlier release, which gets a group's files only at once",
+        advice: "install a later one there, or publish the change to all: \(easel: "fleet sync")")
+    }
+    let isAnyHealthy = !ranks[..<3].joined().isEmpty
+    if !last.isEmpty { waves.append(last.sorted()) }
+    guard waves.count == 1 || isAnyHealthy else {
       throw EaselError(
         .refused, .invalidRollout, "no site is healthy, so a first wave would prove nothing",
         advice: "repair one, or use --waves 100%")

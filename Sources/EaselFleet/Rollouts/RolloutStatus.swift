@@ -4,6 +4,8 @@ import EaselModel
 package struct RolloutStatus: Encodable, Sendable {
   package enum Result: String, Encodable, Sendable, CaseIterable {
     case failed, waiting, silent
+    /// It is healthy, but has not yet said so at the end of the rollout's soak time.
+    case soaking
     /// Its result comes with the next stick.
     case byStick = "by-stick"
     /// A person at the site has the next word, or it was unhealthy before.
@@ -34,14 +36,17 @@ package struct RolloutStatus: Encodable, Sendable {
       names.compactMap { byName[$0] }.map {
         Entry(
           site: $0.name, wave: index + 1,
-          result: index < rollout.released ? Self.result(of: $0, in: rollout, view.settings, now) : .planned)
+          result: index < rollout.released
+            ? Self.result(
+              of: $0, in: rollout, soaks: rollout.isOpen && index + 1 == rollout.released, view.settings, now)
+            : .planned)
       }
     }
     let (failed, healthy) = (
       entries.filter { $0.result == .failed }.map(\.site), entries.count { $0.result == .healthy }
     )
     let wave = entries.filter { $0.wave == rollout.released }
-    var holding: [Result] = rollout.released == 1 ? [.waiting, .silent, .byStick] : [.waiting]
+    var holding: [Result] = rollout.released == 1 ? [.waiting, .soaking, .silent, .byStick] : [.waiting, .soaking]
     // A wave needs a healthy site, unless none of it can be expected to report.
     if !wave.contains(where: { $0.result == .healthy }) {
       holding += rollout.released == 1 ? [.deferred, .failed] : [.byStick]
@@ -50,10 +55,16 @@ package struct RolloutStatus: Encodable, Sendable {
     let text: String
     if !rollout.isOpen {
       (state, text) = healthy == entries.count ? (.done, "done") : (.released, "all waves have the order")
+    } else if view.isRolloutReverted {
+      (state, text) = (.stopped, "a wave was reverted, so the next sync ends it")
     } else if failed.count > rollout.maxFailures {
       (state, text) = (.stopped, "stopped at its failure budget of \(rollout.maxFailures)")
-    } else if awaited.isEmpty, healthy > 0 {
+    } else if awaited.isEmpty, healthy > 0 || rollout.released == 0 {
       (state, text) = (.ready, "the next sync releases wave \(rollout.released + 1) of \(rollout.waves.count)")
+    } else if let seconds = rollout.soakSeconds, wave.contains(where: { $0.result == .soaking }) {
+      state = .waiting
+      text =
+        "wave \(rollout.released) of \(rollout.waves.count) soaks until \(abridged(awaited, limit: 2)) has reported healthy for \(Double(seconds).asDuration)"
     } else {
       (state, text) = (
         .waiting,
@@ -66,18 +77,27 @@ package struct RolloutStatus: Encodable, Sendable {
       + (failed.isEmpty ? "" : "; failed: \(abridged(failed, limit: 3))")
   }
 
-  private static func result(of site: FleetSite, in rollout: Rollout, _ settings: FleetSettings, _ now: Timestamp)
+  private static func result(
+    of site: FleetSite, in rollout: Rollout, soaks: Bool, _ settings: FleetSettings, _ now: Timestamp
+  )
     -> Result
   {
     guard let report = site.report else { return .silent }
     let health = SiteStatus(site, settings, now: now).health
-    let (runs, isCurrent) = (report.runs.contains("\(rollout.target)"), report.digest == site.digest)
+    let (target, isCurrent) = (rollout.target, report.digest == site.digest)
+    let runs =
+      target.change != nil
+      ? isCurrent
+      : target.easel.map { report.release ?? $0 >= $0 && report.release != nil } ?? report.runs.contains("\(target)")
     let known = rollout.knownCauses[site.name] ?? []
     let hasEnded = [.failed, .refused].contains(report.state) || runs && ![.applying, .waiting].contains(report.state)
     if hasEnded, !site.faults.allSatisfy(known.contains) { return .failed }
     // A connected site that falls silent in the middle of the change may have died of it.
     if health == .silent { return report.state == .applying && isCurrent && !report.byStick ? .failed : .silent }
-    if runs, isCurrent, report.state == .applied, health == .healthy { return .healthy }
+    if runs, isCurrent, report.state == .applied, health == .healthy {
+      let seconds = report.at.seconds(since: report.steadySince ?? report.at)
+      return soaks && seconds < Double(rollout.soakSeconds ?? 0) ? .soaking : .healthy
+    }
     if !known.isEmpty || report.state.needsPerson || report.state == .held
       || isCurrent && report.state == .applied && !runs
     {

@@ -12,10 +12,7 @@ extension JoinFleet: HandledRequest {
     let (site, address) = (
       try call.snapshot, try url.map { try RemoteAddress(ofRepository: $0.secret.text) }
     )
-    // A push runs the hooks of a local repository, which would be a shell.
-    if address?.isLocal == true, LocalBoxService.isBox {
-      throw EaselError(.refused, .invalidURL, "a box reaches its fleet by ssh or https, or by stick")
-    }
+    try address?.requireUsable()
     let name = name ?? site.membership?.name ?? site.site.name
     if let problem = Membership.problem(name: name, fleetID: fleetID) {
       throw EaselError(.usage, .invalidName, problem)
@@ -31,23 +28,20 @@ extension JoinFleet: HandledRequest {
     }
     let lock = try FleetLock(in: call.directory.fleetFolder)
     defer { withExtendedLifetime(lock) {} }
-    let seed = try RecoveryKey.generate()
+    let seed = try key?.secret ?? RecoveryKey.generate()
+    let publicKey = Member.key(from: seed).publicKey
     var membership =
       try call.snapshot.membership
       ?? Membership(
         metadata: Metadata(name: name, uid: .fresh(), createdAt: site.now),
-        spec: .init(url: nil, mode: .follow, fleetID: nil, publicKey: SiteSync.key(from: seed).publicKey))
-    (membership.metadata.name, membership.spec.url, membership.status.problem) = (name, address?.description, nil)
+        spec: .init(url: nil, mode: .follow, fleetID: nil, publicKey: publicKey))
+    if key != nil { membership.spec.publicKey = publicKey }
+    (membership.metadata.name, membership.status.problem) = (name, nil)
     (membership.spec.mode, membership.spec.fleetID) = (mode ?? membership.spec.mode, fleetID ?? membership.spec.fleetID)
-    membership.metadata.generation += 1
     try call.store.write(epoch: nil) { writer in
-      let reference = ObjectReference(membership)
-      try writer.put(membership, expecting: nil)
-      if try writer.secret(reference.secret("key")) == nil {
-        try writer.setSecret(reference.secret("key"), seed, expiresAt: nil)
-      }
-      try writer.deleteSecrets(prefix: reference.secret("login"))
-      try address?.login.map { try writer.setSecret(reference.secret("login"), $0, expiresAt: nil) }
+      let keyName = ObjectReference(membership).secret("key")
+      try membership.set(address, in: writer)
+      if try key != nil || writer.secret(keyName) == nil { try writer.setSecret(keyName, seed, expiresAt: nil) }
     }
     // Joining again is how a site learns the new key of a git host.
     try? FileManager.default.removeItem(atPath: call.directory.fleetFolder + "/known_hosts")

@@ -19,9 +19,10 @@ struct OrderSupply {
   init(at commit: String, for sync: SiteSync, stick: FleetStick?) throws {
     let (site, directory) = (try sync.site.snapshot(), sync.site.directory)
     (self.sync, self.stick, self.site, folder) = (sync, stick, site, directory.contentFolder(of: site.site))
+    let isOffline = sync.membership.spec.url == nil || sync.settings.contentURL != nil
     content = try OrderContent(at: commit, in: sync.git) {
       var offline = site.site
-      if sync.membership.spec.url == nil || sync.settings.contentURL != nil { offline.spec.downloads = .forbid }
+      if isOffline { offline.spec.downloads = .forbid }
       return try ProfileSources(
         of: offline, folder: directory.contentFolder(of: site.site), trust: TrustList(state: directory.path),
         stores: true)

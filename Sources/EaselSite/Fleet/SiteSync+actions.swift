@@ -29,7 +29,7 @@ extension SiteSync {
         try requireValid(action, at: now)
         if mayRun { try run(action, as: signer) } else { waiting.append(action.title) }
       } catch let error as EaselError {
-        if error.category == .conflict || error.is(.operationRunning, .siteUpgrading) {
+        if error.onlyDelaysOrder {
           waiting.append("\(action.title) (\(error.message))")
         } else {
           record(action, error.message, hasFailed: !error.is(.nothingToRepair))

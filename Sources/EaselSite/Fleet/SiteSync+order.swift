@@ -21,11 +21,8 @@ extension SiteSync {
     var result = Membership.Order()
     do { (result.state, result.message) = try apply(commit, from: stick, &result) } catch {
       let error = EaselError(wrapping: error)
-      let isTemporary =
-        error.category == .conflict
-        || error.is(.noWindow, .operationRunning, .contentMissing, .downloadFailed, .stickDamaged, .interrupted)
       (result.state, result.message) = (
-        isTemporary ? .waiting : .refused, error.each.prefix(3).map(\.description).joined(separator: "; ")
+        error.onlyDelaysOrder ? .waiting : .refused, error.each.prefix(3).map(\.description).joined(separator: "; ")
       )
       if error.is(.operationRunning), let progress = try site.snapshot().orderProgress(of: []) {
         (result.state, result.message) = progress
@@ -50,12 +47,17 @@ extension SiteSync {
       )
     }
     let last = membership.status.order
+    // An invited site is accepted from its first exchange on.
+    if last.state == .notAccepted { try state.ledger.includeClusters(of: site.snapshot()) }
     (result.digest, result.commit, result.signer) = (order.digest, last.commit, last.signer)
     if last.digest != order.digest {
       (result.commit, result.signer) = try order.origin(before: commit, in: git) ?? (commit, state.signer)
     }
     // They do not depend on the definitions, which may be refused or have diverged.
-    let actions = try runActions(of: order.member, as: result.signer ?? state.signer, mayRun: hold(of: order) == nil)
+    let (signer, mayRun) = (result.signer ?? state.signer, try hold(of: order) == nil)
+    let actions =
+      try runActions(of: order.member, as: signer, mayRun: mayRun)
+      + followRepository(of: order.member, as: signer, mayRun: mayRun)
     let results = try results(of: order.member)
     result.actions = results.isEmpty ? nil : results
     let layers = try order.layers()

@@ -1,4 +1,5 @@
 import EaselAgentProtocol
+import EaselAppliance
 import EaselContent
 import EaselFleet
 import EaselHosts
@@ -39,6 +40,8 @@ extension SiteSync {
     state.restoredAt = report.restoredAt
   }
 
+  func signedReport() throws -> SignedReport { try sign(currentReport()) }
+
   /// Takes note of the report that the new one is about to replace.
   private func notice(_ commit: [UInt8]?) throws {
     guard let found = try? commit.map(SignedReport.init)?.report, found.key == key.publicKey else { return }
@@ -74,6 +77,7 @@ extension SiteSync {
     let filter = try SecretFilter(secretsOf: owners, in: site.store)
     var report = try SiteReport(of: snapshot, as: membership, ordered: ordered, redact: filter.filter)
     report.build = "\(Build.current)"
+    report.isBox = LocalBoxService.isBox ? true : nil
     report.architectures = snapshot.architectures
     report.content = presentContent(of: snapshot).map(\.reportedDigest)
     // That of a large site would be most of each report.

@@ -35,6 +35,8 @@ final class SiteSync {
     var sentCommit: String?
     var serials: [Int64]?
     var restoredAt: Timestamp?
+    /// The sealed address that was followed last.
+    var repository: String?
     /// By their ids.
     var actions: [String: ActionRecord]?
     /// With their whole addresses.
@@ -43,7 +45,7 @@ final class SiteSync {
 
   let site: LocalSite
   let observer: RequestObserver
-  let git: Git
+  var git: Git
   let key: Ed25519Key
   var membership: Membership
   var state: State
@@ -52,8 +54,6 @@ final class SiteSync {
   /// The names of the clusters that the order defines.
   var ordered: [String] = []
   private let lock: FleetLock
-
-  static func key(from seed: Secret) -> Ed25519Key { seed.withBytes { Ed25519Key(from: $0, purpose: "fleet") } }
 
   init(_ site: LocalSite, observer: @escaping RequestObserver = { _ in nil }) throws {
     let folder = site.directory.fleetFolder
@@ -64,7 +64,7 @@ final class SiteSync {
       throw EaselError(.failed, .keyMissing, "the site has lost its key for the fleet", advice: "leave, and join again")
     }
     (self.membership, key, state) = (
-      membership, Self.key(from: seed), try secrets["state"]?.withBytes(State.init(json:)) ?? State()
+      membership, Member.key(from: seed), try secrets["state"]?.withBytes(State.init(json:)) ?? State()
     )
     if TextFile.read(folder + "/key") != key.privateFile {
       try TextFile.write(key.privateFile, to: folder + "/key", mode: 0o600)
@@ -80,8 +80,11 @@ final class SiteSync {
     var git = Git(folder)
     git.sshCommand = ([ProcessEnvironment.current()["GIT_SSH_COMMAND"] ?? "ssh"] + options.map { "-o \($0.shellWord)" })
       .joined(separator: " ")
-    if let login = secrets["login"], let url = membership.spec.url { git.logIn(to: url, with: login) }
+    let address = RemoteAddress(membership.spec.url ?? "")
+    git.logIn(to: address.description, with: address.login ?? secrets["login"])
     self.git = try git.cache(at: folder + "/repository")
+    // Release 0.2.0 has left a token with a slash in the address.
+    if address.login != nil { try change(to: address, as: nil) }
   }
 
   /// - Parameter alwaysReports: false sends a report only if it has changed, or its heartbeat is due.

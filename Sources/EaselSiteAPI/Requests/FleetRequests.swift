@@ -9,6 +9,8 @@ package struct JoinFleet: SiteRequest {
   package var url: SentSecret?
   package var fleetID: String?
   package var mode: Membership.Mode?
+  /// From an invitation; nil keeps the site's key, or makes one.
+  package var key: SentSecret?
 
   package init(name: String?, url: SentSecret?, fleetID: String? = nil, mode: Membership.Mode? = nil) {
     (self.name, self.url, self.fleetID, self.mode) = (name, url, fleetID, mode)

@@ -7,10 +7,10 @@ let fleetCommand = CommandDefinition(
   discussion:
     "At headquarters, give the clone of the repository with --fleet DIR, or work in it. Without one, the verbs act on this site.",
   subcommands: [
-    fleetInitCommand, fleetJoinCommand, fleetAcceptCommand, fleetSyncCommand, fleetStatusCommand, fleetRolloutCommand,
-    fleetResolveCommand,
-    fleetApproveCommand, fleetModeCommand, fleetSetCommand, fleetSealCommand, fleetDeleteCommand, fleetRemoveCommand,
-    fleetLeaveCommand,
+    fleetInitCommand, fleetJoinCommand, fleetAcceptCommand, fleetInviteCommand, fleetPlanCommand, fleetSyncCommand,
+    fleetStatusCommand, fleetRolloutCommand, fleetResolveCommand, fleetApproveCommand, fleetModeCommand,
+    fleetSetCommand,
+    fleetUnpinCommand, fleetSealCommand, fleetSealURLCommand, fleetDeleteCommand, fleetRemoveCommand, fleetLeaveCommand,
   ] + fleetActionCommands)
 
 let fleetSiteArgument = ArgumentDefinition(name: "SITE", help: "The site's name in the fleet")
@@ -31,6 +31,15 @@ extension Invocation {
     }
   }
 
+  var headquarters: Fleet {
+    get throws {
+      guard let fleet = try fleet else {
+        throw usage("\(path) is for headquarters: give the fleet's folder with --fleet DIR")
+      }
+      return fleet
+    }
+  }
+
   var selector: LabelSelector? {
     get throws {
       try value("selector").map { text in
@@ -47,10 +56,10 @@ extension Invocation {
   var audience: LabelSelector? { get throws { try has("all") ? selector ?? .everything : selector } }
 
   /// The named sites, and the accepted ones of `--selector` or `--all`.
-  func chosenSites(_ names: some Sequence<String>, in view: FleetView) throws -> [FleetSite] {
+  func chosenSites(_ names: some Sequence<String>, in view: FleetView, mayBeEmpty: Bool = false) throws -> [FleetSite] {
     let (named, audience) = (Set(try names.map { try view.site($0).name }), try audience)
     let sites = view.sites.filter { named.contains($0.name) || $0.key != nil && audience?.matches($0.labels) == true }
-    guard !sites.isEmpty else { throw usage("no site is named or selected") }
+    guard mayBeEmpty || !sites.isEmpty else { throw usage("no site is named or selected") }
     return sites
   }
 
@@ -67,11 +76,10 @@ extension Invocation {
 
   /// Fetches, does the work, and says what has happened. It ends with the status 1 if the git host or a stick had a problem.
   func atHeadquarters(publishes: Bool = true, _ work: (FleetSession) throws -> Void) throws {
-    guard let fleet = try fleet else {
-      throw usage("\(path) is for headquarters: give the fleet's folder with --fleet DIR")
-    }
+    let fleet = try headquarters
     try Terminal.requireWritable()
     let session = try FleetSession(fleet)
+    session.allowsPlainURLs = has("allow-plain-urls")
     defer {
       session.notes.forEach(say)
       warn(session.problems.map { $0.addressed(to: site.program) })

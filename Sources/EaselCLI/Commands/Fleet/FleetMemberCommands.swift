@@ -1,3 +1,4 @@
+import EaselFiles
 import EaselFleet
 import EaselModel
 import EaselSiteAPI
@@ -6,7 +7,7 @@ private let labelOption = OptionDefinition.value(
   "label", "KEY=VALUE", "A label, which selects the site's groups; KEY= removes one", repeats: true)
 private let sshOption = OptionDefinition.value(
   "ssh", "URL", "Where the console reaches the site live: ssh://USER@HOST, or none")
-private let clusterArgument = ArgumentDefinition(name: "CLUSTER", help: "The cluster's name")
+let fleetClusterArgument = ArgumentDefinition(name: "CLUSTER", help: "The cluster's name")
 
 private func sshAddress(_ invocation: Invocation) throws -> String? {
   guard let url = invocation.value("ssh"), url != "none" else { return nil }
@@ -25,30 +26,50 @@ let fleetAcceptCommand = CommandDefinition(
   ]
 ) { invocation in
   let (labels, ssh) = (try pairs(invocation, "label"), try sshAddress(invocation))
-  var sites: [FleetSession.Acceptance] = []
+  var sites: [SiteList.Entry] = []
   if let name = invocation.argument(0), let fingerprint = invocation.value("fingerprint"), !invocation.has("file") {
     sites = [.init(name: name, fingerprint: fingerprint.trimmed, labels: labels)]
   } else if let file = invocation.value("file"), invocation.arguments.isEmpty, ssh == nil {
-    for (number, line) in try readText(file).split(omittingEmptySubsequences: false, whereSeparator: \.isNewline)
-      .enumerated()
-    {
-      let words = line.prefix { $0 != "#" }.split { $0.isWhitespace || ",;\"".contains($0) }.map(String.init)
-      let own = words.dropFirst(2).map { $0.split(separator: "=").map(String.init) }
-      if words.isEmpty { continue }
-      guard words.count > 1, words[1].hasPrefix("SHA256:"), own.allSatisfy({ $0.count == 2 }) else {
-        throw EaselError(
-          .usage, .invalidArgument, "the line is not NAME SHA256:... KEY=VALUE ...", file: file, line: number + 1)
-      }
-      sites.append(
-        .init(name: words[0], fingerprint: words[1], labels: labels.merging(own.map { ($0[0], $0[1]) }) { $1 }))
-    }
+    sites = try SiteList(readText(file), file: file, needsFingerprints: true, labels: labels).entries
   }
   guard !sites.isEmpty else {
     throw invocation.usage("\(invocation.path) needs SITE with --fingerprint, or a --file with sites")
   }
   try invocation.atHeadquarters { session in
-    try session.accept(sites, ssh: ssh)
-    Terminal.out("accepted \(invocation.argument(0) ?? siteCount(sites.count))")
+    let count = try session.accept(sites, ssh: ssh)
+    Terminal.out("accepted \(invocation.argument(0) ?? siteCount(count))")
+  }
+}
+
+let fleetInviteCommand = CommandDefinition(
+  name: "invite", summary: "Accept new sites in advance, and write the file with which each of them joins",
+  discussion:
+    "Each gets its groups' files, their sealed values and the versions of the last rollouts. An invitation contains the site's\n"
+    + "key: keep it secret, and delete it after its use. The file authorized_keys has the public keys, for the git host.",
+  arguments: [ArgumentDefinition(name: "SITE", help: "The names of the sites", required: false, repeats: true)],
+  options: [
+    .value("file", "FILE", "Many sites, a line each: NAME KEY=VALUE ...", completes: .files), labelOption,
+    .value("to", "DIR", "The folder for the invitations, outside of the clone", completes: .newFiles),
+    .value("url", "URL", "The repository as the sites reach it (default: this clone's, without its login)"),
+  ]
+) { invocation in
+  let file = invocation.value("file")
+  let text = try file.map(readText) ?? invocation.arguments.map { $0 + " " }.joined(separator: "\n")
+  let sites = try SiteList(text, file: file ?? "SITE", needsFingerprints: false, labels: pairs(invocation, "label"))
+    .entries
+  guard !sites.isEmpty, file == nil || invocation.arguments.isEmpty,
+    let folder = invocation.value("to").map(OperatorFile.normalized)
+  else {
+    throw invocation.usage("\(invocation.path) needs --to DIR, and either the names of sites or a --file with them")
+  }
+  let url = try invocation.value("url").map { try RemoteAddress(ofRepository: $0).whole.text }
+  try invocation.atHeadquarters { session in
+    guard !(folder + "/").hasPrefix(session.fleet.git.folder + "/") else {
+      throw invocation.usage("--to must be outside of the clone, so that no invitation is committed")
+    }
+    let count = try session.invite(
+      sites, url: url ?? session.fleet.remote.map { RemoteAddress($0).description }, to: folder)
+    Terminal.out("invited \(siteCount(count)); at each of them: easel fleet join --invitation \(folder)/NAME.yaml")
   }
 }
 
@@ -68,39 +89,9 @@ let fleetSetCommand = CommandDefinition(
   }
 }
 
-let fleetSealCommand = CommandDefinition(
-  name: "seal", summary: "Encrypt masked values and logins of a cluster to the keys of sites",
-  arguments: [clusterArgument, ArgumentDefinition(name: "SITE", help: "The sites", required: false, repeats: true)],
-  options: [
-    selectorOption("Also the sites with these labels"),
-    .value("set-file", "NAME=FILE", "The value of a masked variable; - asks for it", repeats: true, completes: .files),
-    registryLoginOption, proxyLoginOption,
-  ]
-) { invocation in
-  var values: [String: Secret] = [:]
-  for (name, file) in try pairs(invocation, "set-file") { values[name] = Secret(try GivenValues.value(name, file)) }
-  for (host, login) in try RegistryLoginFiles(invocation).byHost {
-    values[host + Cluster.Settings.Registry.loginSuffix] = login
-  }
-  guard !values.isEmpty else { throw invocation.usage("give --set-file, --registry-login or --proxy-login") }
-  let (cluster, selector) = (invocation.arguments[0], try invocation.selector)
-  try invocation.atHeadquarters { session in
-    let sites = Set(
-      invocation.arguments.dropFirst()
-        + session.view.sites.filter { $0.key != nil && selector?.matches($0.labels) == true }.map(\.name))
-    guard !sites.isEmpty else { throw invocation.usage("no site is named or selected") }
-    let what = "\(abridged(values.keys.sorted())) of \(cluster) for \(abridged(sites.sorted()))"
-    try session.changeMembers(sites.sorted(), "Seal \(what)") { order in
-      try order.member.seal(values, for: cluster)
-      return [:]
-    }
-    Terminal.out("sealed \(what)")
-  }
-}
-
 let fleetDeleteCommand = CommandDefinition(
   name: "delete-cluster", summary: "Order a site to delete a cluster with all its data",
-  arguments: [fleetSiteArgument, clusterArgument], options: [yesOption]
+  arguments: [fleetSiteArgument, fleetClusterArgument], options: [yesOption]
 ) { invocation in
   let (name, cluster) = (invocation.arguments[0], invocation.arguments[1])
   try invocation.atHeadquarters { session in

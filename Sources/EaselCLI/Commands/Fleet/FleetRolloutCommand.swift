@@ -3,8 +3,15 @@ import EaselFleet
 import EaselModel
 import EaselSiteAPI
 
+let waveOptions: [OptionDefinition] = [
+  .value(
+    "waves", "1,10%,100%", "Go in waves: how many sites have the order after each (a rollout's default is 1,10%,100%)"),
+  .value("soak", "TIME", "How long a wave must stay healthy before the next one, such as 2h"),
+  .value("max-failures", "N", "How many sites may fail before it stops (default 0)"),
+]
+
 let fleetRolloutCommand = CommandDefinition(
-  name: "rollout", summary: "Bring a Kubernetes version, an image or a profile to sites, in waves",
+  name: "rollout", summary: "Bring a version, an image, a profile, a release of Easel or any change to sites, in waves",
   discussion:
     "Each sync at headquarters releases the next wave when the last one has reported healthy. --max-failures alone changes the budget\n"
     + "of the current rollout, which lets a stopped one continue.",
@@ -12,58 +19,100 @@ let fleetRolloutCommand = CommandDefinition(
     .value("version", "VERSION", "v1.36.1, or v1.36 for the newest in the fleet's content, otherwise upstream"),
     .value("image", "NAME@NUMBER", "For boxes: an image in the fleet's content"),
     .value("profile", "NAME@VERSION", "A profile in the fleet's repository"),
+    .value("easel", "VERSION", "A release of Easel in the fleet's content"),
+    .flag("changes", "The commits in this clone that are not published yet; they become one commit"),
     selectorOption("Only the sites with these labels, such as region=south"),
-    .value("waves", "1,10%,100%", "How many sites have the order after each wave (default 1,10%,100%)"),
-    .value("max-failures", "N", "How many sites may fail before it stops (default 0)"),
-    .flag("abort", "End the rollout; sites that have the order keep it"), yesOption,
-    dryRunOption,
-  ]
+  ] + waveOptions + [.flag("abort", "End the rollout; sites that have the order keep it"), yesOption, dryRunOption]
 ) { invocation in
-  let (actions, budget) = (
-    ["version", "image", "profile", "abort"].filter(invocation.has), try invocation.integer("max-failures")
-  )
+  let actions = ["version", "image", "profile", "easel", "changes", "abort"].filter(invocation.has)
+  let budget = try invocation.integer("max-failures")
   guard actions.count == 1 || actions.isEmpty && budget != nil else {
-    throw invocation.usage("give one of --version, --image, --profile and --abort")
+    throw invocation.usage("give one of --version, --image, --profile, --easel, --changes and --abort")
   }
+  if invocation.has("changes"), invocation.has("selector") {
+    throw invocation.usage("--changes reaches the sites that read the changed files, and takes no --selector")
+  }
+  let options = try invocation.rolloutOptions
   try invocation.atHeadquarters(publishes: !invocation.has("dry-run")) { session in
+    if invocation.has("changes") { return try invocation.start(session.planChanges(options), in: session) }
     let target =
       try invocation.value("version").map { try session.target(version: VersionWish($0)) }
       ?? invocation.value("image").map(session.target(image:))
       ?? invocation.value("profile").map(session.target(profile:))
-    guard let target else {
-      if invocation.has("dry-run") { throw invocation.usage("--dry-run needs --version, --image or --profile") }
-      if invocation.has("abort") {
-        try invocation.confirmFleetChange("End the rollout? Sites that have the order keep it.")
-      }
-      try session.changeRollout(maxFailures: invocation.has("abort") ? nil : budget)
-      return Terminal.out(
-        RolloutStatus(of: session.view, now: .wallClock()).map { "rollout of \($0.summary)" } ?? "the rollout has ended"
-      )
+      ?? invocation.value("easel").map { try session.target(easel: ReleaseNumber(option: "easel", $0)) }
+    if let target { return try invocation.start(session.plan(target, for: invocation.selector, options), in: session) }
+    if invocation.has("dry-run") { throw invocation.usage("--dry-run needs something to roll out") }
+    if invocation.has("abort") {
+      try invocation.confirmFleetChange("End the rollout? Sites that have the order keep it.")
     }
-    let plan = try session.plan(
-      target, for: invocation.selector, steps: invocation.value("waves") ?? "1,10%,100%", maxFailures: budget ?? 0)
+    try session.changeRollout(maxFailures: invocation.has("abort") ? nil : budget)
+    Terminal.out(
+      RolloutStatus(of: session.view, now: .wallClock()).map { "rollout of \($0.summary)" } ?? "the rollout has ended")
+  }
+}
+
+extension Invocation {
+  fileprivate var rolloutOptions: Rollout.Options {
+    get throws {
+      var options = Rollout.Options()
+      options.steps = value("waves") ?? options.steps
+      options.maxFailures = try integer("max-failures") ?? 0
+      options.soakSeconds = try duration("soak")
+      return options
+    }
+  }
+
+  fileprivate func start(_ plan: RolloutPlan, in session: FleetSession) throws {
     Terminal.out(lines(of: plan).joined(separator: "\n"))
-    if invocation.has("dry-run") { return }
-    try invocation.confirmFleetChange("Sign and start it?")
+    if has("dry-run") { return }
+    try confirmFleetChange("Sign and start it?")
     if !plan.downloads.isEmpty {
       var selection = ContentSelection(versions: plan.downloads)
       selection.architectures = plan.architectures
-      Terminal.out(try invocation.site.send(PullContent(selection, folder: session.fleet.contentFolder)).summary)
+      Terminal.out(try site.send(PullContent(selection, folder: session.fleet.contentFolder)).summary)
     }
     try session.start(plan.rollout)
+  }
+
+  /// Publishes what the work commits, at once or with `--waves` as a rollout. Otherwise it takes that commit back.
+  ///
+  /// - Parameter work: returns what it has done.
+  func orderInWaves(confirms: Bool = false, _ work: (FleetSession) throws -> String) throws {
+    guard has("waves") || !has("soak") && !has("max-failures") else {
+      throw usage("--soak and --max-failures need --waves")
+    }
+    let options = try rolloutOptions
+    try atHeadquarters { session in
+      let done = try session.takingBackOnFailure {
+        let done = try work(session)
+        if has("waves") {
+          try start(session.planChanges(options), in: session)
+        } else if confirms, case let plan = try session.plan(),
+          plan.outcomes.contains(where: { $0.result != .unchanged })
+        {
+          plan.lines(limit: 8).forEach(Terminal.out)
+          try confirmFleetChange("Order that?")
+        }
+        return done
+      }
+      Terminal.out(done)
+    }
   }
 }
 
 private func lines(of plan: RolloutPlan) -> [String] {
   let rollout = plan.rollout
-  var lines = ["Roll \(rollout.target) out to \(siteCount(rollout.waves.joined().count)):"]
+  var lines = plan.effects + ["Roll \(rollout.target) out to \(siteCount(rollout.waves.joined().count)):"]
   lines += rollout.waves.enumerated().map { "  wave \($0 + 1), \(siteCount($1.count)): \(abridged($1, limit: 4))" }
   if !plan.unchanged.isEmpty { lines.append("  nothing to change at \(abridged(plan.unchanged, limit: 4))") }
+  if !plan.unable.isEmpty {
+    lines.append("  left out, as they are boxes or cannot upgrade themselves yet: \(abridged(plan.unable, limit: 4))")
+  }
   if !plan.downloads.isEmpty {
     lines.append("First \(abridged(plan.downloads)) is downloaded into the fleet's content.")
   }
   return lines + [
-    "A wave starts when the one before has reported healthy.",
+    "A wave starts when the one before has reported healthy\(rollout.soakSeconds.map { " for \(Double($0).asDuration)" } ?? "").",
     rollout.maxFailures == 0
       ? "It stops at the first site that fails."
       : "It stops when the failures exceed \(siteCount(rollout.maxFailures)).",

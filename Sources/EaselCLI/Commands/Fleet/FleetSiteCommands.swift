@@ -1,7 +1,9 @@
+import EaselAppliance
 import EaselFiles
 import EaselFleet
 import EaselModel
 import EaselSiteAPI
+import EaselYAML
 
 private let modes = Membership.Mode.allCases.map(\.rawValue)
 private let modeHelp =
@@ -15,30 +17,42 @@ let fleetJoinCommand = CommandDefinition(
   options: [
     .value("name", "NAME", "The site's name in the fleet (default: its own)"), stickOption,
     .value("id", "ID", "The fleet's id; without it, the site trusts the fleet that it finds first"),
+    .value("invitation", "FILE", "The site's file from easel fleet invite", completes: .files),
     .value("mode", "MODE", modeHelp, choices: modes),
   ], formats: OutputFormat.structures
 ) { invocation in
-  let (url, stick) = (
-    try invocation.argument(0).map(RemoteAddress.init(ofRepository:)),
-    invocation.value("stick").map(OperatorFile.normalized)
-  )
-  guard url != nil || stick != nil else {
+  var request = try invocation.value("invitation").map(invitation) ?? JoinFleet(name: nil, url: nil)
+  let stick = invocation.value("stick").map(OperatorFile.normalized)
+  if stick != nil { request.url = nil }
+  if let url = invocation.argument(0) { request.url = SentSecret(try RemoteAddress(ofRepository: url).whole) }
+  guard request.key == nil || !invocation.has("name") && !invocation.has("id") else {
+    throw invocation.usage("an invitation has the site's name and the fleet's id")
+  }
+  request.name = request.name ?? invocation.value("name")
+  request.fleetID = request.fleetID ?? invocation.value("id")
+  request.mode = invocation.value("mode").flatMap(Membership.Mode.init) ?? request.mode
+  guard request.url != nil || stick != nil else {
     throw invocation.usage("\(invocation.path) needs the URL of the repository, or --stick DIR")
   }
-  _ = try stick.map { try FleetStick(findingIn: $0, fleet: invocation.value("id")) }
-  if let problem = Membership.problem(name: invocation.value("name"), fleetID: invocation.value("id")) {
+  if let problem = Membership.problem(name: request.name, fleetID: request.fleetID) {
     throw EaselError(.usage, .invalidName, problem)
   }
-  try invocation.createSiteIfMissing(named: invocation.value("name"))
-  try invocation.site.send(
-    JoinFleet(
-      name: invocation.value("name"), url: url.map { SentSecret($0.whole) }, fleetID: invocation.value("id"),
-      mode: invocation.value("mode").flatMap(Membership.Mode.init)))
+  _ = try stick.map { try FleetStick(findingIn: $0, fleet: request.fleetID) }
+  try invocation.createSiteIfMissing(named: request.name)
+  try invocation.site.send(request)
   let snapshot = try invocation.snapshot
   if snapshot.site.spec.simulation == nil, snapshot.site.status.needsEngine == true || !snapshot.engineRuns {
     Terminal.err("note: \(Site.Spec.engineAdvice)")
   }
   try invocation.show(invocation.site.send(SyncFleet(stick: stick)))
+}
+
+private func invitation(_ file: String) throws -> JoinFleet {
+  let entry = try YAMLReader.value(FleetEntry.self, bytes: readFile(file), file: file)
+  guard let entry, entry.problem == nil, entry.request.key != nil else {
+    throw EaselError(.usage, .invalidKey, entry?.problem ?? "it is no invitation to a fleet", file: file)
+  }
+  return entry.request
 }
 
 let fleetApproveCommand = CommandDefinition(

@@ -11,13 +11,17 @@ let fleetSyncCommand = CommandDefinition(
     stickOption,
     selectorOption("At headquarters: the sites whose content the stick gets (default: all that only a stick reaches)"),
     .flag("overwrite", "At headquarters: replace a forged commit at the git host with this clone's branch"),
+    .flag("allow-plain-urls", "At headquarters: publish addresses that look as if they contain a secret"),
     .value(
       "sign", "COMMIT", "At headquarters: sign the unsigned commit at the git host, such as a merged pull request"),
   ]
 ) { invocation in
   let (stick, round) = (invocation.value("stick").map(OperatorFile.normalized), try invocation.selector)
   if round != nil, stick == nil { throw invocation.usage("--selector needs --stick") }
-  guard try invocation.fleet != nil || round != nil || invocation.has("overwrite") || invocation.has("sign") else {
+  guard
+    try invocation.fleet != nil || round != nil
+      || ["overwrite", "sign", "allow-plain-urls"].contains(where: invocation.has)
+  else {
     return try invocation.show(invocation.site.send(SyncFleet(stick: stick)))
   }
   try invocation.atHeadquarters(publishes: false) { session in

@@ -1,0 +1,113 @@
+"""Any change can go in waves."""
+
+import shutil
+import time
+import unittest
+
+from harness import ROOT, Fleet, cluster, settings
+
+FILE = "groups/all/site.yaml"
+
+
+class WaveTests(unittest.TestCase):
+    def setUp(self):
+        self.fleet = Fleet()
+        self.addCleanup(self.fleet.temporary.cleanup)
+        self.fleet.create()
+        self.sites = [self.fleet.add_site(name) for name in ("a", "b", "c")]
+        self.exchange()
+
+    def exchange(self):
+        for site in self.sites:
+            self.assertRegex(site.sync(), "Applied|Refused")
+        return self.fleet.hq("sync")
+
+    def hours(self):
+        return [site.get("sites")["spec"]["backupHours"] for site in self.sites]
+
+    def test_a_groups_file_goes_in_waves_that_soak(self):
+        fleet = self.fleet
+        fleet.order(
+            {
+                FILE: settings("backupHours: 12"),
+                "groups/all/z.yaml": settings("backupHours: 8"),
+            }
+        )
+        self.exchange()
+        (fleet.clone / "groups/all/z.yaml").unlink()
+        fleet.commit({FILE: settings("backupHours: 6")})
+        self.assertIn(
+            "backupHours: 8 -> 6",
+            fleet.hq("rollout --changes --waves 1,100% --soak 2s --yes"),
+        )
+        self.assertIn("wave 1 of 2 soaks", self.exchange())
+        self.assertEqual(self.hours(), [6, 8, 8])
+        fleet.commit({FILE: settings("backupHours: 7")})
+        self.assertIn("the open rollout changes this file", fleet.hq("sync", status=5))
+        fleet.git("reset -q --hard origin/main")
+        time.sleep(2)
+        self.assertIn("soaks", fleet.hq("sync"))
+        self.assertIn("released wave 2", self.exchange())
+        self.assertIn("done", self.exchange())
+        self.assertEqual(self.hours(), [6, 6, 6])
+        self.assertEqual(
+            [
+                path
+                for path in fleet.git("ls-files").split()
+                if "rollout/" in path or "z.yaml" in path
+            ],
+            [],
+        )
+
+    def test_reverting_the_first_wave_of_a_file_gives_it_to_no_site(self):
+        fleet = self.fleet
+        fleet.commit({FILE: settings("backupHours: 6")})
+        fleet.hq("rollout --changes --yes")
+        self.sites[0].sync()
+        self.assertIn("as a wave was reverted", fleet.revert())
+        self.exchange()
+        self.assertEqual(self.hours(), [24, 24, 24])
+
+    def test_a_revert_stops_its_rollout(self):
+        fleet = self.fleet
+        fleet.hq("rollout --version v1.33.1 --waves 1,2,100% --yes")
+        self.assertIn("released wave 2", self.exchange())
+        self.assertIn("as a wave was reverted", fleet.revert())
+        self.exchange()
+        self.exchange()
+        self.assertEqual(
+            [site.spec()["kubernetesVersion"] for site in self.sites],
+            ["v1.33.1", "v1.32.2", "v1.32.2"],
+        )
+
+    def test_a_sealed_value_goes_in_waves_beside_an_action(self):
+        fleet = self.fleet
+        shutil.copytree(
+            ROOT / "examples/edge-stack", fleet.clone / "profiles/edge-stack"
+        )
+        fleet.order(
+            {
+                "groups/all/web.yaml": cluster(
+                    "profile: {name: edge-stack, version: 1.0.0}, kubernetesVersion: v1.32.2",
+                    "web",
+                )
+            }
+        )
+        self.exchange()
+        fleet.hq(
+            "seal web --all --set-file password=- --waves 1,100% --yes",
+            stdin="hunter2hunter2",
+        )
+        fleet.hq("backup c --cluster edge")
+
+        def have_it():
+            return [
+                "variable.password" in site.get("cluster web")["status"]["secrets"]
+                for site in self.sites
+            ]
+
+        self.exchange()
+        self.assertEqual(have_it(), [True, False, False])
+        self.exchange()
+        self.assertEqual(have_it(), [True, True, True])
+        self.assertIn("backup edge: accepted", fleet.hq("status c"))
