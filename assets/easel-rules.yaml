@@ -1,5 +1,6 @@
-# Prometheus alert rules for the output of `easel metrics`.
+# Prometheus alert rules for Easel.
 groups:
+  # For the output of `easel metrics`.
   - name: easel
     rules:
       - alert: EaselFinding
@@ -43,3 +44,26 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.site }}/{{ $labels.host }} has needed a reboot for a week"
+  # For the output of `easel fleet metrics`.
+  - name: easel-fleet
+    rules:
+      - alert: EaselFleetSiteSilent
+        expr: easel_fleet_findings{cause="Silent"} > 0
+        annotations:
+          summary: "{{ $labels.site }} no longer reports to {{ $labels.fleet }}"
+      - alert: EaselFleetFinding
+        expr: easel_fleet_findings{cause!="Silent"} > 0
+        for: 10m
+        annotations:
+          summary: "{{ $labels.site }} has the finding {{ $labels.cause }}"
+      - alert: EaselFleetRolloutStopped
+        expr: easel_fleet_rollout_info{state="Stopped"} > 0
+        labels: {severity: critical}
+        annotations:
+          summary: "The rollout of {{ $labels.target }} in {{ $labels.fleet }} has stopped"
+      - alert: EaselFleetNotSynced
+        expr: easel_fleet_sync_problems > 0 or time() - easel_fleet_sync_timestamp_seconds > 1800
+        for: 15m
+        labels: {severity: critical}
+        annotations:
+          summary: "Headquarters of {{ $labels.fleet }} does not sync, so its view of the sites is old"

@@ -1,6 +1,6 @@
 #!/bin/bash
 # package.sh: makes two packages of what lies in bin/: one for Debian and Ubuntu, and an archive for any other Linux, which brings the C
-# library that it was built with.
+# library that it was built with. It also makes the content folder from which sites upgrade themselves.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 version=$(bin/easel version | cut -d' ' -f2)
@@ -72,8 +72,9 @@ archive() {
     gzip -n >"bin/$name.tar.gz"
 }
 
-rm -f bin/easel_*.deb bin/easel-*.tar.gz
+rm -rf bin/easel_*.deb bin/easel-*.tar.gz bin/easel-*-content
 debian
 archive
+bin/easel --state "$work/no-site" content add-easel "bin/easel-$version-content"
 rm -rf "$work"
 ls -l bin/easel_*.deb bin/easel-*.tar.gz | awk '{ print $9, $5 }'

@@ -12,6 +12,8 @@ package protocol Backend: Sendable {
   func connect(state: String?, options: SessionOptions, as user: UserLookup?) throws -> SiteConnection
   /// Serves a site on the standard streams until they end.
   func serve(state: String?, as user: UserLookup?) throws
+  /// Replaces this process with the site's own release of Easel, if it has a newer one.
+  func handOver(state: String?, say: (String) -> Void) throws
   /// A handler in this process, for requests that need no site.
   func localClient() -> any SiteClient
   /// Runs the engine in this process until it is terminated, or idle. A pace of nil is as fast as possible.
@@ -35,6 +37,10 @@ package struct SiteConnection: Sendable {
 package func runCommand(_ words: [String], backend: any Backend) -> Int32 {
   var (status, program) = (Int32(0), "easel")
   do {
+    // Before the words are parsed, as that release may know more of them.
+    if !words.contains(where: { ["--site", "--fleet"].contains($0.prefix { $0 != "=" }) }) {
+      try backend.handOver(state: stateOption(in: words), say: Terminal.err)
+    }
     var invocation = try ArgumentParser(root: rootCommand).parse(words)
     if invocation.has("state"), invocation.has("site") {
       throw invocation.usage("--site takes no --state: append the directory to the address")
@@ -59,6 +65,11 @@ package func runCommand(_ words: [String], backend: any Backend) -> Int32 {
   guard failure != 0, failure != EPIPE else { return status }
   Terminal.err("error: writing standard output: \(String(cString: strerror(failure)))")
   return max(status, 1)
+}
+
+private func stateOption(in words: [String]) -> String? {
+  guard let index = words.lastIndex(where: { $0 == "--state" || $0.hasPrefix("--state=") }) else { return nil }
+  return words[index] == "--state" ? words.dropFirst(index + 1).first : String(words[index].dropFirst("--state=".count))
 }
 
 /// Whether errors are printed as JSON, even if the command line cannot be parsed.

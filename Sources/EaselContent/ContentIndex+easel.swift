@@ -7,10 +7,11 @@ extension ContentIndex {
     Set(items.filter { $0.role == "binary" && $0.name == "easel" }.compactMap { ReleaseNumber($0.version) }).sorted()
   }
 
-  /// Its program, and the agents for all architectures; empty if there is no program for this one.
+  /// Its program, and then its agent; empty unless there are both.
   package func files(ofEasel release: ReleaseNumber, arch: String) -> [Item] {
-    let own = items.filter { $0.role == "binary" && ReleaseNumber($0.version) == release }
-    let program = own.filter { $0.name == "easel" && $0.arch == arch }
-    return program.isEmpty ? [] : program + own.filter { $0.name == "easel-agent" }
+    let files = ["easel", "easel-agent"].compactMap { name in
+      items.first { $0.role == "binary" && $0.name == name && $0.arch == arch && ReleaseNumber($0.version) == release }
+    }
+    return files.count == 2 ? files : []
   }
 }

@@ -22,6 +22,11 @@ package enum ThisMachine {
     return path.isEmpty || path.contains("/ld-linux") ? CommandLine.arguments.first ?? "easel" : path
   }
 
+  /// The running program's own file, also where a script has started it.
+  package static func executable() -> String {
+    access(program() + "-program", X_OK) == 0 ? program() + "-program" : program()
+  }
+
   /// Folders of read-only files that come with the program: beside it, then the system's.
   package static func shared(_ name: String) -> [String] {
     let folder = ThisMachine.program().split(separator: "/").dropLast().reduce("") { "\($0)/\($1)" }

@@ -46,6 +46,7 @@ package final class SiteHandler: SiteClient {
     let result: Any?
     do {
       try handled?.authorize(call)
+      if Request.kind.auditVerb != nil { try ReleaseJournal(in: directory).requireSettled() }
       result = try handled?.handle(call)
     } catch let error as EaselError where error.is(.roleRequired) {
       try? call.audit("refuse", detail: error.message)

@@ -19,7 +19,8 @@ package enum SiteRequests {
     BackUpSite.self,
     RestoreSite.self, ExportBackup.self, CheckSite.self, RecordUserChange.self, CreateBackupKey.self,
     TestNotifications.self, VerifyBackups.self, JoinFleet.self, SyncFleet.self, ApproveOrder.self,
-    ResolveDifferences.self, SetFleetMode.self, LeaveFleet.self,
+    ResolveDifferences.self, SetFleetMode.self, LeaveFleet.self, UpgradeSite.self, GetSiteRelease.self,
+    PackRelease.self,
   ]
 
   /// Those that declare their verb.

@@ -31,6 +31,10 @@ struct Easel: Backend {
       hasSite: directory.heldSite)
   }
 
+  func handOver(state: String?, say: (String) -> Void) throws {
+    try Launcher.handOver(StateDirectory(given: state), say: say)
+  }
+
   func localClient() -> any SiteClient { SiteHandler(StateDirectory(given: nil)) }
 
   func serve(state: String?, as user: UserLookup?) throws {
@@ -53,9 +57,18 @@ struct Easel: Backend {
     let path = options.untilIdle && directory.heldSite ? directory.engineLog : nil
     let log = EngineLog(path: path)
     do {
-      let engine = try EngineProcess(
-        directory: directory, store: directory.openStore(readsHistory: false), options: options, log: log)
-      try engine.run(until: { Self.isTerminated.load(ordering: .relaxed) })
+      let upgrade = SiteUpgrade(directory)
+      try upgrade.tryIfDue(log: log)
+      let store = try directory.openStore(readsHistory: false)
+      var isUpgradeDue = false
+      try EngineProcess(directory: directory, store: store, options: options, log: log).run {
+        isUpgradeDue = isUpgradeDue || upgrade.interrupts(store)
+        return isUpgradeDue || Self.isTerminated.load(ordering: .relaxed)
+      }
+      // A new process has no open store and no thread that could write to it.
+      if !Self.isTerminated.load(ordering: .relaxed), isUpgradeDue || upgrade.interrupts(store, isLast: true) {
+        Launcher.restart(directory)
+      }
     } catch {
       // By its name again: another site may lie there now, and whoever looks there is told.
       let error = EaselError(wrapping: error)

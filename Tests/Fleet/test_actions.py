@@ -22,10 +22,7 @@ class ActionTests(unittest.TestCase):
         return text
 
     def count(self, verb):
-        return sum(
-            item["spec"]["verb"] == verb
-            for item in self.lyon.get("operations")["items"]
-        )
+        return sum(item["spec"]["verb"] == verb for item in self.lyon.get("operations")["items"])
 
     def stop_an_upgrade(self):
         self.lyon.easel("host power-off host2 --yes --wait")
@@ -37,9 +34,7 @@ class ActionTests(unittest.TestCase):
         before = self.count("backup-cluster")
         fleet.hq("backup lyon")
         fleet.hq("backup --all")
-        self.assertRegex(
-            self.exchange(), "(?s)Applied.*backup edge: accepted.* is now succeeded"
-        )
+        self.assertRegex(self.exchange(), "(?s)Applied.*backup edge: accepted.* is now succeeded")
         fleet.revert()
         self.exchange()
         fleet.revert()
@@ -49,9 +44,7 @@ class ActionTests(unittest.TestCase):
         fleet.hq("backup lyon --expires 1h")
         self.assertIn("on hold: backup edge", self.exchange())
         text = (fleet.clone / MEMBER).read_text()
-        fleet.commit(
-            {MEMBER: re.sub("expiresAt: .*", "expiresAt: 2020-01-01T00:00:00Z", text)}
-        )
+        fleet.commit({MEMBER: re.sub("expiresAt: .*", "expiresAt: 2020-01-01T00:00:00Z", text)})
         lyon.easel("fleet mode follow")
         self.assertIn("Failed: backup edge: it has expired", self.exchange())
         self.assertEqual(self.count("backup-cluster"), before + 1)
@@ -67,13 +60,9 @@ class ActionTests(unittest.TestCase):
 
     def test_a_stopped_upgrade_is_retried_skipped_and_completed(self):
         fleet, lyon = self.fleet, self.lyon
-        self.assertIn(
-            "no such operation that has stopped", fleet.hq("retry lyon", status=3)
-        )
+        self.assertIn("no such operation that has stopped", fleet.hq("retry lyon", status=3))
         self.stop_an_upgrade()
-        self.assertIn(
-            "lyon: retry upgrade-edge", fleet.hq("retry --selector region=south")
-        )
+        self.assertIn("lyon: retry upgrade-edge", fleet.hq("retry --selector region=south"))
         self.assertIn("has stopped", self.exchange())
         self.assertRegex(lyon.easel("audit list"), r"alice \(fleet\) +retry")
         fleet.hq("skip lyon --yes")
@@ -92,13 +81,7 @@ class ActionTests(unittest.TestCase):
     def test_a_change_is_called_off_only_before_its_first_node(self):
         fleet, lyon = self.fleet, self.lyon
         day = fleet.run("date -u -d 3days +%a").strip()
-        fleet.commit(
-            {
-                "groups/all/window.yaml": cluster(
-                    f"maintenance: {{windows: ['{day} 02:00-05:00']}}"
-                )
-            }
-        )
+        fleet.commit({"groups/all/window.yaml": cluster(f"maintenance: {{windows: ['{day} 02:00-05:00']}}")})
         self.exchange()
         with lyon.engine("--pace", "50"):
             fleet.hq("rollout --version v1.33.1 --yes")

@@ -20,19 +20,11 @@ class AppliedTests(unittest.TestCase):
         fleet, lyon = self.fleet, self.lyon
         lyon.easel("site set --backup-every 12 --notify http://127.0.0.1:1/own-token")
         before = lyon.get("sites")["spec"]
-        order = settings(
-            "automation: {repair: all}, backupHours: 6, notify: ['http://127.0.0.1:2']"
-        )
+        order = settings("automation: {repair: all}, backupHours: 6, notify: ['http://127.0.0.1:2']")
         fleet.order({"groups/all/site.yaml": order})
         self.assertIn("Applied", lyon.sync())
-        changed = {
-            "automation": before["automation"] | {"repair": "all"},
-            "backupHours": 6,
-        }
-        self.assertEqual(
-            lyon.get("sites")["spec"],
-            before | changed | {"notify": ["http://127.0.0.1:2"]},
-        )
+        changed = {"automation": before["automation"] | {"repair": "all"}, "backupHours": 6}
+        self.assertEqual(lyon.get("sites")["spec"], before | changed | {"notify": ["http://127.0.0.1:2"]})
         fleet.revert()
         self.assertIn("Applied", lyon.sync())
         self.assertEqual(lyon.get("sites")["spec"], before)
@@ -40,43 +32,22 @@ class AppliedTests(unittest.TestCase):
     def test_labels_are_applied_and_what_has_no_effect_is_named(self):
         fleet, lyon = self.fleet, self.lyon
         lyon.easel("set cluster edge --label own=yes")
-        labelled = cluster(
-            "allowUntested: true", "edge, labels: {tier: gold}, annotations: {a: b}"
-        )
-        fleet.order(
-            {
-                "sites/lyon/more.yaml": labelled,
-                "groups/all/typo.yaml": cluster("pools: []", "egde"),
-            }
-        )
+        labelled = cluster("allowUntested: true", "edge, labels: {tier: gold}, annotations: {a: b}")
+        fleet.order({"sites/lyon/more.yaml": labelled, "groups/all/typo.yaml": cluster("pools: []", "egde")})
         text = lyon.sync()
-        self.assertEqual(
-            lyon.get("cluster edge")["metadata"]["labels"],
-            {"own": "yes", "tier": "gold"},
-        )
-        for words in (
-            "Applied",
-            "metadata.annotations has no",
-            "spec.allowUntested has no",
-            "egde is not at the site",
-        ):
+        self.assertEqual(lyon.get("cluster edge")["metadata"]["labels"], {"own": "yes", "tier": "gold"})
+        for words in ("Applied", "metadata.annotations has no", "spec.allowUntested has no", "egde is not at the site"):
             self.assertIn(words, text)
         fleet.revert()
         self.assertNotIn("Unused", lyon.sync())
         self.assertEqual(lyon.get("cluster edge")["metadata"]["labels"], {"own": "yes"})
-        (fleet.root / "edge.yaml").write_text(
-            lyon.easel("get cluster edge -o yaml").replace("own:", "new:")
-        )
+        (fleet.root / "edge.yaml").write_text(lyon.easel("get cluster edge -o yaml").replace("own:", "new:"))
         lyon.easel("apply -f edge.yaml --yes")
-        self.assertEqual(
-            lyon.get("cluster edge")["metadata"]["labels"], {"own": "yes", "new": "yes"}
-        )
+        self.assertEqual(lyon.get("cluster edge")["metadata"]["labels"], {"own": "yes", "new": "yes"})
 
     def test_a_sealed_value_that_nothing_uses_is_named(self):
         fleet, lyon = self.fleet, self.lyon
-        shutil.copytree(
-            ROOT / "examples/edge-stack", fleet.clone / "profiles/edge-stack"
-        )
+        shutil.copytree(ROOT / "examples/edge-stack", fleet.clone / "profiles/edge-stack")
         fleet.commit({"sites/lyon/web.yaml": cluster(STACK, "web")})
         fleet.hq("seal web lyon --set-file password=-", stdin="hunter2hunter2\n")
         fleet.hq("seal web lyon --set-file later=-", stdin="hunter3hunter3\n")
@@ -85,29 +56,15 @@ class AppliedTests(unittest.TestCase):
     def test_reverting_an_upgrade_that_waits_for_its_window_calls_it_off(self):
         fleet, lyon = self.fleet, self.lyon
         day = fleet.run("date -u -d 3days +%a").strip()
-        fleet.order(
-            {
-                "groups/all/window.yaml": cluster(
-                    f"maintenance: {{windows: ['{day} 02:00-05:00']}}"
-                )
-            }
-        )
+        fleet.order({"groups/all/window.yaml": cluster(f"maintenance: {{windows: ['{day} 02:00-05:00']}}")})
         lyon.sync()
         with lyon.engine("--pace", "50"):
             for version in ("v1.33.1", "v1.34.2"):
-                fleet.order(
-                    {
-                        "sites/lyon/upgrade.yaml": cluster(
-                            f"kubernetesVersion: {version}"
-                        )
-                    }
-                )
+                fleet.order({"sites/lyon/upgrade.yaml": cluster(f"kubernetesVersion: {version}")})
                 self.assertIn("Waiting", lyon.sync())
                 fleet.revert()
                 self.assertIn("Applied", lyon.sync())
-                self.assertEqual(
-                    lyon.get("cluster edge")["status"]["kubernetesVersion"], "v1.32.2"
-                )
+                self.assertEqual(lyon.get("cluster edge")["status"]["kubernetesVersion"], "v1.32.2")
                 self.assertEqual(lyon.spec()["kubernetesVersion"], "v1.32.2")
 
 
@@ -122,26 +79,12 @@ class EarlierReleaseTests(unittest.TestCase):
         fleet.git("remote set-url origin", fleet.host)
         fleet.git("config user.signingkey", fleet.clone / ".git/signing-key")
         lyon, metz = (Site(fleet, name, []) for name in ("lyon", "metz"))
-        before = (
-            metz.get("sites")["spec"],
-            metz.spec(),
-            len(metz.get("operations")["items"]),
-        )
+        before = (metz.get("sites")["spec"], metz.spec(), len(metz.get("operations")["items"]))
         for site in (lyon, metz):
             site.easel("fleet join", fleet.host)
             self.assertIn("Applied", site.sync())
-        self.assertEqual(
-            (
-                metz.get("sites")["spec"],
-                metz.spec(),
-                len(metz.get("operations")["items"]),
-            ),
-            before,
-        )
+        self.assertEqual((metz.get("sites")["spec"], metz.spec(), len(metz.get("operations")["items"])), before)
         self.assertIn("released wave 2", fleet.hq("sync"))
         metz.sync()
         self.assertIn("done", fleet.hq("sync"))
-        self.assertEqual(
-            (metz.spec()["kubernetesVersion"], metz.spec()["pools"][0]["replicas"]),
-            ("v1.33.6", 2),
-        )
+        self.assertEqual((metz.spec()["kubernetesVersion"], metz.spec()["pools"][0]["replicas"]), ("v1.33.6", 2))

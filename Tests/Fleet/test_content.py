@@ -4,7 +4,6 @@ import functools
 import hashlib
 import http.server
 import json
-import threading
 import unittest
 
 from harness import Fleet
@@ -76,11 +75,7 @@ class ContentTests(unittest.TestCase):
     def test_a_web_server_must_have_the_signed_digests(self):
         fleet = self.fleet
         handler = functools.partial(http.server.SimpleHTTPRequestHandler, directory=fleet.clone / "content")
-        server = http.server.ThreadingHTTPServer(("127.0.0.1", 0), handler)
-        threading.Thread(target=server.serve_forever, daemon=True).start()
-        self.addCleanup(server.server_close)
-        self.addCleanup(server.shutdown)
-        fleet.edit("fleet.yaml", "stickDays", f"contentURL: http://127.0.0.1:{server.server_port}\nstickDays")
+        fleet.edit("fleet.yaml", "stickDays", f"contentURL: http://127.0.0.1:{fleet.serve(self, handler)}\nstickDays")
         lyon = fleet.add_site("lyon", hosts=0)
         (fleet.clone / "content/old").write_text("bad")
         self.assertRegex(lyon.sync(), "Refused: .*SHA-256")

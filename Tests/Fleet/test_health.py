@@ -26,16 +26,11 @@ class HealthTests(unittest.TestCase):
 
     def send(self, **fields):
         """Signed with the site's own key, as another release or another clock would have it."""
-        host, git = (
-            "git -C host.git",
-            "-c user.name=x -c user.email=x -c gpg.format=ssh",
-        )
+        host, git = ("git -C host.git", "-c user.name=x -c user.email=x -c gpg.format=ssh")
         report = json.loads(self.fleet.run(f"{host} log -1 --format=%B {REF}"))
         text = json.dumps(report | {"serial": report["serial"] + 1} | fields)
         command = f"{host} {git} -c user.signingkey=../lyon/fleet-cache/key commit-tree -S {REF}^{{tree}}"
-        self.fleet.run(
-            f"{host} update-ref {REF}", self.fleet.run(command, stdin=text).strip()
-        )
+        self.fleet.run(f"{host} update-ref {REF}", self.fleet.run(command, stdin=text).strip())
 
     def test_a_copied_site_hides_no_failure(self):
         lyon = self.fleet.add_site("lyon")
@@ -45,20 +40,14 @@ class HealthTests(unittest.TestCase):
         lyon.sync()
         # Headquarters has not seen the report that the copy replaces.
         self.assertIn("a copy of this site", copy.sync())
-        self.assertEqual(
-            (self.status(lyon)["health"], self.status(lyon)["causes"]),
-            ("Warning", ["DuplicateSite"]),
-        )
+        self.assertEqual((self.status(lyon)["health"], self.status(lyon)["causes"]), ("Warning", ["DuplicateSite"]))
         lyon.sync()
         self.assertEqual(self.status(lyon)["health"], "Critical")
 
     def test_a_copy_with_a_stick_of_its_own_is_noticed_at_headquarters(self):
         lyon = self.fleet.add_site("lyon", by_stick=True)
         copy = self.copy(lyon)
-        copy.route = [
-            "--stick",
-            shutil.copytree(self.fleet.stick, self.fleet.root / "second stick"),
-        ]
+        copy.route = ["--stick", shutil.copytree(self.fleet.stick, self.fleet.root / "second stick")]
         lyon.easel("host power-off host1 --yes --wait")
         lyon.sync()
         self.assertEqual(self.status(lyon)["health"], "Critical")
@@ -82,23 +71,12 @@ class HealthTests(unittest.TestCase):
         self.assertEqual(self.status(lyon)["easel"], lyon.easel("version").split()[1])
         for shift, cause in [("-3hours", "ClockBehind"), ("+20minutes", "ClockAhead")]:
             self.send(at=fleet.run(f"date -u -d {shift} +%FT%TZ").strip())
-            self.assertEqual(
-                (self.status(lyon)["health"], self.status(lyon)["causes"]),
-                ("Warning", [cause]),
-            )
+            self.assertEqual((self.status(lyon)["health"], self.status(lyon)["causes"]), ("Warning", [cause]))
         lyon.sync()
-        order = json.loads(fleet.hq("status lyon -o json"))["order"] | {
-            "state": "Dreaming"
-        }
-        self.send(
-            order=order,
-            findings=[{"cause": "Flood", "severity": "critical", "summary": "wet"}],
-            format=2,
-        )
+        order = json.loads(fleet.hq("status lyon -o json"))["order"] | {"state": "Dreaming"}
+        self.send(order=order, findings=[{"cause": "Flood", "severity": "critical", "summary": "wet"}], format=2)
         status = self.status(lyon)
-        self.assertEqual(
-            (status["health"], status["versions"]), ("Critical", ["v1.32.2"])
-        )
+        self.assertEqual((status["health"], status["versions"]), ("Critical", ["v1.32.2"]))
         self.assertLessEqual({"Flood", "NewerRelease"}, set(status["causes"]))
 
     def test_an_order_that_is_only_in_the_clone_is_not_sent(self):

@@ -5,9 +5,7 @@ import unittest
 
 from harness import EASEL, ROOT, Fleet, Site, cluster
 
-WEB = cluster(
-    "profile: {name: edge-stack, version: 1.0.0}, kubernetesVersion: v1.32.2", "web"
-)
+WEB = cluster("profile: {name: edge-stack, version: 1.0.0}, kubernetesVersion: v1.32.2", "web")
 
 
 class JoiningTests(unittest.TestCase):
@@ -16,38 +14,19 @@ class JoiningTests(unittest.TestCase):
         self.addCleanup(self.fleet.temporary.cleanup)
         self.fleet.create()
 
-    def test_a_thousand_invited_shops_get_files_sealed_values_and_current_versions(
-        self,
-    ):
+    def test_a_thousand_invited_shops_get_files_sealed_values_and_current_versions(self):
         fleet, lyon = self.fleet, self.fleet.add_site("lyon")
-        shutil.copytree(
-            ROOT / "examples/edge-stack", fleet.clone / "profiles/edge-stack"
-        )
+        shutil.copytree(ROOT / "examples/edge-stack", fleet.clone / "profiles/edge-stack")
         fleet.commit({"groups/region=south/web.yaml": WEB})
-        fleet.hq(
-            "seal web -l region=south --set-file password=-", stdin="hunter2hunter2"
-        )
+        fleet.hq("seal web -l region=south --set-file password=-", stdin="hunter2hunter2")
         lyon.sync()
         fleet.hq("rollout --version v1.33.1 --yes")
-        rows = "".join(
-            f"shop-{number};{'south' if number % 2 else ''}\r\n"
-            for number in range(1000)
-        )
+        rows = "".join(f"shop-{number};{'south' if number % 2 else ''}\r\n" for number in range(1000))
         (fleet.root / "shops.csv").write_text("\ufeffName;region\r\n" + rows)
-        self.assertIn(
-            "invited 1000 sites", fleet.hq("invite --file shops.csv --to invitations")
-        )
-        self.assertIn(
-            "invited 0 sites", fleet.hq("invite --file shops.csv --to invitations")
-        )
-        self.assertEqual(
-            len((fleet.root / "invitations/authorized_keys").read_text().splitlines()),
-            1000,
-        )
-        self.assertEqual(
-            (fleet.status("shop-7")["health"], fleet.status("shop-7")["order"]),
-            ("Pending", "Invited"),
-        )
+        self.assertIn("invited 1000 sites", fleet.hq("invite --file shops.csv --to invitations"))
+        self.assertIn("invited 0 sites", fleet.hq("invite --file shops.csv --to invitations"))
+        self.assertEqual(len((fleet.root / "invitations/authorized_keys").read_text().splitlines()), 1000)
+        self.assertEqual((fleet.status("shop-7")["health"], fleet.status("shop-7")["order"]), ("Pending", "Invited"))
         shop = Site(fleet, "shop", [])
         shop.easel("site init --simulated 2")
         shop.easel("fleet join --invitation invitations/shop-7.yaml")
@@ -55,55 +34,32 @@ class JoiningTests(unittest.TestCase):
         web = shop.get("cluster web")
         self.assertEqual(web["status"]["kubernetesVersion"], "v1.33.1")
         self.assertIn("variable.password", web["status"]["secrets"])
-        self.assertNotIn(
-            "sealed", (fleet.clone / "sites/shop-8/member.yaml").read_text()
-        )
+        self.assertNotIn("sealed", (fleet.clone / "sites/shop-8/member.yaml").read_text())
         fleet.hq("set shop-8 --label region=south")
-        self.assertIn(
-            "password", (fleet.clone / "sites/shop-8/member.yaml").read_text()
-        )
+        self.assertIn("password", (fleet.clone / "sites/shop-8/member.yaml").read_text())
         self.assertNotIn("hunter2", fleet.run("git -C host.git log --all -p"))
         fleet.run("git clone -q host.git other")
         fleet.run("git -C other config user.signingkey", fleet.root / "alice")
         self.assertIn(
-            "another clone",
-            fleet.run(
-                f"{EASEL} --fleet other fleet set shop-2 --label region=south", status=1
-            ),
+            "another clone", fleet.run(f"{EASEL} --fleet other fleet set shop-2 --label region=south", status=1)
         )
 
     def test_a_list_is_accepted_as_far_as_its_shops_have_reported(self):
         fleet = self.fleet
-        fleet.order(
-            {
-                "groups/all/window.yaml": cluster(
-                    "maintenance: {windows: ['Sat 02:00-05:00']}"
-                )
-            }
-        )
+        fleet.order({"groups/all/window.yaml": cluster("maintenance: {windows: ['Sat 02:00-05:00']}")})
         joined = Site(fleet, "lyon", []).easel("fleet join --name lyon", fleet.host)
         line = f"lyon,{joined.split('--fingerprint ')[1].split()[0]},south\n"
         (fleet.root / "list").write_text("name,fingerprint,region\n" + line + line)
-        self.assertIn(
-            "list:3: lyon is already in line 2",
-            fleet.hq("accept --file list", status=2),
-        )
-        (fleet.root / "list").write_text(
-            "name,fingerprint,region\nmetz,SHA256:none,north\n" + line
-        )
-        self.assertRegex(
-            fleet.hq("accept --file list", status=1),
-            '(?s)accepted 1 site.*no report of a site "metz"',
-        )
+        self.assertIn("list:3: lyon is already in line 2", fleet.hq("accept --file list", status=2))
+        (fleet.root / "list").write_text("name,fingerprint,region\nmetz,SHA256:none,north\n" + line)
+        self.assertRegex(fleet.hq("accept --file list", status=1), '(?s)accepted 1 site.*no report of a site "metz"')
         self.assertEqual(fleet.status("lyon")["labels"], {"region": "south"})
 
     def test_a_site_moves_to_another_repository_only_when_that_works(self):
         fleet, lyon = self.fleet, self.fleet.add_site("lyon")
         new = fleet.root / "new.git"
         fleet.hq("seal-url repository --all --file -", stdin=f"{new}\n")
-        self.assertRegex(
-            lyon.sync(), "Waiting: change to the repository .*missing or empty"
-        )
+        self.assertRegex(lyon.sync(), "Waiting: change to the repository .*missing or empty")
         fleet.run("git init -q --bare -b main", new)
         fleet.git("remote rename origin previous")
         fleet.git("remote add origin", new)
@@ -114,10 +70,7 @@ class JoiningTests(unittest.TestCase):
         fleet.git("remote remove previous")
         lyon.sync()
         fleet.hq("sync")
-        self.assertEqual(
-            (fleet.status("lyon")["order"], fleet.status("lyon")["causes"]),
-            ("Applied", []),
-        )
+        self.assertEqual((fleet.status("lyon")["order"], fleet.status("lyon")["causes"]), ("Applied", []))
 
     def test_a_receiver_is_sealed_and_taken_back(self):
         fleet, lyon = self.fleet, self.fleet.add_site("lyon")

@@ -21,20 +21,12 @@ class SignerTests(unittest.TestCase):
 
     def other(self, line, signer=None):
         """In a second clone, with plain git."""
-        key = (
-            f"-c gpg.format=ssh -c user.signingkey=../{signer} -c commit.gpgSign=true"
-            if signer
-            else ""
-        )
-        return self.fleet.run(
-            f"git -C other -c user.name=x -c user.email=x {key} {line}"
-        ).strip()
+        key = f"-c gpg.format=ssh -c user.signingkey=../{signer} -c commit.gpgSign=true" if signer else ""
+        return self.fleet.run(f"git -C other -c user.name=x -c user.email=x {key} {line}").strip()
 
     def newcomer_accepts(self):
         name = f"new{len(list(self.fleet.root.glob('new*')))}"
-        return "forged" not in Site(self.fleet, name, []).easel(
-            "fleet join", self.fleet.host, status=None
-        )
+        return "forged" not in Site(self.fleet, name, []).easel("fleet join", self.fleet.host, status=None)
 
     def test_no_list_is_published_that_would_lock_the_signers_out(self):
         fleet = self.fleet
@@ -50,9 +42,7 @@ class SignerTests(unittest.TestCase):
         ]:
             fleet.commit({SIGNERS: text})
             self.assertIn(SIGNERS, fleet.hq("sync", status=None), text)
-            self.assertNotEqual(
-                fleet.git("rev-parse origin/main"), fleet.git("rev-parse main"), text
-            )
+            self.assertNotEqual(fleet.git("rev-parse origin/main"), fleet.git("rev-parse main"), text)
             fleet.git("reset -q --hard origin/main")
         fleet.commit({SIGNERS: f'"Alice Martin" namespaces="git" {key}'})
         fleet.hq("set lyon --label a=b")
@@ -125,7 +115,5 @@ class SignerTests(unittest.TestCase):
         self.assertIn("git commit --amend -S", fleet.run(sync, status=3))
         fleet.run("git -C other commit -q --amend -S --allow-empty --no-edit")
         self.assertNotIn("forged", fleet.run(sync))
-        self.assertIn(
-            fleet.status()["id"], fleet.run(f"{EASEL} --fleet other fleet status")
-        )
+        self.assertIn(fleet.status()["id"], fleet.run(f"{EASEL} --fleet other fleet status"))
         self.lyon.sync()

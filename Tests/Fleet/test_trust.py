@@ -5,7 +5,6 @@ import http.server
 import json
 import shutil
 import subprocess
-import threading
 import unittest
 
 from harness import EASEL, Fleet, Site
@@ -172,14 +171,11 @@ class TrustTests(unittest.TestCase):
             def do_POST(self):
                 self.do_GET()
 
-        server = http.server.HTTPServer(("127.0.0.1", 0), Backend)
-        threading.Thread(target=server.serve_forever, daemon=True).start()
-        self.addCleanup(server.server_close)
-        self.addCleanup(server.shutdown)
+        port = fleet.serve(self, Backend)
         fleet.run("git init -q --bare host-reports-0.git")
         fleet.edit("fleet.yaml", "reportShards: 0", "reportShards: 1")
         fleet.hq("sync")
-        text = self.lyon.easel(f"fleet join http://shop:t%40ken@127.0.0.1:{server.server_port}/host.git")
+        text = self.lyon.easel(f"fleet join http://shop:t%40ken@127.0.0.1:{port}/host.git")
         self.assertNotIn("shop:t", text + self.lyon.easel("audit export") + str(self.lyon.get("memberships")))
         self.assertIn(REF, fleet.run("git -C host-reports-0.git for-each-ref"))
         self.assertIn("new reports: 1", fleet.hq("sync"))

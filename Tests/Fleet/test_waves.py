@@ -27,19 +27,11 @@ class WaveTests(unittest.TestCase):
 
     def test_a_groups_file_goes_in_waves_that_soak(self):
         fleet = self.fleet
-        fleet.order(
-            {
-                FILE: settings("backupHours: 12"),
-                "groups/all/z.yaml": settings("backupHours: 8"),
-            }
-        )
+        fleet.order({FILE: settings("backupHours: 12"), "groups/all/z.yaml": settings("backupHours: 8")})
         self.exchange()
         (fleet.clone / "groups/all/z.yaml").unlink()
         fleet.commit({FILE: settings("backupHours: 6")})
-        self.assertIn(
-            "backupHours: 8 -> 6",
-            fleet.hq("rollout --changes --waves 1,100% --soak 2s --yes"),
-        )
+        self.assertIn("backupHours: 8 -> 6", fleet.hq("rollout --changes --waves 1,100% --soak 2s --yes"))
         self.assertIn("wave 1 of 2 soaks", self.exchange())
         self.assertEqual(self.hours(), [6, 8, 8])
         fleet.commit({FILE: settings("backupHours: 7")})
@@ -50,14 +42,7 @@ class WaveTests(unittest.TestCase):
         self.assertIn("released wave 2", self.exchange())
         self.assertIn("done", self.exchange())
         self.assertEqual(self.hours(), [6, 6, 6])
-        self.assertEqual(
-            [
-                path
-                for path in fleet.git("ls-files").split()
-                if "rollout/" in path or "z.yaml" in path
-            ],
-            [],
-        )
+        self.assertEqual([path for path in fleet.git("ls-files").split() if "rollout/" in path or "z.yaml" in path], [])
 
     def test_reverting_the_first_wave_of_a_file_gives_it_to_no_site(self):
         fleet = self.fleet
@@ -75,36 +60,24 @@ class WaveTests(unittest.TestCase):
         self.assertIn("as a wave was reverted", fleet.revert())
         self.exchange()
         self.exchange()
-        self.assertEqual(
-            [site.spec()["kubernetesVersion"] for site in self.sites],
-            ["v1.33.1", "v1.32.2", "v1.32.2"],
-        )
+        self.assertEqual([site.spec()["kubernetesVersion"] for site in self.sites], ["v1.33.1", "v1.32.2", "v1.32.2"])
 
     def test_a_sealed_value_goes_in_waves_beside_an_action(self):
         fleet = self.fleet
-        shutil.copytree(
-            ROOT / "examples/edge-stack", fleet.clone / "profiles/edge-stack"
-        )
+        shutil.copytree(ROOT / "examples/edge-stack", fleet.clone / "profiles/edge-stack")
         fleet.order(
             {
                 "groups/all/web.yaml": cluster(
-                    "profile: {name: edge-stack, version: 1.0.0}, kubernetesVersion: v1.32.2",
-                    "web",
+                    "profile: {name: edge-stack, version: 1.0.0}, kubernetesVersion: v1.32.2", "web"
                 )
             }
         )
         self.exchange()
-        fleet.hq(
-            "seal web --all --set-file password=- --waves 1,100% --yes",
-            stdin="hunter2hunter2",
-        )
+        fleet.hq("seal web --all --set-file password=- --waves 1,100% --yes", stdin="hunter2hunter2")
         fleet.hq("backup c --cluster edge")
 
         def have_it():
-            return [
-                "variable.password" in site.get("cluster web")["status"]["secrets"]
-                for site in self.sites
-            ]
+            return ["variable.password" in site.get("cluster web")["status"]["secrets"] for site in self.sites]
 
         self.exchange()
         self.assertEqual(have_it(), [True, False, False])

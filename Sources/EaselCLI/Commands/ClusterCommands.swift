@@ -189,8 +189,10 @@ private func pausing(
 
 let upgradeCommand = CommandDefinition(
   name: "upgrade",
-  summary: "Upgrade a cluster to another version of Kubernetes, of its profile, or of its boxes' image",
+  summary:
+    "Upgrade a cluster to another version of Kubernetes, of its profile, or of its boxes' image; or Easel itself",
   subcommands: [
+    upgradeSiteCommand,
     CommandDefinition(
       name: "cluster", aliases: ["clusters", "cl"],
       summary: "Upgrade a cluster to another version of Kubernetes, of its profile, or of its boxes' image",
@@ -213,7 +215,7 @@ let upgradeCommand = CommandDefinition(
       ]
         + addOnProfileOptions + variableOptions + [patchOption, untestedOption, scheduleOption] + clusterChangeOptions,
       formats: OutputFormat.all,
-      run: upgrade)
+      run: upgrade),
   ])
 
 private func upgrade(_ invocation: Invocation) throws {

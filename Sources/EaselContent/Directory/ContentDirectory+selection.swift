@@ -21,7 +21,7 @@ extension ContentDirectory {
   /// Adds those of the files that `export` has left in a folder to a content directory.
   package func add(_ items: [ContentIndex.Item], exportedTo folder: String, to target: String) throws {
     try add(items.filter { access("\(folder)/\($0.sha256)", F_OK) == 0 }, to: target) {
-      part($0, at: "\(folder)/\($0.sha256)")
+      $0.part(at: "\(folder)/\($0.sha256)")
     }
   }
 

@@ -50,13 +50,7 @@ package struct ContentDirectory: Sendable {
   }
 
   /// An item's file as a source to copy it from.
-  func part(_ item: ContentIndex.Item, at other: String? = nil) -> FilePart {
-    let path = other ?? "\(path)/\(item.path)"
-    return .stream(
-      FilePart.Stream(name: item.title, sources: [path], sha256: item.sha256, size: item.size) { _, offset, sink in
-        try OpenFile(reading: path).read(from: offset, sink)
-      })
-  }
+  func part(_ item: ContentIndex.Item) -> FilePart { item.part(at: "\(path)/\(item.path)") }
 }
 
 extension ContentIndex {
@@ -91,6 +85,14 @@ extension ContentIndex.Item {
     if role == "source", let source { return source }
     let what = role == "image" ? images.first ?? name : version.isEmpty ? name : "\(name) \(version)"
     return arch.isEmpty ? what : "\(what) \(arch)"
+  }
+
+  /// A file that should have its digest, as a source to copy it from.
+  func part(at path: String) -> FilePart {
+    .stream(
+      FilePart.Stream(name: title, sources: [path], sha256: sha256, size: size) { _, offset, sink in
+        try OpenFile(reading: path).read(from: offset, sink)
+      })
   }
 
   /// Whether its file exists in a folder with the right size.

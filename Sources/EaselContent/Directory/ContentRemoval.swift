@@ -18,5 +18,6 @@ package enum ContentRemoval {
 extension ContentIndex {
   fileprivate var knownVersions: [String] {
     (releases ?? []).map(\.version) + kubernetesVersions + items.compactMap { $0.osImage?.description }
+      + easelReleases.map { "v\($0)" }
   }
 }

@@ -47,3 +47,9 @@ package func writeForAll(_ text: String, to path: String) throws {
   try writeDurably(Array(text.utf8), to: path)
   _ = chmod(path, 0o644)
 }
+
+/// Flushes a file or a folder, renames it, and flushes that too.
+package func renameDurably(_ source: String, to target: String) throws {
+  try OpenFile(reading: source).sync()
+  guard csys_rename_durably(source, target) == 0 else { throw diskError("renaming a file to", target) }
+}

@@ -132,7 +132,7 @@ extension Fleet {
   /// With the current branch, and the reports that were fetched so far.
   package func view() throws -> FleetView {
     if let cached = cachedView(), try cached.commit == head(), !cached.isUnpublished { return cached }
-    let lock = try? FleetLock(in: cache, timeoutSeconds: 0)
+    let lock = try? FolderLock(in: cache, timeoutSeconds: 0)
     defer { withExtendedLifetime(lock) {} }
     var index = try FleetIndex(self)
     // A console reads the view again whenever it is saved.

@@ -33,6 +33,12 @@ extension FleetSession {
       var invited = SiteReport(fleet: view.id, site: order.site, key: order.member.key, at: .zero)
       invited.architectures = [Pull.ownArchitecture]
       let report = fleet.report(of: try view.site(order.site)) ?? invited
+      if let release = order.member.easel, ReleaseNumber(ofBuild: report.build).map({ $0 < release }) ?? true {
+        let files = content.directory.index.files(
+          ofEasel: release, arch: report.siteArchitecture ?? Pull.ownArchitecture)
+        lacking.formUnion(files.filter { !report.content.contains($0.reportedDigest) })
+        if files.isEmpty, view.settings.simulated != true { unlisted.insert("Easel \(release)") }
+      }
       if report.simulated == true { continue }
       do {
         let (needs, present) = (

@@ -22,7 +22,7 @@ package final class FleetSession {
   let remote: String?
   /// With one ssh connection for all repositories.
   private(set) var git: Git
-  private let lock: FleetLock
+  private let lock: FolderLock
   /// The branch at the git host; nil if it has none or was not reached.
   private var tip: String?
   private var isReachable = true
@@ -36,7 +36,7 @@ package final class FleetSession {
   ///   - merges: false signs no merge, and leaves a clone with commits of its own behind the git host.
   package init(_ fleet: Fleet, waits: Bool = true, merges: Bool = true) throws {
     (self.fleet, git, remote, lock) = (
-      fleet, fleet.git, fleet.remote, try FleetLock(in: fleet.cache, timeoutSeconds: waits ? 120 : 0)
+      fleet, fleet.git, fleet.remote, try FolderLock(in: fleet.cache, timeoutSeconds: waits ? 120 : 0)
     )
     index = try FleetIndex(fleet)
     view = index.view
@@ -237,6 +237,16 @@ package final class FleetSession {
   ///
   /// - Parameter round: the sites whose content the stick gets; nil for all that only a stick reaches.
   package func sync(stick root: String? = nil, round: LabelSelector? = nil, overwrites: Bool = false) throws {
+    // Also when it cannot publish: nobody reads the output of a timer.
+    defer { problems += (try? FleetNotifier(fleet).notify(view, at: .wallClock())) ?? [] }
+    do { try exchange(stick: root, round: round, overwrites: overwrites) } catch let error as EaselError {
+      rejection = error
+      try save()
+      throw error
+    }
+  }
+
+  private func exchange(stick root: String?, round: LabelSelector?, overwrites: Bool) throws {
     if try SimulatedFleet.respond(in: self) { try fetchReports() }
     let stick = try root.map { try FleetStick(creatingIn: $0, fleet: view.id) }
     try stick.map(takeReports)

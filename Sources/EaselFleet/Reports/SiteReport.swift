@@ -57,6 +57,8 @@ package struct SiteReport: Codable, Sendable, Equatable {
   package var build = ""
   /// True if Easel is part of the image of the site's machine.
   package var isBox: Bool?
+  /// Of the site's own machine, and of its hosts.
+  package var siteArchitecture: String?
   package var architectures: [String] = []
   package var clusters: [ClusterState] = []
   package var findings: [Finding] = []

@@ -33,6 +33,15 @@ extension FleetSession {
     var rollout = try Rollout(to: target(easel: release), for: sites, options, view.settings, now: .wallClock())
     rollout.selector = selector
     let names = Set(due.map(\.name))
-    return RolloutPlan(rollout: rollout, unchanged: selected.map(\.name).filter { !names.contains($0) }, unable: unable)
+    var plan = RolloutPlan(
+      rollout: rollout, unchanged: selected.map(\.name).filter { !names.contains($0) }, unable: unable)
+    if view.settings.contentURL == nil, view.settings.simulated != true,
+      sites.contains(where: { $0.report?.byStick == false })
+    {
+      plan.effects = [
+        "warning: fleet.yaml has no contentURL, so connected sites wait for a stick or for easel content add"
+      ]
+    }
+    return plan
   }
 }

@@ -15,7 +15,7 @@ package struct RolloutPlan {
   /// What the fleet's content lacks, with the minors on the way.
   package var downloads: [String] = []
   package var architectures: [String] = []
-  /// For a change of files: the lines of its plan.
+  /// What else to know before it starts, such as the plan of a change of files.
   package var effects: [String] = []
 }
 

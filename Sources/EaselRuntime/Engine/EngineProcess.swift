@@ -113,11 +113,11 @@ package final class EngineProcess {
 }
 
 /// Tells a file from another one that took its name.
-private struct FileIdentity: Equatable {
+package struct FileIdentity: Equatable, Sendable {
   private var device: UInt64
   private var number: UInt64
 
-  init?(_ path: String) {
+  package init?(_ path: String) {
     var status = csys_status()
     guard csys_status_of(path, true, &status) == 0 else { return nil }
     (device, number) = (status.device, status.inode)

@@ -71,7 +71,9 @@ extension AddContent: HandledRequest {
       carry.tick = tick
       return try carry.run(to: target)
     }
-    let names = (source.index.osImages.map(\.reference.description) + result.releases).joined(separator: ", ")
+    let names =
+      (source.index.osImages.map(\.reference.description) + result.releases
+      + source.index.easelReleases.map { "Easel \($0)" }).joined(separator: ", ")
     let summary =
       "\(names) in \(target): \(result.added.count) files added, \(megabytes(result.size))"
       + (signer.map { ", signed by \($0)" } ?? "")

@@ -26,7 +26,7 @@ extension JoinFleet: HandledRequest {
         .conflict, .otherFleet, "this site is already in a fleet, as \(known.name)",
         advice: "leave it first: \(easel: "fleet leave")")
     }
-    let lock = try FleetLock(in: call.directory.fleetFolder)
+    let lock = try FolderLock(in: call.directory.fleetFolder)
     defer { withExtendedLifetime(lock) {} }
     let seed = try key?.secret ?? RecoveryKey.generate()
     let publicKey = Member.key(from: seed).publicKey
@@ -100,7 +100,7 @@ extension SetFleetMode: HandledRequest {
 
 extension LeaveFleet: HandledRequest {
   func handle(_ call: Call) throws -> String {
-    let (membership, lock) = (try call.snapshot.requireMembership(), try FleetLock(in: call.directory.fleetFolder))
+    let (membership, lock) = (try call.snapshot.requireMembership(), try FolderLock(in: call.directory.fleetFolder))
     defer { withExtendedLifetime(lock) {} }
     try call.store.write(epoch: nil) { writer in
       try writer.delete(.membership, uid: membership.uid)

@@ -29,9 +29,20 @@ struct OrderSupply {
     }
   }
 
+  /// A simulated site needs only Easel itself.
   private func lacking(_ items: [ContentIndex.Item]) -> [ContentIndex.Item] {
     let present = Set(sync.presentContent(of: site).map(\.sha256))
-    return site.site.spec.simulation == nil ? items.filter { !present.contains($0.sha256) } : []
+    return items.filter {
+      !present.contains($0.sha256) && (site.site.spec.simulation == nil || $0.name.hasPrefix("easel"))
+    }
+  }
+
+  /// Files that have no upstream.
+  ///
+  /// - Returns: those that the site still lacks.
+  func bring(_ items: [ContentIndex.Item]) throws -> [ContentIndex.Item] {
+    try copy(items)
+    return lacking(items)
   }
 
   func lacking(_ needs: OrderContent.Needs) -> [ContentIndex.Item] { lacking(needs.items) }

@@ -87,7 +87,11 @@ extension SiteSync {
 
   private func run(_ action: Action, as signer: String) throws {
     let intents = try intents(for: action, in: site.snapshot())
-    guard !intents.isEmpty else { return record(action, "nothing was left to do", hasFailed: false) }
+    let retriesRelease =
+      try action.verb == Action.Verb.retry.rawValue && action.operation == nil && forgetFailedRelease()
+    guard !intents.isEmpty else {
+      return record(action, retriesRelease ? "accepted" : "nothing was left to do", hasFailed: false)
+    }
     try submit(intents, as: signer, callsOff: action.verb == Action.Verb.cancel.rawValue) { [self] changed in
       let operation =
         action.uid.map { UID($0) }

@@ -13,7 +13,7 @@ import Synchronization
 
 /// Brings the order of the trusted commit into the site, as `easel apply` of its signer would.
 extension SiteSync {
-  private typealias Outcome = (state: Membership.Order.State, message: String)
+  typealias Outcome = (state: Membership.Order.State, message: String)
 
   func applyOrder(from stick: FleetStick?) throws {
     // After a restore, the commit is missing until the fleet is reached.
@@ -60,17 +60,26 @@ extension SiteSync {
       + followRepository(of: order.member, as: signer, mayRun: mayRun)
     let results = try results(of: order.member)
     result.actions = results.isEmpty ? nil : results
+    let supply = try OrderSupply(at: commit, for: self, stick: stick)
+    // After a rollback, the rest of the order still counts.
+    let release = try followRelease(of: order, supply, as: signer)
+    if let release, release.state != .failed { return release }
     let layers = try order.layers()
     do {
-      let outcome = try apply(order, OrderSupply(at: commit, for: self, stick: stick), after: actions, &result)
+      let outcome = try apply(order, supply, after: actions, &result)
+      if let release, outcome.state != .needsApproval { return release }
       guard outcome.state == .applied else { return outcome }
+      if let agents = try agentProgress(of: order) { return agents }
       if !actions.isEmpty { return (.waiting, abridged(actions)) }
       return recentFailure(among: results).map { (.failed, $0) } ?? outcome
-    } catch let error as EaselError { throw layers.located(error) }
+    } catch let error as EaselError {
+      if let release { return release }
+      throw layers.located(error)
+    }
   }
 
   /// Why nothing of the order may be done now; nil if it may.
-  private func hold(of order: Order, signer: String = "", changes: String = "") throws -> Outcome? {
+  func hold(of order: Order, signer: String = "", changes: String = "") throws -> Outcome? {
     let snapshot = try site.snapshot()
     if snapshot.site.restoredFrom != nil {
       return (.held, "the site was restored, and only observes until you confirm an operation")

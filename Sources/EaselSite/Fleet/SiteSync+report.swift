@@ -78,6 +78,7 @@ extension SiteSync {
     var report = try SiteReport(of: snapshot, as: membership, ordered: ordered, redact: filter.filter)
     report.build = "\(Build.current)"
     report.isBox = LocalBoxService.isBox ? true : nil
+    report.siteArchitecture = Pull.ownArchitecture
     report.architectures = snapshot.architectures
     report.content = presentContent(of: snapshot).map(\.reportedDigest)
     // That of a large site would be most of each report.

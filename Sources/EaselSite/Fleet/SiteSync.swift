@@ -53,11 +53,12 @@ final class SiteSync {
   var settings = FleetSettings(name: "")
   /// The names of the clusters that the order defines.
   var ordered: [String] = []
-  private let lock: FleetLock
+  private let lock: FolderLock
 
   init(_ site: LocalSite, observer: @escaping RequestObserver = { _ in nil }) throws {
     let folder = site.directory.fleetFolder
-    (self.site, self.observer, lock) = (site, observer, try FleetLock(in: folder))
+    (self.site, self.observer, lock) = (site, observer, try FolderLock(in: folder))
+    if !Launcher.isOnTrial { try ReleaseJournal(in: site.directory).requireSettled() }
     let membership = try site.snapshot().requireMembership()
     let secrets = try site.store.read { try $0.secrets(of: ObjectReference(membership)) }
     guard let seed = secrets["key"] else {

@@ -16,7 +16,9 @@ package final class LocalSite: Sendable {
   /// Made when somebody first wants to be told.
   private let storeWatch = Mutex<StoreWatch?>(nil)
   let reading: HostReading
-  private let isOnDisk: Bool
+  /// The database that was opened; nil for a site in memory.
+  private let database: FileIdentity?
+  private var isOnDisk: Bool { database != nil }
   /// The engine that was last started from here: when, and the epoch of the lease that it found.
   private let started = Mutex<(at: Timestamp, epoch: Int64)?>(nil)
   private let startSeconds: Double
@@ -27,7 +29,7 @@ package final class LocalSite: Sendable {
   package init(directory: StateDirectory, store: any SiteStore, starter: EngineStarter?, startSeconds: Double = 3) {
     (self.directory, self.store, self.starter, self.startSeconds) = (directory, store, starter, startSeconds)
     reading = HostReading(directory)
-    isOnDisk = directory.holdsSite
+    database = directory.holdsSite ? FileIdentity(directory.database) : nil
   }
 
   package func snapshot() throws -> SiteSnapshot {
@@ -91,7 +93,12 @@ package final class LocalSite: Sendable {
 
   /// A file that was removed can still be read by who has it open; nobody else will ever see what is written to it.
   func requireSite() throws {
-    guard isOnDisk, !directory.holdsSite else { return }
+    guard isOnDisk, !directory.holdsSite || FileIdentity(directory.database) != database else { return }
+    if directory.holdsSite {
+      throw EaselError(
+        .failed, .siteReplaced, "the store in \(directory.path) was replaced, as after a rollback",
+        advice: "start Easel again")
+    }
     throw EaselError(
       .failed, .siteGone, "the state directory \(directory.path) no longer contains a site",
       advice: "restore it, or quit the console")
@@ -114,6 +121,7 @@ package final class LocalSite: Sendable {
     completion: ((SiteSnapshot, any StoreWriter) throws -> Void)? = nil
   ) throws -> [Submission] {
     try requireSite()
+    try ReleaseJournal(in: directory).requireSettled()
     // Who is told of the change looks at once: the engine that it needs is then on its way.
     if starter != nil {
       let epoch = try store.read { try $0.lease() }.epoch

@@ -12,7 +12,7 @@ package enum SiteBackup {
     // A consistent copy of the database takes the place of its files.
     "state.db", "state.db-*", "state.db.copy-*", "state.db.backup-v*",
     // Large, and added again from its source.
-    "content", "fleet-cache", "logs", "load.json", "engine.log*", "engine.end", "console.log*",
+    "content", "releases", "fleet-cache", "logs", "load.json", "engine.log*", "engine.end", "console.log*",
     // They belong to this machine and its processes.
     "engine.lock", "watch.lock", "known_hosts.lock", "viewed", "ssh", "local-agent", "lost+found",
     // The engine derives them from the site; they contain this directory's path.

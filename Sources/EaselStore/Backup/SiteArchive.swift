@@ -36,8 +36,7 @@ package enum SiteArchive {
     let copy = "\(folder)/\(prefix)\(getpid())"
     unlink(copy)
     defer { unlink(copy) }
-    close(open(copy, O_CREAT | O_EXCL | O_WRONLY | O_CLOEXEC | O_NOFOLLOW, 0o600))
-    try store.opening.connect().run("VACUUM INTO ?1", .text(copy))
+    try store.copy(to: copy)
     try add(copy, as: database, to: archive, pulse)
     try archive.write(UInt64(0).bytes[...])
     try archive.finish()
@@ -117,5 +116,13 @@ package enum SiteArchive {
       left -= bytes.count
     }
     guard fsync(file) == 0 else { throw StoreFailure.system("writing", path) }
+  }
+}
+
+extension SQLiteStore {
+  /// Writes a consistent copy of the database to a new file. Other processes can continue to use the site.
+  package func copy(to path: String) throws {
+    close(Glibc.open(path, O_CREAT | O_EXCL | O_WRONLY | O_CLOEXEC | O_NOFOLLOW, 0o600))
+    try opening.connect().run("VACUUM INTO ?1", .text(path))
   }
 }

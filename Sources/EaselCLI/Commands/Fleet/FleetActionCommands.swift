@@ -47,7 +47,7 @@ private func order(_ verb: Action.Verb, _ invocation: Invocation) throws {
     if lines.count > 50 { Terminal.out("and \(lines.count - 50) more") }
     if !omitted.isEmpty { Terminal.out("left out: \(abridged(omitted.map(\.message), limit: 3))") }
     if invocation.has("dry-run") { return }
-    if [.skip, .abort, .cancel, .repair].contains(verb) { try invocation.confirmFleetChange("Order that?") }
+    if [.skip, .abort, .cancel, .repair].contains(verb) { try invocation.confirmChange("Order that?") }
     try session.order(actions)
   }
 }

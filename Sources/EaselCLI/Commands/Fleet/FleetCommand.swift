@@ -8,7 +8,8 @@ let fleetCommand = CommandDefinition(
     "At headquarters, give the clone of the repository with --fleet DIR, or work in it. Without one, the verbs act on this site.",
   subcommands: [
     fleetInitCommand, fleetJoinCommand, fleetAcceptCommand, fleetInviteCommand, fleetPlanCommand, fleetSyncCommand,
-    fleetStatusCommand, fleetRolloutCommand, fleetResolveCommand, fleetApproveCommand, fleetModeCommand,
+    fleetStatusCommand, fleetMetricsCommand, fleetNotifyCommand, fleetRolloutCommand, fleetResolveCommand,
+    fleetApproveCommand, fleetModeCommand,
     fleetSetCommand,
     fleetUnpinCommand, fleetSealCommand, fleetSealURLCommand, fleetDeleteCommand, fleetRemoveCommand, fleetLeaveCommand,
   ] + fleetActionCommands)
@@ -90,7 +91,7 @@ extension Invocation {
   }
 
   /// Asks, unless `--yes` was given.
-  func confirmFleetChange(_ question: String, typing names: [String] = []) throws {
+  func confirmChange(_ question: String, typing names: [String] = []) throws {
     if has("yes") { return }
     guard Terminal.canAsk else {
       throw EaselError(.usage, .notConfirmed, "there is no terminal to ask for confirmation", advice: "give --yes")

@@ -104,7 +104,7 @@ let fleetDeleteCommand = CommandDefinition(
         advice: "see: \(easel: "fleet status \(name)")")
     }
     Terminal.out("The cluster \(cluster) of \(name) will be deleted with all its workloads and data.")
-    try invocation.confirmFleetChange("", typing: [name])
+    try invocation.confirmChange("", typing: [name])
     try session.changeMembers([name], "Delete the cluster \(cluster) of \(name)") { order in
       order.member.deleteClusters = (order.member.deleteClusters ?? [:]).merging([cluster: uid.oneLine(64)]) { $1 }
       return [:]
@@ -118,7 +118,7 @@ let fleetRemoveCommand = CommandDefinition(
 ) { invocation in
   try invocation.atHeadquarters { session in
     let name = try session.view.site(invocation.arguments[0]).name
-    try invocation.confirmFleetChange("Remove \(name) and its folder from the fleet?")
+    try invocation.confirmChange("Remove \(name) and its folder from the fleet?")
     try session.remove(name)
     Terminal.out("removed \(name); end its access to the git host too")
   }

@@ -43,7 +43,7 @@ let fleetRolloutCommand = CommandDefinition(
     if let target { return try invocation.start(session.plan(target, for: invocation.selector, options), in: session) }
     if invocation.has("dry-run") { throw invocation.usage("--dry-run needs something to roll out") }
     if invocation.has("abort") {
-      try invocation.confirmFleetChange("End the rollout? Sites that have the order keep it.")
+      try invocation.confirmChange("End the rollout? Sites that have the order keep it.")
     }
     try session.changeRollout(maxFailures: invocation.has("abort") ? nil : budget)
     Terminal.out(
@@ -65,7 +65,7 @@ extension Invocation {
   fileprivate func start(_ plan: RolloutPlan, in session: FleetSession) throws {
     Terminal.out(lines(of: plan).joined(separator: "\n"))
     if has("dry-run") { return }
-    try confirmFleetChange("Sign and start it?")
+    try confirmChange("Sign and start it?")
     if !plan.downloads.isEmpty {
       var selection = ContentSelection(versions: plan.downloads)
       selection.architectures = plan.architectures
@@ -91,7 +91,7 @@ extension Invocation {
           plan.outcomes.contains(where: { $0.result != .unchanged })
         {
           plan.lines(limit: 8).forEach(Terminal.out)
-          try confirmFleetChange("Order that?")
+          try confirmChange("Order that?")
         }
         return done
       }

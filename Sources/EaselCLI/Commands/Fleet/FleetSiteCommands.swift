@@ -63,7 +63,7 @@ let fleetApproveCommand = CommandDefinition(
     throw EaselError(.refused, .notApplicable, "no order waits for approval", advice: "see: \(easel: "fleet status")")
   }
   ([order.message] + order.differences).forEach(Terminal.out)
-  try invocation.confirmFleetChange("Apply it?")
+  try invocation.confirmChange("Apply it?")
   try invocation.show(invocation.site.send(ApproveOrder(digest: digest)), fails: false)
 }
 
@@ -80,7 +80,7 @@ let fleetModeCommand = CommandDefinition(
 let fleetLeaveCommand = CommandDefinition(
   name: "leave", summary: "Take this site out of its fleet; its clusters stay", options: [yesOption]
 ) { invocation in
-  try invocation.confirmFleetChange("Leave the fleet, and delete the site's key for it?")
+  try invocation.confirmChange("Leave the fleet, and delete the site's key for it?")
   Terminal.out(try invocation.site.send(LeaveFleet()))
 }
 

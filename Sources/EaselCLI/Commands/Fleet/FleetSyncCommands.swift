@@ -56,7 +56,7 @@ let fleetResolveCommand = CommandDefinition(
       throw EaselError(.refused, .notApplicable, "at its last sync, the site did not differ from its order")
     }
     for line in order.differences.prefix(100) { Terminal.out(line.oneLine(1000)) }
-    try invocation.confirmFleetChange(
+    try invocation.confirmChange(
       side == .site ? "Keep what the site has?" : "Change the site to what the fleet has?")
     return digest
   }

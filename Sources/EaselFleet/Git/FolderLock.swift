@@ -4,7 +4,7 @@ import EaselModel
 import Glibc
 
 /// Lets one process at a time use a folder's caches, until its last reference is gone.
-package final class FleetLock: Sendable {
+package final class FolderLock: Sendable {
   private let descriptor: Int32
 
   /// - Throws: `FleetBusy` after the timeout.
