@@ -123,7 +123,8 @@ FLEET_TESTS := EASEL=$(abspath $(SCRATCH))/debug/easel $(PYTHON) -m unittest dis
 
 # Those that guard against harm. fleet-soak runs all.
 test-fleet:
-	@$(FLEET_TESTS) -k forged -k signer -k newest_report -k local_change -k deletes -k round_lacks
+	@$(FLEET_TESTS) -k forged -k signer -k newest_report -k local_change -k deletes -k round_lacks \
+		-k test_secrets -k cannot_start -k only_a_site -k 383e6d72
 
 test-commands:
 	@$(call tested,commands,--no-parallel --filter '$(FIRST_COMMANDS)')

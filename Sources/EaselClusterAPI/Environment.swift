@@ -62,7 +62,7 @@ package struct Environment: Sendable {
   /// The infrastructure provider, whose kinds are `<prefix>Cluster` and `<prefix>MachineTemplate`.
   package struct Provider: Sendable {
     /// The release that the objects are written for.
-    package let release: String
+    package var release: String { ProviderRelease.pin(of: repository) }
     let version: String
     let prefix: String
     let namespace: String

@@ -6,6 +6,7 @@ struct EaselBench {
   private static let sections: [(name: String, run: @Sendable () throws -> Report)] = [
     ("engine", { try EngineBench.run() }),
     ("rest", { try IdleBench.run() }),
+    ("growth", { try GrowthBench.run() }),
     ("store", { try StoreBench.run() }),
     ("console", { try ConsoleBench.run() }),
     ("remote", { try RemoteBench.run() }),

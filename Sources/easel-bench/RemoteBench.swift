@@ -59,7 +59,8 @@ enum RemoteBench {
     let console = try TerminalProcess(
       ["env", "PATH=\(folder):/usr/bin:/bin", easel, "--site", "ssh://site"], size: size, home: folder)
     defer { console.end() }
-    _ = try console.waitForFirstPaint()
+    try console.wait(for: "Reading the hosts")
+    let painted = try traffic()
     console.drain(quietMilliseconds: 5000, atMost: 30)
     console.press("3")
     console.drain(quietMilliseconds: 2000, atMost: 10)
@@ -69,6 +70,7 @@ enum RemoteBench {
     _ = console.watch(seconds: idleSeconds)
     let idle = zip(try traffic(), moved).map { ($0 - $1) / idleSeconds }
     report.header("simulated link, round trip 200 ms, uncompressed", ["target", "easel"])
+    report.row("received until the clusters are painted", ["1 MiB", mebibytes(Int64(painted[1]))])
     report.row("first snapshot", ["-", mebibytes(Int64(loaded[1]))])
     report.row("key to first byte, median of \(ConsoleMeasures.presses)", ["1 ms", seconds(median(moves.times))])
     report.row("key to first byte, slowest", ["200 ms", seconds(moves.times.max() ?? 0)])

@@ -104,4 +104,11 @@ import Testing
       "rclone::s3,key=x:a", "rclone:--x:a", "/a\nb",
     ] { #expect(BackupTarget(text) == nil) }
   }
+
+  @Test func copiesFromTheFutureUseUpNoPlaces() {
+    let retention = CopyRetention(of: Site(metadata: Metadata(name: "lyon", uid: "one", createdAt: .zero)))
+    func name(day: Int) -> String { retention.name(at: Timestamp.zero.adding(seconds: Double(day) * 86_400)) }
+    let (real, misdated) = ((100...105).map(name), (1...7).map { name(day: 4000 + 31 * $0) })
+    #expect(Set(retention.outdated(among: real + misdated, after: name(day: 106))).isDisjoint(with: real))
+  }
 }

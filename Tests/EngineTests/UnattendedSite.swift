@@ -14,6 +14,7 @@ final class UnattendedSite: SupervisorExecutor {
   private(set) var received: [Notice] = []
   private(set) var journal: [Notice] = []
   private(set) var copies: [String] = []
+  private(set) var copyCount = 0
   private(set) var submitted: [(at: Timestamp, intent: Intent)] = []
   private var results: [SupervisorJob.Result] = []
   private var supervisor: Supervisor?
@@ -82,6 +83,7 @@ final class UnattendedSite: SupervisorExecutor {
     case .heartbeat: received.append(Notice(.heartbeat))
     case .writeMetrics: break
     case .copy(let targets):
+      copyCount += 1
       var (copy, retention) = (Site.Copy(), CopyRetention(of: snapshot.site))
       if isTargetFull {
         copy.error = "it is full"
@@ -105,11 +107,8 @@ final class UnattendedSite: SupervisorExecutor {
   func redact(_ alert: inout Alert.Spec, in site: SiteSnapshot) {}
   func writeToJournal(_ notice: Notice, of site: Notice.Origin) { journal.append(notice) }
 
-  func submit(_ intent: Intent, in writer: any StoreWriter) throws {
-    let objects = try SiteIndex(reading: writer)
-    let snapshot = SiteSnapshot(
-      version: 0, site: try #require(objects[Site.self].first), now: now, objects: objects, lease: try writer.lease(),
-      engineRuns: true)
+  func submit(_ intent: Intent, to snapshot: SiteSnapshot, in writer: any StoreWriter) throws {
+    #expect(try snapshot.version == writer.latestVersion())
     let admitted = try Admission.admit(intent, as: .automation, in: snapshot, now: now) {
       UID("automatic-\(submitted.count)")
     }

@@ -73,3 +73,18 @@ class AlertTests(unittest.TestCase):
         self.assertIn(("resolved", "shops", "RolloutStopped"), told())
         eventually(lambda: fleet.hq("sync") and any(post["cause"] == "Silent" for post in self.posts))
         self.assertIn('site="metz",cause="Silent",severity="critical"} 1', fleet.hq("metrics"))
+
+    def test_a_fault_that_gets_worse_is_not_resolved(self):
+        fleet, lyon = self.fleet, self.fleet.add_site("lyon")
+        fleet.hq(f"notify --to {self.url}")
+        for line in ["power-off host2", "power-off host1"]:
+            lyon.easel(f"host {line} --yes --wait")
+            lyon.sync()
+            fleet.hq("sync")
+        told = [(post["type"], post["severity"]) for post in self.posts if post["cause"] == "HostDown"]
+        self.assertEqual(told, [("firing", "warning"), ("firing", "critical")])
+        fleet.hq("repair lyon --yes")
+        self.assertIn("Failed", lyon.sync())
+        lyon.easel("host power-on host1 host2 --yes --wait")
+        fleet.hq("backup lyon --yes")
+        eventually(lambda: lyon.sync() and fleet.hq("sync") and self.posts[-1]["type"] == "resolved")

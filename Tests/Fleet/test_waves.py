@@ -84,3 +84,14 @@ class WaveTests(unittest.TestCase):
         self.exchange()
         self.assertEqual(have_it(), [True, True, True])
         self.assertIn("backup edge: accepted", fleet.hq("status c"))
+
+    def test_only_a_site_that_changes_can_release_a_wave(self):
+        fleet = self.fleet
+        fleet.order({"sites/a/site.yaml": settings("backupHours: 12")})
+        self.exchange()
+        fleet.commit({FILE: settings("backupHours: 6")})
+        fleet.hq("rollout --changes --waves 1,100% --soak 1d --yes")
+        self.exchange()
+        self.assertEqual(self.hours(), [12, 6, 24])
+        fleet.commit({"sites/b/site.yaml": settings("backupHours: 24")})
+        self.assertIn("b is trying the open rollout", fleet.hq("sync", status=5))

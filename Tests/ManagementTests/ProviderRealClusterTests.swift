@@ -9,10 +9,10 @@ import Testing
 @Suite(.enabled(if: environment["EASEL_TEST_KUBECONFIG"] != nil, "make kube-test runs these"))
 struct ProviderRealClusterTests {
   private static let needed = ProviderRelease(
-    name: "sample-needed", repository: "sample/needed", version: "v1.0.0", file: "install.yaml",
-    definition: "needs.sample.easel.test")
+    name: "sample-needed", repository: "sample/needed", file: "install.yaml",
+    definition: "needs.sample.easel.test", givenVersion: "v1.0.0")
   private static let provider = ProviderRelease(
-    name: "infrastructure-sample", repository: "sample/provider", version: "v1.2.0", file: "components.yaml")
+    name: "infrastructure-sample", repository: "sample/provider", file: "components.yaml", givenVersion: "v1.2.0")
   private let client: KubeClient
 
   init() throws { client = try TestManagement(empty: "target").client }

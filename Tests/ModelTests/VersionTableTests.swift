@@ -73,4 +73,15 @@ import Testing
       #expect(numbers == Array(numbers[0]..<numbers[0] + numbers.count))
     }
   }
+
+  @Test func `a newer table moves a pin only to another patch`() throws {
+    let (core, own) = ("kubernetes-sigs/cluster-api", VersionTable.builtIn)
+    let series = try #require(own.pin(of: core)).split(separator: ".").dropLast().joined(separator: ".")
+    #expect(try table { $0.providers = .object([core: .string(series + ".99")]) }.pin(of: core) == series + ".99")
+    for version in ["v99.0.0", series + ".1/../x", series + ".1 x"] {
+      #expect(try table { $0.providers = .object([core: .string(version)]) }.pin(of: core) == own.pin(of: core))
+    }
+    #expect(try table { $0.packs = .object(["flannel@v0.28.99": "v1.30-v1.38"]) }.pin(of: "flannel") == "v0.28.99")
+    #expect(try table { $0.packs = .null }.pin(of: "flannel") == own.pin(of: "flannel"))
+  }
 }

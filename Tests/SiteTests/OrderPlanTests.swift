@@ -121,4 +121,10 @@ struct OrderPlanTests {
     let plan = try site.order(.cluster, ["controlPlane": ["replicas": 3]]) { $0.controlPlane.replicas = 5 }
     #expect(plan.diverged == ["cluster/edge"] && plan.differences[0].contains("5 at the site, 3 in the fleet"))
   }
+
+  /// Sites of earlier releases refuse an order with a new field, and `OrderFormat` lets headquarters know that before.
+  @Test func `the fields of an order are those that its format knows`() throws {
+    let counts = try [sample(.site, 1).fieldPaths.count, sample(.cluster, 1).fieldPaths.count]
+    #expect(counts == [21, 54], "list the new fields in OrderFormat, then count them here")
+  }
 }

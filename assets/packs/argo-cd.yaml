@@ -1,7 +1,6 @@
 name: argo-cd
 description: Deploys applications from Git repositories
 kind: addon
-versions: ["10.1.1"]
 namespace: argocd
 repository: https://argoproj.github.io/argo-helm
 chart: argo-cd

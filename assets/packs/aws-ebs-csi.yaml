@@ -1,7 +1,6 @@
 name: aws-ebs-csi
 description: Volumes in AWS
 kind: storage
-versions: ["2.64.0"]
 namespace: kube-system
 repository: https://kubernetes-sigs.github.io/aws-ebs-csi-driver
 chart: aws-ebs-csi-driver

@@ -1,7 +1,6 @@
 name: azure-disk-csi
 description: Volumes in Azure
 kind: storage
-versions: ["1.34.5"]
 namespace: kube-system
 repository: https://raw.githubusercontent.com/kubernetes-sigs/azuredisk-csi-driver/master/charts
 chart: azuredisk-csi-driver

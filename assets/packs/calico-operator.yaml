@@ -2,7 +2,6 @@ name: calico-operator
 description: Calico over VXLAN, managed by its operator
 kind: network
 provides: pod network
-versions: [v3.32.1]
 manifests:
   - https://raw.githubusercontent.com/projectcalico/calico/{version}/manifests/operator-crds.yaml
   - https://raw.githubusercontent.com/projectcalico/calico/{version}/manifests/tigera-operator.yaml

@@ -2,7 +2,6 @@ name: calico
 description: A routed pod network with network policies
 kind: network
 provides: pod network
-versions: [v3.32.1]
 # calico-node takes the pods' network from kubeadm's ConfigMap.
 manifests:
   - https://raw.githubusercontent.com/projectcalico/calico/{version}/manifests/calico.yaml

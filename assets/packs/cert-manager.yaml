@@ -1,7 +1,6 @@
 name: cert-manager
 description: Issues and renews certificates
 kind: addon
-versions: [v1.21.1]
 namespace: cert-manager
 chart: oci://quay.io/jetstack/charts/cert-manager
 values: |

@@ -2,7 +2,6 @@ name: cilium
 description: A pod network with eBPF, network policies and Hubble
 kind: network
 provides: pod network
-versions: ["1.20.0"]
 namespace: kube-system
 repository: https://helm.cilium.io
 chart: cilium

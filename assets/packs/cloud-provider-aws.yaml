@@ -2,7 +2,6 @@ name: cloud-provider-aws
 description: Nodes and load balancers in AWS
 kind: network
 provides: cloud provider
-versions: ["0.0.11"]
 namespace: kube-system
 repository: https://kubernetes.github.io/cloud-provider-aws
 chart: aws-cloud-controller-manager

@@ -2,7 +2,6 @@ name: cloud-provider-azure
 description: Nodes and load balancers in Azure
 kind: network
 provides: cloud provider
-versions: ["1.36.0"]
 namespace: kube-system
 repository: https://raw.githubusercontent.com/kubernetes-sigs/cloud-provider-azure/master/helm/repo
 chart: cloud-provider-azure

@@ -2,7 +2,6 @@ name: cloud-provider-gcp
 description: Nodes and load balancers in Google Cloud
 kind: network
 provides: cloud provider
-versions: ["v35.0.8"]
 namespace: kube-system
 manifests:
   - https://raw.githubusercontent.com/kubernetes/cloud-provider-gcp/{version}/deploy/packages/default/manifest.yaml

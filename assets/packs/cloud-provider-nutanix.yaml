@@ -2,7 +2,6 @@ name: cloud-provider-nutanix
 description: Nodes in Nutanix
 kind: network
 provides: cloud provider
-versions: ["0.6.2"]
 namespace: kube-system
 repository: https://nutanix.github.io/helm
 chart: nutanix-cloud-provider

@@ -2,7 +2,6 @@ name: cloud-provider-openstack
 description: Nodes and load balancers in OpenStack
 kind: network
 provides: cloud provider
-versions: ["2.35.0"]
 namespace: kube-system
 repository: https://kubernetes.github.io/cloud-provider-openstack
 chart: openstack-cloud-controller-manager

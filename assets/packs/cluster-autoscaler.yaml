@@ -1,7 +1,6 @@
 name: cluster-autoscaler
 description: An autoscaler with your own values, in the place of Easel's
 kind: addon
-versions: ["9.59.0"]
 # Each minor of Kubernetes has its own image: for another one, change this range and image.tag.
 namespace: kube-system
 repository: https://kubernetes.github.io/autoscaler

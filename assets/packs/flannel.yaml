@@ -2,7 +2,6 @@ name: flannel
 description: A simple pod network over VXLAN, without network policies
 kind: network
 provides: pod network
-versions: [v0.28.9]
 namespace: kube-flannel
 repository: https://flannel-io.github.io/flannel
 chart: flannel

@@ -1,6 +1,5 @@
 name: gateway-api
 description: The resource definitions of Gateway API's standard channel
 kind: addon
-versions: [v1.6.1]
 manifests:
   - https://github.com/kubernetes-sigs/gateway-api/releases/download/{version}/standard-install.yaml

@@ -1,7 +1,6 @@
 name: gcp-pd-csi
 description: Volumes in Google Cloud
 kind: storage
-versions: ["v1.17.4"]
 namespace: gce-pd-csi-driver
 manifests:
   - https://raw.githubusercontent.com/kubernetes-sigs/gcp-compute-persistent-disk-csi-driver/{version}/deploy/kubernetes/base/controller/cluster_setup.yaml

@@ -1,7 +1,6 @@
 name: kube-prometheus-stack
 description: Prometheus, Alertmanager and Grafana, with dashboards
 kind: addon
-versions: ["88.5.3"]
 namespace: monitoring
 repository: https://prometheus-community.github.io/helm-charts
 chart: kube-prometheus-stack

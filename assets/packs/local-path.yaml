@@ -1,7 +1,6 @@
 name: local-path
 description: Volumes in a folder on the node, without replicas
 kind: storage
-versions: [v0.0.37]
 manifests:
   - https://raw.githubusercontent.com/rancher/local-path-provisioner/{version}/deploy/local-path-storage.yaml
 patches: |

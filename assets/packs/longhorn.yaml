@@ -1,7 +1,6 @@
 name: longhorn
 description: Replicated block storage on the nodes' disks
 kind: storage
-versions: ["1.12.1"]
 namespace: longhorn-system
 repository: https://charts.longhorn.io
 chart: longhorn

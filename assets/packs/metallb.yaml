@@ -1,7 +1,6 @@
 name: metallb
 description: Addresses for services of the type LoadBalancer
 kind: addon
-versions: [v0.16.1]
 manifests:
   - https://raw.githubusercontent.com/metallb/metallb/{version}/config/manifests/metallb-native.yaml
 patches: |

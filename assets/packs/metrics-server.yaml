@@ -1,7 +1,6 @@
 name: metrics-server
 description: CPU and memory figures for kubectl top and autoscaling
 kind: addon
-versions: ["3.13.1"]
 namespace: kube-system
 repository: https://kubernetes-sigs.github.io/metrics-server
 chart: metrics-server

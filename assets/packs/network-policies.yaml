@@ -1,7 +1,6 @@
 name: network-policies
 description: Enforces NetworkPolicy on the built-in network or flannel
 kind: addon
-versions: [v1.1.1]
 namespace: kube-system
 manifests: ["https://raw.githubusercontent.com/kubernetes-sigs/kube-network-policies/{version}/install.yaml"]
 patches: |

@@ -1,7 +1,6 @@
 name: nutanix-csi
 description: Volumes in Nutanix
 kind: storage
-versions: ["v1.10.3"]
 namespace: ntnx-system
 # The driver 3.3.4, as this release of the infrastructure provider ships it.
 manifests:

@@ -1,7 +1,6 @@
 name: openstack-cinder-csi
 description: Volumes in OpenStack
 kind: storage
-versions: ["2.35.0"]
 namespace: kube-system
 repository: https://kubernetes.github.io/cloud-provider-openstack
 chart: openstack-cinder-csi

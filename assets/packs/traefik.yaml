@@ -1,7 +1,6 @@
 name: traefik
 description: An ingress controller; its service needs a load balancer
 kind: addon
-versions: ["41.3.0"]
 namespace: traefik
 repository: https://traefik.github.io/charts
 chart: traefik

@@ -1,7 +1,6 @@
 name: vsphere-csi
 description: Volumes in vSphere
 kind: storage
-versions: ["v3.7.3"]
 namespace: vmware-system-csi
 manifests:
   - https://raw.githubusercontent.com/kubernetes-sigs/vsphere-csi-driver/{version}/manifests/vanilla/vsphere-csi-driver.yaml

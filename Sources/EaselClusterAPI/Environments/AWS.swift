@@ -4,7 +4,7 @@ extension Environment {
   static let aws = Environment(
     "aws", "AWS",
     provider: Provider(
-      release: "v2.11.1", version: "v1beta2", prefix: "AWS", namespace: "capa-system",
+      version: "v1beta2", prefix: "AWS", namespace: "capa-system",
       repository: "kubernetes-sigs/cluster-api-provider-aws",
       // As "clusterawsadm controller zero-credentials" leaves it.
       variables: ["AWS_B64ENCODED_CREDENTIALS": "Cg=="], emptyCredentials: ["credentials": "\n"],

@@ -4,7 +4,7 @@ extension Environment {
   static let azure = Environment(
     "azure", "Azure",
     provider: Provider(
-      release: "v1.26.0", version: "v1beta1", prefix: "Azure", namespace: "capz-system",
+      version: "v1beta1", prefix: "Azure", namespace: "capz-system",
       repository: "kubernetes-sigs/cluster-api-provider-azure",
       secretSettings: [
         "AZURE_AUTHORITY_HOST", "AZURE_RESOURCE_MANAGER_ENDPOINT", "AZURE_RESOURCE_MANAGER_AUDIENCE",

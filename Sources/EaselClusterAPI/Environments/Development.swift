@@ -5,7 +5,7 @@ extension Environment {
   static let development = Environment(
     "dev", "Cluster API's development provider",
     provider: Provider(
-      release: ProviderRelease.clusterAPIVersion, version: "v1beta2", prefix: "Dev", namespace: "capd-system",
+      version: "v1beta2", prefix: "Dev", namespace: "capd-system",
       repository: "kubernetes-sigs/cluster-api", file: "infrastructure-components-development.yaml",
       clusterctlName: "docker"),
     fields: [.choice("backend", "What machines are: containers, or only objects in memory", ["docker", "inMemory"])],

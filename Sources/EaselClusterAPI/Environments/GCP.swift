@@ -4,7 +4,7 @@ extension Environment {
   static let gcp = Environment(
     "gcp", "Google Cloud",
     provider: Provider(
-      release: "v1.12.0", version: "v1beta1", prefix: "GCP", namespace: "capg-system",
+      version: "v1beta1", prefix: "GCP", namespace: "capg-system",
       repository: "kubernetes-sigs/cluster-api-provider-gcp",
       // An empty line: only clusters without a Secret of their own would use it.
       variables: ["GCP_B64ENCODED_CREDENTIALS": "Cg=="], emptyCredentials: ["credentials.json": "\n"],

@@ -4,7 +4,7 @@ extension Environment {
   static let maas = Environment(
     "maas", "MAAS",
     provider: Provider(
-      release: "v0.9.0", version: "v1beta1", prefix: "Maas", namespace: "capmaas-system",
+      version: "v1beta1", prefix: "Maas", namespace: "capmaas-system",
       repository: "spectrocloud/cluster-api-provider-maas", reportsCapacity: false,
       // It writes the addresses of the control planes that it sees into the API servers' DNS record, also if it sees none.
       moves: MoveBehavior(pauseIgnoringKinds: ["MaasCluster"])),

@@ -4,7 +4,7 @@ extension Environment {
   static let nutanix = Environment(
     "nutanix", "Nutanix",
     provider: Provider(
-      release: "v1.10.3", version: "v1beta1", prefix: "Nutanix", namespace: "capx-system",
+      version: "v1beta1", prefix: "Nutanix", namespace: "capx-system",
       repository: "nutanix-cloud-native/cluster-api-provider-nutanix",
       variables: ["NUTANIX_ENDPOINT": "", "NUTANIX_USER": "", "NUTANIX_PASSWORD": ""],
       emptyCredentials: [

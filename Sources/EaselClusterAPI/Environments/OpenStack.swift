@@ -4,11 +4,11 @@ extension Environment {
   static let openstack = Environment(
     "openstack", "OpenStack",
     provider: Provider(
-      release: "v0.14.7", version: "v1beta1", prefix: "OpenStack", namespace: "capo-system",
+      version: "v1beta1", prefix: "OpenStack", namespace: "capo-system",
       repository: "kubernetes-sigs/cluster-api-provider-openstack",
       needs: [
         ProviderRelease(
-          name: "openstack-resource-controller", repository: "k-orc/openstack-resource-controller", version: "v2.4.0",
+          name: "openstack-resource-controller", repository: "k-orc/openstack-resource-controller",
           file: "install.yaml", definition: "images.openstack.k-orc.cloud")
       ], moves: MoveBehavior()),
     accountFields: [.standard("cloud", "The name of the cloud in clouds.yaml", "openstack")],

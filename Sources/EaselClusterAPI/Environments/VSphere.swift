@@ -4,7 +4,7 @@ extension Environment {
   static let vsphere = Environment(
     "vsphere", "VMware vSphere",
     provider: Provider(
-      release: "v1.16.1", version: "v1beta2", prefix: "VSphere", namespace: "capv-system",
+      version: "v1beta2", prefix: "VSphere", namespace: "capv-system",
       repository: "kubernetes-sigs/cluster-api-provider-vsphere",
       variables: ["VSPHERE_USERNAME": "", "VSPHERE_PASSWORD": ""],
       emptyCredentials: ["credentials.yaml": "username: ''\npassword: ''"],

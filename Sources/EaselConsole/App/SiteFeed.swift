@@ -34,7 +34,10 @@ package struct SiteFeed: Sendable {
 
   /// What can be said of a large site before it is read whole; nil for others.
   static func summary(of site: any SiteClient) throws -> SiteFeed? {
-    try site.send(GetSummary()).map { SiteFeed(view: SiteView($0), position: FeedPosition(), serial: 0) }
+    let glance: SiteSnapshot?
+    // A site of an earlier release refuses the limit.
+    do { glance = try site.send(GetSummary(limit: 100)) } catch { glance = try site.send(GetSummary()) }
+    return glance.map { SiteFeed(view: SiteView($0), position: FeedPosition(), serial: 0) }
   }
 
   /// Whether the same is to be seen.

@@ -40,10 +40,13 @@ enum FleetLists {
       ListColumn(Column("version", tr("VERSION"), min: 8, ideal: 8, drop: 1)) {
         TableCell($0.site.versions.joined(separator: ","))
       },
+      ListColumn(Column("easel", tr("EASEL"), min: 6, ideal: 6, drop: 5)) {
+        TableCell($0.site.easel?.description ?? "-", .muted)
+      },
       ListColumn(age, key: { .number($0.now.seconds(since: $0.site.reportedAt ?? .zero)) }) {
         TableCell($0.site.age(at: $0.now), $0.site.health == .silent ? .stale : .muted)
       },
-      ListColumn(Column("link", tr("LINK"), min: 5, ideal: 5, drop: 5)) {
+      ListColumn(Column("link", tr("LINK"), min: 5, ideal: 5, drop: 6)) {
         TableCell($0.site.byStick ? tr("stick") : $0.site.ssh == nil ? "git" : "ssh", .muted)
       },
       ListColumn(Column("labels", tr("LABELS"), min: 12, ideal: 12, flex: 1, drop: 3)) {

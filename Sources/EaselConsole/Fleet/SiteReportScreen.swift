@@ -31,6 +31,9 @@ struct SiteReportScreen: ConsoleScreen {
     switch action {
     case "membership.accept": site?.health == .pending || site?.causes.contains("ForgedReport") == true
     case "membership.resolve": site?.causes.contains("Diverged") == true
+    case "membership.retry", "membership.skip", "membership.abort", "membership.cancel", "membership.repair",
+      "membership.backup", "membership.unpin":
+      site.map { $0.health != .pending } ?? false
     default: true
     }
   }

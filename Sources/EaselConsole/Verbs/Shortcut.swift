@@ -67,6 +67,7 @@ struct Shortcut: Sendable {
     Shortcut(
       "site.history", nil, tr("Change how long operations are kept"), on: "operations settings",
       "site set --keep-operations N --keep-days D"),
+    Shortcut("site.upgrade", nil, tr("Upgrade Easel"), on: "settings content", "upgrade site --version VERSION"),
     Shortcut("site.doctor", "C", tr("Check the site and its machine"), on: "settings", as: .viewer, "doctor"),
     Shortcut(
       "site.adopt-cluster", nil, tr("Adopt a cluster of another site"), on: "overview clusters",

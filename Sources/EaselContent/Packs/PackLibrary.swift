@@ -15,7 +15,8 @@ package struct PackLibrary: Sendable {
   package init(builtIn: [String: [UInt8]], folders: [String]) throws {
     for (name, bytes) in builtIn { try add(bytes, file: name) }
     for (index, pack) in packs.enumerated() {
-      packs[index].kubernetes = VersionTable.current.packs["\(pack.name)@\(pack.versions[0])"] ?? pack.kubernetes
+      let key = "\(pack.name)@\(pack.versions[0])"
+      packs[index].kubernetes = VersionTable.current.packs[key] ?? VersionTable.builtIn.packs[key] ?? pack.kubernetes
     }
     for folder in folders {
       let names = (try? FileManager.default.contentsOfDirectory(atPath: folder)) ?? []
@@ -39,7 +40,8 @@ package struct PackLibrary: Sendable {
 
   @discardableResult
   private mutating func add(_ bytes: [UInt8], file: String) throws -> String? {
-    guard let pack = try YAMLReader.value(Pack.self, bytes: bytes, file: file) else { return nil }
+    guard var pack = try YAMLReader.value(Pack.self, bytes: bytes, file: file) else { return nil }
+    if pack.versions.isEmpty, let pin = VersionTable.current.pin(of: pack.name) { pack.versions = [pin] }
     func require(_ isValid: Bool, _ field: String, _ message: String) throws {
       if !isValid { throw EaselError(.usage, .invalidPack, message, field: field, file: file) }
     }

@@ -160,7 +160,7 @@ struct IntentRules {
   }
 
   func machine(_ name: String, of cluster: Cluster) throws -> Machine {
-    let own = site.machines.filter { $0.spec.cluster.uid == cluster.uid }
+    let own = site.machines.of(cluster.uid)
     if let machine = own.first(where: { $0.name == name || $0.spec.nodeName == name }) { return machine }
     throw EaselError(
       .notFound, .unknownMachine, "cluster \(cluster.name) has no machine \"\(name)\"",
@@ -168,7 +168,7 @@ struct IntentRules {
   }
 
   func operation(_ name: String) throws -> Operation {
-    if let operation = site.operations.first(where: { $0.name == name }) { return operation }
+    if let operation = site.operations.first(named: name) { return operation }
     throw EaselError(.notFound, .unknownOperation, "there is no operation \"\(name)\"")
   }
 

@@ -206,7 +206,7 @@ extension IntentRules {
   /// While an operation runs, a pool of which nothing has been started may still be given another size.
   private func amend(_ operation: Operation, _ cluster: Cluster, to spec: Cluster.Spec) throws -> Admitted {
     var cluster = cluster
-    let own = site.machines.filter { $0.spec.cluster.uid == cluster.uid }
+    let own = site.machines.of(cluster.uid)
     var onlyPools = spec
     onlyPools.pools = cluster.spec.pools
     let started = { (pool: String) in
@@ -239,7 +239,7 @@ extension IntentRules {
     let old = cluster.spec
     var left = ""
     if machine.isControlPlane {
-      let standing = site.machines.filter { $0.spec.cluster.uid == cluster.uid && $0.isControlPlane }
+      let standing = site.machines.of(cluster.uid).filter { $0.isControlPlane }
       if standing.count <= 1 {
         throw EaselError(
           .refused, .lastControlPlane, "\(machine.name) is the last control plane of \(name)",

@@ -55,7 +55,7 @@ extension IntentRules {
     var closed = operation
     (closed.status.phase, closed.status.reason, closed.status.message) = (.aborted, reason, message)
     closed.status.finishedAt = now
-    let tasks = site.tasks.filter { $0.spec.operation?.uid == operation.uid && !$0.status.state.isFinal }.map { task in
+    let tasks = site.tasks.of(operation.uid).filter { !$0.status.state.isFinal }.map { task in
       var task = task
       (task.status.state, task.status.finishedAt) = (.cancelled, now)
       return Record(task)
@@ -69,7 +69,7 @@ extension IntentRules {
       ![.createCluster, .deleteCluster, .adoptCluster].contains(operation.spec.verb)
     else { return [] }
     // Also the one that it has interrupted.
-    return site.operations.filter { $0.scope == cluster.uid && !$0.status.phase.isFinal }.flatMap {
+    return site.operations.of(cluster.uid).filter { !$0.status.phase.isFinal }.flatMap {
       close($0, reason: "Superseded", message: "closed for a repair of the cluster")
     }
   }

@@ -68,12 +68,12 @@ extension IntentRules {
   /// An operation can be held for weeks. What keeps its cluster alive is admitted meanwhile, for the spec that is still in effect.
   func interruptingHeld(for intent: Intent, _ admit: (IntentRules) throws -> Admitted) throws -> Admitted {
     guard var cluster = maintainedCluster(by: intent), cluster.spec.has(.hosts),
-      let held = site.operations.first(where: {
-        $0.scope == cluster.uid && $0.heldAt != nil && $0.spec.interrupts == nil
+      let held = site.operations.of(cluster.uid).first(where: {
+        $0.heldAt != nil && $0.spec.interrupts == nil
       })
     else { return try admit(self) }
     cluster.spec = held.spec.before ?? cluster.spec
-    let versions = site.machines.filter { $0.scope == cluster.uid && $0.isControlPlane }.compactMap(
+    let versions = site.machines.of(cluster.uid).filter { $0.isControlPlane }.compactMap(
       \.status.componentVersion)
     if let lowest = versions.min() { cluster.spec.kubernetesVersion = lowest }
     var (rules, ended) = (self, held)

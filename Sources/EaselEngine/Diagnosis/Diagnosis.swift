@@ -77,14 +77,14 @@ package struct Diagnosis: Encodable, Sendable {
     observedAt = cluster.map(site.observedAt) ?? host.flatMap(site.lastSeen)
     let open = site.operations.active(on: cluster?.uid)
     verified = host == nil ? cluster.map { Self.evidence(of: $0, in: site) } ?? [] : []
-    let own = open ?? site.operations.first { $0.spec.target.uid == host?.uid && !$0.status.phase.isFinal }
+    let own = open ?? site.operations.of(host?.uid).first { !$0.status.phase.isFinal }
     let stuck = own.flatMap { OperationDiagnosis(operation: $0, site: site).finding }
     // After the causes, which it may be waiting for.
     let all =
       found.filter { $0.severity != .notice } + [stuck].compactMap(\.self) + found.filter { $0.severity == .notice }
     (operation, healthy) = (open?.name, all.isEmpty)
     let schedule = cluster.map { cluster in
-      RepairSchedule(cluster, machines: site.machines.filter { $0.spec.cluster.uid == cluster.uid }, in: site)
+      RepairSchedule(cluster, machines: site.machines.of(cluster.uid), in: site)
     }
     findings = all.map { finding in
       let usable = Self.remedies(for: finding, in: site, during: open)
@@ -127,7 +127,7 @@ package struct Diagnosis: Encodable, Sendable {
   }
 
   private static func findings(of cluster: Cluster, in site: SiteSnapshot) -> [Finding] {
-    findings(of: cluster, machines: site.machines.filter { $0.spec.cluster.uid == cluster.uid }, in: site)
+    findings(of: cluster, machines: site.machines.of(cluster.uid), in: site)
   }
 
   /// Without their remedies, which are costly to check. The most severe first.
@@ -145,11 +145,12 @@ package struct Diagnosis: Encodable, Sendable {
     func isAdmitted(_ intent: Intent, _ site: SiteSnapshot) -> Bool {
       (try? Admission.admit(intent, as: Actor(name: ""), in: site, now: site.now, newUID: { "diagnosis" })) != nil
     }
-    var idle = site
-    if let open { idle.operations.remove(open.uid) }
     let usable = finding.remedies.compactMap { remedy -> Remedy? in
       guard let intent = remedy.intent, !isAdmitted(intent, site) else { return remedy }
-      guard let open, isAdmitted(intent, idle) else { return nil }
+      guard let open else { return nil }
+      var idle = site
+      idle.operations.remove(open.uid)
+      guard isAdmitted(intent, idle) else { return nil }
       return open.status.phase.isMoving
         ? Remedy(
           "easel logs \(open.name) -f",

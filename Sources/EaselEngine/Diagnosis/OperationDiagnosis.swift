@@ -15,7 +15,7 @@ struct OperationDiagnosis {
     let items = steps.flatMap { step in
       step.items.filter { [.doing, .blocked, .stopped].contains($0.state) }.map { (step: step, item: $0) }
     }
-    let tasks = site.tasks.filter { $0.spec.operation?.uid == operation.uid }
+    let tasks = site.tasks.of(operation.uid)
     let times = tasks.map { $0.status.finishedAt ?? $0.metadata.createdAt } + items.compactMap(\.item.startedAt)
     let since = times.max() ?? operation.spec.requestedAt
     var evidence = items.prefix(5).map { "\($0.step.title), \($0.item.name): \($0.item.message)" }

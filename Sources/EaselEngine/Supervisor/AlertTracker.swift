@@ -37,14 +37,13 @@ struct AlertTracker {
     presentSince = Dictionary(
       uniqueKeysWithValues: findings.entries.map { ($0.fingerprint, presentSince[$0.fingerprint] ?? site.now) })
     var absent: [String: Timestamp] = [:]
+    let lastResolved = Dictionary(
+      alerts.map { ($0.spec.fingerprint, $0.status.resolvedAt ?? .zero) }, uniquingKeysWith: max)
     for (index, alert) in alerts.enumerated() where alert.isFiring {
       let key = alert.spec.fingerprint
       guard presentSince[key] == nil, findings.hasEnded(alert.spec, in: site) else { continue }
       let since = absentSince[key] ?? site.now
-      let isFlapping = alerts.contains {
-        $0.spec.fingerprint == key
-          && $0.status.resolvedAt ?? .zero > alert.metadata.createdAt.adding(seconds: -Self.flappingSeconds)
-      }
+      let isFlapping = lastResolved[key] ?? .zero > alert.metadata.createdAt.adding(seconds: -Self.flappingSeconds)
       absent[key] = since
       if hasPassed(since.adding(seconds: isFlapping ? Self.flappingSeconds : Self.resolveSeconds)) {
         alerts[index].status.resolvedAt = max(site.now, alert.metadata.createdAt)

@@ -27,10 +27,9 @@ struct AutomaticChanges {
 
   /// At most one for each cluster.
   mutating func due() -> [Change] {
-    let entries = Dictionary(grouping: findings.entries, by: \.cluster?.uid)
     var candidates = [followAddresses(of: nil)]
     for cluster in site.clusters where cluster.spec.has(.hosts) {
-      let own = entries[cluster.uid] ?? []
+      let own = findings.entriesOf[cluster.name] ?? []
       let hosts = (findings.machines[cluster.uid] ?? []).compactMap { $0.host.flatMap { site.hosts.first($0.uid) } }
       // Leases end one after another, and a move depends on a poll after the last one.
       let isSteady = own.filter { [.hostDown, .noAccess, .addressChanged, .quorumLost].contains($0.finding.cause) }

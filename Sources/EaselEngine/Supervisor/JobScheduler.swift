@@ -100,18 +100,17 @@ struct JobScheduler {
 
   private func copy(of site: SiteSnapshot, now: Timestamp) -> [(job: SupervisorJob, at: Timestamp)] {
     guard let targets = site.site.spec.backupTargets else { return [] }
-    let newestBackup = site.objects[Backup.self].map(\.metadata.resourceVersion).max() ?? 0
     let times = targets.map { target -> Timestamp in
       guard let copy = site.site.status.copies?["\(target)"], copy.generation == site.site.metadata.generation,
         copy.attemptedAt <= now
       else { return .zero }
       if copy.error != nil { return copy.attemptedAt.adding(seconds: Self.copyRetrySeconds) }
       // The end of an operation is worth waiting for, and its hosts are busy.
-      return newestBackup > copy.storeVersion ?? 0 && !site.isMoving
+      return !site.isMoving && site.hasBackupsToCopy(after: copy.storeVersion ?? 0)
         ? .zero : copy.attemptedAt.adding(seconds: Self.copyIntervalSeconds)
     }
     let job = SupervisorJob.copy(zip(targets, times).filter { $1 <= now }.map(\.0))
-    // A site with many clusters has a new backup every minute. Long copies take at most a tenth of the time.
+    // Long copies take at most a tenth of the time.
     let seconds = history[job.name]?.seconds ?? 0
     return [(job, max(times.min() ?? .never, time(of: job, after: seconds < 60 ? 0 : 9 * seconds)))]
   }
@@ -168,4 +167,13 @@ struct JobScheduler {
 
 extension Collection {
   var nilIfEmpty: Self? { isEmpty ? nil : self }
+}
+
+extension SiteSnapshot {
+  /// A copy holds the snapshots of all clusters, so one for each scheduled backup would grow with the square of their number.
+  fileprivate func hasBackupsToCopy(after version: Int64) -> Bool {
+    let new = objects[Backup.self].filter { $0.metadata.resourceVersion > version }.map(\.spec)
+    return new.contains { $0.isScheduled != true && $0.isPrecaution != true }
+      || 2 * Set(new.map(\.cluster)).count >= max(1, clusters.count)
+  }
 }

@@ -6,7 +6,7 @@ extension SiteFindings {
   func hasEnded(_ alert: Alert.Spec, in site: SiteSnapshot) -> Bool {
     guard !undecided.contains(alert.cluster ?? "") else { return false }
     guard let cause = Finding.Cause(rawValue: alert.cause) else { return true }
-    let others = entries.filter { $0.cluster?.name == alert.cluster }.map(\.finding)
+    let others = entriesOf[alert.cluster, default: []].map(\.finding)
     if cause == .certificatesExpiring { return !others.contains { $0.cause == .certificatesExpired } }
     guard cause.isOfPoll, alert.cluster != nil || !alert.hosts.isEmpty else { return true }
     let status = alert.cluster.flatMap { site.clusters.first(named: $0) }?.status

@@ -15,6 +15,8 @@ package struct SiteFindings {
   ]
 
   package private(set) var entries: [Entry] = []
+  /// By the name of their cluster.
+  private(set) var entriesOf: [String?: [Entry]] = [:]
   /// The clusters that are being changed, are starting or were not observed. Their findings are unknown.
   package private(set) var undecided: Set<String> = []
   /// Of each cluster that no operation is changing.
@@ -73,6 +75,7 @@ package struct SiteFindings {
         })
     }
     add(Self.ofSite(site, freeBytes: freeBytes))
+    entriesOf = Dictionary(grouping: entries, by: \.cluster?.name)
   }
 
   private static func expiring(_ cluster: Cluster, at now: Timestamp) -> [Finding] {

@@ -23,7 +23,7 @@ package final class Supervisor {
   package var nextTime: Timestamp? {
     guard let site = loop.state.site, isSupervised || site.status.copies != nil, let last else { return nil }
     // A pass takes time for each object, so larger sites get fewer.
-    let interval = 2 + Double(loop.state.clusters.count + loop.state.hosts.count / 10) / 50
+    let interval = 2 + Double(loop.state.clusters.count + loop.state.hosts.count / 10) / 500
     let pass = site.spec.simulation == nil || last.version != loop.version ? last.at.adding(seconds: interval) : nil
     return [pass, alerts.deadline, changesDeadline].compactMap(\.self).min()
   }
@@ -133,9 +133,13 @@ package final class Supervisor {
         if stored.status.simulatedNow != nil { stored.status.simulatedNow = site.now }
         try writer.put(stored, expecting: nil)
       }
+      var current = before
       for intent in intents {
+        guard try current.catchUp(with: writer) else { break }
         // Somebody else was faster.
-        do { try executor.submit(intent, in: writer) } catch let error as EaselError where error.category != .failed {}
+        do { try executor.submit(intent, to: current, in: writer) } catch let error as EaselError
+          where error.category != .failed
+        {}
       }
     }
     for notice in notices { executor.writeToJournal(notice, of: Notice.Origin(site)) }
@@ -152,5 +156,15 @@ package final class Supervisor {
       : Event(
         at: site.now, reason: "AlertResolved", message: "\(alert.name) is resolved: \(alert.spec.summary)",
         object: object)
+  }
+}
+
+extension SiteSnapshot {
+  /// Takes in what was written since, which costs far less than reading the site. False if the store no longer knows that.
+  fileprivate mutating func catchUp(with reader: any StoreReader) throws -> Bool {
+    let changes = try reader.changes(since: version)
+    objects.apply(changes)
+    (version, site) = (changes.version, objects[Site.self].first ?? site)
+    return changes.complete
   }
 }

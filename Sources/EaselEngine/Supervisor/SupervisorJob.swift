@@ -49,6 +49,6 @@ package protocol SupervisorExecutor: AnyObject {
   func takeResults() -> [SupervisorJob.Result]
   func redact(_ alert: inout Alert.Spec, in site: SiteSnapshot) throws
   func writeToJournal(_ notice: Notice, of site: Notice.Origin)
-  /// Admits and audits it as `Actor.automation`, in that transaction.
-  func submit(_ intent: Intent, in writer: any StoreWriter) throws
+  /// Admits and audits it as `Actor.automation`, in the transaction that has this state of the site.
+  func submit(_ intent: Intent, to site: SiteSnapshot, in writer: any StoreWriter) throws
 }

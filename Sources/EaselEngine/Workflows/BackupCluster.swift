@@ -21,7 +21,7 @@ extension Workflow {
     name: "from", kind: .machine, label: "Control plane",
     help: "The machine that takes the snapshot (default: the first that has all keys and data)"
   ) { cluster, site in
-    site.machines.filter { $0.spec.cluster.uid == cluster.uid && $0.isControlPlane && $0.status.joinedAt != nil }.map {
+    site.machines.of(cluster.uid).filter { $0.isControlPlane && $0.status.joinedAt != nil }.map {
       ObjectReference($0)
     }
   }

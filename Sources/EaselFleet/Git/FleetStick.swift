@@ -16,9 +16,21 @@ package struct FleetStick: Sendable {
     guard TextFile.exists(root + "/.") else {
       throw EaselError(.notFound, .contentMediumGone, "there is no folder \(root)", advice: "mount the stick")
     }
+    if let base = ["/media", "/mnt", "/run/media"].first(where: { (root + "/").hasPrefix($0 + "/") }),
+      Self.isEmptyFolder(root, onDiskOf: base + "/..")
+    {
+      throw EaselError(.notFound, .contentMediumGone, "nothing is mounted at \(root)", advice: "mount the stick")
+    }
     folder = "\(root)/\(Self.prefix)\(fleet)"
     try refuseLinks()
     try makeFolder(folder + "/reports")
+  }
+
+  /// That is what a mount point looks like without its stick.
+  static func isEmptyFolder(_ root: String, onDiskOf path: String) -> Bool {
+    var (own, other) = (stat(), stat())
+    return stat(root, &own) == 0 && stat(path, &other) == 0 && own.st_dev == other.st_dev
+      && (try? FileManager.default.contentsOfDirectory(atPath: root))?.isEmpty == true
   }
 
   /// - Parameter fleet: its id; nil for the only one there.

@@ -53,7 +53,11 @@ package struct Fleet: Sendable {
     try makeFolder(git.folder)
     do {
       try git.run("init", "--quiet", "--initial-branch=main", "--object-format=sha1")
-      if let remote { try git.run("remote", "add", "origin", remote) }
+      if let remote {
+        try git.run("remote", "add", "origin", remote)
+        try git.run("config", "branch.main.remote", "origin")
+        try git.run("config", "branch.main.merge", "refs/heads/main")
+      }
       let file =
         try key ?? (settings.simulated == true ? nil : ownKeys.first { Self.publicKey($0) != nil }) ?? createKey()
       guard let publicKey = Self.publicKey(file) else {

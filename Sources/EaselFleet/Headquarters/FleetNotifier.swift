@@ -44,6 +44,9 @@ package struct FleetNotifier {
   func notify(_ view: FleetView, at now: Timestamp) throws -> [EaselError] {
     guard case let receivers = receivers, !receivers.isEmpty else { return [] }
     let current = findings(of: view, at: now)
+    // A finding also disappears when a worse one explains it, or while an operation changes its cluster.
+    let unclear = Set(
+      view.statuses(at: now).filter { [.critical, .silent, .changing].contains($0.health) }.map(\.name))
     let known =
       (try? InputFile.read(sentFile, limit: 1 << 30)).flatMap { try? [String: [String: Sent]](json: $0) } ?? [:]
     var all: [String: [String: Sent]] = [:]
@@ -54,8 +57,20 @@ package struct FleetNotifier {
       let keys = Set(current.map(\.alert.spec.fingerprint))
       // Alertmanager forgets an alert that is not repeated.
       let repeats = receiver.kind == .alertmanager
-      let firing = current.compactMap { new in sent[new.alert.spec.fingerprint].map { repeats ? $0 : nil } ?? new }
-      let ended = sent.filter { !keys.contains($0.key) }.sorted { $0.key < $1.key }.map(\.value)
+      var firing = current.compactMap { new -> Sent? in
+        guard var old = sent[new.alert.spec.fingerprint] else { return new }
+        guard old.alert.spec.severity != "critical", new.alert.spec.severity == "critical" else {
+          return repeats ? old : nil
+        }
+        old.alert.spec = new.alert.spec
+        return old
+      }
+      let gone = sent.filter { !keys.contains($0.key) }.sorted { $0.key < $1.key }.map(\.value)
+      func mayBeHidden(_ entry: Sent) -> Bool {
+        entry.site.map(unclear.contains) == true && entry.alert.spec.cause != "Silent"
+      }
+      let ended = gone.filter { !mayBeHidden($0) }
+      if repeats { firing += gone.filter(mayBeHidden) }
       let due = (firing.map { (Notice.Kind.firing, $0) } + ended.map { (.resolved, $0) }).prefix(
         repeats ? .max : Self.maxNotices)
       let notices = due.map { kind, entry in
@@ -88,8 +103,7 @@ package struct FleetNotifier {
     func entry(_ site: String?, _ cause: String, _ severity: String, _ summary: String, evidence: [String] = []) -> Sent
     {
       var spec = Alert.Spec()
-      // A finding that becomes critical is sent again.
-      spec.fingerprint = shortDigest([view.id, site ?? "", cause, severity])
+      spec.fingerprint = shortDigest([view.id, site ?? "", cause])
       spec.cause = cause
       spec.severity = severity
       spec.summary = summary

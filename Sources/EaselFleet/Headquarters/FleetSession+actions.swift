@@ -52,7 +52,8 @@ extension FleetSession {
     }
     guard request.verb != .cancel || first.isUntouched else {
       throw refusal(
-        .notAbortable, "is past the point at which \(first.name) can be called off", "abort it, or let it finish")
+        .notAbortable, "has not reported that \(first.name) waits without having touched a node",
+        "if it is still staging files, try again when it waits; otherwise abort it, or let it finish")
     }
     var chosen = action(cluster: first.target, first)
     guard request.verb == .skip else { return [chosen] }

@@ -59,7 +59,7 @@ package final class FleetSession {
     do { tip = try git.fetchOrders(from: remote, into: Fleet.remoteBranch) } catch var error as EaselError {
       isReachable = error.is(.repositoryLost)
       if isReachable { error.remedy = "if it is gone, create it again, empty: a sync fills it" }
-      if !isReachable || published != nil { problems.append(error) }
+      if !isReachable || published != nil && fleet.previousRemote == nil { problems.append(error) }
     }
     guard let tip else { return }
     if git.isAncestor(tip, of: head) {
@@ -248,6 +248,9 @@ package final class FleetSession {
 
   private func exchange(stick root: String?, round: LabelSelector?, overwrites: Bool) throws {
     if try SimulatedFleet.respond(in: self) { try fetchReports() }
+    if let root, FleetStick.isEmptyFolder(root, onDiskOf: git.folder) {
+      notes.append("warning: \(root) was an empty folder on this machine's own disk; is the stick mounted?")
+    }
     let stick = try root.map { try FleetStick(creatingIn: $0, fleet: view.id) }
     try stick.map(takeReports)
     do { try continueRollout() } catch let error as EaselError {

@@ -70,7 +70,25 @@ extension OrderPlan {
 
   private mutating func note(_ part: OrderPart, from current: JSON, to value: JSON) {
     desired[part.key] = value
-    effects += current.differences(to: value).map { describe($0, of: part) { "\($0) -> \($1)" } }
+    effects += changeLines(of: part, from: current, to: value)
+  }
+
+  private func changeLines(of part: OrderPart, from current: JSON, to value: JSON) -> [String] {
+    func line(_ difference: (path: [String], old: JSON, new: JSON)) -> String {
+      describe(difference, of: part) { "\($0) -> \($1)" }
+    }
+    return current.differences(to: value).flatMap { difference in
+      guard difference.path == ["pools"] else { return [line(difference)] }
+      let (old, new) = (difference.old.array ?? [], difference.new.array ?? [])
+      return Set((old + new).compactMap(\.name.string)).sorted().flatMap { name in
+        let (before, after) = (old.first { $0.name.string == name }, new.first { $0.name.string == name })
+        if let before, let after { return before.differences(to: after, at: ["pools", name]).map(line) }
+        let replicas = (before ?? after)?.replicas.int ?? 0
+        return [
+          "\(part.key) pools.\(name): \(after == nil ? "removed" : "added"), with \(replicas) \(replicas == 1 ? "machine" : "machines")"
+        ]
+      }
+    }
   }
 
   private mutating func create(_ part: OrderPart, _ definition: JSON) throws {
@@ -102,9 +120,7 @@ extension OrderPlan {
       var applied = ledger.named?[part.key] ?? .null
       applied.kubernetesVersion = .string("\(steps[0])")
       next.named?[part.key] = applied
-      effects += try current.differences(to: JSON(encoding: ordered)).map {
-        describe($0, of: part) { "\($0) -> \($1)" }
-      }
+      effects += try changeLines(of: part, from: current, to: JSON(encoding: ordered))
       desired[part.key] = try JSON(encoding: spec)
     } else {
       let values = seal(for: known.name, spec, replacing: known.spec)

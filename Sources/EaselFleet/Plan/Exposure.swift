@@ -6,12 +6,13 @@ struct Exposure {
   private struct Candidate {
     let path: String
     let commit: String
-    let mark: Mark
+    let line: Int
     let name: String
   }
 
   private var variables: [Candidate] = []
   private var addresses: [Candidate] = []
+  private var keys: [Candidate] = []
   private let git: Git
   private let head: String
   private let base: String?
@@ -28,7 +29,7 @@ struct Exposure {
     for word in log.split(separator: 0).map({ String(decoding: $0, as: UTF8.self).trimmed }) {
       if word.hasPrefix("/") {
         commit = String(word.dropFirst())
-      } else if !["profiles/", "content/"].contains(where: word.hasPrefix), !word.hasSuffix("/member.yaml"),
+      } else if !["profiles/", "content/"].contains(where: word.hasPrefix),
         !word.contains("\n")
       {
         files.append((commit, word))
@@ -36,11 +37,17 @@ struct Exposure {
     }
     let published = try base.map { base in try git.read(files.map { "\(base):\($0.path)" }) }
     for (index, bytes) in try git.read(files.map { "\($0.commit):\($0.path)" }).enumerated() {
-      guard let bytes, let text = TextEncoding.text(bytes), ["variables", "://"].contains(where: text.contains) else {
+      guard let bytes, let text = TextEncoding.text(bytes),
+        ["variables", "://", "id:", "KEY---"].contains(where: text.contains)
+      else {
         continue
       }
       let old = published?[index].flatMap { TextEncoding.text($0) } ?? ""
+      scan(text, in: files[index], published: old)
       for document in (try? YAMLReader.documents(bytes: bytes, file: "")) ?? [] {
+        if ["id", "key", "name"].allSatisfy({ document.root[$0] != nil }), document.root["kind"] == nil, text != old {
+          keys.append(Candidate(path: files[index].path, commit: files[index].commit, line: 1, name: "an invitation"))
+        }
         for root in [document.root] + (document.root["items"]?.elements ?? []) {
           scan(root["spec"], in: files[index], published: old)
         }
@@ -48,19 +55,26 @@ struct Exposure {
     }
   }
 
+  /// In any file, and in comments too.
+  private mutating func scan(_ text: String, in file: (commit: String, path: String), published: String) {
+    for (index, line) in text.split(omittingEmptySubsequences: false, whereSeparator: \.isNewline).enumerated() {
+      func candidate(_ name: String) -> Candidate {
+        Candidate(path: file.path, commit: file.commit, line: index + 1, name: name)
+      }
+      if line.contains("PRIVATE KEY-----"), text != published { keys.append(candidate("a private key")) }
+      guard line.contains("://") else { continue }
+      let found = line.matches(of: #/://[^/\s:]+:[^\s@]+@|https?://[^/\s@]+@|contentURL.*\?\S+/#)
+      if found.contains(where: { !published.contains($0.output) }) { addresses.append(candidate("this line")) }
+    }
+  }
+
   private mutating func scan(_ spec: YAMLNode?, in file: (commit: String, path: String), published: String) {
     func candidate(_ node: YAMLNode, _ name: String) -> [Candidate] {
       guard let text = node.writtenText, !published.contains(text) else { return [] }
-      return [Candidate(path: file.path, commit: file.commit, mark: node.mark, name: name)]
-    }
-    func logins(in node: YAMLNode, _ name: String) -> [Candidate] {
-      let hasLogin = node.writtenText?.contains(#/://[^/\s:]+:[^\s@]+@/#) == true
-      return (hasLogin ? candidate(node, name) : []) + node.elements.flatMap { logins(in: $0, name) }
-        + node.fields.flatMap { logins(in: $0.value, $0.key) }
+      return [Candidate(path: file.path, commit: file.commit, line: node.mark.line, name: name)]
     }
     guard let spec else { return }
     variables += (spec["variables"]?.fields ?? []).flatMap { candidate($0.value, $0.key) }
-    addresses += logins(in: spec, "spec")
     for name in ["notify", "heartbeat"] {
       for node in spec[name]?.elements ?? [] where node.writtenText.map(Self.hasToken) == true {
         addresses += candidate(node, name)
@@ -85,7 +99,10 @@ struct Exposure {
           "seal it with \(easel: "fleet seal-url KIND SITE"), or if it is no secret: \(easel: "fleet sync --allow-plain-urls")"
         )
       }
-    guard !variables.isEmpty else { return found }
+    found += keys.prefix(1).map {
+      problem($0, "this is \($0.name), which every site could read", "keep it outside of the clone")
+    }
+    guard !variables.isEmpty else { return Array(found.prefix(10)) }
     let declared = try declaredVariables() + profiles().flatMap(\.spec.variables).map { ($0.name, $0.masked) }
     let masked = Set(declared.filter(\.1).map(\.0)).subtracting(declared.filter { !$0.1 }.map(\.0))
     for variable in variables where masked.contains(variable.name) {
@@ -112,6 +129,6 @@ struct Exposure {
     return EaselError(
       .refused, .secretInDefinition, "in commit \(candidate.commit.prefix(10)), \(message)",
       advice: "take the commits back with \(reset), and remove it; \(advice)", file: candidate.path,
-      line: candidate.mark.line)
+      line: candidate.line)
   }
 }

@@ -66,6 +66,16 @@ package struct FleetPlan: Encodable, Sendable {
     blockers = Array(Set(forecasts.flatMap(\.blockers)).sorted { $0.description < $1.description }.prefix(10))
   }
 
+  /// By site, such as `site backupHours`.
+  var changedFields: [String: Set<String>] {
+    var fields: [String: Set<String>] = [:]
+    for outcome in outcomes where outcome.result == .changes {
+      let names = Set(outcome.details.compactMap { line in line.firstIndex(of: ":").map { String(line[..<$0]) } })
+      for site in outcome.sites { fields[site] = names }
+    }
+    return fields
+  }
+
   /// - Parameter limit: of the groups of sites, of the lines of each, and of the warnings.
   package func lines(limit: Int) -> [String] {
     func rest(_ count: Int, _ what: String) -> [String] { count > limit ? ["and \(count - limit) more \(what)"] : [] }

@@ -221,7 +221,11 @@ extension Member {
   /// What a site is newly told beside its definitions.
   fileprivate func effects(after earlier: Member?) -> [String] {
     let (old, new) = (earlier?.sealed?[Self.siteValues] ?? [:], sealed?[Self.siteValues] ?? [:])
-    return (actions ?? []).filter { earlier?.actions?.contains($0) != true }.map { "it is told to \($0.verb)" }
+    // A revert brings back actions that have run.
+    let newest = earlier?.actions?.map(\.issuedAt).max() ?? .zero
+    return (actions ?? []).filter { $0.issuedAt >= newest && earlier?.actions?.contains($0) != true }.map {
+      "it is told to \($0.verb)"
+    }
       + new.changes(since: old).sorted().map { "the sealed address for \($0) changes" }
       + (easel.map { $0 == earlier?.easel ? [] : ["Easel is upgraded to \($0)"] } ?? [])
   }

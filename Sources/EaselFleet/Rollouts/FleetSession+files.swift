@@ -23,7 +23,12 @@ extension FleetSession {
     let effects = try checkedPlan(of: head, since: base)
     let paths = try stagedPaths(from: base, to: head)
     let names = Set(try fleet.sitesWithNewOrders(at: head, since: base)).intersection(try acceptedSites(at: base))
-    let sites = view.sites.filter { names.contains($0.name) }
+    let fields = effects.changedFields
+    // Those that try most of the change come first.
+    let sites = view.sites.filter { names.contains($0.name) }.sorted {
+      fields[$0.name]?.count ?? 0 > fields[$1.name]?.count ?? 0
+    }
+    let idle = Set(effects.outcomes.filter { $0.result == .unchanged }.flatMap(\.sites)).intersection(names)
     guard !paths.isEmpty, !sites.isEmpty else {
       throw EaselError(
         .refused, .invalidRollout, "the commits change the files of no site",
@@ -37,8 +42,14 @@ extension FleetSession {
     target.change = try git.run("log", "-1", "--no-merges", "--format=%s", head, "^" + base).oneLine(80)
     target.base = base
     var plan = RolloutPlan(
-      rollout: try Rollout(to: target, for: sites, last: Set(last), options, view.settings, now: .wallClock()))
+      rollout: try Rollout(
+        to: target, for: sites, last: Set(last), idle: idle == names ? [] : idle, options, view.settings,
+        now: .wallClock()))
     plan.effects = effects.lines(limit: 8)
+    let tried = Set(plan.rollout.waves[0].flatMap { fields[$0] ?? [] })
+    if case let untried = Set(fields.values.joined()).subtracting(tried), !untried.isEmpty {
+      plan.effects.append("warning: no site of the first wave tries \(abridged(untried.sorted(), limit: 3))")
+    }
     return plan
   }
 
@@ -122,6 +133,25 @@ extension Fleet {
       throw EaselError(
         .conflict, .rolloutRunning, "the open rollout changes this file",
         advice: "wait, or end it first: \(easel: "fleet rollout --abort")", file: path)
+    }
+    try requireSameTrial(at: commit, changedSince: base)
+  }
+
+  /// Another label or a value of its own could take the change from a site, whose health would then release the next wave.
+  private func requireSameTrial(at commit: String, changedSince base: String) throws {
+    guard let rollout = try Rollout.read(at: commit, in: git), rollout.isOpen, rollout.released > 0,
+      try Rollout.read(at: base, in: git)?.released == rollout.released
+    else { return }
+    let changed = Set(try sitesWithNewOrders(at: commit, since: base))
+    let names = rollout.waves[rollout.released - 1].filter(changed.contains)
+    let earlier = Dictionary(uniqueKeysWithValues: try Order.read(of: names, at: base, in: git).map { ($0.site, $0) })
+    for order in try Order.read(of: names, at: commit, in: git) {
+      guard let old = earlier[order.site], try old.manifests().map(\.written) != order.manifests().map(\.written) else {
+        continue
+      }
+      throw EaselError(
+        .conflict, .rolloutRunning, "\(order.site) is trying the open rollout, so its definitions cannot change now",
+        advice: "wait for the next wave, or end it first: \(easel: "fleet rollout --abort")")
     }
   }
 }

@@ -100,9 +100,12 @@ package struct Rollout: Codable, Sendable, Equatable {
 extension Rollout {
   /// The sites that will soon tell whether the change works come first: healthy, following and connected.
   ///
-  /// - Parameter last: the sites that form a last wave of their own.
+  /// - Parameters:
+  ///   - last: the sites that form a last wave of their own.
+  ///   - idle: those that it does not change. They prove nothing, so they join the last wave.
   init(
-    to target: Target, for sites: [FleetSite], last: Set<String> = [], _ options: Options, _ settings: FleetSettings,
+    to target: Target, for sites: [FleetSite], last: Set<String> = [], idle: Set<String> = [], _ options: Options,
+    _ settings: FleetSettings,
     now: Timestamp
   ) throws {
     self.init(target: target, maxFailures: options.maxFailures, soakSeconds: options.soakSeconds, waves: [])
@@ -110,7 +113,7 @@ extension Rollout {
     for site in sites {
       let status = SiteStatus(site, settings, now: now)
       if !site.faults.isEmpty { knownCauses[site.name] = site.faults }
-      if last.contains(site.name) { continue }
+      if last.contains(site.name) || idle.contains(site.name) { continue }
       let follows = site.report?.mode == .follow && site.report?.state.needsPerson == false
       ranks[status.health != .healthy ? 3 : !follows ? 2 : status.byStick ? 1 : 0].append(site.name)
     }
@@ -126,6 +129,7 @@ extension Rollout {
     }
     let isAnyHealthy = !ranks[..<3].joined().isEmpty
     if !last.isEmpty { waves.append(last.sorted()) }
+    waves[waves.count - 1] += idle.subtracting(last).sorted()
     guard waves.count == 1 || isAnyHealthy else {
       throw EaselError(
         .refused, .invalidRollout, "no site is healthy, so a first wave would prove nothing",

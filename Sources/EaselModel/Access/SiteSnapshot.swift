@@ -27,6 +27,8 @@ package struct SiteSnapshot: Codable, Sendable {
   package var engineRuns: Bool
   /// Whether hosts and machines were left out.
   package var isGlance = false
+  /// How many clusters a glance has left out.
+  package var omittedClusters: Int?
   /// Until when an engine that was started a moment ago may still be on its way to the lease; nil where none is.
   package var engineExpectedUntil: Timestamp?
   /// Why the last engine exited, if that was unexpected and none is running now.

@@ -2,6 +2,7 @@
 package struct Objects<Object: Resource>: Sendable {
   private var sorted: [Object]
   private var byUID: [UID: Object]
+  private var byOwner: [UID: Set<UID>] = [:]
 
   package init() { (sorted, byUID) = ([], [:]) }
 
@@ -9,10 +10,15 @@ package struct Objects<Object: Resource>: Sendable {
   package init(_ objects: some Sequence<Object>) {
     byUID = Dictionary(objects.map { ($0.uid, $0) }, uniquingKeysWith: { $1 })
     sorted = byUID.values.sorted { NaturalOrder.precedes($0.name, $1.name) }
+    for object in sorted { if let owner = object.owner { byOwner[owner, default: []].insert(object.uid) } }
   }
 
   package mutating func put(_ object: Object) {
     let old = byUID.updateValue(object, forKey: object.uid)
+    if old?.owner != object.owner {
+      if let old { disown(old) }
+      if let owner = object.owner { byOwner[owner, default: []].insert(object.uid) }
+    }
     if let old, old.name == object.name, let index = index(of: old) {
       sorted[index] = object
       return
@@ -25,7 +31,19 @@ package struct Objects<Object: Resource>: Sendable {
   package mutating func remove(_ uid: UID) -> Object? {
     guard let old = byUID.removeValue(forKey: uid) else { return nil }
     if let index = index(of: old) { sorted.remove(at: index) }
+    disown(old)
     return old
+  }
+
+  private mutating func disown(_ object: Object) {
+    guard let owner = object.owner else { return }
+    byOwner[owner]?.remove(object.uid)
+    if byOwner[owner]?.isEmpty == true { byOwner[owner] = nil }
+  }
+
+  /// Those with that `owner`, in order, without a look at the others.
+  package func of(_ owner: UID?) -> [Object] {
+    (owner.flatMap { byOwner[$0] } ?? []).compactMap { byUID[$0] }.sorted { NaturalOrder.precedes($0.name, $1.name) }
   }
 
   private func index(of object: Object) -> Int? {

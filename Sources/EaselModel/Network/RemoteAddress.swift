@@ -13,7 +13,7 @@ package struct RemoteAddress: Sendable, CustomStringConvertible {
     let authority = rest.prefix { $0 != "/" }
     let isInPath = { (at: String.Index) in !rest[at...].contains("/") && WebAddress.isHost(String(authority)) }
     let at = rest.lastIndex(of: "@").flatMap { $0 < authority.endIndex || !isInPath($0) ? $0 : nil }
-    let isHTTP = !["", "ssh://", "file://"].contains(scheme)
+    let isHTTP = !["", "ssh://", "ssh+sudo://", "file://"].contains(scheme)
     guard let at = isHTTP ? at ?? authority.lastIndex(of: "@") : authority.lastIndex(of: "@"),
       isHTTP || rest[..<at].contains(":")
     else {

@@ -15,6 +15,8 @@ package struct Backup: Resource {
     package var kubernetesVersion: KubernetesVersion?
     /// True if it was taken before an automatic operation.
     package var isPrecaution: Bool?
+    /// True if the site's schedule has taken it, and no operation.
+    package var isScheduled: Bool?
 
     package init(cluster: String, takenAt: Timestamp) { (self.cluster, self.takenAt) = (cluster, takenAt) }
   }

@@ -5,6 +5,7 @@ package struct Machine: Resource {
   package var object: Object<Spec, Status>
   package init(_ object: Object<Spec, Status>) { self.object = object }
   package var scope: UID? { spec.cluster.uid }
+  package var owner: UID? { spec.cluster.uid }
 
   package enum Role: String, Codable, Sendable, Hashable, CaseIterable, Spoken {
     case controlPlane = "control-plane", worker

@@ -80,6 +80,8 @@ package protocol Resource: ObjectHolder, Codable, Hashable, Named {
   init(_ object: Object<Spec, Status>)
   /// The cluster that the object belongs to, or the object itself, to scope snapshots. Nil for site-wide objects.
   var scope: UID? { get }
+  /// The object by which it is looked up: a machine's cluster, an operation's target, a task's operation.
+  var owner: UID? { get }
   /// The change that a file with this object requests; nil if nothing differs.
   ///
   /// - Parameter generation: the generation that the file was created from.
@@ -98,6 +100,7 @@ extension Resource {
   package func encode(to encoder: any Encoder) throws { try object.encode(to: encoder) }
 
   package var scope: UID? { nil }
+  package var owner: UID? { nil }
   package static var columns: [PrintedColumn<Self>] { [.name, .age] }
 
   package func change(in site: SiteSnapshot, generation: Int64?) throws -> Intent? {

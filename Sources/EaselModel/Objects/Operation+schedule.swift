@@ -34,6 +34,10 @@ extension Sequence<Operation> {
   }
 }
 
+extension Objects<Operation> {
+  package func active(on target: UID?) -> Operation? { of(target).active(on: target) }
+}
+
 extension Intent {
   /// The change itself, without its schedule.
   package var unscheduled: Intent { if case .scheduled(let intent, _) = self { intent.unscheduled } else { self } }

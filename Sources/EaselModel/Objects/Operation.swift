@@ -5,6 +5,7 @@ package struct Operation: Resource {
   package var object: Object<Spec, Status>
   package init(_ object: Object<Spec, Status>) { self.object = object }
   package var scope: UID? { spec.target.kind == .cluster ? spec.target.uid : nil }
+  package var owner: UID? { spec.target.uid }
 
   /// The workflow of the operation, by its stored name. Everything else about it is in one file in
   /// `EaselEngine/Workflows`.

@@ -4,7 +4,12 @@ package struct Pack: Codable, Sendable, Hashable {
   package var description: String
   package var kind: Profile.Layer.Kind
   /// Those that were tested, the default first. `{version}` in the fields below stands for the chosen one.
-  package var versions: [String]
+  package var versions: [String] {
+    get { givenVersions ?? [] }
+    set { givenVersions = newValue }
+  }
+  /// The file of a built-in pack has none, as the version table pins it.
+  var givenVersions: [String]?
   /// The minors that it supports: `v1.33-v1.36`.
   package var kubernetes: String?
   /// A profile takes only one of the packs that provide the same.
@@ -27,4 +32,11 @@ package struct Pack: Codable, Sendable, Hashable {
   package var hostNeeds: [String]?
   /// The names of the same add-on in Palette.
   package var palette: [String]?
+
+  private enum CodingKeys: String, CodingKey {
+    case name, description, kind
+    case givenVersions = "versions"
+    case kubernetes, provides, namespace, repository, chart, manifests, values, objects, patches, images, ports
+    case hostNeeds, palette
+  }
 }

@@ -6,6 +6,7 @@ package struct DurableTask: Resource {
   package init(_ object: Object<Spec, Status>) { self.object = object }
   /// The name is `operation/machine or host/step/attempt`, derived by the engine.
   package var scope: UID? { spec.scope }
+  package var owner: UID? { spec.operation?.uid }
 
   /// Where the work is done.
   package enum Target: Codable, Sendable, Hashable {

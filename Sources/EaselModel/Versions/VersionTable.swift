@@ -9,8 +9,10 @@ package struct VersionTable: Sendable {
   package let defaultMinor: Int
   /// Oldest first, without a gap. They end before the first row that this build does not fully understand.
   package let minors: [KubernetesMinor]
-  /// The minors that a built-in pack is offered for, by `NAME@VERSION`.
+  /// The version of each built-in pack and the minors that it is offered for, by `NAME@VERSION`.
   package let packs: [String: String]
+  /// The versions of the packs by their names, and of the Cluster API providers by their repositories.
+  private let pins: [String: String]
   /// The release of the cluster autoscaler for each minor that it is known for.
   package let autoscalers: [KubernetesVersion]
   /// The minor that no longer serves an API version, by `APIVERSION` or `APIVERSION KIND`.
@@ -38,6 +40,12 @@ package struct VersionTable: Sendable {
     else { throw Self.invalid("it needs a revision from 1 to 9999, minors, and a defaultMinor among them") }
     (self.bytes, self.revision, self.minors, defaultMinor) = (bytes, revision, minors, min(standard, last.minor))
     packs = (file.packs.object ?? [:]).compactMapValues(\.string).filter { KubernetesMinors($0.value) != nil }
+    var pins = (file.providers.object ?? [:]).compactMapValues(\.string)
+    for key in packs.keys.sorted(by: NaturalOrder.precedes) {
+      guard let mark = key.firstIndex(of: "@") else { continue }
+      pins[String(key[..<mark])] = String(key[mark...].dropFirst())
+    }
+    self.pins = pins.filter { Self.isPlain(.string($0.value)) && !$0.value.contains("/") }
     autoscalers = (file.autoscalers.array ?? []).compactMap { $0.string.flatMap(KubernetesVersion.init) }
     removedAPIs = (file.removedAPIs.object ?? [:]).compactMapValues(\.int)
     schemas = (file.schemas.array ?? []).compactMap(\.string)
@@ -94,6 +102,13 @@ extension VersionTable {
   /// Whether it is newer than another, and still knows all of that one's minors, which clusters may run.
   package func supersedes(_ other: VersionTable) -> Bool {
     revision > other.revision && Set(minors.map(\.minor)).isSuperset(of: other.minors.map(\.minor))
+  }
+
+  /// The version of a pack or a provider. This build's values and objects suit only the patches of the release that it has pinned.
+  package func pin(of name: String) -> String? {
+    guard let own = Self.builtIn.pins[name] else { return nil }
+    func series(_ version: String) -> ArraySlice<Substring> { version.split(separator: ".").dropLast() }
+    return pins[name].flatMap { series($0) == series(own) ? $0 : nil } ?? own
   }
 
   /// Makes it the current one, if it supersedes that.

@@ -8,6 +8,7 @@ struct FinishedTask<Input, Output> {
   let result: Output?
   let host: HostObservation?
   let endedAt: Timestamp
+  let hasOperation: Bool
 }
 
 /// Where a task's success is written: the statuses of the objects that it is about.

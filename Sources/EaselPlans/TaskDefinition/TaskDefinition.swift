@@ -48,7 +48,7 @@ package struct TaskDefinition<Input: TaskInput, Output: TaskData>: Sendable {
           FinishedTask(
             context: task.spec.context, input: try? task.spec.input.decode(Input.self),
             result: try? task.status.outcome?.facts.decode(Output.self), host: task.status.outcome?.host,
-            endedAt: endedAt), status)
+            endedAt: endedAt, hasOperation: task.spec.operation != nil), status)
       }, failed: failed)
   }
 

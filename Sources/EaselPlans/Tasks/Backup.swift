@@ -77,6 +77,7 @@ extension TaskDefinition<BackupInput, BackupResult> {
     var spec = Backup.Spec(cluster: cluster, takenAt: task.endedAt)
     (spec.clusterUID, spec.kubernetesVersion) = (owner.uid, version)
     spec.isPrecaution = task.input?.isPrecaution
+    spec.isScheduled = task.hasOperation ? nil : true
     var backup = Backup(
       metadata: Metadata(name: name, uid: UID("backup-\(name)"), createdAt: task.endedAt), spec: spec,
       status: .init(sizeBytes: size))

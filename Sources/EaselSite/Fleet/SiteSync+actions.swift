@@ -32,11 +32,17 @@ extension SiteSync {
         if error.onlyDelaysOrder {
           waiting.append("\(action.title) (\(error.message))")
         } else {
-          record(action, error.message, hasFailed: !error.is(.nothingToRepair))
+          record(action, error.message, hasFailed: try !error.is(.nothingToRepair) || hasFault(action.cluster))
         }
       }
     }
     return waiting
+  }
+
+  private func hasFault(_ cluster: String?) throws -> Bool {
+    let snapshot = try site.snapshot()
+    guard let cluster = cluster.flatMap(snapshot.clusters.first(named:)) else { return false }
+    return Diagnosis(of: cluster, in: snapshot).findings.contains { $0.severity != .notice }
   }
 
   /// With what has become of their operations since.

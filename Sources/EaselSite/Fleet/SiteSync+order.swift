@@ -68,7 +68,10 @@ extension SiteSync {
     do {
       let outcome = try apply(order, supply, after: actions, &result)
       if let release, outcome.state != .needsApproval { return release }
-      guard outcome.state == .applied else { return outcome }
+      guard outcome.state == .applied else {
+        let isKnown = actions.isEmpty || !mayRun
+        return isKnown ? outcome : (outcome.state, "\(outcome.message); waiting: \(abridged(actions))")
+      }
       if let agents = try agentProgress(of: order) { return agents }
       if !actions.isEmpty { return (.waiting, abridged(actions)) }
       return recentFailure(among: results).map { (.failed, $0) } ?? outcome

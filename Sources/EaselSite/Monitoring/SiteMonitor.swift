@@ -21,6 +21,7 @@ final class SiteMonitor: Sendable {
 
   private let site: LocalSite
   private let state = Mutex(State())
+  private let summaries = Mutex<(period: Int64, pods: [String: PodSummary])>((0, [:]))
   private let sampler: LoadSampler
   let changes = ChangeSignal()
 
@@ -45,12 +46,19 @@ final class SiteMonitor: Sendable {
     var monitoring = Monitoring()
     let (clusters, watches) = update(for: snapshot)
     guard snapshot.site.spec.simulation == nil else { return SimulatedMonitoring.of(clusters, in: snapshot) }
+    // A pod also begins to count as failing without a change, as time passes.
+    let period = snapshot.now.milliseconds / 5000
+    let known = summaries.withLock { $0.period == period ? $0.pods : [:] }
     for (name, watch) in watches {
       watch.state.withLock { state in
-        monitoring.pods[name] = state.pods.map { PodSummary(of: $0.values, version: state.version, at: snapshot.now) }
+        monitoring.pods[name] = state.pods.map { pods in
+          known[name].flatMap { $0.version == state.version ? $0 : nil }
+            ?? PodSummary(of: pods.values, version: state.version, at: snapshot.now)
+        }
         monitoring.problems[name] = state.failure?.description
       }
     }
+    summaries.withLock { $0 = (period, monitoring.pods) }
     monitoring.nodes = sampler.loads
     return monitoring
   }

@@ -34,17 +34,29 @@ extension GetSnapshot: HandledRequest {
 extension GetSummary: HandledRequest {
   func handle(_ call: Call) throws -> SiteSnapshot? {
     try call.store.read { reader in
-      let objects = try SiteIndex(reading: reader, kinds: [.site, .cluster, .operation])
-      guard let site = objects[Site.self].first, objects[Cluster.self].count > 100 else { return nil }
+      var objects = try SiteIndex(reading: reader, kinds: [.site, .cluster, .operation])
+      let all = objects[Cluster.self]
+      let machines = all.reduce(0) { $0 + $1.spec.machineCount }
+      guard let site = objects[Site.self].first, all.count > 100 || limit != nil && machines > 300 else { return nil }
+      if let limit { Self.shorten(&objects, to: max(0, limit)) }
       let lease = try reader.lease()
       var snapshot = SiteSnapshot(
         version: try reader.latestVersion(), site: site, now: .zero, objects: objects, lease: lease,
         engineRuns: lease.isLed(in: call.directory)
       ).at(.wallClock())
       snapshot.isGlance = true
+      snapshot.omittedClusters = limit == nil ? nil : all.count - snapshot.clusters.count
       return snapshot
     }
+  }
 
+  private static func shorten(_ objects: inout SiteIndex, to limit: Int) {
+    let (all, operations) = (objects[Cluster.self], objects[Operation.self])
+    var kept = Array(
+      (all.filter { $0.status.phase != .running } + all.filter { $0.status.phase == .running }).prefix(limit))
+    for index in kept.indices { kept[index].status.observed = nil }
+    objects[Cluster.self] = Objects(kept)
+    objects[Operation.self] = Objects(kept.compactMap { operations.active(on: $0.uid) }.prefix(5))
   }
 }
 

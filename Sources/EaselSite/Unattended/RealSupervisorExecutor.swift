@@ -72,9 +72,7 @@ package final class RealSupervisorExecutor: SupervisorExecutor, Sendable {
     }
   }
 
-  package func submit(_ intent: Intent, in writer: any StoreWriter) throws {
-    var cache = SiteCache()
-    let site = try cache.snapshot(from: writer)
+  package func submit(_ intent: Intent, to site: SiteSnapshot, in writer: any StoreWriter) throws {
     try Admission.admit(
       intent, as: .automation, in: site, now: site.now, isTaken: { (try? writer.record(.operation, name: $0)) != nil },
       newUID: UID.fresh

@@ -50,7 +50,9 @@ package struct SiteUpdate: Codable, Sendable {
 /// The clusters and operations of a site that takes long to read whole; nil for a small one.
 package struct GetSummary: SiteRequest {
   package static let kind = RequestKind<SiteSnapshot?>.read(.viewer)
-  package init() {}
+  /// Only so many clusters, without their observations, and a few of their operations. Those that are not running come first.
+  package var limit: Int?
+  package init(limit: Int? = nil) { self.limit = limit }
 }
 
 /// The number of the site's last write, which is cheap to poll.

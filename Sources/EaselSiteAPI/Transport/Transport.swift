@@ -38,6 +38,11 @@ package struct Transport: Sendable {
   }
 
   package static func sshArguments(_ url: String) throws -> [String] {
+    if case let address = RemoteAddress(url), address.login != nil {
+      throw EaselError(
+        .usage, .invalidURL, "the address \(address) has a password",
+        advice: "leave it out, and use a key or let ssh ask")
+    }
     let parts = url.split(separator: "://", maxSplits: 1)
     let rest = parts.count == 2 ? parts[1] : ""
     let authority = rest.prefix { $0 != "/" }

@@ -153,7 +153,7 @@ struct ProfileTabScenarios {
     let player = Player(site) { environment in
       environment.editor = ["vi"]
       environment.fake.storedPacks = ["cilium", "longhorn", "traefik"].map {
-        Pack(name: $0, description: "About \($0)", kind: .addon, versions: ["1"])
+        Pack(name: $0, description: "About \($0)", kind: .addon, givenVersions: ["1"])
       }
       environment.fake.createProfile = { folder, origin, version in
         calls.all.withLock { $0.append("\(folder) \(origin) \(version)") }

@@ -68,3 +68,43 @@ show_logs() {
     at "$host" sh -c 'easel fleet status; easel status; easel events | tail -n 30'
   done
 }
+
+# --- releases ------------------------------------------------------------------------------------------------------------
+
+LATER=9.0.0
+CONTENT=$WORK/shops/content
+
+# A site that is no box upgrades Easel itself, and syncs with a stick by a command.
+stick_plugged_in() {
+  fleet sync --stick "$WORK/stick" && tar -C "$WORK" -c stick | at lab3 sh -c 'rm -rf /srv/stick && tar -C /srv -x' &&
+    at lab3 easel fleet sync --stick /srv/stick && at lab3 tar -C /srv -c stick | tar -C "$WORK" -x && fleet sync --stick "$WORK/stick"
+}
+
+# The later release is this one with another number.
+release_added() {
+  local program
+  mkdir -p "$WORK/later"
+  for program in easel easel-agent; do
+    LC_ALL=C sed -E "s/(@\(#\)Easel release )[0-9]\.[0-9]\.[0-9]/\1$LATER/" "$(dirname "$EASEL")/$program" |
+      install /dev/stdin "$WORK/later/$program" || return 1
+  done
+  in_office "$WORK/later/easel" content add-easel "$CONTENT"
+}
+
+# Its engine ruins the store, and ends.
+release_broken() {
+  local file index=$CONTENT/content.json
+  file=$CONTENT/$(jq -r '.items[] | select(.name == "easel").path' "$index")
+  cat >"$file" <<END
+#!/bin/sh
+case "\$*" in *version*) echo '{"version": "$LATER"}' && exit ;; esac
+echo garbage >/var/lib/easel/state.db
+echo 'no such table: hosts' >&2
+exit 1
+END
+  jq --arg digest "$(sha256sum <"$file" | cut -c -64)" --argjson size "$(stat -c %s "$file")" \
+    '(.items[] | select(.name == "easel")) += {sha256: $digest, size: $size}' "$index" >"$WORK/index" && cp "$WORK/index" "$index"
+}
+
+committed() { in_office git -C "$WORK/shops" add --all && in_office git -C "$WORK/shops" commit -qm "$1"; }
+agent_is() { at "$1" easel get host "$1" -o json | jq -e --arg version "$2" '.status.agentVersion | startswith($version)'; }

@@ -30,7 +30,8 @@ extension OverviewPanes {
         [line(of: cluster, nameWidth, width)] + (hasCharts && !nodes.isEmpty ? [head] : [])
         + nodes.map { line(of: $0, in: cluster, nameWidth, columns) }
     }
-    return OverviewPane(.clusters, tr("Clusters"), "\(all.count)", lines + Self.more(all.count - 100))
+    let count = all.count + (site.snapshot.omittedClusters ?? 0)
+    return OverviewPane(.clusters, tr("Clusters"), "\(count)", lines + Self.more(count - shown.count))
   }
 
   private func line(of cluster: Cluster, _ nameWidth: Int, _ width: Int) -> OverviewLine {

@@ -54,7 +54,7 @@ extension IntentRules {
     var deletes: [(kind: Kind, uid: UID)] = []
     var claims: [Claim] = []
     var released: [UID] = []
-    let old = site.machines.filter { $0.spec.cluster.uid == wanted.uid }
+    let old = site.machines.of(wanted.uid)
     for machine in old where !wanted.members.contains(where: { $0.uid == machine.uid }) {
       deletes.append((.machine, machine.uid))
       guard let host = machine.host else { continue }
@@ -143,7 +143,7 @@ extension IntentRules {
           "delete it with: \(easel: "delete cluster \(name)"); to move it to another site, run there: easel adopt cluster \(name) --via HOST"
       )
     }
-    let machines = site.machines.filter { $0.spec.cluster.uid == cluster.uid }
+    let machines = site.machines.of(cluster.uid)
     var admitted = nothing(
       ObjectReference(cluster), "forget",
       hasLeftItsHosts(cluster.uid)
@@ -175,7 +175,7 @@ extension IntentRules {
 
   /// Whether every host of a cluster reports that it is not a member: the cluster was deleted after the site's backup.
   private func hasLeftItsHosts(_ cluster: UID) -> Bool {
-    let machines = site.machines.filter { $0.spec.cluster.uid == cluster }
+    let machines = site.machines.of(cluster)
     return !machines.isEmpty && machines.allSatisfy { $0.status.conditions["HostOwned"]?.status == .no }
   }
 
@@ -270,7 +270,7 @@ extension IntentRules {
   /// Operations on a cluster that was somebody else's meanwhile have stopped or wait, and cannot go on: what they meant to change is
   /// not so any more.
   private func closeOpen(on cluster: UID) -> [Record] {
-    site.operations.filter { $0.spec.target.uid == cluster && !$0.status.phase.isFinal }.flatMap {
+    site.operations.of(cluster).filter { !$0.status.phase.isFinal }.flatMap {
       close($0, reason: "Adopted", message: "closed: the cluster had another owner meanwhile")
     }
   }

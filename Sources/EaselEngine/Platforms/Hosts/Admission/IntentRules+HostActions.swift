@@ -86,7 +86,7 @@ extension IntentRules {
     _ hosts: [Host], of cluster: Cluster, _ action: HostAction, operationUID: UID
   ) throws -> Admitted {
     try requireIdle(ObjectReference(cluster))
-    let own = site.machines.filter { $0.spec.cluster.uid == cluster.uid }
+    let own = site.machines.of(cluster.uid)
     var machines: [Machine] = []
     for host in hosts {
       guard let machine = own.first(where: { $0.host?.uid == host.uid }), machine.status.joinedAt != nil else {

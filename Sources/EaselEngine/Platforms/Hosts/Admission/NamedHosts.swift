@@ -71,7 +71,7 @@ extension Cluster.Spec {
         spec.pools.append(newPool(name, size: size))
       }
     }
-    let machines = site.machines.filter { $0.spec.cluster.uid == cluster.uid }
+    let machines = site.machines.of(cluster.uid)
       .sorted { NaturalOrder.precedes($0.name, $1.name) }
     let going = RemovalChoice.machines(beyond: spec, of: machines) { machine in
       machine.host.flatMap { site.hosts.first($0.uid) }?.takesChanges ?? false

@@ -155,7 +155,7 @@ extension Backup {
         .refused, .backupOfAnotherCluster, "backup \(name) is of \(other), not of this \(cluster.name)", advice: advice
       )
     }
-    let running = site.machines.filter { $0.spec.cluster.uid == cluster.uid && $0.isControlPlane }.compactMap(
+    let running = site.machines.of(cluster.uid).filter { $0.isControlPlane }.compactMap(
       \.status.componentVersion)
     let versions = running.isEmpty ? [cluster.spec.kubernetesVersion] : running
     guard let version = spec.kubernetesVersion, !versions.contains(where: { $0.minor == version.minor }) else { return }

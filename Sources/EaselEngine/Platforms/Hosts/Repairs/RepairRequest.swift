@@ -16,9 +16,7 @@ struct RepairRequest {
 
   init(rules: IntentRules, cluster: Cluster, machine: Machine? = nil, arguments: [String: ObjectReference] = [:]) {
     (self.rules, original, self.cluster, self.machine, self.arguments) = (rules, cluster, cluster, machine, arguments)
-    machines = rules.site.machines.filter { $0.spec.cluster.uid == cluster.uid }.sorted {
-      NaturalOrder.precedes($0.name, $1.name)
-    }
+    machines = rules.site.machines.of(cluster.uid)
     repair.revision = cluster.status.observed?.etcd.compactMap(\.revision).max() ?? 0
     let failed = ClusterDiagnosis(cluster: cluster, machines: machines, site: rules.site).failedMachines.map(\.name)
     repair.stillFailing = failed.isEmpty ? nil : failed
