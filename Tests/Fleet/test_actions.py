@@ -93,3 +93,11 @@ class ActionTests(unittest.TestCase):
     def test_a_repair_with_nothing_to_do_is_no_failure(self):
         self.fleet.hq("repair lyon --yes")
         self.assertRegex(self.exchange(), "(?s)Applied.*repair edge: ")
+
+    def test_a_revert_calls_off_a_pool_that_waits_for_hosts(self):
+        fleet, lyon = self.fleet, self.lyon
+        fleet.order({"sites/lyon/more.yaml": cluster("pools: [{name: workers, replicas: 9}]")})
+        self.assertIn("Add hosts", self.exchange())
+        fleet.revert()
+        self.assertIn("Applied", self.exchange())
+        self.assertEqual(lyon.spec()["pools"][0]["replicas"], 1)

@@ -21,6 +21,8 @@ class JoiningTests(unittest.TestCase):
         fleet.hq("seal web -l region=south --set-file password=-", stdin="hunter2hunter2")
         lyon.sync()
         fleet.hq("rollout --version v1.33.1 --yes")
+        lyon.sync()
+        self.assertIn("sites that join from now on get v1.33.1", fleet.hq("sync"))
         rows = "".join(f"shop-{number};{'south' if number % 2 else ''}\r\n" for number in range(1000))
         (fleet.root / "shops.csv").write_text("\ufeffName;region\r\n" + rows)
         self.assertIn("invited 1000 sites", fleet.hq("invite --file shops.csv --to invitations"))

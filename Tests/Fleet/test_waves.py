@@ -4,7 +4,7 @@ import shutil
 import time
 import unittest
 
-from harness import ROOT, Fleet, cluster, settings
+from harness import ROOT, Fleet, cluster, eventually, settings
 
 FILE = "groups/all/site.yaml"
 
@@ -95,3 +95,35 @@ class WaveTests(unittest.TestCase):
         self.assertEqual(self.hours(), [12, 6, 24])
         fleet.commit({"sites/b/site.yaml": settings("backupHours: 24")})
         self.assertIn("b is trying the open rollout", fleet.hq("sync", status=5))
+
+    def test_a_site_that_keeps_its_own_value_or_had_a_fault_releases_no_wave(self):
+        fleet, first = self.fleet, self.sites[0]
+        fleet.commit({FILE: settings("backupHours: 6")})
+        fleet.hq("rollout --changes --waves 1,100% --soak 1s --yes")
+        self.assertIn("soaks", self.exchange())
+        first.easel("host power-off host2 --yes --wait")
+        first.sync()
+        first.easel("host power-on host2 --yes --wait")
+        with first.engine("--pace", "100"):
+            eventually(lambda: '"healthy": true' in first.easel("diagnose edge -o json", status=None))
+        first.sync()
+        self.assertIn("soaks", fleet.hq("sync"))
+        first.easel("site set --backup-every 7")
+        first.sync()
+        first.easel("fleet resolve --keep site --yes")
+        for _ in range(2):
+            time.sleep(1)
+            self.assertIn("wave 1 of 2 waits for a", self.exchange())
+
+    def test_neither_a_relabelled_site_nor_a_new_one_gets_a_rollout_that_is_not_for_it(self):
+        fleet = self.fleet
+        fleet.hq("rollout --version v1.33.1 --selector region=south --waves 1,100% --yes")
+        fleet.hq("set c --label region=north")
+        self.assertIn("released wave 2 of 2 of v1.33.1 to 1 site", self.exchange())
+        self.sites[1].easel("host power-off host2 --yes --wait")
+        self.sites[1].sync()
+        self.assertIn("failed: b", fleet.hq("sync"))
+        fleet.hq("rollout --abort --yes")
+        self.assertFalse((fleet.clone / "new-sites.yaml").exists())
+        self.assertIn("Applied", self.sites[2].sync())
+        self.assertEqual(self.sites[2].spec()["kubernetesVersion"], "v1.32.2")

@@ -22,12 +22,12 @@ extension Shortcut {
     Shortcut(
       "fleet.rollout-changes", nil, tr("Roll out the unpublished commits"), on: "fleet",
       "fleet rollout --changes --waves STEPS --soak TIME --max-failures N"),
-    Shortcut("fleet.plan", "p", tr("Show what a sync would change"), hint: tr("plan"), on: "fleet", "fleet plan"),
+    Shortcut("fleet.plan", nil, tr("Show what a sync would change"), on: "fleet", "fleet plan"),
     Shortcut(
       "fleet.invite", nil, tr("Invite a list of new sites"), on: "fleet", "fleet invite --file FILE --to DIR"),
     Shortcut("fleet.notify", nil, tr("Choose who is notified"), on: "fleet", "fleet notify --to RECEIVER"),
     Shortcut(
-      "membership.retry", "R", tr("Order it to retry what has stopped"), hint: tr("retry"), on: "fleet report",
+      "membership.retry", nil, tr("Order it to retry what has stopped"), on: "fleet report",
       "fleet retry {name}"),
     Shortcut(
       "membership.skip", nil, tr("Order it to skip the stopped step"), on: "fleet report",

@@ -44,6 +44,8 @@ extension FleetSite {
     var causes: [String]
     /// The codes of what is wrong with its exchanges or its order, which say nothing about its health; nil for none.
     var remarks: [String]?
+    /// A digest of each value that the site has kept against its order; nil for none.
+    var keptValues: [String]?
     /// Since when all its reports have said that it is healthy and has applied this order.
     var steadySince: Timestamp?
     /// The number and the start of the hash of its last audit record.
@@ -87,12 +89,14 @@ extension FleetSite {
         report.problem?.code.oneLine(40), order.unused.map { _ in "UnusedInOrder" },
         order.state == .applied && !order.differences.isEmpty ? "LocalValues" : nil,
       ].compactMap(\.self)
+      keptValues = order.differences.isEmpty ? nil : order.differences.prefix(50).map { shortDigest([$0]) }
       remarks = notes.isEmpty ? nil : notes
       health =
         report.findings.contains { $0.severity == "critical" }
         ? .critical : !causes.isEmpty ? .warning : report.isChanging ? .changing : .healthy
       if health == .healthy, state == .applied {
-        steadySince = (known?.digest == digest ? known?.steadySince : nil) ?? at
+        let own = report.healthySince.map { sentAt.adding(seconds: -max(0, report.at.seconds(since: $0))) }
+        steadySince = max((known?.digest == digest ? known?.steadySince : nil) ?? at, own ?? .zero)
       }
     }
 

@@ -8,7 +8,7 @@ import FoundationEssentials
 struct GroupValues: Codable {
   static let file = "new-sites.yaml"
 
-  /// The target of a rollout whose last wave was released.
+  /// The target of a rollout that has succeeded.
   struct Version: Codable {
     var selector: LabelSelector
     var target: Rollout.Target

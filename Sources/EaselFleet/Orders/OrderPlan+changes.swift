@@ -102,7 +102,7 @@ extension OrderPlan {
   }
 
   private mutating func change(_ known: Cluster, to ordered: Cluster.Spec, _ part: OrderPart, _ current: JSON) throws {
-    if let operation = site.operations.active(on: known.uid), operation.isOrdered, operation.isUntouched(on: known),
+    if let operation = site.operations.active(on: known.uid), operation.isOrdered, operation.canBeCalledOff(on: known),
       let before = operation.spec.before, ordered.takesBack(known.spec, to: before)
     {
       let earlier = try JSON(encoding: before)
@@ -166,7 +166,9 @@ extension OrderPlan {
 extension Cluster.Spec {
   /// Whether this spec no longer wants what the change from `before` to `pending` brings.
   fileprivate func takesBack(_ pending: Self, to before: Self) -> Bool {
-    kubernetesVersion < pending.kubernetesVersion || pending.image != before.image && image != pending.image
+    kubernetesVersion < pending.kubernetesVersion
+      || pending.machineCount > before.machineCount && machineCount < pending.machineCount
+      || pending.image != before.image && image != pending.image
       || pending.profiles != before.profiles && profiles != pending.profiles
       || pending.variables != before.variables && variables != pending.variables
   }
@@ -175,4 +177,11 @@ extension Cluster.Spec {
 extension Operation {
   /// Whether an order has requested it.
   package var isOrdered: Bool { spec.actor.hasSuffix(OrderPlan.actorSuffix) }
+
+  /// Whether it waits, for its window or for free hosts, and has touched no node.
+  package func canBeCalledOff(on cluster: Cluster) -> Bool {
+    isUntouched(on: cluster)
+      || status.phase == .blocked && abortedAt == nil && spec.before != nil
+        && status.steps.flatMap(\.items).allSatisfy { $0.task == nil && !$0.state.isOver }
+  }
 }

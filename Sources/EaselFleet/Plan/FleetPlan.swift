@@ -36,6 +36,7 @@ package struct FleetPlan: Encodable, Sendable {
     let names = isComplete ? Set(changed).union(known.values.filter { $0.key != nil }.map(\.name)).sorted() : changed
     warnings = try UnreadFiles(at: commit, in: git, labels: known.values.map(\.labels), changed: changed)
       .warnings(changedSince: isComplete ? nil : base).map { Warning(message: $0) }
+    if let base { warnings += try Self.editedProfiles(from: base, to: commit, in: git) }
     let shared = SiteForecast.Shared(try session.orderContent(at: commit))
     var forecasts: [SiteForecast] = []
     // In parts, which bounds the memory.
@@ -52,6 +53,14 @@ package struct FleetPlan: Encodable, Sendable {
       }
     }
     summarize(forecasts)
+  }
+
+  private static func editedProfiles(from base: String, to commit: String, in git: Git) throws -> [Warning] {
+    let paths = try git.changedPaths(from: base, to: commit).filter { $0.hasPrefix("profiles/") }
+    let folders = Set(paths.map { $0.split(separator: "/").prefix(3).joined(separator: "/") }).sorted()
+    return try zip(folders, git.read(folders.map { "\(base):\($0)/profile.yaml" })).filter { $1 != nil }.map {
+      Warning(message: "\($0.0) was published, and sites that have it keep their files; give the change a new version")
+    }
   }
 
   private mutating func summarize(_ forecasts: [SiteForecast]) {

@@ -75,6 +75,8 @@ package struct SiteReport: Codable, Sendable, Equatable {
   package var operations: [OperationState]?
   /// When its store last returned to an earlier state.
   package var restoredAt: Timestamp?
+  /// Since when none of its reports has had a finding. Headquarters does not see each of them.
+  package var healthySince: Timestamp?
   /// A `SiteModel`, which only a plan decodes.
   package var model: JSON?
   /// Set by the reader: the fields that it could not understand.
@@ -84,6 +86,7 @@ package struct SiteReport: Codable, Sendable, Equatable {
   package var outline: String {
     var copy = self
     (copy.serial, copy.at, copy.auditHead) = (0, .zero, "")
+    copy.healthySince = nil
     copy.model = model.map { [$0.ledger, $0.snapshot.site.spec] }
     for index in findings.indices { copy.findings[index].summary = "" }
     return shortDigest([(try? JSON(encoding: copy).text) ?? ""])
@@ -132,7 +135,7 @@ extension SiteReport.OperationState {
       name: operation.name, uid: operation.uid.text, target: operation.spec.target.name,
       phase: operation.status.phase.rawValue,
       stopped: stopped.map { Stop(step: $0.step, item: $0.item, isSkippable: $0.isSkippable) },
-      isUntouched: site.clusters.first(operation.spec.target.uid).map(operation.isUntouched) ?? false)
+      isUntouched: site.clusters.first(operation.spec.target.uid).map(operation.canBeCalledOff) ?? false)
   }
 }
 

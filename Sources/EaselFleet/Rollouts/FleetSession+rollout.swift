@@ -131,9 +131,24 @@ extension FleetSession {
       return notes.append(
         "ended the rollout of \(rollout.target), as a wave was reverted; earlier waves keep their order")
     }
-    if let rollout = view.rollout, RolloutStatus(of: view, now: .wallClock())?.state == .ready {
-      try release(rollout, with: [:])
+    guard let rollout = view.rollout, let status = RolloutStatus(of: view, now: .wallClock()) else { return }
+    if status.state == .ready { return try release(rollout, with: [:]) }
+    // A clone without a key leaves it to one that has one.
+    if rollout.target.base == nil, rollout.isForNewSites != true, status.hasSucceeded(rollout),
+      (try? fleet.signingGit()) != nil
+    {
+      try giveToNewSites(rollout)
     }
+  }
+
+  private func giveToNewSites(_ given: Rollout) throws {
+    var (rollout, groups) = (given, try GroupValues(at: view.commit, in: git))
+    rollout.isForNewSites = true
+    groups.add(rollout.target, for: rollout.selector ?? .everything)
+    try commit(
+      [Rollout.file: ManifestWriter.yaml(value: rollout), GroupValues.file: ManifestWriter.yaml(value: groups)],
+      "Give \(rollout.target) to new sites")
+    notes.append("sites that join from now on get \(rollout.target)")
   }
 
   /// Changes the failure budget, or with nil ends the rollout. Sites that have the order keep it.
@@ -158,7 +173,11 @@ extension FleetSession {
   private func release(_ given: Rollout, with others: [String: String]) throws {
     var rollout = given
     var files: [String: String?] = others
-    let wave = rollout.waves[max(0, rollout.released)]
+    // A site may have got other labels since the start.
+    let (index, sites) = (max(0, rollout.released), view.sitesByName)
+    let wave = rollout.waves[index].filter { name in sites[name].flatMap { given.selector?.matches($0.labels) } != false
+    }
+    rollout.waves[index] = wave
     if let base = rollout.target.base {
       files = try releasedFiles(of: rollout, wave: wave, since: base)
     } else {
@@ -167,11 +186,6 @@ extension FleetSession {
       }
     }
     rollout.released += 1
-    if !rollout.isOpen, rollout.target.base == nil {
-      var groups = try GroupValues(at: view.commit, in: git)
-      groups.add(rollout.target, for: rollout.selector ?? .everything)
-      files[GroupValues.file] = try ManifestWriter.yaml(value: groups)
-    }
     files[Rollout.file] = try ManifestWriter.yaml(value: rollout)
     let text = "wave \(rollout.released) of \(rollout.waves.count) of \(rollout.target) to \(siteCount(wave.count))"
     try commit(files, "Release \(text)")

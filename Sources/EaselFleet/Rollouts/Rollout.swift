@@ -55,13 +55,17 @@ package struct Rollout: Codable, Sendable, Equatable {
   package var maxFailures: Int
   /// How long the sites of a wave must have been healthy; nil for one report.
   package var soakSeconds: Int?
-  /// Sites that join with these labels get its target, once its last wave is released; nil for all.
+  /// The labels of its sites; nil for all.
   var selector: LabelSelector?
+  /// True once it has succeeded, and sites that join with these labels get its target.
+  var isForNewSites: Bool?
   /// How many waves have their orders.
   package var released = 0
   package var waves: [[String]]
   /// What was wrong with sites before, which is no failure of the rollout.
   var knownCauses: [String: [String]] = [:]
+  /// The same for `FleetSite.Summary.keptValues`.
+  var keptValues: [String: [String]]?
 
   static func read(at commit: String, in git: Git) throws -> Rollout? {
     try git.read(["\(commit):\(file)"])[0].flatMap { try YAMLReader.value(Self.self, bytes: $0, file: file) }
@@ -75,7 +79,7 @@ package struct Rollout: Codable, Sendable, Equatable {
     else {
       return false
     }
-    return before.target == target && before.waves == waves && before.released > released
+    return before.target == target && before.waves.count == waves.count && before.released > released
   }
 
   /// The sizes of the waves for `1,10%,100%`. Each step is how many sites have the order by then; the rest forms a last wave.
@@ -109,14 +113,17 @@ extension Rollout {
     now: Timestamp
   ) throws {
     self.init(target: target, maxFailures: options.maxFailures, soakSeconds: options.soakSeconds, waves: [])
+    var kept: [String: [String]] = [:]
     var ranks: [[String]] = [[], [], [], []]
     for site in sites {
       let status = SiteStatus(site, settings, now: now)
       if !site.faults.isEmpty { knownCauses[site.name] = site.faults }
+      if target.change != nil, let values = site.report?.keptValues { kept[site.name] = values }
       if last.contains(site.name) || idle.contains(site.name) { continue }
       let follows = site.report?.mode == .follow && site.report?.state.needsPerson == false
       ranks[status.health != .healthy ? 3 : !follows ? 2 : status.byStick ? 1 : 0].append(site.name)
     }
+    keptValues = kept.isEmpty ? nil : kept
     var rest = Array(ranks.joined())[...]
     for size in try Self.sizes(options.steps, total: rest.count) {
       waves.append(Array(rest.prefix(size)))

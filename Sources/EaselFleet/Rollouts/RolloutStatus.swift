@@ -77,6 +77,13 @@ package struct RolloutStatus: Encodable, Sendable {
       + (failed.isEmpty ? "" : "; failed: \(abridged(failed, limit: 3))")
   }
 
+  /// Whether all waves have the order, and no connected site is still at work on it or has failed beyond the budget.
+  func hasSucceeded(_ rollout: Rollout) -> Bool {
+    let results = sites.map(\.result)
+    return !rollout.isOpen && results.contains(.healthy) && !results.contains(.waiting)
+      && results.count { $0 == .failed } <= rollout.maxFailures
+  }
+
   private static func result(
     of site: FleetSite, in rollout: Rollout, soaks: Bool, _ settings: FleetSettings, _ now: Timestamp
   )
@@ -85,9 +92,10 @@ package struct RolloutStatus: Encodable, Sendable {
     guard let report = site.report else { return .silent }
     let health = SiteStatus(site, settings, now: now).health
     let (target, isCurrent) = (rollout.target, report.digest == site.digest)
+    let hasOverridden = !Set(report.keptValues ?? []).isSubset(of: rollout.keptValues?[site.name] ?? [])
     let runs =
       target.change != nil
-      ? isCurrent
+      ? isCurrent && !hasOverridden
       : target.easel.map { report.release ?? $0 >= $0 && report.release != nil } ?? report.runs.contains("\(target)")
     let known = rollout.knownCauses[site.name] ?? []
     let hasEnded = [.failed, .refused].contains(report.state) || runs && ![.applying, .waiting].contains(report.state)

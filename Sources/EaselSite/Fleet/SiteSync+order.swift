@@ -169,7 +169,7 @@ extension SiteSync {
     func check(_ intent: Intent, in site: SiteSnapshot) throws {
       guard callsOff, intents.contains(intent), case .abort(let name) = intent,
         let operation = site.operations.first(named: name),
-        site.clusters.first(operation.spec.target.uid).map(operation.isUntouched) != true
+        site.clusters.first(operation.spec.target.uid).map(operation.canBeCalledOff) != true
       else { return }
       throw EaselError(.refused, .notAbortable, "\(name) has begun to change nodes, and cannot be called off")
     }

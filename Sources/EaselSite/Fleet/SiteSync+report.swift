@@ -63,6 +63,8 @@ extension SiteSync {
     state.serial = max(state.serial + 1, Timestamp.wallClock().milliseconds)
     state.serials = sent.suffix(100) + [state.serial]
     report.serial = state.serial
+    state.healthySince = report.findings.isEmpty ? min(state.healthySince ?? report.at, report.at) : nil
+    report.healthySince = state.healthySince
     // Before it is sent, so that it is never taken for that of another sender.
     try site.store.write(epoch: nil, storeState)
     return try SignedReport(report, key: key)

@@ -39,6 +39,7 @@ final class SiteSync {
     var repository: String?
     /// By their ids.
     var actions: [String: ActionRecord]?
+    var healthySince: Timestamp?
     /// With their whole addresses.
     var receivers: [Receiver]?
   }

@@ -155,7 +155,7 @@ extension Player {
     }
     let names =
       letters + "äöüéèàçñáíóúâêîôûëïåøæαβγδεζηθικλμνξοπρστυφχψωабвгдежзиклмнопрстуфхцчшщыэюя".map { "alt-\($0)" }
-      + (2...24).map { "f\($0)" } + (2...24).map { "alt-f\($0)" }
+      + (2...24).map { "f\($0)" } + (2...24).map { "alt-f\($0)" } + "АБВГДЕЖЗИКЛМНОПРСТУФХЦЧШЩЫЭЮЯ".map { "alt-\($0)" }
     var changes: [String: [String]] = [:]
     for map in [KeyBook.move, KeyBook.global] + KeyBook.screens {
       for binding in map.bindings where changes[binding.action.rawValue] == nil {

@@ -54,6 +54,7 @@ import Testing
       controls: [.abort(at: now)])
     spec.subjects = [reference, reference]
     spec.follows = "lab"
+    spec.role = .administrator
     (spec.isInWave, spec.schedule, spec.approvedBy, spec.interrupts) = (true, .window, "bob", "patch-edge-1")
     spec.fetches = ["v1.31.4-amd64"]
     spec.arguments = ["from": reference]
