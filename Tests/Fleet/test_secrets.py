@@ -137,3 +137,21 @@ class SecretTests(unittest.TestCase):
         self.assertIn("Waiting", lyon.sync(status=None))
         self.assert_hidden(lyon)
         self.assertNotIn(MARK, json.dumps(fleet.status()))
+
+    def test_a_mistake_in_sealing_is_refused_and_not_repeated(self):
+        fleet = self.fleet
+        fleet.order({"sites/lyon/mirror.yaml": cluster("settings: {registries: [{host: reg.example, login: true}]}")})
+        fleet.hq("seal edge --all --registry-login reg.example=login")
+        self.assertNotIn("no effect", self.lyon.sync())
+        self.assertIn(
+            "there are: reg.example.registry-login", fleet.hq("seal edge --all --remove reg.example", status=4)
+        )
+        fleet.hq("seal-url notify --all --remove", status=4)
+        self.assertIn("is empty", fleet.hq("seal edge lyon --set-file password=-", status=2))
+        for line in [
+            "seal edge lyon --set-file password=",
+            "seal edge lyon --set-file ",
+            "seal-url notify lyon --file ",
+        ]:
+            self.assertNotIn(MARK, fleet.hq(line + MARK, status=None))
+        self.assertIn("later sites can still", fleet.hq("seal edge lyon --remove reg.example.registry-login"))

@@ -117,3 +117,17 @@ class SignerTests(unittest.TestCase):
         self.assertNotIn("forged", fleet.run(sync))
         self.assertIn(fleet.status()["id"], fleet.run(f"{EASEL} --fleet other fleet status"))
         self.lyon.sync()
+
+    def test_an_order_keeps_the_name_of_a_signer_who_has_left(self):
+        fleet = self.fleet
+        fleet.order({SIGNERS: self.listed + self.line("bob")})
+        self.lyon.sync()
+        fleet.run("git clone -q", fleet.host, "other")
+        path = fleet.root / "other" / FILE
+        path.write_text(path.read_text().replace("v1.32.2", "v1.33.1"))
+        self.other("commit -qam upgrade", "bob")
+        self.other("push -q")
+        fleet.hq("sync")
+        fleet.order({SIGNERS: self.listed})
+        self.lyon.sync()
+        self.assertRegex(self.lyon.easel("audit list"), r"bob \(fleet\) +upgrade")

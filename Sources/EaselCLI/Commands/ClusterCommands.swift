@@ -331,7 +331,9 @@ func pairs(_ invocation: Invocation, _ option: String) throws -> [String: String
   for text in invocation.all(option) {
     let parts = text.split(separator: "=", maxSplits: 1, omittingEmptySubsequences: false).map(String.init)
     guard parts.count == 2, !parts[0].isEmpty else {
-      throw invocation.usage("--\(option) takes NAME=VALUE, not \"\(text)\"")
+      // In the place of a file, it may be the secret itself.
+      throw invocation.usage(
+        "--\(option) takes " + (option == "set-file" ? "NAME=FILE" : "NAME=VALUE, not \"\(text)\""))
     }
     guard result.updateValue(parts[1], forKey: parts[0]) == nil else {
       throw invocation.usage("--\(option) sets \(parts[0]) twice")

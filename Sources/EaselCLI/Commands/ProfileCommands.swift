@@ -1,6 +1,7 @@
 import EaselModel
 import EaselSimulation
 import EaselSiteAPI
+import Glibc
 
 /// Where a profile is chosen.
 let profileOption = OptionDefinition.value(
@@ -67,7 +68,13 @@ struct GivenValues {
 
   static func value(_ name: String, _ file: String) throws -> String {
     if file == "-", Terminal.canAsk { return Terminal.askSecret("\(name): ") ?? "" }
-    let text = try readText(file)
+    let text: String
+    do { text = try readText(file) } catch let error as EaselError where file != "-" && access(file, F_OK) != 0 {
+      // The name may be the secret itself.
+      throw EaselError(
+        error.category, .fileUnreadable, "the file for \(name) does not exist",
+        advice: "give a file that contains the value, or - to type it")
+    }
     guard text.utf8.count <= VariableValidation.maxBytes else {
       throw EaselError(
         .usage, .tooLarge, "\(file) is too large for \(name): a value has at most \(VariableValidation.maxBytes) bytes"

@@ -13,8 +13,23 @@ extension FleetSession {
   {
     let what = "\(abridged(values.keys.sorted())) of \(cluster) for \(sites.isEmpty ? "later sites" : abridged(sites))"
     var others: [String: String] = [:]
+    var groups = try GroupValues(at: view.commit, in: git)
+    let shared = (groups.sealed ?? []).filter { $0.cluster == cluster }
+    if values.values.contains(where: { $0 == nil }) {
+      let own = try Order.read(of: sites, at: view.commit, in: git).flatMap { ($0.member.sealed?[cluster] ?? [:]).keys }
+      let names = Set(own + shared.filter { selector == .everything || $0.selector == selector }.map(\.name))
+      if let missing = values.first(where: { $1 == nil && !names.contains($0) })?.key {
+        throw EaselError(
+          .notFound, .notFound, "\(missing) of \(cluster) is not sealed for these sites",
+          advice: names.isEmpty
+            ? "they have no sealed value of \(cluster)" : "there are: \(abridged(names.sorted(), limit: 8))")
+      }
+    }
+    if selector != .everything, let kept = shared.first(where: { values[$0.name] != nil && $0.selector != selector }) {
+      notes.append(
+        "warning: later sites can still get the \(kept.name) that was sealed with another --selector or with --all")
+    }
     if let selector {
-      var groups = try GroupValues(at: view.commit, in: git)
       let key = try fleet.ensureSealingKey()
       for (name, value) in values.sorted(by: { $0.key < $1.key }) {
         groups.set(value, named: name, of: cluster, for: selector, key: key)
@@ -66,6 +81,14 @@ extension FleetSession {
     for entry in groups.sealed ?? [] where entry.selector.matches(order.member.labels ?? [:]) {
       let isNew = labels.map { !entry.selector.matches($0) } ?? true
       due["\(entry.name) of \(entry.cluster)"] = isNew ? entry : nil
+    }
+    for entry in groups.sealed ?? [] where labels.map(entry.selector.matches) == true {
+      let title = "\(entry.name) of \(entry.cluster)"
+      guard !entry.selector.matches(order.member.labels ?? [:]), due[title] == nil,
+        order.member.sealed?[entry.cluster]?[entry.name] != nil
+      else { continue }
+      notes.append(
+        "warning: \(order.site) keeps the sealed \(title) of its earlier labels, until you remove or replace it")
     }
     for (title, entry) in due {
       if let bytes = key?.open(entry.value) {

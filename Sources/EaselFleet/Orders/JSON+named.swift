@@ -55,6 +55,12 @@ extension JSON {
     return differences(to: other).filter { !isEmpty($0.old) || !isEmpty($0.new) }
   }
 
+  /// Whether it is that list, with the defaults that its elements leave out.
+  func onlyAddsFields(to list: JSON) -> Bool {
+    guard let own = array, let given = list.array, own.count == given.count else { return false }
+    return zip(given, own).allSatisfy { $0.realDifferences(to: $1.limited(to: $0)).isEmpty }
+  }
+
   /// The paths of the values in its objects.
   var fieldPaths: [[String]] {
     guard let fields = object else { return [[]] }

@@ -95,10 +95,11 @@ package struct Order: Sendable {
     try manifests().filter { !$0.isPartial }.compactMap { $0.record.as(Cluster.self) }
   }
 
-  /// The last commit that has changed it, with its signer; nil if that is nobody on today's list.
+  /// The last commit that has changed it, with its signer; nil if that is nobody on today's list or on that of its time.
   package func origin(before commit: String, in git: Git) throws -> (commit: String, signer: String)? {
     let folders = Member.folders(of: site, labels: member.labels ?? [:])
     let last = String(decoding: try git.output(["rev-list", "-1", commit, "--"] + folders), as: UTF8.self).trimmed
-    return try git.signer(of: last, listedIn: commit).map { (last, $0) }
+    let signer = try git.signer(of: last, listedIn: commit) ?? (try? git.signer(of: last, listedIn: last + "^"))
+    return signer.map { (last, $0) }
   }
 }

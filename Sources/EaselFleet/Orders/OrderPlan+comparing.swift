@@ -73,7 +73,9 @@ extension OrderPlan {
       if let asked = own?.overlaid(with: part.named), let stored = try? part.stored(asked, in: site) {
         let ignored = asked.limited(to: part.named).realDifferences(to: stored.limited(to: part.named))
         // An empty version asks for the site's own.
-        fields += ignored.filter { $0.old != "" }.map { "spec." + $0.path.joined(separator: ".") }
+        fields += ignored.filter { $0.old != "" && !$0.new.onlyAddsFields(to: $0.old) }.map {
+          "spec." + $0.path.joined(separator: ".")
+        }
       }
       unused += fields.map { "\(part.key) \($0) has no effect" }
       if own == nil, manifest.isPartial {

@@ -85,6 +85,10 @@ package struct Rollout: Codable, Sendable, Equatable {
   /// The sizes of the waves for `1,10%,100%`. Each step is how many sites have the order by then; the rest forms a last wave.
   package static func sizes(_ steps: String, total: Int) throws -> [Int] {
     var (sizes, reached) = ([Int](), 0)
+    if steps.split(separator: ",").dropLast().contains(where: { String($0).trimmed == "100%" }) {
+      throw EaselError(
+        .usage, .invalidRollout, "no wave can follow 100%", advice: "put the smallest first, such as 1,10%,100%")
+    }
     for step in steps.split(separator: ",", omittingEmptySubsequences: false).map({ String($0).trimmed }) + ["100%"] {
       guard let number = Int(step.hasSuffix("%") ? step.dropLast() : step[...]), number > 0,
         number <= 100 || !step.hasSuffix("%")

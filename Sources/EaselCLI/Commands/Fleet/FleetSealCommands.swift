@@ -16,7 +16,11 @@ let fleetSealCommand = CommandDefinition(
   var values: [String: Secret?] = [:]
   for name in invocation.all("remove") { values[name] = .some(nil) }
   let variables = try pairs(invocation, "set-file")
-  for (name, file) in variables { values[name] = Secret(try GivenValues.value(name, file)) }
+  for (name, file) in variables {
+    let value = try GivenValues.value(name, file)
+    guard !value.isEmpty else { throw invocation.usage("the value for \(name) is empty") }
+    values[name] = Secret(value)
+  }
   for (host, login) in try RegistryLoginFiles(invocation).byHost {
     values[host + Cluster.Settings.Registry.loginSuffix] = login
   }
