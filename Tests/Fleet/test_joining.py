@@ -84,3 +84,19 @@ class JoiningTests(unittest.TestCase):
         fleet.hq("seal-url notify lyon --remove")
         lyon.sync()
         self.assertNotIn("notify", lyon.get("sites")["spec"])
+
+    def test_an_invitation_changes_no_cluster_that_the_site_already_has(self):
+        fleet = self.fleet
+        whole = "profile: {name: kubeadm, version: 1.0.0}, kubernetesVersion: v1.32.2, "
+        for name, start, side, workers in [("lyon", whole, "site", 2), ("metz", "", "fleet", 1)]:
+            fleet.order({f"groups/at={name}/edge.yaml": cluster(start + "pools: [{name: workers, replicas: 1}]")})
+            fleet.hq(f"invite {name} --label at={name} --to {name}-invitation")
+            site = Site(fleet, name, [])
+            site.easel("site init --simulated 3")
+            site.easel("create cluster edge --workers 2 --version v1.32.2 --yes --wait")
+            site.easel(f"fleet join --invitation {name}-invitation/{name}.yaml")
+            self.assertIn("Diverged", site.sync())
+            self.assertEqual(site.spec()["pools"][0]["replicas"], 2)
+            site.easel(f"fleet resolve --keep {side} --yes")
+            self.assertIn("Applied", site.sync())
+            self.assertEqual(site.spec()["pools"][0]["replicas"], workers)

@@ -94,7 +94,8 @@ class PlanTests(unittest.TestCase):
         self.assertEqual(sum(1 for line in file.read_text().splitlines() if line.startswith("  ")), 8)
         fleet.commit({"sites/lyon/cluster-edge.yaml": file.read_text() + "  mode: agent\n# stays\n"})
         fleet.commit({"sites/lyon/flow.yaml": cluster("network: {podCIDR: 10.244.0.0/16}")})
-        shared = "profile: {name: kubeadm, version: 1.0.0}, pools: [{name: workers, replicas: 1}], kubernetesVersion: v1.33.1"
+        shared = "profile: {name: kubeadm, version: 1.0.0}, pools: [{name: workers, replicas: 1}]"
+        shared += ", kubernetesVersion: v1.33.1"
         self.assertIn("override cluster/edge kubernetesVersion", fleet.order({"groups/all/edge.yaml": cluster(shared)}))
         self.assertNotIn("will change", fleet.hq("unpin --all"))
         self.assertTrue(file.read_text().endswith("spec:\n  kubernetesVersion: v1.32.2\n# stays\n"), file.read_text())
@@ -105,3 +106,19 @@ class PlanTests(unittest.TestCase):
         fleet.hq("unpin lyon --field kubernetesVersion --yes")
         self.lyon.sync()
         self.assertEqual(self.lyon.spec()["kubernetesVersion"], "v1.33.1")
+
+    def test_half_written_and_misspelled_files_are_named_before_they_are_published(self):
+        fleet = self.fleet
+        shutil.copytree(ROOT / "examples/edge-stack", fleet.clone / "profiles/edge-stack")
+        fleet.order({})
+        for text, words in [
+            (cluster("pools: "), "would remove all workers"),
+            (cluster("settings: {proxy: {https: 'bob:hunter2@127.0.0.1:3128'}}"), "every site could read"),
+            (cluster(STACK + ", variables: {Password: hunter2}", "web"), "every site could read"),
+        ]:
+            fleet.commit({"sites/lyon/z.yaml": text})
+            self.assertIn(words, fleet.hq("sync", status=None))
+            self.assertNotEqual(fleet.git("rev-parse origin/main"), fleet.git("rev-parse main"))
+            self.take_back()
+        fleet.commit({"sites/lyon/add.yaml": cluster("pools: [{name: workers, replicas: 2}]")})
+        self.assertIn("a later file of the site overrides cluster/edge pools", fleet.hq("plan"))

@@ -26,6 +26,16 @@ package struct OrderLedger: Codable, Sendable, Equatable {
     }
   }
 
+  /// Headquarters has not seen the clusters of an invited site. Those that its first order would change count as changed at the site.
+  package mutating func questionClusters(of site: SiteSnapshot, in order: Order) throws {
+    for part in try order.manifests().flatMap({ try OrderPart.all(of: $0, for: site.site) }) where part.kind == .cluster
+    {
+      guard let own = try part.current(in: site), try part.stored(own.overlaid(with: part.named), in: site) != own
+      else { continue }
+      baseline[part.key] = [:]
+    }
+  }
+
   /// Whether a masked receiver may be needed again.
   package func remembers(_ receiver: Receiver) -> Bool {
     ["notify", "heartbeat"].contains { own?["site"]?[$0].array?.contains(.string(receiver.description)) == true }

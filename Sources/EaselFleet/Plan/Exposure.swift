@@ -38,7 +38,7 @@ struct Exposure {
     let published = try base.map { base in try git.read(files.map { "\(base):\($0.path)" }) }
     for (index, bytes) in try git.read(files.map { "\($0.commit):\($0.path)" }).enumerated() {
       guard let bytes, let text = TextEncoding.text(bytes),
-        ["variables", "://", "id:", "KEY---"].contains(where: text.contains)
+        ["variables", "://", "@", "id:", "KEY---"].contains(where: text.contains)
       else {
         continue
       }
@@ -62,8 +62,9 @@ struct Exposure {
         Candidate(path: file.path, commit: file.commit, line: index + 1, name: name)
       }
       if line.contains("PRIVATE KEY-----"), text != published { keys.append(candidate("a private key")) }
-      guard line.contains("://") else { continue }
-      let found = line.matches(of: #/://[^/\s:]+:[^\s@]+@|https?://[^/\s@]+@|contentURL.*\?\S+/#)
+      guard line.contains("://") || line.contains("@") else { continue }
+      let found = line.matches(
+        of: #/://[^/\s:]+:[^\s@]+@|https?://[^/\s@]+@|https?: +[^\s:/]+:[^\s@]+@|contentURL.*\?\S+/#)
       if found.contains(where: { !published.contains($0.output) }) { addresses.append(candidate("this line")) }
     }
   }
@@ -105,7 +106,11 @@ struct Exposure {
     guard !variables.isEmpty else { return Array(found.prefix(10)) }
     let declared = try declaredVariables() + profiles().flatMap(\.spec.variables).map { ($0.name, $0.masked) }
     let masked = Set(declared.filter(\.1).map(\.0)).subtracting(declared.filter { !$0.1 }.map(\.0))
-    for variable in variables where masked.contains(variable.name) {
+    func letters(_ name: String) -> String { name.lowercased().filter { $0.isLetter || $0.isNumber } }
+    // A misspelled name exposes the value just the same.
+    let (similar, names) = (Set(masked.map(letters)), Set(declared.map(\.0)))
+    for variable in variables
+    where masked.contains(variable.name) || !names.contains(variable.name) && similar.contains(letters(variable.name)) {
       found.append(
         problem(
           variable, "\"\(variable.name)\" is a masked variable, and every site could read its value",

@@ -38,6 +38,8 @@ struct SiteForecast: Sendable {
       let layers = try order.layers()
       do {
         warnings = try order.overrides(changedSince: namesAllPins ? nil : earlier)
+        warnings += try order.shadowedFields(since: earlier)
+        blockers += try order.unfinishedPools(since: earlier)
         if let report, report.orderFormat == nil {
           try checkEarlierRelease(report, after: earlier)
         }
@@ -45,7 +47,7 @@ struct SiteForecast: Sendable {
       } catch let error as EaselError { throw layers.located(error) }
     } catch {
       let error = EaselError(wrapping: error)
-      blockers += error.each.filter { $0.is(.maskedValue) }
+      blockers += error.each.filter { $0.is(.maskedValue, .secretInDefinition) }
       result = .refuses
       // The same words for each site, so that they form one group.
       details = error.each.prefix(3).map {

@@ -48,7 +48,10 @@ extension SiteSync {
     }
     let last = membership.status.order
     // An invited site is accepted from its first exchange on.
-    if last.state == .notAccepted { try state.ledger.includeClusters(of: site.snapshot()) }
+    if last.state == .notAccepted {
+      try state.ledger.includeClusters(of: site.snapshot())
+      if order.member.invited == true { try state.ledger.questionClusters(of: site.snapshot(), in: order) }
+    }
     (result.digest, result.commit, result.signer) = (order.digest, last.commit, last.signer)
     if last.digest != order.digest {
       (result.commit, result.signer) = try order.origin(before: commit, in: git) ?? (commit, state.signer)

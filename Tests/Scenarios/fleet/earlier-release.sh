@@ -7,4 +7,4 @@
 . "$STEPS/releases.sh"
 
 build_release 383e6d72
-EARLIER=$LAB_CACHE/release-383e6d72/easel python3 -B "$LAB_CHECKOUT/Tests/Fleet/earlier_release.py"
+EARLIER=$LAB_CACHE/release-383e6d72/easel python3 -B "$LAB_CHECKOUT/Tests/Fleet/test_earlier_release.py"

@@ -6,4 +6,4 @@
 # files: Tests/Fleet/harness.py
 
 micromamba create --yes --quiet --no-deps --no-rc --prefix "$WORK/gitea" --channel conda-forge gitea=1.25.5
-GITEA=$WORK/gitea/bin/gitea python3 -B "$LAB_CHECKOUT/Tests/Fleet/gitea.py"
+GITEA=$WORK/gitea/bin/gitea python3 -B "$LAB_CHECKOUT/Tests/Fleet/test_gitea.py"

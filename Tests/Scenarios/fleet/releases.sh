@@ -5,7 +5,8 @@
 # stand-ins: this program with another number as the later release; a script as the release that cannot start
 
 upgraded=".order == \"Applied\" and .health == \"Healthy\" and .easel == \"$LATER\""
-at lab3 rm /usr/lib/easel/update
+at lab3 sh -c 'rm /usr/lib/easel/update && systemctl restart easel-engine'
+stick_plugged_in
 release_added
 release_broken
 serve content python3 -m http.server --bind "$LAB_GATEWAY" --directory "$CONTENT" 8088

@@ -10,7 +10,7 @@ eventually 120 "a healthy site" reports lab2 '.health == "Healthy" and .order ==
 fleet rollout --version "${SECOND%.*}" --selector trial=yes --yes
 eventually 600 "the stop" reports lab2 'any(.causes[]; . == "OperationStopped")'
 fleet status lab2 | contains /etc/kubernetes/tmp
-says 'failure budget' fleet sync
+says 'failed: (lab2)' fleet sync
 
 at lab2 rm /etc/kubernetes/tmp
 fleet retry lab2 --yes

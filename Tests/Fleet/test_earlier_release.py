@@ -1,4 +1,4 @@
-"""A fleet that the release in $EARLIER has made, with one site that stays on it. A scenario runs this."""
+"""A fleet that the release in $EARLIER has made, with one site that stays on it."""
 
 import os
 import unittest
@@ -12,6 +12,7 @@ def earlier():
     return mock.patch.object(harness, "EASEL", os.environ["EARLIER"])
 
 
+@unittest.skipUnless("EARLIER" in os.environ, "the scenario fleet/earlier-release runs it")
 class EarlierReleaseTests(unittest.TestCase):
     def test_old_and_new_sites_share_a_fleet(self):
         fleet = Fleet()

@@ -1,4 +1,4 @@
-"""A fleet at a real Gitea on loopback, which $GITEA names. A scenario runs this."""
+"""A fleet at a real Gitea on loopback, which $GITEA names."""
 
 import base64
 import json
@@ -30,6 +30,7 @@ ENABLED = false
 """
 
 
+@unittest.skipUnless("GITEA" in os.environ, "the scenario fleet/pull-requests runs it")
 class GiteaTests(unittest.TestCase):
     def setUp(self):
         self.fleet = fleet = Fleet()
