@@ -32,6 +32,7 @@ struct SteadySite {
 
   /// Lets time pass, and the engine take in one answer of each host and cluster.
   func look(after seconds: Double) throws {
+    try loop.synchronise()
     hosts.answer(after: seconds)
     while try loop.turn() {}
   }

@@ -101,3 +101,18 @@ class ActionTests(unittest.TestCase):
         fleet.revert()
         self.assertIn("Applied", self.exchange())
         self.assertEqual(lyon.spec()["pools"][0]["replicas"], 1)
+
+    def test_an_order_that_has_left_on_a_stick_is_not_known_to_be_undone(self):
+        fleet, lyon = self.fleet, self.lyon
+        self.exchange()
+        fleet.hq("delete-cluster lyon edge --yes")
+        fleet.hq("sync", *lyon.route)
+        self.assertIn("may already have run", fleet.revert())
+        self.assertEqual(fleet.status("lyon")["order"], "Sent")
+        self.assertIn("where no site looks", fleet.hq("sync --stick", next(fleet.stick.iterdir()), status=2))
+        self.exchange()
+        self.assertEqual(fleet.status("lyon")["order"], "Applied")
+
+    def test_an_action_publishes_no_definitions(self):
+        self.fleet.commit({"sites/lyon/more.yaml": cluster("pools: [{name: workers, replicas: 2}]")})
+        self.assertIn("sites/lyon/more.yaml", self.fleet.hq("backup lyon --yes", status=5))

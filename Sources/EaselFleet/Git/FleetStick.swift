@@ -16,6 +16,12 @@ package struct FleetStick: Sendable {
     guard TextFile.exists(root + "/.") else {
       throw EaselError(.notFound, .contentMediumGone, "there is no folder \(root)", advice: "mount the stick")
     }
+    if let inner = root.split(separator: "/").firstIndex(of: "\(Self.prefix)\(fleet)"[...]) {
+      let outer = (root.hasPrefix("/") ? "/" : "") + root.split(separator: "/")[..<inner].joined(separator: "/")
+      throw EaselError(
+        .usage, .invalidArgument, "\(root) is inside the fleet's folder, where no site looks",
+        advice: "give the stick itself: --stick \(outer.shellWord)")
+    }
     if let base = ["/media", "/mnt", "/run/media"].first(where: { (root + "/").hasPrefix($0 + "/") }),
       Self.isEmptyFolder(root, onDiskOf: base + "/..")
     {

@@ -56,6 +56,7 @@ struct FleetIndex {
       let sent = published + (site.report?.byStick == true ? [carried].compactMap(\.self) : [])
       site.digest = site.key.map { _ in shortDigest(trees) }
       site.isUnpublished = sent.contains { old in names.compactMap { old[$0] } == trees } ? nil : true
+      site.noteUnansweredOrder()
       return site
     }
     view.commit = head
@@ -93,6 +94,8 @@ struct FleetIndex {
     site.rejection = nil
     site.report = FleetSite.Summary(
       report, receivedAt: .wallClock(), notBefore: notBefore, after: known, heartbeat: view.settings.heartbeatSeconds)
+    site.hasUnansweredOrder = nil
+    site.noteUnansweredOrder()
     return true
   }
 

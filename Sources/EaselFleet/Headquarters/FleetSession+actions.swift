@@ -70,6 +70,7 @@ extension FleetSession {
 
   /// They replace those that have expired or that the site has answered, and the same ones that it has not seen yet.
   package func order(_ actions: [String: [Action]]) throws {
+    try requireNoUnpublishedDefinitions()
     let titles = Set(actions.values.joined().map(\.title)).sorted()
     let (now, sites) = (Timestamp.wallClock(), view.sitesByName)
     try changeMembers(actions.keys.sorted(), "Order \(abridged(actions.keys.sorted())) to \(abridged(titles))") {
@@ -81,6 +82,20 @@ extension FleetSession {
       order.member.actions = open + new.filter { action in !open.contains { $0.title == action.title } }
       return [:]
     }
+  }
+
+  /// They may be meant for a rollout, and an action would take them along to all their sites at once.
+  private func requireNoUnpublishedDefinitions() throws {
+    let sent = [Fleet.published, Fleet.carried].compactMap(git.resolve)
+    let waiting = try sent.map { commit in
+      try git.changedPaths(from: commit, to: view.commit).filter {
+        ($0.hasPrefix("sites/") || $0.hasPrefix("groups/")) && !$0.hasSuffix("/member.yaml")
+      }
+    }
+    guard !waiting.contains(where: \.isEmpty), let paths = waiting.first else { return }
+    throw EaselError(
+      .conflict, .fleetConflict, "this would also publish your commits to \(abridged(paths))",
+      advice: "first run \(easel: "fleet sync"), or \(easel: "fleet rollout --changes")")
   }
 
   /// - Throws: unless the site has said that it understands all that this release can order.

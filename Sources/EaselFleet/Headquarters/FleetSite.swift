@@ -15,6 +15,8 @@ package struct FleetSite: Codable, Sendable, Equatable {
   var digest: String?
   /// True if that is only in this clone.
   var isUnpublished: Bool?
+  /// True if another order than that of its last report has gone out. It may have run, even if it was reverted since.
+  var hasUnansweredOrder: Bool?
   package var report: Summary?
   /// Another key that has signed a report under this name.
   package var claimant: String?
@@ -22,6 +24,10 @@ package struct FleetSite: Codable, Sendable, Equatable {
   package var rejection: String?
   /// What is wrong with its member.yaml.
   package var defect: String?
+
+  mutating func noteUnansweredOrder() {
+    if key != nil, isUnpublished != true, report?.digest != digest { hasUnansweredOrder = true }
+  }
 }
 
 extension FleetSite {

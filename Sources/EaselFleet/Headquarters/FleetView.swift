@@ -70,7 +70,7 @@ package struct SiteStatus: Encodable, Sendable {
       site.key == nil || site.isInvited == true && site.report == nil
       ? .pending : site.report.flatMap { recent.contains(now.seconds(since: $0.at)) ? $0.health : nil } ?? .silent
     let state = site.report?.state ?? .notAccepted
-    let isAnswered = site.report?.digest == site.digest
+    let isAnswered = site.report?.digest == site.digest && site.hasUnansweredOrder != true
     if site.key == nil {
       order = "NotAccepted"
     } else if health == .pending, site.isUnpublished != true {

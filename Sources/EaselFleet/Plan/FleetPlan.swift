@@ -36,7 +36,15 @@ package struct FleetPlan: Encodable, Sendable {
     let names = isComplete ? Set(changed).union(known.values.filter { $0.key != nil }.map(\.name)).sorted() : changed
     warnings = try UnreadFiles(at: commit, in: git, labels: known.values.map(\.labels), changed: changed)
       .warnings(changedSince: isComplete ? nil : base).map { Warning(message: $0) }
-    if let base { warnings += try Self.editedProfiles(from: base, to: commit, in: git) }
+    if let base {
+      let paths = try git.changedPaths(from: base, to: commit)
+      warnings += try Self.editedProfiles(among: paths, since: base, in: git)
+      warnings += try Self.removedSites(among: paths, at: commit, in: git)
+    }
+    let away = changed.filter { known[$0]?.hasUnansweredOrder == true && known[$0]?.report?.byStick == true }
+    if !away.isEmpty {
+      warnings.append(Warning(message: "an earlier order may be on a stick, or may already have run", sites: away))
+    }
     let shared = SiteForecast.Shared(try session.orderContent(at: commit))
     var forecasts: [SiteForecast] = []
     // In parts, which bounds the memory.
@@ -55,8 +63,15 @@ package struct FleetPlan: Encodable, Sendable {
     summarize(forecasts)
   }
 
-  private static func editedProfiles(from base: String, to commit: String, in git: Git) throws -> [Warning] {
-    let paths = try git.changedPaths(from: base, to: commit).filter { $0.hasPrefix("profiles/") }
+  private static func removedSites(among changed: [String], at commit: String, in git: Git) throws -> [Warning] {
+    let paths = changed.filter { $0.hasPrefix("sites/") && $0 == Order.folder(of: $0) + "/member.yaml" }
+    let gone = try zip(paths, git.read(paths.map { "\(commit):\($0)" })).filter { $1 == nil }
+    let names = gone.map { String(Order.folder(of: $0.0).dropFirst("sites/".count)) }
+    return names.isEmpty ? [] : [Warning(message: "it is no longer accepted, and gets no more orders", sites: names)]
+  }
+
+  private static func editedProfiles(among changed: [String], since base: String, in git: Git) throws -> [Warning] {
+    let paths = changed.filter { $0.hasPrefix("profiles/") }
     let folders = Set(paths.map { $0.split(separator: "/").prefix(3).joined(separator: "/") }).sorted()
     return try zip(folders, git.read(folders.map { "\(base):\($0)/profile.yaml" })).filter { $1 != nil }.map {
       Warning(message: "\($0.0) was published, and sites that have it keep their files; give the change a new version")
