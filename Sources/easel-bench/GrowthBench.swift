@@ -15,12 +15,6 @@ enum GrowthBench {
     func row(_ what: String, _ values: [Double], limit: String, _ format: (Double) -> String) {
       report.row(what, values.map(format) + [short(values[1] / values[0]), limit])
     }
-    let audited = try starts([(10, 20_000), (10, 200_000)])
-    row("console: first paint, 20,000 and 200,000 audit records", audited.map(\.paint), limit: "1.2", seconds)
-    row("console: clusters shown, the same", audited.map(\.clusters), limit: "1.2", seconds)
-    let large = try starts(sizes.map { ($0, 0) })
-    row("console: first paint, 100 and 1,000 clusters", large.map(\.paint), limit: "1.2", seconds)
-    row("console: clusters shown, the same", large.map(\.clusters), limit: "-", seconds)
     let runs = try sizes.map { size in try (0..<3).map { _ in try supervise(clusters: size) } }
     row("supervisor: a pass, 100 and 1,000 clusters", runs.map { median($0.map(\.pass)) }, limit: "12", seconds)
     row("supervisor: starting a repair of each", runs.map { median($0.map(\.starting)) }, limit: "12", seconds)
@@ -28,6 +22,12 @@ enum GrowthBench {
     row("copies: bytes of a day, 10 and 100 clusters", try [10, 100].map(copiedBytes), limit: "12") {
       mebibytes(Int64($0))
     }
+    let audited = try starts([(10, 20_000), (10, 200_000)])
+    row("console: first paint, 20,000 and 200,000 audit records", audited.map(\.paint), limit: "1.2", seconds)
+    row("console: clusters shown, the same", audited.map(\.clusters), limit: "1.2", seconds)
+    let large = try starts(sizes.map { ($0, 0) })
+    row("console: first paint, 100 and 1,000 clusters", large.map(\.paint), limit: "1.2", seconds)
+    row("console: clusters shown, the same", large.map(\.clusters), limit: "-", seconds)
     return report
   }
 
@@ -84,8 +84,11 @@ enum GrowthBench {
       var starting = 0.0
       for _ in 0..<6 { starting += try pass() }
       let repairs = try site.store.read { try $0.objects(Operation.self) }.count { $0.spec.verb == .repairCluster }
-      guard repairs == clusters else { throw BenchError("\(repairs) of \(clusters) repairs have started") }
-      return (quiet, starting, median(try (0..<3).map { _ in try pass() }))
+      guard repairs == clusters else {
+        let reasons = try site.store.read { try $0.objects(Alert.self) }.first?.spec.automation ?? []
+        throw BenchError("\(repairs) of \(clusters) repairs have started: \(reasons)")
+      }
+      return (quiet, starting, median(try (0..<9).map { _ in try pass() }))
     }
   }
 

@@ -1,4 +1,5 @@
 import EaselEngine
+import EaselHostPlan
 import EaselModel
 import EaselPlans
 import EaselRuntime
@@ -75,7 +76,8 @@ final class SteadyHosts: Executor {
         host.uid,
         .host(
           HostObservation(
-            reachable: true, bootID: host.status.bootID, agentVersion: host.status.agentVersion, inventory: inventory,
+            reachable: true, bootID: host.status.bootID, agentVersion: host.status.agentVersion,
+            agentCapabilities: [AgentCapability.items.rawValue], inventory: inventory,
             ownerCluster: host.status.cluster.flatMap { uids[$0] })))
     }
     for uid in asked { if let cluster = clusters[uid] { see(uid, .cluster(cluster)) } }

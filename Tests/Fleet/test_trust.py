@@ -118,7 +118,7 @@ class TrustTests(unittest.TestCase):
         self.assertRegex(fleet.hq("status lyon"), r"a \[2J Health bc{900,1000}\n")
         self.host("update-ref", REF, old)
         fleet.hq("sync")
-        self.assertEqual(fleet.status("lyon")["health"], "Silent")
+        self.assertEqual(fleet.status("lyon")["causes"], ["ClockBehind", "X"])
 
     def test_a_lost_repository_is_filled_again(self):
         fleet, lyon = self.fleet, self.lyon

@@ -28,7 +28,7 @@ import Testing
     let (separator, quote, end) = (
       [",", ";", "\t"][random.below(3)], ["", "\""][random.below(2)], ["\n", "\r\n"][random.below(2)]
     )
-    let rows = [["Name", "region"]] + sites.map { [$0.name, $0.region] }
+    let rows = ([["Name", "region"]] + sites.map { [$0.name, $0.region] }).map { seed % 2 == 0 ? $0 : $0.reversed() }
     let sheet = rows.map { $0.map { quote + $0 + quote }.joined(separator: separator) + end }.joined()
     let typed = sites.map { $0.name + ($0.region.isEmpty ? "" : "  region=\($0.region)") + " # a note" + end }.joined()
     for text in [sheet, typed] {

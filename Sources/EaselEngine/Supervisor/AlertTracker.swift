@@ -75,7 +75,10 @@ struct AlertTracker {
 
   private static func retained(_ alerts: [Alert], for receivers: [String]) -> [Alert] {
     var resolved = 0
-    return alerts.sorted { $0.status.resolvedAt ?? .never > $1.status.resolvedAt ?? .never }.compactMap { known in
+    let ended = alerts.filter { !$0.isFiring }.sorted {
+      $0.status.resolvedAt ?? .never > $1.status.resolvedAt ?? .never
+    }
+    return (alerts.filter(\.isFiring) + ended).compactMap { known in
       var alert = known
       alert.status.delivered = receivers.reduce(into: [:]) {
         $0[$1] = known.status.delivered[$1] ?? (known.isFiring ? .nothing : nil)

@@ -66,7 +66,12 @@ package final class Supervisor {
       site.site.status.faultsSince = Self.faultTimes(findings, in: site).nilIfEmpty
       let relies = site.site.spec.actsByItself || site.membership != nil && site.site.spec.simulation == nil
       site.site.status.needsEngine = isTemporary && relies && !site.clusters.isEmpty ? true : nil
-      site.objects[Alert.self] = Objects(try alerts.update(findings, in: site) { try executor.redact(&$0, in: before) })
+      let kept = try alerts.update(findings, in: site) { try executor.redact(&$0, in: before) }
+      // Sorting thousands of alerts again would be most of a pass.
+      let known = site.objects[Alert.self]
+      if kept.count != known.count || kept.contains(where: { known[$0.uid]?.status != $0.status }) {
+        site.objects[Alert.self] = Objects(kept)
+      }
       intents = automaticChanges(findings, in: &site)
     }
     let due = jobs.due(in: &site, now: executor.now, isTemporary: isTemporary)

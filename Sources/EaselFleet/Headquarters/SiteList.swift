@@ -21,19 +21,24 @@ package struct SiteList {
   /// - Parameter labels: for each site that does not have its own value.
   package init(_ text: String, file: String, needsFingerprints: Bool, labels: [String: String]) throws {
     var headings: [String]?
+    var nameColumn = 0
     var lines: [String: Int] = [:]
     for (index, whole) in text.split(omittingEmptySubsequences: false, whereSeparator: \.isNewline).enumerated() {
       func problem(_ message: String) -> EaselError {
         EaselError(.usage, .invalidArgument, message, file: file, line: index + 1)
       }
-      let cells = Self.cells(of: whole.prefix { $0 != "#" }, keepsEmpty: headings != nil)
-      guard let name = cells.first, !cells.allSatisfy(\.isEmpty) else { continue }
-      if lines.isEmpty, headings == nil, ["name", "site"].contains(name.lowercased()),
-        !cells.contains(where: { $0.contains("=") || $0.hasPrefix("SHA256:") })
+      var cells = Self.cells(of: whole.prefix { $0 != "#" }, keepsEmpty: headings != nil)
+      guard !cells.allSatisfy(\.isEmpty) else { continue }
+      if lines.isEmpty, headings == nil, !cells.contains(where: { $0.contains("=") || $0.hasPrefix("SHA256:") }),
+        let column = cells.firstIndex(where: { ["name", "site"].contains($0.lowercased()) })
       {
-        headings = cells
+        cells.swapAt(0, column)
+        (headings, nameColumn) = (cells, column)
         continue
       }
+      guard nameColumn < cells.count else { throw problem("the line has no name") }
+      cells.swapAt(0, nameColumn)
+      let name = cells[0]
       var own = labels
       let fingerprints = cells.dropFirst().filter { $0.hasPrefix("SHA256:") }
       for (column, cell) in cells.enumerated().dropFirst() where !cell.isEmpty && !fingerprints.contains(cell) {
