@@ -30,6 +30,11 @@ struct AutomaticChanges {
     var candidates = [followAddresses(of: nil)]
     for cluster in site.clusters where cluster.spec.has(.hosts) {
       let own = findings.entriesOf[cluster.name] ?? []
+      // Admission would refuse all else, and a large rollout has a thousand of these.
+      if moved.isEmpty, [.pending, .running].contains(findings.operations[cluster.uid]?.status.phase) {
+        candidates.append(release(cluster, own))
+        continue
+      }
       let hosts = (findings.machines[cluster.uid] ?? []).compactMap { $0.host.flatMap { site.hosts.first($0.uid) } }
       // Leases end one after another, and a move depends on a poll after the last one.
       let isSteady = own.filter { [.hostDown, .noAccess, .addressChanged, .quorumLost].contains($0.finding.cause) }
