@@ -73,4 +73,11 @@ import Testing
       try site.run(seconds: 120)
     }
   }
+
+  @Test func `an automatic operation continues the numbers of those that have ended`() throws {
+    let site = try UnattendedSite(Scene.running(1, 1, free: 0))
+    site.site.world.setDefect(.fileMissing, on: "host-2")
+    try site.run(days: 1)
+    #expect(try site.site.snapshot().operations.names == ["create-edge-1", "repair-edge-2"])
+  }
 }

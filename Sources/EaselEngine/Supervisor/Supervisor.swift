@@ -139,6 +139,8 @@ package final class Supervisor {
         try writer.put(stored, expecting: nil)
       }
       var current = before
+      // The engine forgets the operations that have ended, and a new one's number continues theirs.
+      if !intents.isEmpty { current.operations = Objects(try writer.objects(Operation.self)) }
       for intent in intents {
         guard try current.catchUp(with: writer) else { break }
         // Somebody else was faster.
