@@ -133,21 +133,18 @@ extension FleetSession {
     }
     guard let rollout = view.rollout, let status = RolloutStatus(of: view, now: .wallClock()) else { return }
     if status.state == .ready { return try release(rollout, with: [:]) }
-    // A clone without a key leaves it to one that has one.
-    if rollout.target.base == nil, rollout.isForNewSites != true, status.hasSucceeded(rollout),
-      (try? fleet.signingGit()) != nil
-    {
-      try giveToNewSites(rollout)
-    }
+    if rollout.target.base == nil, status.hasSucceeded(rollout) { try giveToNewSites(rollout) }
   }
 
-  private func giveToNewSites(_ given: Rollout) throws {
-    var (rollout, groups) = (given, try GroupValues(at: view.commit, in: git))
-    rollout.isForNewSites = true
-    groups.add(rollout.target, for: rollout.selector ?? .everything)
-    try commit(
-      [Rollout.file: ManifestWriter.yaml(value: rollout), GroupValues.file: ManifestWriter.yaml(value: groups)],
-      "Give \(rollout.target) to new sites")
+  private func giveToNewSites(_ rollout: Rollout) throws {
+    var groups = try GroupValues(at: view.commit, in: git)
+    let selector = rollout.selector ?? .everything
+    // A clone without a key leaves it to one that has one.
+    guard groups.versions?.contains(where: { $0.selector == selector && $0.target == rollout.target }) != true,
+      (try? fleet.signingGit()) != nil
+    else { return }
+    groups.add(rollout.target, for: selector)
+    try commit([GroupValues.file: ManifestWriter.yaml(value: groups)], "Give \(rollout.target) to new sites")
     notes.append("sites that join from now on get \(rollout.target)")
   }
 

@@ -55,10 +55,8 @@ package struct Rollout: Codable, Sendable, Equatable {
   package var maxFailures: Int
   /// How long the sites of a wave must have been healthy; nil for one report.
   package var soakSeconds: Int?
-  /// The labels of its sites; nil for all.
+  /// The labels of its sites, and of the later ones that get its target once it has succeeded; nil for all.
   var selector: LabelSelector?
-  /// True once it has succeeded, and sites that join with these labels get its target.
-  var isForNewSites: Bool?
   /// How many waves have their orders.
   package var released = 0
   package var waves: [[String]]
