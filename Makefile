@@ -31,7 +31,7 @@ TEST_TIMEOUT ?= 1200
 PYTHON    := env PYTHONCOERCECLOCALE=0 PYTHONDONTWRITEBYTECODE=1 /usr/bin/python3
 
 # What the compiler needs, and what the tests drive.
-BUILD_PACKAGES := ca-certificates git pkg-config binutils libc6-dev libgcc-12-dev libstdc++-12-dev zlib1g-dev \
+BUILD_PACKAGES := ca-certificates git pkg-config binutils libc6-dev libgcc-12-dev libstdc++-12-dev zlib1g-dev libbz2-dev \
 	libncurses-dev libsqlite3-dev libyaml-dev libsodium-dev libssl-dev libarchive-dev libcurl4-openssl-dev
 BENCH_PACKAGES := htop btop strace rsync
 LINT_PACKAGES := shellcheck shfmt python3-venv
@@ -69,7 +69,7 @@ build: packages ## Build bin/easel and bin/easel-agent, in release
 $(STATIC): Makefile
 	@mkdir -p $(STATIC)
 	@runtime=$$(ls -d /usr/lib/gcc/$(ARCH)-linux-gnu/*/libstdc++.a 2>/dev/null | sort -V | tail -1); \
-	for archive in $(patsubst %,$(LIBDIR)/lib%.a,ncursesw tinfo sqlite3 yaml sodium crypto ssl archive z) "$${runtime:-libstdc++.a}"; do \
+	for archive in $(patsubst %,$(LIBDIR)/lib%.a,ncursesw tinfo sqlite3 yaml sodium crypto ssl archive z bz2) "$${runtime:-libstdc++.a}"; do \
 	  test -e "$$archive" || { echo "make: $$archive is missing: is its -dev package whole?" >&2; exit 1; }; \
 	  ln -sfn "$$archive" $(STATIC)/$${archive##*/}; done
 	@touch $(STATIC)

@@ -36,7 +36,7 @@ files() {
 licences() {
   local package
   cat packaging/copyright LICENSE
-  for package in libncurses-dev libsqlite3-dev libyaml-dev libsodium-dev libssl-dev libarchive-dev zlib1g-dev libstdc++-12-dev libc6-dev; do
+  for package in libncurses-dev libsqlite3-dev libyaml-dev libsodium-dev libssl-dev libarchive-dev zlib1g-dev libbz2-dev libstdc++-12-dev libc6-dev; do
     printf '\n==== %s ====\n\n' "$package"
     cat "/usr/share/doc/$package/copyright"
   done

@@ -150,3 +150,22 @@ int csys_unmount(const char *path, bool detach) {
 }
 
 int csys_real_path(const char *path, char *out) { return realpath(path, out) == NULL ? -1 : 0; }
+
+int csys_copy_stream(int from, int to) {
+  for (;;) {
+    ssize_t count = splice(from, NULL, to, NULL, 1 << 20, 0);
+    if (count == 0) return 0;
+    if (count < 0 && errno != EINTR) return -1;
+  }
+}
+
+void csys_enlarge_pipe(int fd) { (void)fcntl(fd, F_SETPIPE_SZ, 1 << 20); }
+
+int csys_sync_filesystem(const char *path) {
+  int fd = open(path, O_RDONLY | O_CLOEXEC);
+  if (fd < 0) return -1;
+  int result = syncfs(fd), number = errno;
+  close(fd);
+  errno = number;
+  return result;
+}

@@ -9,7 +9,7 @@ extension ContentIndex {
     (["containerd", "containerd-shim-runc-v2", "ctr"], "github.com/containerd/containerd"),
     (["runc"], "github.com/opencontainers/runc"), (["crictl"], "sigs.k8s.io/cri-tools"),
     (["etcdctl", "etcdutl"], "go.etcd.io/etcd"),
-    (["helm"], "helm.sh/helm"),
+    (["helm"], "helm.sh/helm"), (["restic"], "github.com/restic/restic"),
   ]
 
   /// An SPDX 2.3 document with a package for each file. It names programs and images, not what is inside them.

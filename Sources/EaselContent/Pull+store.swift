@@ -172,9 +172,10 @@ extension Pull {
         let (_, length) = try file.complete([part(publication, sha256, size)], pull.progress)
         guard publication.isArchive else { return [try keep(file, download.items[0], sha256, length)] }
         var kept: [ContentIndex.Item] = []
+        let archive = DownloadedArchive(path: file.path, isSingleFile: publication.place.hasSuffix(".bz2"))
         for item in download.items {
           let member = writer.partial("\(item.name)-\(item.version)-\(item.arch)")
-          let (sha256, size) = try DownloadedArchive(path: file.path).extract(item.name, to: member)
+          let (sha256, size) = try archive.extract(item.name, to: member)
           kept.append(try keep(member, item, sha256, size))
         }
         _ = unlink(file.path)

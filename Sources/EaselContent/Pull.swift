@@ -21,6 +21,8 @@ package struct Pull: Sendable {
   package var profileFiles: [ProfileSources.Fetched] = []
   /// Also `helm`, which the agent installs charts with.
   package var includesHelm = false
+  /// Also `restic` without a version. A version brings it anyway, if its sources have it.
+  package var includesRestic = false
   /// One program without the rest of its release, and the host that publishes it.
   var program: (wish: Wish, host: String)?
   /// Providers of Cluster API, and what they need.
@@ -50,10 +52,11 @@ package struct Pull: Sendable {
   /// - Parameter item: one of the step `fetch-content`.
   package init(_ item: FetchItem, sources: Sources, environment: [String: String]) throws {
     self.init(
-      versions: item.isHelm || item.isImages ? [] : [try VersionWish(item.name)], architectures: [item.arch],
+      versions: item.isProgram || item.isImages ? [] : [try VersionWish(item.name)], architectures: [item.arch],
       sources: sources,
       environment: environment)
-    includesHelm = item.isHelm
+    includesHelm = item.name == "helm"
+    includesRestic = item.name == "restic"
   }
 
   init(versions: [VersionWish], architectures: [String], sources: Sources, http: HTTPClient, logins: RegistryLogins) {
@@ -75,7 +78,7 @@ package struct Pull: Sendable {
   package var hosts: [String] {
     let places =
       (versions.isEmpty ? [] : ["dl.k8s.io", "github.com", "registry.k8s.io"]) + (includesHelm ? ["get.helm.sh"] : [])
-      + (providers.isEmpty ? [] : ["github.com", "api.github.com"])
+      + (includesRestic ? ["github.com"] : []) + (providers.isEmpty ? [] : ["github.com", "api.github.com"])
     return Set(
       (places + [program?.host].compactMap(\.self)).flatMap(sources.addresses).map(host) + hosts(of: images)
     ).sorted()
@@ -100,7 +103,7 @@ package struct Pull: Sendable {
     package var fetched: [String]
     /// Bytes that were written.
     package var size: Int64
-    /// The likely images that were not fetched, with the reasons; nil for none.
+    /// The likely images and the optional programs that were not fetched, with the reasons; nil for none.
     package var skipped: [String: String]?
   }
 
@@ -123,11 +126,19 @@ package struct Pull: Sendable {
     let listed = Set(try questions.joined().map(ImageReference.init))
     let more = Set(try (images + providerImages).map(ImageReference.init)).subtracting(listed)
     for arch in architectures { wishes += more.map { .image($0, arch, "") } }
-    wishes += helm
+    wishes += programs
     if let program { wishes.append(program.wish) }
     let unique = Array(Set(wishes))
     let downloads = try threads.map(unique, store.lookup.download)
-    let (likely, skipped) = try lookUpLikelyImages(for: exact, besides: listed.union(more), threads)
+    var (likely, skipped) = try lookUpLikelyImages(for: exact, besides: listed.union(more), threads)
+    var restic: [String: Download] = [:]
+    // A mirror that was set up for an earlier release of Easel may lack it.
+    for arch in architectures where !exact.isEmpty && !includesRestic {
+      do {
+        restic[arch] = try Lookup(pull: hasty, present: store.lookup.present).download(tool("restic", arch))
+      } catch { skipped["restic"] = EaselError(wrapping: error).message }
+    }
+    likely += restic.values
     let missing = (downloads + likely).filter { !store.lookup.isHere($0) }
     for file in profileFiles { try writer.add(file) }
     let table = VersionTable.current
@@ -139,7 +150,8 @@ package struct Pull: Sendable {
     var releases: [ContentIndex.Release] = []
     for (version, images) in zip(exact, questions) {
       for arch in architectures {
-        let items = try self.wishes(version, images, arch).compactMap { found[$0] }.flatMap(\.items)
+        let parts = try self.wishes(version, images, arch).map { found[$0] } + [restic[arch]]
+        let items = parts.flatMap { $0?.items ?? [] }
         releases.append(
           ContentIndex.Release(
             version: "\(version)", arch: arch,
@@ -212,7 +224,7 @@ package struct Pull: Sendable {
       try exact.flatMap { version in
         let images = ContentIndex.synthetic(versions: [version]).items.flatMap(\.images)
         return try architectures.flatMap { try self.wishes(version, images, $0) }
-      } + helm
+      } + programs
     let named = try Set(images.map(ImageReference.init)).flatMap { image in
       architectures.map { Wish.image(image, $0, "") }
     }
@@ -274,9 +286,13 @@ package struct Pull: Sendable {
     case image(ImageReference, String, String)
   }
 
-  private var helm: [Wish] {
-    guard includesHelm else { return [] }
-    return architectures.map { .tool("helm", Toolset.helm(replaced: sources.tools), $0) }
+  private var programs: [Wish] {
+    let names = (includesHelm ? ["helm"] : []) + (includesRestic ? ["restic"] : [])
+    return names.flatMap { name in architectures.map { tool(name, $0) } }
+  }
+
+  private func tool(_ name: String, _ arch: String) -> Wish {
+    .tool(name, Toolset.version(of: name, replaced: sources.tools), arch)
   }
 
   private func wishes(_ version: KubernetesVersion, _ images: [String], _ arch: String) throws -> [Wish] {
@@ -284,7 +300,7 @@ package struct Pull: Sendable {
     let etcd = references.first { $0.name == "etcd" }?.version ?? ""
     let tools = Toolset.versions(for: version, etcd: etcd, replaced: sources.tools)
     return ["kubeadm", "kubelet", "kubectl"].map { .kubernetes($0, version, arch) }
-      + Toolset.names.filter { $0 != "helm" }.compactMap { name in tools[name].map { .tool(name, $0, arch) } }
+      + Toolset.ofNodes.compactMap { name in tools[name].map { .tool(name, $0, arch) } }
       + references.map { .image($0, arch, $0.version == "\(version)" ? "\(version)" : "") }
   }
 }

@@ -15,6 +15,8 @@ package enum AgentCapability: String, Sendable, CaseIterable {
   case items
   /// It reports that all pods of CoreDNS run on one node, and moves one.
   case dnsPlacement = "dns-placement"
+  /// It reports and measures volumes, and has the subcommand `volumes`.
+  case volumes
 
   /// What an agent of this build reports.
   package static let allNames: [String] = allCases.map(\.rawValue)

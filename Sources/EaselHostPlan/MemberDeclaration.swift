@@ -143,6 +143,12 @@ package enum MemberVerb: String, Sendable, CaseIterable {
   case useKey = "use-key"
   /// Deletes a pod of CoreDNS if all run on one node.
   case spreadDNS = "spread-dns"
+  /// With the folders of volumes.
+  case measure
+  /// With a name for what is replaced, and pairs of a PersistentVolume and its folder: puts restored data there.
+  case placeVolumes = "place-volumes"
+  /// With the address of an API server, and pairs of a PersistentVolume and the node that has it now.
+  case bindVolumes = "bind-volumes"
   case check
   /// In the pods of a check.
   case echo, reach

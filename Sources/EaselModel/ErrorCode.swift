@@ -69,7 +69,8 @@ package enum ErrorCode: String, Sendable, CaseIterable {
   case copyFailed, notDelivered, nothingToPatch, notSchedulable, notScheduled, noWindow
   case branchRewound, fingerprintDiffers, fleetBusy, fleetConflict, forgedOrder, forgedReport, invalidOrder, noFleet
   case notASigner, otherFleet, repositoryLost, repositoryUnreachable, rolloutRunning, stickDamaged, unknownSite
-  case invalidRelease, siteUpgrading, upgradeFailed
+  case invalidRelease, siteUpgrading, targetFailed, unknownVolume
+  case upgradeFailed, volumeNotCovered, volumeNotRestored, volumeNotSaved
   case apiDown = "APIDown"
   case apiNotAnswering = "APINotAnswering"
   case sshMissing = "SSHMissing"

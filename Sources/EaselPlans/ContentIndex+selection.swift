@@ -47,6 +47,9 @@ extension ContentIndex {
   /// What the agent installs charts with.
   package func helm(arch: String) -> Item? { newest(role: "binary", name: "helm", arch: arch) }
 
+  /// What stores the backups of volumes.
+  package func restic(arch: String) -> Item? { newest(role: "binary", name: "restic", arch: arch) }
+
   /// The pause image of a Kubernetes version: what its release lists came from its own kubeadm; without a release, the one with the
   /// tag that kubeadm is known to want.
   func pause(for version: KubernetesVersion, arch: String) -> Item? {

@@ -17,6 +17,9 @@ package final class ByteChannel: Sendable {
 
   deinit { close() }
 
+  /// For a stream of gigabytes.
+  package func enlarge() { descriptor.withLock { csys_enlarge_pipe($0) } }
+
   /// Reads available bytes, and waits for the first one; empty at the end of the stream.
   ///
   /// - Throws: `CancellationError`, or `SystemError`, with EBADF once the channel is closed.

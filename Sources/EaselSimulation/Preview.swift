@@ -120,7 +120,7 @@ package enum Preview {
     plan.settings = settings(operation, in: after)
     plan.machineChanges = machineChanges(operation, from: site, to: after)
     describeRollout(operation, in: &plan, copy.handedOut, from: site, to: after)
-    plan.permanent += replacements(operation, from: site, to: after)
+    plan.permanent += replacements(operation, from: site, to: after) + lostVolumes(operation, from: site, to: after)
     plan.permanent += lostManagements(operation, in: site) + networkLimits(operation, in: after)
     let warnings =
       plan.hosts.compactMap { site.hosts.first(named: $0) }.filter { $0.status.cluster == nil }
@@ -228,6 +228,9 @@ package enum Preview {
       for object in site.profiles { try writer.put(object, expecting: 0) }
       for object in site.accounts { try writer.put(object, expecting: 0) }
       for object in site.objects[Backup.self] { try writer.put(object, expecting: 0) }
+      for object in site.objects[VolumeBackup.self] where object.spec.cluster.uid == target {
+        try writer.put(object, expecting: 0)
+      }
       for object in site.hosts { try writer.put(object, expecting: 0) }
       for object in site.clusters { try writer.put(object, expecting: 0) }
       for object in site.machines { try writer.put(object, expecting: 0) }

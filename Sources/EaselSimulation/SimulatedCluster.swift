@@ -44,6 +44,10 @@ package struct SimulatedCluster: Codable, Sendable, Hashable {
   package var checkError: String?
   /// An image that a pod cannot pull.
   package var missingImage: String?
+  /// Nil for none.
+  package var volumes: [ObservedVolume]?
+  /// Why no volume can be saved or fetched.
+  package var targetError: String?
   /// The node on which etcd last started over.
   package var seed: String?
   /// The hosts of the members before that, with the number of their boot if they were running.

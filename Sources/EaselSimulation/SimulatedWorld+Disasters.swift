@@ -139,6 +139,7 @@ extension SimulatedWorld {
         }
       }
       world.revision = cluster.status.observed?.lastRevision
+      world.volumes = cluster.status.observed?.volumes
       world.alarm = cluster.status.observed?.alarms.first
       if let agent = cluster.status.agent {
         var copy = SimulatedAgent(

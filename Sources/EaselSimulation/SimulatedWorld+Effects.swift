@@ -92,6 +92,8 @@ extension SimulatedWorld {
       }
       outcome.facts = TaskValue(
         BackupResult(backup: BackupResult.name(for: task.item, at: time), backupBytes: Quoted(24 << 20)))
+    case .saveVolume, .fetchVolume, .placeVolumes, .bindVolumes:
+      do { outcome.facts = try handleVolumes(task, on: host, at: time) } catch { return .failure(error) }
     case .renewCertificates:
       guard var cluster = task.cluster.flatMap({ clusters[$0] }) else { break }
       cluster.certificatesEnd = time.adding(seconds: 365 * 86_400)

@@ -90,6 +90,7 @@ extension SimulatedWorld {
     var observed = ClusterObservation(
       apiHealthy: true, nodes: nodes, addOns: cluster.agent?.report(at: now, defects: cluster.defects ?? [:]))
     observed.definition = cluster.agent?.definition
+    observed.volumes = cluster.volumes ?? []
     guard request.includesPods else { return observed }
     (observed.defects, observed.isInspected) = (cluster.objectDefects, true)
     observed.dns = ClusterObservation.DNS(ready: cluster.dnsProblem == nil ? 2 : 0, problem: cluster.dnsProblem)

@@ -153,7 +153,8 @@ package struct SimulatedWorld: Sendable {
         ?? (task.input as? CheckInput)?.nodes ?? (task.input as? RestoreInput)?.digests?.keys.sorted(),
       image: (task.input as? StageImageInput)?.image ?? (task.input as? BootImageInput)?.image,
       trial: (task.input as? BootImageInput)?.trial, spreadsDNS: (task.input as? CheckInput)?.spreadsDNS,
-      keepsRunning: (task.input as? RestoreInput)?.keepsRunning)
+      keepsRunning: (task.input as? RestoreInput)?.keepsRunning,
+      volumes: task.input is SaveVolumeInput || task.input is TransferInput ? task.spec.input : nil)
     host.running.append(running)
     schedule(running, on: host.uid)
     if fault == .reboot { queue.add(.boot(host.uid), at: now.adding(seconds: seconds / 2)) }

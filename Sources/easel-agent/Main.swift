@@ -21,9 +21,11 @@ import Glibc
       send NAME OFFSET SITE EPOCH [--state DIR] [--outgoing DIR]
                                      write a file from /var/lib/easel-backup to standard output, for the site that owns
                                      the host; with -, the arguments are read from the first line
-      forced-command [OPTIONS]       start `serve`, `api`, `receive -` or `send -`, whichever SSH_ORIGINAL_COMMAND asks for,
-                                     and nothing else; for authorized_keys
+      forced-command [OPTIONS]       start `serve`, `api`, `volumes`, `receive -` or `send -`, whichever SSH_ORIGINAL_COMMAND
+                                     asks for, and nothing else; for authorized_keys
       api                            relay the standard streams to the API server of this control plane
+      volumes [--state DIR]          do a step of the backup or restore of a volume, as the first line of input asks
+      pipe                           relay between restic, which starts it, and the site
       network REQUEST                check gateway, DNS, time and the targets of a request in JSON
       member VERB [ARGUMENT...]      observe, check or repair this member of a cluster; plans and polls run these
       inventory                      print the host's inventory as JSON
@@ -52,6 +54,8 @@ import Glibc
   }
 
   private static func run(_ raw: [String]) async throws -> Int32 {
+    // restic appends arguments that are meant for rclone.
+    if raw.first == "pipe" { return ResticProcess.pipe() }
     let arguments = try Arguments(
       raw, valued: ["--state", "--socket", "--prefix", "--authorize", "--grace", "--member", "--outgoing"],
       flags: ["--foreground", "--purge", "--place"])
@@ -90,6 +94,7 @@ import Glibc
           message: "member takes one of: \(MemberVerb.allCases.map(\.rawValue).joined(separator: ", "))")
       }
       for line in try await MemberCommand.run(verb, Array(arguments.rest.dropFirst())) { print(line) }
+    case "volumes": try await VolumeCommand(state: state).run()
     case "api": try Relay.carryAPI()
     case "network":
       let request = try JSONDecoder().decode(NetworkRequest.self, from: Data((arguments.rest.first ?? "").utf8))

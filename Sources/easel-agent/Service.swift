@@ -25,6 +25,7 @@ struct Service {
     await runner.resume()
     Task.detached { await server.acceptConnections() }
     Task.detached { try await LoadRecorder.run() }
+    Task.detached { [configuration] in try await WorkloadPause(state: configuration.state).resumeAbandoned() }
     Task.detached {
       while true {
         try await Reactor.shared.wait(signals, .readable)

@@ -51,6 +51,7 @@ cni-plugins $(chroot "$base" dpkg-query -W -f '${Version}' containernetworking-p
 crictl 1.34.0
 etcdctl $("$tools/etcdctl" version | awk '/etcdctl version/ { print $3 }')
 helm $("$tools/helm" version --template '{{.Version}}' | tr -d v)
+restic $("$tools/restic" version | awk '{ print $2 }')
 END
 version=$(version_of containerd)
 release containerd/containerd "$version" "containerd-$version-linux-$arch.tar.gz" "containerd-$version-linux-$arch.tar.gz.sha256sum" \
@@ -79,6 +80,11 @@ mkdir -p "$out/files/get.helm.sh" "$work/linux-$arch"
 cp "$tools/helm" "$work/linux-$arch/"
 tar -C "$work" -czf "$out/files/get.helm.sh/$file" "linux-$arch"
 (cd "$out/files/get.helm.sh" && sha256sum "$file" >"$file.sha256sum")
+version=$(version_of restic)
+folder=$out/files/github.com/restic/restic/releases/download/v$version
+mkdir -p "$folder"
+bzip2 -1 <"$tools/restic" >"$folder/restic_${version}_linux_$arch.bz2"
+(cd "$folder" && sha256sum restic_* >SHA256SUMS)
 
 # --- images --------------------------------------------------------------------------------------------------------------
 

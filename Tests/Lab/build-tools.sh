@@ -1,5 +1,5 @@
 #!/bin/bash
-# build-tools.sh OUT: etcd and its tools from Debian unstable, as an upgrade to Kubernetes 1.34 needs 3.5.24, its containerd 2, and helm and CoreDNS from conda-forge, in OUT/.
+# build-tools.sh OUT: etcd and its tools from Debian unstable, as an upgrade to Kubernetes 1.34 needs 3.5.24, its containerd 2, and helm, restic and CoreDNS from conda-forge, in OUT/.
 set -euo pipefail
 out=$1 work=$1/.work
 mkdir -p "$work"/{lists/partial,cache/archives/partial}
@@ -15,6 +15,6 @@ for package in "$work"/*.deb; do dpkg-deb -x "$package" "$work/debian"; done
 cp "$work"/debian/usr/bin/{etcd,etcdctl,etcdutl,containerd,containerd-shim-runc-v2,ctr} "$out/"
 
 MAMBA_ROOT_PREFIX=$work micromamba create --yes --quiet --no-deps --no-rc --prefix "$work/helm" --channel conda-forge kubernetes-helm=4.2.0 \
-  coredns=1.8.4 >/dev/null
-cp "$work"/helm/bin/{helm,coredns} "$out/"
+  coredns=1.8.4 restic=0.18.1 >/dev/null
+cp "$work"/helm/bin/{helm,coredns,restic} "$out/"
 rm -rf "$work"

@@ -3,7 +3,7 @@
 
 LAB_COMMANDS=(systemd-nspawn:systemd-container mmdebstrap:mmdebstrap ssh:openssh-client ip:iproute2 flock:util-linux
   python3:python3 curl:curl jq:jq pgrep:procps openssl:openssl hardlink:util-linux)
-LAB_BUILD_COMMANDS=(gcc:gcc /usr/lib/x86_64-linux-gnu/libc.a:libc6-dev)
+LAB_BUILD_COMMANDS=(gcc:gcc bzip2:bzip2 /usr/lib/x86_64-linux-gnu/libc.a:libc6-dev)
 
 # Installs the packages of all COMMAND:PACKAGE or /PATH:PACKAGE pairs whose command or path is not there.
 install_missing() {

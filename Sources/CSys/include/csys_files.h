@@ -60,3 +60,13 @@ int csys_space(const char *_Nonnull path, int64_t *_Nonnull total, int64_t *_Non
 int csys_unmount(const char *_Nonnull path, bool detach);
 /// The canonical path without links, into `out` of 4096 bytes.
 int csys_real_path(const char *_Nonnull path, char *_Nonnull out);
+
+/// Copies from one blocking descriptor to another until the first ends. One of them must be a pipe; the bytes stay in the kernel.
+/// Returns 0, or -1 with errno.
+int csys_copy_stream(int from, int to);
+
+/// Gives a pipe a buffer of 1 MiB, so that a fast stream needs fewer switches. Other descriptors stay as they are.
+void csys_enlarge_pipe(int fd);
+
+/// Writes all that is cached for the file system of a path to its disk. Returns 0, or -1 with errno.
+int csys_sync_filesystem(const char *_Nonnull path);

@@ -8,7 +8,7 @@ import Glibc
 package struct Installation: Sendable {
   /// Put before every path; empty on a real host.
   package var prefix: String
-  /// A login user who may run exactly `easel-agent serve`, `receive -` and `send -` with sudo without a password; nil
+  /// A login user who may run exactly the subcommands of `ForcedCommand` with sudo without a password; nil
   /// for no new user.
   package var authorizedUser: String?
   private let layout: InstallLayout
@@ -58,7 +58,7 @@ package struct Installation: Sendable {
   package static func sudoersText(_ user: String, _ layout: InstallLayout) -> String {
     """
     # Written by easel-agent at an operator's request; `easel-agent uninstall` removes it.
-    \(user) \(rule) \(layout.agent) serve, \(layout.agent) receive -, \(layout.agent) send -
+    \(user) \(rule) \(ForcedCommand.allCases.map { "\(layout.agent) \($0.rawValue)" }.joined(separator: ", "))
 
     """
   }

@@ -58,7 +58,8 @@ final class APIClient {
   func request(_ method: String, _ path: String, body: JSON? = nil, isMetadata: Bool = false) throws -> Response {
     let text = body?.text ?? ""
     let accept = "application/json" + (isMetadata ? ";as=PartialObjectMetadataList;g=meta.k8s.io;v=v1" : "")
-    let headers = ["Accept: \(accept)", "Content-Type: application/json", "Content-Length: \(text.utf8.count)"]
+    let type = method == "PATCH" ? "application/merge-patch+json" : "application/json"
+    let headers = ["Accept: \(accept)", "Content-Type: \(type)", "Content-Length: \(text.utf8.count)"]
     try send(method, path, headers: headers, body: text)
     let (status, body) = try receive { try $0.response() }
     return Response(status: status, body: body)

@@ -22,8 +22,15 @@ struct APIInspection {
   func rows(includesPods: Bool) -> [Row] {
     // The site ends this process after 12 s, and would lose all rows.
     api.deadline = csys_boot_milliseconds() + 11_000
+    var listed: [JSON] = []
+    func nodes() throws -> [Row] {
+      listed = try api.list("/api/v1/nodes")
+      return Self.rows(ofNodes: listed)
+    }
+    func volumes() throws -> [Row] { listed.isEmpty ? [] : try VolumeInspection.rows(api, nodes: listed) }
     let parts =
-      [nodes, definition] + (includesPods ? [dns, pendingPods, objects, extensions, leases, writes, secrets] : [])
+      [nodes, definition, volumes]
+      + (includesPods ? [dns, pendingPods, objects, extensions, leases, writes, secrets] : [])
     var (rows, isComplete) = ([Row](), includesPods)
     for part in parts {
       do { rows += try part() } catch {
@@ -39,15 +46,16 @@ struct APIInspection {
     return rows + (isComplete ? [["inspected", "all"]] : [])
   }
 
-  private func nodes() throws -> [Row] {
-    try api.list("/api/v1/nodes").flatMap { node -> [Row] in
+  private static func rows(ofNodes nodes: [JSON]) -> [Row] {
+    nodes.flatMap { node -> [Row] in
+      let isCordoned = node.spec.unschedulable == true && node.metadata.annotations[Volume.pauseAnnotation] == .null
       let (name, info) = (node.metadata.name.orEmpty, node.status.nodeInfo)
       let labels = (node.metadata.labels.object ?? [:]).map { "label \($0)=\($1.orEmpty)" }
       let taints = (node.spec.taints.array ?? []).map {
         "taint \($0.key.orEmpty)=\($0.value.orEmpty):\($0.effect.orEmpty)"
       }
       let row: Row = [
-        "nodes", name, node.spec.unschedulable == true ? "true" : "", info.kubeletVersion.orEmpty,
+        "nodes", name, isCordoned ? "true" : "", info.kubeletVersion.orEmpty,
         node.condition("Ready").status.orEmpty, info.bootID.orEmpty, node.condition("DiskPressure").status.orEmpty,
       ]
       let annotations = (node.metadata.annotations.object ?? [:]).keys.map { "annotation \($0)" }

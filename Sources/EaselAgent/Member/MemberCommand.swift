@@ -19,6 +19,10 @@ package enum MemberCommand {
       let kubeconfig = arguments.dropFirst(index + 1).first.flatMap(Files.text)
       return try ObjectBaseline(APIClient(address: argument(index), kubeconfig: kubeconfig))
     }
+    // After the first argument.
+    func pairs() throws -> [(String, String)] {
+      try stride(from: 1, to: arguments.count, by: 2).map { (arguments[$0], try argument($0 + 1)) }
+    }
     switch verb {
     case .begin: try await Baseline().beginPlan()
     case .end:
@@ -52,6 +56,11 @@ package enum MemberCommand {
       try KeyRotation().add(argument(0), from: Array(input.utf8))
     case .useKey: try KeyRotation().use(argument(0))
     case .spreadDNS: return try DNSPlacement.spread(APIClient(address: argument(0)))
+    case .measure: return await VolumeSizes().rows(of: arguments).map(\.text)
+    case .placeVolumes: return try await VolumeCommand.place(pairs(), stamp: argument(0)).map(\.text)
+    case .bindVolumes:
+      let binding = VolumeBinding(api: APIClient(address: try argument(0)))
+      return try pairs().map(binding.bind)
     case .check:
       let result = CheckRun(api: APIClient(address: try argument(0)), nodes: Array(arguments.dropFirst())).run()
       return [String(decoding: try JSONWriter.encode(result), as: UTF8.self)]

@@ -10,6 +10,20 @@ enum Subprocess {
     return try? await runner.run(.reading(arguments), milliseconds: seconds * 1000, capture: true) { _ in }
   }
 
+  /// - Returns: what it prints.
+  /// - Throws: `StepFailure` with its last error, unless it succeeds.
+  @discardableResult
+  static func require(_ arguments: [String], seconds: Int64) async throws -> [UInt8] {
+    guard let outcome = await run(arguments, seconds: seconds) else {
+      throw StepFailure("CommandFailed", "\(arguments[0]) cannot be started")
+    }
+    guard outcome.succeeded(.reading(arguments)) else {
+      let reason = outcome.timedOut ? "it has not ended within \(seconds) s" : outcome.lastErrors.last
+      throw StepFailure("CommandFailed", reason ?? "\(outcome.status)")
+    }
+    return outcome.output
+  }
+
   /// What a command prints; nil if it fails or takes more than four seconds.
   static func output(_ arguments: [String]) async -> String? {
     guard let outcome = await run(arguments, seconds: 4), outcome.succeeded(.reading(arguments)) else { return nil }

@@ -6,19 +6,20 @@ import Glibc
 
 /// `easel-agent forced-command`: started by sshd for the site's own key, regardless of the client's command.
 ///
-/// The line in authorized_keys restricts the key to this subcommand, which allows only four others: the relays, and
-/// files in and out. The requested command is compared as a whole with the allowed texts; it is never parsed, and no
+/// The line in authorized_keys restricts the key to this subcommand, which allows only five others: the relays, files
+/// in and out, and volumes. The requested command is compared as a whole with the allowed texts; it is never parsed, and no
 /// shell is involved.
 package enum ForcedCommand: String, Sendable, CaseIterable {
   case serve = "serve"
   case receive = "receive -"
   case send = "send -"
   case api
+  case volumes
 
   /// The exit status of a refusal.
   package static let refusedStatus: Int32 = 77
   package static let refusal =
-    "this key may start only `easel-agent serve`, `easel-agent api`, `easel-agent receive -` and `easel-agent send -`"
+    "this key may start only `easel-agent serve`, `easel-agent api`, `easel-agent volumes`, `easel-agent receive -` and `easel-agent send -`"
 
   /// - Parameters:
   ///   - asked: SSH_ORIGINAL_COMMAND; nil for an interactive session.

@@ -1,3 +1,4 @@
+import EaselContent
 import EaselModel
 import FoundationEssentials
 

@@ -1,4 +1,5 @@
 import EaselAgentProtocol
+import EaselContent
 import EaselModel
 import EaselProcess
 import EaselSiteAPI

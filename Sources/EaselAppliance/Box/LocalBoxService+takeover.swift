@@ -1,3 +1,4 @@
+import EaselContent
 import EaselHosts
 import EaselModel
 import EaselProcess

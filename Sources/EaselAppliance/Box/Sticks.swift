@@ -1,4 +1,5 @@
 import CSys
+import EaselContent
 import EaselModel
 import Glibc
 import Synchronization

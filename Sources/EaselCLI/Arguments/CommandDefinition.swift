@@ -37,7 +37,8 @@ struct OptionDefinition: Sendable {
 enum Completes: Sendable, Hashable {
   /// A path that is written.
   case newFiles
-  case nothing, files, types, clusters, machines, hosts, operations, profiles, accounts, managements, backups, versions,
+  case nothing, files, types, clusters, machines, hosts, operations, profiles, accounts, managements, backups, volumes,
+    volumeBackups, versions,
     choices(
       [String])
   /// Names of objects of the type in the first argument.

@@ -151,6 +151,8 @@ enum Completion {
     case .profiles: names(of: "profiles")
     case .accounts: names(of: "accounts")
     case .backups: names(of: "backups")
+    case .volumes: names(of: "volumes")
+    case .volumeBackups: names(of: "volumebackups")
     case .managements: names(of: "managementclusters")
     case .named: names(of: "\"${arguments[0]}\"")
     case .fields: "$(easel \"${state[@]}\" account choices \"${arguments[0]}\" 2>/dev/null | cut -d\\  -f1)"

@@ -38,7 +38,9 @@ func pullContent(_ invocation: Invocation) throws {
   let pulled = try invocation.site.send(request)
   for (image, reason) in (pulled.result.skipped ?? [:]).sorted(by: { $0.key < $1.key }) {
     Terminal.err(
-      "warning: \(image) looks like an image, but was not fetched: \(reason); if pods need it, list it in the layer's images"
+      image == "restic"
+        ? "warning: restic was not fetched: \(reason); without it, volumes cannot be backed up or restored"
+        : "warning: \(image) looks like an image, but was not fetched: \(reason); if pods need it, list it in the layer's images"
     )
   }
   try invocation.print(pulled.result) {

@@ -41,7 +41,10 @@ let getCommand = CommandDefinition(
     guard let cluster = snapshot.clusters.first(named: name) else {
       throw snapshot.notFound(.cluster, name)
     }
-    objects = objects.filter { $0.scope == cluster.uid || ($0 as? Host)?.status.cluster == name }
+    objects = objects.filter {
+      $0.scope == cluster.uid || ($0 as? Host)?.status.cluster == name
+        || ($0 as? VolumeBackup)?.spec.cluster.name == name
+    }
   }
   if let labels = try invocation.selector {
     objects = objects.filter { labels.matches($0.metadata.labels) }

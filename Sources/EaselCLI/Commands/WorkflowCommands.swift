@@ -29,10 +29,15 @@ extension CommandDefinition {
   fileprivate init(_ command: WorkflowCommand) {
     let name = command.path.last ?? ""
     let aliases = ["machine": machineWords, "cluster": ["clusters", "cl"]]
-    let completions: [Kind: Completes] = [.machine: .machines, .host: .hosts, .backup: .backups]
+    let completions: [Kind: Completes] = [
+      .machine: .machines, .host: .hosts, .backup: .backups, .volumeBackup: .volumeBackups,
+    ]
     var options: [OptionDefinition] = command.arguments.map {
-      .value($0.name, $0.kind.rawValue.uppercased(), $0.help, completes: completions[$0.kind] ?? .nothing)
+      .value(
+        $0.name, $0.kind == .volumeBackup ? "BACKUP" : $0.kind.rawValue.uppercased(), $0.help,
+        completes: completions[$0.kind] ?? .nothing)
     }
+    options += command.flags.map { .flag($0.name, $0.help) }
     if command.choosesItems {
       options.append(
         .value(
@@ -42,8 +47,11 @@ extension CommandDefinition {
       options.append(.flag("force", "With --item: restore it although that can lose data, which the plan describes"))
     }
     let subject =
-      command.subject == .cluster
-      ? ArgumentDefinition(name: "CLUSTER", help: "The cluster's name", completes: .clusters) : machineName
+      switch command.subject {
+      case .cluster: ArgumentDefinition(name: "CLUSTER", help: "The cluster's name", completes: .clusters)
+      case .machine, .node: machineName
+      case .volume: ArgumentDefinition(name: "VOLUME", help: "CLUSTER/NAMESPACE/CLAIM", completes: .volumes)
+      }
     self.init(
       name: name, aliases: aliases[name] ?? [], summary: command.summary, arguments: [subject],
       options: options + (command.verb.isSchedulable ? [scheduleOption] : []) + changeOptions,
@@ -54,13 +62,27 @@ extension CommandDefinition {
 
 private func start(_ command: WorkflowCommand, _ invocation: Invocation) throws {
   let (site, name) = (try invocation.snapshot, invocation.arguments[0])
-  let subject = command.subject == .cluster ? nil : try machine(named: name, in: site)
+  let cluster: String
+  var subject: String?
+  switch command.subject {
+  case .cluster: cluster = try site.require(Cluster.self, name).name
+  case .machine, .node:
+    let machine = try machine(named: name, in: site)
+    cluster = machine.spec.cluster.name
+    subject = machine.name
+  case .volume:
+    // On a site with one cluster, its name can be left out.
+    let isShort = name.count { $0 == "/" } == 1 && site.clusters.count == 1
+    subject = isShort ? site.clusters.first.map { "\($0.name)/\(name)" } : name
+    guard let parts = subject?.split(separator: "/"), parts.count == 3 else {
+      throw invocation.usage("name the volume as CLUSTER/NAMESPACE/CLAIM; easel get volumes lists them")
+    }
+    cluster = try site.require(Cluster.self, String(parts[0])).name
+  }
   var arguments = ItemChoice(names: invocation.values["item"] ?? [], isForced: invocation.has("force")).arguments
   for argument in command.arguments { arguments[argument.name] = invocation.value(argument.name) }
+  for flag in command.flags where invocation.has(flag.name) { arguments[flag.name] = "true" }
   try invocation.perform(
-    .run(
-      command.verb, cluster: subject?.spec.cluster.name ?? site.require(Cluster.self, name).name,
-      machine: subject?.name,
-      arguments: arguments),
+    .run(command.verb, cluster: cluster, machine: subject, arguments: arguments),
     asks: command.confirmation != .none)
 }

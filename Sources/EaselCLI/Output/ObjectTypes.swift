@@ -26,6 +26,8 @@ extension Kind {
     case .profiles: self = .profile
     case .accounts: self = .account
     case .backups: self = .backup
+    case .volumes: self = .volume
+    case .volumeBackups: self = .volumeBackup
     case .managements: self = .management
     default: return nil
     }
@@ -40,6 +42,7 @@ extension Kind {
   /// Its objects in a snapshot, as they were seen last, by name; operations in the order in which they were asked for.
   func objects(in snapshot: SiteSnapshot) -> [any Resource] {
     if self == .addOn { return snapshot.addOns }
+    if self == .volume { return snapshot.volumes }
     if self == .operation { return snapshot.operations.sorted { $0.spec.requestedAt < $1.spec.requestedAt } }
     return snapshot.objects.objects(of: self).map(snapshot.upToDate)
   }

@@ -97,8 +97,9 @@ enum CommandText {
 
   private static func run(_ verb: Operation.Verb, on subject: String, _ arguments: [String: String]) -> String {
     let path = WorkflowCommand.of(verb)?.path.joined(separator: " ") ?? verb.words
+    let flags = WorkflowCommand.of(verb)?.flags.map(\.name) ?? []
     let options = arguments.filter { !ItemChoice.keys.contains($0.key) }.sorted { $0.key < $1.key }.map {
-      " --\($0.key) \($0.value.shellWord)"
+      flags.contains($0.key) ? " --\($0.key)" : " --\($0.key) \($0.value.shellWord)"
     }
     return "easel \(path) \(subject)\(options.joined())\(ItemChoice(arguments).options)"
   }

@@ -55,18 +55,7 @@ enum Words {
   }
 
   /// A size in binary units: `512 MiB`, `15.6 GiB`.
-  static func bytes(_ count: Int64) -> String {
-    let units = ["B", "KiB", "MiB", "GiB", "TiB", "PiB"]
-    var value = Double(max(0, count))
-    var unit = 0
-    while value >= 1024, unit < units.count - 1 {
-      value /= 1024
-      unit += 1
-    }
-    if unit == 0 || value >= 100 { return "\(Int(value.rounded())) \(units[unit])" }
-    let tenths = Int((value * 10).rounded())
-    return tenths % 10 == 0 ? "\(tenths / 10) \(units[unit])" : "\(tenths / 10).\(tenths % 10) \(units[unit])"
-  }
+  static func bytes(_ count: Int64) -> String { count.asBytes }
 
   /// Converts identifiers to words: `createCluster` to `create cluster`, `DiskFull` to `disk full`.
   static func reason(_ camel: String) -> String {

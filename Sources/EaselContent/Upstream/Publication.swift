@@ -49,6 +49,10 @@ struct Publication: Sendable {
     case "helm":
       let place = "get.helm.sh/helm-\(version)-linux-\(arch).tar.gz"
       return archive(place, place + ".sha256sum", ["helm"])
+    case "restic":
+      return archive(
+        release("restic/restic", "restic_\(plain)_linux_\(arch).bz2"), release("restic/restic", "SHA256SUMS"),
+        ["restic"])
     default:
       return Publication(
         place: release("opencontainers/runc", "runc.\(arch)"),

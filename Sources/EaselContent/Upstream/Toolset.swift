@@ -2,9 +2,10 @@ internal import EaselModel
 
 /// The tools that a Kubernetes version gets, by the version table; `tools` in sources.yaml overrides their versions.
 enum Toolset {
-  static let names = ["containerd", "runc", "cni-plugins", "crictl", "etcdctl", "helm"]
-  /// For profiles with charts; of the major version that the agent is tested with.
-  private static let helm = "v4.3.2"
+  static let ofNodes = ["containerd", "runc", "cni-plugins", "crictl", "etcdctl"]
+  /// Those that do not depend on the Kubernetes version. Easel is tested with this major version of helm, and this release of restic.
+  private static let pinned = ["helm": "v4.3.2", "restic": "v0.18.1"]
+  static let names = ofNodes + pinned.keys.sorted()
 
   /// - Parameter etcd: the tag of this version's etcd image; etcdctl is from the same release.
   static func versions(for version: KubernetesVersion, etcd: String, replaced: [String: String]) -> [String: String] {
@@ -13,5 +14,6 @@ enum Toolset {
     return derived.merging(version.knownMinor.tools) { $1 }.merging(replaced) { $1 }
   }
 
-  static func helm(replaced: [String: String]) -> String { replaced["helm"] ?? helm }
+  /// Of helm or restic.
+  static func version(of name: String, replaced: [String: String]) -> String { replaced[name] ?? pinned[name] ?? "" }
 }

@@ -1,4 +1,5 @@
 internal import EaselModel
+internal import EaselPlans
 
 /// The intent that starts a workflow by its `WorkflowCommand`.
 extension IntentRules {
@@ -11,7 +12,9 @@ extension IntentRules {
     }
     let known = try cluster(name)
     try requireOwned(known)
-    let machine = try machineName.map { try self.machine($0, of: known) }
+    let volume = command.subject == .volume ? try site.volume(named: machineName ?? "", of: known) : nil
+    let machine = volume == nil ? try machineName.map { try self.machine($0, of: known) } : nil
+    let flags = Set(command.flags.map(\.name).filter { arguments[$0] == "true" })
     if let machine { try requireOwned(machine) }
     let superseded = command.supersedes ? supersede(on: known) : []
     if superseded.isEmpty { try requireIdle(ObjectReference(known)) }
@@ -33,7 +36,7 @@ extension IntentRules {
     var resolved: [String: ObjectReference] = [:]
     let choice = ItemChoice(arguments)
     for (key, value) in arguments.sorted(by: { $0.key < $1.key })
-    where !command.choosesItems || !ItemChoice.keys.contains(key) {
+    where !flags.contains(key) && !(command.choosesItems && ItemChoice.keys.contains(key)) {
       resolved[key] = try resolve(key, value, of: command, in: cluster, acceptsAny: workflow?.admit != nil)
     }
     var repair: Operation.Repair?
@@ -41,16 +44,21 @@ extension IntentRules {
     if let admit = workflow?.admit {
       var request = RepairRequest(rules: self, cluster: cluster, machine: machine, arguments: resolved)
       request.choice = choice
+      request.volume = volume?.status
+      request.flags = flags
       try admit(&request)
       (cluster, resolved, repair) = (request.changedCluster, request.arguments, request.repair)
       writes += request.writes
     }
     let word = command.path[0]
+    let subject = machine.map { ObjectReference($0) } ?? volume.map { ObjectReference($0) }
     var operation = makeOperation(
-      verb, word, on: ObjectReference(cluster), subjects: machine.map { [ObjectReference($0)] } ?? [],
+      verb, word, on: ObjectReference(cluster), subjects: subject.map { [$0] } ?? [],
       generation: cluster.metadata.generation, before: known.spec, uid: operationUID)
-    var detail = machine != nil || command.path.last == "cluster" ? operation.title : "\(verb.words) of cluster \(name)"
+    var detail = subject != nil || command.path.last == "cluster" ? operation.title : "\(verb.words) of cluster \(name)"
     for (key, value) in resolved.sorted(by: { $0.key < $1.key }) { detail += " \(key) \(value.name)" }
+    detail += flags.sorted().map { " --\($0)" }.joined()
+    operation.spec.fetches = fetches(for: operation.spec.verb, repair, in: cluster)
     operation.spec.arguments = resolved.isEmpty ? nil : resolved
     operation.spec.repair = repair?.superseding(superseded)
     var admitted = accept(
@@ -61,6 +69,24 @@ extension IntentRules {
         "; left out: \(untouched[0])" + (untouched.count > 1 ? "; and \(untouched.count - 1) more" : "")
     }
     return admitted
+  }
+
+  /// restic for volumes, and Kubernetes for the new hosts of a restore, as a restored site has no content. Where nothing may be
+  /// downloaded, the task that lacks a file says so.
+  private func fetches(for verb: Operation.Verb, _ repair: Operation.Repair?, in cluster: Cluster) -> [String]? {
+    guard let content, cluster.spec.has(.hosts), site.site.spec.simulation == nil, site.site.spec.downloads != .forbid
+    else { return nil }
+    let arch = architecture(for: cluster.spec, cluster)
+    let version = cluster.spec.kubernetesVersion
+    if verb == .restoreCluster, repair?.hosts.isEmpty == false, !content.missing(for: version, arch: arch).isEmpty {
+      return [FetchItem("\(version)", arch: arch).description]
+    }
+    let saves =
+      verb == .backupCluster && site.site.spec.includesVolumes && cluster.volumes.contains(where: \.isIncluded)
+    guard saves || repair?.volumes?.contains(where: \.bringsData) == true, content.restic(arch: arch) == nil else {
+      return nil
+    }
+    return [FetchItem("restic", arch: arch).description]
   }
 
   private func resolve(

@@ -96,6 +96,9 @@ struct OperationRunner {
         let stands = isGone ? "; host \(target?.name ?? "") was not added and has been removed" : ""
         end(.aborted, "Aborted", "\(verb?.words ?? "operation") was aborted\(stands)")
       }
+    } else if let failure = state.operation.flatMap(workflow)?.failure(state) {
+      end(.failed, "Incomplete", failure)
+      settleGeneration()
     } else {
       let left = skipped.isEmpty ? "" : "; skipped by the operator: \(Set(skipped).sorted().joined(separator: ", "))"
       end(.succeeded, "Succeeded", "done\(left)")

@@ -45,13 +45,19 @@ private struct TaskStatusWriter: StatusWriter {
     if let host = task.spec.target.host { state.event(.normal, reason, message(host.name), about: host) }
   }
 
-  func add(_ backup: Backup) { state.decision.writes.append(Record(backup)) }
+  func add(_ record: Record) { state.decision.writes.append(record) }
+
+  func delete(_ kind: Kind, _ uid: UID) { state.decision.deletes.append((kind, uid)) }
+
+  func clusterEvent(_ reason: String, _ message: String) {
+    if let cluster = state.cluster { state.event(.normal, reason, message, about: ObjectReference(cluster)) }
+  }
 
   func event(_ reason: String, _ message: String) {
     if let machine {
       state.event(reason, message, about: machine)
-    } else if let cluster = state.cluster, cluster.name == task.spec.item {
-      state.event(.normal, reason, message, about: ObjectReference(cluster))
+    } else if state.cluster?.name == task.spec.item {
+      clusterEvent(reason, message)
     }
   }
 }

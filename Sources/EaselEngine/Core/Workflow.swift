@@ -16,6 +16,8 @@ struct Workflow: Sendable {
   /// Nil for a workflow that an intent of its own starts.
   private(set) var command: WorkflowCommand?
   var steps: [WorkflowStep]
+  /// Why it has failed although all its steps have ended; nil if it has not.
+  private(set) var failure: @Sendable (DecisionState) -> String? = { _ in nil }
   /// Refuses a repair, or decides what it does; nil for other workflows.
   private(set) var admit: (@Sendable (inout RepairRequest) throws -> Void)?
 
@@ -32,9 +34,11 @@ struct Workflow: Sendable {
   /// A workflow that users start by name. Other platforms implement the same verb without declaring the command again.
   init(
     _ command: WorkflowCommand, phase: @escaping @Sendable (DecisionState) -> Cluster.Phase? = { _ in nil },
-    permanent: @escaping @Sendable (Operation, Cluster?) -> [String] = { _, _ in [] }, steps: [WorkflowStep]
+    permanent: @escaping @Sendable (Operation, Cluster?) -> [String] = { _, _ in [] },
+    failure: @escaping @Sendable (DecisionState) -> String? = { _ in nil }, steps: [WorkflowStep]
   ) {
     self.init(command.verb, phase: phase, permanent: permanent, steps: steps)
+    self.failure = failure
     self.command = command
   }
 

@@ -9,6 +9,7 @@ package struct WorkflowCommand: Sendable {
     case machine
     /// A machine that has joined.
     case node
+    case volume
   }
 
   /// What a user does to go ahead.
@@ -20,6 +21,7 @@ package struct WorkflowCommand: Sendable {
   package let summary: String
   package let subject: Subject
   package let arguments: [WorkflowArgument]
+  package let flags: [WorkflowFlag]
   package let confirmation: Confirmation
   package let action: WorkflowAction?
   /// Whether it ends an operation that has stopped or is blocked, whose abort could need the broken cluster.
@@ -36,11 +38,13 @@ package struct WorkflowCommand: Sendable {
   init(
     _ verb: Operation.Verb, path: [String]? = nil, summary: String, role: UserRole = .administrator,
     subject: Subject = .cluster,
-    arguments: [WorkflowArgument] = [], confirmation: Confirmation = .yes, action: WorkflowAction? = nil,
+    arguments: [WorkflowArgument] = [], flags: [WorkflowFlag] = [], confirmation: Confirmation = .yes,
+    action: WorkflowAction? = nil,
     supersedes: Bool = false
   ) {
     self.path = path ?? verb.rawValue.split(separator: "-").map(String.init)
     (self.verb, self.summary, self.subject, self.arguments) = (verb, summary, subject, arguments)
+    self.flags = flags
     (self.confirmation, self.action, self.supersedes, self.role) = (confirmation, action, supersedes, role)
   }
 
@@ -62,6 +66,15 @@ package struct WorkflowArgument: Sendable {
   package let help: String
   /// What the console offers. Admission refuses everything else; a repair checks its arguments itself, to say why.
   package let choices: @Sendable (Cluster, SiteSnapshot) -> [ObjectReference]
+}
+
+/// An option of a repair without a value. In an intent, its argument is `true`.
+package struct WorkflowFlag: Sendable {
+  package let name: String
+  package let label: String
+  package let help: String
+  /// Whether the console offers it.
+  package let applies: @Sendable (Cluster) -> Bool
 }
 
 /// A workflow in the console. Its texts are in the catalogue of translations; `{1}` stands for the subject's name.

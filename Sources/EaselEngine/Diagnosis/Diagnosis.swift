@@ -133,7 +133,8 @@ package struct Diagnosis: Encodable, Sendable {
   /// Without their remedies, which are costly to check. The most severe first.
   package static func findings(of cluster: Cluster, machines: [Machine], in site: SiteSnapshot) -> [Finding] {
     let others = ClusterDiagnosis(cluster: cluster, machines: machines, site: site).findings
-    let found = DefectDiagnosis(cluster: cluster, machines: machines, site: site)?.completing(others) ?? others
+    var found = DefectDiagnosis(cluster: cluster, machines: machines, site: site)?.completing(others) ?? others
+    found += VolumeDiagnosis(cluster: cluster, machines: machines, site: site).findings
     return Finding.Severity.allCases.flatMap { severity in found.filter { $0.severity == severity } }
   }
 

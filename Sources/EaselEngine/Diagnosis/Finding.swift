@@ -68,6 +68,9 @@ package struct Finding: Sendable {
     case credentialsRefused = "CredentialsRefused"
     case certificatesExpiring = "CertificatesExpiring"
     case backupNotCopied = "BackupNotCopied"
+    case volumeNotSaved = "VolumeNotSaved"
+    case volumeAtRisk = "VolumeAtRisk"
+    case volumeLost = "VolumeLost"
     case deliveryFailed = "DeliveryFailed"
     case siteRestored = "SiteRestored"
     case duplicateSite = "DuplicateSite"
@@ -108,7 +111,7 @@ package struct Finding: Sendable {
     return severity != .notice
       && ![
         .clockSkew, .imagePull, .agentDown, .changed, .nodeMarks, .condition, .wouldNotStart, .imageWithdrawn,
-        .renewalUnfinished, .wrongPeerURL,
+        .renewalUnfinished, .wrongPeerURL, .volumeNotSaved, .volumeLost,
       ]
       .contains(cause)
   }

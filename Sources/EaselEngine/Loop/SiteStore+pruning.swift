@@ -12,7 +12,14 @@ extension SiteStore {
     let operations = try read { try $0.outdated(site.spec.history, at: now, count: 20) }
     let backups =
       operations.isEmpty ? Backup.outdated(try read { try $0.objects(Backup.self) }, site.spec.history, at: now) : []
-    guard !operations.isEmpty || !backups.isEmpty else { return false }
+    // While its cluster exists, the task that saves a volume deletes them together with their data.
+    let orphans = try read { reader in
+      try reader.objects(VolumeBackup.self).filter { backup in
+        try backup.spec.takenAt < site.spec.history.start(at: now)
+          && reader.record(.cluster, uid: backup.spec.cluster.uid) == nil
+      }
+    }
+    guard !operations.isEmpty || !backups.isEmpty || !orphans.isEmpty else { return false }
     let tasks = operations.flatMap(\.tasks)
     removeFiles(tasks.map(\.name), backups.map(\.name))
     try write(epoch: epoch) { writer in
@@ -21,6 +28,7 @@ extension SiteStore {
         try writer.delete(.task, uid: task.uid)
         try writer.deleteObservations(of: task.uid)
       }
+      for backup in orphans { try writer.delete(.volumeBackup, uid: backup.uid) }
       for backup in backups { try writer.delete(.backup, uid: backup.uid) }
     }
     return !operations.isEmpty

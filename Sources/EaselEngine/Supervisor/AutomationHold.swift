@@ -18,6 +18,13 @@ struct AutomationHold {
     if members.contains(where: \.machine.isControlPlane), let keys = observed.defects(.keysDiffer).first {
       return keys.text
     }
+    // Whether older data is better than waiting for the host is for a person to decide.
+    let silent = members.filter { $0.host?.status.phase != .ready }.map(\.machine.spec.nodeName)
+    if verb == .replaceMachine,
+      let volume = cluster.volumes.first(where: { $0.claim != nil && silent.contains($0.node ?? "") })
+    {
+      return "volume \(volume.title) is on \(volume.node ?? ""), and would lose what was written since its backup"
+    }
     if observed.hasLostData { return "etcd lacks the cluster's data" }
     return members.lazy.compactMap { reason(against: verb, on: $0.machine, $0.host, observed) }.first
   }

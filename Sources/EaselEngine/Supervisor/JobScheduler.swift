@@ -106,7 +106,7 @@ struct JobScheduler {
       else { return .zero }
       if copy.error != nil { return copy.attemptedAt.adding(seconds: Self.copyRetrySeconds) }
       // The end of an operation is worth waiting for, and its hosts are busy.
-      return !site.isMoving && site.hasBackupsToCopy(after: copy.storeVersion ?? 0)
+      return !site.isMoving && !site.isSavingVolumes && site.hasBackupsToCopy(after: copy.storeVersion ?? 0)
         ? .zero : copy.attemptedAt.adding(seconds: Self.copyIntervalSeconds)
     }
     let job = SupervisorJob.copy(zip(targets, times).filter { $1 <= now }.map(\.0))
@@ -170,10 +170,16 @@ extension Collection {
 }
 
 extension SiteSnapshot {
+  fileprivate var isSavingVolumes: Bool {
+    objects[DurableTask.self].contains { $0.spec.reconciler == VolumeSchedule.name && !$0.status.state.isFinal }
+  }
+
   /// A copy holds the snapshots of all clusters, so one for each scheduled backup would grow with the square of their number.
   fileprivate func hasBackupsToCopy(after version: Int64) -> Bool {
     let new = objects[Backup.self].filter { $0.metadata.resourceVersion > version }.map(\.spec)
+    // Without a copy, the loss of the site would lose the record of a volume's backup.
+    let volumes = objects[VolumeBackup.self].filter { $0.metadata.resourceVersion > version }.map(\.spec.cluster.name)
     return new.contains { $0.isScheduled != true && $0.isPrecaution != true }
-      || 2 * Set(new.map(\.cluster)).count >= max(1, clusters.count)
+      || 2 * Set(new.map(\.cluster) + volumes).count >= max(1, clusters.count)
   }
 }

@@ -11,7 +11,7 @@ package struct SiteFindings {
   /// Their summaries name the subject, so each has its own alert. Other summaries contain numbers that change.
   private static let causesNamedBySummary: [Finding.Cause] = [
     .condition, .backupNotCopied, .deliveryFailed, .missing, .operationStopped, .operationBlocked, .operationStalled,
-    .deadWebhook, .unknownMember, .keysDiffer, .providerDown,
+    .deadWebhook, .unknownMember, .keysDiffer, .providerDown, .volumeNotSaved, .volumeLost,
   ]
 
   package private(set) var entries: [Entry] = []

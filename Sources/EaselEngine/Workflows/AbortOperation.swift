@@ -8,6 +8,7 @@ extension Workflow {
     steps: [
       .finishRunning,
       .forgetUnadopted,
+      .discardVolumes,
       .abortRestoreCordons,
       .cleanUnjoined,
       .settleSpec,

@@ -8,13 +8,17 @@ extension Workflow {
   /// A cluster that has lost its quorum can be backed up too, as it may have nothing else. That backup is marked.
   static let backupCluster = Workflow(
     WorkflowCommand(
-      .backupCluster, summary: "Save a snapshot of etcd and the cluster's keys in the site", role: .operator,
+      .backupCluster, summary: "Save etcd, the cluster's keys and the volumes on its nodes", role: .operator,
       arguments: [source],
       confirmation: .none,
-      action: WorkflowAction(key: "B", label: "Back up etcd and the keys", title: "Back up {1}", confirm: "Back up")),
+      action: WorkflowAction(
+        key: "B", label: "Back up etcd, keys and volumes", title: "Back up {1}", confirm: "Back up")),
+    failure: \.unsavedVolumes,
     steps: [
       .upgradeHostAgents { !$0.succeeded(item: $0.cluster?.name ?? "", stage: saveSnapshot.name) },
-      WorkflowStep("backup-etcd", "Back up etcd", items: { Item.cluster($0) }, [saveSnapshot]),
+      WorkflowStep("backup-etcd", "Back up etcd", items: { Item.cluster($0) }, [saveSnapshot, .listVolumes]),
+      .fetchContent,
+      .saveVolumes,
     ])
 
   private static let source = WorkflowArgument(

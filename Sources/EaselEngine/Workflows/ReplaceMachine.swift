@@ -14,6 +14,8 @@ extension Workflow {
     changes: .members, phase: { _ in .scaling }, admit: { try $0.admitReplacement() },
     steps: [
       .safeguard,
+      .fetchContent,
+    ] + moveVolumes(isFirst: true) + [
       removal("remove-failed", "Remove the old machine first", isFirst: true),
       .chooseHosts,
       .preflight,
@@ -25,6 +27,8 @@ extension Workflow {
       .packAgent,
       .importImages,
       connectSuccessor,
+    ] + moveVolumes(isFirst: false) + [
+      .bindVolumes,
       removal("remove-replaced", "Remove the old machine", isFirst: false),
       .connectMembers,
       .restoreCordons,
@@ -47,6 +51,18 @@ extension Workflow {
       machines: { state in state.orderedMachines.filter { state.isBeingReplaced($0) && state.isRetired($0) == isFirst }
       },
       [.markLeaving, .evacuate, .leaveEtcd, .deleteNode, .reset, .release])
+  }
+
+  /// Before the old machine is removed, whenever that is.
+  private static func moveVolumes(isFirst: Bool) -> [WorkflowStep] {
+    let drain = WorkflowStep(
+      "drain-for-volumes", "Drain the old machine",
+      machines: { state in
+        state.orderedMachines.filter { machine in state.transfers.contains { $0.machine == machine.name } }
+      }, [.markLeaving, .evacuate])
+    return [drain, .saveMovingVolumes, .fetchVolumes, .placeVolumes].map { step in
+      step.renamed(step.name + (isFirst ? "-first" : "")) { $0.repair?.retired.isEmpty != isFirst }
+    }
   }
 
   /// Pods that move to the new machine must be reachable before the old one is drained.

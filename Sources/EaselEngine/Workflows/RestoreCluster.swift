@@ -5,7 +5,7 @@ extension Operation.Verb {
 }
 
 extension Workflow {
-  /// The backup is unpacked before anything is stopped.
+  /// The backup is unpacked, and the volumes are fetched, before anything is stopped.
   static let restoreCluster = Workflow(
     repair: .restoreCluster, changes: .members, phase: { _ in .provisioning }, admit: { try $0.admitRestore() },
     steps: .rebuild)
@@ -14,10 +14,15 @@ extension Workflow {
 extension WorkflowCommand {
   static let restoreCluster = WorkflowCommand(
     .restoreCluster, summary: "Return a cluster to a backup, on its own hosts, on free ones, or on new machines",
-    arguments: [backup],
+    arguments: [backup], flags: [keepVolumes],
     confirmation: .typedName,
     action: WorkflowAction(key: "T", label: "Restore a backup", title: "Restore {1}", confirm: "Restore"),
     supersedes: true)
+
+  static let keepVolumes = WorkflowFlag(
+    name: "keep-volumes", label: "Keep volumes",
+    help: "Volumes that still exist keep their data; only lost ones are restored",
+    applies: { $0.volumes.contains(where: \.isLocal) })
 
   private static let backup = WorkflowArgument(
     name: "from", kind: .backup, label: "Backup", help: "The backup to restore (default: the newest good one)"

@@ -10,7 +10,7 @@ extension Workflow {
     .upgradeAgent, .upgradeTools, .patchCluster,
     .renewCertificates, .renewKeys,
     .backupCluster,
-    .restoreCluster,
+    .restoreCluster, .restoreVolume,
     .recoverCluster,
     .repairCluster,
     .checkCluster,

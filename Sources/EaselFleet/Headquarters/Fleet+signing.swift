@@ -1,4 +1,5 @@
 import EaselAppliance
+import EaselContent
 import EaselFiles
 import EaselModel
 

@@ -145,6 +145,7 @@ struct SiteForecast: Sendable {
   private func assumedModel(after earlier: Order?, report: SiteReport?) throws -> SiteModel {
     var spec = Site.Spec(simulation: report?.simulated == true ? Site.Simulation() : nil)
     spec.automation = .standard
+    spec.includesVolumes = true
     spec.backupKey = BackupKey(bytes: Array(repeating: 0, count: 32))
     let now = report?.at ?? .wallClock()
     var snapshot = SiteSnapshot(

@@ -24,7 +24,7 @@ package struct AgentInstaller: Sendable {
   package var binary: String
   /// The sudo password, entered by the user. It is passed to sudo's standard input and never stored.
   package var password: Secret?
-  /// Allows the login user to run exactly `easel-agent serve`, `receive -` and `send -` with sudo without a password.
+  /// Allows the login user to run exactly the subcommands that a site starts with sudo without a password.
   /// Only with the user's consent; otherwise a host whose sudo asks for a password is usable only while the user enters
   /// it.
   package var authorizeLoginUser = false

@@ -35,7 +35,7 @@ package final class HostProcess: Sendable {
   private let lingers: Bool
 
   /// Starts the local process of a remote subcommand. `first` is written to its standard input first.
-  init(_ launch: ChildProcess.Launch, host: String, first: Secret? = nil, lingers: Bool = false) async throws {
+  package init(_ launch: ChildProcess.Launch, host: String, first: Secret? = nil, lingers: Bool = false) async throws {
     self.lingers = lingers
     var launch = launch
     launch.input = .pipe
@@ -58,6 +58,7 @@ package final class HostProcess: Sendable {
       // Keep only the end, to limit memory.
       while let stream, let bytes = try? await stream.read(), !bytes.isEmpty {
         messages.bytes.withLock { $0 = ($0 + bytes).suffix(16_384) }
+        messages.observer.withLock { $0 }?(bytes)
       }
     }
     if let first { try await input.write(first.withBytes { $0 } + [10]) }
@@ -81,7 +82,11 @@ package final class HostProcess: Sendable {
   /// Called when the agent has responded: what the login wrote to standard error explains no later failure.
   func discardLoginMessages() { messages.bytes.withLock { $0 = [] } }
 
+  /// Hands over all that it writes to standard error from now on.
+  func observeErrors(_ observer: @escaping @Sendable ([UInt8]) -> Void) { messages.observer.withLock { $0 = observer } }
+
   private final class Messages: Sendable {
+    let observer = Mutex<(@Sendable ([UInt8]) -> Void)?>(nil)
     let bytes = Mutex<[UInt8]>([])
   }
 

@@ -9,7 +9,8 @@ package enum Intent: Codable, Sendable, Hashable {
   case deleteCluster(name: String)
   /// Replaces a cluster's labels.
   case setLabels(cluster: String, labels: [String: String])
-  /// Runs a workflow that declares a command, on a cluster or one of its machines. `arguments` are the command's, by name.
+  /// Runs a workflow that declares a command, on a cluster or one of its machines; `machine` can also name a volume.
+  /// `arguments` are the command's, by name.
   case run(Operation.Verb, cluster: String, machine: String? = nil, arguments: [String: String] = [:])
   case addHost(name: String, spec: Host.Spec, labels: [String: String])
   /// Removes a free host; with `force`, also one that does not respond.

@@ -260,6 +260,8 @@ package struct Cluster: Resource {
     package var backedUpVersion: KubernetesVersion?
     /// The newest backup, if that was found to be damaged; `backedUpAt` is then that of the last good one.
     package var damagedBackup: String?
+    /// Nil until a volume is backed up.
+    package var volumeRecord: VolumeRecord?
     /// The name of a new key for Secrets, until all of them are stored with it.
     package var pendingKey: String?
     /// The result of the last check.

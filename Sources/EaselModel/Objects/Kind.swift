@@ -10,7 +10,7 @@ package struct Kind: RawRepresentable, Codable, Sendable, Hashable, CustomString
   /// All kinds, in the order of lists. To add one, add its file and a line here.
   package static let registered: [any Resource.Type] = [
     Site.self, Cluster.self, Host.self, Machine.self, Profile.self, Account.self, Management.self, AddOn.self,
-    Operation.self, DurableTask.self, Backup.self, Alert.self, Membership.self,
+    Operation.self, DurableTask.self, Backup.self, Volume.self, VolumeBackup.self, Alert.self, Membership.self,
   ]
 
   package static let all: [Kind] = registered.map { $0.kind }

@@ -46,11 +46,37 @@ extension Operation {
     /// The names of machines with a failure that this repair does not address. It does not wait for them.
     package var stillFailing: [String]?
 
+    /// The volumes that it puts on a host; nil for none.
+    package var volumes: [VolumeTransfer]?
+
     package init() {}
 
     package subscript(fix: Fix) -> [String] {
       get { fixes[fix.rawValue] ?? [] }
       set { fixes[fix.rawValue] = newValue }
     }
+  }
+}
+
+extension Operation {
+  /// A volume, and the host that has it after a repair.
+  package struct VolumeTransfer: Codable, Sendable, Hashable {
+    package var claim: String
+    /// The PersistentVolume.
+    package var volume: String
+    package var path: String
+    package var host: String
+    /// Where the data comes from: a `VolumeBackup`, or a machine that leaves. Without either, the host has it already.
+    package var backup: String?
+    package var machine: String?
+
+    package init(claim: String, volume: String, path: String, host: String) {
+      self.claim = claim
+      self.volume = volume
+      self.path = path
+      self.host = host
+    }
+
+    package var bringsData: Bool { backup != nil || machine != nil }
   }
 }

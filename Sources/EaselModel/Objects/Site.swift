@@ -20,6 +20,8 @@ package struct Site: Resource {
     package var downloads = Downloads.ask
     /// Hours between two backups of a cluster that nobody asks for; 0 for none.
     package var backupHours = 24
+    /// Whether backups include the volumes on the nodes; nil on a site of an earlier release, until somebody has decided.
+    package var backupVolumes: Bool?
     package var automation: Automation {
       get { givenAutomation ?? Automation() }
       set { givenAutomation = newValue }
@@ -34,7 +36,7 @@ package struct Site: Resource {
     package var metricsFile: String?
 
     fileprivate enum CodingKeys: String, CodingKey {
-      case simulation, contentDirectory, workerParallelism, history, downloads, backupHours
+      case simulation, contentDirectory, workerParallelism, history, downloads, backupHours, backupVolumes
       case givenAutomation = "automation"
       case backupTargets, backupKey, notify, heartbeat, metricsFile
     }
@@ -111,12 +113,18 @@ extension Site.Spec {
     history = try fields.decodeIfPresent(Site.History.self, forKey: .history) ?? history
     downloads = try fields.decodeIfPresent(Site.Downloads.self, forKey: .downloads) ?? downloads
     backupHours = try fields.decodeIfPresent(Int.self, forKey: .backupHours) ?? backupHours
+    backupVolumes = try fields.decodeIfPresent(Bool.self, forKey: .backupVolumes)
     givenAutomation = try fields.decodeIfPresent(Site.Automation.self, forKey: .givenAutomation)
     backupTargets = try fields.decodeIfPresent([BackupTarget].self, forKey: .backupTargets)
     backupKey = try fields.decodeIfPresent(BackupKey.self, forKey: .backupKey)
     notify = try fields.decodeIfPresent([Receiver].self, forKey: .notify)
     heartbeat = try fields.decodeIfPresent([Receiver].self, forKey: .heartbeat)
     metricsFile = try fields.decodeIfPresent(String.self, forKey: .metricsFile)
+  }
+
+  package var includesVolumes: Bool {
+    get { backupVolumes == true }
+    set { backupVolumes = newValue }
   }
 
   package var receivers: [Receiver] { (notify ?? []) + (heartbeat ?? []) }
@@ -140,6 +148,7 @@ extension Site {
     new.simulation = given.simulation ?? spec.simulation
     new.contentDirectory = given.contentDirectory ?? spec.contentDirectory
     new.backupKey = given.backupKey ?? spec.backupKey
+    new.backupVolumes = given.backupVolumes ?? spec.backupVolumes
     if let automation = given.givenAutomation ?? spec.givenAutomation { new.automation = automation }
     new.backupTargets = unique(given.backupTargets)
     new.notify = unique(given.notify?.map { $0.masked(in: self) })

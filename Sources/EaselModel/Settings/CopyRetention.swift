@@ -28,14 +28,26 @@ package struct CopyRetention: Sendable {
   /// without copies nor a wrong clock empties a target.
   package func outdated(among names: [String], after new: String) -> [String] {
     let all = Set(names.filter(isCopy) + [new]).sorted(by: >)
-    var kept: Set = [new]
-    // Either they or the new one have a wrong date, so copies from the future take no slots from the others.
-    for group in [all.filter { $0 > new }, all.filter { $0 <= new }] {
-      for (digits, count) in [(20, 3), (8, 7), (6, 6)] {
-        var periods: Set<Substring> = []
-        kept.formUnion(group.filter { periods.insert($0.prefix(prefix.count + digits)).inserted }.prefix(count))
-      }
-    }
+    let kept = Self.kept(among: all, prefixLength: prefix.count, until: new)
     return all.filter { !kept.contains($0) }
   }
+
+  /// - Parameters:
+  ///   - names: in each, a time follows the prefix.
+  ///   - present: a name with the present time.
+  static func kept(among names: [String], prefixLength: Int, until present: String) -> Set<String> {
+    let all = names.sorted(by: >)
+    var kept: Set<String> = []
+    // Either they or the new one have a wrong date, so copies from the future take no slots from the others.
+    for group in [all.filter { $0 > present }, all.filter { $0 <= present }] {
+      for (digits, count) in [(20, 3), (8, 7), (6, 6)] {
+        var periods: Set<Substring> = []
+        kept.formUnion(group.filter { periods.insert($0.prefix(prefixLength + digits)).inserted }.prefix(count))
+      }
+    }
+    return kept
+  }
+
+  /// The folder with a repository of restic for each cluster.
+  package var volumeFolder: String { prefix + "volumes" }
 }

@@ -40,6 +40,7 @@ package struct SiteSetting: Sendable {
     toggle(
       "health-gate", "Check quorum, test pods and add-ons between the nodes of every rolling operation",
       \.automation.healthGate),
+    toggle("backup-volumes", "Include the volumes on the nodes in the backups of clusters", \.includesVolumes),
     list("backup-to", "TARGET", "Copy the site to \(BackupTarget.expectedText)", \.backupTargets),
     SiteSetting(
       name: "backup-key", placeholder: "KEY",

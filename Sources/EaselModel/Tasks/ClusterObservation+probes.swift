@@ -130,11 +130,27 @@ extension ClusterObservation {
     } else if !apiHealthy, certificates.isEmpty {
       merged.certificates = old.certificates
     }
+    merged.keepVolumes(of: old)
     guard !apiHealthy else { return merged }
     (merged.addOns, merged.definition, merged.wanted) = (old.addOns, old.definition, old.wanted)
     (merged.machines, merged.endpoint) = (machines ?? old.machines, endpoint ?? old.endpoint)
     merged.rollout = old.rollout
     return merged
+  }
+
+  private mutating func keepVolumes(of old: ClusterObservation) {
+    guard let volumes else {
+      self.volumes = old.volumes
+      hasOldVolumes = old.volumes.map { _ in true }
+      return
+    }
+    let known = Dictionary((old.volumes ?? []).map { ($0.name, $0) }) { first, _ in first }
+    self.volumes = volumes.map { volume in
+      guard volume.usedBytes == nil, volume.isMissing == nil, let before = known[volume.name] else { return volume }
+      var volume = volume
+      volume.usedBytes = before.usedBytes
+      return volume
+    }
   }
 
   /// The same facts, marked as no longer current.

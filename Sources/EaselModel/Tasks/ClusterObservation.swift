@@ -173,6 +173,10 @@ package struct ClusterObservation: Codable, Sendable, Hashable {
   package var isInspected: Bool?
   /// Why that search has not finished; nil if it has, or was not asked for.
   package var inspectionError: String?
+  /// Nil if they were never observed, and in controller mode.
+  package var volumes: [ObservedVolume]?
+  /// True if those are of an earlier poll.
+  package var hasOldVolumes: Bool?
   /// The revision of etcd when a majority of its members was last observed.
   package var lastRevision: Int64?
 

@@ -35,6 +35,7 @@ enum KubeadmObservation {
         try query(
           "observe", "Read the nodes, and search the cluster for defects", MemberVerb.observe.command(arguments))
       ]
+    case .volumes(let paths): return [try query("sizes", "Measure the volumes", MemberVerb.measure.command(paths))]
     case .etcd:
       return [
         try query("etcd-members", "List the etcd members", etcdctl(["member", "list"])),
@@ -96,6 +97,7 @@ enum KubeadmObservation {
       api?.dns = KubectlOutput.dns(outputs["dns"])
       api?.failedPulls = KubectlOutput.failedPulls(outputs["pending"])
       api?.defects = inspection.map { $0.defects(of: nil) + $0.missingMarks(of: poll.marks) }
+      api?.volumes = inspection?.volumes
       api?.inspectionError = inspection?.value("error")
       if inspection?.isComplete == true { api?.isInspected = true }
     }

@@ -96,7 +96,7 @@ struct InspectionOutput {
     return Array(missing.prefix(Self.defectLimit))
   }
 
-  private func rows(_ section: Substring) -> [[Substring]] {
+  func rows(_ section: Substring) -> [[Substring]] {
     sections[section, default: []].map { $0.split(separator: "\t", omittingEmptySubsequences: false) }
   }
 }

@@ -11,6 +11,8 @@ package struct PollRequest: Sendable, Hashable {
     package var canInspect = false
     /// Whether that reports mismatches, and the end of its inspection.
     package var comparesItems = false
+    /// The folders of the volumes that it is asked to measure.
+    package var volumePaths: [String] = []
     /// What its node should have.
     package var marks: NodeMarks?
 
@@ -25,6 +27,8 @@ package struct PollRequest: Sendable, Hashable {
   package var hasAgent: Bool
   /// Whether CoreDNS and the pods that wait for images are read too.
   package var includesPods: Bool
+  /// As last observed. They are measured also while the API is down.
+  package var volumes: [ObservedVolume]?
 
   package init(context: TaskContext, targets: [Target], hasAgent: Bool, includesPods: Bool) {
     (self.context, self.targets, self.hasAgent, self.includesPods) = (context, targets, hasAgent, includesPods)
@@ -39,6 +43,7 @@ package enum PollPart: Sendable, Hashable {
   /// The same as `member` on a host that can inspect, but with the status of its etcd only if that is in order.
   case inspectedMember
   case etcdStatus
+  case volumes(paths: [String])
   /// The same as `api` on a host that can inspect.
   case inspectedAPI(hasAgent: Bool, includesPods: Bool)
 }

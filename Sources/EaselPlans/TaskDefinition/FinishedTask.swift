@@ -18,7 +18,10 @@ package protocol StatusWriter {
   func updateMachine(_ change: (inout Machine) -> Void)
   func updateHost(_ change: (inout Host) -> Void)
   func updateCluster(_ change: (inout Cluster) -> Void)
-  func add(_ backup: Backup)
+  func add(_ record: Record)
+  func delete(_ kind: Kind, _ uid: UID)
+  /// Tells of something that happened in the cluster, whatever the task is about.
+  func clusterEvent(_ reason: String, _ message: String)
   /// Tells of something that happened to the machine or the cluster that the task is about.
   func event(_ reason: String, _ message: String)
   /// The same about the host that the task ran on.

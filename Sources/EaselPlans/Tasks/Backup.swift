@@ -82,7 +82,14 @@ extension TaskDefinition<BackupInput, BackupResult> {
       metadata: Metadata(name: name, uid: UID("backup-\(name)"), createdAt: task.endedAt), spec: spec,
       status: .init(sizeBytes: size))
     backup.status.verified = hasQuorum
-    status.add(backup)
+    status.add(Record(backup))
+    status.updateCluster { cluster in
+      guard !task.hasOperation, !cluster.volumes.isEmpty else { return }
+      var record = cluster.status.volumeRecord ?? Cluster.VolumeRecord()
+      record.scheduledBackup = name
+      record.scheduledAt = task.endedAt
+      cluster.status.volumeRecord = record
+    }
     guard !hasQuorum else { return }
     status.event(
       "BackupWithoutQuorum",

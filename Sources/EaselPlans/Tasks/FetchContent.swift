@@ -1,13 +1,13 @@
 package import EaselModel
 
 extension TaskVerb {
-  /// Bring what a Kubernetes version needs into the site's content store, or `helm`. Its item is a `FetchItem`.
+  /// Bring what a Kubernetes version needs into the site's content store, or a program. Its item is a `FetchItem`.
   package static let fetchContent = TaskVerb("fetch-content")
 }
 
 /// What is fetched for an architecture: `v1.35.6-amd64`, or `helm-amd64` for a profile with charts.
 package struct FetchItem: Sendable, Hashable, CustomStringConvertible {
-  /// A Kubernetes version, or `helm`.
+  /// A Kubernetes version, `helm` or `restic`.
   package var name: String
   package var arch: String
 
@@ -18,7 +18,7 @@ package struct FetchItem: Sendable, Hashable, CustomStringConvertible {
     self.init(parts.dropLast().joined(separator: "-"), arch: String(parts.last ?? ""))
   }
 
-  package var isHelm: Bool { name == "helm" }
+  package var isProgram: Bool { ["helm", "restic"].contains(name) }
   package var description: String { "\(name)-\(arch)" }
 }
 

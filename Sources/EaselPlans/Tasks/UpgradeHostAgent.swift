@@ -28,6 +28,10 @@ extension Host {
     status.agentCapabilities?.contains(AgentCapability.dnsPlacement.rawValue) ?? (site.spec.simulation != nil)
   }
 
+  package func handlesVolumes(in site: Site) -> Bool {
+    status.agentCapabilities?.contains(AgentCapability.volumes.rawValue) ?? (site.spec.simulation != nil)
+  }
+
   /// Whether its agent lacks a capability that this build's has. A simulated host has all, unless it reports otherwise.
   package var lacksAgentCapabilities: Bool {
     if appliance != nil { return false }

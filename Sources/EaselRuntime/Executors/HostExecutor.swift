@@ -96,7 +96,8 @@ final class HostExecutor {
     let cluster = task.spec.verb == .backup ? task.scope : nil
     let kubeconfig = try cluster.flatMap { uid in try store.read { try $0.secret("cluster/\(uid)/kubeconfig") } }
     let run = TaskRun(
-      task: task, host: host, session: session(of: host), inbox: inbox, logs: logs, content: content.current(),
+      task: task, host: host, session: session(of: host), store: store, inbox: inbox, logs: logs,
+      content: content.current(),
       backups: backups, layers: layers, fence: fence, siteName: siteName, actor: actor(of: task), secrets: secrets,
       kubeconfig: kubeconfig)
     return Task { await run.perform() }

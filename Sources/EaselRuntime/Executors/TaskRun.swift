@@ -14,6 +14,7 @@ struct TaskRun: Sendable {
   let task: DurableTask
   let host: Host
   let session: HostSession
+  let store: any SiteStore
   let inbox: Inbox
   let logs: TaskLogs
   let content: ContentFolder
@@ -217,6 +218,9 @@ struct TaskRun: Sendable {
     let (offset, count) = numbering ?? (0, count)
     say(.running, progress: .init(step: offset + step, count: count, title: title, line: line))
   }
+
+  /// For a task without a plan.
+  func show(_ title: String, line: String = "") { show(step: 1, of: 2, title: title, line: line) }
 
   private func say(_ state: DurableTask.State, progress: DurableTask.Progress? = nil) {
     var status = DurableTask.Status(state: state)

@@ -46,10 +46,28 @@ struct MemberPoll: Sendable {
     let inspects = poll.apiSource.map { request.targets[$0].canInspect } == true
     let part = inspects ? PollPart.inspectedAPI : PollPart.api
     async let api = outputs(part(request.hasAgent, request.includesPods), from: poll.apiSource)
+    async let sizes = measureVolumes(distribution)
     var observed = await distribution.observation(outputs: etcd.merging(api) { $1 }, completing: poll)
+    if observed.volumes == nil, let known = request.volumes {
+      observed.volumes = known
+      observed.hasOldVolumes = true
+    }
+    for (node, output) in await sizes { observed.addSizes(output, on: node) }
     let isUnfinished = inspects && request.includesPods && observed.isInspected != true
     observed.inspectionError = isUnfinished ? observed.inspectionError ?? "the queries did not finish" : nil
     return await inspectingEtcd(observed)
+  }
+
+  /// - Returns: the output of each node that has volumes and has responded.
+  private func measureVolumes(_ distribution: any Distribution) async -> [String: String] {
+    await withTaskGroup(of: (String, String?).self) { group in
+      for target in request.targets where target.failure == nil && !target.volumePaths.isEmpty {
+        group.addTask {
+          (target.member.nodeName, try? await ask(.volumes(paths: target.volumePaths), target, distribution)["sizes"])
+        }
+      }
+      return await group.reduce(into: [:]) { $0[$1.0] = $1.1 }
+    }
   }
 
   private func report(of target: PollRequest.Target, _ distribution: any Distribution) async throws -> MemberReport {

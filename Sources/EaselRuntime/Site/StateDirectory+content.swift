@@ -1,5 +1,6 @@
 import Synchronization
 import EaselContent
+import EaselEngine
 import EaselModel
 import EaselPlans
 import EaselProcess
@@ -55,6 +56,11 @@ extension StateDirectory {
 
   /// What an intent is checked against: a broken content folder is in the way of what is staged from it, and of nothing else.
   package func content(for intent: Intent, in snapshot: SiteSnapshot) throws -> ContentIndex? {
+    if case .run(let verb, _, _, _) = intent, snapshot.site.spec.simulation == nil,
+      [.backupCluster, .restoreCluster, .restoreVolume, .replaceMachine].contains(verb)
+    {
+      return try? content(of: snapshot.site)
+    }
     guard intent.stages else { return nil }
     guard snapshot.site.spec.simulation == nil else { return snapshot.simulatedContent }
     let content = try content(of: snapshot.site)

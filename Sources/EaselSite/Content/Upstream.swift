@@ -69,7 +69,7 @@ struct Upstream: Sendable {
   }
 
   private func title(of item: FetchItem, _ images: [String]) -> String {
-    item.isImages ? images.joined(separator: ", ") : "\(item.isHelm ? "" : "Kubernetes ")\(item.name)"
+    item.isImages ? images.joined(separator: ", ") : "\(item.isProgram ? "" : "Kubernetes ")\(item.name)"
   }
 
   private func estimate(_ item: FetchItem, _ images: [String]) throws -> Pull.Estimate {
@@ -84,7 +84,8 @@ struct Upstream: Sendable {
     pull.here = (try? ContentDirectory(path: directory.contentFolder(of: site)))?.present ?? []
     let arguments =
       item.isImages
-      ? images.map { "--image \($0)" }.joined(separator: " ") : item.isHelm ? "--profile PROFILE" : item.name
+      ? images.map { "--image \($0)" }.joined(separator: " ")
+      : ["helm": "--profile PROFILE", "restic": "VERSION"][item.name] ?? item.name
     let answer = Result { [pull] in try carrying(arguments) { try pull.estimate() } }.mapError(
       EaselError.init(wrapping:))
     Self.known.withLock { $0[key] = (now, answer) }

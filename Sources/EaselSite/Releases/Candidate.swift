@@ -1,5 +1,6 @@
 import CSys
 import EaselAppliance
+import EaselContent
 import EaselModel
 import EaselProcess
 import EaselRuntime

@@ -42,7 +42,8 @@ extension StateDirectory {
         continue
       }
       return (
-        skipped.isEmpty ? intent : .run(.restoreCluster, cluster: name, arguments: ["from": backup.name]),
+        skipped.isEmpty
+          ? intent : .run(.restoreCluster, cluster: name, arguments: arguments.merging(["from": backup.name]) { $1 }),
         skipped.map { "a newer backup is not used: \($0.message)" }
       )
     }

@@ -13,6 +13,8 @@ package enum SiteBackup {
     "state.db", "state.db-*", "state.db.copy-*", "state.db.backup-v*",
     // Large, and added again from its source.
     "content", "releases", "fleet-cache", "logs", "load.json", "engine.log*", "engine.end", "console.log*",
+    // The data of volumes, on a site without a target. It can be larger than any medium for one file.
+    "volumes",
     // They belong to this machine and its processes.
     "engine.lock", "watch.lock", "known_hosts.lock", "viewed", "ssh", "local-agent", "lost+found",
     // The engine derives them from the site; they contain this directory's path.

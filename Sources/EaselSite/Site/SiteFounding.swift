@@ -17,6 +17,7 @@ package enum SiteFounding {
       metadata: Metadata(name: name, uid: UID.fresh(), createdAt: now),
       spec: Site.Spec(simulation: simulation, contentDirectory: contentDirectory))
     site.spec.automation = .standard
+    site.spec.includesVolumes = true
     if simulation != nil { site.status.simulatedNow = now }
     try store.write(epoch: nil) { writer in
       guard try writer.records(.site, scope: nil).isEmpty else {

@@ -74,6 +74,7 @@ package enum SiteRestoration {
       where site.spec.simulation == nil && access("\(path)/backups/\(backup.name)", F_OK) != 0 {
         try writer.delete(.backup, uid: backup.uid)
       }
+      try relocateVolumeBackups(of: site, beside: file, writer)
       // What the original achieved under these keys may have been undone since.
       for var task in try writer.objects(DurableTask.self) where !task.status.state.isFinal {
         task.assignKey(epoch: epoch, at: now)
@@ -92,6 +93,21 @@ package enum SiteRestoration {
       return site
     }
     return Result(site: site, madeAt: madeAt, audit: try store.verifyAudit(), warning: warning)
+  }
+
+  /// The data of volumes is not in a backup of the site. It can lie beside a copy, whose folder may have another path than the target.
+  private static func relocateVolumeBackups(of site: Site, beside file: String, _ writer: any StoreWriter) throws {
+    let folder = String(file[..<(file.lastIndex(of: "/") ?? file.startIndex)])
+    let isBeside = access("\(folder)/\(CopyRetention(of: site).volumeFolder)", F_OK) == 0
+    for var backup in try writer.objects(VolumeBackup.self) {
+      backup.status.targets.removeAll { $0 == VolumeBackup.siteTarget }
+      if backup.status.targets.isEmpty {
+        try writer.delete(.volumeBackup, uid: backup.uid)
+      } else if isBeside, !backup.status.targets.contains(folder) {
+        backup.status.targets.append(folder)
+        try writer.put(backup, expecting: nil)
+      }
+    }
   }
 
   /// Lets a restored site change its hosts, now that an operator has confirmed an operation. An engine that only looked gives way to

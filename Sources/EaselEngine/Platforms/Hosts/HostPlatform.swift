@@ -63,11 +63,16 @@ struct HostPlatform: Platform {
           host: host.uid, member: state.member(machine), failure: isAsked ? nil : "\(host.name) does not respond")
         (target.canInspect, target.marks) = (state.canInspect(machine), isQuiet ? state.marks(of: machine) : nil)
         target.comparesItems = host.comparesItems(in: state.site)
+        if isQuiet, host.handlesVolumes(in: state.site) {
+          target.volumePaths = cluster.volumes.filter { $0.node == machine.spec.nodeName }.compactMap(\.path)
+        }
         return target
       }
     }
-    return .cluster(
-      PollRequest(context: context, targets: targets, hasAgent: cluster.status.agent != nil, includesPods: isQuiet))
+    var request = PollRequest(
+      context: context, targets: targets, hasAgent: cluster.status.agent != nil, includesPods: isQuiet)
+    request.volumes = cluster.status.observed?.volumes
+    return .cluster(request)
   }
 
   /// On a healthy control plane, another one than the subject where there is one.
@@ -93,6 +98,7 @@ struct HostPlatform: Platform {
     HostHealth.endStarts(state)
     HostHealth.pollDoubtfulHosts(state)
     CheckSchedule.reconcile(state)
+    VolumeSchedule.reconcile(state)
   }
 }
 

@@ -15,7 +15,7 @@ struct HostTask: Sendable {
 
   private static let all: [HostTask] = [
     .adopt, .installPackages, .takeOver, .upgradeAgent, .dismiss, .backup, .upgradeKubelet, .reset, .stageSnapshot,
-    .stageImage,
+    .stageImage, .saveVolume, .fetchVolume, .placeVolumes, .discardVolumes,
   ]
 
   static func of(_ verb: TaskVerb) -> HostTask {

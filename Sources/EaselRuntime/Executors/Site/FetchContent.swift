@@ -5,14 +5,14 @@ import EaselProcess
 import Synchronization
 
 extension SiteTask {
-  /// Fetches what a Kubernetes version needs, or `helm`, into the site's content store, and resumes where an earlier try stopped.
+  /// Fetches what a Kubernetes version needs, or a program, into the site's content store, and resumes where an earlier try stopped.
   /// Nothing is contacted if everything is there, for example because somebody has brought it on a stick.
   static let fetchContent = SiteTask(.fetchContent) { run, _ in
     let item = FetchItem(run.task.spec.item)
     let here = run.content.current().index
     let isHere =
-      item.isHelm
-      ? here.helm(arch: item.arch) != nil
+      item.isProgram
+      ? here.items.contains { $0.role == "binary" && $0.name == item.name && $0.arch == item.arch }
       : KubernetesVersion(item.name).map { here.missing(for: $0, arch: item.arch).isEmpty } ?? false
     if isHere { return FetchResult(fetchedBytes: nil) }
     return try await fetch(item, in: run)

@@ -1,6 +1,7 @@
 import CSys
-import EaselAppliance
+import EaselContent
 import EaselModel
+import EaselRuntime
 import Glibc
 
 /// A folder somewhere that takes copies of the site. All calls block, each with a timeout.
@@ -73,10 +74,4 @@ func requireSpace(for bytes: Int64, in path: String) throws {
     .failed, .diskFull,
     "\(path) is full: it has \(free >> 20) MiB free, and needs \(bytes >> 20) MiB and a reserve of \(reserve >> 20) MiB"
   )
-}
-
-func isOnSameFileSystem(_ one: String, _ other: String) -> Bool {
-  var (first, second) = (csys_status(), csys_status())
-  return csys_status_of(one, true, &first) == 0 && csys_status_of(other, true, &second) == 0
-    && first.device == second.device
 }

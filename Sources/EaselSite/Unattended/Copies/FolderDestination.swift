@@ -1,7 +1,5 @@
-import EaselAppliance
+import EaselContent
 import EaselModel
-import EaselProcess
-import Glibc
 
 /// A folder of this machine. Programs access it, as a network file system can hang.
 struct FolderDestination: CopyDestination {
@@ -27,29 +25,4 @@ struct FolderDestination: CopyDestination {
   }
 
   func remove(_ name: String) throws { try Program.run(["rm", "-f", "\(folder)/\(name)"], timeoutSeconds: 60) }
-
-  /// The top folder of the file system with a label. Unless the system has mounted it, it is mounted only meanwhile, so that it can be pulled.
-  static func withStick(labelled label: String, site: Site, _ body: (FolderDestination) throws -> Void) throws {
-    let own = "/run/easel-stick-\(site.uid)"
-    func run(_ command: String...) throws -> String { try Program.run(command, timeoutSeconds: 120) }
-    // An engine that was killed has left it mounted.
-    if access(own, F_OK) == 0 { _ = try? run("umount", "--lazy", own) }
-    // findfs and `blkid -l` always use the cache, which still has a stick that was just pulled.
-    guard
-      let device = try? run(
-        findProgram("blkid") ?? "/sbin/blkid", "-c", "/dev/null", "-o", "device", "-t", "LABEL=\(label)"
-      ).split(separator: "\n").first.map(String.init)
-    else {
-      throw EaselError(.failed, .copyFailed, "no stick with the label \(label) is inserted")
-    }
-    let mounts = try? JSON(parsing: Array(run("findmnt", "--json", "--first-only", "--source", device).utf8))
-    if let folder = mounts?.filesystems.array?.first?.target.string {
-      return try body(FolderDestination(folder: folder))
-    }
-    mkdir(own, 0o700)
-    defer { rmdir(own) }
-    _ = try run("mount", "--read-write", "-o", "nosuid,nodev,noexec", device, own)
-    defer { _ = try? run("umount", "--lazy", own) }
-    try body(FolderDestination(folder: own))
-  }
 }

@@ -13,16 +13,6 @@ struct HostDestination: CopyDestination, Sendable {
   let client: AgentClient
   let fence: Fence
 
-  /// The first three control planes by name that respond and are not the site's own machine.
-  static func hosts(in site: SiteSnapshot) -> [Host] {
-    let own = ThisMachine.addresses()
-    let planes = Set(site.machines.filter { $0.isControlPlane && $0.status.joinedAt != nil }.compactMap(\.host?.uid))
-    return Array(
-      site.hosts.filter {
-        planes.contains($0.uid) && $0.takesChanges && $0.spec.transport == .ssh && !own.contains($0.spec.address)
-      }.prefix(3))
-  }
-
   func list() throws -> [String] {
     try read(#"test ! -d "$1" || ls -1 "$1""#, Self.folder).split(separator: "\n").map(String.init)
   }

@@ -1,4 +1,4 @@
-import EaselAppliance
+import EaselContent
 import EaselHosts
 import EaselModel
 import EaselProcess
@@ -6,37 +6,14 @@ import EaselRuntime
 
 /// A folder of a server, by `sftp`, which also works for accounts without a shell.
 struct SFTPDestination: CopyDestination {
-  private let command: [String]
-  private let folder: String
-
-  /// - Parameter hostKey: the fingerprint that the server must have; nil relies on the known_hosts files.
-  init(_ target: SSHTarget, folder: String, hostKey: String?, state: String) throws {
-    let settings = SSHSettings(knownHosts: SSHSettings.knownHosts(inState: state), controlFolder: nil)
-    if let hostKey {
-      let keys = try blocking { try await HostKeyScan(settings).scan(target) }
-      guard let key = keys.first(where: { $0.fingerprint == hostKey }) else {
-        throw EaselError(
-          .refused, .hostKeyDiffers, "\(target.host) presents the key \(keys[0].fingerprint), not \(hostKey)")
-      }
-      try HostKeyScan(settings).trust([key])
-    }
-    let key = try blocking { try await SiteKey.ensure(in: state) }
-    // With a key on its command line, ssh no longer tries the user's default ones.
-    let identities = [key.file, "~/.ssh/id_ed25519", "~/.ssh/id_ecdsa", "~/.ssh/id_rsa"].flatMap {
-      ["-o", "IdentityFile=\"\($0)\""]
-    }
-    let login = [target.port.map { "Port=\($0)" }, target.user.map { "User=\($0)" }].compactMap(\.self).flatMap {
-      ["-o", $0]
-    }
-    command = ["sftp", "-b", "-"] + settings.options(target) + identities + login + ["--", target.destination]
-    self.folder = folder.hasPrefix("/~") ? "." + folder.dropFirst(2) : folder
-  }
+  let login: SFTPLogin
 
   @discardableResult
   private func run(_ lines: [String], timeoutSeconds: Double = 120) throws -> String {
     do {
       return try Program.run(
-        command, input: (["cd \(Self.quote(folder))"] + lines).map { "@\($0)\n" }.joined(),
+        ["sftp", "-b", "-"] + login.arguments,
+        input: (["cd \(Self.quote(login.folder))"] + lines).map { "@\($0)\n" }.joined(),
         timeoutSeconds: timeoutSeconds)
     } catch var error as EaselError {
       if error.message.contains("Host key verification failed") {

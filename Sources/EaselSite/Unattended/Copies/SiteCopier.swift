@@ -55,24 +55,22 @@ final class SiteCopier {
     case .folder(let path):
       let folder = FolderDestination(folder: path)
       _ = try folder.list()
-      copy.isOnSiteDisk = isOnSameFileSystem(path, directory.path)
-      if copy.isOnSiteDisk == true, site.site.status.copies?[path]?.isOnSiteDisk == false {
-        throw EaselError(.failed, .copyFailed, "the file system of its earlier copies is not mounted")
-      }
+      copy.isOnSiteDisk = try directory.holds(target: path, of: site.site)
       try store(at: folder)
-    case .stick(let label): try FolderDestination.withStick(labelled: label, site: site.site) { try store(at: $0) }
+    case .stick(let label):
+      let stick = try MountedStick(labelled: label, site: site.site)
+      defer { stick.release() }
+      try store(at: FolderDestination(folder: stick.folder))
     case .ssh(let user, let host, let port, let path, let hostKey):
-      try store(
-        at: SFTPDestination(
-          SSHTarget(host: host, destination: host, port: port, user: user), folder: path, hostKey: hostKey,
-          state: directory.path))
+      let server = SSHTarget(host: host, destination: host, port: port, user: user)
+      try store(at: SFTPDestination(login: SFTPLogin(server, folder: path, hostKey: hostKey, state: directory.path)))
     case .rclone(let remote): try store(at: RcloneDestination(remote: remote))
     case .controlPlanes: try sendToControlPlanes()
     }
   }
 
   private func sendToControlPlanes() throws {
-    let hosts = HostDestination.hosts(in: site)
+    let hosts = Host.keepingCopies(among: site.hosts, machines: site.machines)
     var errors = hosts.isEmpty ? ["no control plane responds that is a real machine other than the site's own"] : []
     for host in hosts {
       let client = try HostAccess(directory).client(for: host)

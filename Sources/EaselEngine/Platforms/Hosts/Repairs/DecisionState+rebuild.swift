@@ -43,10 +43,15 @@ extension DecisionState {
     cluster?.status.observed?.nodesWithExpiredCertificates(at: now).contains(machine.spec.nodeName) ?? false
   }
 
-  func etcdInput(_ machine: Machine) -> EtcdInput {
+  /// Names the folders in which a repair keeps what it replaces.
+  var stamp: String {
     let time = (operation?.spec.requestedAt ?? now).description.prefix(19).filter { !"-:".contains($0) }
-    return EtcdInput(
-      stamp: "\(time)Z-\(operation?.name.prefix(100) ?? "")", usesOwnData: backup == nil,
+    return "\(time)Z-\(operation?.name.prefix(100) ?? "")"
+  }
+
+  func etcdInput(_ machine: Machine) -> EtcdInput {
+    EtcdInput(
+      stamp: stamp, usesOwnData: backup == nil,
       revision: repair?.revision ?? 0,
       renewsCertificates: hasExpiredCertificate(machine))
   }

@@ -4,10 +4,13 @@ internal import EaselPlans
 /// The steps of repairs after which etcd starts over on one control plane, the seed, and the others join it again.
 extension [WorkflowStep] {
   static let rebuild: [WorkflowStep] = [
+    .fetchContent,
     .changeAddresses,
     .stageSnapshot,
+    .fetchVolumes,
     .stopControlPlanes,
     .retireLost,
+    .placeVolumes,
     .chooseHosts.renamed("choose-first-hosts") { $0.needsNewSeed },
     .initializeSeed,
     .rebuildEtcd,
@@ -23,6 +26,7 @@ extension [WorkflowStep] {
     .removeMachines,
     .connectMembers,
     .describeNodes,
+    .bindVolumes,
     .restoreCordons,
     .waitReady, .configureControlPlanes,
     .publishDefinition,

@@ -5,6 +5,7 @@ extension RepairRequest {
   mutating func admitRestore() throws {
     let backup = try admitBackup()
     try admitRebuild()
+    admitVolumes(of: backup, keepsExisting: flags.contains(WorkflowCommand.keepVolumes.name))
     expireSettings(changedSince: backup.spec.takenAt)
   }
 

@@ -23,6 +23,7 @@ extension RepairRequest {
     repair.hosts = [target.name]
     repair.consequences.insert(
       "\(machine.name) leaves the cluster, and a new machine on \(target.name) takes its place", at: 0)
+    admitVolumes(of: machine, on: own, movingTo: target)
     guard !isInPlace else { return }
     func rename(_ hosts: inout [String]) { hosts = hosts.map { $0 == own.name ? target.name : $0 } }
     rename(&cluster.spec.controlPlane.hosts)

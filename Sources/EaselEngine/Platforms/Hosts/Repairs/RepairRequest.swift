@@ -8,6 +8,10 @@ struct RepairRequest {
   let machine: Machine?
   var arguments: [String: ObjectReference]
   var choice = ItemChoice()
+  /// The subject of `restore volume`.
+  var volume: ObservedVolume?
+  /// The names of the flags that were given.
+  var flags: Set<String> = []
   var repair = Operation.Repair()
   /// Machines whose status it changes.
   var writes: [Record] = []

@@ -1,0 +1,84 @@
+internal import EaselModel
+
+/// What keeps the data on a cluster's nodes from surviving their loss.
+struct VolumeDiagnosis {
+  let cluster: Cluster
+  let machines: [Machine]
+  let site: SiteSnapshot
+
+  var findings: [Finding] {
+    let included = cluster.volumes.filter(\.isIncluded)
+    let lost = cluster.volumes.compactMap(lost)
+    guard !included.isEmpty, site.site.spec.backupVolumes != false else { return lost }
+    guard site.site.spec.includesVolumes else {
+      return lost + [
+        notice(
+          "backups leave out the volumes", included,
+          Remedy("easel site set --backup-volumes on", "includes them from now on; off ends this notice"))
+      ]
+    }
+    var found = lost + included.compactMap(unsaved)
+    if site.site.spec.backupTargets == nil {
+      found.append(
+        notice(
+          "the backups of volumes stay on the site's disk", included,
+          Remedy("easel site set --backup-to TARGET", "stores them elsewhere, such as on stick:LABEL")))
+    }
+    let changing = included.filter { $0.isModeChosen != true && attempt($0)?.wasChanging == true }
+    if let first = changing.first?.claim?.split(separator: "/"), first.count == 2 {
+      found.append(
+        notice(
+          "a volume was written during its backup", changing,
+          Remedy(
+            "kubectl annotate -n \(first[0]) pvc \(first[1]) \(Volume.Annotation.mode)=stopped",
+            "a database may not start from such a copy: this stops it for each backup; the value running ends this notice"
+          )))
+    }
+    if let error = included.lazy.compactMap({ attempt($0)?.cleanUpError }).first {
+      found.append(
+        Finding(
+          cause: .volumeNotSaved, summary: "cannot delete old backups of volumes", evidence: [error],
+          remedies: [Remedy(.backupCluster, on: cluster.name, "tries again; new backups arrive all the same")]))
+    }
+    return found
+  }
+
+  private func attempt(_ volume: ObservedVolume) -> Cluster.VolumeRecord.Attempt? {
+    cluster.status.volumeRecord?.attempts[volume.name]
+  }
+
+  private func unsaved(_ volume: ObservedVolume) -> Finding? {
+    let attempt = attempt(volume)
+    guard let error = volume.problem ?? attempt?.error else { return nil }
+    let isPartial = volume.problem == nil && attempt?.hasFailed == false
+    return Finding(
+      cause: .volumeNotSaved, summary: "volume \(volume.title) is not \(isPartial ? "at every target" : "saved")",
+      evidence: [error, attempt?.savedAt.map { "its last backup is of \($0)" } ?? "it has no backup"],
+      remedies: [Remedy(.backupCluster, on: cluster.name, "tries again; remove the cause first")])
+  }
+
+  private func lost(_ volume: ObservedVolume) -> Finding? {
+    guard let node = volume.node, volume.claim != nil else { return nil }
+    let hasNode =
+      machines.contains { $0.spec.nodeName == node }
+      || cluster.status.observed?.nodes.contains { $0.name == node } == true
+    // The folder of a new volume can be made when its first pod starts.
+    guard !hasNode || volume.isMissing == true && attempt(volume)?.savedAt != nil else { return nil }
+    return Finding(
+      cause: .volumeLost, summary: "volume \(volume.title) has lost its \(hasNode ? "folder" : "node")",
+      evidence: [hasNode ? "\(node) has no folder \(volume.path ?? "")" : "its node \(node) has left the cluster"],
+      remedies: [
+        Remedy(
+          .restoreVolume, on: cluster.name, machine: "\(cluster.name)/\(volume.title)", "restores its newest backup"),
+        Remedy(
+          "kubectl delete pvc -n \(volume.title.replacing("/", with: " "))",
+          "gives the volume up, so that a new claim gets an empty one", losesData: true),
+      ])
+  }
+
+  private func notice(_ summary: String, _ volumes: [ObservedVolume], _ remedy: Remedy) -> Finding {
+    Finding(
+      cause: .volumeAtRisk, severity: .notice, summary: summary,
+      evidence: volumes.prefix(7).map { "\($0.title) on \($0.node ?? "")" }, remedies: [remedy])
+  }
+}

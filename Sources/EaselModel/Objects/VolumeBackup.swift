@@ -1,0 +1,118 @@
+/// The data of one volume at one time: a snapshot of restic at each of some targets, tagged with this object's name. It is kept when
+/// the volume or the cluster is deleted.
+package struct VolumeBackup: Resource {
+  package static let kind = Kind.volumeBackup
+  package static let words = ["volumebackup", "volumebackups"]
+  package var object: Object<Spec, Status>
+  package init(_ object: Object<Spec, Status>) { self.object = object }
+
+  /// In `targets`: the state directory, for a site that has no target.
+  package static let siteTarget = "site"
+
+  package struct Spec: Codable, Sendable, Hashable {
+    package var cluster: ObjectReference
+    /// `NAMESPACE/NAME`.
+    package var claim: String
+    /// The PersistentVolume, and where it was.
+    package var volume: String
+    package var node: String
+    package var path: String
+    package var takenAt: Timestamp
+    /// The backup of etcd that it belongs to; nil if it was taken for another reason.
+    package var backup: String?
+    package var mode: Volume.Mode
+
+    package init(
+      cluster: ObjectReference, claim: String, volume: String, node: String, path: String, takenAt: Timestamp,
+      mode: Volume.Mode
+    ) {
+      self.cluster = cluster
+      self.claim = claim
+      self.volume = volume
+      self.node = node
+      self.path = path
+      self.takenAt = takenAt
+      self.mode = mode
+    }
+  }
+
+  package struct Status: ObjectStatus {
+    /// What it took on the node's disk.
+    package var sizeBytes: Int64 = 0
+    /// What was new to the targets, after compression.
+    package var sentBytes: Int64 = 0
+    package var targets: [String] = []
+    /// The site's key for copies at that time; nil if it had none.
+    package var key: BackupKey?
+    /// The folder in the snapshots, without symbolic links.
+    package var folder = ""
+    /// True if files were written during the copy, so that they may not fit together.
+    package var wasChanging: Bool?
+
+    package init() {}
+  }
+
+  /// Names of clusters and namespaces have no dots.
+  package static func name(ofClaim claim: String, in cluster: String, at time: Timestamp) -> String {
+    "\(time.description.prefix(19).filter { !"-:".contains($0) })Z-\(cluster).\(claim.replacing("/", with: "."))"
+  }
+
+  /// Those of a cluster that can be deleted. A volume keeps the ones that belong to a backup of etcd, and as many others as a target
+  /// keeps copies of the site. Those of a deleted volume go with the site's history.
+  ///
+  /// - Parameter linked: the names of the cluster's backups of etcd.
+  package static func outdated(
+    _ backups: [VolumeBackup], linked: Set<String>, volumes: Set<String>, _ history: Site.History, at now: Timestamp
+  ) -> [VolumeBackup] {
+    Dictionary(grouping: backups, by: \.spec.volume).flatMap { volume, backups -> [VolumeBackup] in
+      let kept = CopyRetention.kept(
+        among: backups.map(\.name), prefixLength: 0, until: name(ofClaim: "~", in: "~", at: now))
+      return backups.filter { backup in
+        guard !linked.contains(backup.spec.backup ?? "") else { return false }
+        return !kept.contains(backup.name) || !volumes.contains(volume) && backup.spec.takenAt < history.start(at: now)
+      }
+    }.sorted { $0.name < $1.name }
+  }
+
+  package static let columns: [PrintedColumn<VolumeBackup>] = [
+    .name, PrintedColumn("SIZE") { backup, _ in backup.status.sizeBytes.asBytes },
+    PrintedColumn("MODE") { backup, _ in backup.spec.mode.rawValue },
+    PrintedColumn("TARGETS") { backup, _ in backup.status.targets.joined(separator: ",") }, .age,
+    PrintedColumn("SENT", wide: true) { backup, _ in backup.status.sentBytes.asBytes },
+    PrintedColumn("NODE", wide: true) { backup, _ in backup.spec.node },
+    PrintedColumn("BACKUP", wide: true) { backup, _ in backup.spec.backup ?? "-" },
+  ]
+}
+
+extension Cluster {
+  /// How the backups of its volumes have gone.
+  package struct VolumeRecord: Codable, Sendable, Hashable {
+    package struct Attempt: Codable, Sendable, Hashable {
+      package var endedAt: Timestamp
+      /// When it was last saved; nil if never.
+      package var savedAt: Timestamp?
+      /// Why it was not saved, or not at every target; nil for neither.
+      package var error: String?
+      /// Why older backups could not be deleted afterwards.
+      package var cleanUpError: String?
+      /// As in its last backup.
+      package var wasChanging: Bool?
+
+      package init(endedAt: Timestamp) { self.endedAt = endedAt }
+
+      package var hasFailed: Bool { savedAt != endedAt }
+    }
+
+    /// The last scheduled backup of etcd, which the volumes follow.
+    package var scheduledBackup: String?
+    package var scheduledAt: Timestamp?
+    /// The last one for each volume, by the name of the PersistentVolume.
+    package var attempts: [String: Attempt] = [:]
+
+    package init() {}
+  }
+}
+
+extension Kind {
+  package static let volumeBackup = Kind("VolumeBackup")
+}

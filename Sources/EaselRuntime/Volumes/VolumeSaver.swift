@@ -1,0 +1,195 @@
+import EaselAgentProtocol
+import EaselHosts
+import EaselModel
+import EaselPlans
+import EaselProcess
+
+/// Copies one volume to each of the site's targets. The failure of one target does not affect the others.
+final class VolumeSaver {
+  /// On snapshots that no backup stands for. Those that a kill has left are deleted with the outdated ones.
+  static let unfinishedTag = "unfinished"
+
+  private let context: VolumeContext
+  private let input: SaveVolumeInput
+  private let restic: Restic
+  private var backup: VolumeBackup
+  /// Those that have not failed.
+  private var targets: [VolumeTarget] = []
+  private var errors: [String] = []
+  private var fullTargets: [VolumeTarget] = []
+  /// Snapshots that must not stay.
+  private var unwanted: [(target: VolumeTarget, id: String)] = []
+
+  static func save(_ input: SaveVolumeInput, _ run: TaskRun) async throws -> SaveVolumeResult {
+    var result = SaveVolumeResult()
+    do {
+      let context = try await VolumeContext(run)
+      try await run.requireMembership(context.client)
+      let restic = try await context.restic(for: input.cluster, key: context.site.spec.backupKey)
+      result = await VolumeSaver(context, input, restic).save()
+    } catch { result.error = error.volumeMessage }
+    try Task.checkCancellation()
+    if let error = result.error { run.log([error]) }
+    guard input.isMove, result.backup == nil else { return result }
+    throw EaselError(.failed, .volumeNotSaved, result.error ?? "")
+  }
+
+  private init(_ context: VolumeContext, _ input: SaveVolumeInput, _ restic: Restic) {
+    self.context = context
+    self.input = input
+    self.restic = restic
+    backup = input.backup(at: context.run.task.metadata.createdAt, mode: input.volume.mode)
+    backup.status.key = context.site.spec.backupKey
+  }
+
+  private func save() async -> SaveVolumeResult {
+    var result = SaveVolumeResult()
+    var opened = await open(context.targets)
+    // A move must not wait for a stick.
+    if targets.isEmpty, input.isMove, context.site.spec.backupTargets != nil {
+      opened += await open([VolumeBackup.siteTarget])
+    }
+    do {
+      if !targets.isEmpty { try await copy() }
+      if !targets.isEmpty { result.backup = backup }
+    } catch { errors.append(error.volumeMessage) }
+    for (target, id) in unwanted { _ = try? await restic.run(["forget", id], at: target) }
+    let cleaner = RepositoryCleaner(context: context, restic: restic, cluster: input.cluster)
+    for target in fullTargets { try? await cleaner.deleteUnusedData(at: target, repacks: false) }
+    if input.cleansUp, !Task.isCancelled {
+      do { result.deleted = try await cleaner.deleteOutdated(besides: result.backup, at: targets + fullTargets) } catch
+      {
+        result.cleanUpError = error.volumeMessage
+      }
+    }
+    _ = try? await onOwnThread { [opened] in for target in opened { target.close() } }
+    result.error = errors.isEmpty ? nil : errors.joined(separator: "; ")
+    return result
+  }
+
+  /// Before the workload is touched.
+  ///
+  /// - Returns: all that must be closed.
+  private func open(_ names: [String]) async -> [VolumeTarget] {
+    var opened: [VolumeTarget] = []
+    for name in names {
+      do { opened += try await context.open(name, writes: true) } catch {
+        errors.append("\(name): \(error.volumeMessage)")
+      }
+    }
+    targets = opened
+    await onEachTarget { try await restic.initialize($0) }
+    return opened
+  }
+
+  private func copy() async throws {
+    let path = backup.spec.path
+    backup.status.folder = try await context.ask(.describe(path: path, changedAfter: nil), VolumeFolderReport.self)
+      .folder
+    if input.isMove {
+      let isUnused = try await context.ask(.release(volume: input.volume.name, path: path), Bool.self)
+      backup.spec.mode = isUnused ? .stopped : .running
+      return try await takeSnapshots(rereading: true)
+    }
+    if backup.spec.mode == .stopped { return try await copyStopped() }
+    if backup.spec.mode == .command {
+      context.run.show("running its command")
+      if try await !context.ask(.runCommand(claim: backup.spec.claim), Bool.self) { backup.spec.mode = .stopped }
+    }
+    try await takeSnapshots(rereading: false)
+  }
+
+  /// The first time, the data is sent while the workload still runs, so that it waits only for the changes.
+  private func copyStopped() async throws {
+    let earlier = try context.run.store.read { try $0.objects(VolumeBackup.self) }
+      .filter { $0.spec.volume == backup.spec.volume && $0.status.key == backup.status.key }
+      .max { $0.spec.takenAt < $1.spec.takenAt }
+    await onEachTarget { target in
+      guard earlier?.status.targets.contains(target.name) != true else { return }
+      unwanted.append((target, try await snapshot(at: target, tags: [Self.unfinishedTag], rereading: false).id))
+    }
+    guard !targets.isEmpty else { return }
+    context.run.show("stopping its workload")
+    let pause = try await context.start(
+      .pause(claim: backup.spec.claim, volume: input.volume.name, path: backup.spec.path))
+    let heartbeat = Task {
+      while (try? await pause.process.input.write([10])) != nil { try await Task.sleep(for: .seconds(5)) }
+    }
+    defer { heartbeat.cancel() }
+    let wasRunning = earlier?.spec.mode != .stopped || !unwanted.isEmpty
+    var taken: [(target: VolumeTarget, id: String)] = []
+    var failure: (any Error)?
+    do {
+      let hasStopped = try await !pause.process.output.read(upTo: 1).isEmpty
+      if hasStopped { taken = try await snapshots(rereading: wasRunning) }
+    } catch { failure = error }
+    // Its end says whether the workload has stayed stopped.
+    do { try await pause.finish() } catch { failure = failure ?? error }
+    guard let failure else { return }
+    unwanted += taken
+    throw failure
+  }
+
+  private func takeSnapshots(rereading: Bool) async throws { _ = try await snapshots(rereading: rereading) }
+
+  /// - Parameter rereading: also files that seem unchanged since a copy of the running workload, as a write to mapped memory need not
+  ///   change their time.
+  private func snapshots(rereading: Bool) async throws -> [(target: VolumeTarget, id: String)] {
+    let before = try await context.ask(.describe(path: backup.spec.path, changedAfter: nil), VolumeFolderReport.self)
+    var taken: [(target: VolumeTarget, id: String)] = []
+    await onEachTarget { target in
+      let (id, bytes) = try await snapshot(at: target, tags: [backup.name, backup.spec.claim], rereading: rereading)
+      taken.append((target, id))
+      if !backup.status.targets.contains(target.name) { backup.status.targets.append(target.name) }
+      backup.status.sentBytes = max(backup.status.sentBytes, bytes)
+    }
+    let after = try await context.ask(
+      .describe(path: backup.spec.path, changedAfter: before.time), VolumeFolderReport.self)
+    backup.status.sizeBytes = max(0, after.usedBytes ?? 0)
+    backup.status.wasChanging = after.hasChanged == true && backup.spec.mode == .running ? true : nil
+    return taken
+  }
+
+  private func snapshot(at target: VolumeTarget, tags: [String], rereading: Bool) async throws -> (
+    id: String, bytes: Int64
+  ) {
+    let folder = backup.status.folder
+    let pattern = folder.map { "*?[\\".contains($0) ? "\\\($0)" : "\($0)" }.joined()
+    // The site's clock counts, as it does for what is kept.
+    let time = Timestamp.wallClock().description.prefix(19).replacing("T", with: " ")
+    let options =
+      ["--host", input.cluster.name, "--time", String(time), "--no-scan", "--exclude", pattern + "/.easel"]
+      + tags.flatMap { ["--tag", $0] } + (rereading ? ["--force"] : [])
+    do {
+      let summary = try await restic.run(["backup"] + options + ["--", folder], at: target) { [run = context.run] in
+        run.show("copying to \(target.label)", line: "\($0.asBytes) read")
+      }
+      guard let id = summary.snapshot_id.string, id.allSatisfy(\.isHexDigit) else {
+        throw EaselError(.failed, .programFailed, "restic has named no snapshot")
+      }
+      backup.status.sentBytes += tags == [Self.unfinishedTag] ? Int64(summary.data_added_packed.int ?? 0) : 0
+      return (id, Int64(summary.data_added_packed.int ?? 0))
+    } catch let failure as Restic.Failure {
+      // restic keeps a snapshot that lacks the files that it could not read.
+      if let id = failure.output.result.snapshot_id.string, id.allSatisfy(\.isHexDigit) {
+        unwanted.append((target, id))
+      }
+      throw failure
+    }
+  }
+
+  /// A target that fails takes no further part.
+  private func onEachTarget(_ work: (VolumeTarget) async throws -> Void) async {
+    var remaining: [VolumeTarget] = []
+    for target in targets {
+      do {
+        try await work(target)
+        remaining.append(target)
+      } catch {
+        errors.append("\(target.label): \(error.volumeMessage)")
+        if (error as? EaselError)?.is(.diskFull) == true { fullTargets.append(target) }
+      }
+    }
+    targets = remaining
+  }
+}
