@@ -66,6 +66,9 @@ static const unsigned char longhorn[] = {
 static const unsigned char metallb[] = {
 #embed "../../assets/packs/metallb.yaml"
 };
+static const unsigned char metallb_addresses[] = {
+#embed "../../assets/packs/metallb-addresses.yaml"
+};
 static const unsigned char metrics_server[] = {
 #embed "../../assets/packs/metrics-server.yaml"
 };
@@ -80,6 +83,12 @@ static const unsigned char openstack_cinder_csi[] = {
 };
 static const unsigned char traefik[] = {
 #embed "../../assets/packs/traefik.yaml"
+};
+static const unsigned char traefik_on_nodes[] = {
+#embed "../../assets/packs/traefik-on-nodes.yaml"
+};
+static const unsigned char victoria_logs[] = {
+#embed "../../assets/packs/victoria-logs.yaml"
 };
 static const unsigned char vsphere_csi[] = {
 #embed "../../assets/packs/vsphere-csi.yaml"
@@ -108,11 +117,14 @@ static const cassets_file files[] = {
     {"local-path.yaml", local_path, sizeof local_path},
     {"longhorn.yaml", longhorn, sizeof longhorn},
     {"metallb.yaml", metallb, sizeof metallb},
+    {"metallb-addresses.yaml", metallb_addresses, sizeof metallb_addresses},
     {"metrics-server.yaml", metrics_server, sizeof metrics_server},
     {"network-policies.yaml", network_policies, sizeof network_policies},
     {"nutanix-csi.yaml", nutanix_csi, sizeof nutanix_csi},
     {"openstack-cinder-csi.yaml", openstack_cinder_csi, sizeof openstack_cinder_csi},
     {"traefik.yaml", traefik, sizeof traefik},
+    {"traefik-on-nodes.yaml", traefik_on_nodes, sizeof traefik_on_nodes},
+    {"victoria-logs.yaml", victoria_logs, sizeof victoria_logs},
     {"vsphere-csi.yaml", vsphere_csi, sizeof vsphere_csi},
 };
 

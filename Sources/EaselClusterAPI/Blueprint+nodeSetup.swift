@@ -31,13 +31,15 @@ extension Blueprint {
       let lines = variables.map { "Environment=\(JSON.string($0.replacing("%", with: "%%")).text)\n" }
       files.append(("/etc/systemd/system/containerd.service.d/easel-proxy.conf", "[Service]\n" + lines.joined()))
     }
-    // In base64, because cloud-init reads the configuration as a Jinja template.
-    return files.map { path, text in
-      [
-        "path": .string(path), "owner": "root:root", "permissions": "0644", "encoding": "base64",
-        "content": .string(Data(text.utf8).base64EncodedString()),
-      ]
-    }
+    return files.map { Self.file($0.path, $0.text) }
+  }
+
+  /// In base64, because cloud-init reads the configuration as a Jinja template.
+  static func file(_ path: String, _ text: String, mode: String = "0644") -> JSON {
+    [
+      "path": .string(path), "owner": "root:root", "permissions": .string(mode), "encoding": "base64",
+      "content": .string(Data(text.utf8).base64EncodedString()),
+    ]
   }
 
   var setupCommands: [String] { has("proxy") ? ["systemctl daemon-reload", "systemctl restart containerd"] : [] }

@@ -1,6 +1,6 @@
 extension Field {
   static let sshPublicKey = Field.optional(
-    "sshPublicKey", "A public SSH key for the user easel on the machines (default: none)")
+    "sshPublicKey", "Public SSH keys for the user easel on the machines, on lines or after commas (default: none)")
 
   /// Every environment has these.
   static let everywhere = [

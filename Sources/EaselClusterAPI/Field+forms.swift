@@ -3,6 +3,7 @@ internal import EaselModel
 extension Field {
   /// A value in the spelling that providers expect.
   func normalized(_ value: String) -> String {
+    if name == Field.sshPublicKey.name { return Self.publicKeys(in: value) }
     switch form {
     case .host:
       let host = value.trimmed.trimmingPrefix("https://")
@@ -17,11 +18,13 @@ extension Field {
   func problem(_ value: String) -> String? {
     switch form {
     case .text, .list:
-      if name == Field.sshPublicKey.name, !Self.isPublicKey(value) {
+      let lines = name == Field.sshPublicKey.name ? value.split(separator: "\n").map(String.init) : [value]
+      if name == Field.sshPublicKey.name, lines.isEmpty || !lines.allSatisfy(Self.isPublicKey) {
         return "it is not a public key such as \"ssh-ed25519 AAAA...\"; give the contents of the .pub file"
       }
       // The texts go into templates that cloud-init and YAML read.
-      return value.unicodeScalars.contains { $0.value < 32 || $0.value == 127 } ? "it has control characters" : nil
+      return lines.joined().unicodeScalars.contains { $0.value < 32 || $0.value == 127 }
+        ? "it has control characters" : nil
     case .address: return IPAddress(value) == nil ? "it is not an IP address" : nil
     case .number(let range):
       return Int(value).map(range.contains) == true
@@ -39,6 +42,27 @@ extension Field {
     case .url:
       return WebAddress(value) == nil ? "it is not an address such as http://proxy.example:3128, without a login" : nil
     }
+  }
+
+  /// One key on each line, without the comments and empty lines of `authorized_keys`. A single key stays as it is, as its text is in
+  /// the machines' templates.
+  private static func publicKeys(in text: String) -> String {
+    var keys: [String] = []
+    for line in text.trimmingPrefix("\u{FEFF}").split(whereSeparator: \.isNewline).map(\.trimmed)
+    where !line.isEmpty && !line.hasPrefix("#") {
+      // Options and comments can have commas too.
+      var key = ""
+      for part in line.split(separator: ",", omittingEmptySubsequences: false).map(String.init) {
+        if isPublicKey(key), isPublicKey(part) {
+          keys.append(key.trimmed)
+          key = part.trimmed
+        } else {
+          key += key.isEmpty ? part : "," + part
+        }
+      }
+      keys.append(key)
+    }
+    return keys == [text.trimmed] && !text.contains(where: \.isNewline) ? text : keys.joined(separator: "\n")
   }
 
   /// A line of `authorized_keys`: options, the type, and the key in base64, which starts with the type's length.

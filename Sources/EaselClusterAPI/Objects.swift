@@ -137,24 +137,26 @@ extension Blueprint {
   private func kubeadmControlPlane(_ node: Environment.Node, _ machines: JSON) -> JSON {
     var registration = self.registration(node, labels: [:])
     if spec.controlPlane.schedulable == true { registration.taints = [] }
-    let manager = node.kubeletArguments.filter { $0.key == "cloud-provider" }.merging(node.controllerManagerArguments) {
-      $1
+    let manager = node.kubeletArguments["cloud-provider"].map { provider in
+      ["cloud-provider": provider].merging(node.controllerManagerArguments) { $1 }
     }
     let timeouts: JSON = [
       "controlPlaneComponentHealthCheckSeconds": node.controlPlaneTimeoutSeconds.map { .int($0) } ?? .null
     ]
     var config: JSON = [
       "clusterConfiguration": [
-        "controllerManager": ["extraArgs": arguments(manager)]
+        "apiServer": component(.apiServer), "scheduler": component(.scheduler),
+        "controllerManager": component(.controllerManager, adding: manager ?? [:]),
       ],
-      "initConfiguration": ["nodeRegistration": registration, "timeouts": timeouts],
-      "joinConfiguration": ["nodeRegistration": registration, "timeouts": timeouts],
-      "files": .list(node.files(.controlPlane, machines.metadata.name.string ?? "") + setupFiles),
+      "initConfiguration": ["nodeRegistration": registration, "timeouts": timeouts, "patches": kubeadmPatches],
+      "joinConfiguration": ["nodeRegistration": registration, "timeouts": timeouts, "patches": kubeadmPatches],
+      "files": .list(
+        node.files(.controlPlane, machines.metadata.name.string ?? "") + setupFiles + settingsFiles(for: .controlPlane)),
       "preKubeadmCommands": .list((setupCommands + node.setupCommands + node.preKubeadmCommands).map { .string($0) }),
-      "postKubeadmCommands": .list((admitLoadBalancers + node.postKubeadmCommands).map { .string($0) }),
+      "postKubeadmCommands": .list(
+        (admitLoadBalancers + node.postKubeadmCommands + settingsCommands).map { .string($0) }),
       "users": users,
     ]
-    if node.kubeletArguments["cloud-provider"] == nil { config.clusterConfiguration = .null }
     // Without a tag, Cluster API never upgrades CoreDNS.
     if machineRevision >= 3, let tag = spec.kubernetesVersion.knownMinor.coreDNS.split(separator: ":").last {
       config.clusterConfiguration.dns.imageTag = .string(String(tag))
@@ -187,8 +189,10 @@ extension Blueprint {
     return template(
       "\(Self.bootstrap)/v1beta2", "KubeadmConfigTemplate", of: pool.name, named: pool.name,
       [
-        "joinConfiguration": ["nodeRegistration": registration],
-        "files": .list(node.files(.worker, machines.metadata.name.string ?? "") + setupFiles), "users": users,
+        "joinConfiguration": ["nodeRegistration": registration, "patches": kubeadmPatches],
+        "files": .list(
+          node.files(.worker, machines.metadata.name.string ?? "") + setupFiles + settingsFiles(for: .worker)),
+        "users": users, "postKubeadmCommands": .list(settingsCommands.map { .string($0) }),
         "preKubeadmCommands": .list((setupCommands + node.setupCommands).map { .string($0) }),
       ])
   }
@@ -255,13 +259,14 @@ extension Blueprint {
     return ["name": node.name, "kubeletExtraArgs": self.arguments(arguments)]
   }
 
-  private func arguments(_ arguments: [String: String]) -> JSON {
+  func arguments(_ arguments: [String: String]) -> JSON {
     .list(arguments.sorted { $0.key < $1.key }.map { ["name": .string($0), "value": .string($1)] })
   }
 
   private var users: JSON {
-    guard self["sshPublicKey"] != .null else { return .null }
-    return [["name": "easel", "sudo": "ALL=(ALL) NOPASSWD:ALL", "sshAuthorizedKeys": [self["sshPublicKey"]]]]
+    let keys = text(Field.sshPublicKey.name).split(separator: "\n").map { JSON.string(String($0)) }
+    guard !keys.isEmpty else { return .null }
+    return [["name": "easel", "sudo": "ALL=(ALL) NOPASSWD:ALL", "sshAuthorizedKeys": .array(keys)]]
   }
 }
 

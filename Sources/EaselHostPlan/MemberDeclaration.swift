@@ -150,8 +150,10 @@ package enum MemberVerb: String, Sendable, CaseIterable {
   /// With the address of an API server, and pairs of a PersistentVolume and the node that has it now.
   case bindVolumes = "bind-volumes"
   case check
+  /// With the address of an API server, the name of the objects, the promises separated by commas, and the nodes.
+  case checkPromises = "check-promises"
   /// In the pods of a check.
-  case echo, reach
+  case echo, reach, page, write
 
   package func command(_ arguments: [String] = []) -> [String] {
     [MemberDeclaration.agentLink, "member", rawValue] + arguments

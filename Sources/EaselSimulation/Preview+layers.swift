@@ -29,8 +29,9 @@ extension Preview {
     let needs = profile.spec.addOns.filter { layer in
       plan.layers.contains { $0.name == layer.name && $0.action == .install }
     }
-    .compactMap { layer in
-      layer.needs.map { "\(layer.name) needs, which is not checked: \($0.joined(separator: "; "))" }
+    .compactMap { layer -> String? in
+      let unchecked = (cluster.spec.has(.hosts) ? [] : layer.requires ?? []).map(\.description) + (layer.needs ?? [])
+      return unchecked.isEmpty ? nil : "\(layer.name) needs, which is not checked: \(unchecked.joined(separator: "; "))"
     }
     guard let content, cluster.spec.has(.hosts), site.site.spec.simulation == nil else { return needs }
     let machine = plan.hosts.lazy.compactMap { site.hosts.first(named: $0)?.status.inventory?.architecture }.first

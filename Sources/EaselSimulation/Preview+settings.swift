@@ -16,7 +16,8 @@ extension Preview {
         if former != value { lines.append("\(path): \(former.map { "\($0) -> " } ?? "")\(value)") }
       }
       lines += before.filter { field in !after.contains { $0.path == field.path } }.map { "\($0.path): removed" }
-      lines += SettingsChange.between(old, new).map(\.text)
+      // Cluster API replaces the machines instead, which the plan says elsewhere.
+      if new.has(.hosts) { lines += SettingsChange.between(old, new).map(\.text) }
     }
     return lines.isEmpty ? nil : lines
   }

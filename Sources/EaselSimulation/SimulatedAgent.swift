@@ -30,15 +30,19 @@ package struct SimulatedAgent: Codable, Sendable, Hashable {
     image = agent.image
     definition = wanted.merged ?? ClusterResource.Spec(wanted.cluster)
     let old = addOns.filter { !($0.leaves && $0.healthyAt <= now) }
-    var begin = now.adding(seconds: 2)
+    let first = now.adding(seconds: 2)
+    var begin = first
+    var healthyAt: [String: Timestamp] = [:]
     addOns = wanted.addOns.map { layer in
       let content = Self.content(of: layer, values: wanted.cluster.variables)
       let known = old.first { $0.name == layer.name }
       if let known, known.content == content, !known.leaves { return known }
-      let healthy = begin.adding(seconds: layer.kind == .addon ? 8 : 12)
-      defer { if layer.waitsForHealth { begin = healthy } }
+      let start = layer.dependsOn.map { names in names.compactMap { healthyAt[$0] }.max() ?? first } ?? begin
+      let healthy = start.adding(seconds: layer.kind == .addon ? 8 : 12)
+      healthyAt[layer.name] = healthy
+      if layer.waitsForHealth { begin = max(begin, healthy) }
       return AddOn(
-        name: layer.name, version: layer.version, content: content, before: known?.version, beginsAt: begin,
+        name: layer.name, version: layer.version, content: content, before: known?.version, beginsAt: start,
         healthyAt: healthy, waitsForHealth: layer.waitsForHealth)
     }
     // What leaves goes when all others are there.

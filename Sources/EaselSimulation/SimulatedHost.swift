@@ -35,6 +35,8 @@ package struct SimulatedHost: Codable, Sendable, Hashable {
     package var spreadsDNS: Bool?
     /// True if `restore-host` starts no service.
     package var keepsRunning: Bool?
+    /// What `check-cluster` covers of the profile.
+    package var promises: [ClusterCheck.Promise]?
     /// The input of a task about volumes.
     package var volumes: TaskValue?
   }

@@ -94,6 +94,10 @@ extension SimulatedWorld {
         check.passed = []
         check.failures = [.init(.pods, "the test pods could not be created: \(error) (simulated)")]
       }
+      if let promises = task.promises {
+        check.promises = ClusterCheck.Promises(checkedAt: time)
+        check.promises?.passed = promises
+      }
       outcome.facts = TaskValue(CheckResult(check: check))
     case .renewKubeletCertificate:
       if let failure = needsAPI(task) { throw failure }

@@ -154,6 +154,7 @@ package struct SimulatedWorld: Sendable {
       image: (task.input as? StageImageInput)?.image ?? (task.input as? BootImageInput)?.image,
       trial: (task.input as? BootImageInput)?.trial, spreadsDNS: (task.input as? CheckInput)?.spreadsDNS,
       keepsRunning: (task.input as? RestoreInput)?.keepsRunning,
+      promises: (task.input as? CheckInput)?.promises,
       volumes: task.input is SaveVolumeInput || task.input is TransferInput ? task.spec.input : nil)
     host.running.append(running)
     schedule(running, on: host.uid)

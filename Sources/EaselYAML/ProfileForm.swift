@@ -5,6 +5,7 @@ package struct ProfileForm: Codable, Sendable {
   package struct Variable: Codable, Sendable {
     package var name: String
     package var type: Profile.Variable.Form?
+    package var format: Profile.Variable.Format?
     package var choices: [PlainText]?
     package var required: Bool?
     package var `default`: PlainText?
@@ -27,6 +28,10 @@ package struct ProfileForm: Codable, Sendable {
     package var images: [String]?
     package var machineImages: [String: String]?
     package var waitsForHealth: Bool?
+    package var dependsOn: [String]?
+    package var onlyIf: String?
+    package var requires: [HostNeed]?
+    package var promises: [ClusterCheck.Promise]?
     package var drift: Profile.Layer.Drift?
     package var onFailure: Profile.Layer.Failure?
     package var ignoreFields: [IgnoredField]?
@@ -73,15 +78,18 @@ extension ProfileForm {
 extension ProfileForm.Variable {
   init(_ variable: Profile.Variable) {
     (name, type, masked) = (variable.name, variable.type, variable.masked)
+    format = variable.format
     choices = variable.choices.isEmpty ? nil : variable.choices.map(PlainText.init)
     (required, `default`) = (variable.required, variable.default.map(PlainText.init))
     description = variable.description.isEmpty ? nil : variable.description
   }
 
   package var variable: Profile.Variable {
-    Profile.Variable(
+    var variable = Profile.Variable(
       name: name, type: type ?? .string, choices: choices?.map(\.text) ?? [], required: required ?? false,
       default: `default`?.text, masked: masked ?? false, description: description ?? "")
+    variable.format = format
+    return variable
   }
 }
 
@@ -97,6 +105,10 @@ extension ProfileForm.Layer {
     (repository, chartVersion) = (layer.chart?.repository, layer.chart?.version.map(PlainText.init))
     (imagePullPolicy, needs) = (layer.imagePullPolicy, layer.needs)
     ignoreFields = layer.ignoreFields
+    dependsOn = layer.dependsOn
+    onlyIf = layer.onlyIf
+    requires = layer.requires
+    promises = layer.promises
     (ports, patches) = (layer.ports, layer.patches?.path)
     images = layer.images.isEmpty ? nil : layer.images
     (waitsForHealth, drift, onFailure) = (layer.waitsForHealth, layer.drift, layer.onFailure)

@@ -23,11 +23,20 @@ class Pack:
     def __init__(self, user, mirror, name):
         self.user, self.mirror, self.name = user, mirror, name
         self.fields = json.loads(user.easel("get", "packs", name, "-o", "json"))
-        self.version = self.fields["versions"][0]
+        self.version = self.newest_in_mirror()
+        self.fields |= self.fields.get("differences", {}).get(self.version, {})
         self.namespace = self.fields.get("namespace", "default")
         # Unpatched, an object may be invalid, or of a kind that the server lacks.
         self.status = None if self.patched_kinds() else 0
-        user.easel("create", "profile", name, "--pack", name)
+        user.easel("create", "profile", name, "--pack", f"{name}@{self.version}")
+
+    def newest_in_mirror(self):
+        """The mirror need not have every version that a pack knows."""
+        paths = [str(path.relative_to(self.mirror.folder)) for path in self.mirror.folder.rglob("*")]
+        source = self.fields.get("chart") or self.fields.get("manifests", [""])[0].split("{version}")[0]
+        own = [path for path in paths if source.split("://")[-1].split("/")[-1 if "chart" in self.fields else 0] in path]
+        versions = self.fields["versions"]
+        return next((version for version in versions if any(version in path for path in own)), versions[0])
 
     def text(self, field):
         text = self.fields.get(field, "")
@@ -229,7 +238,7 @@ def check(user, packs):
             ]
             state = Server().add_ons()[pack.name]
             print(
-                f"{pack.name}: {len(expected)} objects, {len(images)} images in them, {len(extra)} imported;",
+                f"{pack.name} {pack.version}: {len(expected)} objects, {len(images)} images in them, {len(extra)} imported;",
                 state["phase"],
                 flush=True,
             )

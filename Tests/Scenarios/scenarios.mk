@@ -7,8 +7,8 @@ play = $(BROUGHT) $(PYTHON) Tests/Runner/scenarios.py $(if $(MINUTES),--minutes 
   $(foreach pattern,$(or $(SCENARIOS),$(PHASES),$(1)),'$(pattern)')
 
 GROUPS := account advice appliance automation conformance disaster fleet health hosts invite lab pack package roles security selinux
-GROUPS += settings stick sweep systems takeover template unattended upgrade versions
-BENCHMARKS := appliance health recovery unattended
+GROUPS += settings stick sweep systems takeover template unattended upgrade versions volumes edge
+BENCHMARKS := appliance health recovery unattended volumes
 .PHONY: scenarios scenario-packages tested lab-test-short appliance-test-short lab-selftest move-sweep controller-test provider-test dashboard-bench
 .PHONY: $(GROUPS:%=%-test) $(BENCHMARKS:%=%-bench)
 

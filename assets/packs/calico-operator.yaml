@@ -20,12 +20,18 @@ objects: |
           encapsulation: VXLAN
 # The operator has these names built in.
 images:
-  - quay.io/calico/cni:{version}
-  - quay.io/calico/csi:{version}
-  - quay.io/calico/kube-controllers:{version}
-  - quay.io/calico/node-driver-registrar:{version}
+  - quay.io/calico/calico:{version}
   - quay.io/calico/node:{version}
-  - quay.io/calico/pod2daemon-flexvol:{version}
-  - quay.io/calico/typha:{version}
+  - quay.io/calico/third-party-cni-plugins:{version}
 ports: [179/tcp (BGP), 4789/udp (VXLAN), 5473/tcp (Typha)]
 hostNeeds: [NetworkManager must not manage the interfaces cali* and vxlan.calico]
+differences:
+  "v3.32.1":
+    images:
+      - quay.io/calico/cni:{version}
+      - quay.io/calico/csi:{version}
+      - quay.io/calico/kube-controllers:{version}
+      - quay.io/calico/node-driver-registrar:{version}
+      - quay.io/calico/node:{version}
+      - quay.io/calico/pod2daemon-flexvol:{version}
+      - quay.io/calico/typha:{version}

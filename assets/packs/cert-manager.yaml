@@ -1,6 +1,7 @@
 name: cert-manager
 description: Issues and renews certificates
 kind: addon
+dependsOn: []
 namespace: cert-manager
 chart: oci://quay.io/jetstack/charts/cert-manager
 values: |

@@ -13,4 +13,16 @@ values: |
     - {key: node-role.kubernetes.io/control-plane, operator: Exists}
     - {key: node.cloudprovider.kubernetes.io/uninitialized, operator: Exists}
     - {key: node.kubernetes.io/not-ready, operator: Exists, effect: NoSchedule}
+  image:
+    tag: v1.36.1
 ports: []
+differences:
+  "0.0.11":
+    values: |
+      # It has the control plane's instance profile, and runs before the pod network does.
+      hostNetworking: true
+      args: [--v=2, --cloud-provider=aws, --configure-cloud-routes=false]
+      tolerations:
+        - {key: node-role.kubernetes.io/control-plane, operator: Exists}
+        - {key: node.cloudprovider.kubernetes.io/uninitialized, operator: Exists}
+        - {key: node.kubernetes.io/not-ready, operator: Exists, effect: NoSchedule}

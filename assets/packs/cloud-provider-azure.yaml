@@ -10,9 +10,9 @@ values: |
     clusterName: ${vars.cluster.name}
   # Left to the chart, the tags would follow the cluster's version, and a pull could not know them.
   cloudNodeManager:
-    imageTag: v1.34.9
+    imageTag: v1.36.7
   cloudControllerManager:
-    imageTag: v1.34.9
+    imageTag: v1.36.7
     clusterCIDR: ${vars.cluster.podCIDR}
     configureCloudRoutes: "false"
     tolerations:
@@ -20,3 +20,19 @@ values: |
       - {key: node.cloudprovider.kubernetes.io/uninitialized, operator: Exists}
       - {key: node.kubernetes.io/not-ready, operator: Exists, effect: NoSchedule}
 ports: []
+differences:
+  "1.36.0":
+    values: |
+      infra:
+        clusterName: ${vars.cluster.name}
+      # Left to the chart, the tags would follow the cluster's version, and a pull could not know them.
+      cloudNodeManager:
+        imageTag: v1.34.9
+      cloudControllerManager:
+        imageTag: v1.34.9
+        clusterCIDR: ${vars.cluster.podCIDR}
+        configureCloudRoutes: "false"
+        tolerations:
+          - {key: node-role.kubernetes.io/control-plane, operator: Exists}
+          - {key: node.cloudprovider.kubernetes.io/uninitialized, operator: Exists}
+          - {key: node.kubernetes.io/not-ready, operator: Exists, effect: NoSchedule}

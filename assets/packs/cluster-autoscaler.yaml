@@ -11,4 +11,13 @@ values: |
     clusterName: ${vars.cluster.name}
   # It must have the cluster's minor version.
   image:
-    tag: v1.35.0
+    tag: v1.36.1
+differences:
+  "9.59.0":
+    values: |
+      cloudProvider: clusterapi
+      autoDiscovery:
+        clusterName: ${vars.cluster.name}
+      # It must have the cluster's minor version.
+      image:
+        tag: v1.35.0

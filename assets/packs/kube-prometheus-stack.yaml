@@ -1,6 +1,7 @@
 name: kube-prometheus-stack
 description: Prometheus, Alertmanager and Grafana, with dashboards
 kind: addon
+dependsOn: []
 namespace: monitoring
 repository: https://prometheus-community.github.io/helm-charts
 chart: kube-prometheus-stack

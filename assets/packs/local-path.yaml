@@ -1,9 +1,16 @@
 name: local-path
 description: Volumes in a folder on the node, without replicas
 kind: storage
+promises: [volumes]
+dependsOn: []
 manifests:
   - https://raw.githubusercontent.com/rancher/local-path-provisioner/{version}/deploy/local-path-storage.yaml
 patches: |
+  # The helper pod mounts a folder of the host.
+  kind: Namespace
+  metadata:
+    labels: {pod-security.kubernetes.io/enforce: privileged}
+  ---
   # Most charts name no class. Backup tools such as Velero skip volumes of the type hostPath.
   kind: StorageClass
   metadata:

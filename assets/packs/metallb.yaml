@@ -1,6 +1,7 @@
 name: metallb
 description: Addresses for services of the type LoadBalancer
 kind: addon
+dependsOn: []
 manifests:
   - https://raw.githubusercontent.com/metallb/metallb/{version}/config/manifests/metallb-native.yaml
 patches: |
@@ -12,7 +13,7 @@ patches: |
         tolerations: null
         containers: [{name: speaker, args+: [--ignore-exclude-lb]}]
 objects: |
-  # MetalLB assigns nothing until it has a pool. Enter free addresses of the hosts' network, and remove the # signs.
+  # MetalLB assigns nothing until it has a pool. Add the pack metallb-addresses, or enter free addresses here and remove the # signs.
   # apiVersion: metallb.io/v1beta1
   # kind: IPAddressPool
   # metadata: {name: services, namespace: metallb-system}
@@ -23,5 +24,5 @@ objects: |
   # kind: L2Advertisement
   # metadata: {name: services, namespace: metallb-system}
 ports: [7946/tcp and udp (members), 9120/tcp (metrics)]
-hostNeeds: ["free addresses in the hosts' network, entered in metallb.yaml"]
+hostNeeds: ["free addresses in the hosts' network"]
 palette: [lb-metallb, lb-metallb-helm]

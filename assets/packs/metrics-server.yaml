@@ -1,6 +1,8 @@
 name: metrics-server
 description: CPU and memory figures for kubectl top and autoscaling
 kind: addon
+promises: [metrics]
+dependsOn: []
 namespace: kube-system
 repository: https://kubernetes-sigs.github.io/metrics-server
 chart: metrics-server

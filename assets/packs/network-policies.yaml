@@ -1,6 +1,7 @@
 name: network-policies
 description: Enforces NetworkPolicy on the built-in network or flannel
 kind: addon
+dependsOn: []
 namespace: kube-system
 manifests: ["https://raw.githubusercontent.com/kubernetes-sigs/kube-network-policies/{version}/install.yaml"]
 patches: |
@@ -10,4 +11,4 @@ patches: |
     template:
       spec:
         containers: [{name: kube-network-policies, image: "registry.k8s.io/networking/kube-network-policies:{version}"}]
-hostNeeds: [the kernel modules nft_queue and nfnetlink_queue]
+requires: [{module: nft_queue}, {module: nfnetlink_queue}]

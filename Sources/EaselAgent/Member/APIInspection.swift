@@ -30,7 +30,7 @@ struct APIInspection {
     func volumes() throws -> [Row] { listed.isEmpty ? [] : try VolumeInspection.rows(api, nodes: listed) }
     let parts =
       [nodes, definition, volumes]
-      + (includesPods ? [dns, pendingPods, objects, extensions, leases, writes, secrets] : [])
+      + (includesPods ? [dns, pendingPods, objects, extensions, leases, writes, secrets, services] : [])
     var (rows, isComplete) = ([Row](), includesPods)
     for part in parts {
       do { rows += try part() } catch {
@@ -117,6 +117,8 @@ struct APIInspection {
         return Row(.init(.sandboxFails, pod.qualifiedName, on: pod.spec.nodeName.string, detail: event.message.string))
       }
   }
+
+  private func services() throws -> [Row] { try ServiceInspection.rows(api) }
 
   private func objects() throws -> [Row] { try ObjectBaseline(api).defects().flatMap(Row.all) }
 

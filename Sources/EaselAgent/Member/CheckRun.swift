@@ -13,7 +13,7 @@ struct CheckRun {
   /// How many pods connect at the same time.
   private static let concurrency = 16
   private static let container = "check"
-  private static let namespace = "/api/v1/namespaces/kube-system"
+  static let namespace = "/api/v1/namespaces/kube-system"
   private static let startSeconds: Int64 = 90
 
   static var pauseImage: String {
@@ -26,9 +26,13 @@ struct CheckRun {
 
   let api: APIClient
   let nodes: [String]
-  private let name = "easel-check-\(Files.randomName().prefix(6))"
+  let name: String
 
-  init(api: APIClient, nodes: [String]) { (self.api, self.nodes) = (api, nodes) }
+  init(api: APIClient, nodes: [String], name: String = ClusterCheck.namePrefix + Files.randomName().prefix(6)) {
+    self.api = api
+    self.nodes = nodes
+    self.name = name
+  }
 
   func run() -> ClusterCheck {
     var result = ClusterCheck(checkedAt: .wallClock(), nodes: nodes.count, passed: [])
@@ -96,9 +100,9 @@ struct CheckRun {
 
   // MARK: Objects
 
-  private var labels: JSON { [Self.label: .string(name), "app.kubernetes.io/managed-by": "easel"] }
+  var labels: JSON { [Self.label: .string(name), "app.kubernetes.io/managed-by": "easel"] }
 
-  private var service: JSON {
+  var service: JSON {
     [
       "metadata": ["name": .string(name), "labels": labels],
       "spec": ["selector": labels, "ports": [["port": .int(Int(CheckPod.port))]]],
@@ -106,7 +110,7 @@ struct CheckRun {
   }
 
   /// The scheduler places it, so that is checked too. If this process is killed, it ends with its deadline.
-  private func pod(_ index: Int, on node: String) -> JSON {
+  func pod(_ index: Int, on node: String) -> JSON {
     let field: JSON = ["key": "metadata.name", "operator": "In", "values": [.string(node)]]
     let security: JSON = [
       "runAsUser": 65535, "runAsNonRoot": true, "allowPrivilegeEscalation": false, "readOnlyRootFilesystem": true,
@@ -130,11 +134,11 @@ struct CheckRun {
     return ["metadata": ["name": "\(name)-\(index)", "labels": labels], "spec": spec]
   }
 
-  @discardableResult private func create(_ collection: String, _ object: JSON) throws -> JSON {
+  @discardableResult func create(_ collection: String, _ object: JSON) throws -> JSON {
     try api.request("POST", "\(Self.namespace)/\(collection)", body: object).value()
   }
 
-  private func remove(_ name: String) {
+  func remove(_ name: String) {
     _ = try? api.request("DELETE", "\(Self.namespace)/pods?gracePeriodSeconds=0&labelSelector=\(Self.label)%3D\(name)")
     _ = try? api.request("DELETE", "\(Self.namespace)/services/\(name)")
   }
@@ -148,7 +152,9 @@ struct CheckRun {
       Timestamp(object.metadata.creationTimestamp.orEmpty).map(Timestamp.wallClock().seconds) ?? 0
         > Double(CheckPod.lifeSeconds)
     }
-    for name in Set(old.map(\.metadata.labels[Self.label].orEmpty)) { remove(name) }
+    for name in Set(old.map(\.metadata.labels[Self.label].orEmpty)) {
+      PromiseCheck(api: api, name: name, nodes: []).remove()
+    }
   }
 
   // MARK: Starting

@@ -64,6 +64,14 @@ package enum MemberCommand {
     case .check:
       let result = CheckRun(api: APIClient(address: try argument(0)), nodes: Array(arguments.dropFirst())).run()
       return [String(decoding: try JSONWriter.encode(result), as: UTF8.self)]
+    case .checkPromises:
+      let check = PromiseCheck(
+        api: APIClient(address: try argument(0)), name: try argument(1), nodes: Array(arguments.dropFirst(3)))
+      let result = check.run(
+        try argument(2).split(separator: ",").compactMap { ClusterCheck.Promise(rawValue: String($0)) })
+      return [String(decoding: try JSONWriter.encode(result), as: UTF8.self)]
+    case .page: try PromiseCheck.serve(page: argument(0))
+    case .write: try Files.replace(argument(0), mode: 0o600, bytes: Array("written\n".utf8))
     case .echo: try CheckPod().echo()
     case .reach:
       let peers = arguments.dropFirst(2).map { $0.split(separator: "=") }.map {

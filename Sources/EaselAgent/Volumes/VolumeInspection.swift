@@ -9,7 +9,9 @@ struct VolumeInspection {
 
   /// Most polls find no volume, and cost one request.
   static func rows(_ api: APIClient, nodes: [JSON]) throws -> [Row] {
-    let volumes = try api.list("/api/v1/persistentvolumes")
+    let volumes = try api.list("/api/v1/persistentvolumes").filter {
+      $0.spec.claimRef.namespace != "kube-system" || !$0.spec.claimRef.name.orEmpty.hasPrefix(ClusterCheck.namePrefix)
+    }
     func list(_ collection: String) throws -> [JSON] {
       volumes.isEmpty ? [] : try api.list("/api/v1/\(collection)", isMetadata: true)
     }

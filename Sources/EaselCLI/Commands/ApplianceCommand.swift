@@ -77,6 +77,13 @@ private func build(_ invocation: Invocation) throws {
       upstream: sources, content: (definition.content ?? []) + [forge.cache + "/content"], log: Terminal.err)
     try forge.profile.add(folder: profile, values: [:], sources: files)
     warn(files.warnings + forge.profile.gaps)
+  } else {
+    // A box without a network can then offer the profile. The image works without it, so a mirror need not have it.
+    let files = ProfileSources(
+      upstream: sources, content: (definition.content ?? []) + [forge.cache + "/content"], log: Terminal.err)
+    do { forge.profile = try .optionalEdge(from: files) } catch {
+      Terminal.err("warning: the image lacks the profile edge: \(EaselError(wrapping: error).message)")
+    }
   }
   (forge.buildsInstaller, forge.refreshes) = (!invocation.has("no-installer"), invocation.has("refresh"))
   forge.buildsDisk = invocation.has("disk")

@@ -32,7 +32,16 @@ private struct CheckReport: Encodable {
     var current = cluster
     if current.status.check?.checkedAt ?? .zero <= since { current.status.check = nil }
     let findings = Diagnosis(of: cluster, in: site).findings
-    var problems = current.status.check?.failures.map(\.message) ?? []
+    if current.status.check?.promises?.checkedAt ?? .zero <= since { current.status.check?.promises = nil }
+    var problems = current.status.check?.problems ?? []
+    let promised =
+      site.profiles.composed(for: cluster.spec)?.spec.addOns.filter { $0.promises != nil }.map(\.name) ?? []
+    if let check = current.status.check, check.promises == nil, check.refusal == nil, !promised.isEmpty,
+      cluster.spec.has(.hosts)
+    {
+      let reason = cluster.status.conditions["AddOnsReady"].flatMap { $0.status == .no ? $0.message : nil }
+      problems.append("what the profile promises was not checked: \(reason ?? "the hosts' agents are too old")")
+    }
     if let refusal = current.status.check?.refusal { problems.append("a policy refuses the check: \(refusal)") }
     if cluster.status.phase != .running || current.status.check == nil {
       problems += findings.filter { ![.checkFailed, .checkRefused].contains($0.cause) }.map(\.summary)

@@ -1,4 +1,5 @@
 import EaselClusterAPI
+import EaselContent
 import EaselEngine
 import EaselModel
 import EaselSiteAPI
@@ -49,7 +50,7 @@ let createCommand = CommandDefinition(
         .value("pool-hosts", "NAME=HOSTS", "Hosts to use for a pool, separated by commas", repeats: true),
         .value(
           "profile", "NAME[@VERSION]",
-          "The profile (default kubeadm; with --environment its built-in one, such as aws-default)",
+          "The profile, such as edge with storage, ingress and metrics (default kubeadm; with --environment its own)",
           completes: .profiles),
         addOnProfileOptions[0],
         .value("endpoint", "HOST:PORT", "The load balancer in front of the API servers; permanent"),
@@ -60,7 +61,7 @@ let createCommand = CommandDefinition(
         variableOptions[1], patchOption, untestedOption,
       ] + settingsOptions + clusterChangeOptions, formats: OutputFormat.all
     ) { invocation in
-      let snapshot = try invocation.snapshot
+      let snapshot = try invocation.snapshot.offeringEdge
       // A site has the built-in profile of an environment only after its first use.
       let builtIn = invocation.value("environment").map(Cluster.Infrastructure.builtInProfile)
       let named = invocation.value("profile").flatMap {
@@ -230,7 +231,7 @@ private func upgrade(_ invocation: Invocation) throws {
     "\(invocation.path) needs --version or --profile, or --image for boxes; for example --version v1.35")
   // Only someone who reads the plan may leave the version to Easel.
   if !changes.contains(where: invocation.has), invocation.has("yes") { throw usage }
-  let snapshot = try invocation.snapshot
+  let snapshot = try invocation.snapshot.offeringEdge
   let cluster = try snapshot.require(Cluster.self, invocation.arguments[0])
   var spec = cluster.spec
   if !changes.contains(where: invocation.has) {

@@ -61,6 +61,12 @@ private func description(of object: any Resource, type: Kind, in snapshot: SiteS
     if !addOns.isEmpty {
       lines += section("Add-ons", table(of: .addOn, addOns, in: snapshot, wide: false, without: ["CLUSTER"]))
     }
+    if case let volumes = Volume.of(cluster), !volumes.isEmpty {
+      lines += section("Volumes", table(of: .volume, volumes, in: snapshot, wide: false))
+    }
+    if case let addresses = snapshot.addresses(of: cluster), !addresses.isEmpty {
+      lines += ["", "Applications:"] + addresses.map { "  \($0.name)  \($0.places.joined(separator: ", "))" }
+    }
   case let site as Site: lines += siteLines(site) + conditions(site.status.conditions, snapshot.now)
   case let profile as Profile: lines += profileLines(profile, in: snapshot)
   case let host as Host: lines += conditions(host.status.conditions, snapshot.now)

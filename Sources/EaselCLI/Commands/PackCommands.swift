@@ -30,7 +30,9 @@ func printPacks(_ invocation: Invocation, named names: [String]) throws {
     ["NAME", "KIND", "VERSION", "KUBERNETES", "DESCRIPTION"] + (isWide ? ["PORTS", "HOSTS NEED", "FILE"] : []))
   table.rows = packs.map { pack in
     let more =
-      [pack.ports, pack.hostNeeds].map { $0?.joined(separator: "; ") ?? "-" } + [library.files[pack.name] ?? "built in"]
+      [pack.ports ?? [], (pack.requires ?? []).map(\.description) + (pack.hostNeeds ?? [])].map {
+        $0.isEmpty ? "-" : $0.joined(separator: "; ")
+      } + [library.files[pack.name] ?? "built in"]
     return [pack.name, pack.kind.words, pack.versions[0], pack.kubernetes ?? "any", pack.description]
       + (isWide ? more : [])
   }

@@ -1,3 +1,4 @@
+import EaselContent
 import EaselModel
 import EaselSimulation
 import EaselSiteAPI
@@ -90,7 +91,15 @@ extension Cluster.Spec {
   ///
   /// - Returns: all its profiles as one.
   mutating func takeProfiles(of invocation: Invocation, in snapshot: SiteSnapshot) throws -> Profile {
-    if let text = invocation.value("profile") { use(try EaselCLI.profile(meaning: text, in: snapshot).reference) }
+    if let text = invocation.value("profile") {
+      let reference = try EaselCLI.profile(meaning: text, in: snapshot).reference
+      // A cluster's first profile is permanent, and this one also works on top of another.
+      if reference == Profile.edge, profile.name != reference.name {
+        addOnProfiles.include(reference)
+      } else {
+        use(reference)
+      }
+    }
     for text in invocation.all("addon-profile") {
       addOnProfiles.include(try EaselCLI.profile(meaning: text, in: snapshot).reference)
     }
@@ -132,7 +141,7 @@ private struct ClusterDifference: Encodable {
 }
 
 private func compare(_ invocation: Invocation) throws {
-  let snapshot = try invocation.snapshot
+  let snapshot = try invocation.snapshot.offeringEdge
   let cluster = try snapshot.require(Cluster.self, invocation.arguments[0])
   var spec = cluster.spec
   if !["profile", "addon-profile", "remove-addon-profile"].contains(where: invocation.has) {
@@ -146,7 +155,9 @@ private func compare(_ invocation: Invocation) throws {
     obstacles: [])
   if spec != cluster.spec {
     let changes = Changes([.changeCluster(name: cluster.name, spec: spec, expecting: nil)])
-    let plan = try invocation.site.send(PlanChanges(changes, isDryRun: true)).plans[0]
+    // The import of a built-in profile can precede it.
+    let plans = try invocation.site.send(PlanChanges(changes, isDryRun: true)).plans
+    let plan = plans[plans.count - 1]
     (difference.layers, difference.nodes, difference.obstacles) = (plan.layers, plan.nodes, plan.obstacles)
   }
   if invocation.format.isStructured { return try printValue(difference, format: invocation.format) }
@@ -178,7 +189,9 @@ func profileLines(_ profile: Profile, in snapshot: SiteSnapshot) -> [String] {
     }
     lines += section("Layers", table)
   }
-  if case let needs = profile.spec.layers.flatMap({ layer in (layer.needs ?? []).map { "  \(layer.name): \($0)" } }),
+  if case let needs = profile.spec.layers.flatMap({ layer in
+    ((layer.requires ?? []).map(\.description) + (layer.needs ?? [])).map { "  \(layer.name): \($0)" }
+  }),
     !needs.isEmpty
   {
     lines += ["", "Needs:"] + needs

@@ -37,6 +37,8 @@ struct AddOns {
   var confirmedDrift: [Place: String] = [:]
   var plans = Plans()
   var unfinished: [String: Installation.Progress] = [:]
+  /// Of the running pass: the installations that have run ahead of their turn.
+  var concurrentResults: [String: Installation.Attempt] = [:]
   private var isPruned = false
   /// Of the running pass: profiles are large, so it does not stay.
   private var definition: Definition?
@@ -65,13 +67,19 @@ struct AddOns {
     follow()
     guard let layers = outline?.layers, observations.areCurrent else { return nil }
     var report = Report()
-    var blocker: String?
-    for layer in layers {
-      // No layer of the network can be healthy before nodes are Ready, and that takes all of them.
-      let addOn = try await bring(layer, spec, secret, blocker: layer.isNetwork ? nil : blocker, &report)
+    var unhealthy: [Outline.Layer] = []
+    // A pass that ends early must not forget what is installed.
+    defer {
+      for (layer, attempt) in concurrentResults { inventories[layer] = attempt.inventory }
+      concurrentResults = [:]
+    }
+    for (index, layer) in layers.enumerated() {
+      let blocker = unhealthy.first(where: layer.waits)
+      if blocker == nil { try await installConcurrently(from: layers[index...], after: unhealthy, spec, secret) }
+      let addOn = try await bring(layer, spec, secret, blocker: blocker?.name, &report)
       report.addOns.append(addOn)
       if layer.waitsForHealth, addOn.phase != .healthy, !report.awaitingLaterLayers.contains(layer.name) {
-        blocker = blocker ?? layer.name
+        unhealthy.append(layer)
       }
     }
     do {
@@ -173,31 +181,41 @@ struct AddOns {
     _ layer: String, _ spec: ClusterResource.Spec, _ secret: JSON, from profiles: [Cluster.ProfileReference]? = nil,
     insteadOf refusal: Inventory.Refusal? = nil
   ) async throws {
-    var progress: Installation.Progress
-    if let started = unfinished.removeValue(forKey: layer) {
-      progress = started
+    var attempt = concurrentResults.removeValue(forKey: layer)
+    if attempt == nil {
+      attempt = try await prepare(layer, spec, secret, from: profiles)
+      attempt?.inventory.refused = refusal
+      await attempt?.run()
+    }
+    guard let attempt else { return }
+    inventories[layer] = attempt.inventory
+    if try attempt.result.get() {
+      attempts[layer] = nil
     } else {
-      guard let rendered = try await render(layer, spec, secret, from: profiles) else { return }
+      unfinished[layer] = attempt.progress
+      if attempts[layer]?.error != nil { attempts[layer] = nil }
+      attempts[layer, default: Attempts()].poll()
+    }
+    follow()
+    try await observations.wait(for: attempt.progress.installed)
+    try await pruneReplaced(layer, spec, secret)
+  }
+
+  /// Nil for a layer that the profiles lack.
+  mutating func prepare(
+    _ layer: String, _ spec: ClusterResource.Spec, _ secret: JSON, from profiles: [Cluster.ProfileReference]? = nil
+  ) async throws -> Installation.Attempt? {
+    var progress = unfinished.removeValue(forKey: layer)
+    if progress == nil, let rendered = try await render(layer, spec, secret, from: profiles) {
       log("installing \(layer) \(rendered.layer.version)")
       progress = Installation.Progress(rendered)
     }
+    guard let progress else { return nil }
     let needsOthers = progress.rendered.chart != nil && !progress.hasChart
-    let others = needsOthers ? try await self.others(than: layer, spec, secret) : Installation.Others()
-    var inventory = inventories[layer] ?? Inventory(layer: layer, since: .wallClock())
-    inventory.refused = refusal
-    do {
-      defer { inventories[layer] = inventory }
-      if try await installation(of: layer).install(&progress, &inventory, besides: others) {
-        attempts[layer] = nil
-      } else {
-        unfinished[layer] = progress
-        if attempts[layer]?.error != nil { attempts[layer] = nil }
-        attempts[layer, default: Attempts()].poll()
-      }
-    }
-    follow()
-    try await observations.wait(for: progress.installed)
-    try await pruneReplaced(layer, spec, secret)
+    return Installation.Attempt(
+      installation: installation(of: layer), progress: progress,
+      inventory: inventories[layer] ?? Inventory(layer: layer, since: .wallClock()),
+      others: needsOthers ? try await others(than: layer, spec, secret) : Installation.Others())
   }
 
   private mutating func others(than layer: String, _ spec: ClusterResource.Spec, _ secret: JSON) async throws

@@ -28,6 +28,21 @@ struct Installation {
     var withIgnoredFields: Set<Place> = []
   }
 
+  /// One run of `install` with all that it needs, so that several can run at the same time.
+  struct Attempt: Sendable {
+    let installation: Installation
+    var progress: Progress
+    var inventory: Inventory
+    let others: Others
+    private(set) var result: Result<Bool, any Error> = .success(false)
+
+    mutating func run() async {
+      do { result = .success(try await installation.install(&progress, &inventory, besides: others)) } catch {
+        result = .failure(error)
+      }
+    }
+  }
+
   let cluster: KubeClient
   /// The cluster's name.
   let name: String

@@ -9,12 +9,18 @@ struct Outline: Sendable {
     var isNetwork: Bool
     var hasChart: Bool
     var waitsForHealth: Bool
+    var dependsOn: [String]?
     var drift: Profile.Layer.Drift
     var onFailure: Profile.Layer.Failure
     /// Its own and those of the cluster's definition.
     var ignored: IgnoredFields
     /// See `Rendered.digest`; or why it cannot be installed.
     var digest: Result<String, EaselError>
+
+    /// No layer of the network can be healthy before nodes are Ready, and that takes all of them.
+    func waits(for earlier: Layer) -> Bool {
+      !isNetwork && (earlier.isNetwork || dependsOn?.contains(earlier.name) ?? true)
+    }
   }
 
   /// What it was made from.
@@ -42,7 +48,7 @@ struct Outline: Sendable {
     layers = definition.profile.addOns.map { layer in
       Layer(
         name: layer.name, version: layer.version, isNetwork: layer.kind == .network, hasChart: layer.chart != nil,
-        waitsForHealth: layer.waitsForHealth, drift: layer.drift,
+        waitsForHealth: layer.waitsForHealth, dependsOn: layer.dependsOn, drift: layer.drift,
         onFailure: layer.onFailure, ignored: IgnoredFields(fields: (layer.ignoreFields ?? []) + source.ignoreFields),
         digest: Result { () throws(EaselError) in
           do { return try Rendered.digest(of: layer, definition.values) } catch let error as EaselError {

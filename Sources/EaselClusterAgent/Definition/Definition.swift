@@ -25,7 +25,7 @@ struct Definition: Sendable {
     self.spec = spec
     var profiles: [Profile.Spec] = []
     for reference in references ?? spec.profiles { profiles.append(try await Self.profile(reference, in: cluster)) }
-    profile = profiles[0].adding(Array(profiles.dropFirst()))
+    profile = profiles[0].adding(Array(profiles.dropFirst())).applying(spec.variables ?? [:])
     var values = spec.variables ?? [:]
     secrets = []
     for variable in profile.variables where variable.masked {

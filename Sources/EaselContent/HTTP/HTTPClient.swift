@@ -21,6 +21,8 @@ package final class HTTPClient: Sendable {
 
   /// Takes the place of the environment's.
   package struct Proxy: Sendable {
+    package static let direct = Proxy(url: "", exceptions: [])
+
     var url: String
     /// Hosts and domains that are reached directly.
     var exceptions: [String]

@@ -14,10 +14,7 @@ package struct PackLibrary: Sendable {
   ///   - folders: later ones take precedence; one that does not exist is passed over.
   package init(builtIn: [String: [UInt8]], folders: [String]) throws {
     for (name, bytes) in builtIn { try add(bytes, file: name) }
-    for (index, pack) in packs.enumerated() {
-      let key = "\(pack.name)@\(pack.versions[0])"
-      packs[index].kubernetes = VersionTable.current.packs[key] ?? VersionTable.builtIn.packs[key] ?? pack.kubernetes
-    }
+    packs = packs.map(Self.withRanges)
     for folder in folders {
       let names = (try? FileManager.default.contentsOfDirectory(atPath: folder)) ?? []
       for name in names.sorted() where !name.hasPrefix(".") && (name.hasSuffix(".yaml") || name.hasSuffix(".yml")) {
@@ -38,6 +35,24 @@ package struct PackLibrary: Sendable {
       advice: suggestion(name, among: packs.map(\.name)) ?? "list them with: \(easel: "get packs")")
   }
 
+  /// A built-in pack with the ranges of the version table, and with the earlier versions that it has.
+  private static func withRanges(_ pack: Pack) -> Pack {
+    var pack = pack
+    let prefix = "\(pack.name)@"
+    let ranges = VersionTable.builtIn.packs.merging(VersionTable.current.packs) { $1 }
+    pack.kubernetes = ranges[prefix + pack.versions[0]] ?? pack.kubernetes
+    for key in VersionTable.builtIn.packs.keys.sorted(by: NaturalOrder.precedes).reversed() where key.hasPrefix(prefix)
+    {
+      let version = String(key.dropFirst(prefix.count))
+      guard version != pack.versions[0] else { continue }
+      var differences = pack.differences ?? [:]
+      differences[version, default: Pack.Differences()].kubernetes = ranges[key]
+      pack.differences = differences
+      pack.versions.append(version)
+    }
+    return pack
+  }
+
   @discardableResult
   private mutating func add(_ bytes: [UInt8], file: String) throws -> String? {
     guard var pack = try YAMLReader.value(Pack.self, bytes: bytes, file: file) else { return nil }
@@ -49,8 +64,10 @@ package struct PackLibrary: Sendable {
       Syntax.labelProblem(pack.name, limit: 50) == nil, "name", "use up to 50 lower-case letters, digits and \"-\"")
     try require(pack.kind.isAddOn, "kind", "use network, storage or addon")
     try require(!pack.versions.isEmpty, "versions", "list at least one version")
+    let ranges = [pack.kubernetes] + (pack.differences ?? [:]).values.map(\.kubernetes)
     try require(
-      pack.kubernetes.map { KubernetesMinors($0) != nil } ?? true, "kubernetes", "use a range such as v1.33-v1.35")
+      ranges.compactMap(\.self).allSatisfy { KubernetesMinors($0) != nil }, "kubernetes",
+      "use a range such as v1.33-v1.35")
     try require(
       pack.chart != nil || pack.manifests?.isEmpty == false || pack.objects != nil, "chart",
       "give it a chart or manifests")

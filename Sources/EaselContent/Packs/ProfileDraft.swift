@@ -26,7 +26,10 @@ package struct ProfileDraft {
 
   /// What the layers need of the hosts, a line each.
   package var needs: [String] {
-    layers.compactMap { layer in layer.needs.map { "\(layer.name), on the hosts: \($0.joined(separator: "; "))" } }
+    layers.compactMap { layer in
+      let all = (layer.requires ?? []).map(\.description) + (layer.needs ?? [])
+      return all.isEmpty ? nil : "\(layer.name), on the hosts: \(all.joined(separator: "; "))"
+    }
   }
 
   /// - Throws: `FolderExists` unless the folder is new or empty.
@@ -74,17 +77,19 @@ extension ProfileDraft {
             ? "\(pack.name) is listed twice" : "\(other.name) and \(pack.name) both provide the \(pack.provides ?? "")",
           advice: "choose one of them")
       }
-      chosen.append(pack)
-      add(pack, version: parts.count > 1 ? parts[1] : pack.versions[0])
+      let version = parts.count > 1 ? parts[1] : pack.versions[0]
+      chosen.append(pack.at(version))
+      add(pack, version: version)
     }
     try finish(ranges: chosen.compactMap { pack in pack.kubernetes.map { (pack.name, $0) } })
   }
 
   /// - Parameter values: instead of the pack's.
   mutating func add(_ pack: Pack, version: String, values: String? = nil) {
+    let pack = pack.at(version)
     func filled(_ text: String) -> String { text.replacing("{version}", with: version) }
     if !pack.versions.contains(version) {
-      notes.append("\(pack.name) \(version) was not tested; tested: \(pack.versions.joined(separator: ", "))")
+      notes.append("\(pack.name) \(version) is not known; known: \(pack.versions.joined(separator: ", "))")
     }
     var layer = ProfileForm.Layer(name: pack.name, kind: pack.kind, version: version)
     (layer.namespace, layer.repository, layer.chart) = (pack.namespace, pack.repository, pack.chart.map(filled))
@@ -107,6 +112,14 @@ extension ProfileDraft {
     let needs =
       (pack.hostNeeds ?? []) + (pack.ports.map { $0.isEmpty ? [] : ["the ports \($0.joined(separator: ", "))"] } ?? [])
     layer.needs = needs.isEmpty ? nil : needs
+    layer.requires = pack.requires
+    layer.promises = pack.promises
+    // Other values can depend on anything.
+    let earlier = layers.filter {
+      pack.dependsOn?.contains($0.name) == true || $0.kind == .storage && pack.dependsOn?.contains("storage") == true
+    }
+    layer.dependsOn = pack.dependsOn == nil || values != nil ? nil : earlier.map(\.name)
+    variables += (pack.variables ?? []).filter { new in !variables.contains { $0.name == new.name } }
     layers.append(layer)
   }
 

@@ -50,6 +50,17 @@ package struct ProfileContent: Sendable {
   }
 }
 
+extension ProfileContent {
+  /// That of the profile `edge`. An image that cannot be fetched is left out.
+  package static func optionalEdge(from sources: ProfileSources) throws -> ProfileContent {
+    var content = ProfileContent()
+    try ProfileDraft(edgeFrom: .installed()).withFolder { try content.add(folder: $0, values: [:], sources: sources) }
+    content.likelyImages.formUnion(content.images)
+    content.images = []
+    return content
+  }
+}
+
 extension Pull {
   package mutating func include(_ content: ProfileContent) {
     images += content.images.sorted()

@@ -58,6 +58,10 @@ final class ProfileReading {
     var layer = Profile.Layer(name: form.name, kind: form.kind, version: form.version.text, namespace: form.namespace)
     layer.images = form.images ?? []
     layer.waitsForHealth = form.waitsForHealth ?? layer.waitsForHealth
+    layer.dependsOn = form.dependsOn
+    layer.onlyIf = form.onlyIf
+    layer.requires = form.requires
+    layer.promises = form.promises
     layer.drift = form.drift ?? layer.drift
     layer.onFailure = form.onFailure ?? layer.onFailure
     (layer.ignoreFields, layer.machineImages) = (form.ignoreFields, form.machineImages)

@@ -134,6 +134,7 @@ package struct Diagnosis: Encodable, Sendable {
   package static func findings(of cluster: Cluster, machines: [Machine], in site: SiteSnapshot) -> [Finding] {
     let others = ClusterDiagnosis(cluster: cluster, machines: machines, site: site).findings
     var found = DefectDiagnosis(cluster: cluster, machines: machines, site: site)?.completing(others) ?? others
+    found += ServiceDiagnosis(cluster: cluster, site: site).findings(beside: found)
     found += VolumeDiagnosis(cluster: cluster, machines: machines, site: site).findings
     return Finding.Severity.allCases.flatMap { severity in found.filter { $0.severity == severity } }
   }

@@ -63,7 +63,16 @@ extension Diagnosis {
     else { return shown }
     let age =
       "(\(check.nodes) node\(check.nodes == 1 ? "" : "s"), \(max(0, site.now.seconds(since: check.checkedAt)).asDuration) ago)"
-    return shown + check.passed.enumerated().map { $1.claim + ($0 == 0 ? " \(age)" : "") }
+    return shown + check.passed.enumerated().map { $1.claim + ($0 == 0 ? " \(age)" : "") } + promised(check, site)
+  }
+
+  private static func promised(_ check: ClusterCheck, _ site: SiteSnapshot) -> [String] {
+    guard let promises = check.promises else { return [] }
+    let reached = promises.reached.flatMap {
+      $0.isEmpty ? nil : "the site's machine gets that page at \($0.joined(separator: ", "))"
+    }
+    let age = promises.checkedAt == check.checkedAt ? "" : " (\(site.ago(promises.checkedAt)))"
+    return promises.passed.flatMap { [$0.claim + age] + ($0 == .ingress ? [reached].compactMap(\.self) : []) }
   }
 
   /// What can make an operation fail, hang or lose something, and what a repair leaves as it is: for its plan.

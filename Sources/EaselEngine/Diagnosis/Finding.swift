@@ -57,6 +57,7 @@ package struct Finding: Sendable {
     case deadWebhook = "DeadWebhook"
     case deadExtension = "DeadExtension"
     case checkFailed = "CheckFailed"
+    case unserved = "Unserved"
     case checkRefused = "CheckRefused"
     case agentOutdated = "AgentOutdated"
     case machineNotJoining = "MachineNotJoining"

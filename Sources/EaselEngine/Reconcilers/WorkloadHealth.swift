@@ -66,9 +66,9 @@ extension ClusterHealth {
     } else if let timeout = slow.check {
       conditions.set(
         Self.working, .unknown, reason: Self.slow, message: "\(timeout) (at \(check.checkedAt))", at: state.now)
-    } else if let failure = check.failures.first {
+    } else if let failure = check.problems.first {
       conditions.set(
-        Self.working, .no, reason: "CheckFailed", message: "\(failure.message) (at \(check.checkedAt))", at: state.now)
+        Self.working, .no, reason: "CheckFailed", message: "\(failure) (at \(check.checkedAt))", at: state.now)
     } else if let refusal = check.refusal {
       conditions.set(Self.working, .unknown, reason: "CheckRefused", message: refusal, at: state.now)
     } else {

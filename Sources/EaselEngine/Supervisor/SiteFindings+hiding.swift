@@ -11,7 +11,7 @@ extension SiteFindings {
     guard cause.isOfPoll, alert.cluster != nil || !alert.hosts.isEmpty else { return true }
     let status = alert.cluster.flatMap { site.clusters.first(named: $0) }?.status
     if alert.hosts.isEmpty, status?.observed?.inspectionError != nil { return false }
-    if cause == .checkFailed, status?.check?.failures.isEmpty == false { return false }
+    if cause == .checkFailed, status?.check?.problems.isEmpty == false { return false }
     if cause == .hostDown, alert.hosts.contains(where: { site.hosts.first(named: $0)?.status.phase == .ready }) {
       return true
     }

@@ -35,6 +35,7 @@ extension Workflow {
       .waitReady,
       .publishDefinition,
       .packAgent,
+      .provideNeeds,
       .importImages,
       .installAgent,
       .installAddOns,

@@ -13,6 +13,7 @@ extension Workflow {
       .fetchContent,
       .checkCluster,
       .packAgent,
+      .provideNeeds,
       .importImages,
       .installAgent,
       .installAddOns,

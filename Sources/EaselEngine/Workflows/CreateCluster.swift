@@ -31,6 +31,7 @@ extension Workflow {
       .waitReady,
       .publishDefinition,
       .packAgent,
+      .provideNeeds,
       .importImages,
       .installAgent,
       .installAddOns,

@@ -20,6 +20,7 @@ extension Workflow {
       .waitReady,
       .publishDefinition,
       .packAgent,
+      .provideNeeds,
       .importImages,
       .installAgent,
       .checkWorkloads,

@@ -25,6 +25,7 @@ extension Workflow {
       .joinWorkers,
       .describeNodes,
       .packAgent,
+      .provideNeeds,
       .importImages,
       connectSuccessor,
     ] + moveVolumes(isFirst: false) + [

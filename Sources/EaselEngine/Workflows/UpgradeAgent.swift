@@ -16,6 +16,7 @@ extension Workflow {
     phase: { _ in .running },
     steps: [
       .packAgent,
+      .provideNeeds,
       .importImages,
       .installAgent,
       .installAddOns,

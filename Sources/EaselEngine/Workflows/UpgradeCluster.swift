@@ -21,6 +21,7 @@ extension Workflow {
       .waitReady,
       .publishDefinition,
       .packAgent,
+      .provideNeeds,
       .importImages,
       .installAgent,
       .checkWorkloads,

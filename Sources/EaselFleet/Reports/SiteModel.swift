@@ -18,6 +18,7 @@ package struct SiteModel: Codable, Sendable {
       cluster.status.conditions = Self.withoutMessages(cluster.status.conditions)
       cluster.status.observed = nil
       cluster.status.check = nil
+      cluster.status.volumeRecord = nil
       cluster.status.agent?.definition = nil
       snapshot.clusters.put(cluster)
     }

@@ -85,6 +85,8 @@ package struct Machine: Resource {
     package var hostReset: Bool
     /// The images of the cluster's agent and of add-ons that its host was last given; nil for none.
     package var images: [String]?
+    /// The needs of add-ons that its host was last shown to meet; nil for none.
+    package var provided: [HostNeed]?
     /// True while its etcd is stopped with data that must not be started again: it joins etcd as a new member instead.
     package var hasStaleEtcd: Bool?
     /// True while its host is still configured for an earlier address.

@@ -38,11 +38,35 @@ extension Profile.Spec {
     }
     return spec
   }
+
+  /// Without the layers whose `onlyIf` names a variable that is empty or false.
+  package func applying(_ values: [String: String]) -> Profile.Spec {
+    var spec = self
+    spec.layers.removeAll { layer in
+      guard let name = layer.onlyIf else { return false }
+      return ["", "false"].contains(values[name] ?? variables.first { $0.name == name }?.default ?? "")
+    }
+    return spec
+  }
+
+  /// The values of its variables that are ranges of addresses.
+  package func addressRanges(in values: [String: String]) -> [(name: String, range: AddressRange)] {
+    variables.filter { $0.format == .addressRange }.compactMap { variable in
+      (values[variable.name] ?? variable.default).flatMap(AddressRange.init).map { (variable.name, $0) }
+    }
+  }
 }
 
 extension Objects<Profile> {
-  /// A cluster's profile with the layers and variables of its add-on profiles; nil if the site does not have the first.
-  package func composed(for spec: Cluster.Spec) -> Profile? { composed(spec.profile, spec.addOnProfiles) }
+  /// A cluster's profile with the layers and variables of its add-on profiles, and without the layers that its values leave
+  /// out; nil if the site does not have the first.
+  package func composed(for spec: Cluster.Spec) -> Profile? {
+    guard var profile = composed(spec.profile, spec.addOnProfiles) else { return nil }
+    if profile.spec.layers.contains(where: { $0.onlyIf != nil }) {
+      profile.spec = profile.spec.applying(spec.variables)
+    }
+    return profile
+  }
 
   package func composed(_ base: Cluster.ProfileReference, _ addOns: [Cluster.ProfileReference]) -> Profile? {
     guard var profile = first(base) else { return nil }

@@ -31,6 +31,9 @@ package struct Profile: Resource {
 
   package static let builtInName = "kubeadm"
 
+  /// The built-in profile with storage, ingress and metrics. A site has it only after its first use.
+  package static let edge = Cluster.ProfileReference(name: "edge", version: "1.0.0")
+
   /// The built-in profile of every site.
   package static func builtIn(at now: Timestamp) -> Profile {
     Profile(

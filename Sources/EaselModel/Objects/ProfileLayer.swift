@@ -29,6 +29,14 @@ extension Profile {
     package var machineImages: [String: String]?
     /// Whether the next layer waits until this one is healthy.
     package var waitsForHealth: Bool
+    /// The earlier layers that it waits for, besides those of the network; nil for all of them.
+    package var dependsOn: [String]?
+    /// The variable that must have a value for a cluster to get this layer; nil if each gets it.
+    package var onlyIf: String?
+    /// What Easel checks and installs on the hosts for it; nil for nothing.
+    package var requires: [HostNeed]?
+    /// What the cluster's check covers because of it; nil for nothing.
+    package var promises: [ClusterCheck.Promise]?
     package var drift: Drift
     package var onFailure: Failure
     /// The fields that it leaves to other controllers; nil for none.
@@ -63,6 +71,10 @@ extension Profile {
       chart = try fields.decodeIfPresent(Chart.self, forKey: .chart)
       images = try fields.decodeIfPresent([String].self, forKey: .images) ?? images
       waitsForHealth = try fields.decodeIfPresent(Bool.self, forKey: .waitsForHealth) ?? waitsForHealth
+      dependsOn = try fields.decodeIfPresent([String].self, forKey: .dependsOn)
+      onlyIf = try fields.decodeIfPresent(String.self, forKey: .onlyIf)
+      requires = try fields.decodeIfPresent([HostNeed].self, forKey: .requires)
+      promises = try fields.decodeIfPresent([ClusterCheck.Promise].self, forKey: .promises)
       drift = try fields.decodeIfPresent(Drift.self, forKey: .drift) ?? drift
       onFailure = try fields.decodeIfPresent(Failure.self, forKey: .onFailure) ?? onFailure
       ignoreFields = try fields.decodeIfPresent([IgnoredField].self, forKey: .ignoreFields)

@@ -12,8 +12,15 @@ extension Profile {
       case string, number, boolean, choice
     }
 
+    /// What a string must be.
+    package enum Format: String, Codable, Sendable, Hashable, CaseIterable, Spoken {
+      /// An `AddressRange` that no host and no network of the cluster uses.
+      case addressRange
+    }
+
     package var name: String
     package var type: Form
+    package var format: Format?
     /// The allowed values of a choice.
     package var choices: [String]
     package var required: Bool
@@ -34,6 +41,7 @@ extension Profile {
       let fields = try decoder.container(keyedBy: CodingKeys.self)
       self.init(name: try fields.decode(String.self, forKey: .name))
       type = try fields.decodeIfPresent(Form.self, forKey: .type) ?? type
+      format = try fields.decodeIfPresent(Format.self, forKey: .format)
       choices = try fields.decodeIfPresent([String].self, forKey: .choices) ?? choices
       required = try fields.decodeIfPresent(Bool.self, forKey: .required) ?? required
       `default` = try fields.decodeIfPresent(String.self, forKey: .default)

@@ -131,6 +131,7 @@ extension ClusterObservation {
       merged.certificates = old.certificates
     }
     merged.keepVolumes(of: old)
+    merged.services = services ?? old.services
     guard !apiHealthy else { return merged }
     (merged.addOns, merged.definition, merged.wanted) = (old.addOns, old.definition, old.wanted)
     (merged.machines, merged.endpoint) = (machines ?? old.machines, endpoint ?? old.endpoint)

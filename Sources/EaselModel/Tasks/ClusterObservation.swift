@@ -177,6 +177,8 @@ package struct ClusterObservation: Codable, Sendable, Hashable {
   package var volumes: [ObservedVolume]?
   /// True if those are of an earlier poll.
   package var hasOldVolumes: Bool?
+  /// Nil if they were never observed, and in controller mode.
+  package var services: ClusterServices?
   /// The revision of etcd when a majority of its members was last observed.
   package var lastRevision: Int64?
 

@@ -48,6 +48,7 @@ package enum ProfileValidation {
           "\(field).name", .duplicateLayer, "there is another layer \"\(layer.name)\"",
           advice: "give each layer a unique name")
       }
+      checkConditions(of: layer, field, after: spec.layers[..<index], spec.variables, &findings)
       if layer.kind != .os, layer.machineImages != nil {
         findings.add(
           "\(field).machineImages", .invalidLayer, "only a layer of the kind os has machine images",
@@ -106,6 +107,29 @@ package enum ProfileValidation {
       findings.add(
         field, .invalidLayer, "a layer of the kind kubernetes has neither manifests nor a chart",
         advice: "move them to a layer of their own")
+    }
+  }
+
+  private static func checkConditions(
+    of layer: Profile.Layer, _ field: String, after earlier: ArraySlice<Profile.Layer>, _ variables: [Profile.Variable],
+    _ findings: inout Findings
+  ) {
+    for name in layer.dependsOn ?? [] where !earlier.contains(where: { $0.name == name }) {
+      findings.add(
+        "\(field).dependsOn", .invalidLayer, "there is no layer \"\(name)\" before \"\(layer.name)\"",
+        advice: suggestion(name, among: earlier.map(\.name)) ?? "name only earlier layers of this profile")
+    }
+    if let name = layer.onlyIf,
+      layer.kind == .network || !layer.kind.isAddOn || !variables.contains(where: { $0.name == name && !$0.masked })
+    {
+      findings.add(
+        "\(field).onlyIf", .invalidLayer, "the layer \"\(layer.name)\" cannot depend on \"\(name)\"",
+        advice: "use onlyIf in a layer of the kind storage or addon, with a variable that is not masked")
+    }
+    for (index, need) in (layer.requires ?? []).enumerated() {
+      guard let problem = need.problem else { continue }
+      findings.add(
+        "\(field).requires[\(index)]", .invalidLayer, problem, advice: "write, for example: {program: iscsiadm}")
     }
   }
 

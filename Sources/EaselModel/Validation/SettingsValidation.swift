@@ -35,7 +35,10 @@ package enum SettingsValidation {
 
   /// The same, and whether they fit the rest of the spec.
   static func check(_ spec: Cluster.Spec, _ findings: inout Findings) {
-    guard !spec.has(.clusterAPI) else { return refuseInControllerMode(spec, &findings) }
+    if spec.has(.clusterAPI) {
+      checkRegistries(spec.settings.registries, &findings)
+      return refuseInControllerMode(spec, &findings)
+    }
     findings.add(check(NodeSettings(spec)))
     checkVersion(spec.kubernetesVersion, takes: spec.settings, &findings)
     let networks = [spec.network.podCIDR, spec.network.serviceCIDR].compactMap { CIDR($0) }
@@ -78,6 +81,12 @@ package enum SettingsValidation {
         "spec.settings.encryptSecrets", .permanent,
         "it cannot be turned off: the stored Secrets would become unreadable", advice: "restore true")
     }
+    if !new.has(.hosts), old.settings.encryptSecrets != true, new.settings.encryptSecrets == true {
+      findings.add(
+        "spec.settings.encryptSecrets", .permanent,
+        "in controller mode it is set at creation only: the old control planes could not read what the new ones write",
+        advice: "remove it")
+    }
     // Settings are applied before an upgrade.
     if old.kubernetesVersion != new.kubernetesVersion {
       checkVersion(old.kubernetesVersion, takes: new.settings, &findings)
@@ -101,8 +110,14 @@ package enum SettingsValidation {
   }
 
   private static func refuseInControllerMode(_ spec: Cluster.Spec, _ findings: inout Findings) {
+    var others = spec.settings
+    (others.hardened, others.encryptSecrets) = (false, nil)
+    others.registries.removeAll { $0.mirrors.isEmpty && $0.ca.isEmpty && !$0.plainHTTP }
     let given = [
-      ("spec.settings", !spec.settings.isEmpty, "remove it; use the fields imageRegistry and proxy, or a patch"),
+      (
+        "spec.settings", !others.isEmpty,
+        "keep only hardened, encryptSecrets and the logins of registries; use the fields imageRegistry and proxy, or a patch"
+      ),
       (
         virtualIPField, spec.controlPlane.virtualIP != nil,
         "remove it; some environments have a field controlPlaneAddress"

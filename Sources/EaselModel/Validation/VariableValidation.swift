@@ -46,6 +46,8 @@ package enum VariableValidation {
   /// Why a value does not fit a variable; nil if it does.
   package static func problem(_ value: String, in variable: Profile.Variable) -> String? {
     switch variable.type {
+    case .string where variable.format == .addressRange && !value.isEmpty:
+      AddressRange(value) == nil ? "\"\(value)\" is not a range of addresses such as 192.0.2.240-192.0.2.250" : nil
     case .string: variable.required && value.isEmpty ? "\"\(variable.name)\" is empty" : nil
     case .number: isNumber(value) ? nil : "\"\(value)\" is not a number"
     case .boolean: ["true", "false"].contains(value) ? nil : "\"\(value)\" is neither true nor false"

@@ -94,7 +94,7 @@ extension KubeadmPlan {
       // The agent finds the values where it needs them.
       if name == "definition", !definition.masked.isEmpty { steps += applyVariables(definition.masked) }
       steps += apply(name, text)
-      if name == "kind" { steps += [waitForKind] + definition.addOns.flatMap(applyArchive) }
+      if name == "kind" { steps += [waitForKind] + definition.allAddOns.flatMap(applyArchive) }
     }
     steps.append(PlanStep("remove-manifests", "Remove the manifests from this host", .remove([Paths.agent])))
     if agent.skipsWait == true { return steps }

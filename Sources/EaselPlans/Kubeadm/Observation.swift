@@ -98,6 +98,7 @@ enum KubeadmObservation {
       api?.failedPulls = KubectlOutput.failedPulls(outputs["pending"])
       api?.defects = inspection.map { $0.defects(of: nil) + $0.missingMarks(of: poll.marks) }
       api?.volumes = inspection?.volumes
+      api?.services = inspection?.services
       api?.inspectionError = inspection?.value("error")
       if inspection?.isComplete == true { api?.isInspected = true }
     }

@@ -14,6 +14,28 @@ extension InspectionOutput {
     }
     return value("volumes") == "\(listed.count)" ? listed.sorted { $0.title < $1.title } : nil
   }
+
+  /// Nil if they were not listed.
+  var services: ClusterServices? {
+    guard value("services") != nil else { return nil }
+    func plain(_ text: String) -> String { ProbeOutput.plain(text[...]) }
+    var services = ClusterServices()
+    for fields in rows("entrance").prefix(ClusterServices.limit) {
+      guard var entrance = EtcdOutput.decode(ClusterServices.Entrance.self, String(fields[0])) else { continue }
+      entrance.name = plain(entrance.name)
+      entrance.addresses = entrance.addresses.map(plain)
+      entrance.routes = entrance.routes.map(plain)
+      // The site connects to it.
+      if entrance.addresses.contains(where: { IPAddress($0)?.isLoopback != false }) { entrance.isIngress = nil }
+      services.entrances.append(entrance)
+    }
+    services.unserved = rows("unserved").prefix(ClusterServices.limit).compactMap { fields in
+      EtcdOutput.decode(ClusterServices.Unserved.self, String(fields[0])).map {
+        .init($0.kind, plain($0.name), plain($0.reason))
+      }
+    }
+    return services
+  }
 }
 
 extension ClusterObservation {

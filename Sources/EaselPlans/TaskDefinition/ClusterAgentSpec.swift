@@ -17,8 +17,9 @@ package struct ClusterAgentSpec: Codable, Sendable, Hashable {
     /// Whether the agent's image reads layers with content; nil for false.
     package var readsContent: Bool?
 
-    /// The layers of all its profiles that the agent installs.
-    package var addOns: [Profile.Layer] { profile.adding(addOnProfiles ?? []).addOns }
+    /// The layers of all its profiles that the agent installs, or would with other values.
+    package var allAddOns: [Profile.Layer] { profile.adding(addOnProfiles ?? []).addOns }
+    package var addOns: [Profile.Layer] { profile.adding(addOnProfiles ?? []).applying(cluster.variables).addOns }
 
     package init(cluster: Cluster.Spec, profile: Profile.Spec, deleteData: [String], masked: [String]) {
       (self.cluster, self.profile, self.deleteData, self.masked) = (cluster, profile, deleteData, masked)

@@ -1,4 +1,4 @@
-internal import EaselHostPlan
+package import EaselHostPlan
 package import EaselModel
 
 extension TaskVerb {
@@ -10,6 +10,10 @@ package struct CheckInput: TaskInput {
   package var nodes: [String]
   /// True if a pod of CoreDNS is first deleted, should all run on one node. The check then shows that names still resolve.
   package var spreadsDNS: Bool?
+  /// Nil unless this check covers them.
+  package var promises: [ClusterCheck.Promise]?
+  /// Where the site's own machine asks for the page of the ingress.
+  package var pageAddresses: [String]?
 
   package init(nodes: [String], spreadsDNS: Bool = false) {
     self.nodes = nodes
@@ -17,6 +21,32 @@ package struct CheckInput: TaskInput {
   }
 
   package func validate() throws { try ContextCheck.check(nodes: nodes, "nodes") }
+
+  /// It runs beside the plan of the task.
+  ///
+  /// - Parameter name: of its objects, and of its page.
+  package func promisePlan(named name: String, on member: TaskContext.Member) throws -> HostPlan? {
+    guard let promises else { return nil }
+    let command = MemberVerb.checkPromises.command(
+      [member.address, name, promises.map(\.rawValue).joined(separator: ",")] + nodes)
+    let step = PlanStep(
+      "promises", "Check what the profile promises", .capture(.reading(command), output: "promises", secret: false),
+      timeLimitSeconds: 200)
+    return try HostPlan(title: "check the promises of the profile", readOnly: true, steps: [step])
+  }
+}
+
+extension ClusterCheck.Promises {
+  /// - Parameter output: of `CheckInput.promisePlan`.
+  package init(output: String?, at time: Timestamp) {
+    self.init(checkedAt: time)
+    let reported = EtcdOutput.decode(Self.self, output)
+    passed = ClusterCheck.Promise.allCases.filter { reported?.passed.contains($0) == true }
+    failures =
+      reported?.failures.prefix(10).map { ProbeOutput.plain($0[...]) } ?? [
+        "what the profile promises could not be checked"
+      ]
+  }
 }
 
 package struct CheckResult: TaskData {
@@ -53,6 +83,7 @@ extension TaskDefinition<CheckInput, CheckResult> {
         throw output.unreadable("the check")
       }
       check.passed = ClusterCheck.Part.allCases.filter(check.passed.contains)
+      check.promises = nil
       check.separateRefusals()
       check.failures = check.failures.prefix(10).map { .init($0.part, ProbeOutput.plain($0.message[...])) }
       return CheckResult(check: check)
@@ -60,7 +91,12 @@ extension TaskDefinition<CheckInput, CheckResult> {
     succeeded: { task, status in
       var check = task.result?.check
       check?.checkedAt = task.endedAt
-      status.updateCluster { $0.status.check = check }
+      check?.promises?.checkedAt = task.endedAt
+      status.updateCluster { cluster in
+        let promises = check?.promises ?? cluster.status.check?.promises
+        cluster.status.check = check
+        cluster.status.check?.promises = promises
+      }
     })
 }
 

@@ -27,7 +27,7 @@ package struct PackagesInput: TaskInput {
     (manager == "apt-get" ? "apt-get update && " : "") + install.joined(separator: " ")
   }
 
-  fileprivate func steps(_ plan: KubeadmPlan) -> [PlanStep] {
+  func steps(_ plan: KubeadmPlan) -> [PlanStep] {
     // A fresh cloud host runs its own updates for some minutes.
     let options = manager == "apt-get" ? ["-o", "DPkg::Lock::Timeout=600"] : []
     let refresh = PlanStep(

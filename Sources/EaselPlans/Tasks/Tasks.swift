@@ -27,6 +27,7 @@ extension TaskType {
     TaskDefinition.repairDNS.type,
     TaskDefinition.publish.type,
     TaskDefinition.packAgent.type,
+    TaskDefinition.provideNeeds.type,
     TaskDefinition.importImages.type,
     TaskDefinition.installAgent.type,
     TaskDefinition.stage.type,

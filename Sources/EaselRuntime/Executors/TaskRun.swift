@@ -119,7 +119,7 @@ struct TaskRun: Sendable {
 
   /// Those of the definition that the task gives to a cluster's agent.
   private var layerArchives: [ContentPush.File] {
-    ((task.input as? AgentInput)?.agent?.definition?.addOns ?? []).compactMap { layer in
+    ((task.input as? AgentInput)?.agent?.definition?.allAddOns ?? []).compactMap { layer in
       layer.content.map { ContentPush.File(ContentReference(of: $0, layer: layer.name), path: layers.path(of: $0)) }
     }
   }

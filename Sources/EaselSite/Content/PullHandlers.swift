@@ -89,7 +89,10 @@ extension ContentSelection {
     var content = ProfileContent()
     for folder in profileFolders { try content.add(folder: folder, values: values, sources: sources) }
     for name in profiles {
-      if sources.upstream != nil, let draft = try ProfileDraft(builtIn: name, from: .installed()) {
+      // A user's own profile can have the name `edge`.
+      let own = name.hasPrefix(Profile.edge.name) ? try call.existingSnapshot?.profiles.first(meaning: name) : nil
+      let isOwn = own?.spec.addOns.contains { $0.name == "traefik-on-nodes" } == false
+      if sources.upstream != nil, !isOwn, let draft = try ProfileDraft(builtIn: name, from: .installed()) {
         try draft.withFolder { try content.add(folder: $0, values: values, sources: sources) }
       } else if let profile = try call.existingSnapshot?.profiles.first(meaning: name) {
         content.add(profile, values: values, forAnyChoice: true)

@@ -69,6 +69,7 @@ extension Call {
     var stored = StoredVersions(
       folder: folder, kubernetes: index.kubernetesVersions.compactMap { KubernetesVersion($0) }.sorted(),
       images: index.osImages)
+    stored.hasEdge = index.hasEdge ? true : nil
     if case let table = VersionTable.current, table.supersedes(.builtIn) {
       stored.versionTable = String(decoding: table.bytes, as: UTF8.self)
     }

@@ -91,36 +91,6 @@ extension Call {
       throw error.intentIndex.map { indexed($0 - (intents.count - changes.intents.count), error) } ?? error
     }
   }
-
-  /// Gives new clusters in controller mode that name no other profile the built-in one of their environment.
-  ///
-  /// - Returns: the intents, after the imports of those profiles that the site lacks.
-  private func withBuiltInProfiles(_ intents: [Intent]) throws -> [Intent] {
-    let site = try snapshot
-    let isSimulated = site.site.spec.simulation != nil
-    // Without a management cluster they are refused, which needs no download first.
-    guard isSimulated || !site.managements.isEmpty else { return intents }
-    var imports: [Intent] = []
-    var known = Set(site.profiles.map(\.reference))
-    for case .importProfile(let name, let spec) in intents { known.insert(.init(name: name, version: spec.version)) }
-    let completed = try intents.map { intent -> Intent in
-      guard case .createCluster(let name, var spec, let labels) = intent,
-        let builtIn = (try? Environment.named(spec.infrastructure?.environment ?? ""))?.builtInProfile,
-        spec.profile.name == Profile.builtInName || [builtIn.name, builtIn.text].contains(spec.profile.text)
-      else { return intent }
-      if known.insert(builtIn).inserted {
-        let sources = try handler.profileSources(stores: false)
-        sources.log = say
-        let draft = try ProfileDraft(builtIn: builtIn.name, from: .installed())
-        if let profile = try (isSimulated ? draft?.simulated : draft)?.profile(sources: sources) {
-          imports.append(.importProfile(name: builtIn.name, spec: profile.spec))
-        }
-      }
-      if spec.profile.name != builtIn.name { spec.profile = builtIn }
-      return .createCluster(name: name, spec: spec, labels: labels)
-    }
-    return imports + completed
-  }
 }
 
 extension Intent {

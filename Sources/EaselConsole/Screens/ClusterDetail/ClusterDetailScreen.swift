@@ -2,10 +2,10 @@ internal import EaselEngine
 internal import EaselModel
 internal import EaselTerminal
 
-/// One cluster: overview, nodes, workloads, etcd, backups, current operation, events, certificates and definition.
+/// One cluster: overview, nodes, workloads, volumes, etcd, backups, current operation, events, certificates and definition.
 struct ClusterDetailScreen: ListTabsScreen {
   enum Tab: String, CaseIterable {
-    case overview, nodes, workloads, etcd, backups, profile, progress, events, certificates, yaml
+    case overview, nodes, workloads, volumes, etcd, backups, profile, progress, events, certificates, yaml
   }
 
   let name: String
@@ -21,6 +21,7 @@ struct ClusterDetailScreen: ListTabsScreen {
   private var certificates = CertificateRow.list
   private var progress: OperationDetailScreen?
   private var backups = BackupRow.list
+  private var volumes = VolumeRow.list
   private var workloads: WorkloadsTab
 
   init(_ name: String, tab: String = "overview") {
@@ -37,6 +38,7 @@ struct ClusterDetailScreen: ListTabsScreen {
     case .events: EventsScreen.footnote(events)
     case .nodes: nodes.selected?.usageSummary
     case .workloads: workloads.footnote
+    case .volumes: volumes.selected?.footnote
     default: nil
     }
   }
@@ -53,6 +55,7 @@ struct ClusterDetailScreen: ListTabsScreen {
       case .events: events
       case .certificates: certificates
       case .backups: backups
+      case .volumes: volumes
       case .workloads: workloads.list
       default: nil
       }
@@ -62,13 +65,15 @@ struct ClusterDetailScreen: ListTabsScreen {
       if let changed = newValue as? ObjectList<EaselModel.Event> { events = changed }
       if let changed = newValue as? ObjectList<CertificateRow> { certificates = changed }
       if let changed = newValue as? ObjectList<BackupRow> { backups = changed }
+      if let changed = newValue as? ObjectList<VolumeRow> { volumes = changed }
       if let newValue, open == .workloads { workloads.list = newValue }
     }
   }
   var tabs: (titles: [String], selected: Int)? {
     (
       [
-        tr("Overview"), tr("Nodes"), tr("Workloads"), "etcd", tr("Backups"), tr("Profile"), tr("Progress"),
+        tr("Overview"), tr("Nodes"), tr("Workloads"), tr("Volumes"), "etcd", tr("Backups"), tr("Profile"),
+        tr("Progress"),
         tr("Events"), tr("Certs"), tr("YAML"),
       ],
       Tab.allCases.firstIndex(of: open) ?? 0
@@ -158,8 +163,8 @@ struct ClusterDetailScreen: ListTabsScreen {
 
   func hint(_ action: ActionID) -> String? {
     switch action {
-    case "open" where open == .backups: tr("restore")
-    case "cluster.backup" where open == .backups: tr("back up")
+    case "open" where open == .backups || open == .volumes: tr("restore")
+    case "cluster.backup" where open == .backups || open == .volumes: tr("back up")
     case "node.remove" where replaces: tr("replace")
     default: nil
     }
@@ -211,6 +216,7 @@ struct ClusterDetailScreen: ListTabsScreen {
     case .events: events.update(site.events(about: name, kind: .cluster))
     case .certificates: certificates.update(CertificateRow.rows(cluster, site))
     case .backups: backups.update(BackupRow.rows(cluster, site))
+    case .volumes: volumes.update(VolumeRow.rows(cluster, site))
     case .workloads: workloads.refresh(at: site.now)
     case .yaml: lines = Pager(text: surroundings.files.manifest(of: Record(cluster))).lines
     case .nodes: nodes.update(NodeRow.rows(cluster, site, usage: usage))
@@ -244,16 +250,12 @@ struct ClusterDetailScreen: ListTabsScreen {
       refresh(surroundings)
       return begin(surroundings) + [.effect(.startTimer("tick", after: .milliseconds(500)))]
     case "open":
-      if open == .backups, let backup = backups.selected?.backup,
-        let (title, confirm) = WorkflowActions.words(of: .restoreCluster, on: name)
-      {
+      if open == .backups || open == .volumes, let cluster, let site = surroundings.site {
         if surroundings.isReadOnly { return [.say(tr("read-only"), isProblem: true)] }
-        return [
-          .open(
-            PlanScreen(
-              .run(.restoreCluster, cluster: name, arguments: ["from": backup.name]), title: title, confirm: confirm,
-              tab: tab))
-        ]
+        if open == .volumes { return volumes.selected?.restore(site) ?? [] }
+        return backups.selected.map {
+          WorkflowActions.open(.restoreCluster, on: cluster, given: ["from": $0.backup.name], site)
+        } ?? []
       }
       if open == .events { return EventsScreen.operation(of: events.selected) }
       if open == .nodes { return nodes.selected?.machine.host.map { [.open(HostDetailScreen($0.name))] } ?? [] }
@@ -362,7 +364,7 @@ struct ClusterDetailScreen: ListTabsScreen {
       return
     }
     switch open {
-    case .nodes, .events, .certificates: list?.draw(on: canvas)
+    case .nodes, .events, .certificates, .volumes: list?.draw(on: canvas)
     case .workloads: workloads.draw(on: canvas)
     case .backups:
       canvas.text(schedule(surroundings), x: 1, .muted)
@@ -378,7 +380,7 @@ struct ClusterDetailScreen: ListTabsScreen {
 
   mutating func lines(_ surroundings: Surroundings) -> [PlainLine] {
     switch open {
-    case .nodes, .events, .certificates: return list?.lines() ?? []
+    case .nodes, .events, .certificates, .volumes: return list?.lines() ?? []
     case .workloads: return workloads.lines
     case .backups: return [PlainLine(schedule(surroundings))] + backups.lines()
     case .progress: return progress?.lines(surroundings) ?? [PlainLine(tr("Nothing has been changed here yet."))]

@@ -53,6 +53,10 @@ enum ClusterPages {
     }
     let backup = BackupRow.latest(of: cluster, site)
     page.fact(tr("Last good backup"), backup.text, backup.style)
+    if case let addresses = site.snapshot.addresses(of: cluster), !addresses.isEmpty {
+      page.heading(tr("Applications"))
+      for (name, places) in addresses { page.fact(name, places.joined(separator: ", ")) }
+    }
     page.heading(tr("Conditions"))
     page.conditions(cluster.status.conditions, at: site.now)
     page.heading(tr("Definition"))

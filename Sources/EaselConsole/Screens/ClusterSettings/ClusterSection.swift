@@ -34,7 +34,8 @@ struct ClusterSection {
   static func all(of spec: Cluster.Spec) -> [ClusterSection] {
     let (json, isManaged) = (spec.json, spec.has(.clusterAPI))
     return Kind.allCases.map { ClusterSection(kind: $0) }.filter {
-      !$0.fields[0].path.hasPrefix(isManaged ? "settings" : "infrastructure")
+      [.security, .registry].contains($0.kind)
+        || !$0.fields[0].path.hasPrefix(isManaged ? "settings" : "infrastructure")
     }.flatMap { section in
       section.list.map { list in
         (0...(json[path: list].array?.count ?? 0)).map { ClusterSection(kind: section.kind, index: $0) }

@@ -1,3 +1,4 @@
+internal import EaselContent
 internal import EaselModel
 internal import EaselSiteAPI
 internal import EaselTerminal
@@ -66,10 +67,11 @@ struct CreateWizardScreen: VersionForm {
   }
 
   init(_ surroundings: Surroundings) {
-    site = surroundings.site?.snapshot
+    site = surroundings.site?.snapshot.offeringEdge
     files = surroundings.files
     offer = VersionOffer(surroundings)
     var fresh = WizardDraft()
+    if surroundings.site?.canInstallEdge == true { fresh.profile = Profile.edge.name }
     fresh.version = fresh.proposedVersion(offer.catalog, site)?.description ?? ""
     fresh.pools[0].machines = String(ClusterDefaults.suggestedWorkers(freeHosts: site?.freeHosts.count ?? 0))
     let kept = WizardDraft(text: surroundings.files.draft(named: WizardDraft.key))
@@ -81,7 +83,7 @@ struct CreateWizardScreen: VersionForm {
   }
 
   mutating func refresh(_ surroundings: Surroundings) {
-    site = surroundings.site?.snapshot ?? site
+    site = surroundings.site?.snapshot.offeringEdge ?? site
     if let site { choices.keepHosts(of: site) }
   }
 

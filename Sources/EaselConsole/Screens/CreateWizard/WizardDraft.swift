@@ -246,3 +246,12 @@ extension WizardDraft.Pool {
     return found
   }
 }
+
+extension SiteView {
+  /// Whether the wizard starts with the profile `edge`. A box may have no network although downloads are allowed.
+  var canInstallEdge: Bool {
+    let spec = snapshot.site.spec
+    let mayDownload = spec.downloads != .forbid && !snapshot.hosts.contains { $0.appliance != nil }
+    return spec.simulation != nil || mayDownload || details.content?.hasEdge == true
+  }
+}

@@ -22,7 +22,9 @@ enum WizardForms {
 
   /// What the profile lets each cluster fill in, on the last page.
   private static func variables(_ draft: WizardDraft, _ site: SiteSnapshot?) -> [Profile.Variable] {
-    draft.stored(site)?.spec.variables ?? []
+    // The profile `edge` asks nothing. Its range of addresses is set when a cluster needs one.
+    let variables = draft.stored(site)?.spec.variables ?? []
+    return variables.allSatisfy { $0.format == .addressRange && !$0.required } ? [] : variables
   }
 
   /// The fields of the current page for its errors.
@@ -79,9 +81,15 @@ enum WizardForms {
 
   private static func basicsForm(_ draft: WizardDraft, _ offer: VersionOffer, _ site: SiteSnapshot?) -> Form {
     let builtIn = draft.environment.builtInProfile
-    let profiles = (site?.profiles ?? []).sorted(by: ProfileRow.precedes).filter { $0.reference != builtIn?.reference }
+    let stored = (site?.profiles ?? []).sorted(by: ProfileRow.precedes).filter { $0.reference != builtIn?.reference }
+    // A cloud has its own storage and load balancers.
+    let edge = draft.environment.isUsed ? [] : stored.filter { $0.stack == Profile.edge.name }
+    let profiles = (edge + stored.filter { $0.stack != Profile.edge.name })
       .map {
         profile in
+        if profile.reference == Profile.edge, profile.spec.addOns.contains(where: { $0.onlyIf != nil }) {
+          return Option(profile.name, profile.stack, detail: tr("with storage, ingress and metrics"))
+        }
         if let builtIn, profile.name == Profile.builtInName {
           return Option(profile.name, builtIn.reference.name, detail: builtIn.packs.joined(separator: ", "))
         }
@@ -271,6 +279,9 @@ enum WizardForms {
     if draft.step == basics, let site {
       let addOns = AddOnProfileField.take(&form, site.profiles, after: draft.addOns(site))
       (draft.profile, draft.addOnProfiles) = (form.text(of: "profile"), addOns.isEmpty ? nil : addOns)
+      if draft.environment.isUsed, draft.stored(site)?.stack == Profile.edge.name {
+        draft.profile = Profile.builtInName
+      }
       let names = Set(variables(draft, site).map(\.name))
       draft.variables = draft.variables.filter { names.contains($0.key) }
       draft.secrets.values = draft.secrets.values.filter { names.contains($0.key) }

@@ -1,3 +1,4 @@
+internal import EaselContent
 internal import EaselModel
 internal import EaselTerminal
 
@@ -20,7 +21,9 @@ struct UpgradeProfileScreen: FormScreen {
   /// Nil if the site has no other version, and no add-on profile.
   init?(_ cluster: Cluster, _ site: SiteView) {
     let reference = cluster.spec.profile
-    (self.cluster, spec, profiles) = (cluster, cluster.spec, site.snapshot.profiles)
+    (self.cluster, spec, profiles) = (
+      cluster, cluster.spec, (cluster.spec.has(.hosts) ? site.snapshot.offeringEdge : site.snapshot).profiles
+    )
     current = site.profile(of: cluster.spec)
     let hasAddOns = AddOnProfileField.field(profiles, chosen: spec.addOnProfiles, besides: reference.name) != nil
     versions = profiles.versions(of: reference.name).map(\.reference).filter { hasAddOns || $0 != reference }.reversed()

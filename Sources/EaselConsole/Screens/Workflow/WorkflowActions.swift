@@ -26,8 +26,11 @@ enum WorkflowActions {
   static func verb(of action: ActionID) -> Operation.Verb? { all.first { $0.binding.action == action }?.verb }
 
   /// Opens the workflow's form, or at once its plan if there is nothing to choose.
+  ///
+  /// - Parameter given: arguments that are not asked for.
   static func open(
-    _ verb: Operation.Verb, on cluster: Cluster, machine: String? = nil, preface: [[Span]] = [], _ site: SiteView
+    _ verb: Operation.Verb, on cluster: Cluster, machine: String? = nil, given: [String: String] = [:],
+    preface: [[Span]] = [], _ site: SiteView
   ) -> [Request] {
     guard let command = WorkflowCommand.of(verb), let (title, confirm) = words(of: verb, on: machine ?? cluster.name),
       WorkflowIndex.has(verb, for: cluster)
@@ -40,10 +43,13 @@ enum WorkflowActions {
 
     // In controller mode, no machine can be chosen.
     let arguments = command.arguments.filter { cluster.spec.has(.hosts) || $0.kind == .backup }
-    let screen = WorkflowScreen(title: title, form: Form(arguments.compactMap { field($0, cluster, site) })) {
+    let fields =
+      arguments.filter { given[$0.name] == nil }.compactMap { field($0, cluster, site) }
+      + command.flags.filter { $0.applies(cluster) }.map(field)
+    let screen = WorkflowScreen(title: title, form: Form(fields)) {
       arguments in
       PlanScreen(
-        .run(verb, cluster: cluster.name, machine: machine, arguments: arguments), title: title,
+        .run(verb, cluster: cluster.name, machine: machine, arguments: given.merging(arguments) { $1 }), title: title,
         confirm: confirm, tab: .clusters, preface: preface)
     }
     return [screen.form.fields.isEmpty ? .open(screen.plan([:])) : .open(screen)]
@@ -63,6 +69,13 @@ enum WorkflowActions {
     return Field(
       argument.name, translated(argument.label), .choice(Choice(options, chosen: [WorkflowScreen.unset])),
       help: translated(argument.help))
+  }
+
+  private static func field(_ flag: WorkflowFlag) -> Field {
+    let options = [Option(WorkflowScreen.unset, tr("no")), Option("true", tr("yes"))]
+    return Field(
+      flag.name, translated(flag.label), .choice(Choice(options, chosen: [WorkflowScreen.unset])),
+      help: translated(flag.help))
   }
 
   private static func translated(_ text: String) -> String { tr(Phrase(stringLiteral: text)) }

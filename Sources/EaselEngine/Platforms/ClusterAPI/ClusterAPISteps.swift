@@ -96,7 +96,9 @@ extension WorkflowStep {
 
   static let installChangedLayers = installLayers.only { state in
     let images = [state.operation?.spec.before, state.cluster?.spec].map { $0?.infrastructure?.values["agentImage"] }
-    return state.changesAddOns || !state.addOns.isEmpty && images[0] != images[1]
+    // It also brings this release's agent. An earlier one would leave the settings out of the objects that it applies.
+    let hasOtherSettings = state.operation?.spec.before?.settings != state.cluster?.spec.settings
+    return state.changesAddOns || !state.addOns.isEmpty && (images[0] != images[1] || hasOtherSettings)
   }
 
   private static func ready(_ name: String, _ title: String, _ role: Machine.Role) -> WorkflowStep {

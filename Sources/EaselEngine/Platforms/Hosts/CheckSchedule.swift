@@ -7,12 +7,17 @@ internal import EaselPlans
 struct CheckSchedule {
   static let name = "check-cluster"
   private static let intervalSeconds = 300.0
+  /// What the profile promises costs more pods, and a volume.
+  private static let promiseSeconds = 3600.0
   private static let retrySeconds = 30.0
   /// A host that has come back needs time to start its pods.
   private static let startSeconds = 60.0
 
   static func reconcile(_ state: DecisionState) {
     guard let cluster = state.cluster, state.site.restoredFrom == nil else { return }
+    if cluster.status.check?.promises != nil, state.promises.isEmpty {
+      state.updateCluster { $0.status.check?.promises = nil }
+    }
     let last = state.lastTask(of: name)
     if let last, !last.status.state.isFinal {
       let isLost =
@@ -37,7 +42,7 @@ struct CheckSchedule {
     let check = cluster.status.check
     let endedAt = max(check?.checkedAt ?? .zero, last?.status.finishedAt ?? .zero)
     let hasFailed =
-      check?.failures.isEmpty == false || last?.status.failure != nil && endedAt > check?.checkedAt ?? .zero
+      check?.problems.isEmpty == false || last?.status.failure != nil && endedAt > check?.checkedAt ?? .zero
     // A simulated cluster changes only with an observation.
     guard state.site.spec.simulation == nil else { return hasFailed && observedAt > endedAt }
     let isStarting = state.joinedMachines.contains {
@@ -53,18 +58,32 @@ struct CheckSchedule {
       let observed = state.cluster?.status.observed, observed.apiHealthy, observed.alarms.isEmpty,
       observed.defects(.leaseStalled, .writeRefused, .missing).isEmpty
     else { return nil }
-    return state.checkRequest(isRequired: false)
+    let last = state.cluster?.status.check?.promises
+    let isDue =
+      state.cluster?.status.pollRequestedAt != nil || last?.failures.isEmpty != true
+      || abs(state.now.seconds(since: last?.checkedAt ?? .zero)) >= promiseSeconds
+    // So would the part about add-ons that are known to fail.
+    return state.checkRequest(isRequired: false, coversPromises: isDue && state.failingPromisers.isEmpty)
   }
 }
 
 extension DecisionState {
   func canInspect(_ machine: Machine) -> Bool { host(of: machine)?.canInspect(in: site) == true }
 
+  var promises: [ClusterCheck.Promise] {
+    ClusterCheck.Promise.allCases.filter { promise in addOns.contains { $0.promises?.contains(promise) == true } }
+  }
+
+  fileprivate var failingPromisers: [Profile.Layer] {
+    let healthy = cluster?.status.observed?.addOns?.filter { $0.phase == .healthy }.map(\.name) ?? []
+    return addOns.filter { $0.promises != nil && !healthy.contains($0.name) }
+  }
+
   /// On the nodes that are not known to fail. Nil if there is none, or no control plane that can run it.
   ///
   /// - Parameter isRequired: whether an operation depends on it. A node that only seems Ready must then take part, and fail it.
   /// - Parameter spreadsDNS: whether a pod of CoreDNS may be moved first.
-  func checkRequest(isRequired: Bool, spreadsDNS: Bool = false) -> TaskRequest? {
+  func checkRequest(isRequired: Bool, spreadsDNS: Bool = false, coversPromises: Bool = false) -> TaskRequest? {
     let observed = cluster?.status.observed
     let ready = Set(observed?.nodes.lazy.filter { $0.ready && $0.diskPressure != true }.map(\.name) ?? [])
     let failing = Set(observed?.defects(.readOnly, .addressesExhausted).compactMap(\.node) ?? [])
@@ -80,7 +99,17 @@ extension DecisionState {
       return nil
     }
     let canSpread = nodes.count > 1 && host(of: runner)?.spreadsDNS(in: site) == true
-    let input = CheckInput(nodes: nodes, spreadsDNS: spreadsDNS && canSpread)
+    var input = CheckInput(nodes: nodes, spreadsDNS: spreadsDNS && canSpread)
+    let able = working.filter { nodes.contains($0.spec.nodeName) }.compactMap(host(of:))
+    // The pods run the agent of their node.
+    if coversPromises, !promises.isEmpty,
+      (able + [host(of: runner)]).allSatisfy({ $0?.handlesVolumes(in: site) == true })
+    {
+      input.promises = promises
+      let shared = observed?.services?.entrances.filter { $0.isIngress == true }.flatMap(\.addresses) ?? []
+      let direct = able.filter { $0.spec.tunnel == nil }.prefix(8).map(\.spec.address)
+      input.pageAddresses = promises.contains(.ingress) && !direct.isEmpty ? direct + shared : nil
+    }
     return placement(on: runner).map { TaskRequest(.checkCluster, input, on: $0) }
   }
 }

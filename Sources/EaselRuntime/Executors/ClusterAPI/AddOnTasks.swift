@@ -36,7 +36,7 @@ extension SiteTask {
     let wanted = definition.addOns.filter(isAwaited)
     let needsDNS = controller.cluster.status.pivotedAt == nil
     if try await client.runsAgent() { return try await follow(wanted, of: blueprint, needsDNS: needsDNS, client, run) }
-    let helm = definition.addOns.contains { $0.chart != nil } ? try await helm(run) : nil
+    let helm = definition.allAddOns.contains { $0.chart != nil } ? try await helm(run) : nil
     let kubeconfig = try controller.kubeconfigFile()
     defer { withExtendedLifetime((helm, kubeconfig)) {} }
     var worker = ClusterAgent(client, name: controller.cluster.name, identity: "easel-site-\(run.task.uid)") {
@@ -74,7 +74,7 @@ extension SiteTask {
       }
     }
     try await Applying(client).apply(objects.filter { $0.kind == .namespace })
-    for content in definition.addOns.compactMap(\.content) {
+    for content in definition.allAddOns.compactMap(\.content) {
       for part in AgentManifests.parts(of: content, try run.directory.layers.bytes(of: content)) {
         try await Applying(client).apply([KubeObject(part)])
       }

@@ -27,7 +27,7 @@ extension SiteTask {
     }
     if let shell {
       result.image = try await upload(
-        through: shell, to: cluster, needsHelm: definition.addOns.contains { $0.chart != nil }, run)
+        through: shell, to: cluster, needsHelm: definition.allAddOns.contains { $0.chart != nil }, run)
       agent.image = result.image
     } else {
       try await cluster.applyHostPod(image: nil)

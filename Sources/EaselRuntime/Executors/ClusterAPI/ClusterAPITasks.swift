@@ -81,7 +81,7 @@ extension SiteTask {
       return try await objects.change(definition ?? [], holdingPools: holdsPools)
     }
     // The identity among them names the Secret.
-    let secret = [try cluster.credentialsSecret(try cluster.blueprint())].compactMap(\.self)
+    let secret = try cluster.withEncryptionKey(in: run.store).secrets(cluster.blueprint())
     guard let definition else { return try await objects.update(secret) }
     if try await cluster.isAppliedByAgent(run) { return run.log("the cluster's agent has applied the definition") }
     let blueprint = try await cluster.pinnedBlueprint(renews: false)

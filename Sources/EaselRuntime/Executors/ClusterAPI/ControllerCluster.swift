@@ -24,7 +24,11 @@ package struct ControllerCluster: Sendable {
   /// The account's credentials, by the keys of the Secret that the provider reads.
   let credentials: [String: Secret]
 
+  /// The logins for registries and the key for Secrets, by their names in the store.
+  let settingsSecrets: [String: Secret]
+
   static let kubeconfig = "kubeconfig"
+  static let encryption = "encryption-config"
 
   /// - Throws: `UnknownCluster` when the site no longer has it.
   package init(_ uid: UID, in store: any SiteStore) throws {
@@ -76,6 +80,9 @@ package struct ControllerCluster: Sendable {
     let current = (try? stored?.renewed(by: authority, for: cluster.name, at: .wallClock())) ?? stored
     (managementKubeconfig, siteKubeconfig, self.authority) = (managementSecrets[Self.kubeconfig], current, authority)
     isKubeconfigRenewed = current?.expiresAt != stored?.expiresAt
+    settingsSecrets = own.filter {
+      $0.key == Self.encryption || $0.key.hasSuffix(Cluster.Settings.Registry.loginSuffix)
+    }
     let masked = own.filter { $0.key.hasPrefix(Cluster.variableSecret) }.map { name, value in
       (
         String(name.dropFirst(Cluster.variableSecret.count)),
@@ -150,6 +157,28 @@ package struct ControllerCluster: Sendable {
   /// What these layers get from the account.
   func configuration(of layers: [Profile.Layer], _ blueprint: Blueprint) throws -> [JSON] {
     try blueprint.addOnConfiguration(for: layers.map(\.name), credentials: credentials.mapValues(\.text))
+  }
+
+  /// The Secrets that the cluster's objects name. One whose content the site lacks is left out, so it stays as it is in the cluster.
+  func secrets(_ blueprint: Blueprint) throws -> [KubeObject] {
+    var logins = settingsSecrets.mapValues(\.text)
+    let encryption = logins.removeValue(forKey: Self.encryption).map(blueprint.encryptionSecret)
+    let settings = [encryption, logins.isEmpty ? nil : blueprint.loginSecret(logins)].compactMap {
+      $0.map { KubeObject($0) }
+    }
+    return [try credentialsSecret(blueprint)].compactMap(\.self) + settings
+  }
+
+  /// Stores a key for Secrets, if the cluster is new and needs one.
+  func withEncryptionKey(in store: any SiteStore) throws -> ControllerCluster {
+    guard cluster.spec.settings.encryptSecrets == true, cluster.status.initializedAt == nil,
+      settingsSecrets[Self.encryption] == nil
+    else { return self }
+    let key = Secret(Blueprint.newEncryptionConfiguration())
+    try store.write(epoch: nil) {
+      try $0.setSecret(ObjectReference(cluster).secret(Self.encryption), key, expiresAt: nil)
+    }
+    return try ControllerCluster(cluster.uid, in: store)
   }
 
   /// The Secret with the credentials; nil where the environment needs none.

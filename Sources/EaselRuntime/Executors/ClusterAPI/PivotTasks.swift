@@ -62,7 +62,7 @@ extension ControllerCluster {
     // What others have made for it is theirs.
     if cluster.status.adopted != nil { return [] }
     let blueprint = try blueprint()
-    return [try credentialsSecret(blueprint)].compactMap(\.self) + blueprint.identities.map { KubeObject($0) }
+    return try secrets(blueprint) + blueprint.identities.map { KubeObject($0) }
   }
 
   /// A move leaves identities outside the cluster's namespace on the source, as others could use them. Easel's are one cluster's own.

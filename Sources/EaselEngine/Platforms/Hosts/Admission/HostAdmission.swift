@@ -44,6 +44,7 @@ struct HostAdmission: PlatformAdmission {
 
   func requireMachines(for spec: Cluster.Spec, of cluster: Cluster?, _ rules: IntentRules) throws {
     try rules.requireFreeVirtualIP(spec, of: cluster)
+    try rules.requireFreeAddressRanges(spec, of: cluster)
     try rules.requireHosts(spec, for: cluster)
   }
 

@@ -31,6 +31,7 @@ extension [WorkflowStep] {
     .waitReady, .configureControlPlanes,
     .publishDefinition,
     .packAgent,
+    .provideNeeds,
     .importImages,
     .installAgent,
     .waitForPodNetwork,

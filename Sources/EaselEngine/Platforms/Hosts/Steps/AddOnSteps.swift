@@ -56,7 +56,8 @@ extension WorkflowStep {
       let wanted = state.addOns.map(\.name)
       let known = state.recorded("install-add-ons").union(state.cluster?.status.observed?.addOns?.map(\.name) ?? [])
       return (wanted + known.subtracting(wanted).sorted()).map { Item(name: $0) }
-    }, expected: { $0.changesAddOns && !($0.addOns.isEmpty && $0.operation?.spec.verb == .createCluster) }, [.healthy])
+    }, lane: { state, _ in state.addOns.contains { $0.dependsOn != nil } ? .unlimited : .serial },
+    expected: { $0.changesAddOns && !($0.addOns.isEmpty && $0.operation?.spec.verb == .createCluster) }, [.healthy])
 }
 
 extension Stage {
@@ -116,6 +117,13 @@ extension DecisionState {
 
   fileprivate var needsAgentImage: Bool {
     guard let image = cluster?.status.agent?.image, operation?.spec.verb != .upgradeAgent else { return true }
+    // An agent before 0.3.0 would install a layer whatever its `onlyIf` says.
+    if changesAddOns, let spec = cluster?.spec,
+      before.profiles.composed(spec.profile, spec.addOnProfiles)?.spec.layers.contains(where: { $0.onlyIf != nil })
+        == true
+    {
+      return true
+    }
     if needsContentReader, cluster?.status.agent?.readsContent != true { return true }
     return standingControlPlanes.contains { $0.status.images?.contains(image) != true }
   }

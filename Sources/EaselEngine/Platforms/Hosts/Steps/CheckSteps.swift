@@ -28,25 +28,31 @@ extension WorkflowStep {
       isDone: { state, item in
         guard let check = state.checks(item, stage: name).last else { return false }
         // The failure may be one that this operation does not address.
-        return check.failures.isEmpty || !isRequired || state.joinedMachines.contains(where: state.isSkipped)
+        return check.problems.isEmpty || !isRequired || state.joinedMachines.contains(where: state.isSkipped)
           || state.isAutomatic && state.repair?.untouched != nil
       },
       act: { state, item in
         let retriedAt = state.lastRetry ?? .zero
         let checks = state.checks(item, stage: name).filter { $0.checkedAt > retriedAt }
-        if let first = checks.first, let last = checks.last, let failure = last.failures.first {
+        if let first = checks.first, let last = checks.last, let failure = last.problems.first {
           guard last.checkedAt.seconds(since: first.checkedAt) < settleSeconds else {
             let advice = "for its cause: easel diagnose \(item.name)"
-            return .blocked(Block("CheckFailed", "\(failure.message); \(advice)", needsOperator: true))
+            return .blocked(Block("CheckFailed", "\(failure); \(advice)", needsOperator: true))
           }
           let next = last.checkedAt.adding(seconds: pauseSeconds * Double(checks.count))
           guard state.now >= next else {
             state.lookAgain(at: next)
-            return .blocked(.waiting("checking again soon: \(failure.message)"))
+            return .blocked(.waiting("checking again soon: \(failure)"))
           }
         }
         let spreadsDNS = isRequired && checks.isEmpty && (!state.isAutomatic || state.isSpreadingDNS)
-        if let request = state.checkRequest(isRequired: isRequired, spreadsDNS: spreadsDNS) { return .task(request) }
+        // Other operations must not wait for an add-on that they have not changed.
+        let coversPromises = state.changesAddOns || !isRequired
+        if let request = state.checkRequest(
+          isRequired: isRequired, spreadsDNS: spreadsDNS, coversPromises: coversPromises)
+        {
+          return .task(request)
+        }
         let since = max(retriedAt, state.lastEnd())
         state.recheck()
         let message = "no control plane serves, or no node can start a pod; for its cause: easel diagnose \(item.name)"

@@ -1,0 +1,78 @@
+internal import EaselModel
+
+/// What applications ask of a cluster and do not get: storage, ingress and load balancers.
+struct ServiceDiagnosis {
+  let cluster: Cluster
+  let site: SiteSnapshot
+
+  /// - Parameter others: a broken cluster explains a broken promise.
+  func findings(beside others: [Finding]) -> [Finding] {
+    guard site.hasCurrentObservation(of: cluster) else { return [] }
+    let unserved = cluster.status.observed?.services?.unserved ?? []
+    let found = ClusterServices.Kind.allCases.compactMap { kind in finding(kind, unserved.filter { $0.kind == kind }) }
+    return others.contains(where: \.explainsSymptoms) ? found : found + promises
+  }
+
+  private var promises: [Finding] {
+    guard let promises = cluster.status.check?.promises else { return [] }
+    let again = "easel check cluster \(cluster.name)"
+    guard promises.failures.isEmpty else {
+      return [
+        Finding(
+          cause: .checkFailed, summary: "the add-ons do not do what the profile promises", evidence: promises.failures,
+          since: promises.checkedAt,
+          remedies: [
+            Remedy(
+              again,
+              "run it again when the cause is corrected; \(easel: "logs \(cluster.name)/LAYER") shows an add-on's log")
+          ])
+      ]
+    }
+    guard let unreached = promises.unreached, !unreached.isEmpty else { return [] }
+    return [
+      Finding(
+        cause: .unserved, severity: .notice, summary: "the ingress does not answer the site's machine",
+        evidence: [
+          "it serves the nodes, but the site's machine gets no page from \(unreached.joined(separator: ", "))"
+        ],
+        remedies: [
+          Remedy(again, "run it again when no firewall blocks port 80; a site behind a jump host can ignore this")
+        ])
+    ]
+  }
+
+  private func finding(_ kind: ClusterServices.Kind, _ objects: [ClusterServices.Unserved]) -> Finding? {
+    guard let first = objects.first else { return nil }
+    let word = kind == .claim ? "claim" : kind.rawValue
+    return Finding(
+      cause: .unserved, severity: .notice,
+      summary: "nothing serves the \(word) \(first.name)" + (objects.count > 1 ? " and \(objects.count - 1) more" : ""),
+      evidence: objects.prefix(7).map { "\($0.name): \($0.reason)" }, remedies: remedies(for: kind))
+  }
+
+  private func remedies(for kind: ClusterServices.Kind) -> [Remedy] {
+    let (pack, thing, classes) =
+      switch kind {
+      case .claim: ("local-path", "a default storage class", "storageclasses")
+      case .ingress: ("traefik-on-nodes", "an ingress controller", "ingressclasses")
+      case .loadBalancer, .nodePort: ("metallb --pack metallb-addresses", "a load balancer", "services -A")
+      }
+    let upgrade = "easel upgrade cluster \(cluster.name)"
+    let range = kind == .loadBalancer ? " --set addresses=FIRST-LAST" : ""
+    guard !cluster.spec.profiles.contains(where: { $0.name == Profile.edge.name }) else {
+      return [
+        kind == .loadBalancer
+          ? Remedy(upgrade + range, "gives the cluster a range of free addresses of the hosts' subnet, or a larger one")
+          : Remedy("kubectl get \(classes)", "lists the classes that exist: name one of those, or none for the default")
+      ]
+    }
+    return [
+      Remedy(
+        "\(upgrade) --profile edge\(range)",
+        "adds storage, ingress and metrics\(range.isEmpty ? "" : ", and a load balancer")"),
+      Remedy(
+        "easel create profile NAME --pack \(pack) --to NAME",
+        "writes a profile with only \(thing); apply it, and add it with --addon-profile"),
+    ]
+  }
+}

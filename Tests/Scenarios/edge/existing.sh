@@ -1,0 +1,26 @@
+#!/bin/bash
+# Without the profile edge, the diagnosis names what nothing serves, and its advice makes the shop work. The check fails while the
+# ingress does.
+# state: edge
+# deadline: 25
+
+new_hosts lab1
+easel create cluster "$CLUSTER" --control-plane 1 --image "$POSTGRES" --version "$FIRST" --yes --wait
+members_are 1 0 "$FIRST"
+shop_deployed
+kubectl -n shop expose deployment page --name direct --port 80 --type LoadBalancer
+for object in 'claim shop/data-db-0' 'Ingress shop/page' 'LoadBalancer shop/direct'; do
+  eventually 240 "the finding" says "(nothing serves the) $object" easel diagnose "$CLUSTER"
+done
+
+easel upgrade cluster "$CLUSTER" --profile edge --yes --wait
+shop_opened
+eventually 60 "the page" page_is_at "$(lab_address lab1)"
+refused 10.79.0.21 upgrade cluster "$CLUSTER" --set addresses=10.79.0.20-10.79.0.30
+easel upgrade cluster "$CLUSTER" --set addresses=10.79.0.240-10.79.0.243 --yes --wait
+for address in 10.79.0.240 10.79.0.241; do eventually 60 "the page" page_is_at "$address"; done
+easel check cluster "$CLUSTER"
+eventually 120 "the end of the findings" not says 'nothing serves' easel diagnose "$CLUSTER"
+
+on lab1 'pkill -STOP -x traefik'
+exits 1 easel check cluster "$CLUSTER" | has ingress
