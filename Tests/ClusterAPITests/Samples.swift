@@ -34,7 +34,7 @@ enum Samples {
 
   /// The same with each choice that its fields offer, and with what may be left out.
   static func all(_ environment: Environment) throws -> [Blueprint] {
-    var samples = [try blueprint(environment)]
+    var samples = [try blueprint(environment), try blueprint(environment, change: SettingsTests.secure)]
     if environment.fields.contains(where: { $0.name == "sshPublicKey" }) {
       samples.append(try blueprint(environment, values: ["sshPublicKey": "ssh-ed25519 AAAA someone"]))
     }

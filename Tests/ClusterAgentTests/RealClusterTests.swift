@@ -31,6 +31,20 @@ struct AgentRealClusterTests {
     """
   private static let gauge = "{apiVersion: shop.example/v1, kind: Gauge, metadata: {name: main}, spec: {unit: bar}}"
 
+  @Test func `a layer waits only for those that it depends on`() async throws {
+    var free = layer("free", "1", map("free"))
+    free.dependsOn = []
+    var bound = layer("bound", "1", map("bound"))
+    bound.dependsOn = ["slow"]
+    try await cluster.define([layer("slow", "1", deployment("slow")), bound, free], version: "1")
+    let agent = TestAgent(cluster)
+    try await cluster.wait { try await cluster.addOns().last == "free Healthy" }
+    #expect(try await cluster.get(.configMap, "bound") == nil)
+    try await cluster.simulatePods(of: "slow")
+    try await cluster.expect(["slow Healthy", "bound Healthy", "free Healthy"])
+    await agent.stop()
+  }
+
   @Test func `layers are installed in order, each when the one before is healthy`() async throws {
     let variables = [
       Profile.Variable(name: "password", masked: true), Profile.Variable(name: "colour", default: "red"),

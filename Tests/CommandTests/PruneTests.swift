@@ -82,7 +82,8 @@ import Testing
     content.index = .synthetic()
     let inbox = Inbox()
     await TaskRun(
-      task: task, host: host, session: session, inbox: inbox, logs: TaskLogs(directory), content: content,
+      task: task, host: host, session: session, store: MemoryStore(), inbox: inbox, logs: TaskLogs(directory),
+      content: content,
       backups: BackupFolder(directory: directory), layers: directory.layers,
       fence: Fence(site: "s", epoch: 1), siteName: "s", actor: "a", secrets: [:]
     ).perform()

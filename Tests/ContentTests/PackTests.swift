@@ -37,10 +37,26 @@ import Testing
     }
   }
 
+  @Test func `an earlier version of a pack keeps its own range and images`() throws {
+    let draft = try ProfileDraft(name: "shop", version: "1", packs: ["longhorn@1.12.1"], from: library)
+    #expect(draft.layers[0].version.text == "v1.30-v1.38" && draft.notes == [])
+    #expect(draft.layers[1].images?.contains("docker.io/longhornio/csi-provisioner:v5.3.0") == true)
+    for pack in try library.packs { #expect(Set((pack.differences ?? [:]).keys) == Set(pack.versions.dropFirst())) }
+  }
+
+  @Test func `the profile edge promises storage, ingress and metrics, and has a load balancer only with addresses`()
+    throws
+  {
+    let draft = try #require(try ProfileDraft(builtIn: "edge", from: library))
+    #expect(Set(draft.layers.flatMap { $0.promises ?? [] }) == Set(ClusterCheck.Promise.allCases))
+    #expect(draft.layers.filter { $0.onlyIf == "addresses" }.map(\.name) == ["metallb", "metallb-addresses"])
+    #expect(draft.variables.map(\.required) == [false] && draft.notes == [])
+  }
+
   @Test func `the pod network comes first and gets the cluster's addresses`() throws {
     let draft = try ProfileDraft(name: "shop", version: "1", packs: ["longhorn", "cilium", "argo-cd"], from: library)
     #expect(draft.layers.map(\.name) == ["kubernetes", "cilium", "longhorn", "argo-cd"])
-    #expect(draft.layers[0].version.text == "v1.33-v1.35")
+    #expect(draft.layers[0].version.text == "v1.34-v1.36")
     try draft.write(to: folder.path + "/shop")
     #expect(try text("shop/cilium-values.yaml").contains("${vars.cluster.podCIDR}"))
     #expect(#expect(throws: EaselError.self) { try draft.write(to: folder.path + "/shop") }?.code == "FolderExists")

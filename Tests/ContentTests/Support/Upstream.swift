@@ -131,7 +131,7 @@ final class Upstream: Sendable {
       for name in ["kubelet", "kubectl"] { file("\(folder)/\(name)", Self.bytes("\(name) \(version) \(arch)", 50_000)) }
       let tools = Toolset.versions(for: .init(version)!, etcd: "3.6.6-0", replaced: [:])
       for (name, version) in tools { try tool(Publication.tool(name, version, arch)) }
-      try tool(Publication.tool("helm", Toolset.helm(replaced: [:]), arch))
+      try tool(Publication.tool("helm", Toolset.version(of: "helm", replaced: [:]), arch))
     }
     for image in Self.images(version) { try self.image(ImageReference(image), architectures) }
   }

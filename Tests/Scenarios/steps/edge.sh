@@ -122,7 +122,7 @@ shop_survives_loss_of() {
   power_cut "$@"
   without_engine
   rm -rf "$WORK/site"
-  easel site restore "$(newest_copy)" <"$WORK/recovery-key"
+  easel site restore "$(newest_copy)" --passphrase-file "$WORK/recovery-key"
   keep_engine
   easel content add "$WORK/stick"
   new_hosts lab4

@@ -1,0 +1,147 @@
+import EaselEngine
+import EaselModel
+import EaselSimulation
+import Testing
+
+/// Backups, restores and moves of volumes, on simulated hosts whose volumes have a size and no data.
+@Suite struct VolumeTests {
+  private let backup = Intent.run(.backupCluster, cluster: "edge")
+
+  /// One control plane on h1, and a worker on h2 with the volumes shop/db, shop/cache, which opts out, and one of Longhorn.
+  private func shop(node: String = "h2", free: Int = 1) throws -> Scene {
+    let scene = try Scene(hosts: 2 + free)
+    try scene.configure(["backup-volumes": "on", "backup-to": "/mnt/copies"])
+    try scene.create(1, 1)
+    var database = ObservedVolume(name: "pv-db", claim: "shop/db", node: node, path: "/srv/db")
+    database.usedBytes = 3 << 30
+    var cache = ObservedVolume(name: "pv-cache", claim: "shop/cache", node: node, path: "/srv/cache")
+    cache.mode = .skip
+    var replicated = ObservedVolume()
+    (replicated.name, replicated.claim, replicated.uncovered) = ("pv-far", "shop/far", "driver.longhorn.io")
+    try edit(scene) { $0.volumes = [database, cache, replicated] }
+    return scene
+  }
+
+  private func edit(_ scene: Scene, _ change: (inout SimulatedCluster) -> Void) throws {
+    scene.site.world.edit(cluster: try scene.cluster().uid, change)
+    try scene.site.settle(seconds: 120)
+  }
+
+  private func copies(_ scene: Scene) throws -> [VolumeBackup] {
+    try scene.site.store.read { try $0.objects(VolumeBackup.self) }
+  }
+
+  private func node(_ scene: Scene) throws -> String? { try scene.cluster().volumes.first { $0.name == "pv-db" }?.node }
+
+  private func worker(_ scene: Scene) throws -> String {
+    try #require(scene.machines().first { !$0.isControlPlane }).name
+  }
+
+  /// - Returns: the sentences of its plan.
+  private func succeed(_ intent: Intent, _ scene: Scene) throws -> String {
+    let operation = try scene.run(intent)
+    #expect(operation.status.phase == .succeeded, "\(scene.site.transcript.suffix(20).joined(separator: "\n"))")
+    try scene.site.settle(seconds: 120)
+    #expect(scene.site.violations == [])
+    return (operation.spec.repair?.consequences ?? []).joined(separator: "\n")
+  }
+
+  @Test func `a backup has the local volumes that have not opted out, and so has the schedule`() throws {
+    let scene = try shop()
+    _ = try succeed(backup, scene)
+    let etcd = try scene.site.store.read { try $0.objects(Backup.self) }
+    #expect(try copies(scene).map { [$0.spec.claim, $0.spec.backup] } == [["shop/db", etcd.first?.name]])
+    scene.site.advance(to: scene.site.now.adding(seconds: 25 * 3600))
+    try scene.site.replaceLeader()
+    try scene.site.settle(seconds: 600)
+    #expect(try Set(copies(scene).map(\.spec.backup)).count == 2)
+  }
+
+  @Test func `a volume that is not saved fails the backup, until the next one saves it`() throws {
+    let scene = try shop()
+    try edit(scene) { $0.targetError = "it is full" }
+    #expect(try scene.run(backup).status.phase == .failed)
+    let finding = try #require(scene.diagnosis().findings.first)
+    #expect(finding.cause == .volumeNotSaved && finding.evidence == ["it is full", "it has no backup"])
+    try edit(scene) { $0.targetError = nil }
+    _ = try succeed(backup, scene)
+    #expect(try scene.diagnosis().findings.map(\.summary) == [])
+  }
+
+  @Test func `a site from before volume backups leaves them out, and is offered them`() throws {
+    let scene = try shop()
+    var spec = try scene.site.snapshot().site.spec
+    spec.backupVolumes = nil
+    try scene.site.submit(.configureSite(spec: spec, expecting: nil))
+    _ = try succeed(backup, scene)
+    #expect(try copies(scene).isEmpty)
+    #expect(try scene.diagnosis().findings.map(\.summary) == ["backups leave out the volumes"])
+  }
+
+  @Test(arguments: [false, true]) func `a replaced machine takes its volumes along`(isDead: Bool) throws {
+    let scene = try shop()
+    _ = try succeed(backup, scene)
+    if isDead { try scene.kill("h2") }
+    let plan = try succeed(.run(.replaceMachine, cluster: "edge", machine: worker(scene)), scene)
+    #expect(plan.contains(isDead ? "returns on h3 to its backup of" : "is copied to h3 with all its data"), "\(plan)")
+    #expect(plan.contains("is lost, as it has no backup") == isDead, "\(plan)")
+    #expect(try node(scene) == "h3")
+  }
+
+  @Test func `a living machine stays if its volume cannot be copied`() throws {
+    let scene = try shop()
+    let name = try worker(scene)
+    try edit(scene) { $0.targetError = "it is full" }
+    #expect(try scene.run(.run(.replaceMachine, cluster: "edge", machine: name)).status.phase == .stopped)
+    #expect(try scene.machines().map(\.name).contains(name) && node(scene) == "h2")
+  }
+
+  @Test func `a restore brings the volumes of a lost control plane to its new host`() throws {
+    let scene = try shop(node: "h1")
+    _ = try succeed(backup, scene)
+    try scene.kill("h1")
+    let plan = try succeed(.run(.restoreCluster, cluster: "edge"), scene)
+    #expect(plan.contains("volume shop/db (3 GiB) returns on h3"), "\(plan)")
+    #expect(plan.contains("does not restore: shop/far (driver.longhorn.io)"), "\(plan)")
+    #expect(try node(scene) == "h3")
+  }
+
+  @Test func `one volume is restored only if Easel covers it and has a backup of it`() throws {
+    let scene = try shop()
+    func restore(_ claim: String) -> Intent { .run(.restoreVolume, cluster: "edge", machine: "edge/\(claim)") }
+    #expect(scene.refusal(restore("shop/db")) == "NoBackup")
+    #expect(scene.refusal(restore("shop/far")) == "VolumeNotCovered")
+    _ = try succeed(backup, scene)
+    #expect(try succeed(restore("shop/db"), scene).contains("its present data is kept beside it"))
+  }
+
+  @Test func `the automation does not replace a dead machine that has a volume`() throws {
+    let scene = try shop()
+    let site = try UnattendedSite(scene, ["replace-after": "5"])
+    try scene.kill("h2")
+    try site.run(seconds: 3600)
+    #expect(site.times(of: .replaceMachine) == [])
+  }
+
+  @Test func `retention keeps the newest backups of each volume, and those that belong to one of etcd`() throws {
+    let scene = try shop()
+    let cluster = ObjectReference(try scene.cluster())
+    let now = Scene.start.adding(seconds: 400 * 86_400)
+    let all = (0..<400).flatMap { day in
+      ["a", "b"].map { volume in
+        let time = Scene.start.adding(seconds: Double(day) * 86_400)
+        var spec = VolumeBackup.Spec(
+          cluster: cluster, claim: "shop/\(volume)", volume: volume, node: "h2", path: "/srv", takenAt: time,
+          mode: .running)
+        spec.backup = "etcd-\(day)"
+        let name = VolumeBackup.name(ofClaim: spec.claim, in: "edge", at: time)
+        return VolumeBackup(metadata: Metadata(name: name, uid: UID(name), createdAt: time), spec: spec)
+      }
+    }
+    let outdated = VolumeBackup.outdated(all, linked: ["etcd-5"], volumes: ["a", "b"], Site.History(), at: now)
+    for volume in ["a", "b"] {
+      let kept = all.filter { $0.spec.volume == volume && !outdated.map(\.name).contains($0.name) }.map(\.spec.backup)
+      #expect(kept.count <= 15 && Set(kept).isSuperset(of: [5, 393, 397, 398, 399].map { "etcd-\($0)" }), "\(kept)")
+    }
+  }
+}
