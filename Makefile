@@ -35,7 +35,7 @@ BUILD_PACKAGES := ca-certificates git pkg-config binutils libc6-dev libgcc-12-de
 	libncurses-dev libsqlite3-dev libyaml-dev libsodium-dev libssl-dev libarchive-dev libcurl4-openssl-dev
 BENCH_PACKAGES := htop btop strace rsync
 LINT_PACKAGES := shellcheck shfmt python3-venv
-TEST_PACKAGES := tmux openssh-server openssh-client sqlite3 procps iproute2 ncurses-term python3 libvterm-dev minisign tzdata e2fsprogs $(LINT_PACKAGES)
+TEST_PACKAGES := bzip2 tmux openssh-server openssh-client sqlite3 procps iproute2 ncurses-term python3 libvterm-dev minisign tzdata e2fsprogs $(LINT_PACKAGES)
 
 # A test must not stop to be debugged, nor its output be coloured by where it runs.
 export SWIFT_BACKTRACE := enable=no

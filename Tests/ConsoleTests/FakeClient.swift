@@ -85,6 +85,7 @@ final class FakeClient: SiteClient {
       update.user = SiteUser(actor, role: fake.role)
       update.content = StoredVersions(
         folder: fake.contentFolder(update.snapshot), kubernetes: fake.versions(update.snapshot), images: OSImage.demos)
+      update.content?.hasEdge = fake.hasEdge
       if fake.monitors {
         let site = update.snapshot
         update.monitoring = SimulatedMonitoring.of(site.clusters.map { ($0, machines($0, site)) }, in: site)

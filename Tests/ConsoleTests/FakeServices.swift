@@ -50,6 +50,7 @@ struct FakeServices: Sendable {
   var folders: [String: [String]] = ["/home/alice": []]
   /// Whether clusters have the simulated load and pods.
   var monitors = false
+  var hasEdge: Bool?
   var temporaryFile: @Sendable (String, String) throws -> String = { _, _ in throw unavailable }
   var filesNamed: @Sendable (String) -> [String] = { _ in [] }
   var keepDraft: @Sendable (String, String?) -> Void = { _, _ in }

@@ -14,6 +14,7 @@ import Testing
     try scene.create(1, 1)
     var database = ObservedVolume(name: "pv-db", claim: "shop/db", node: node, path: "/srv/db")
     database.usedBytes = 3 << 30
+    database.createdAt = scene.site.now
     var cache = ObservedVolume(name: "pv-cache", claim: "shop/cache", node: node, path: "/srv/cache")
     cache.mode = .skip
     var replicated = ObservedVolume()

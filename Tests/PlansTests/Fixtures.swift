@@ -77,6 +77,8 @@ func input(for verb: TaskVerb, role: Machine.Role = .controlPlane, about subject
   case .importImages, .installAgent: AgentInput(agent: agent)
   case .backup: BackupInput(members: ["one"], requiresQuorum: true)
   case .installPackages: PackagesInput(manager: "apt-get", packages: ["iptables"])
+  case .provideNeeds: NeedsInput(needs, on: nil)
+  case .bindVolumes: TransferInput([.init(claim: "shop/db", volume: "pv-db", path: "/srv/db", host: "one")])
   case .expectProbes, .probeNetwork: ProbeInput(peers: [subject])
   case .fence: FenceInput(servingSeconds: 600)
   case .stopControlPlane, .rebuildEtcd: etcdInput(usesOwnData: true)
@@ -90,6 +92,15 @@ func input(for verb: TaskVerb, role: Machine.Role = .controlPlane, about subject
   case _ where settingsVerbs.contains(verb): SettingsInput(parts: NodeSettings.Part.allCases, isFirst: true)
   default: NoInput()
   }
+}
+
+private var needs: [HostNeed] {
+  var needs = [HostNeed](repeating: HostNeed(), count: 4)
+  needs[0].program = "iscsiadm"
+  needs[1].module = "iscsi_tcp"
+  needs[2].service = "iscsid"
+  needs[3].freePort = 80
+  return needs
 }
 
 private func etcdInput(usesOwnData: Bool) -> EtcdInput {

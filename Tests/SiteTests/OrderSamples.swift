@@ -14,6 +14,7 @@ enum OrderSamples {
       history: {operations: \(n), days: \(n)}
       downloads: \(isFirst ? "allow" : "forbid")
       backupHours: \(n)
+      backupVolumes: \(isFirst)
       automation:
         {renewCertificates: \(isFirst), repair: \(isFirst ? "drift" : "all"), repairAfterMinutes: \(n)0, enforce: [/e\(n)],
          followAddresses: \(isFirst), replaceAfterMinutes: \(n)0, healthGate: \(isFirst)}

@@ -134,6 +134,9 @@ extension Invocation {
       if let warning = snapshot.hosts.first(ended.spec.target.uid)?.duplicateMachineID(among: snapshot.hosts) {
         Terminal.err("warning: \(warning)")
       }
+      if ended.status.phase == .succeeded, try CopyFollower(site: site).follow(after: ended) {
+        say("the site is copied to its targets")
+      }
       if format.isStructured {
         try printObject(ended, format: format)
         continue

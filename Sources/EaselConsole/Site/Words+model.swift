@@ -41,7 +41,7 @@ extension Words {
     "change-profile": tr("change profile"), "upgrade-agent": tr("upgrade agent"), "upgrade-tools": tr("upgrade tools"),
     "upgrade-providers": tr("upgrade providers"), "patch-cluster": tr("patch cluster"),
     "install-packages": tr("install packages"),
-    "restore-cluster": tr("restore cluster"),
+    "restore-cluster": tr("restore cluster"), "restore-volume": tr("restore volume"),
     "recover-cluster": tr("recover cluster"), "repair-cluster": tr("repair cluster"),
     "check-cluster": tr("check cluster"), "accept-changes": tr("accept changes"),
     "change-addresses": tr("change addresses"), "power-off-host": tr("power off host"),

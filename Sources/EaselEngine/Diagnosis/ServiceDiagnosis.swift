@@ -31,7 +31,7 @@ struct ServiceDiagnosis {
     guard let unreached = promises.unreached, !unreached.isEmpty else { return [] }
     return [
       Finding(
-        cause: .unserved, severity: .notice, summary: "the ingress does not answer the site's machine",
+        cause: .unserved, severity: .notice, summary: "the ingress does not respond to the site's machine",
         evidence: [
           "it serves the nodes, but the site's machine gets no page from \(unreached.joined(separator: ", "))"
         ],

@@ -104,7 +104,15 @@ struct JobScheduler {
       guard let copy = site.site.status.copies?["\(target)"], copy.generation == site.site.metadata.generation,
         copy.attemptedAt <= now
       else { return .zero }
-      if copy.error != nil { return copy.attemptedAt.adding(seconds: Self.copyRetrySeconds) }
+      if copy.error != nil {
+        // A target that has taken a volume since works again.
+        let works =
+          !site.isMoving
+          && site.objects[VolumeBackup.self].contains {
+            $0.spec.takenAt > copy.attemptedAt && $0.spec.takenAt <= now && $0.status.targets.contains("\(target)")
+          }
+        return works ? .zero : copy.attemptedAt.adding(seconds: Self.copyRetrySeconds)
+      }
       // The end of an operation is worth waiting for, and its hosts are busy.
       return !site.isMoving && !site.isSavingVolumes && site.hasBackupsToCopy(after: copy.storeVersion ?? 0)
         ? .zero : copy.attemptedAt.adding(seconds: Self.copyIntervalSeconds)

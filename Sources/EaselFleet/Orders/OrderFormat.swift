@@ -4,7 +4,9 @@ import EaselYAML
 /// What the sites of earlier releases can read. A report states its `orderFormat`.
 enum OrderFormat {
   /// The fields that format 1 lacks. A test fails for each new field until it is listed here or in a later format.
-  static let added: [Kind: [[String]]] = [.site: [["automation", "enforce"], ["automation", "repairAfterMinutes"]]]
+  static let added: [Kind: [[String]]] = [
+    .site: [["automation", "enforce"], ["automation", "repairAfterMinutes"], ["backupVolumes"]]
+  ]
 
   /// The first thing in a definition for which a site with format 1 refuses its order.
   static func unknownField(in manifest: Manifest) -> String? {

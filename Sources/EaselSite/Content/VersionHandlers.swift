@@ -53,9 +53,11 @@ extension Call {
   func storedVersions(of site: Site) -> StoredVersions {
     let folder = directory.contentFolder(of: site)
     if let simulation = site.spec.simulation {
-      return StoredVersions(
+      var stored = StoredVersions(
         folder: folder, kubernetes: VersionCatalog.simulatedVersions,
         images: simulation.appliance == true ? OSImage.demos : [])
+      stored.hasEdge = true
+      return stored
     }
     var status = stat()
     _ = stat(folder + "/content.json", &status)
@@ -69,7 +71,7 @@ extension Call {
     var stored = StoredVersions(
       folder: folder, kubernetes: index.kubernetesVersions.compactMap { KubernetesVersion($0) }.sorted(),
       images: index.osImages)
-    stored.hasEdge = index.hasEdge ? true : nil
+    stored.hasEdge = index.hasEdge
     if case let table = VersionTable.current, table.supersedes(.builtIn) {
       stored.versionTable = String(decoding: table.bytes, as: UTF8.self)
     }

@@ -15,7 +15,7 @@ package struct StoredVersions: Codable, Sendable, Hashable {
   package var images: [OSImage]
   /// The text of the site's version table, if content has brought a newer one than the built-in.
   package var versionTable: String?
-  /// True if it has what the profile `edge` needs.
+  /// Whether it has what the profile `edge` needs; nil from a release without that profile.
   package var hasEdge: Bool?
   package init(folder: String, kubernetes: [KubernetesVersion], images: [OSImage]) {
     (self.folder, self.kubernetes, self.images) = (folder, kubernetes, images)

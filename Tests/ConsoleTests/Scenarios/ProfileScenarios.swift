@@ -30,6 +30,26 @@ struct ProfileScenarios {
         ]))
   }
 
+  @Test(arguments: [(true, "edge@1.0.0"), (nil, "kubeadm")] as [(Bool?, String)])
+  func `the wizard starts with the profile edge, unless the site's release lacks it`(hasEdge: Bool?, profile: String)
+    async
+  {
+    let player = Player(PlaySite(hosts: 3)) { $0.fake.hasEdge = hasEdge }
+    await player.user.settle()
+    await player.act("cluster.create")
+    await player.chooseOwnHosts()
+    #expect(player.open.plainForm?.text(of: "profile") == profile)
+    #expect(player.shows("with storage, ingress and metrics") == (hasEdge == true), "\(player.screen)")
+  }
+
+  @Test func `a cloud does not get the profile edge`() async throws {
+    let site = PlaySite(hosts: 1)
+    try site.elsewhere(.addAccount(name: "demo", spec: Account.Spec(environment: "aws")))
+    let player = Player(site) { $0.fake.hasEdge = true }
+    await player.openMachinesPage()
+    #expect(player.open.plainForm?["environment.region"] != nil, "\(player.screen)")
+  }
+
   @Test func `the wizard asks for the variables of the profile, and hides secrets`() async throws {
     let site = PlaySite(hosts: 3)
     try site.elsewhere(profile("1.0.0", ["web", "sensors"]))

@@ -131,7 +131,9 @@ final class Upstream: Sendable {
       for name in ["kubelet", "kubectl"] { file("\(folder)/\(name)", Self.bytes("\(name) \(version) \(arch)", 50_000)) }
       let tools = Toolset.versions(for: .init(version)!, etcd: "3.6.6-0", replaced: [:])
       for (name, version) in tools { try tool(Publication.tool(name, version, arch)) }
-      try tool(Publication.tool("helm", Toolset.version(of: "helm", replaced: [:]), arch))
+      for name in ["helm", "restic"] {
+        try tool(Publication.tool(name, Toolset.version(of: name, replaced: [:]), arch))
+      }
     }
     for image in Self.images(version) { try self.image(ImageReference(image), architectures) }
   }
@@ -148,7 +150,8 @@ final class Upstream: Sendable {
       for item in tool.items {
         try Data(Self.bytes(item.title, 10_000)).write(to: URL(filePath: "\(folder.path)/\(item.name)"))
       }
-      bytes = try folder.run("tar czf - --sort=name --mtime=@0 \(tool.items.map(\.name).joined(separator: " "))")
+      let packer = tool.place.hasSuffix(".bz2") ? "bzip2 -c" : "tar czf - --sort=name --mtime=@0"
+      bytes = try folder.run("\(packer) \(tool.items.map(\.name).joined(separator: " "))")
     }
     let name = tool.place.split(separator: "/").last!
     put("/" + tool.place, bytes)

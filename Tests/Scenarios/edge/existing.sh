@@ -2,7 +2,7 @@
 # Without the profile edge, the diagnosis names what nothing serves, and its advice makes the shop work. The check fails while the
 # ingress does.
 # state: edge
-# deadline: 25
+# deadline: 20
 
 new_hosts lab1
 easel create cluster "$CLUSTER" --control-plane 1 --image "$POSTGRES" --version "$FIRST" --yes --wait
@@ -14,6 +14,8 @@ for object in 'claim shop/data-db-0' 'Ingress shop/page' 'LoadBalancer shop/dire
 done
 
 easel upgrade cluster "$CLUSTER" --profile edge --yes --wait
+# The scheduler would try them again only after five minutes.
+kubectl -n shop delete pods --all
 shop_opened
 eventually 60 "the page" page_is_at "$(lab_address lab1)"
 refused 10.79.0.21 upgrade cluster "$CLUSTER" --set addresses=10.79.0.20-10.79.0.30

@@ -1,7 +1,7 @@
 #!/bin/bash
 # One node with the profile edge serves a page and a database. The host and the site are lost, and a new host gets all rows back.
 # state: edge
-# deadline: 25
+# deadline: 20
 
 new_hosts lab1
 easel create cluster "$CLUSTER" --control-plane 1 --profile edge --image "$POSTGRES" --version "$FIRST" --yes --wait

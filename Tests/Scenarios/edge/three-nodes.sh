@@ -2,7 +2,7 @@
 # Three control planes with the profile edge and a range of addresses serve a page and a database. All of them and the site are lost,
 # and a new host gets all rows back.
 # state: edge
-# deadline: 30
+# deadline: 20
 # load: all
 
 new_hosts lab1 lab2 lab3

@@ -114,10 +114,9 @@ sales_are_kept() {
 # shop_survives_loss_of HOST...: only the recovery key, the target and the stick with the content remain. lab4 is new.
 shop_survives_loss_of() {
   remember_sales
-  easel backup cluster "$CLUSTER" --wait
+  easel backup cluster "$CLUSTER" --wait | has 'the site is copied'
   equal "how the database was copied" "$(volume_backup data-db-0 .spec.mode)" stopped
   eventually 120 "the database's start" sells
-  eventually 120 "the copy of the site" copy_has_backup
 
   power_cut "$@"
   without_engine
@@ -135,4 +134,3 @@ shop_survives_loss_of() {
   eventually 240 "the check" easel check cluster "$CLUSTER"
 }
 newest_copy() { find "$TARGET" -maxdepth 1 -name '*.backup' | sort | tail -n 1; }
-copy_has_backup() { [[ $(newest_copy) -nt $WORK/site/backups/$(newest_backup) ]]; }

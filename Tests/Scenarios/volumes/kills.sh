@@ -11,7 +11,11 @@ paused_for_backup() {
     on lab2 'timeout 120 sh -c "until pkill -STOP -f \"^restic.* backup .*ledger\"; do sleep 0.05; done"' && is_paused
 }
 runs_again() { eventually "$1" "the start of the stopped workload" is_writing && cordon_is lab2 false; }
-backup_ends() { easel engine --until-idle && equal "the backup" "$(operation_phase "$OPERATION")" Succeeded && runs_again 60; }
+# The copy that was held has lost its site, and ends.
+backup_ends() {
+  on lab2 'pkill -CONT -f "^restic" || true' && eventually 30 "the end of restic" not on lab2 'pgrep -f "^restic"' &&
+    easel engine --until-idle && equal "the backup" "$(operation_phase "$OPERATION")" Succeeded && runs_again 60
+}
 
 easel backup cluster "$CLUSTER" --wait
 first=$(volume_backup ledger .metadata.name)

@@ -20,7 +20,7 @@ eventually 60 "the start of the stopped workload" is_writing
 inside dump 'echo "after the backup" >/data/live'
 power_cut lab3
 eventually 120 "the diagnosis" causes_are HostDown
-backup_fails 'volume shop/dump was not saved'
+backup_fails 'volume shop/dump was (not saved)'
 says 'volume shop/dump \(.*\) returns on lab4 to its backup of .* ago' easel replace machine "$(machine_on lab3)" --with lab4 --dry-run
 easel replace machine "$(machine_on lab3)" --with lab4 --yes --wait
 eventually 180 "the pod on the new node" runs_on dump lab4

@@ -30,7 +30,7 @@ eventually 60 "a healthy cluster" healthy
 
 kubectl -n shop annotate pvc files easel.dev/backup=stoped
 kubectl -n shop annotate pvc dump --overwrite 'easel.dev/backup-command=echo no database >&2; exit 3'
-backup_fails 'volume shop/dump was not saved: its command failed: no database; volume shop/files was not saved'
+backup_fails 'volume shop/dump was (not saved): its command failed: (no database; volume) shop/files was (not saved)'
 diagnosed "VolumeNotSaved VolumeNotSaved"
 kubectl -n shop annotate pvc files dump --overwrite easel.dev/backup=skip
 easel backup cluster "$CLUSTER" --wait

@@ -1,4 +1,3 @@
-internal import EaselContent
 internal import EaselModel
 internal import EaselSiteAPI
 internal import EaselTerminal
@@ -67,7 +66,7 @@ struct CreateWizardScreen: VersionForm {
   }
 
   init(_ surroundings: Surroundings) {
-    site = surroundings.site?.snapshot.offeringEdge
+    site = surroundings.site?.offeringEdge
     files = surroundings.files
     offer = VersionOffer(surroundings)
     var fresh = WizardDraft()
@@ -83,7 +82,7 @@ struct CreateWizardScreen: VersionForm {
   }
 
   mutating func refresh(_ surroundings: Surroundings) {
-    site = surroundings.site?.snapshot.offeringEdge ?? site
+    site = surroundings.site?.offeringEdge ?? site
     if let site { choices.keepHosts(of: site) }
   }
 

@@ -1,3 +1,4 @@
+internal import EaselContent
 internal import EaselModel
 internal import EaselSiteAPI
 internal import EaselTerminal
@@ -250,8 +251,11 @@ extension WizardDraft.Pool {
 extension SiteView {
   /// Whether the wizard starts with the profile `edge`. A box may have no network although downloads are allowed.
   var canInstallEdge: Bool {
-    let spec = snapshot.site.spec
-    let mayDownload = spec.downloads != .forbid && !snapshot.hosts.contains { $0.appliance != nil }
-    return spec.simulation != nil || mayDownload || details.content?.hasEdge == true
+    guard let hasEdge = details.content?.hasEdge else { return false }
+    let mayDownload = snapshot.site.spec.downloads != .forbid && !snapshot.hosts.contains { $0.appliance != nil }
+    return hasEdge || mayDownload
   }
+
+  /// With the profile `edge`, if the site's release has it.
+  var offeringEdge: SiteSnapshot { details.content?.hasEdge == nil ? snapshot : snapshot.offeringEdge }
 }

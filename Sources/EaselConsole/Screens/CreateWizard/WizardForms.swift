@@ -113,7 +113,9 @@ enum WizardForms {
         "version", tr("Kubernetes "), versions(draft, offer, site),
         help: tr("Later upgrades go one minor version at a time; a downgrade is not possible."), placeholder: "v1.31.4"),
     ]
-    let addOns = site.flatMap { AddOnProfileField.field($0.profiles, chosen: draft.addOns($0)) }
+    let addOns = site.flatMap {
+      AddOnProfileField.field(Objects($0.profiles.filter { $0.reference != Profile.edge }), chosen: draft.addOns($0))
+    }
     let labels = Field(
       "clusterLabels", tr("Labels"), .text(TextField(draft.labels ?? "", limit: 400)),
       help: tr("Optional. Labels of the cluster itself, such as site=plant-7. Separate them with commas."),
@@ -270,7 +272,11 @@ enum WizardForms {
   /// Copies the fields of a page into the draft.
   static func take(_ form: inout Form, into draft: inout WizardDraft, _ site: SiteSnapshot?) {
     if draft.step == 0 || draft.step >= environment(draft, site) {
-      return form.fields.forEach { draft.environment.take($0) }
+      for field in form.fields { draft.environment.take(field) }
+      if draft.environment.isUsed, draft.stored(site)?.stack == Profile.edge.name {
+        draft.profile = Profile.builtInName
+      }
+      return
     }
     if draft.step == firstPool + draft.pools.count {
       return VariableFields.take(
@@ -279,9 +285,6 @@ enum WizardForms {
     if draft.step == basics, let site {
       let addOns = AddOnProfileField.take(&form, site.profiles, after: draft.addOns(site))
       (draft.profile, draft.addOnProfiles) = (form.text(of: "profile"), addOns.isEmpty ? nil : addOns)
-      if draft.environment.isUsed, draft.stored(site)?.stack == Profile.edge.name {
-        draft.profile = Profile.builtInName
-      }
       let names = Set(variables(draft, site).map(\.name))
       draft.variables = draft.variables.filter { names.contains($0.key) }
       draft.secrets.values = draft.secrets.values.filter { names.contains($0.key) }

@@ -1,4 +1,3 @@
-internal import EaselContent
 internal import EaselModel
 internal import EaselTerminal
 
@@ -22,7 +21,7 @@ struct UpgradeProfileScreen: FormScreen {
   init?(_ cluster: Cluster, _ site: SiteView) {
     let reference = cluster.spec.profile
     (self.cluster, spec, profiles) = (
-      cluster, cluster.spec, (cluster.spec.has(.hosts) ? site.snapshot.offeringEdge : site.snapshot).profiles
+      cluster, cluster.spec, (cluster.spec.has(.hosts) ? site.offeringEdge : site.snapshot).profiles
     )
     current = site.profile(of: cluster.spec)
     let hasAddOns = AddOnProfileField.field(profiles, chosen: spec.addOnProfiles, besides: reference.name) != nil
