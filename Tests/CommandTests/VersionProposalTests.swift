@@ -26,7 +26,7 @@ import Testing
     #expect(firstVersion(in: plan) == expected, "\(plan)")
     let asAddOn = try await site.easel("create", "cluster", "edge", "--addon-profile", "ranged", "--dry-run")
     #expect(firstVersion(in: asAddOn) == expected, "\(asAddOn)")
-    let wizard = try await site.easel(["--plain"], input: "create cluster\nnext\n2\n2\nagain\n")
+    let wizard = try await site.easel(["--plain"], input: "create cluster\nnext\n2\n3\nagain\n")
     #expect(wizard.output.contains("Profile: ranged"), "\(wizard.output)")
     #expect(proposal(of: wizard) == expected, "\(wizard.output)")
   }

@@ -8,9 +8,9 @@ import Testing
   private let backup = Intent.run(.backupCluster, cluster: "edge")
 
   /// One control plane on h1, and a worker on h2 with the volumes shop/db, shop/cache, which opts out, and one of Longhorn.
-  private func shop(node: String = "h2", free: Int = 1) throws -> Scene {
-    let scene = try Scene(hosts: 2 + free)
-    try scene.configure(["backup-volumes": "on", "backup-to": "/mnt/copies"])
+  private func shop(node: String = "h2", includesVolumes: Bool = true) throws -> Scene {
+    let scene = try Scene(hosts: 3)
+    if includesVolumes { try scene.configure(["backup-volumes": "on", "backup-to": "/mnt/copies"]) }
     try scene.create(1, 1)
     var database = ObservedVolume(name: "pv-db", claim: "shop/db", node: node, path: "/srv/db")
     database.usedBytes = 3 << 30
@@ -70,10 +70,7 @@ import Testing
   }
 
   @Test func `a site from before volume backups leaves them out, and is offered them`() throws {
-    let scene = try shop()
-    var spec = try scene.site.snapshot().site.spec
-    spec.backupVolumes = nil
-    try scene.site.submit(.configureSite(spec: spec, expecting: nil))
+    let scene = try shop(includesVolumes: false)
     _ = try succeed(backup, scene)
     #expect(try copies(scene).isEmpty)
     #expect(try scene.diagnosis().findings.map(\.summary) == ["backups leave out the volumes"])

@@ -1,5 +1,6 @@
 import EaselEngine
 import EaselModel
+import EaselSimulation
 import EaselTerminal
 import Testing
 
@@ -35,5 +36,22 @@ struct WorkflowScenarios {
     #expect(operation.spec.arguments?["from"]?.name == (controlPlanes > 1 ? "edge-cp-2" : nil))
     #expect(
       player.shows("$ easel backup cluster edge" + (controlPlanes > 1 ? " --from edge-cp-2" : "")), "\(player.screen)")
+  }
+
+  @Test func `a cluster with volumes lists them with their use`() async throws {
+    let site = PlaySite(hosts: 1)
+    let player = Player(site, size: Size(width: 80, height: 24))
+    await player.user.settle()
+    try await player.create("edge", on: site)
+    var volume = ObservedVolume(name: "pv-db", claim: "shop/db", node: "sim-1", path: "/srv/db")
+    (volume.usedBytes, volume.capacity) = (3 << 30, "10Gi")
+    let uid = try #require(try site.cluster("edge")).uid
+    site.strike("sim-1") { world, _ in world.edit(cluster: uid) { $0.volumes = [volume] } }
+    site.wait(seconds: 60)
+    let other = Player(site, size: Size(width: 80, height: 24))
+    await other.user.settle()
+    await other.press(.character("2"), .enter, .tab, .tab, .tab)
+    #expect(other.shows("[Volumes]") && other.shows("shop/db") && other.shows("3 GiB"), "\(other.screen)")
+    try Golden.compare(other.user.grid, with: "cluster-volumes.80x24")
   }
 }

@@ -4,10 +4,6 @@ internal import EaselTerminal
 
 /// One cluster: overview, nodes, workloads, volumes, etcd, backups, current operation, events, certificates and definition.
 struct ClusterDetailScreen: ListTabsScreen {
-  enum Tab: String, CaseIterable {
-    case overview, nodes, workloads, volumes, etcd, backups, profile, progress, events, certificates, yaml
-  }
-
   let name: String
   private var open: Tab
   private var cluster: Cluster?
@@ -69,15 +65,11 @@ struct ClusterDetailScreen: ListTabsScreen {
       if let newValue, open == .workloads { workloads.list = newValue }
     }
   }
-  var tabs: (titles: [String], selected: Int)? {
-    (
-      [
-        tr("Overview"), tr("Nodes"), tr("Workloads"), tr("Volumes"), "etcd", tr("Backups"), tr("Profile"),
-        tr("Progress"),
-        tr("Events"), tr("Certs"), tr("YAML"),
-      ],
-      Tab.allCases.firstIndex(of: open) ?? 0
-    )
+  var tabs: (titles: [String], selected: Int)? { (shownTabs.map(\.title), shownTabs.firstIndex(of: open) ?? 0) }
+
+  /// Without Volumes, all tabs fit into 80 columns.
+  private var shownTabs: [Tab] {
+    Tab.allCases.filter { $0 != .volumes || open == .volumes || cluster?.volumes.isEmpty == false }
   }
 
   private static let workflowBindings: [Binding] = WorkflowActions.all.map(\.binding)
@@ -179,8 +171,8 @@ struct ClusterDetailScreen: ListTabsScreen {
   }
 
   mutating func openTab(_ index: Int, _ surroundings: Surroundings) {
-    guard Tab.allCases.indices.contains(index) else { return }
-    open = Tab.allCases[index]
+    guard shownTabs.indices.contains(index) else { return }
+    open = shownTabs[index]
     pager = PagerState(wraps: true)
     progress = nil
   }
