@@ -1,5 +1,5 @@
 # volumes.sh: volumes on the nodes, their workloads and their backups; sourced.
-# shellcheck shell=bash
+# shellcheck shell=bash disable=SC2034 # the scenarios use the variables
 VOLUMES=/srv/volumes
 TARGET=$WORK/target
 RESTIC=$WORK/restic
