@@ -33,8 +33,9 @@ class Pack:
     def newest_in_mirror(self):
         """The mirror need not have every version that a pack knows."""
         paths = [str(path.relative_to(self.mirror.folder)) for path in self.mirror.folder.rglob("*")]
-        source = self.fields.get("chart") or self.fields.get("manifests", [""])[0].split("{version}")[0]
-        own = [path for path in paths if source.split("://")[-1].split("/")[-1 if "chart" in self.fields else 0] in path]
+        chart = self.fields.get("chart", "").rpartition("/")[2]
+        project = self.fields.get("manifests", [""])[0].removeprefix("https://").partition("{version}")[0]
+        own = [path for path in paths if (chart or project) in path]
         versions = self.fields["versions"]
         return next((version for version in versions if any(version in path for path in own)), versions[0])
 
@@ -238,7 +239,8 @@ def check(user, packs):
             ]
             state = Server().add_ons()[pack.name]
             print(
-                f"{pack.name} {pack.version}: {len(expected)} objects, {len(images)} images in them, {len(extra)} imported;",
+                f"{pack.name} {pack.version}:",
+                f"{len(expected)} objects, {len(images)} images in them, {len(extra)} imported;",
                 state["phase"],
                 flush=True,
             )

@@ -18,10 +18,10 @@ on lab4 'useradd -m keeper && usermod -p "*" keeper && install -d -o keeper /hom
 easel host key show | grep -oE 'ssh-ed25519 [^ ]+' | on lab4 'install -o keeper /dev/stdin /home/keeper/.ssh/authorized_keys'
 kubectl -n shop annotate pvc ledger dump --overwrite easel.dev/backup=skip
 
-for target in "ssh://keeper@$(lab_address lab4)/~/my copies" control-planes rclone:far:easel "stick:$label"; do
-  copies_go_to "$target"
+for place in "ssh://keeper@$(lab_address lab4)/~/my copies" control-planes rclone:far:easel "stick:$label"; do
+  copies_go_to "$place"
   easel backup cluster "$CLUSTER" --wait
-  equal "the target" "$(volume_backup files '.status.targets[]')" "$target"
+  equal "the target" "$(volume_backup files '.status.targets[]')" "$place"
   inside files 'rm /data/link'
   easel restore volume "$CLUSTER/shop/files" --yes --wait
   files_are_as_before lab2
