@@ -1,6 +1,7 @@
-"""Runs a swift-testing program with a deadline for every test.
+"""Runs a swift-testing program, and stops it when no test has ended for too long.
 
 The trait `.timeLimit` only cancels a task, which does not stop a blocked thread. This watches from outside instead.
+A parallel run reports all its tests as started at once, so the time since a test's start says nothing about that test.
 """
 
 import argparse
@@ -17,16 +18,17 @@ from events import TestEvents
 
 def watch(process: subprocess.Popen[bytes], path: Path, events: TestEvents, timeout: float) -> str | None:
     """Waits for the process. Returns why the run failed, or None."""
-    last_event = time.monotonic()
+    last_progress = time.monotonic()
     with path.open("rb") as stream:
         while True:
             status, now = process.poll(), time.monotonic()
-            if data := stream.read():
-                events.feed(data, now)
-                last_event = now
+            ended = len(events.ended)
+            events.feed(stream.read(), now)
+            if len(events.ended) > ended:
+                last_progress = now
             if status is not None:
                 break
-            if now - min(events.running.values(), default=last_event) > timeout:
+            if now - last_progress > timeout:
                 return f"timed out after {timeout:g} s"
             time.sleep(0.1)
     if status != 0:
@@ -38,7 +40,7 @@ def watch(process: subprocess.Popen[bytes], path: Path, events: TestEvents, time
 
 def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("--timeout", type=float, required=True, help="seconds for each test, and between tests")
+    parser.add_argument("--timeout", type=float, required=True, help="seconds in which some test must end")
     parser.add_argument("--events", type=Path, required=True, help="where to write the event stream")
     parser.add_argument("command", nargs=argparse.REMAINDER)
     arguments = parser.parse_args()

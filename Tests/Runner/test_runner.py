@@ -50,6 +50,14 @@ class RunnerTests(unittest.TestCase):
         # A surviving child would keep the output pipe open.
         self.assert_fails(self.run_tests(STARTED, "sleep 300 & wait", timeout=5), "timed out.*\n.*Suite/a")
 
+    def test_tests_that_wait_for_their_turn_do_not_time_out(self) -> None:
+        names = [f"Suite/{number}" for number in range(12)]
+        started = [{"kind": "function", "id": name} for name in names]
+        started += [{"kind": "testStarted", "testID": name} for name in names]
+        ends = [{"kind": "testEnded", "testID": name} for name in names] + [{"kind": "runEnded"}]
+        one_by_one = f'while read -r line; do sleep 0.5; echo "$line" >>"$4"; done <{self.stream("ends", ends)}'
+        self.assertEqual(self.run_tests(started, one_by_one, timeout=5), (0, ""))
+
     def test_a_hang_outside_of_tests_times_out(self) -> None:
         self.assert_fails(self.run_tests([], "sleep 300", timeout=0), "timed out")
 
