@@ -15,6 +15,7 @@ mkfs.ext4 -q -m 0 -L "$label" "$WORK/stick.img"
 stick=$(losetup --find --show "$WORK/stick.img")
 trap 'losetup --detach "$stick" || true' EXIT
 on lab4 'useradd -m keeper && usermod -p "*" keeper && install -d -o keeper /home/keeper/.ssh "/home/keeper/my copies"'
+easel host key install lab4 --yes --wait
 easel host key show | grep -oE 'ssh-ed25519 [^ ]+' | on lab4 'install -o keeper /dev/stdin /home/keeper/.ssh/authorized_keys'
 kubectl -n shop annotate pvc ledger dump --overwrite easel.dev/backup=skip
 
