@@ -14,7 +14,8 @@ package struct PackLibrary: Sendable {
   ///   - folders: later ones take precedence; one that does not exist is passed over.
   package init(builtIn: [String: [UInt8]], folders: [String]) throws {
     for (name, bytes) in builtIn { try add(bytes, file: name) }
-    packs = packs.map(Self.withRanges)
+    let ranges = VersionTable.builtIn.packs.merging(VersionTable.current.packs) { $1 }
+    packs = packs.map { Self.completed($0, with: ranges) }
     for folder in folders {
       let names = (try? FileManager.default.contentsOfDirectory(atPath: folder)) ?? []
       for name in names.sorted() where !name.hasPrefix(".") && (name.hasSuffix(".yaml") || name.hasSuffix(".yml")) {
@@ -36,13 +37,12 @@ package struct PackLibrary: Sendable {
   }
 
   /// A built-in pack with the ranges of the version table, and with the earlier versions that it has.
-  private static func withRanges(_ pack: Pack) -> Pack {
+  private static func completed(_ pack: Pack, with ranges: [String: String]) -> Pack {
     var pack = pack
     let prefix = "\(pack.name)@"
-    let ranges = VersionTable.builtIn.packs.merging(VersionTable.current.packs) { $1 }
     pack.kubernetes = ranges[prefix + pack.versions[0]] ?? pack.kubernetes
-    for key in VersionTable.builtIn.packs.keys.sorted(by: NaturalOrder.precedes).reversed() where key.hasPrefix(prefix)
-    {
+    let keys = VersionTable.builtIn.packs.keys.filter { $0.hasPrefix(prefix) }
+    for key in keys.sorted(by: NaturalOrder.precedes).reversed() {
       let version = String(key.dropFirst(prefix.count))
       guard version != pack.versions[0] else { continue }
       var differences = pack.differences ?? [:]
