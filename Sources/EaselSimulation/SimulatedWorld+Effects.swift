@@ -59,8 +59,8 @@ extension SimulatedWorld {
     case .mintJoinSecrets:
       if let failure = needsAPI(task) { return .failure(failure) }
       outcome.secrets = secrets(at: time)
-      outcome.secrets["encryption-config"] = .never
-    case .distributeEncryptionKey, .renewKey: outcome.secrets["encryption-config"] = .never
+      outcome.secrets[SecretName.encryption] = .never
+    case .distributeEncryptionKey, .renewKey: outcome.secrets[SecretName.encryption] = .never
     case .upgradeComponents:
       host.components = task.version
       update(uid, host)

@@ -150,12 +150,12 @@ extension KubeadmPlan {
 }
 
 /// The names of a cluster's secrets in plans.
-enum SecretName {
+package enum SecretName {
   /// The token and the hash of the cluster's CA as two entries of a YAML flow mapping, so that they stay together:
   /// `token: "abcdef.0123456789abcdef", caCertHashes: ["sha256:..."]`.
   static let joinToken = "join-token"
   static let certificateKey = "certificate-key"
   static let kubeconfig = "kubeconfig"
   /// The whole EncryptionConfiguration.
-  static let encryption = "encryption-config"
+  package static let encryption = "encryption-config"
 }

@@ -3,6 +3,7 @@ import EaselEngine
 import EaselKube
 import EaselManagement
 import EaselModel
+import EaselPlans
 import FoundationEssentials
 
 /// A cluster in controller mode with everything that the site knows of the way to it. Read anew for each task, because any of it may have
@@ -28,7 +29,6 @@ package struct ControllerCluster: Sendable {
   let settingsSecrets: [String: Secret]
 
   static let kubeconfig = "kubeconfig"
-  static let encryption = "encryption-config"
 
   /// - Throws: `UnknownCluster` when the site no longer has it.
   package init(_ uid: UID, in store: any SiteStore) throws {
@@ -81,7 +81,7 @@ package struct ControllerCluster: Sendable {
     (managementKubeconfig, siteKubeconfig, self.authority) = (managementSecrets[Self.kubeconfig], current, authority)
     isKubeconfigRenewed = current?.expiresAt != stored?.expiresAt
     settingsSecrets = own.filter {
-      $0.key == Self.encryption || $0.key.hasSuffix(Cluster.Settings.Registry.loginSuffix)
+      $0.key == SecretName.encryption || $0.key.hasSuffix(Cluster.Settings.Registry.loginSuffix)
     }
     let masked = own.filter { $0.key.hasPrefix(Cluster.variableSecret) }.map { name, value in
       (
@@ -162,7 +162,7 @@ package struct ControllerCluster: Sendable {
   /// The Secrets that the cluster's objects name. One whose content the site lacks is left out, so it stays as it is in the cluster.
   func secrets(_ blueprint: Blueprint) throws -> [KubeObject] {
     var logins = settingsSecrets.mapValues(\.text)
-    let encryption = logins.removeValue(forKey: Self.encryption).map(blueprint.encryptionSecret)
+    let encryption = logins.removeValue(forKey: SecretName.encryption).map(blueprint.encryptionSecret)
     let settings = [encryption, logins.isEmpty ? nil : blueprint.loginSecret(logins)].compactMap {
       $0.map { KubeObject($0) }
     }
@@ -172,11 +172,11 @@ package struct ControllerCluster: Sendable {
   /// Stores a key for Secrets, if the cluster is new and needs one.
   func withEncryptionKey(in store: any SiteStore) throws -> ControllerCluster {
     guard cluster.spec.settings.encryptSecrets == true, cluster.status.initializedAt == nil,
-      settingsSecrets[Self.encryption] == nil
+      settingsSecrets[SecretName.encryption] == nil
     else { return self }
     let key = Secret(Blueprint.newEncryptionConfiguration())
     try store.write(epoch: nil) {
-      try $0.setSecret(ObjectReference(cluster).secret(Self.encryption), key, expiresAt: nil)
+      try $0.setSecret(ObjectReference(cluster).secret(SecretName.encryption), key, expiresAt: nil)
     }
     return try ControllerCluster(cluster.uid, in: store)
   }
