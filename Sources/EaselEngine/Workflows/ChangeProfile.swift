@@ -6,7 +6,7 @@ extension Operation.Verb {
 }
 
 extension Workflow {
-  /// Another version of the profile, or other values of its variables. The cluster's agent changes the add-ons; no host is touched.
+  /// Another version of the profile, or other values of its variables. The cluster's agent changes the add-ons.
   static let changeProfile = Workflow(
     .changeProfile, changes: .definition, phase: { _ in .running },
     steps: [
@@ -18,5 +18,6 @@ extension Workflow {
       .installAgent,
       .installAddOns,
       .publishDefinition,
+      .checkPromises,
     ])
 }

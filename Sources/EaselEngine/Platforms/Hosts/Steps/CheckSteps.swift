@@ -4,6 +4,10 @@ internal import EaselPlans
 extension WorkflowStep {
   /// The last step of each change that can affect workloads.
   static let checkWorkloads = checking(isRequired: true)
+  /// The same for a change of add-ons, where they promise something that can be checked.
+  static let checkPromises = checkWorkloads.renamed(checkWorkloads.name) { state in
+    state.addOns.contains { $0.promises?.isEmpty == false }
+  }
   /// The same for an operation that only asks.
   static let checkOnce = checking(isRequired: false)
 
