@@ -69,6 +69,27 @@ import Testing
     #expect(try scene.diagnosis().findings.map(\.summary) == [])
   }
 
+  @Test func `a backup is at its targets only with a later copy of the site at each of them`() throws {
+    let scene = try shop()
+    let operation = try scene.run(backup)
+    let end = try #require(operation.status.finishedAt)
+    var snapshot = try scene.site.snapshot()
+    snapshot.site.spec.simulation = nil
+    try #require(SiteSetting.all.first { $0.name == "backup-to" }).set(&snapshot.site.spec, ["/mnt/copies", "stick:B"])
+    func progress(stickAt seconds: Double, error: String? = nil) -> CopyProgress? {
+      var (folder, stick) = (Site.Copy(), Site.Copy())
+      folder.copiedAt = end
+      (stick.attemptedAt, stick.error) = (end.adding(seconds: seconds), error)
+      stick.copiedAt = error == nil ? stick.attemptedAt : .zero
+      snapshot.site.status.copies = ["/mnt/copies": folder, "stick:B": stick]
+      return CopyProgress(after: operation, in: snapshot)
+    }
+    #expect(progress(stickAt: -1) == .pending)
+    #expect(progress(stickAt: -1, error: "it is full") == .pending)
+    #expect(progress(stickAt: 1, error: "it is full") == .failed(target: "stick:B", error: "it is full"))
+    #expect(progress(stickAt: 1) == .copied)
+  }
+
   @Test func `a site from before volume backups leaves them out, and is offered them`() throws {
     let scene = try shop(includesVolumes: false)
     _ = try succeed(backup, scene)

@@ -1,6 +1,7 @@
 import EaselConsole
 import EaselEngine
 import EaselModel
+import EaselProcess
 import EaselSimulation
 import EaselSiteAPI
 
@@ -128,13 +129,14 @@ extension Invocation {
     // Their time begins for all of them now.
     let start = OperationFollower(
       site: site, timeoutSeconds: timeoutSeconds, stream: format.isForPrograms ? 2 : 1, aborts: aborts, isNew: true)
+    let deadline = timeoutSeconds.map { MonotonicClock.milliseconds() + Int64($0) * 1000 }
     for reference in operations {
       var follower = start
       let (ended, snapshot) = (try follower.follow(reference), try snapshot)
       if let warning = snapshot.hosts.first(ended.spec.target.uid)?.duplicateMachineID(among: snapshot.hosts) {
         Terminal.err("warning: \(warning)")
       }
-      if ended.status.phase == .succeeded, try CopyFollower(site: site).follow(after: ended) {
+      if try CopyFollower(site: site, deadline: deadline).follow(after: ended, in: snapshot) {
         say("the site is copied to its targets")
       }
       if format.isStructured {

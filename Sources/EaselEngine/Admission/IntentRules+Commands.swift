@@ -81,8 +81,7 @@ extension IntentRules {
     if verb == .restoreCluster, repair?.hosts.isEmpty == false, !content.missing(for: version, arch: arch).isEmpty {
       return [FetchItem("\(version)", arch: arch).description]
     }
-    let saves =
-      verb == .backupCluster && site.site.spec.includesVolumes && cluster.volumes.contains(where: \.isIncluded)
+    let saves = verb == .backupCluster && !cluster.volumesToSave(at: site.site).isEmpty
     guard saves || repair?.volumes?.contains(where: \.bringsData) == true, content.restic(arch: arch) == nil else {
       return nil
     }

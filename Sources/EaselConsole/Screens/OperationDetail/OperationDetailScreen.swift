@@ -1,3 +1,4 @@
+internal import EaselEngine
 internal import EaselModel
 internal import EaselTerminal
 
@@ -165,7 +166,7 @@ struct OperationDetailScreen: ConsoleScreen {
     let share = operation.status.phase.isMoving ? "\(Int(progress.fraction * 10) * 10)%" : progress.share
     var lines = [PlainLine("\(state), \(progress.given ?? share)")]
     if let standstill { lines.append(PlainLine(standstill.sentence)) }
-    if let offer = OperationHead.offer(after: operation, surroundings) { lines.append(PlainLine(offer)) }
+    if let sequel = OperationHead.sequel(to: operation, surroundings) { lines.append(PlainLine(sequel.text)) }
     if !operation.status.message.isEmpty { lines.append(PlainLine(operation.status.message)) }
     for (index, item) in tree.shown(items).enumerated() {
       let state = item.trailing.plainText.split(separator: " ").joined(separator: " ")
@@ -238,12 +239,22 @@ enum OperationHead {
     if let standstill = Standstill(of: operation, site) { paragraph(standstill.sentence, .critical) }
     let message = operation.status.message
     if !message.isEmpty, operation.status.phase != .running { paragraph(message, operation.status.phase.style) }
-    if let offer = offer(after: operation, surroundings) { paragraph(offer, .accent) }
+    if let sequel = sequel(to: operation, surroundings) { paragraph(sequel.text, sequel.style) }
     return row + 1
   }
 
+  /// What follows on an operation that has succeeded.
+  static func sequel(to operation: Operation, _ surroundings: Surroundings) -> Span? {
+    switch surroundings.site.flatMap({ CopyProgress(after: operation, in: $0.snapshot) }) {
+    case nil: offer(after: operation, surroundings).map { Span($0, .accent) }
+    case .pending, .postponed: Span(tr("The site's copy does not have this backup yet. Do not pull a stick."), .warning)
+    case .failed(let target, let error): Span(tr("The copy of the site to \(target) has failed: \(error)"), .critical)
+    case .copied: Span(tr("The site is copied to its targets, with this backup."), .accent)
+    }
+  }
+
   /// What to do with a cluster that has just been created.
-  static func offer(after operation: Operation, _ surroundings: Surroundings) -> String? {
+  private static func offer(after operation: Operation, _ surroundings: Surroundings) -> String? {
     guard operation.hasCreatedCluster, surroundings.site?.isSimulated == false,
       surroundings.missingRole(for: "cluster.save-kubeconfig") == nil
     else { return nil }

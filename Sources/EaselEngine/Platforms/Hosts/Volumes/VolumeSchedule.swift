@@ -48,11 +48,15 @@ struct VolumeSchedule {
   }
 }
 
-extension DecisionState {
+extension Cluster {
   /// Those that a backup includes.
-  var volumesToSave: [ObservedVolume] {
-    site.spec.includesVolumes ? cluster?.volumes.filter(\.isIncluded) ?? [] : []
+  func volumesToSave(at site: Site) -> [ObservedVolume] {
+    site.spec.includesVolumes ? volumes.filter(\.isIncluded) : []
   }
+}
+
+extension DecisionState {
+  var volumesToSave: [ObservedVolume] { cluster?.volumesToSave(at: site) ?? [] }
 
   func host(of volume: ObservedVolume) -> Host? {
     machines.values.first { $0.spec.nodeName == volume.node }.flatMap(host(of:))
