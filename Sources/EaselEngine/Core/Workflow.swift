@@ -79,8 +79,8 @@ struct WorkflowStep: Sendable {
   var isKept = false
   /// Set if its items must pass the gates of `RollingGates`: the seconds that one is expected to take.
   private(set) var estimatedSeconds: Double?
-  /// Whether it can begin while the step before it is still under way.
-  var canBeginEarly: @Sendable (DecisionState) -> Bool = { _ in false }
+  /// Whether it can begin while earlier steps are still under way. None begins once one of them has stopped.
+  private(set) var canBeginEarly: @Sendable (DecisionState) -> Bool = { _ in false }
 
   init(
     _ name: String, _ title: String, items: @escaping @Sendable (DecisionState) -> [Item],
@@ -95,6 +95,13 @@ struct WorkflowStep: Sendable {
   func disruptive(minutes: Double) -> WorkflowStep {
     var step = self
     step.estimatedSeconds = minutes * 60
+    return step
+  }
+
+  /// The same step, which begins beside earlier ones once a condition holds.
+  func beginning(when condition: @escaping @Sendable (DecisionState) -> Bool) -> WorkflowStep {
+    var step = self
+    step.canBeginEarly = condition
     return step
   }
 

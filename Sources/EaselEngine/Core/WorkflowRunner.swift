@@ -20,7 +20,7 @@ struct WorkflowRunner {
     var steps = operation.status.steps
     var open = true
     var next = 0
-    var isPreviousRunning = false
+    var hasStopped = false
     for step in workflow.steps {
       // An earlier release may have recorded the steps in another order.
       if let index = steps[next...].firstIndex(where: { $0.name == step.name }), index > next,
@@ -30,7 +30,7 @@ struct WorkflowRunner {
       }
       let isKnown = next < steps.count && steps[next].name == step.name
       var record = isKnown ? steps[next] : Operation.Step(name: step.name, title: step.title)
-      let isDue = open || isPreviousRunning && step.canBeginEarly(state)
+      let isDue = open || !hasStopped && step.canBeginEarly(state)
       let isIdle = isDue ? record.items.isEmpty && step.items(state).isEmpty : !isKnown && !step.isExpected(state)
       if isIdle, !step.isKept {
         if isKnown { steps.remove(at: next) }
@@ -43,7 +43,7 @@ struct WorkflowRunner {
         // An earlier step is due again, because what is has changed: this one waits for it.
         if record.state == .doing || record.state == .blocked || record.state == .stopped { record.state = .waiting }
       }
-      isPreviousRunning = record.state == .doing
+      hasStopped = hasStopped || record.state == .stopped
       if isKnown { steps[next] = record } else { steps.insert(record, at: next) }
       next += 1
       // What this step has come to is what the next one reads.

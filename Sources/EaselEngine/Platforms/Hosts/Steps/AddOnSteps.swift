@@ -109,6 +109,12 @@ extension DecisionState {
     return old.profiles != cluster.spec.profiles || old.variables != cluster.spec.variables
   }
 
+  /// In a new cluster, once every machine has begun to join: before that, the first control plane must issue their secrets.
+  var canImportBesideJoins: Bool {
+    isNewAndInitialized && agentImage != nil
+      && machines.values.allSatisfy { $0.status.joinedAt != nil || !attempts(item: $0.name, stage: "join").isEmpty }
+  }
+
   /// What the running operation has packed, else what the cluster has.
   fileprivate var agentImage: String? {
     let packed = cluster.flatMap { attempts(item: $0.name, stage: "pack-agent").last { $0.status.state == .succeeded } }

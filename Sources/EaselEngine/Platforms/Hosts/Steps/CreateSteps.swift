@@ -7,29 +7,25 @@ extension WorkflowStep {
     "preflight", "Check hosts", items: { $0.newcomers("preflight") }, lane: { state, _ in .parallel(state) },
     expected: \.grows, [.installPackages, .preflight])
 
-  /// The first control plane has the network and the site's processor to itself: all others wait for its API anyway.
+  /// The first control plane has the network to itself until its images have arrived: all others wait for its API anyway.
   static let prepareHosts = WorkflowStep(
     "prepare-hosts", "Prepare hosts", items: { $0.newcomers("prepare-hosts") },
     lane: { state, item in
       guard state.cluster?.status.initializedAt == nil,
         let first = state.orderedMachines.first(where: \.isControlPlane),
-        first.status.preparedVersion == nil
+        first.status.preparedVersion == nil,
+        state.attempts(item: first.name, stage: "prepare").last?.status.progress?.step ?? 0 == 0
       else { return .parallel(state) }
       return item.machine == first.uid ? .serial : .closed
     }, expected: \.grows, [.prepare])
 
   /// The API starts while workers are still being prepared.
-  static let initializeControlPlane = {
-    var step = WorkflowStep(
-      "initialize-control-plane", "Initialize the first control plane",
-      items: { state in
-        state.orderedMachines.filter(\.isControlPlane).prefix(1).map { Item.machine($0) }
-      }, [.initialize])
-    step.canBeginEarly = { state in
-      state.orderedMachines.first(where: \.isControlPlane)?.status.preparedVersion != nil
-    }
-    return step
-  }()
+  static let initializeControlPlane = WorkflowStep(
+    "initialize-control-plane", "Initialize the first control plane",
+    items: { state in
+      state.orderedMachines.filter(\.isControlPlane).prefix(1).map { Item.machine($0) }
+    }, [.initialize]
+  ).beginning { $0.orderedMachines.first(where: \.isControlPlane)?.status.preparedVersion != nil }
 
   static let joinControlPlanes = WorkflowStep(
     "join-control-planes", "Join control planes, one by one",
@@ -46,14 +42,11 @@ extension WorkflowStep {
     }, [.join, .voting])
 
   /// Workers need only the first control plane, so they join while the others do.
-  static let joinWorkers = {
-    var step = WorkflowStep(
-      "join-workers", "Join workers",
-      items: { state in state.newcomers("join-workers").filter { state[$0]?.isControlPlane == false } },
-      lane: { state, _ in .parallel(state) }, expected: { $0.lacking(.worker) > 0 }, [.join])
-    step.canBeginEarly = { $0.operation?.spec.verb == .createCluster && $0.cluster?.status.initializedAt != nil }
-    return step
-  }()
+  static let joinWorkers = WorkflowStep(
+    "join-workers", "Join workers",
+    items: { state in state.newcomers("join-workers").filter { state[$0]?.isControlPlane == false } },
+    lane: { state, _ in .parallel(state) }, expected: { $0.lacking(.worker) > 0 }, [.join]
+  ).beginning { $0.isNewAndInitialized && $0.machines.values.allSatisfy { $0.status.preparedVersion != nil } }
 
   static let connectMembers = WorkflowStep(
     "connect-members", "Update the routes between members",
@@ -108,6 +101,8 @@ extension DecisionState {
     let wanted = role == .controlPlane ? planes : (cluster?.spec.machineCount ?? 0) - planes
     return staying.count { $0.status.joinedAt == nil } + max(0, wanted - staying.count)
   }
+
+  var isNewAndInitialized: Bool { operation?.spec.verb == .createCluster && cluster?.status.initializedAt != nil }
 
   var grows: Bool { lacking(.controlPlane) + lacking(.worker) > 0 }
 
