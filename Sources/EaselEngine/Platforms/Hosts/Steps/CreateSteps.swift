@@ -7,16 +7,18 @@ extension WorkflowStep {
     "preflight", "Check hosts", items: { $0.newcomers("preflight") }, lane: { state, _ in .parallel(state) },
     expected: \.grows, [.installPackages, .preflight])
 
-  /// The first control plane has the network to itself until its images have arrived: all others wait for its API anyway.
+  /// All others wait for the first control plane's API anyway. So it has the network to itself until its images have arrived, and
+  /// then shares it with one other host.
   static let prepareHosts = WorkflowStep(
     "prepare-hosts", "Prepare hosts", items: { $0.newcomers("prepare-hosts") },
     lane: { state, item in
       guard state.cluster?.status.initializedAt == nil,
         let first = state.orderedMachines.first(where: \.isControlPlane),
-        first.status.preparedVersion == nil,
-        state.attempts(item: first.name, stage: "prepare").last?.status.progress?.step ?? 0 == 0
+        first.status.preparedVersion == nil
       else { return .parallel(state) }
-      return item.machine == first.uid ? .serial : .closed
+      guard item.machine != first.uid else { return .serial }
+      let hasImages = state.attempts(item: first.name, stage: "prepare").last?.status.progress?.step ?? 0 > 0
+      return hasImages ? Lane(name: "others", limit: 1) : .closed
     }, expected: \.grows, [.prepare])
 
   /// The API starts while workers are still being prepared.
