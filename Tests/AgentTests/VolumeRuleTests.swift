@@ -44,6 +44,7 @@ import Testing
   @Test(
     arguments: [
       ["easel.dev/backup": "stop"], ["easel.dev/backups": "stopped"], ["easel.io/backup": "stopped"],
+      ["easel.dev/bakup": "stopped"], ["esael.dev/backup": "stopped"],
       ["easel.dev/backup": "command"], ["easel.dev/backup": "stopped", "easel.dev/backup-command": "sync"],
     ] as [JSON])
   func `a mistake in the annotations is named, and does not leave the volume out`(annotations: JSON) throws {

@@ -61,7 +61,9 @@ import Testing
   @Test func `a volume that is not saved fails the backup, until the next one saves it`() throws {
     let scene = try shop()
     try edit(scene) { $0.targetError = "it is full" }
-    #expect(try scene.run(backup).status.phase == .failed)
+    let failed = try scene.run(backup)
+    #expect(failed.status.phase == .failed)
+    #expect(failed.status.steps.last?.items.map(\.message) == ["NOT SAVED"])
     let finding = try #require(scene.diagnosis().findings.first)
     #expect(finding.cause == .volumeNotSaved && finding.evidence == ["it is full", "it has no backup"])
     try edit(scene) { $0.targetError = nil }
@@ -132,6 +134,11 @@ import Testing
     #expect(scene.refusal(restore("shop/far")) == "VolumeNotCovered")
     _ = try succeed(backup, scene)
     #expect(try succeed(restore("shop/db"), scene).contains("its present data is kept beside it"))
+    try edit(scene) { $0.targetError = "it is gone" }
+    let stopped = try scene.run(restore("shop/db"))
+    try scene.site.submit(.skip(operation: stopped.name, step: "fetch-volumes", item: "shop/db"))
+    try scene.site.settle(seconds: 120)
+    #expect(try scene.site.snapshot().operations.first(stopped.uid)?.status.phase == .failed)
   }
 
   @Test func `the automation does not replace a dead machine that has a volume`() throws {

@@ -19,6 +19,11 @@ package enum ResticProcess {
     while case let piece = try Files.readPiece(file, "restic", 1 << 20), !piece.isEmpty {
       try Files.write(memory, piece, "restic")
     }
+    // `repair packs` leaves copies of the damaged files in its working directory.
+    let folder = "\(state.path)/restic-work"
+    try Files.makeDirectories(folder, mode: 0o700)
+    for name in Files.names(in: folder) ?? [] { _ = unlink("\(folder)/\(name)") }
+    guard chdir(folder) == 0 else { throw SystemError("enter \(folder)") }
     let option = "\(usesRclone ? "rclone.program" : "sftp.command")='\(Sandbox.ownProgram())' pipe"
     let environment = [
       "RESTIC_PASSWORD=\(password)", "RESTIC_CACHE_DIR=\(state.path)/restic", "RESTIC_PROGRESS_FPS=0.5", "HOME=/root",

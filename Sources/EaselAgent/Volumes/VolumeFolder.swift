@@ -75,7 +75,7 @@ struct VolumeFolder {
       try await discardRestore()
       throw StepFailure(
         "DiskFull",
-        "\(Files.parent(of: work)) has \((free - reserve).asBytes) to spare, and the restored data needs \(bytes.asBytes) beside the present data"
+        "\(Files.parent(of: work)) has \(free.asBytes) free\(reserve > 0 ? ", of which the kubelet needs \(reserve.asBytes)" : ""), and the restored data needs \(bytes.asBytes) beside the present data"
       )
     }
     return partial

@@ -114,6 +114,9 @@ extension JSON {
   /// The annotations and labels of an object that are about backups, or are probably meant to be.
   var backupSettings: [String: String] {
     let all = (self.metadata.labels.object ?? [:]).merging(self.metadata.annotations.object ?? [:]) { $1 }
-    return all.filter { key, _ in key.hasPrefix("easel.") && key.lowercased().contains("/back") }.mapValues(\.orEmpty)
+    let known = [Volume.Annotation.mode, Volume.Annotation.command, Volume.Annotation.container]
+    return all.filter { key, _ in
+      key.hasPrefix("easel.") && key.lowercased().contains("/back") || suggestion(key, among: known) != nil
+    }.mapValues(\.orEmpty)
   }
 }

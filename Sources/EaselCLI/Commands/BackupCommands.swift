@@ -46,7 +46,8 @@ let restoreCommand = CommandDefinition(
 let verifyBackupCommand = CommandDefinition(
   name: "verify", summary: "Restore backups into a scratch etcd, and decrypt their Secrets",
   discussion:
-    "That etcd runs on the site's machine, from the site's content. No cluster is touched. With --file, no site is needed.",
+    "That etcd runs on the site's machine, from the site's content. No cluster is touched. With --file, no site is needed. "
+    + "The data of volumes is not verified here: each backup reads a sample of it.",
   arguments: [
     ArgumentDefinition(
       name: "BACKUP", help: "The backup's name (default: the newest of each cluster)", required: false,

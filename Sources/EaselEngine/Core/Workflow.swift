@@ -46,9 +46,11 @@ struct Workflow: Sendable {
   init(
     repair command: WorkflowCommand, changes: Changes = .nothing,
     phase: @escaping @Sendable (DecisionState) -> Cluster.Phase? = { _ in nil },
-    admit: @escaping @Sendable (inout RepairRequest) throws -> Void, steps: [WorkflowStep]
+    admit: @escaping @Sendable (inout RepairRequest) throws -> Void,
+    failure: @escaping @Sendable (DecisionState) -> String? = { _ in nil }, steps: [WorkflowStep]
   ) {
     self.init(command.verb, changes: changes, phase: phase, permanent: Self.consequences, steps: steps)
+    self.failure = failure
     (self.command, self.admit) = (command, admit)
     self.command?.isRepair = true
   }
@@ -164,6 +166,8 @@ struct Stage: Sendable {
   /// What must hold before it starts.
   var gate: @Sendable (DecisionState, Item) -> Block? = { _, _ in nil }
   let act: @Sendable (DecisionState, Item) -> Act
+  /// What the item's line says when it has ended without success, and the operation continues.
+  var remark: @Sendable (DecisionState, String) -> String? = { _, _ in nil }
   var onSkip: @Sendable (DecisionState, Item) -> Void = { _, _ in }
 }
 

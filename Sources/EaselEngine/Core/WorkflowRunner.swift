@@ -172,7 +172,8 @@ struct WorkflowRunner {
     // What an operator left out of it stays to be read.
     let name = item.name
     let skipped = step.stages.filter { isSkipped($0, step, name) }.map(\.title)
-    item.message = skipped.isEmpty ? "" : "skipped: \(skipped.joined(separator: ", "))"
+    let remark = step.stages.lazy.compactMap { $0.remark(state, name) }.first
+    item.message = skipped.isEmpty ? remark ?? "" : "skipped: \(skipped.joined(separator: ", "))"
   }
 
   private func standing(_ item: Item, _ step: WorkflowStep, _ old: Operation.Item) -> Standing {

@@ -40,6 +40,14 @@ struct VolumeDiagnosis {
           cause: .volumeNotSaved, summary: "cannot delete old backups of volumes", evidence: [error],
           remedies: [Remedy(.backupCluster, on: cluster.name, "tries again; new backups arrive all the same")]))
     }
+    if let damage = included.lazy.compactMap({ attempt($0)?.damage }).first {
+      found.append(
+        Finding(
+          cause: .volumeNotSaved, summary: "a target has lost data of backups", evidence: [damage],
+          remedies: [
+            Remedy(.backupCluster, on: cluster.name, "stores the present data again; check or replace the target first")
+          ]))
+    }
     return found
   }
 

@@ -61,7 +61,7 @@ extension Workflow {
       machines: { state in
         state.orderedMachines.filter { machine in state.transfers.contains { $0.machine == machine.name } }
       }, [.markLeaving, .evacuate])
-    return [drain, .saveMovingVolumes, .fetchVolumes, .placeVolumes].map { step in
+    return [drain, .saveMovingVolumes, .fetchVolumes, .placeVolumes, .confirmCopies].map { step in
       step.renamed(step.name + (isFirst ? "-first" : "")) { $0.repair?.retired.isEmpty != isFirst }
     }
   }

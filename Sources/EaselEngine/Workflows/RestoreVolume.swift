@@ -11,6 +11,7 @@ extension Workflow {
       arguments: [volumeBackup],
       action: WorkflowAction(label: "Restore this volume", title: "Restore {1}", confirm: "Restore")),
     admit: { try $0.admitVolumeRestore() },
+    failure: { $0.placedTransfers.isEmpty ? "the volume was not restored, as a step was skipped" : nil },
     steps: [.fetchContent, .fetchVolumes, .placeVolumes, .bindVolumes])
 
   private static let volumeBackup = WorkflowArgument(

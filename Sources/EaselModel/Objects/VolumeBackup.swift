@@ -95,6 +95,8 @@ extension Cluster {
       package var error: String?
       /// Why older backups could not be deleted afterwards.
       package var cleanUpError: String?
+      /// What a target was found to have lost.
+      package var damage: String?
       /// As in its last backup.
       package var wasChanging: Bool?
 

@@ -3,6 +3,8 @@ package import EaselModel
 extension TaskVerb {
   /// Copy a volume from its node to the site's targets.
   package static let saveVolume = TaskVerb("save-volume")
+  /// Fail if a volume was written on its node since it was copied.
+  package static let confirmCopy = TaskVerb("confirm-copy")
 }
 
 package struct SaveVolumeInput: TaskInput {
@@ -39,6 +41,10 @@ package struct SaveVolumeResult: TaskData {
   /// The older backups that were deleted, or why none was.
   package var deleted: [UID]?
   package var cleanUpError: String?
+  /// What a target has lost of earlier backups.
+  package var damage: String?
+  /// The node's clock before the copy.
+  package var hostTime: String?
 
   package init() {}
 }
@@ -56,6 +62,7 @@ extension TaskDefinition<SaveVolumeInput, SaveVolumeResult> {
       guard let volume = task.input?.volume, let result = task.result else { return }
       status.updateCluster { $0.noteAttempt(toSave: volume.name, result, at: task.endedAt) }
       for uid in result.deleted ?? [] { status.delete(.volumeBackup, uid) }
+      if let damage = result.damage { status.clusterEvent("TargetDamaged", damage) }
       guard let backup = result.backup else { return }
       status.add(Record(backup))
       let message =
@@ -65,6 +72,23 @@ extension TaskDefinition<SaveVolumeInput, SaveVolumeResult> {
     })
 }
 
+package struct ConfirmCopyInput: TaskInput {
+  package var transfer: Operation.VolumeTransfer
+  /// From the result of the copy.
+  package var hostTime: String?
+
+  package init(transfer: Operation.VolumeTransfer, hostTime: String?) {
+    self.transfer = transfer
+    self.hostTime = hostTime
+  }
+}
+
+extension TaskDefinition<ConfirmCopyInput, NoResult> {
+  package static let confirmCopy = TaskDefinition(
+    .confirmCopy, words: "look for later writes to", impact: .none, isReadOnly: true, isCancellable: true,
+    timeLimitSeconds: 3600)
+}
+
 extension Cluster {
   package mutating func noteAttempt(toSave volume: String, _ result: SaveVolumeResult, at time: Timestamp) {
     var record = status.volumeRecord ?? VolumeRecord()
@@ -72,6 +96,7 @@ extension Cluster {
     attempt.savedAt = result.backup == nil ? record.attempts[volume]?.savedAt : time
     attempt.error = result.error
     attempt.cleanUpError = result.cleanUpError
+    attempt.damage = result.damage
     attempt.wasChanging = result.backup?.status.wasChanging
     let present = Set(volumes.map(\.name))
     record.attempts = record.attempts.filter { present.contains($0.key) }

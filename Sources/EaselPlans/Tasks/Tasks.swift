@@ -36,6 +36,7 @@ extension TaskType {
     TaskDefinition.fetchVolume.type,
     TaskDefinition.placeVolumes.type,
     TaskDefinition.discardVolumes.type,
+    TaskDefinition.confirmCopy.type,
     TaskDefinition.bindVolumes.type,
     TaskDefinition.stepEtcd.type, TaskDefinition.upgradeComponents.type,
     TaskDefinition.upgradeKubelet.type, TaskDefinition.upgradeTools.type,

@@ -23,7 +23,7 @@ struct RepositoryCleaner {
     let names = Set(outdated.map(\.name))
     let kept = Set(all.map(\.name)).subtracting(names)
     for target in targets {
-      let snapshots = try await restic.run(["snapshots"], at: target, writes: false).array ?? []
+      let snapshots = try await restic.run(["snapshots"], at: target, writes: false).result.array ?? []
       let ids = Self.unwanted(among: snapshots, outdated: names, kept: kept)
       guard !ids.isEmpty else { continue }
       try await restic.run(["forget"] + ids, at: target)

@@ -11,6 +11,7 @@ struct Restic: Sendable {
   /// A run that has ended with an error of restic's own.
   struct Failure: Error {
     /// From restic's manual, "Exit codes".
+    static let noRepository: Int32 = 10
     static let locked: Int32 = 11
 
     let status: ExitStatus
@@ -25,17 +26,6 @@ struct Restic: Sendable {
   let program: ContentReference
   let key: RepositoryKey
 
-  /// It costs little if the repository exists.
-  func initialize(_ target: VolumeTarget) async throws {
-    do { try await run(["init"], at: target) } catch let failure as Failure {
-      guard
-        ["config file already exists", "already initialized"].contains(where: { failure.error.message.contains($0) })
-      else {
-        throw failure
-      }
-    }
-  }
-
   /// A lock of a run that was killed is removed.
   ///
   /// - Parameter progress: gets the bytes that are done.
@@ -43,7 +33,7 @@ struct Restic: Sendable {
   func run(
     _ arguments: [String], at target: VolumeTarget, writes: Bool = true,
     progress: @escaping @Sendable (Int64) -> Void = { _ in }
-  ) async throws -> JSON {
+  ) async throws -> ResticOutput {
     do { return try await runOnce(arguments, target, writes, progress) } catch let failure as Failure
       where failure.status == .exited(Failure.locked)
     {
@@ -54,7 +44,7 @@ struct Restic: Sendable {
 
   private func runOnce(
     _ arguments: [String], _ target: VolumeTarget, _ writes: Bool, _ progress: @escaping @Sendable (Int64) -> Void
-  ) async throws -> JSON {
+  ) async throws -> ResticOutput {
     context.run.log(["restic \(arguments.prefix(12).joined(separator: " ")), at \(target.label)"])
     let repository = target.usesRclone ? "rclone:site:" : "sftp:site:\(target.path(of: key.name))"
     let words = ["--json", "--repo", repository] + (writes ? [] : ["--no-lock"]) + arguments
@@ -81,9 +71,11 @@ struct Restic: Sendable {
     if try result.get() == .server {
       throw EaselError(.failed, .targetFailed, "the connection was lost: \(HostFailure.summary(serverErrors))")
     }
-    guard status != .exited(0) else { return output.result }
+    guard status != .exited(0) else { return output }
     let message = SecretFilter.ofProgram(output.failure ?? "restic has ended with \(status)")
-    throw Failure(status: status, output: output, error: EaselError(.failed, .programFailed, message))
+    let advice: Advice =
+      status == .exited(Failure.locked) ? "the lock of a restic that has died expires after 30 minutes" : ""
+    throw Failure(status: status, output: output, error: EaselError(.failed, .programFailed, message, advice: advice))
   }
 
   /// The two directions of one run.

@@ -17,6 +17,9 @@ struct ResticOutput: Sendable {
   /// The error of a target that keeps failing.
   private(set) var persistentError: String?
 
+  /// Those that `repair index` has found missing or truncated.
+  private(set) var lostFiles = 0
+
   var failure: String? {
     let text = (errors + [lastWords].compactMap(\.self)).joined(separator: "; ")
     return text.isEmpty ? nil : text
@@ -41,6 +44,7 @@ struct ResticOutput: Sendable {
 
   private mutating func add(text: String) {
     lastWords = Self.plain(text)
+    if ["removing not found pack file", "reindexing pack file"].contains(where: text.hasPrefix) { lostFiles += 1 }
     guard let start = text.firstRange(of: " returned error, retrying after ")?.upperBound else { return }
     let pause = text[start...].prefix { $0 != ":" }
     let seconds = pause.hasSuffix("ms") ? 0 : Double(pause.dropLast()) ?? .infinity

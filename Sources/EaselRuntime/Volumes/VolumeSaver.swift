@@ -13,6 +13,7 @@ final class VolumeSaver {
   private let input: SaveVolumeInput
   private let restic: Restic
   private var backup: VolumeBackup
+  private var result = SaveVolumeResult()
   /// Those that have not failed.
   private var targets: [VolumeTarget] = []
   private var errors: [String] = []
@@ -43,7 +44,6 @@ final class VolumeSaver {
   }
 
   private func save() async -> SaveVolumeResult {
-    var result = SaveVolumeResult()
     var opened = await open(context.targets)
     // A move must not wait for a stick.
     if targets.isEmpty, input.isMove, context.site.spec.backupTargets != nil {
@@ -51,6 +51,7 @@ final class VolumeSaver {
     }
     do {
       if !targets.isEmpty { try await copy() }
+      if input.cleansUp { await scrub() }
       if !targets.isEmpty { result.backup = backup }
     } catch { errors.append(error.volumeMessage) }
     for (target, id) in unwanted { _ = try? await restic.run(["forget", id], at: target) }
@@ -78,8 +79,22 @@ final class VolumeSaver {
       }
     }
     targets = opened
-    await onEachTarget { try await restic.initialize($0) }
+    await onEachTarget { target in
+      guard case let count = try await restic.prepare(target), count > 0 else { return }
+      result.damage = "\(target.label) has lost \(count) of its files, so older backups there may not be restorable"
+    }
     return opened
+  }
+
+  /// Damaged data can belong to any backup, also to those that were just taken.
+  private func scrub() async {
+    await onEachTarget { target in
+      context.run.show("reading a sample of \(target.label)")
+      guard case let count = try await restic.scrub(target), count > 0 else { return }
+      backup.status.targets.removeAll { $0 == target.name }
+      result.damage = "\(target.label) had damage in \(count) of its files, so backups there may not be restorable"
+      throw EaselError(.failed, .targetFailed, "it had damaged data, which the next backup stores again")
+    }
   }
 
   private func copy() async throws {
@@ -136,6 +151,7 @@ final class VolumeSaver {
   ///   change their time.
   private func snapshots(rereading: Bool) async throws -> [(target: VolumeTarget, id: String)] {
     let before = try await context.ask(.describe(path: backup.spec.path, changedAfter: nil), VolumeFolderReport.self)
+    result.hostTime = before.time
     var taken: [(target: VolumeTarget, id: String)] = []
     await onEachTarget { target in
       let (id, bytes) = try await snapshot(at: target, tags: [backup.name, backup.spec.claim], rereading: rereading)
@@ -163,7 +179,7 @@ final class VolumeSaver {
     do {
       let summary = try await restic.run(["backup"] + options + ["--", folder], at: target) { [run = context.run] in
         run.show("copying to \(target.label)", line: "\($0.asBytes) read")
-      }
+      }.result
       guard let id = summary.snapshot_id.string, id.allSatisfy(\.isHexDigit) else {
         throw EaselError(.failed, .programFailed, "restic has named no snapshot")
       }
@@ -174,7 +190,8 @@ final class VolumeSaver {
       if let id = failure.output.result.snapshot_id.string, id.allSatisfy(\.isHexDigit) {
         unwanted.append((target, id))
       }
-      throw failure
+      guard failure.isOfDamagedParent, !rereading else { throw failure }
+      return try await snapshot(at: target, tags: tags, rereading: true)
     }
   }
 

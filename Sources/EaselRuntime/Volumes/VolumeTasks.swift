@@ -11,6 +11,21 @@ extension HostTask {
     return Completion(outcome: DurableTask.Outcome(facts: TaskValue(result)))
   }
 
+  static let confirmCopy = HostTask(verb: .confirmCopy) { run in
+    let context = try await VolumeContext(run)
+    let input = try TaskDefinition.confirmCopy.input(of: run.task)
+    let (volume, path) = (input.transfer.volume, input.transfer.path)
+    let isUnused = try await context.ask(.release(volume: volume, path: path), Bool.self)
+    let report = try await context.ask(.describe(path: path, changedAfter: input.hostTime), VolumeFolderReport.self)
+    guard !isUnused || report.hasChanged == true else { return Completion(outcome: DurableTask.Outcome()) }
+    throw DurableTask.Failure(
+      code: ErrorCode.volumeNotSaved.text,
+      message: isUnused
+        ? "the volume was written on \(run.host.name) after its copy; abort, and replace the machine again"
+        : "a pod on \(run.host.name) still uses the volume, so its copy may lack writes; stop that pod, or abort",
+      retryable: false)
+  }
+
   static let fetchVolume = HostTask(verb: .fetchVolume) { run in
     let context = try await VolumeContext(run)
     try await run.requireMembership(context.client)

@@ -22,6 +22,7 @@ refused "includes the address of host" upgrade cluster "$CLUSTER" --set addresse
 easel upgrade cluster "$CLUSTER" --set addresses=10.79.0.240-10.79.0.243 --yes --wait
 for address in 10.79.0.240 10.79.0.241; do eventually 60 "the page" page_is_at "$address"; done
 easel check cluster "$CLUSTER"
+says 'shop/direct (loses its address)' easel upgrade cluster "$CLUSTER" --set addresses=10.79.0.246-10.79.0.247 --dry-run
 eventually 120 "the end of the findings" not says 'nothing serves' easel diagnose "$CLUSTER"
 
 on lab1 'pkill -STOP -x traefik'

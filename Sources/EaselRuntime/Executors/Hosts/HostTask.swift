@@ -15,7 +15,7 @@ struct HostTask: Sendable {
 
   private static let all: [HostTask] = [
     .adopt, .installPackages, .takeOver, .upgradeAgent, .dismiss, .backup, .upgradeKubelet, .reset, .stageSnapshot,
-    .stageImage, .saveVolume, .fetchVolume, .placeVolumes, .discardVolumes, .checkCluster,
+    .stageImage, .saveVolume, .confirmCopy, .fetchVolume, .placeVolumes, .discardVolumes, .checkCluster,
   ]
 
   static func of(_ verb: TaskVerb) -> HostTask {

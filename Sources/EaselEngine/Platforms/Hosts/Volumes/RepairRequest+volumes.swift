@@ -102,6 +102,13 @@ extension RepairRequest {
     if copy.spec.cluster.uid != cluster.uid || copy.spec.claim != claim {
       repair.consequences.append("that backup is of another volume: \(copy.spec.cluster.name)/\(copy.spec.claim)")
     }
+    if named == nil,
+      let older = volumeBackups.first(where: { $0.spec.claim == claim && $0.spec.volume != copy.spec.volume })
+    {
+      repair.consequences.append(
+        "the claim had another volume before, whose last backup has \(older.status.sizeBytes.asBytes); for that one: --from \(older.name)"
+      )
+    }
     if own != nil { repair.consequences.append("its present data is kept beside it, and its containers restart") }
   }
 

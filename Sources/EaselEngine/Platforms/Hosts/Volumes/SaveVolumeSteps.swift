@@ -16,6 +16,10 @@ extension WorkflowStep {
           let etcd = state.attempts(item: state.cluster?.name ?? "", stage: "backup").last
           let backup = etcd.flatMap(TaskDefinition.backup.result)?.backup
           return state.saveRequest(volume, backup: backup, cleansUp: isLast).map(Act.task) ?? .done
+        },
+        remark: { state, name in
+          let attempt = state.volumeToSave(Item(name: name)).flatMap(state.attempt(toSave:))
+          return attempt?.error == nil ? nil : attempt?.hasFailed == true ? "NOT SAVED" : "not saved everywhere"
         })
     ])
 }

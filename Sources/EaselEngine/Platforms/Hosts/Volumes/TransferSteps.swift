@@ -55,6 +55,29 @@ extension WorkflowStep {
     return TaskRequest(.placeVolumes, input, on: placement)
   }
 
+  /// Last before the old machine gives its volumes up: someone may have let their pods return there since the copy.
+  static let confirmCopies = WorkflowStep(
+    "confirm-copies", "Check that nothing was written since the copy",
+    items: { state in state.items(\.machine).filter { state.succeeded(item: $0.name, stage: "save-volume") } },
+    expected: { !$0.items(\.machine).isEmpty },
+    [
+      Stage(
+        name: "confirm-copy", title: "looking for later writes",
+        skip: .item("what was written since the copy stays on the old host, and the pods lose it"),
+        isDone: { state, item in state.isCopyConfirmed(item) },
+        act: { state, item in
+          guard let transfer = state.transfer(item), let host = state.oldMachine(of: item).flatMap(state.host(of:))
+          else { return .done }
+          guard host.status.phase == .ready else {
+            return .blocked(Block("HostNotReady", host.silence, needsOperator: true))
+          }
+          let saved = state.attempts(item: item.name, stage: "save-volume").last.flatMap(
+            TaskDefinition.saveVolume.result)
+          let input = ConfirmCopyInput(transfer: transfer, hostTime: saved?.hostTime)
+          return .task(TaskRequest(.confirmCopy, input, on: .host(ObjectReference(host))))
+        })
+    ])
+
   static let bindVolumes = WorkflowStep(
     "bind-volumes", "Tie the volumes to their nodes", items: { $0.arrivedTransfers.isEmpty ? [] : Item.cluster($0) },
     expected: { !$0.transfers.isEmpty },
@@ -118,16 +141,33 @@ extension DecisionState {
     }
   }
 
+  var placedTransfers: [Operation.VolumeTransfer] {
+    fetchedTransfers.filter { succeeded(item: $0.host, stage: "place-volumes") }
+  }
+
   /// Those whose data is on a member.
   fileprivate var arrivedTransfers: [Operation.VolumeTransfer] {
-    let placed = fetchedTransfers.filter { succeeded(item: $0.host, stage: "place-volumes") }
-    return (placed + transfers.filter { !$0.bringsData }).filter { transfer in
+    (placedTransfers + transfers.filter { !$0.bringsData }).filter { transfer in
       joinedMachines.contains { $0.spec.nodeName == transfer.host }
     }
   }
 
   fileprivate func items(_ source: (Operation.VolumeTransfer) -> String?) -> [Item] {
     transfers.filter { source($0) != nil }.map { Item(name: $0.claim) }
+  }
+
+  fileprivate func oldMachine(of item: Item) -> Machine? {
+    machines.values.first { $0.name == transfer(item)?.machine }
+  }
+
+  /// A confirmation from before a retry is outdated, as long as pods can still return to the old machine.
+  fileprivate func isCopyConfirmed(_ item: Item) -> Bool {
+    guard let machine = oldMachine(of: item), !machine.status.nodeDeleted,
+      !succeeded(item: cluster?.name ?? "", stage: "bind-volumes")
+    else { return true }
+    return attempts(item: item.name, stage: "confirm-copy").contains {
+      $0.status.state == .succeeded && $0.status.finishedAt ?? .zero >= lastRetry ?? .zero
+    }
   }
 
   fileprivate func transfer(_ item: Item) -> Operation.VolumeTransfer? { transfers.first { $0.claim == item.name } }
