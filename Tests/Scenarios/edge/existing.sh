@@ -18,7 +18,7 @@ easel upgrade cluster "$CLUSTER" --profile edge --yes --wait
 kubectl -n shop delete pods --all
 shop_opened
 eventually 60 "the page" page_is_at "$(lab_address lab1)"
-refused "includes the address of host" upgrade cluster "$CLUSTER" --set addresses=10.79.0.20-10.79.0.30
+refused "(includes) the address of host" upgrade cluster "$CLUSTER" --set addresses=10.79.0.20-10.79.0.30
 easel upgrade cluster "$CLUSTER" --set addresses=10.79.0.240-10.79.0.243 --yes --wait
 for address in 10.79.0.240 10.79.0.241; do eventually 60 "the page" page_is_at "$address"; done
 easel check cluster "$CLUSTER"

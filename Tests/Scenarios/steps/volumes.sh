@@ -72,6 +72,8 @@ volume_backup() {
   easel get volumebackups -o json | jq -r --arg claim "shop/$1" "[.items[] | select(.spec.claim == \$claim)] | max_by(.spec.takenAt) | $2"
 }
 volume_is_listed() { easel get volumes | grep -E "^$CLUSTER/shop/$1 +$2 +[0-9]"; }
+# restic_continues HOST: after a SIGSTOP, with which sudo has stopped too.
+restic_continues() { on "$1" 'pkill -CONT -f "^(restic|sudo .*easel-agent volumes)"'; }
 # backup_fails PATTERN: it ends, so that the cluster takes the next operation.
 backup_fails() { exits 1 easel backup cluster "$CLUSTER" --wait | has "$1" && not open_operation; }
 

@@ -13,7 +13,7 @@ paused_for_backup() {
 runs_again() { eventually "$1" "the start of the stopped workload" is_writing && cordon_is lab2 false; }
 # The copy that was held has lost its site, and ends.
 backup_ends() {
-  on lab2 'pkill -CONT -f "^restic" || true' && eventually 30 "the end of restic" not on lab2 'pgrep -f "^restic"' &&
+  { restic_continues lab2 || true; } && eventually 30 "the end of restic" not on lab2 'pgrep -f "^restic"' &&
     easel engine --until-idle && equal "the backup" "$(operation_phase "$OPERATION")" Succeeded && runs_again 60
 }
 

@@ -10,7 +10,7 @@ on lab3 'timeout 400 sh -c "until pkill -STOP -f \"^restic.* restore \"; do slee
 kubectl uncordon lab2
 eventually 120 "the pod on the old node" is_writing
 rows=$(inside ledger 'wc -l </data/rows')
-on lab3 'pkill -CONT -f "^restic.* restore "'
+restic_continues lab3
 eventually 300 "the stop" has_stopped
 says 'still uses the volume' easel describe operation "$OPERATION"
 easel abort "$OPERATION" --yes --wait

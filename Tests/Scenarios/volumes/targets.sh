@@ -15,7 +15,7 @@ mkfs.ext4 -q -m 0 -L "$label" "$WORK/stick.img"
 stick=$(losetup --find --show "$WORK/stick.img")
 trap 'losetup --detach "$stick" || true' EXIT
 on lab4 'useradd -m keeper && usermod -p "*" keeper && install -d -o keeper /home/keeper/.ssh "/home/keeper/my copies"'
-easel host key install lab4 --yes --wait
+easel host key install lab4 --yes
 easel host key show | grep -oE 'ssh-ed25519 [^ ]+' | on lab4 'install -o keeper /dev/stdin /home/keeper/.ssh/authorized_keys'
 kubectl -n shop annotate pvc ledger dump --overwrite easel.dev/backup=skip
 
@@ -44,7 +44,7 @@ on lab2 'timeout 120 sh -c "until pkill -STOP -f \"^restic.* backup \"; do sleep
 cp --sparse=always "$WORK/stick.img" "$WORK/pulled.img"
 truncate -s 0 "$WORK/stick.img"
 losetup --set-capacity "$stick"
-on lab2 'pkill -CONT -f "^restic.* backup "'
+restic_continues lab2
 easel engine --until-idle
 equal "the backup" "$(operation_phase "$OPERATION")" Failed
 losetup --detach "$stick"
