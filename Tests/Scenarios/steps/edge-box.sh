@@ -1,5 +1,5 @@
 # edge-box.sh: the shop on box1; sourced.
-# shellcheck shell=bash
+# shellcheck shell=bash disable=SC2034 # the scenarios use the variables
 # shellcheck source=edge.sh
 . "$STEPS/edge.sh"
 STICK=$WORK/stick.img

@@ -34,10 +34,13 @@ backup_ends
 
 paused_for_backup
 power_cut lab2
-kill_easel engine
+easel engine --until-idle
+equal "the backup" "$(operation_phase "$OPERATION")" Failed
+without_engine
 power_on lab2
 runs_again 180
-backup_ends
+easel backup cluster "$CLUSTER" --wait
+runs_again 60
 
 restic_alone "$TARGET" unlock --remove-all
 restic_alone "$TARGET" check --read-data
