@@ -79,15 +79,18 @@ struct VolumeTarget: Sendable {
 
   func close() { stick?.release() }
 
-  /// As restic cleans it.
-  func path(of repository: String) -> String {
-    let parts = folder.split(separator: "/").filter { $0 != "." } + [parent[...], repository[...]]
-    return (folder.hasPrefix("/") ? "/" : "") + parts.joined(separator: "/")
+  func path(of repository: String) -> String { Self.cleaned("\(folder)/\(parent)/\(repository)") }
+
+  /// As restic names it in its requests.
+  private static func cleaned(_ path: String) -> String {
+    let parts = path.split(separator: "/").filter { $0 != "." }
+    return path.hasPrefix("/") ? "/" + parts.joined(separator: "/") : parts.isEmpty ? "." : parts.joined(separator: "/")
   }
 
   /// Nil for rclone, which serves only the repository, and in restic's own protocol.
   func filter(for repository: String, writes: Bool) -> SFTPFilter? {
-    usesRclone ? nil : SFTPFilter(folder: folder, repository: path(of: repository), writes: writes, reserve: reserve)
+    guard !usesRclone else { return nil }
+    return SFTPFilter(folder: Self.cleaned(folder), repository: path(of: repository), writes: writes, reserve: reserve)
   }
 
   func serve(_ repository: String) async throws -> HostProcess {
