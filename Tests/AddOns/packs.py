@@ -268,7 +268,7 @@ def install(user, names):
     """The seconds until the agent has applied profiles, those until it reports their health, and its most MiB."""
     user.define(*names)
     with user.agent() as agent:
-        seconds = timed(lambda: wait_until(Server().add_ons, lambda: all(map(applied, reversed(names))), 900, interval=0.3))
+        seconds = timed(lambda: wait_until(Server().add_ons, lambda: all(map(applied, names)), 900, interval=0.3))
         reported = seconds + timed(lambda: wait_until(Server().add_ons, lambda: installed(user, names), 900))
         memory = int(re.search(r"VmHWM:\s*(\d+)", Path(f"/proc/{agent.pid}/status").read_text())[1]) / 1024
         return seconds, reported, memory
