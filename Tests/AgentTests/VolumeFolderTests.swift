@@ -36,6 +36,13 @@ import Testing
     #expect(throws: StepFailure.self) { try volume.needsExchange(stamp: "2") }
   }
 
+  @Test func `a volume is unchanged only if the search for later writes has ended without one`() async throws {
+    let volume = try prepare(["db/a": "old"])
+    #expect(try await volume.report(changedAfter: "4000000000.0").hasChanged == false)
+    #expect(try await volume.report(changedAfter: "1.0").hasChanged == true)
+    #expect(try await volume.report(changedAfter: "no time").hasChanged == true)
+  }
+
   @Test func `a link to a folder of the system is not covered`() {
     symlink("/etc", folder("db"))
     #expect(throws: StepFailure.self) { try VolumeFolder(folder("db")) }

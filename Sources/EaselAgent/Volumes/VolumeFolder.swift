@@ -1,5 +1,6 @@
 import CSys
 import EaselAgentProtocol
+import EaselHostPlan
 import EaselModel
 import EaselProcess
 import Glibc
@@ -46,7 +47,8 @@ struct VolumeFolder {
     var report = VolumeFolderReport(folder: path, time: "\(now.tv_sec).\(nanoseconds)")
     guard let time else { return report }
     let changed = await Subprocess.run(["find", path, "-newerct", "@\(time)", "-print", "-quit"], seconds: 3600)
-    report.hasChanged = changed?.output.isEmpty == false
+    // find also fails if a file vanishes. Only a complete search shows that nothing was written.
+    report.hasChanged = changed?.succeeded(.reading([])) != true || changed?.output.isEmpty == false
     report.usedBytes = await usedBytes(seconds: 3600)
     return report
   }

@@ -71,9 +71,7 @@ extension WorkflowStep {
           guard host.status.phase == .ready else {
             return .blocked(Block("HostNotReady", host.silence, needsOperator: true))
           }
-          let saved = state.attempts(item: item.name, stage: "save-volume").last.flatMap(
-            TaskDefinition.saveVolume.result)
-          let input = ConfirmCopyInput(transfer: transfer, hostTime: saved?.hostTime)
+          let input = ConfirmCopyInput(transfer: transfer, hostTime: state.copy(of: transfer)?.hostTime)
           return .task(TaskRequest(.confirmCopy, input, on: .host(ObjectReference(host))))
         })
     ])
@@ -123,10 +121,13 @@ extension DecisionState {
   var transfers: [Operation.VolumeTransfer] {
     (repair?.volumes ?? []).map { transfer in
       var transfer = transfer
-      let saved = attempts(item: transfer.claim, stage: "save-volume").last.flatMap(TaskDefinition.saveVolume.result)
-      transfer.backup = saved?.backup?.name ?? transfer.backup
+      transfer.backup = copy(of: transfer)?.backup?.name ?? transfer.backup
       return transfer
     }
+  }
+
+  fileprivate func copy(of transfer: Operation.VolumeTransfer) -> SaveVolumeResult? {
+    attempts(item: transfer.claim, stage: "save-volume").last.flatMap(TaskDefinition.saveVolume.result)
   }
 
   fileprivate var fetchedTransfers: [Operation.VolumeTransfer] {
