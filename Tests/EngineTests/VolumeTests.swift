@@ -1,5 +1,6 @@
 import EaselEngine
 import EaselModel
+import EaselPlans
 import EaselSimulation
 import Testing
 
@@ -69,6 +70,18 @@ import Testing
     try edit(scene) { $0.targetError = nil }
     _ = try succeed(backup, scene)
     #expect(try scene.diagnosis().findings.map(\.summary) == [])
+  }
+
+  @Test(arguments: [false, true])
+  func `damage at a target counts for the volumes that were saved before it was found`(hasOtherTarget: Bool) throws {
+    let scene = try shop()
+    _ = try succeed(backup, scene)
+    var (cluster, result) = (try scene.cluster(), SaveVolumeResult())
+    (result.damage, result.affectsOthers) = ("the stick had damage", true)
+    result.backup = hasOtherTarget ? try copies(scene).first : nil
+    cluster.noteAttempt(toSave: "pv-cache", result, at: scene.site.now)
+    let earlier = try #require(cluster.status.volumeRecord?.attempts["pv-db"])
+    #expect(earlier.error == "the stick had damage" && earlier.hasFailed != hasOtherTarget)
   }
 
   @Test func `a backup is at its targets only with a later copy of the site at each of them`() throws {

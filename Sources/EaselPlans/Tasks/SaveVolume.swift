@@ -43,6 +43,8 @@ package struct SaveVolumeResult: TaskData {
   package var cleanUpError: String?
   /// What a target has lost of earlier backups.
   package var damage: String?
+  /// Whether damaged data was taken out of a target after the copies, so that those of the other volumes may lack it too.
+  package var affectsOthers: Bool?
   /// The node's clock before the copy.
   package var hostTime: String?
 
@@ -85,8 +87,7 @@ package struct ConfirmCopyInput: TaskInput {
 
 extension TaskDefinition<ConfirmCopyInput, NoResult> {
   package static let confirmCopy = TaskDefinition(
-    .confirmCopy, words: "look for later writes to", impact: .none, isReadOnly: true, isCancellable: true,
-    timeLimitSeconds: 3600)
+    .confirmCopy, words: "look for later writes to", impact: .none, isCancellable: true, timeLimitSeconds: 3600)
 }
 
 extension Cluster {
@@ -100,6 +101,11 @@ extension Cluster {
     attempt.wasChanging = result.backup?.status.wasChanging
     let present = Set(volumes.map(\.name))
     record.attempts = record.attempts.filter { present.contains($0.key) }
+    for (name, other) in record.attempts where result.affectsOthers == true && !other.hasFailed {
+      record.attempts[name]?.error = result.damage
+      // Without another target, it counts as failed, so that the schedule takes it again.
+      if result.backup == nil { record.attempts[name]?.endedAt = time }
+    }
     record.attempts[volume] = attempt
     status.volumeRecord = record
     // A poll gives up on a folder with millions of files.

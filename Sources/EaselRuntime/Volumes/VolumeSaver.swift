@@ -49,11 +49,13 @@ final class VolumeSaver {
     if targets.isEmpty, input.isMove, context.site.spec.backupTargets != nil {
       opened += await open([VolumeBackup.siteTarget])
     }
+    var isCopied = false
     do {
       if !targets.isEmpty { try await copy() }
-      if input.cleansUp { await scrub() }
-      if !targets.isEmpty { result.backup = backup }
+      isCopied = true
     } catch { errors.append(error.volumeMessage) }
+    if input.cleansUp, !Task.isCancelled { await scrub() }
+    if isCopied, !targets.isEmpty { result.backup = backup }
     for (target, id) in unwanted { _ = try? await restic.run(["forget", id], at: target) }
     let cleaner = RepositoryCleaner(context: context, restic: restic, cluster: input.cluster)
     for target in fullTargets { try? await cleaner.deleteUnusedData(at: target, repacks: false) }
@@ -92,6 +94,7 @@ final class VolumeSaver {
       context.run.show("reading a sample of \(target.label)")
       guard case let count = try await restic.scrub(target), count > 0 else { return }
       backup.status.targets.removeAll { $0 == target.name }
+      result.affectsOthers = true
       result.damage = "\(target.label) had damage in \(count) of its files, so backups there may not be restorable"
       throw EaselError(.failed, .targetFailed, "it had damaged data, which the next backup stores again")
     }
