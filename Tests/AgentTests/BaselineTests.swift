@@ -51,6 +51,17 @@ import Testing
       ])
   }
 
+  @Test func `the digest of a placed program holds only until the file changes`() async throws {
+    let member = try await MemberHost()
+    let (path, reader) = ("/usr/local/bin/kubeadm", try member.baseline().host)
+    let large = String(repeating: "x", count: HostReader.copyLimit + 1)
+    try member.write(path, large)
+    reader.remember(digest: "known", of: path)
+    #expect(await reader.read().items[path]?.digest == "known")
+    try member.write(path, large + "y")
+    #expect(await reader.read().items[path]?.digest == SHA256.hex((large + "y").utf8))
+  }
+
   @Test func `an edit in place reaches the recorded file, without the person's lines`() async throws {
     let member = try await MemberHost()
     try await member.install(MemberHost.scheduler, "a\nold address\nb\n")

@@ -70,12 +70,26 @@ struct HostReader {
     return (Files.names(in: root + path) ?? []).filter { !$0.hasPrefix(".") }.flatMap { files(at: "\(path)/\($0)") }
   }
 
+  /// Spares the next reading a pass over a large file that was verified as it was written.
+  func remember(digest: String, of path: String) {
+    guard MemberDeclaration.isPath(path, in: MemberDeclaration.roots), let file = Files.status(root + path),
+      file.size > Self.copyLimit
+    else { return }
+    var cache: [String: HostState.Item] = Files.load(cachePath) ?? [:]
+    var item = HostState.Item(signature: Self.signature(of: file))
+    item.digest = digest
+    cache[path] = item
+    try? Files.save(cache, to: cachePath)
+  }
+
+  private static func signature(of file: csys_status) -> String { "\(file.inode) \(file.size) \(file.modified_ms)" }
+
   private func item(at path: String, _ cache: inout [String: HostState.Item]) async -> HostState.Item? {
     guard let status = Files.status(root + path) else { return nil }
     var item = HostState.Item()
     let isProgram = MemberDeclaration.programs.contains(path)
     if let file = isProgram ? Files.status(root + path, followLinks: true) : status, file.size > Self.copyLimit {
-      let signature = "\(file.inode) \(file.size) \(file.modified_ms)"
+      let signature = Self.signature(of: file)
       item = cache[path].flatMap { $0.signature == signature ? $0 : nil } ?? .init(signature: signature)
       if item.digest.isEmpty { item.digest = (try? ContentStore(.installed).digest(ofFile: root + path)) ?? "" }
       if isProgram, item.version == nil, file.mode & 0o111 != 0 { item.version = await version(of: path) }

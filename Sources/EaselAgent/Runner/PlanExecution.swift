@@ -127,6 +127,7 @@ actor PlanExecution {
     case .block(let path, let marker, let text): tell(try files.block(path, marker, text), path)
     case .place(let reference, let path, let mode):
       tell(try files.place(reference, path, mode, isOver: { [deadline] in csys_boot_milliseconds() > deadline }), path)
+      if configuration.state == .installed { HostReader().remember(digest: reference.sha256, of: path) }
     case .directory(let path, let mode): tell(try files.directory(path, mode), path)
     case .remove(let paths):
       let trees = RemoveTrees(protected: [configuration.state.path])
