@@ -18,6 +18,23 @@ import Testing
     #expect(try scene.machines().count == 3 && scene.fromDefinition().isEmpty)
   }
 
+  @Test(arguments: [
+    ("192.168.77.240-192.168.77.250", nil), ("192.168.77.1-192.168.77.9", "AddressInUse"),
+    ("10.96.0.0/28", "AddressInUse"), ("192.168.7.240-192.168.7.250", "SubnetDiffers"),
+  ])
+  func `a range of addresses must be free, and in a subnet of the hosts`(range: String, code: String?) throws {
+    let scene = try Scene(hosts: 2)
+    var profile = Scene.stack("1.0.0")
+    profile.variables[1] = Profile.Variable(name: "addresses")
+    profile.variables[1].format = .addressRange
+    try scene.site.submit(.importProfile(name: "stack", spec: profile))
+    var spec = scene.spec(1, 0)
+    spec.profile = .init(name: "stack", version: "1.0.0")
+    spec.variables["addresses"] = range
+    let result = Result { try scene.site.submit(.createCluster(name: "edge", spec: spec, labels: [:])) }
+    if case .failure(let error) = result { #expect((error as? EaselError)?.code == code) } else { #expect(code == nil) }
+  }
+
   @Test func aProfileThatIsInUseKeepsItsContent() throws {
     let scene = try Scene(hosts: 3)
     try scene.importStack()

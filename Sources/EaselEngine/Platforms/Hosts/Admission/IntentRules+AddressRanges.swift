@@ -19,11 +19,22 @@ extension IntentRules {
         host, virtualIP.map { "the virtual IP \($0)" }, network.map { "a part of the cluster's own network \($0)" },
         neighbour.map { "addresses of cluster \($0.name)" },
       ]
-      guard let owner = owners.compactMap(\.self).first else { continue }
-      throw EaselError(
-        .refused, .addressInUse, "the range \(spec.variables[name] ?? name) includes \(owner)",
-        advice: "use free addresses of the hosts' subnet, which no DHCP server hands out",
-        field: "spec.variables[\(name)]")
+      func refusal(_ code: ErrorCode, _ problem: String) -> EaselError {
+        EaselError(
+          .refused, code, "the range \(spec.variables[name] ?? name) \(problem)",
+          advice: "use free addresses of the hosts' subnet, which no DHCP server hands out",
+          field: "spec.variables[\(name)]")
+      }
+      if let owner = owners.compactMap(\.self).first { throw refusal(.addressInUse, "includes \(owner)") }
+      if isOutsideHostSubnets(range) { throw refusal(.subnetDiffers, "is in no subnet of the site's hosts") }
     }
+  }
+
+  /// It is announced by ARP, which no router forwards. Nothing is known about the neighbours of a host without a subnet.
+  private func isOutsideHostSubnets(_ range: AddressRange) -> Bool {
+    guard !site.hosts.isEmpty, site.hosts.allSatisfy({ $0.subnet != nil }) else { return false }
+    let addresses = site.hosts.flatMap { $0.status.inventory?.interfaces ?? [] }.flatMap(\.addresses)
+    let subnets = addresses.compactMap { CIDR.canonical(of: $0) }.filter { $0.address.family == .v4 }
+    return !subnets.contains { AddressRange($0).overlaps(range) }
   }
 }
