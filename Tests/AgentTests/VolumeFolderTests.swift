@@ -1,3 +1,4 @@
+import EaselAgentProtocol
 import Glibc
 import Testing
 
