@@ -26,9 +26,14 @@ struct DrainServerTests {
       """)
     defer { try? kubectl("k delete node held budgeted; k delete pdb web") }
     let plane = try LocalControlPlane("one", address: "4.1.1")
+    func member(_ node: String) -> TaskContext.Member {
+      TaskContext.Member(nodeName: node, address: "192.0.2.2", podCIDR: "10.244.2.0/24", role: .worker)
+    }
     func failure(of node: String) throws -> String {
-      let subject = TaskContext.Member(nodeName: node, address: "192.0.2.2", podCIDR: "10.244.2.0/24", role: .worker)
-      let steps = try plane.plan(.drain, DrainInput(subject: subject, drainTimeoutSeconds: 3)).map { step in
+      try run(plane.plan(.drain, DrainInput(subject: member(node), drainTimeoutSeconds: 3)))
+    }
+    func run(_ plan: [PlanStep]) throws -> String {
+      let steps = plan.map { step in
         guard case .run(var command) = step.action else { return step }
         command.arguments = command.arguments.filter { !$0.hasPrefix("--server=") }.map {
           $0.hasSuffix("/kubectl") ? "kubectl" : $0.hasPrefix("--kubeconfig=") ? "--kubeconfig=\(kubeconfig)" : $0
@@ -42,5 +47,9 @@ struct DrainServerTests {
       held.contains("pod drained/held is held by the finalizer example.org/keep")
         && !held.lowercased().contains("budget"))
     #expect(try failure(of: "budgeted").contains("PodDisruptionBudget drained/web allows no disruption"))
+
+    // As an abort does it.
+    #expect(try run(plane.plan(.uncordon, NodeInput(subject: member("held"))).filter { $0.name == "uncordon" }) == "")
+    try kubectl(#"test "$(k get nodes held budgeted -o 'jsonpath={..unschedulable}')" = true"#)
   }
 }

@@ -65,13 +65,15 @@ extension KubeadmPlan {
 
   /// A node cordoned by someone else keeps no mark of Easel, and is not uncordoned.
   func cordon(_ input: NodeInput) -> [PlanStep] {
-    [
-      PlanStep(
-        "cordon", "Cordon \(input.subject.nodeName)", .run(api(Self.cordonOurs, [input.subject.nodeName])),
-        check: .idempotent(because: "it checks who cordoned the node before it changes anything"),
-        undo: .run(api(Self.uncordonOurs, [input.subject.nodeName])), timeLimitSeconds: 120),
-      captureCordon(input),
-    ]
+    let node = input.subject.nodeName
+    return [cordonStep(node, undo: .run(api(Self.uncordonOurs, [node]))), captureCordon(input)]
+  }
+
+  private func cordonStep(_ node: String, undo: StepAction? = nil) -> PlanStep {
+    PlanStep(
+      "cordon", "Cordon \(node)", .run(api(Self.cordonOurs, [node])),
+      check: .idempotent(because: "it checks who cordoned the node before it changes anything"), undo: undo,
+      timeLimitSeconds: 120)
   }
 
   func uncordon(_ input: NodeInput) -> [PlanStep] {
@@ -123,6 +125,8 @@ extension KubeadmPlan {
     let report = "\(Paths.run)/drain-\(input.subject.nodeName)"
     return [
       PlanStep("make-run-directory", "Create the directory for the report", .directory(path: Paths.run, mode: 0o700)),
+      // kubectl's own cordon has no mark, so an abort would not undo it.
+      cordonStep(input.subject.nodeName),
       PlanStep(
         "drain", "Evict the pods of \(input.subject.nodeName) within \(input.drainTimeoutSeconds) s",
         .run(api(Self.drainWithReport, [report, input.subject.nodeName, "\(input.drainTimeoutSeconds)"])),
