@@ -35,11 +35,12 @@ struct ServiceInspection {
 
   var found: ClusterServices {
     var found = ClusterServices()
-    func note(_ kind: ClusterServices.Kind, _ object: JSON, _ reason: String) {
+    func note(_ kind: ClusterServices.Kind, _ object: JSON, _ reason: String, lacksBackend: Bool? = nil) {
       let created = Timestamp(object.metadata.creationTimestamp.orEmpty) ?? .zero
-      if now.seconds(since: created) >= Self.graceSeconds {
-        found.unserved.append(.init(kind, object.qualifiedName, reason))
-      }
+      guard now.seconds(since: created) >= Self.graceSeconds else { return }
+      var unserved = ClusterServices.Unserved(kind, object.qualifiedName, reason)
+      unserved.lacksBackend = lacksBackend
+      found.unserved.append(unserved)
     }
     // A claim with an empty class, or with the name of a volume, waits for one that someone makes by hand.
     for claim in claims where claim.spec.volumeName == .null && claim.spec.storageClassName != "" {
@@ -57,6 +58,7 @@ struct ServiceInspection {
         note(.ingress, ingress, reason)
         continue
       }
+      if let reason = missingBackend(of: ingress) { note(.ingress, ingress, reason, lacksBackend: true) }
       let routes = (ingress.spec.rules.array ?? []).map {
         $0.host.orEmpty + ($0.http.paths.array?.first?.path.string ?? "/")
       }
@@ -79,6 +81,24 @@ struct ServiceInspection {
     found.entrances.sort { $0.name < $1.name }
     found.unserved.sort { $0.name < $1.name }
     return found
+  }
+
+  private func missingBackend(of ingress: JSON) -> String? {
+    let paths = (ingress.spec.rules.array ?? []).flatMap { $0.http.paths.array ?? [] }
+    for wanted in paths.map(\.backend.service) + [ingress.spec.defaultBackend.service] {
+      // With that port, the controller of AWS takes the name for that of an annotation.
+      guard let name = wanted.name.string, wanted.port.name != "use-annotation" else { continue }
+      let service = services.first {
+        $0.metadata.name == wanted.name && $0.metadata.namespace == ingress.metadata.namespace
+      }
+      guard let service else { return "there is no Service \(name)" }
+      let port = wanted.port.name.string ?? "\(wanted.port.number.int ?? 0)"
+      guard let ports = service.spec.ports.array,
+        !ports.contains(where: { $0.name.string == port || "\($0.port.int ?? 0)" == port })
+      else { continue }
+      return "the Service \(name) has no port \(port)"
+    }
+    return nil
   }
 
   private static func entrance(_ kind: ClusterServices.Kind, _ object: JSON) -> ClusterServices.Entrance {

@@ -9,7 +9,10 @@ struct ServiceDiagnosis {
   func findings(beside others: [Finding]) -> [Finding] {
     guard site.hasCurrentObservation(of: cluster) else { return [] }
     let unserved = cluster.status.observed?.services?.unserved ?? []
-    let found = ClusterServices.Kind.allCases.compactMap { kind in finding(kind, unserved.filter { $0.kind == kind }) }
+    let groups = ClusterServices.Kind.allCases.map { kind in
+      unserved.filter { $0.kind == kind && $0.lacksBackend != true }
+    }
+    let found = (groups + [unserved.filter { $0.lacksBackend == true }]).compactMap(finding)
     return others.contains(where: \.explainsSymptoms) ? found : found + promises
   }
 
@@ -41,13 +44,16 @@ struct ServiceDiagnosis {
     ]
   }
 
-  private func finding(_ kind: ClusterServices.Kind, _ objects: [ClusterServices.Unserved]) -> Finding? {
+  /// - Parameter objects: they lack the same thing.
+  private func finding(_ objects: [ClusterServices.Unserved]) -> Finding? {
     guard let first = objects.first else { return nil }
-    let word = kind == .claim ? "claim" : kind.rawValue
+    let word = first.kind == .claim ? "claim" : first.kind.rawValue
+    let services = Remedy("kubectl get services -A", "lists the Services and their ports, which an Ingress can name")
     return Finding(
       cause: .unserved, severity: .notice,
       summary: "nothing serves the \(word) \(first.name)" + (objects.count > 1 ? " and \(objects.count - 1) more" : ""),
-      evidence: objects.prefix(7).map { "\($0.name): \($0.reason)" }, remedies: remedies(for: kind))
+      evidence: objects.prefix(7).map { "\($0.name): \($0.reason)" },
+      remedies: first.lacksBackend == true ? [services] : remedies(for: first.kind))
   }
 
   private func remedies(for kind: ClusterServices.Kind) -> [Remedy] {

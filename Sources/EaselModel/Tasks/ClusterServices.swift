@@ -40,6 +40,8 @@ package struct ClusterServices: Codable, Sendable, Hashable {
     package var kind: Kind
     package var name: String
     package var reason: String
+    /// True for an Ingress that has a controller, and leads to no Service.
+    package var lacksBackend: Bool?
 
     package init(_ kind: Kind, _ name: String, _ reason: String) {
       self.kind = kind
