@@ -25,5 +25,7 @@ easel check cluster "$CLUSTER"
 says 'shop/direct (loses its address)' easel upgrade cluster "$CLUSTER" --set addresses=10.79.0.246-10.79.0.247 --dry-run
 eventually 120 "the end of the findings" not says 'nothing serves' easel diagnose "$CLUSTER"
 
-on lab1 'pkill -STOP -x traefik'
+# Traefik's own probes use another port, so nothing mends this.
+# shellcheck disable=SC2016 # it expands on the host
+on lab1 'for chain in PREROUTING OUTPUT; do iptables -t raw -I $chain -p tcp --dport 80 -j DROP; done'
 exits 1 easel check cluster "$CLUSTER" | has ingress
