@@ -41,6 +41,8 @@ package struct VolumeFolderReport: Codable, Sendable {
   package var folder: String
   /// The host's clock, for `changedAfter`.
   package var time: String
+  /// Of the file system that it is on.
+  package var mountPoint: String?
   package var usedBytes: Int64?
   package var hasChanged: Bool?
 

@@ -52,6 +52,51 @@ import Testing
     #expect(volume.problem != nil && volume.isIncluded)
   }
 
+  @Test func `a volume whose folder contains another is not backed up`() {
+    let paths: [JSON] = ["/srv/a/", "/srv/a/b/c", "/srv/ab", "/srv/ab"]
+    let names = paths.indices.map { JSON.string("v\($0)") }
+    let volumes = zip(names, paths).map { name, path -> JSON in
+      var spec = local(path)
+      spec.claimRef.uid = name
+      return ["metadata": ["name": name], "spec": spec]
+    }
+    let claims = names.map { name -> JSON in ["metadata": ["uid": name, "name": name, "namespace": "shop"]] }
+    let found = VolumeInspection(volumes: volumes, claims: claims, namespaces: [], nodes: []).observed
+    #expect(found.map { $0.problem?.contains("that of volume shop/v1") } == [true, nil, nil, nil])
+    #expect(found.map(\.nested) == ["shop/v1", nil, nil, nil])
+  }
+
+  @Test(arguments: [#"["dump","-pSecret",]"#, #" [ 'dump', '-pSecret' ]"#, "[dump, -pSecret]", #"["dump", 1]"#, "[]"])
+  func `a list with a mistake does not reach a shell`(command: String) {
+    let failure = #expect(throws: StepFailure.self) { try ClaimCommand.arguments(of: command) }
+    #expect(failure?.message == "it is not a valid list of strings in JSON")
+  }
+
+  @Test(arguments: [(#"[ "a" = "a" ] && [ -d / ]"#, true), ("[[ -d / ]]", true), ("false | cat", false)])
+  func `a command fails with any part of its pipeline`(command: String, succeeds: Bool) async throws {
+    let arguments = try ["bash"] + ClaimCommand.arguments(of: command).dropFirst()
+    #expect(await (Subprocess.output(arguments) != nil) == succeeds)
+  }
+
+  @Test func `a backup needs the disk of the last one, or the one that its claim names`() {
+    func backup(on mountPoint: String) -> VolumeBackup {
+      let spec = VolumeBackup.Spec(
+        cluster: ObjectReference(kind: .cluster, name: "edge", uid: UID("1")), claim: "shop/db", volume: "pv",
+        node: "n2",
+        path: "/mnt/a/db",
+        takenAt: .zero, mode: .running)
+      var backup = VolumeBackup(metadata: Metadata(name: "b", uid: UID("2"), createdAt: .zero), spec: spec)
+      backup.status.mountPoint = mountPoint
+      return backup
+    }
+    func passes(on found: String, last: String, chosen: String? = nil) -> Bool {
+      (try? backup(on: found).requireDisk(chosen: chosen, last: backup(on: last))) != nil
+    }
+    #expect(passes(on: "/mnt/a", last: "/mnt/a") && passes(on: "/mnt/a", last: "/"))
+    #expect(!passes(on: "/", last: "/mnt/a") && !passes(on: "/", last: "/", chosen: "/mnt/a"))
+    #expect(passes(on: "/", last: "/mnt/a", chosen: "/") && passes(on: "/mnt/a", last: "/", chosen: "/mnt/a/"))
+  }
+
   @Test func `a pod is stopped only if it would wait and come back`() {
     func obstacle(_ owner: JSON, _ spec: JSON = [:], node: JSON = [:]) -> String {
       let metadata: JSON = [
@@ -90,5 +135,18 @@ import Testing
     inspection.services[0].status.loadBalancer.ingress = [["ip": "192.0.2.240"]]
     #expect(inspection.found.unserved.map(\.reason) == ["there is no storage class fast"])
     #expect(inspection.found.entrances.map { $0.routes + $0.addresses } == [["shop.example/"], ["192.0.2.240"]])
+
+    inspection.services[1].spec.ports = [["name": "http", "port": 80]]
+    let backends: [JSON] = [
+      ["name": "inner", "port": ["number": 80]], ["name": "inner", "port": ["name": "http"]],
+      ["name": "inner", "port": ["number": 8080]], ["name": "iner", "port": ["number": 80]],
+    ]
+    inspection.ingresses = backends.map {
+      object("c", ["rules": [["http": ["paths": [["backend": ["service": $0]]]]]]])
+    }
+    #expect(
+      inspection.found.unserved.filter { $0.lacksBackend == true }.map(\.reason).sorted() == [
+        "the Service inner has no port 8080", "there is no Service iner",
+      ])
   }
 }

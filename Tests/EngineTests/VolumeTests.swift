@@ -105,6 +105,22 @@ import Testing
     #expect(progress(stickAt: 1) == .copied)
   }
 
+  @Test func `targets that have been replaced are reported until they have the volumes`() throws {
+    let scene = try shop()
+    _ = try succeed(backup, scene)
+    var snapshot = try scene.site.snapshot()
+    snapshot.site.spec.simulation = nil
+    func isReported(withBackupAt target: String) throws -> Bool {
+      var copy = try #require(copies(scene).first)
+      copy.status.targets = [target]
+      snapshot.objects.put(Record(copy))
+      return try Diagnosis(of: scene.cluster(), in: snapshot).findings.contains {
+        $0.summary.contains("present targets")
+      }
+    }
+    #expect(try isReported(withBackupAt: "/mnt/old") && !isReported(withBackupAt: "/mnt/copies"))
+  }
+
   @Test func `a site from before volume backups leaves them out, and is offered them`() throws {
     let scene = try shop(includesVolumes: false)
     _ = try succeed(backup, scene)

@@ -3,6 +3,8 @@ import EaselModel
 /// Runs the command that a claim names in a pod that mounts it. It goes through containerd, as a node may not ask the API for that.
 struct ClaimCommand {
   private static let timeoutSeconds: Int64 = 3600
+  /// So that `dump | gzip` fails with the dump. Some shells lack the option, and would exit.
+  private static let strictPipes = "(set -o pipefail) 2>/dev/null && set -o pipefail; "
 
   let claim: String
 
@@ -27,8 +29,12 @@ struct ClaimCommand {
   /// A list in JSON needs no shell in the image.
   static func arguments(of command: String) throws -> [String] {
     guard !command.trimmed.isEmpty else { throw StepFailure("BadCommand", "it is empty") }
-    let list = try? [String](json: Array(command.utf8))
-    return list?.isEmpty == false ? list ?? [] : ["/bin/sh", "-c", command]
+    if let list = try? [String](json: Array(command.utf8)), !list.isEmpty { return list }
+    // A shell would print it, with any password in it. Its own tests begin with "[ " or "[[ ".
+    guard command.trimmed.prefixMatch(of: #/\[([^\s\[]|\s*("[^"]*"|'[^']*')\s*,)/#) == nil else {
+      throw StepFailure("BadCommand", "it is not a valid list of strings in JSON")
+    }
+    return ["/bin/sh", "-c", strictPipes + command]
   }
 
   /// The ID of the named container, or else of the first one that mounts the claim.

@@ -45,6 +45,7 @@ struct VolumeFolder {
     clock_gettime(CLOCK_REALTIME_COARSE, &now)
     let nanoseconds = String(1_000_000_000 + now.tv_nsec).dropFirst()
     var report = VolumeFolderReport(folder: path, time: "\(now.tv_sec).\(nanoseconds)")
+    report.mountPoint = MountTable.points().filter { $0 == "/" || (path + "/").hasPrefix($0 + "/") }.max()
     guard let time else { return report }
     let changed = await Subprocess.run(["find", path, "-newerct", "@\(time)", "-print", "-quit"], seconds: 3600)
     // find also fails if a file vanishes. Only a complete search shows that nothing was written.
@@ -63,6 +64,9 @@ struct VolumeFolder {
 
   /// - Returns: the folder that restic fills.
   func beginRestore(bytes: Int64) async throws -> String {
+    if let inner = MountTable.points().first(where: { $0.hasPrefix(path + "/") }) {
+      throw StepFailure("VolumeInUse", "a file system is mounted inside the volume; unmount \(inner) first")
+    }
     try await discardRestore()
     try Files.makeDirectories(Files.parent(of: work))
     try Files.makeDirectories(work, mode: 0o700)

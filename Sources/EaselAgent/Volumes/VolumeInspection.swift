@@ -26,7 +26,7 @@ struct VolumeInspection {
 
   var observed: [ObservedVolume] {
     let claims = Dictionary(claims.map { ($0.metadata.uid.orEmpty, $0) }) { first, _ in first }
-    return volumes.map { object in
+    let all = volumes.map { object in
       var volume = ObservedVolume()
       volume.name = object.metadata.name.orEmpty
       volume.createdAt = Timestamp(object.metadata.creationTimestamp.orEmpty) ?? .zero
@@ -37,6 +37,23 @@ struct VolumeInspection {
         volume.createdAt = Timestamp(claim.metadata.creationTimestamp.orEmpty) ?? .zero
         volume.layer = claim.metadata.labels["easel.dev/layer"].string
         readMode(of: claim, into: &volume)
+      }
+      return volume
+    }
+    return Self.markingNested(all)
+  }
+
+  private static func markingNested(_ volumes: [ObservedVolume]) -> [ObservedVolume] {
+    var inside: [[Substring]: String] = [:]
+    for volume in volumes where volume.claim != nil {
+      let place = volume.place
+      for end in place.indices.dropFirst() { inside[Array(place[..<end])] = volume.title }
+    }
+    return volumes.map { volume in
+      var volume = volume
+      volume.nested = inside[volume.place]
+      if volume.isIncluded, let nested = volume.nested {
+        volume.problem = "its folder contains that of volume \(nested); separate them, or let this one opt out"
       }
       return volume
     }
@@ -95,8 +112,9 @@ struct VolumeInspection {
     let mode = given.map { Volume.Mode(rawValue: $0.trimmed.lowercased()) } ?? .running
     volume.mode = mode ?? .running
     volume.isModeChosen = given.map { _ in true }
+    volume.mountPoint = own[Annotation.mountPoint].map { String($0.trimmed.prefix(1000)) }
     let unknown =
-      own.keys.sorted().first { ![Annotation.mode, Annotation.command, Annotation.container].contains($0) }
+      own.keys.sorted().first { !Annotation.all.contains($0) }
       ?? inherited.keys.sorted().first { $0 != Annotation.mode }
     if mode == nil {
       volume.problem = "\(Annotation.mode) is \"\(given?.prefix(40) ?? "")\", not running, command, stopped or skip"
@@ -114,9 +132,9 @@ extension JSON {
   /// The annotations and labels of an object that are about backups, or are probably meant to be.
   var backupSettings: [String: String] {
     let all = (self.metadata.labels.object ?? [:]).merging(self.metadata.annotations.object ?? [:]) { $1 }
-    let known = [Volume.Annotation.mode, Volume.Annotation.command, Volume.Annotation.container]
     return all.filter { key, _ in
-      key.hasPrefix("easel.") && key.lowercased().contains("/back") || suggestion(key, among: known) != nil
+      key.hasPrefix("easel.") && key.lowercased().contains("/back")
+        || suggestion(key, among: Volume.Annotation.all) != nil
     }.mapValues(\.orEmpty)
   }
 }

@@ -8,7 +8,7 @@ struct VolumeDiagnosis {
 
   var findings: [Finding] {
     let included = cluster.volumes.filter(\.isIncluded)
-    let lost = cluster.volumes.compactMap(lost)
+    let lost = cluster.volumes.compactMap(lost) + machines.compactMap(cordoned)
     guard !included.isEmpty, site.site.spec.backupVolumes != false else { return lost }
     guard site.site.spec.includesVolumes else {
       return lost + [
@@ -18,6 +18,7 @@ struct VolumeDiagnosis {
       ]
     }
     var found = lost + included.compactMap(unsaved)
+    if let finding = atFormerTargets(included) { found.append(finding) }
     if site.site.spec.backupTargets == nil {
       found.append(
         notice(
@@ -82,6 +83,35 @@ struct VolumeDiagnosis {
           "kubectl delete pvc -n \(volume.title.replacing("/", with: " "))",
           "gives the volume up, so that a new claim gets an empty one", losesData: true),
       ])
+  }
+
+  private func cordoned(_ machine: Machine) -> Finding? {
+    let node = machine.spec.nodeName
+    let volumes = cluster.volumes.filter { $0.node == node && $0.claim != nil }
+    guard !volumes.isEmpty, !machine.status.cordonedByEasel,
+      cluster.status.observed?.nodes.contains(where: { $0.name == node && $0.cordoned }) == true
+    else { return nil }
+    return Finding(
+      cause: .unserved, severity: .notice, summary: "no pod can start with the volumes of the cordoned node \(node)",
+      evidence: volumes.prefix(7).map(\.title),
+      remedies: [Remedy("easel uncordon \(machine.name)", "lets their pods start")])
+  }
+
+  /// Its newest backup went to other targets than the site has now.
+  private func atFormerTargets(_ volumes: [ObservedVolume]) -> Finding? {
+    guard site.site.spec.simulation == nil, let targets = site.site.spec.backupTargets?.map(\.description) else {
+      return nil
+    }
+    let left = volumes.filter { attempt($0)?.error == nil }.compactMap { volume -> String? in
+      guard let places = site.lastBackup(of: volume, in: cluster.uid)?.status.targets,
+        !places.contains(where: targets.contains)
+      else { return nil }
+      return "the last backup of \(volume.title) is at \(places.joined(separator: ", "))"
+    }
+    guard !left.isEmpty else { return nil }
+    return Finding(
+      cause: .volumeNotSaved, summary: "the site's present targets have no backup of some volumes",
+      evidence: Array(left.prefix(7)), remedies: [Remedy(.backupCluster, on: cluster.name, "stores them there")])
   }
 
   private func notice(_ summary: String, _ volumes: [ObservedVolume], _ remedy: Remedy) -> Finding {

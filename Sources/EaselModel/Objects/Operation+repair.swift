@@ -69,6 +69,8 @@ extension Operation {
     /// Where the data comes from: a `VolumeBackup`, or a machine that leaves. Without either, the host has it already.
     package var backup: String?
     package var machine: String?
+    /// Other PersistentVolumes with that folder, whose containers must stop too.
+    package var sharers: [String]?
 
     package init(claim: String, volume: String, path: String, host: String) {
       self.claim = claim
@@ -77,6 +79,7 @@ extension Operation {
       self.host = host
     }
 
+    package var names: [String] { [volume] + (sharers ?? []) }
     package var bringsData: Bool { backup != nil || machine != nil }
   }
 }

@@ -33,6 +33,8 @@ package struct Volume: Resource {
     package static let mode = "easel.dev/backup"
     package static let command = "easel.dev/backup-command"
     package static let container = "easel.dev/backup-container"
+    package static let mountPoint = "easel.dev/backup-mount-point"
+    package static let all = [mode, command, container, mountPoint]
   }
 
   /// On a node that is cordoned only while a volume is copied.
@@ -55,7 +57,7 @@ extension Volume {
     .name, PrintedColumn("NODE") { volume, _ in volume.status.node ?? "-" },
     PrintedColumn("USED") { volume, _ in volume.status.usedBytes?.asBytes ?? "-" },
     PrintedColumn("CLAIMED") { volume, _ in volume.status.capacity },
-    PrintedColumn("MODE") { volume, _ in volume.status.isLocal ? volume.status.mode.rawValue : "-" },
+    PrintedColumn("MODE") { volume, _ in volume.status.modeText },
     PrintedColumn("LAST BACKUP") { volume, site in site.lastBackupText(of: volume.status, in: volume.spec.cluster.uid)
     },
     PrintedColumn("PATH", wide: true) { volume, _ in volume.status.path ?? "-" },

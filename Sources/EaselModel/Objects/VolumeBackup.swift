@@ -46,10 +46,27 @@ package struct VolumeBackup: Resource {
     package var key: BackupKey?
     /// The folder in the snapshots, without symbolic links.
     package var folder = ""
+    /// Of the file system that the folder was on.
+    package var mountPoint: String?
     /// True if files were written during the copy, so that they may not fit together.
     package var wasChanging: Bool?
 
     package init() {}
+  }
+
+  /// Where a disk has failed to mount, the empty folder under it must not become the newest backup.
+  ///
+  /// - Parameters:
+  ///   - chosen: the mount point that the claim names.
+  ///   - last: the previous backup of the same folder on the same node. A disk that was mounted since then is no mistake.
+  package func requireDisk(chosen: String?, last: VolumeBackup?) throws {
+    guard let found = status.mountPoint, let expected = chosen ?? last?.status.mountPoint else { return }
+    let (present, wanted) = (found.split(separator: "/"), expected.split(separator: "/"))
+    guard chosen == nil ? !present.starts(with: wanted) : present != wanted else { return }
+    throw EaselError(
+      .failed, .volumeNotSaved,
+      "its folder is on the file system \(found) instead of \(expected): mount that disk, or annotate the claim with "
+        + "\(Volume.Annotation.mountPoint)=\(found) if the data has moved")
   }
 
   /// Names of clusters and namespaces have no dots.

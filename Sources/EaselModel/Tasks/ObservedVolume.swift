@@ -20,7 +20,11 @@ package struct ObservedVolume: ObjectStatus {
   package var mode = Volume.Mode.running
   /// True if its claim or its namespace has chosen that mode.
   package var isModeChosen: Bool?
-  /// What is wrong with the annotations for its backup; nil for nothing.
+  /// Of the file system that its folder must be on, if its claim says so.
+  package var mountPoint: String?
+  /// The title of a volume whose folder is inside its own. The kubelet would keep that mounted when a restore replaces it.
+  package var nested: String?
+  /// What keeps it from being backed up, such as a wrong annotation; nil for nothing.
   package var problem: String?
   /// On the node's disk, to within 2 %; nil if it was not measured yet.
   package var usedBytes: Int64?
@@ -41,6 +45,10 @@ package struct ObservedVolume: ObjectStatus {
   package var isLocal: Bool { uncovered == nil }
   /// Whether backups include it.
   package var isIncluded: Bool { isLocal && claim != nil && mode != .skip }
+  package var modeText: String { isLocal && claim != nil ? mode.rawValue : "-" }
+
+  /// Its node and the parts of its path; empty if Easel does not cover it.
+  package var place: [Substring] { node.map { [$0[...]] + (path ?? "").split(separator: "/") } ?? [] }
 
   private static let systemFolders =
     ["bin", "boot", "dev", "etc", "lib", "lib64", "proc", "run", "sbin", "sys", "usr", "var/log", "var/run"]

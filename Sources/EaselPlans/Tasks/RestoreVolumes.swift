@@ -29,8 +29,8 @@ package struct TransferInput: TaskInput {
 
   package func validate() throws {
     try ContextCheck.check(nodes: volumes.map(\.host), "volumes")
-    for volume in volumes {
-      try ContextCheck.check(Argument.isFileName(volume.volume), volume.volume, "a volume", "volumes")
+    for name in volumes.flatMap(\.names) {
+      try ContextCheck.check(Argument.isFileName(name), name, "a volume", "volumes")
     }
   }
 
@@ -39,7 +39,8 @@ package struct TransferInput: TaskInput {
   package func placePlan() throws -> HostPlan {
     try validate()
     let report = "\(Paths.run)/placed-volumes"
-    let place = MemberVerb.placeVolumes.command([stamp ?? ""] + volumes.flatMap { [$0.volume, $0.path] })
+    let pairs = volumes.flatMap { volume in volume.names.flatMap { [$0, volume.path] } }
+    let place = MemberVerb.placeVolumes.command([stamp ?? ""] + pairs)
     let exchange = PlanStep(
       "place", "Stop the containers that use the volumes, and exchange the data",
       .run(

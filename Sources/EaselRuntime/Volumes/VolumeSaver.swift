@@ -102,8 +102,10 @@ final class VolumeSaver {
 
   private func copy() async throws {
     let path = backup.spec.path
-    backup.status.folder = try await context.ask(.describe(path: path, changedAfter: nil), VolumeFolderReport.self)
-      .folder
+    let report = try await context.ask(.describe(path: path, changedAfter: nil), VolumeFolderReport.self)
+    (backup.status.folder, backup.status.mountPoint) = (report.folder, report.mountPoint)
+    let last = try earlierBackups().first { $0.spec.node == backup.spec.node && $0.spec.path == path }
+    try backup.requireDisk(chosen: input.volume.mountPoint, last: last)
     if input.isMove {
       let isUnused = try await context.ask(.release(volume: input.volume.name, path: path), Bool.self)
       backup.spec.mode = isUnused ? .stopped : .running
@@ -117,11 +119,16 @@ final class VolumeSaver {
     try await takeSnapshots(rereading: false)
   }
 
+  /// Of this volume, newest first.
+  private func earlierBackups() throws -> [VolumeBackup] {
+    try context.run.store.read { try $0.objects(VolumeBackup.self) }
+      .filter { $0.spec.cluster.uid == input.cluster.uid && $0.spec.volume == backup.spec.volume }
+      .sorted { $0.spec.takenAt > $1.spec.takenAt }
+  }
+
   /// The first time, the data is sent while the workload still runs, so that it waits only for the changes.
   private func copyStopped() async throws {
-    let earlier = try context.run.store.read { try $0.objects(VolumeBackup.self) }
-      .filter { $0.spec.volume == backup.spec.volume && $0.status.key == backup.status.key }
-      .max { $0.spec.takenAt < $1.spec.takenAt }
+    let earlier = try earlierBackups().first { $0.status.key == backup.status.key }
     await onEachTarget { target in
       guard earlier?.status.targets.contains(target.name) != true else { return }
       unwanted.append((target, try await snapshot(at: target, tags: [Self.unfinishedTag], rereading: false).id))
@@ -176,8 +183,10 @@ final class VolumeSaver {
     let pattern = folder.map { "*?[\\".contains($0) ? "\\\($0)" : "\($0)" }.joined()
     // The site's clock counts, as it does for what is kept.
     let time = Timestamp.wallClock().description.prefix(19).replacing("T", with: " ")
+    // Only a mount point has the work folder of restores inside.
+    let exclusion = backup.status.mountPoint == folder ? ["--exclude", pattern + "/.easel"] : []
     let options =
-      ["--host", input.cluster.name, "--time", String(time), "--no-scan", "--exclude", pattern + "/.easel"]
+      ["--host", input.cluster.name, "--time", String(time), "--no-scan"] + exclusion
       + tags.flatMap { ["--tag", $0] } + (rereading ? ["--force"] : [])
     do {
       let summary = try await restic.run(["backup"] + options + ["--", folder], at: target) { [run = context.run] in

@@ -4,16 +4,17 @@ VOLUMES=/srv/volumes
 TARGET=$WORK/target
 RESTIC=$WORK/restic
 
-# local_volume NAME NODE [ANNOTATIONS]: a volume that was made by hand, with its claim in the namespace shop.
+# local_volume NAME NODE [ANNOTATIONS] [FOLDER]: a volume that was made by hand, with its claim in the namespace shop.
 local_volume() {
-  on "$2" "mkdir -p $VOLUMES/$1" && kubectl apply -f - <<END
+  local folder=$VOLUMES/${4:-$1}
+  on "$2" "mkdir -p $folder" && kubectl apply -f - <<END
 apiVersion: v1
 kind: PersistentVolume
 metadata: {name: $1}
 spec:
   capacity: {storage: 5Gi}
   accessModes: [ReadWriteOnce]
-  local: {path: $VOLUMES/$1}
+  local: {path: $folder}
   nodeAffinity: {required: {nodeSelectorTerms: [{matchExpressions: [{key: kubernetes.io/hostname, operator: In, values: [$2]}]}]}}
 ---
 apiVersion: v1

@@ -48,7 +48,7 @@ struct VolumeRow {
           TableCell($0.volume.status.capacity, .muted)
         },
         ListColumn(Column("mode", tr("COPIED"), min: 7, ideal: 8, drop: 2)) {
-          TableCell($0.volume.status.isLocal ? $0.volume.status.mode.rawValue : "-", .muted)
+          TableCell($0.volume.status.modeText, .muted)
         },
         ListColumn(Column("backup", tr("LAST BACKUP"), min: 11, ideal: 16)) { $0.backup },
       ], empty: tr("The cluster has no volume."), identity: \.volume.status.name)

@@ -35,7 +35,7 @@ extension RepairRequest {
       let earlier = own.first { $0.spec.takenAt <= backup.spec.takenAt }
       if !exists {
         bring(volume, to: host, from: isNewest ? own.first : linked ?? earlier ?? own.last)
-      } else if let linked, !keepsExisting {
+      } else if let linked, !keepsExisting, volume.nested == nil {
         bring(volume, to: host, from: linked)
         replacesExisting = true
       } else {
@@ -45,6 +45,9 @@ extension RepairRequest {
     }
     if replacesExisting {
       repair.consequences.append("the present data of volumes is kept beside them; --keep-volumes leaves it in use")
+    }
+    if !cluster.volumes.isEmpty || !copies.isEmpty {
+      repair.consequences.append("any other volume that was deleted since the backup returns without its data")
     }
     let uncovered = cluster.volumes.filter { !$0.isLocal }.map { "\($0.title) (\($0.uncovered ?? ""))" }
     if !uncovered.isEmpty {
@@ -82,6 +85,11 @@ extension RepairRequest {
         "Easel cannot restore \(volume?.title ?? ""): \(volume?.uncovered.map { "it is not covered (\($0))" } ?? "it has no claim")"
       )
     }
+    if let nested = volume.nested {
+      throw EaselError(
+        .refused, .volumeNotCovered, "Easel cannot restore \(claim): its folder contains that of volume \(nested)",
+        advice: "restore its backup into another volume, with --from")
+    }
     let named = arguments["from"].flatMap { rules.site.objects[VolumeBackup.self].first($0.uid) }
     guard let copy = named ?? volumeBackups.first(where: { $0.spec.claim == claim }) else {
       throw EaselError(
@@ -109,7 +117,9 @@ extension RepairRequest {
         "the claim had another volume before, whose last backup has \(older.status.sizeBytes.asBytes); for that one: --from \(older.name)"
       )
     }
-    if own != nil { repair.consequences.append("its present data is kept beside it, and its containers restart") }
+    guard own != nil else { return }
+    repair.consequences.append(
+      "its present data is kept beside it, and its containers restart, unless their restartPolicy forbids that")
   }
 
   // MARK: One volume
@@ -146,11 +156,16 @@ extension RepairRequest {
     }
     var transfer = transfer(of: volume, to: host)
     transfer.backup = copy.name
+    let sharers = cluster.volumes.filter {
+      $0.node == volume.node && $0.name != volume.name && $0.place == volume.place
+    }
+    transfer.sharers = sharers.isEmpty ? nil : sharers.map(\.name)
     add(transfer)
     let caveat = copy.status.wasChanging == true ? ", which was taken while files were written" : ""
     repair.consequences.append(
       "volume \(volume.title) (\(copy.status.sizeBytes.asBytes)) returns on \(host) to its backup of "
         + "\(rules.now.seconds(since: copy.spec.takenAt).asDuration) ago\(caveat)")
+    repair.consequences += sharers.map { "\(describe($0)) has the folder of \(volume.title), and is replaced with it" }
   }
 
   private func transfer(of volume: ObservedVolume, to host: String) -> Operation.VolumeTransfer {
