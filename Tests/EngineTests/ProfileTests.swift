@@ -20,7 +20,7 @@ import Testing
 
   @Test(arguments: [
     ("192.168.77.240-192.168.77.250", nil), ("192.168.77.1-192.168.77.9", "AddressInUse"),
-    ("10.96.0.0/28", "AddressInUse"), ("192.168.7.240-192.168.7.250", "SubnetDiffers"),
+    ("10.96.0.0/28", "AddressInUse"), ("192.0.2.240-192.0.2.250", "SubnetDiffers"),
   ])
   func `a range of addresses must be free, and in a subnet of the hosts`(range: String, code: String?) throws {
     let scene = try Scene(hosts: 2)
@@ -31,8 +31,34 @@ import Testing
     var spec = scene.spec(1, 0)
     spec.profile = .init(name: "stack", version: "1.0.0")
     spec.variables["addresses"] = range
-    let result = Result { try scene.site.submit(.createCluster(name: "edge", spec: spec, labels: [:])) }
-    if case .failure(let error) = result { #expect((error as? EaselError)?.code == code) } else { #expect(code == nil) }
+    var site = try scene.site.snapshot()
+    for var host in site.hosts {
+      host.status.inventory =
+        SimulatedHost(uid: host.uid, name: host.name, address: host.spec.address).observation.inventory
+      site.hosts.put(host)
+    }
+    var refusal: String?
+    do {
+      _ = try Admission.admit(
+        .createCluster(name: "edge", spec: spec, labels: [:]), as: Actor(name: "test"), in: site, content: .synthetic(),
+        sealed: [], now: site.now, newUID: { "new" })
+    } catch let error as EaselError { refusal = error.code }
+    #expect(refusal == code)
+  }
+
+  @Test func `each operation that ends with a check also checks what the profile promises`() throws {
+    let scene = try Scene(hosts: 3)
+    var profile = Scene.stack("1.0.0")
+    profile.layers[1].promises = [.volumes]
+    try scene.site.submit(.importProfile(name: "stack", spec: profile))
+    try scene.createStack(1, 1)
+    try scene.run(.run(.backupCluster, cluster: "edge"))
+    let upgrade = try scene.change { $0.kubernetesVersion = KubernetesVersion(major: 1, minor: 32, patch: 1) }
+    for intent in [.run(.restoreCluster, cluster: "edge"), upgrade] {
+      let operation = try scene.run(intent)
+      let last = try scene.site.snapshot().tasks.of(operation.uid).max { $0.metadata.createdAt < $1.metadata.createdAt }
+      #expect((last?.input as? CheckInput)?.promises == [.volumes], "\(operation.name)")
+    }
   }
 
   @Test func aProfileThatIsInUseKeepsItsContent() throws {

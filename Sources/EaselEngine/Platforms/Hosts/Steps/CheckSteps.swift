@@ -50,8 +50,8 @@ extension WorkflowStep {
           }
         }
         let spreadsDNS = isRequired && checks.isEmpty && (!state.isAutomatic || state.isSpreadingDNS)
-        // Other operations must not wait for an add-on that they have not changed.
-        let coversPromises = state.changesAddOns || !isRequired
+        // Nobody could tell an automatic repair to go on without an add-on that it has not changed.
+        let coversPromises = state.changesAddOns || !state.isAutomatic
         if let request = state.checkRequest(
           isRequired: isRequired, spreadsDNS: spreadsDNS, coversPromises: coversPromises)
         {
