@@ -1,5 +1,6 @@
 import EaselEngine
 import EaselModel
+import EaselPlans
 import EaselSimulation
 import Testing
 
@@ -96,6 +97,16 @@ import Testing
     let plan = try Preview.of(restore, as: Actor(name: "operator"), in: scene.site.snapshot())
     #expect(plan.permanent.first?.hasPrefix("2h") == true && plan.obstacles == [], "\(plan.text)")
     #expect(try scene.tasks(of: scene.repair(restore)).first == "stage-snapshot h1")
+  }
+
+  @Test func `a restore brings missing images back before it stops a control plane`() throws {
+    let scene = try Scene.running(1)
+    _ = try backUp(scene, "edge")
+    let missing = ClusterObservation.Defect(.missing, "image registry.k8s.io/pause:3.10", on: "h1")
+    scene.site.world.edit(cluster: try scene.cluster().uid) { $0.objectDefects = [missing] }
+    try scene.site.settle(seconds: 60)
+    let plan = try Preview.of(restore, as: Actor(name: "operator"), in: scene.site.snapshot())
+    #expect(plan.steps.first?.verb == .restoreHost, "\(plan.text)")
   }
 
   @Test func `a cluster that an aborted restore has left without a control plane is not upgraded`() throws {

@@ -59,7 +59,7 @@ struct HostReader {
   }
 
   private func images() async -> [Substring]? {
-    let labels = ["content", "extra"].map { "labels.\"easel.internal/\($0)\"" }
+    let labels = ["content", "extra", "addons"].map { "labels.\"easel.internal/\($0)\"" }
     return await output(["ctr", "-n", "k8s.io", "images", "ls", "-q"] + labels)?.split(separator: "\n")
   }
 

@@ -31,9 +31,21 @@ extension KubeadmPlan {
     return steps + [
       PlanStep("remove-archives", "Remove the imported archives", .remove([Paths.archives])),
       PlanStep(
-        "release-images", "Release the images that no add-on needs", .run(Self.unpinOtherAddOns.command(wanted)),
+        "release-images", "Release the images that no add-on needs",
+        .run(Self.unpinOtherAddOns.command(wanted).writing([WriteScope.images])),
         check: .idempotent(because: "an image that is not pinned is left as it is")),
     ]
+  }
+
+  /// For a repair. The others among the images belong to Kubernetes or to the cluster's settings.
+  func importAddOnImages(among images: [String]) -> [PlanStep] {
+    let ofKubernetes = content.images(for: member.role, version: context.version, arch: architecture).flatMap(\.images)
+    let others = ofKubernetes + settings.images(for: member.role)
+    return images.filter { !others.contains($0) }.enumerated().flatMap { index, image in
+      content.item(withImage: image, arch: architecture).map {
+        importAddOnImage(image, from: $0, "of-add-on-\(index + 1)")
+      } ?? []
+    }
   }
 
   private func importAddOnImage(_ image: String, from item: ContentIndex.Item, _ suffix: String) -> [PlanStep] {

@@ -10,6 +10,7 @@ extension ClusterObservation.Defect {
   package var isInBaseline: Bool { ![Self.revisionSubject, Self.kubeletVersionSubject].contains(subject) }
   package var isEssential: Bool { MemberDeclaration.isEssential(subject) }
   package var isProgram: Bool { MemberDeclaration.programs.contains(subject) }
+  package var isImage: Bool { subject.hasPrefix(MemberDeclaration.imagePrefix) }
   package var isHostsBlock: Bool { subject == MemberDeclaration.hostsBlock }
   package var isManifest: Bool { MemberDeclaration.isPath(subject, in: [Paths.manifests]) }
   /// Whether restoring it takes away something that a person has written.

@@ -1,6 +1,6 @@
 #!/bin/bash
-# Without the profile edge, the diagnosis names what nothing serves, and its advice makes the shop work. The check fails while the
-# ingress does.
+# Without the profile edge, the diagnosis names what nothing serves, and its advice makes the shop work. A repair brings an add-on's
+# image back. The check fails while the ingress does.
 # state: edge
 # deadline: 20
 
@@ -24,6 +24,11 @@ for address in 10.79.0.240 10.79.0.241; do eventually 60 "the page" page_is_at "
 easel check cluster "$CLUSTER"
 says 'shop/direct (loses its address)' easel upgrade cluster "$CLUSTER" --set addresses=10.79.0.246-10.79.0.247 --dry-run
 eventually 120 "the end of the findings" not says 'nothing serves' easel diagnose "$CLUSTER"
+
+on lab1 "ctr -n k8s.io images rm $EDGE_BUSYBOX"
+eventually 120 "the finding" says 'library/busybox' easel diagnose "$CLUSTER"
+easel repair cluster "$CLUSTER" --yes --wait
+on lab1 'ctr -n k8s.io images ls -q' | contains "$EDGE_BUSYBOX"
 
 # Traefik's own probes use another port, so nothing mends this.
 # shellcheck disable=SC2016 # it expands on the host

@@ -29,8 +29,11 @@ extension KubeadmPlan {
           check: .idempotent(because: "containers keep running while it restarts"), timeLimitSeconds: 120))
     }
     if restartsAll { steps.append(startContainerd) }
-    if input.subjects.contains(where: { $0.hasPrefix(MemberDeclaration.imagePrefix) }) {
+    let prefix = MemberDeclaration.imagePrefix
+    let images = input.subjects.filter { $0.hasPrefix(prefix) }.map { String($0.dropFirst(prefix.count)) }
+    if !images.isEmpty {
       try requireContent()
+      steps += importAddOnImages(among: images)
       steps += try importExtraImages() + importImages(for: layout.program("kubeadm"))
     }
     if restartsAll || input.mentions(MemberDeclaration.rulePrefix, "routes", Paths.networkScript) { steps += routes() }

@@ -6,6 +6,7 @@ extension [WorkflowStep] {
   static let rebuild: [WorkflowStep] = [
     .fetchContent,
     .changeAddresses,
+    .restoreHosts,
     .stageSnapshot,
     .fetchVolumes,
     .stopControlPlanes,

@@ -1,4 +1,5 @@
 package import EaselModel
+internal import EaselPlans
 
 /// The admission of repairs after which etcd starts over.
 extension RepairRequest {
@@ -58,9 +59,21 @@ extension RepairRequest {
 
   private func isGone(_ machine: Machine) -> Bool { isLost(machine) || machine.status.phase == .deleting }
 
+  /// A control plane keeps running without its images, but would not start again.
+  private mutating func restoreMissingImages(_ observed: ClusterObservation) {
+    let nodes = controlPlanes.filter { !isGone($0) }.map(\.spec.nodeName)
+    let missing = observed.defects(.missing).filter {
+      nodes.contains($0.node ?? "") && $0.isImage
+    }
+    guard !missing.isEmpty else { return }
+    note(missing)
+    repair[.restoreHost] = Set(missing.map(place)).sorted(by: NaturalOrder.precedes)
+    repair.keptRunning = repair[.restoreHost]
+  }
+
   /// Lost control planes leave the cluster. Other hosts take their places if there are enough for all of them.
   mutating func admitRebuild() throws {
-    _ = try observation()
+    restoreMissingImages(try observation())
     repair.rebuildsEtcd = true
     markRepaired(controlPlanes.map(\.name))
     let lost = controlPlanes.filter(isGone)
