@@ -156,6 +156,18 @@ import Testing
     #expect(try node(scene) == "h3")
   }
 
+  @Test func `an aborted restore says what it has replaced and stopped`() throws {
+    let scene = try shop()
+    _ = try succeed(backup, scene)
+    let name = try #require(try scene.site.submit(.run(.restoreCluster, cluster: "edge")).operation).name
+    func isPlacing() throws -> Bool { try scene.site.snapshot().tasks.contains { $0.spec.verb == .placeVolumes } }
+    for _ in 0..<2000 where try !isPlacing() { try scene.site.settle(seconds: 0.5) }
+    try scene.site.submit(.abort(operation: name))
+    let message = try scene.site.run(name).status.message
+    #expect(
+      message.contains("data is already in shop/db") && message.contains("control planes are stopped"), "\(message)")
+  }
+
   @Test func `one volume is restored only if Easel covers it and has a backup of it`() throws {
     let scene = try shop()
     func restore(_ claim: String) -> Intent { .run(.restoreVolume, cluster: "edge", machine: "edge/\(claim)") }

@@ -88,7 +88,8 @@ struct OperationRunner {
             ? "the cluster stays with its owner and was removed from this site"
             : state.cluster?.spec.has(.hosts) == false
               ? "its definition and its machines were deleted" : "its definition was removed and its hosts are free"
-        end(.aborted, "Aborted", "aborted; current state: \(stands)")
+        let left = state.operation.flatMap(workflow)?.leftByAbort(state) ?? []
+        end(.aborted, "Aborted", (["aborted; current state: \(stands)"] + left).joined(separator: "; "))
         settleGeneration()
       } else {
         let target = state.operation?.spec.target

@@ -18,6 +18,8 @@ struct Workflow: Sendable {
   var steps: [WorkflowStep]
   /// Why it has failed although all its steps have ended; nil if it has not.
   private(set) var failure: @Sendable (DecisionState) -> String? = { _ in nil }
+  /// What an abort at this point does not undo, and that the cluster's size and version do not show.
+  private(set) var leftByAbort: @Sendable (DecisionState) -> [String] = { _ in [] }
   /// Refuses a repair, or decides what it does; nil for other workflows.
   private(set) var admit: (@Sendable (inout RepairRequest) throws -> Void)?
 
@@ -47,10 +49,12 @@ struct Workflow: Sendable {
     repair command: WorkflowCommand, changes: Changes = .nothing,
     phase: @escaping @Sendable (DecisionState) -> Cluster.Phase? = { _ in nil },
     admit: @escaping @Sendable (inout RepairRequest) throws -> Void,
-    failure: @escaping @Sendable (DecisionState) -> String? = { _ in nil }, steps: [WorkflowStep]
+    failure: @escaping @Sendable (DecisionState) -> String? = { _ in nil },
+    leftByAbort: @escaping @Sendable (DecisionState) -> [String] = { _ in [] }, steps: [WorkflowStep]
   ) {
     self.init(command.verb, changes: changes, phase: phase, permanent: Self.consequences, steps: steps)
     self.failure = failure
+    self.leftByAbort = leftByAbort
     (self.command, self.admit) = (command, admit)
     self.command?.isRepair = true
   }

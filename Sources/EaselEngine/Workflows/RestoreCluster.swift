@@ -8,7 +8,7 @@ extension Workflow {
   /// The backup is unpacked, and the volumes are fetched, before anything is stopped.
   static let restoreCluster = Workflow(
     repair: .restoreCluster, changes: .members, phase: { _ in .provisioning }, admit: { try $0.admitRestore() },
-    steps: .rebuild)
+    leftByAbort: { $0.restoredSoFar }, steps: .rebuild)
 }
 
 extension WorkflowCommand {
@@ -28,5 +28,20 @@ extension WorkflowCommand {
     name: "from", kind: .backup, label: "Backup", help: "The backup to restore (default: the newest good one)"
   ) { cluster, site in
     site.objects[Backup.self].filter { $0.belongs(to: cluster) }.map { ObjectReference($0) }
+  }
+}
+
+extension DecisionState {
+  var restoredSoFar: [String] {
+    var sentences: [String] = []
+    if case let claims = placedTransfers.map(\.claim), !claims.isEmpty {
+      let names = claims.prefix(5).joined(separator: ", ") + (claims.count > 5 ? " and \(claims.count - 5) more" : "")
+      sentences.append("the backup's data is already in \(names), and easel events says where the former data is")
+    }
+    func hasDone(_ stage: String) -> Bool { machines.values.contains { succeeded(item: $0.name, stage: stage) } }
+    if hasDone("stop-control-plane"), !hasDone("rebuild-etcd") {
+      sentences.append("control planes are stopped, and etcd was not restored: restore again, or repair the cluster")
+    }
+    return sentences
   }
 }

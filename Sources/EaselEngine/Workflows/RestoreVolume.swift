@@ -12,6 +12,7 @@ extension Workflow {
       action: WorkflowAction(label: "Restore this volume", title: "Restore {1}", confirm: "Restore")),
     admit: { try $0.admitVolumeRestore() },
     failure: { $0.placedTransfers.isEmpty ? "the volume was not restored, as a step was skipped" : nil },
+    leftByAbort: { $0.restoredSoFar },
     steps: [.fetchContent, .fetchVolumes, .placeVolumes, .bindVolumes])
 
   private static let volumeBackup = WorkflowArgument(

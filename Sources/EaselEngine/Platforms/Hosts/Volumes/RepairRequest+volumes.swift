@@ -40,7 +40,8 @@ extension RepairRequest {
         replacesExisting = true
       } else {
         add(transfer(of: volume, to: host))
-        repair.consequences.append("volume \(volume.title) keeps its present data")
+        let reason = linked == nil ? ", as this backup has no copy of it; see: easel get volumebackups -o wide" : ""
+        repair.consequences.append("volume \(volume.title) keeps its present data\(reason)")
       }
     }
     if replacesExisting {
