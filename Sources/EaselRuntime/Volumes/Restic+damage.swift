@@ -14,8 +14,8 @@ extension Restic {
     do { return try await run(["repair", "index"], at: target).lostFiles } catch let failure as Failure {
       if failure.status == .exited(Failure.noRepository) {
         try await run(["init"], at: target)
-      } else if failure.status != .exited(Failure.locked) {
-        // Someone else's lock does not keep a backup from running.
+      } else if failure.status != .exited(Failure.locked) || failure.error.message.contains("locked exclusively") {
+        // Someone else's shared lock does not keep a backup from running.
         throw failure
       }
       return 0

@@ -74,7 +74,8 @@ struct Restic: Sendable {
     guard status != .exited(0) else { return output }
     let message = SecretFilter.ofProgram(output.failure ?? "restic has ended with \(status)")
     let advice: Advice =
-      status == .exited(Failure.locked) ? "the lock of a restic that has died expires after 30 minutes" : ""
+      status == .exited(Failure.locked)
+      ? "if that restic has died, its lock expires after 30 minutes; restic unlock on its machine ends it at once" : ""
     throw Failure(status: status, output: output, error: EaselError(.failed, .programFailed, message, advice: advice))
   }
 
