@@ -33,7 +33,8 @@ kubectl delete pv inner
 local_volume twin lab2 '' files
 workload twin 'while sleep 1; do :; done'
 eventually 60 "the new volume" volume_is_listed twin lab2
-easel restore volume "$CLUSTER/shop/files" --yes --wait | has 'volume shop/twin .* has the folder of shop/files'
+says 'volume shop/twin .* has the folder of shop/files' easel restore volume "$CLUSTER/shop/files" --dry-run
+easel restore volume "$CLUSTER/shop/files" --yes --wait
 eventually 90 "a restart of its container" has_restarted twin
 
 start_operation replace machine "$(machine_on lab2)" --with lab3
