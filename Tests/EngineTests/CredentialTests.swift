@@ -8,13 +8,6 @@ import Testing
 
 /// Nobody can log in to a host just now: whoever needs it waits, says for what, and goes on.
 @Suite struct CredentialTests {
-  private func hear(_ scene: Scene, _ host: String, _ seen: HostObservation, _ number: Int64) throws {
-    let observation = Observation(
-      object: try scene.host(host).uid, source: "agent/\(host)", sequence: (1 << 50) + number,
-      observedAt: scene.site.now.adding(seconds: 1), value: .host(seen))
-    scene.site.overhear([observation], now: scene.site.now.adding(seconds: 2))
-  }
-
   @Test(
     arguments: ["AuthenticationFailed", "SudoPasswordNeeded", "SudoPasswordWrong"], ["edge-cp-1", "edge-workers-1"])
   func anUpgradeWaitsForTheCredentialsOfAHost(reason: String, machine: String) throws {
@@ -22,7 +15,7 @@ import Testing
     try scene.create(1, 2)
     let host = try scene.machines().first { $0.name == machine }!.host!.name
     let why = "\(host) refused the login"
-    try hear(scene, host, HostObservation(reachable: false, reason: reason, message: why), 1)
+    try scene.hear(host, HostObservation(reachable: false, reason: reason, message: why), 1)
     let name = try scene.site.submit(scene.change { $0.kubernetesVersion = KubernetesVersion("v1.32.1")! }).operation!
       .name
     let waiting = try scene.site.run(name, limit: 900)
@@ -34,7 +27,7 @@ import Testing
     #expect(!words.contains("does not respond"), "\(words)")
     // Nothing was sent there.
     #expect(scene.site.world.hosts.values.first { $0.name == host }?.kubelet?.description == "v1.31.4")
-    try hear(scene, host, HostObservation(reachable: true, ownerCluster: try scene.cluster().uid), 2)
+    try scene.hear(host, HostObservation(reachable: true, ownerCluster: try scene.cluster().uid), 2)
     #expect(try scene.site.run(name, limit: 3600).status.phase == .succeeded, "\(scene.site.transcript.suffix(20))")
     #expect(scene.site.violations.isEmpty, "\(scene.site.violations)")
   }
@@ -43,7 +36,7 @@ import Testing
     let scene = try Scene(hosts: 3)
     try scene.create(1, 2)
     let host = try scene.machines().first { $0.name == "edge-cp-1" }!.host!.name
-    try hear(scene, host, HostObservation(reachable: false, reason: "HostUnreachable", message: "no route"), 1)
+    try scene.hear(host, HostObservation(reachable: false, reason: "HostUnreachable", message: "no route"), 1)
     let name = try scene.site.submit(scene.change { $0.kubernetesVersion = KubernetesVersion("v1.32.1")! }).operation!
       .name
     let waiting = try scene.site.run(name, limit: 900)

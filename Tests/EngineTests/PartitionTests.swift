@@ -43,6 +43,29 @@ import Testing
     #expect(try scene.diagnosis().findings.map(\.command) == ["easel recover cluster edge"])
   }
 
+  /// A box that is its own site never sees itself down.
+  @Test func `a host that has restarted between two polls gets time to start`() throws {
+    let scene = try Scene.running(1)
+    let cluster = try scene.cluster()
+    try scene.hear("h1", HostObservation(reachable: true, bootID: "first", ownerCluster: cluster.uid), 1)
+    try scene.site.settle(seconds: 600)
+    try scene.damage("h1", .kubeletStopped)
+    func causes() throws -> [Finding.Cause] {
+      var site = try scene.site.snapshot()
+      site.site.spec.simulation = nil
+      var host = site.hosts[0]
+      host.spec.transport = .ssh
+      site.hosts.put(host)
+      return try Diagnosis(of: scene.cluster(), in: site).findings.map(\.cause)
+    }
+    #expect(try causes().contains(.kubeletStopped))
+    try scene.hear("h1", HostObservation(reachable: true, bootID: "second", ownerCluster: cluster.uid), 2)
+    try scene.site.settle(seconds: 10)
+    #expect(try causes().contains(.hostStarting) && !causes().contains(.kubeletStopped))
+    try scene.site.settle(seconds: 60)
+    #expect(try causes().contains(.kubeletStopped))
+  }
+
   @Test(arguments: ["h2", "h4"])
   func `a host that its cluster still reaches is not replaced`(host: String) throws {
     let scene = try Scene.running(3, 1, free: 1)

@@ -27,6 +27,14 @@ extension Scene {
     try site.settle(seconds: 60)
   }
 
+  /// A poll of the host has this result, whatever the simulated host would say.
+  func hear(_ name: String, _ seen: HostObservation, _ number: Int64) throws {
+    let observation = Observation(
+      object: try host(name).uid, source: "agent/\(name)", sequence: (1 << 50) + number,
+      observedAt: site.now.adding(seconds: 1), value: .host(seen))
+    site.overhear([observation], now: site.now.adding(seconds: 2))
+  }
+
   func diagnosis() throws -> Diagnosis { Diagnosis(of: try cluster(), in: try site.snapshot()) }
 
   func condition(_ type: String) throws -> Condition.Status? { try cluster().status.conditions[type]?.status }

@@ -38,6 +38,10 @@ extension DecisionState {
     let wasDown = host.status.phase != .ready
     updateHost(uid) {
       $0.status.phase = .ready
+      // It was down, even if no poll has seen that, as when the site runs on it or has lost its power too.
+      if let boot = seen.bootID, let known = $0.status.bootID, boot != known {
+        $0.status.conditions.set("Reachable", .no, reason: "Restarted", at: time)
+      }
       $0.status.conditions.set("Reachable", .yes, reason: "Answers", at: time)
       if let boot = seen.bootID { $0.status.bootID = boot }
       $0.endAbsence(at: time, patience: rules.patience)
