@@ -1,0 +1,30 @@
+#!/bin/bash
+# box1 has backed up its shop to a stick by keys, while rows were written, and was then destroyed.
+# state: edge-box
+# deadline: 60
+
+build() {
+  truncate -s 1G "$STICK"
+  mformat -i "$STICK" -F -v EASEL ::
+  vm_plug box1 "$STICK" writable
+  open_site
+  press box1 8 a
+  choose box1 'Choose where copies of the site go'
+  see box1 backup-to
+  type_in box1 stick:EASEL
+  press box1 C-n
+  see box1 'The recovery key is' 300
+  screen_of box1 | grep -oE '([0-9A-Z]{4}-){7}[0-9A-Z]{4}' >"$WORK/recovery-key"
+
+  remember_sales
+  press box1 2
+  see box1 "> $CLUSTER "
+  press box1 Enter B
+  confirm_plan 'Back up'
+  succeeds "backup cluster $CLUSTER"
+  see box1 'The site is copied to its targets' "$BOOT_LIMIT"
+  vm_unplug box1
+  vm_power_cut box1
+  rm -r "$WORK/box1"
+}
+resume() { boxes_resumed; }
