@@ -47,6 +47,7 @@ struct ServiceInspection {
       let name = claim.spec.storageClassName.string
       if let reason = Self.lack(of: "storage class", named: name, among: storageClasses) { note(.claim, claim, reason) }
     }
+    let named = Dictionary(services.map { ($0.qualifiedName, $0) }) { first, _ in first }
     for ingress in ingresses {
       var entrance = Self.entrance(.ingress, ingress)
       // The older annotation needs no class.
@@ -58,7 +59,9 @@ struct ServiceInspection {
         note(.ingress, ingress, reason)
         continue
       }
-      if let reason = missingBackend(of: ingress) { note(.ingress, ingress, reason, lacksBackend: true) }
+      if let reason = Self.missingBackend(of: ingress, among: named) {
+        note(.ingress, ingress, reason, lacksBackend: true)
+      }
       let routes = (ingress.spec.rules.array ?? []).map {
         $0.host.orEmpty + ($0.http.paths.array?.first?.path.string ?? "/")
       }
@@ -83,15 +86,14 @@ struct ServiceInspection {
     return found
   }
 
-  private func missingBackend(of ingress: JSON) -> String? {
+  private static func missingBackend(of ingress: JSON, among services: [String: JSON]) -> String? {
     let paths = (ingress.spec.rules.array ?? []).flatMap { $0.http.paths.array ?? [] }
     for wanted in paths.map(\.backend.service) + [ingress.spec.defaultBackend.service] {
       // With that port, the controller of AWS takes the name for that of an annotation.
       guard let name = wanted.name.string, wanted.port.name != "use-annotation" else { continue }
-      let service = services.first {
-        $0.metadata.name == wanted.name && $0.metadata.namespace == ingress.metadata.namespace
+      guard let service = services["\(ingress.metadata.namespace.orEmpty)/\(name)"] else {
+        return "there is no Service \(name)"
       }
-      guard let service else { return "there is no Service \(name)" }
       let port = wanted.port.name.string ?? "\(wanted.port.number.int ?? 0)"
       guard let ports = service.spec.ports.array,
         !ports.contains(where: { $0.name.string == port || "\($0.port.int ?? 0)" == port })

@@ -172,11 +172,7 @@ struct IntentRules {
     throw EaselError(.notFound, .unknownOperation, "there is no operation \"\(name)\"")
   }
 
-  func list(_ names: [String]) -> String {
-    let sorted = names.sorted(by: NaturalOrder.precedes)
-    let shown = sorted.prefix(8).joined(separator: ", ")
-    return sorted.count > 8 ? "\(shown) and \(sorted.count - 8) more" : shown
-  }
+  func list(_ names: [String]) -> String { abridged(names.sorted(by: NaturalOrder.precedes), limit: 8) }
 
   func running(on target: UID) -> Operation? {
     site.operations.active(on: target)

@@ -51,7 +51,7 @@ struct ServiceDiagnosis {
     let services = Remedy("kubectl get services -A", "lists the Services and their ports, which an Ingress can name")
     return Finding(
       cause: .unserved, severity: .notice,
-      summary: "nothing serves the \(word) \(first.name)" + (objects.count > 1 ? " and \(objects.count - 1) more" : ""),
+      summary: "nothing serves the \(word) \(abridged(objects.map(\.name), limit: 1))",
       evidence: objects.prefix(7).map { "\($0.name): \($0.reason)" },
       remedies: first.lacksBackend == true ? [services] : remedies(for: first.kind))
   }

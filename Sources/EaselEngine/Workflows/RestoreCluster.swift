@@ -35,7 +35,7 @@ extension DecisionState {
   var restoredSoFar: [String] {
     var sentences: [String] = []
     if case let claims = placedTransfers.map(\.claim), !claims.isEmpty {
-      let names = claims.prefix(5).joined(separator: ", ") + (claims.count > 5 ? " and \(claims.count - 5) more" : "")
+      let names = abridged(claims)
       sentences.append("the backup's data is already in \(names), and easel events says where the former data is")
     }
     func hasDone(_ stage: String) -> Bool { machines.values.contains { succeeded(item: $0.name, stage: stage) } }

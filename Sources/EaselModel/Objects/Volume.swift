@@ -92,8 +92,7 @@ extension SiteSnapshot {
   }
 
   package func lastBackup(of volume: ObservedVolume, in cluster: UID) -> VolumeBackup? {
-    objects[VolumeBackup.self].filter { $0.spec.cluster.uid == cluster && $0.spec.volume == volume.name }
-      .max { $0.spec.takenAt < $1.spec.takenAt }
+    VolumeBackup.ofVolume(volume.name, in: cluster, among: objects[VolumeBackup.self]).first
   }
 
   /// For a plan: `volume shop/db (1.2 GiB, last backup 3h0m ago)`.

@@ -54,6 +54,14 @@ package struct VolumeBackup: Resource {
     package init() {}
   }
 
+  /// Those of one PersistentVolume, newest first.
+  package static func ofVolume(_ name: String, in cluster: UID, among backups: some Sequence<VolumeBackup>)
+    -> [VolumeBackup]
+  {
+    backups.filter { $0.spec.cluster.uid == cluster && $0.spec.volume == name }
+      .sorted { $0.spec.takenAt > $1.spec.takenAt }
+  }
+
   /// Where a disk has failed to mount, the empty folder under it must not become the newest backup.
   ///
   /// - Parameters:

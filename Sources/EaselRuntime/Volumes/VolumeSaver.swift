@@ -121,9 +121,8 @@ final class VolumeSaver {
 
   /// Of this volume, newest first.
   private func earlierBackups() throws -> [VolumeBackup] {
-    try context.run.store.read { try $0.objects(VolumeBackup.self) }
-      .filter { $0.spec.cluster.uid == input.cluster.uid && $0.spec.volume == backup.spec.volume }
-      .sorted { $0.spec.takenAt > $1.spec.takenAt }
+    let all = try context.run.store.read { try $0.objects(VolumeBackup.self) }
+    return VolumeBackup.ofVolume(backup.spec.volume, in: input.cluster.uid, among: all)
   }
 
   /// The first time, the data is sent while the workload still runs, so that it waits only for the changes.
