@@ -10,3 +10,9 @@ export EASEL_LAB_MINIMAL=1
 
 build() { :; }
 resume() { :; }
+
+# add HOST OPTION...
+add() {
+  local key=LAB_HOST_KEY_$1
+  easel host add "$@" --ssh-config "$LAB_SSH_CONFIG_UNKNOWN" --host-key "${!key}" --yes --wait
+}

@@ -4,11 +4,6 @@
 # state: minimal
 # deadline: 20
 
-# add HOST OPTION...
-add() {
-  local key=LAB_HOST_KEY_$1
-  easel host add "$@" --ssh-config "$LAB_SSH_CONFIG_UNKNOWN" --host-key "${!key}" --yes --wait
-}
 link_of() { easel get machines -o json | jq -c --arg node "$1" '.items[] | select(.spec.nodeName == $node) | .status.link | [.tunnel, .mtu]'; }
 
 on lab1 '! command -v iptables containerd ip'
