@@ -21,10 +21,14 @@ see box1 '2 ?Clusters' 120
 see box1 'was reinstalled' "$BOOT_LIMIT"
 press box1 2
 see box1 "> $CLUSTER "
-press box1 Enter Tab Tab Tab Tab Tab
+press box1 Enter
+see box1 Volumes
+press box1 Tab Tab Tab Tab Tab
 see box1 '\[Backups\]'
 press box1 Enter
-see box1 "Type $CLUSTER to confirm" "$BOOT_LIMIT"
+see box1 'Keep volumes'
+press box1 C-n
+see box1 "\(operation .*Type $CLUSTER to confirm" "$BOOT_LIMIT"
 answer box1 "$CLUSTER"
 see box1 '> (Restore) <'
 answer box1 ""
