@@ -15,7 +15,7 @@ extension Preview {
     var lines = cluster.volumes.compactMap { volume -> String? in
       let name = site.describe(volume, in: cluster.uid)
       if let node = volume.node, leaving.contains(node), volume.claim == nil || !isExplained {
-        return "\(name) is lost with \(node)"
+        return "\(name) is lost with \(node); Easel does not erase its folder"
       }
       // The claims of a StatefulSet have no label of their layer.
       let layer = layers?.first { layer in

@@ -70,6 +70,9 @@ import Testing
     try edit(scene) { $0.targetError = nil }
     _ = try succeed(backup, scene)
     #expect(try scene.diagnosis().findings.map(\.summary) == [])
+    let site = try scene.site.snapshot()
+    let counts = site.objects[Backup.self].compactMap(site.volumeCount).map { "\($0.saved)/\($0.all)" }
+    #expect(counts.sorted() == ["0/1", "1/1"])
   }
 
   @Test(arguments: [false, true])
@@ -154,6 +157,34 @@ import Testing
     #expect(plan.contains("volume shop/db (3 GiB) returns on h3"), "\(plan)")
     #expect(plan.contains("does not restore: shop/far (driver.longhorn.io)"), "\(plan)")
     #expect(try node(scene) == "h3")
+  }
+
+  enum Obstacle: CaseIterable { case none, keptVolumes, deadNode, skippedFetch }
+
+  /// The backup of etcd has it on the node of its time.
+  @Test(arguments: Obstacle.allCases)
+  func `a restore ties each volume to its present node`(obstacle: Obstacle) throws {
+    let scene = try shop()
+    _ = try succeed(backup, scene)
+    _ = try succeed(.run(.replaceMachine, cluster: "edge", machine: worker(scene)), scene)
+    if obstacle == .deadNode { try scene.kill("h3") }
+    if obstacle == .skippedFetch { try edit(scene) { $0.targetError = "it is gone" } }
+    let flags = obstacle == .keptVolumes ? ["keep-volumes": "true"] : [:]
+    var restore = try scene.run(.run(.restoreCluster, cluster: "edge", arguments: flags))
+    if obstacle == .skippedFetch {
+      try scene.site.submit(.skip(operation: restore.name, step: "fetch-volumes", item: "shop/db"))
+      restore = try scene.site.run(restore.name)
+    }
+    let binding = try scene.site.snapshot().tasks.of(restore.uid).first { $0.spec.verb == .bindVolumes }
+    let volumes = (binding?.input as? TransferInput)?.volumes ?? []
+    #expect(volumes.map { "\($0.claim) \($0.host)" }.sorted() == ["shop/cache h3", "shop/db h3"])
+  }
+
+  @Test func `a smaller pool keeps the machine with the volumes`() throws {
+    let scene = try shop(node: "h3")
+    _ = try succeed(scene.change { $0.pools[0].replicas = 2 }, scene)
+    _ = try succeed(scene.change { $0.pools[0].replicas = 1 }, scene)
+    #expect(try scene.machines().map(\.spec.nodeName).sorted() == ["h1", "h3"])
   }
 
   @Test func `an aborted restore says what it has replaced and stopped`() throws {

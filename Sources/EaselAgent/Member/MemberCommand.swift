@@ -60,7 +60,7 @@ package enum MemberCommand {
     case .placeVolumes: return try await VolumeCommand.place(pairs(), stamp: argument(0)).map(\.text)
     case .bindVolumes:
       let binding = VolumeBinding(api: APIClient(address: try argument(0)))
-      return try pairs().map(binding.bind)
+      return try binding.bind(pairs())
     case .check:
       let result = CheckRun(api: APIClient(address: try argument(0)), nodes: Array(arguments.dropFirst())).run()
       return [String(decoding: try JSONWriter.encode(result), as: UTF8.self)]

@@ -20,16 +20,18 @@ struct NodeAPI {
     return String(review.status.userInfo.username.orEmpty.trimmingPrefix("system:node:"))
   }
 
-  /// Those that mount a claim and have not ended.
   func pods(of claim: String, on node: String) async throws -> [JSON] {
     let list = try await get("/api/v1/pods?fieldSelector=spec.nodeName%3D\(node.percentEncoded)")
-    return (list.items.array ?? []).filter { pod in
-      !["Succeeded", "Failed"].contains(pod.status.phase.orEmpty) && !pod.volumeNames(of: claim).isEmpty
-    }
+    return (list.items.array ?? []).filter { $0.uses(claim) }
   }
 }
 
 extension JSON {
+  /// Whether a pod mounts a claim, and has not ended.
+  func uses(_ claim: String) -> Bool {
+    !["Succeeded", "Failed"].contains(self.status.phase.orEmpty) && !volumeNames(of: claim).isEmpty
+  }
+
   /// What a pod calls the volumes of a claim.
   func volumeNames(of claim: String) -> [JSON] {
     (self.spec.volumes.array ?? []).filter { volume in

@@ -11,15 +11,58 @@ struct VolumeBinding {
 
   let api: APIClient
 
-  /// - Returns: a line for the log.
-  func bind(_ name: String, to nodeName: String) throws -> String {
-    let path = "/api/v1/persistentvolumes/\(name.percentEncoded)"
-    guard let node = try api.get("/api/v1/nodes/\(nodeName.percentEncoded)") else {
-      throw APIError("the cluster has no node \(nodeName)")
+  /// - Returns: lines for the log.
+  func bind(_ volumes: [(name: String, node: String)]) throws -> [String] {
+    let claims = try api.list("/api/v1/persistentvolumeclaims")
+    var lines: [String] = []
+    var bound: [String: [(claim: String, node: String)]] = [:]
+    for (name, node) in volumes {
+      guard let claim = claims.first(where: { $0.spec.volumeName.string == name }) else {
+        lines.append("\(name) has no claim")
+        continue
+      }
+      lines.append(try bind(name, of: claim, to: node))
+      bound[claim.metadata.namespace.orEmpty, default: []].append((claim.qualifiedName, node))
     }
+    let strays = try bound.flatMap { namespace, claims in
+      try api.list("/api/v1/namespaces/\(namespace)/pods").filter { pod in
+        claims.contains { Self.isStray(pod, of: $0.claim, on: $0.node) }
+      }
+    }
+    return lines + (try remove(strays))
+  }
+
+  /// Whether a pod of a claim is on another node than its volume. A backup of etcd has each pod on the node of its time, which can still have an
+  /// old folder, and no kubelet gives up a volume that it has mounted.
+  private static func isStray(_ pod: JSON, of claim: String, on node: String) -> Bool {
+    (pod.spec.nodeName.string ?? node) != node && pod.uses(claim)
+  }
+
+  /// Their controllers create them again, beside the data.
+  private func remove(_ strays: [JSON]) throws -> [String] {
+    func path(_ pod: JSON) -> String { "/api/v1/namespaces/\(pod.qualifiedName.replacing("/", with: "/pods/"))" }
+    for pod in strays {
+      let options: JSON = ["gracePeriodSeconds": 30, "preconditions": ["uid": pod.metadata.uid]]
+      let response = try api.request("DELETE", path(pod), body: options)
+      if ![404, 409].contains(response.status) { try response.value() }
+    }
+    for pod in strays {
+      let node = try api.get("/api/v1/nodes/\(pod.spec.nodeName.orEmpty.percentEncoded)")
+      guard node?.condition("Ready").status == "True" else { continue }
+      try wait("pod \(pod.qualifiedName) still runs on \(pod.spec.nodeName.orEmpty), with old data") {
+        try api.get(path(pod))?.metadata.uid != pod.metadata.uid
+      }
+    }
+    return strays.map { "deleted pod \($0.qualifiedName), which was on \($0.spec.nodeName.orEmpty)" }
+  }
+
+  private func bind(_ name: String, of claim: JSON, to nodeName: String) throws -> String {
+    let path = "/api/v1/persistentvolumes/\(name.percentEncoded)"
+    // A node that is newer than the restored backup, and down, has not registered again.
+    let node =
+      try api.get("/api/v1/nodes/\(nodeName.percentEncoded)")
+      ?? ["metadata": ["name": .string(nodeName), "labels": ["kubernetes.io/hostname": .string(nodeName)]]]
     let present = try api.get(path)
-    guard let claim = try api.list("/api/v1/persistentvolumeclaims").first(where: { $0.spec.volumeName.string == name })
-    else { return "\(name) has no claim" }
     let claimPath = "/api/v1/namespaces/\(claim.qualifiedName.replacing("/", with: "/persistentvolumeclaims/"))"
     let saved = claim.metadata.annotations[Self.savedAnnotation].string.flatMap { try? JSON(parsing: Array($0.utf8)) }
     guard let original = saved ?? present else { throw APIError("the cluster has no volume \(name)") }

@@ -2,16 +2,18 @@ internal import EaselModel
 
 /// Which machines go when a cluster is to have fewer.
 enum RemovalChoice {
-  /// Machines beyond what a spec asks for: those that never joined first, then those that do not answer, then the highest number.
+  /// Machines beyond what a spec asks for: those that never joined first, then those that do not answer, then those without volumes, then
+  /// the highest number.
   ///
   /// - Parameter machines: all of the cluster, in the order of their names.
   static func machines(
-    beyond spec: Cluster.Spec, of machines: [Machine], isReachable: (Machine) -> Bool
+    beyond spec: Cluster.Spec, of machines: [Machine], volumes: [ObservedVolume], isReachable: (Machine) -> Bool
   ) -> [Machine] {
     let staying = machines.filter { $0.status.phase != .deleting }
+    let withVolumes = Set(volumes.filter { $0.claim != nil }.compactMap(\.node))
     func rank(_ machine: Machine) -> Int {
       if machine.status.joinedAt == nil { return 0 }
-      return isReachable(machine) ? 2 : 1
+      return (isReachable(machine) ? 3 : 1) + (withVolumes.contains(machine.spec.nodeName) ? 1 : 0)
     }
     func excess(_ group: [Machine], _ wanted: Int) -> [Machine] {
       guard group.count > wanted else { return [] }

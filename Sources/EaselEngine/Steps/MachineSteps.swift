@@ -58,7 +58,9 @@ extension DecisionState {
   var leaving: [Machine] { orderedMachines.filter { $0.status.phase == .deleting } }
 
   func surplus() -> [Machine] {
-    cluster.map { RemovalChoice.machines(beyond: $0.spec, of: orderedMachines, isReachable: isReachable) } ?? []
+    cluster.map {
+      RemovalChoice.machines(beyond: $0.spec, of: orderedMachines, volumes: $0.volumes, isReachable: isReachable)
+    } ?? []
   }
 
   func forgetCluster() {

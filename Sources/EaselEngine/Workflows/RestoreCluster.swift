@@ -42,6 +42,10 @@ extension DecisionState {
     if hasDone("stop-control-plane"), !hasDone("rebuild-etcd") {
       sentences.append("control planes are stopped, and etcd was not restored: restore again, or repair the cluster")
     }
+    if hasDone("rebuild-etcd"), !transfers.isEmpty, !succeeded(item: cluster?.name ?? "", stage: "bind-volumes") {
+      sentences.append(
+        "volumes are tied to the nodes that they had in the backup: restore again if one has moved since")
+    }
     return sentences
   }
 }

@@ -74,6 +74,7 @@ extension Backup {
     PrintedColumn("VERIFIED", wide: true) { backup, _ in
       backup.status.damage != nil ? "damaged" : backup.status.verified.map { $0 ? "yes" : "no quorum" } ?? "-"
     },
+    PrintedColumn("VOLUMES") { backup, site in site.volumeCount(of: backup).map { "\($0.saved)/\($0.all)" } ?? "-" },
   ]
 }
 

@@ -71,6 +71,8 @@ extension Operation {
     package var machine: String?
     /// Other PersistentVolumes with that folder, whose containers must stop too.
     package var sharers: [String]?
+    /// True if the host has the volume's present data, which stays in use if the backup's is not fetched.
+    package var replacesPresent: Bool?
 
     package init(claim: String, volume: String, path: String, host: String) {
       self.claim = claim

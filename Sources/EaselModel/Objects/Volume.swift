@@ -95,6 +95,16 @@ extension SiteSnapshot {
     VolumeBackup.ofVolume(volume.name, in: cluster, among: objects[VolumeBackup.self]).first
   }
 
+  /// How many volumes a backup of etcd has, and how many could be in it; nil for a cluster without volumes.
+  package func volumeCount(of backup: Backup) -> (saved: Int, all: Int)? {
+    guard let cluster = backup.spec.clusterUID.flatMap({ clusters.first($0) }), !cluster.volumes.isEmpty else {
+      return nil
+    }
+    let saved = objects[VolumeBackup.self].filter { $0.spec.backup == backup.name }.map(\.spec.volume)
+    let expected = cluster.volumes.filter { $0.isIncluded && $0.createdAt <= backup.spec.takenAt }.map(\.name)
+    return (Set(saved).count, Set(saved + expected).count)
+  }
+
   /// For a plan: `volume shop/db (1.2 GiB, last backup 3h0m ago)`.
   package func describe(_ volume: ObservedVolume, in cluster: UID) -> String {
     let backup = lastBackup(of: volume, in: cluster).map { "last backup \(ago($0.spec.takenAt))" } ?? "no backup"

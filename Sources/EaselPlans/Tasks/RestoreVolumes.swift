@@ -100,7 +100,7 @@ extension TaskDefinition<TransferInput, NoResult> {
         let arguments = [plan.member.address] + input.volumes.flatMap { [$0.volume, $0.host] }
         return [
           PlanStep(
-            "bind", "Create each moved volume again, for its new node",
+            "bind", "Tie each volume to its node, and delete its pods on other nodes",
             .run(Command(MemberVerb.bindVolumes.command(arguments))),
             check: .idempotent(because: "a volume that is on its node stays as it is"), timeLimitSeconds: 3600)
         ]

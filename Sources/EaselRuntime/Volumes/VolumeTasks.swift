@@ -21,7 +21,7 @@ extension HostTask {
     throw DurableTask.Failure(
       code: ErrorCode.volumeNotSaved.text,
       message: isUnused
-        ? "the volume was written on \(run.host.name) after its copy; abort, and replace the machine again"
+        ? "the volume was written on \(run.host.name) after its copy; abort, remove the new machine if it has joined, and replace the old one again"
         : "a pod on \(run.host.name) still uses the volume, so its copy may lack writes; stop that pod, or abort",
       retryable: false)
   }

@@ -4,11 +4,12 @@ internal import EaselTerminal
 /// The backups of a cluster, newest first.
 struct BackupRow {
   var backup: Backup
+  var volumes: (saved: Int, all: Int)?
   var now: Timestamp
 
   static func rows(_ cluster: Cluster, _ site: SiteView) -> [BackupRow] {
     site.snapshot.objects[Backup.self].filter { $0.belongs(to: cluster) }.sorted { $0.spec.takenAt > $1.spec.takenAt }
-      .map { BackupRow(backup: $0, now: site.now) }
+      .map { BackupRow(backup: $0, volumes: site.snapshot.volumeCount(of: $0), now: site.now) }
   }
 
   /// The age of the last good backup. It is overdue when one of the schedule was missed.
@@ -42,6 +43,10 @@ struct BackupRow {
           return row.backup.status.verified.map {
             $0 ? TableCell(tr("verified"), .ok) : TableCell(tr("no quorum"), .warning)
           }
+            ?? TableCell("-", .muted)
+        },
+        ListColumn(Column("volumes", tr("VOLUMES"), min: 7, ideal: 7, align: .right)) { row in
+          row.volumes.map { TableCell("\($0.saved)/\($0.all)", $0.saved < $0.all ? .warning : .ok) }
             ?? TableCell("-", .muted)
         },
         ListColumn(

@@ -73,7 +73,7 @@ extension Cluster.Spec {
     }
     let machines = site.machines.of(cluster.uid)
       .sorted { NaturalOrder.precedes($0.name, $1.name) }
-    let going = RemovalChoice.machines(beyond: spec, of: machines) { machine in
+    let going = RemovalChoice.machines(beyond: spec, of: machines, volumes: cluster.volumes) { machine in
       machine.host.flatMap { site.hosts.first($0.uid) }?.takesChanges ?? false
     }
     let gone = Set(going.compactMap { $0.host?.name })

@@ -27,8 +27,10 @@ extension RepairRequest {
         )
         continue
       }
-      guard !(repair.volumes ?? []).contains(where: { $0.volume == volume.name }), let host = destination(of: volume)
-      else {
+      guard !(repair.volumes ?? []).contains(where: { $0.volume == volume.name }) else { continue }
+      guard let host = destination(of: volume) else {
+        // The backup of etcd can have it on an earlier node.
+        add(transfer(of: volume, to: volume.node ?? ""))
         continue
       }
       let exists = host == volume.node && volume.isMissing != true && !deleted.contains(volume)
@@ -36,7 +38,7 @@ extension RepairRequest {
       if !exists {
         bring(volume, to: host, from: isNewest ? own.first : linked ?? earlier ?? own.last)
       } else if let linked, !keepsExisting, volume.nested == nil {
-        bring(volume, to: host, from: linked)
+        bring(volume, to: host, from: linked, replacesPresent: true)
         replacesExisting = true
       } else {
         add(transfer(of: volume, to: host))
@@ -75,6 +77,10 @@ extension RepairRequest {
         target.uid == own.uid
           ? "\(describe(volume)) stays on \(own.name), with all its data"
           : "\(describe(volume)) is copied to \(target.name) with all its data; its pods wait meanwhile")
+      if target.uid != own.uid, volume.mode == .skip {
+        repair.consequences.append(
+          "that copy of \(volume.title) is kept as a backup, although the volume has opted out")
+      }
     }
   }
 
@@ -150,13 +156,16 @@ extension RepairRequest {
     return (staying.first { !$0.isControlPlane } ?? staying.first)?.spec.nodeName ?? repair.hosts.first
   }
 
-  private mutating func bring(_ volume: ObservedVolume, to host: String, from copy: VolumeBackup?) {
+  private mutating func bring(
+    _ volume: ObservedVolume, to host: String, from copy: VolumeBackup?, replacesPresent: Bool? = nil
+  ) {
     guard let copy else {
       return repair.consequences.append(
         "\(describe(volume)) is lost, as it has no backup; its pods wait until you delete its claim")
     }
     var transfer = transfer(of: volume, to: host)
     transfer.backup = copy.name
+    transfer.replacesPresent = replacesPresent
     let sharers = cluster.volumes.filter {
       $0.node == volume.node && $0.name != volume.name && $0.place == volume.place
     }

@@ -81,7 +81,8 @@ extension WorkflowStep {
     expected: { !$0.transfers.isEmpty },
     [
       Stage(
-        name: "bind-volumes", title: "tying the volumes to their nodes", skip: .stage("their pods may stay Pending"),
+        name: "bind-volumes", title: "tying the volumes to their nodes",
+        skip: .stage("their pods may stay Pending, or use old data on an earlier node"),
         isDone: { state, item in state.succeeded(item: item.name, stage: "bind-volumes") },
         act: { state, _ in
           guard let speaker = state.speaker() else {
@@ -148,8 +149,10 @@ extension DecisionState {
 
   /// Those whose data is on a member.
   fileprivate var arrivedTransfers: [Operation.VolumeTransfer] {
-    (placedTransfers + transfers.filter { !$0.bringsData }).filter { transfer in
-      joinedMachines.contains { $0.spec.nodeName == transfer.host }
+    let placed = Set(placedTransfers)
+    return transfers.filter { transfer in
+      (placed.contains(transfer) || !transfer.bringsData || transfer.replacesPresent == true)
+        && joinedMachines.contains { $0.spec.nodeName == transfer.host }
     }
   }
 
