@@ -29,6 +29,8 @@ extension HostTask {
   static let fetchVolume = HostTask(verb: .fetchVolume) { run in
     let context = try await VolumeContext(run)
     try await run.requireMembership(context.client)
+    // A host that was reinstalled has no owner before its first plan. One of another site refuses this.
+    _ = try await context.client.adopt(run.fence)
     for volume in try TaskDefinition.fetchVolume.input(of: run.task).volumes { try await context.fetch(volume) }
     return Completion(outcome: DurableTask.Outcome())
   }
