@@ -34,7 +34,7 @@ is_provided lab1
 save_kubeconfig
 kubectl get configmap till
 
-exits 1 easel scale cluster "$CLUSTER" --workers 1 --yes --wait | has '(an add-on needs) the service till'
+exits 1 easel scale cluster "$CLUSTER" --workers 1 --yes --wait | has 'an add-on needs .*till.*which the host lacks'
 give_service lab2
 easel retry "$(open_operation)" --yes --wait
 is_provided lab2
