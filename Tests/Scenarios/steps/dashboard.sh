@@ -15,9 +15,19 @@ pods_deleted() { kubectl delete pods -l dashboard=yes >/dev/null; }
 
 crash_on_screen() { pod crashing '.spec.containers[0].command = ["sh", "-c", "echo no database; exit 3"]' && see "pod default/crashing"; }
 shows_pods_and_load() { screen capture-pane -p | tr -d '\n' | has 'pods [0-9]+/[0-9]+.* [0-9]+% '; }
+# Until its second restart, the pod does not count as failing in the moments in which it runs.
+crashes_steadily() { (($(kubectl get pod crashing -o 'jsonpath={.status.containerStatuses[0].restartCount}') > 1)); }
+# Pods of Kubernetes that have crashed on a busy machine can stand above it.
+crash_selected() {
+  local above
+  above=$(screen capture-pane -p | sed -n '/Needs attention/,/pod default\/crashing/p' | tail -n +3 | wc -l) && screen send-keys Home || return 1
+  for (( ; above > 0; above--)); do screen send-keys Down; done
+  eventually 5 "the selection" shows '^>.*pod default/crashing'
+}
 crash_shown() {
   open_console "$EASEL" --state "$WORK/site" && eventually 120 "the pods and the load" shows_pods_and_load && timed crash crash_on_screen &&
-    screen capture-pane -p && screen send-keys Home L && see "(no database)" && screen kill-server && pods_deleted
+    eventually 120 "the second restart" crashes_steadily && eventually 60 "the pod's selection" crash_selected &&
+    screen capture-pane -p && screen send-keys L && see "(no database)" && screen kill-server && pods_deleted
 }
 
 pod_columns() { awk 'NR > 1 { print $1, $2, $3, $4, $5 }' | sort; }
