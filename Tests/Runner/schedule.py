@@ -126,7 +126,8 @@ class Round:
             folder = job.keep_evidence()
             lines = job.log.splitlines()[-200 if self.is_verbose else -12 :]
             if self.is_verbose and (folder / "logs.txt").exists():
-                lines += (folder / "logs.txt").read_text(errors="replace").splitlines()
+                # The cause comes last, as only the end of a long output may be kept.
+                lines[:0] = (folder / "logs.txt").read_text(errors="replace").splitlines()
             print(*(f"    {line}" for line in lines), f"    the evidence is in {folder}", sep="\n", flush=True)
 
 
