@@ -326,7 +326,9 @@ def main(mode, folder, *names):
             pods.enter_context(Server(port).simulated_pods())
         shipped = [line.removeprefix("pack/") for line in user.run(PROGRAM, "get", "packs", "-o", "name").split()]
         # Packs that have the same objects as others are checked apart.
-        together = [name for name in shipped if not re.search("calico-operator|^cloud-provider-|-csi$", name)]
+        # MetalLB's addresses need its webhook, and so its pods: the group `edge` has them.
+        apart = "calico-operator|traefik-on-nodes|metallb-addresses|^cloud-provider-|-csi$"
+        together = [name for name in shipped if not re.search(apart, name)]
         names = names or (LARGE if mode == "bench" else together)
         return {"check": check, "bench": bench}[mode](user, [Pack(user, mirror, name) for name in names])
 

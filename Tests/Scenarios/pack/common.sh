@@ -9,4 +9,4 @@
 . "$STEPS/packs.sh"
 
 packs_checked
-QUIET_SECONDS=60 packs_checked calico-operator
+QUIET_SECONDS=60 packs_checked calico-operator gateway-api traefik-on-nodes
