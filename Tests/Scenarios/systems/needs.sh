@@ -24,9 +24,9 @@ spec:
       manifests: [objects.yaml]
       requires: [{program: conntrack, packages: {apt: conntrack}}, {service: till}]
 END
-easel apply -f "$WORK/till"
 add lab1
 add lab2
+easel apply -f "$WORK/till"
 give_service lab1
 on lab1 '! command -v conntrack'
 easel create cluster "$CLUSTER" --workers 0 --addon-profile till --version "$SECOND" --yes --wait
