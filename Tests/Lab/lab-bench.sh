@@ -143,7 +143,7 @@ compare() {                             # compare VERB TITLE: runs before_VERB, 
   echo "  the same commands by hand    $(median "${by_hand[@]}") s  (${by_hand[*]})"
   [[ -z ${notes[0]} ]] || printf '    %s\n' "${notes[@]}"
   echo "  processor time, on $(nproc) cores    $(median "${easel_used[@]}") s by Easel, $(median "${hand_used[@]}") s by hand"
-  awk -v a="$(median "${by_easel[@]}")" -v b="$(median "${by_hand[@]}")" 'BEGIN { printf "  ratio                        %.2f    goal 0.8\n", a / b }'
+  awk -v a="$(median "${by_easel[@]}")" -v b="$(median "${by_hand[@]}")" 'BEGIN { printf "  ratio                        %.2f    goal 0.85\n", a / b }'
 }
 before_create() {
   fresh_lab
