@@ -124,7 +124,7 @@ upgrade_by_hand() {
 # --- report --------------------------------------------------------------------------------------------------------------
 
 median() { printf '%s\n' "$@" | sort -n | awk '{ v[NR] = $1 } END { print NR % 2 ? v[(NR + 1) / 2] : (v[NR / 2] + v[NR / 2 + 1]) / 2 }'; }
-compare() {                             # compare VERB TITLE: runs before_VERB, and times VERB_by_easel and VERB_by_hand in turns
+compare() {                             # compare VERB TITLE GOAL: runs before_VERB, and times VERB_by_easel and VERB_by_hand in turns
   local by_easel=() by_hand=() easel_used=() hand_used=() notes=() run
   for ((run = 1; run <= RUNS; run++)); do
     "before_$1"
@@ -143,7 +143,8 @@ compare() {                             # compare VERB TITLE: runs before_VERB, 
   echo "  the same commands by hand    $(median "${by_hand[@]}") s  (${by_hand[*]})"
   [[ -z ${notes[0]} ]] || printf '    %s\n' "${notes[@]}"
   echo "  processor time, on $(nproc) cores    $(median "${easel_used[@]}") s by Easel, $(median "${hand_used[@]}") s by hand"
-  awk -v a="$(median "${by_easel[@]}")" -v b="$(median "${by_hand[@]}")" 'BEGIN { printf "  ratio                        %.2f    goal 0.85\n", a / b }'
+  awk -v a="$(median "${by_easel[@]}")" -v b="$(median "${by_hand[@]}")" -v goal="$3" \
+    'BEGIN { printf "  ratio                        %.2f    goal %s\n", a / b, goal }'
 }
 before_create() {
   fresh_lab
@@ -156,10 +157,10 @@ before_upgrade() {
   seconds_of easel create cluster edge --control-plane 3 --workers 1 --version "$VERSION" --yes --wait >/dev/null
 }
 
-bench_create() { compare create "create 1 control plane + 2 workers, $VERSION"; }
+bench_create() { compare create "create 1 control plane + 2 workers, $VERSION" 0.85; }
 bench_upgrade() {
   local HOSTS=(lab1 lab2 lab3 lab4)
-  compare upgrade "upgrade 3 control planes + 1 worker, $VERSION to $NEXT"
+  compare upgrade "upgrade 3 control planes + 1 worker, $VERSION to $NEXT" 0.8
 }
 bench_content() {
   before_create ""
