@@ -74,6 +74,21 @@ struct ChartTests {
     await agent.stop()
   }
 
+  /// With `--create-namespace`, Helm 4 also sets a label on a namespace that exists.
+  @Test func `a chart leaves the namespace of a manifest as it is`() async throws {
+    var layer = chart("1.0.0", colour: "blue")
+    layer.namespace = "labelled"
+    layer.manifests = [
+      .init(path: "namespace.yaml", text: "{apiVersion: v1, kind: Namespace, metadata: {name: labelled}}")
+    ]
+    try await cluster.define([layer], version: "6")
+    let agent = TestAgent(cluster)
+    try await cluster.expect(["shop Installing PersistentVolumeClaim/labelled/charted: is not bound to a volume"])
+    #expect(try await cluster.client.get(.namespace, "labelled").metadata.labels["name"] == .null)
+    #expect(!agent.log.contains { $0.hasPrefix("repairing") }, "\(agent.log)")
+    await agent.stop()
+  }
+
   @Test func `a layer keeps its objects when it becomes a chart, and manifests again`() async throws {
     let manifests = Profile.Layer(
       name: "shop", kind: .addon, version: "0.9.0", namespace: "charts",

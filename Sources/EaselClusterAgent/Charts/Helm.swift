@@ -48,11 +48,12 @@ struct Helm: Sendable {
     if !live.objects.isEmpty {
       variables[PostRendering.LiveFields.variable] = try rendered.folder.write("live.json", JSONWriter.encode(live))
     }
-    let options = (skippingDefinitions ? ["--skip-crds"] : []) + (isRollback ? ["--no-hooks"] : [])
+    var options = (skippingDefinitions ? ["--skip-crds"] : []) + (isRollback ? ["--no-hooks"] : [])
+    // Helm 4 would also label a namespace that exists, which the layer that has it would take for drift.
+    if (try? await cluster.get(.namespace, namespace)) == nil { options.append("--create-namespace") }
     try await run(
       ["upgrade"] + arguments(rendered, chart: rendered.chart ?? "") + [
-        "--install", "--create-namespace", "--description", "easel \(layer.version) \(rendered.digest)",
-        "--history-max", "5",
+        "--install", "--description", "easel \(layer.version) \(rendered.digest)", "--history-max", "5",
       ] + options + renderer.arguments, rendered.folder, environment: variables)
   }
 
