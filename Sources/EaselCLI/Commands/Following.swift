@@ -26,6 +26,7 @@ struct OperationFollower {
   private var failures: Set<String>?
   /// Where running tasks are, and since when: what takes a second and more is told.
   private var parts: [String: (text: String, since: Int64, isTold: Bool)] = [:]
+  private var waits = LastingWaits()
   private var liveLine = ""
   private let live: Bool
   /// When the waiting began.
@@ -66,6 +67,7 @@ struct OperationFollower {
         if latest != version, let end = try poll(reference) { return end }
         version = latest
         tellParts(now)
+        for cause in waits.takeDue(at: now) { print("\(word(.waiting)) \(cause)") }
         // Logs grow without a change in the store.
         if now - logsReadAt >= 500 { try printTaskLogs() }
         try ensureEngine(now)
@@ -131,6 +133,8 @@ struct OperationFollower {
     let tasks = snapshot.tasks.filter { $0.spec.operation?.uid == operation.uid }
     tellFailures(of: tasks, in: snapshot)
     noteParts(of: tasks)
+    let doing = tasks.filter { $0.status.state == .running }
+    waits.note(operation.status.steps, runningTasks: Set(doing.map(\.name)), at: MonotonicClock.milliseconds())
     for step in operation.status.steps {
       for item in step.items {
         let key = "\(step.name)/\(item.name)"
@@ -148,7 +152,6 @@ struct OperationFollower {
       print("blocked \(operation.status.message)")
     }
     guard live else { return }
-    let doing = tasks.filter { $0.status.state == .running }
     let done = operation.status.steps.count(where: \.state.isOver)
     var text = "[\(done)/\(operation.status.steps.count)]"
     for task in doing.prefix(3) { text += " \(task.spec.item) \(task.part ?? "")" }
