@@ -57,13 +57,14 @@ package struct KeyMap: Sendable {
     KeyMap(name, bindings.filter { isKept($0.action) })
   }
 
-  /// With other hints for some actions.
+  /// With other hints for some actions. Of several bindings of an action, the first gets the hint.
   package func hinted(_ words: (ActionID) -> String?) -> KeyMap {
-    KeyMap(
+    var seen: Set<ActionID> = []
+    return KeyMap(
       name,
       bindings.map { binding in
         var binding = binding
-        binding.hint = words(binding.action) ?? binding.hint
+        if seen.insert(binding.action).inserted { binding.hint = words(binding.action) ?? binding.hint }
         return binding
       })
   }

@@ -53,5 +53,6 @@ struct WorkflowScenarios {
     await other.press(.character("2"), .enter, .tab, .tab, .tab)
     #expect(other.shows("[Volumes]") && other.shows("shop/db") && other.shows("3 GiB"), "\(other.screen)")
     try Golden.compare(other.user.grid, with: "cluster-volumes.80x24")
+    #expect(other.user.app.offeredHints.filter { $0.action == "open" }.map(\.text) == ["restore"])
   }
 }
