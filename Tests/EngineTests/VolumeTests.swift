@@ -71,7 +71,7 @@ import Testing
     _ = try succeed(backup, scene)
     #expect(try scene.diagnosis().findings.map(\.summary) == [])
     let site = try scene.site.snapshot()
-    let counts = site.objects[Backup.self].compactMap(site.volumeCount).map { "\($0.saved)/\($0.all)" }
+    let counts = site.objects[Backup.self].compactMap(site.volumeCount).map(\.text)
     #expect(counts.sorted() == ["0/1", "1/1"])
   }
 
@@ -122,6 +122,13 @@ import Testing
       }
     }
     #expect(try isReported(withBackupAt: "/mnt/old") && !isReported(withBackupAt: "/mnt/copies"))
+  }
+
+  @Test func `a folder is one target however it is written`() throws {
+    let site = try shop().site.snapshot().site
+    var spec = site.spec
+    spec.backupTargets = ["/mnt/a", "/mnt/a/", "/mnt//a", "/mnt/./a", "/mnt/b", "stick:a"].compactMap(BackupTarget.init)
+    #expect(site.stored(spec).backupTargets?.map(\.description) == ["/mnt/a", "/mnt/b", "stick:a"])
   }
 
   @Test func `a site from before volume backups leaves them out, and is offered them`() throws {
@@ -197,6 +204,23 @@ import Testing
     let message = try scene.site.run(name).status.message
     #expect(
       message.contains("data is already in shop/db") && message.contains("control planes are stopped"), "\(message)")
+  }
+
+  @Test(arguments: [false, true])
+  func `an aborted restore says that volumes are tied to earlier nodes`(isOnNewHost: Bool) throws {
+    let scene = try shop()
+    _ = try succeed(backup, scene)
+    if isOnNewHost { try scene.kill("h1") }
+    let name = try #require(try scene.site.submit(.run(.restoreCluster, cluster: "edge")).operation).name
+    func isRestored() throws -> Bool {
+      try scene.site.snapshot().tasks.contains {
+        [.rebuildEtcd, .initializeFromSnapshot].contains($0.spec.verb) && $0.status.state == .succeeded
+      }
+    }
+    for _ in 0..<2000 where try !isRestored() { try scene.site.settle(seconds: 0.5) }
+    try scene.site.submit(.abort(operation: name))
+    let message = try scene.site.run(name).status.message
+    #expect(message.contains("volumes are tied to the nodes that they had in the backup"), "\(message)")
   }
 
   @Test func `one volume is restored only if Easel covers it and has a backup of it`() throws {

@@ -39,10 +39,11 @@ extension DecisionState {
       sentences.append("the backup's data is already in \(names), and easel events says where the former data is")
     }
     func hasDone(_ stage: String) -> Bool { machines.values.contains { succeeded(item: $0.name, stage: stage) } }
-    if hasDone("stop-control-plane"), !hasDone("rebuild-etcd") {
+    let isEtcdRestored = hasDone("rebuild-etcd") || hasDone("initialize")
+    if hasDone("stop-control-plane"), !isEtcdRestored {
       sentences.append("control planes are stopped, and etcd was not restored: restore again, or repair the cluster")
     }
-    if hasDone("rebuild-etcd"), !transfers.isEmpty, !succeeded(item: cluster?.name ?? "", stage: "bind-volumes") {
+    if isEtcdRestored, !transfers.isEmpty, !succeeded(item: cluster?.name ?? "", stage: "bind-volumes") {
       sentences.append(
         "volumes are tied to the nodes that they had in the backup: restore again if one has moved since")
     }

@@ -74,8 +74,16 @@ extension Backup {
     PrintedColumn("VERIFIED", wide: true) { backup, _ in
       backup.status.damage != nil ? "damaged" : backup.status.verified.map { $0 ? "yes" : "no quorum" } ?? "-"
     },
-    PrintedColumn("VOLUMES") { backup, site in site.volumeCount(of: backup).map { "\($0.saved)/\($0.all)" } ?? "-" },
+    PrintedColumn("VOLUMES") { backup, site in site.volumeCount(of: backup)?.text ?? "-" },
   ]
+
+  package struct VolumeCount: Sendable {
+    let saved: Int
+    let all: Int
+
+    package var isComplete: Bool { saved == all }
+    package var text: String { "\(saved)/\(all)" }
+  }
 }
 
 extension Backup {

@@ -140,9 +140,9 @@ extension Site {
 
   /// A definition as it is stored: with what it must not lose by omission, and without the secrets of receivers.
   package func stored(_ given: Spec) -> Spec {
-    func unique<Value: Hashable>(_ values: [Value]?) -> [Value]? {
-      var listed: Set<Value> = []
-      return values?.isEmpty == true ? nil : values?.filter { listed.insert($0).inserted }
+    func unique<Value, Key: Hashable>(_ values: [Value]?, by key: (Value) -> Key) -> [Value]? {
+      var listed: Set<Key> = []
+      return values?.isEmpty == true ? nil : values?.filter { listed.insert(key($0)).inserted }
     }
     var new = given
     new.simulation = given.simulation ?? spec.simulation
@@ -150,9 +150,9 @@ extension Site {
     new.backupKey = given.backupKey ?? spec.backupKey
     new.backupVolumes = given.backupVolumes ?? spec.backupVolumes
     if let automation = given.givenAutomation ?? spec.givenAutomation { new.automation = automation }
-    new.backupTargets = unique(given.backupTargets)
-    new.notify = unique(given.notify?.map { $0.masked(in: self) })
-    new.heartbeat = unique(given.heartbeat?.map { $0.masked(in: self) })
+    new.backupTargets = unique(given.backupTargets, by: \.normalizedLocation)
+    new.notify = unique(given.notify?.map { $0.masked(in: self) }, by: \.self)
+    new.heartbeat = unique(given.heartbeat?.map { $0.masked(in: self) }, by: \.self)
     return new
   }
 

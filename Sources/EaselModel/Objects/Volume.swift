@@ -96,13 +96,13 @@ extension SiteSnapshot {
   }
 
   /// How many volumes a backup of etcd has, and how many could be in it; nil for a cluster without volumes.
-  package func volumeCount(of backup: Backup) -> (saved: Int, all: Int)? {
+  package func volumeCount(of backup: Backup) -> Backup.VolumeCount? {
     guard let cluster = backup.spec.clusterUID.flatMap({ clusters.first($0) }), !cluster.volumes.isEmpty else {
       return nil
     }
     let saved = objects[VolumeBackup.self].filter { $0.spec.backup == backup.name }.map(\.spec.volume)
     let expected = cluster.volumes.filter { $0.isIncluded && $0.createdAt <= backup.spec.takenAt }.map(\.name)
-    return (Set(saved).count, Set(saved + expected).count)
+    return Backup.VolumeCount(saved: Set(saved).count, all: Set(saved + expected).count)
   }
 
   /// For a plan: `volume shop/db (1.2 GiB, last backup 3h0m ago)`.

@@ -23,6 +23,12 @@ package struct BackupTarget: TextCodable, Sendable, Hashable {
     (self.location, description) = (location, text)
   }
 
+  /// The same for all spellings of a folder, except those through a link or `..`.
+  var normalizedLocation: Location {
+    guard case .folder(let path) = location else { return location }
+    return .folder("/" + path.split(separator: "/").filter { $0 != "." }.joined(separator: "/"))
+  }
+
   private static func parse(_ text: String) -> Location? {
     let rest = String(text.drop { $0 != ":" }.dropFirst())
     if text.hasPrefix("/") { return .folder(text) }

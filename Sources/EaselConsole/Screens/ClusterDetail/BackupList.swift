@@ -4,7 +4,7 @@ internal import EaselTerminal
 /// The backups of a cluster, newest first.
 struct BackupRow {
   var backup: Backup
-  var volumes: (saved: Int, all: Int)?
+  var volumes: Backup.VolumeCount?
   var now: Timestamp
 
   static func rows(_ cluster: Cluster, _ site: SiteView) -> [BackupRow] {
@@ -46,8 +46,7 @@ struct BackupRow {
             ?? TableCell("-", .muted)
         },
         ListColumn(Column("volumes", tr("VOLUMES"), min: 7, ideal: 7, align: .right)) { row in
-          row.volumes.map { TableCell("\($0.saved)/\($0.all)", $0.saved < $0.all ? .warning : .ok) }
-            ?? TableCell("-", .muted)
+          row.volumes.map { TableCell($0.text, $0.isComplete ? .ok : .warning) } ?? TableCell("-", .muted)
         },
         ListColumn(
           Column("size", tr("SIZE"), min: 8, ideal: 9, align: .right, drop: 1),
