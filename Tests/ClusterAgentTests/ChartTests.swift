@@ -74,8 +74,8 @@ struct ChartTests {
     await agent.stop()
   }
 
-  /// With `--create-namespace`, Helm 4 also sets a label on a namespace that exists.
-  @Test func `a chart leaves the namespace of a manifest as it is`() async throws {
+  /// With `--create-namespace`, Helm 4 would set the label after the manifest was applied.
+  @Test func `a chart's namespace in a manifest has Helm's label, and has not drifted`() async throws {
     var layer = chart("1.0.0", colour: "blue")
     layer.namespace = "labelled"
     layer.manifests = [
@@ -84,7 +84,7 @@ struct ChartTests {
     try await cluster.define([layer], version: "6")
     let agent = TestAgent(cluster)
     try await cluster.expect(["shop Installing PersistentVolumeClaim/labelled/charted: is not bound to a volume"])
-    #expect(try await cluster.client.get(.namespace, "labelled").metadata.labels["name"] == .null)
+    #expect(try await cluster.client.get(.namespace, "labelled").metadata.labels["name"] == "labelled")
     #expect(!agent.log.contains { $0.hasPrefix("repairing") }, "\(agent.log)")
     await agent.stop()
   }

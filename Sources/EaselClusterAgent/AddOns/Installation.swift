@@ -205,9 +205,10 @@ struct Installation {
   private func createNamespace(of rendered: Rendered) async throws {
     let namespace = rendered.layer.namespace ?? "default"
     do { _ = try await cluster.get(.namespace, namespace) } catch let error as EaselError where error.is(.notFound) {
-      do { try await cluster.create(KubeObject(.namespace, namespace)) } catch let error as EaselError
-        where error.is(.alreadyExists)
-      {}
+      var object = KubeObject(.namespace, namespace)
+      // Helm sets this label on the namespaces that it creates, and network policies select by it.
+      if rendered.layer.chart != nil { object.metadata.labels["name"] = .string(namespace) }
+      do { try await cluster.create(object) } catch let error as EaselError where error.is(.alreadyExists) {}
     }
   }
 }
