@@ -23,6 +23,11 @@ static EVP_PKEY *read_key(const char *text) {
   return key;
 }
 
+static bool expect_name(SSL *session, const char *name) {
+  if (X509_VERIFY_PARAM_set1_ip_asc(SSL_get0_param(session), name) == 1) return true;
+  return SSL_set1_host(session, name) == 1 && SSL_set_tlsext_host_name(session, name) == 1;
+}
+
 ctls_session *ctls_open(int fd, const char *address, const char *authorities, const char *certificate, const char *key,
                         const char **reason) {
   initialize();
@@ -43,7 +48,7 @@ ctls_session *ctls_open(int fd, const char *address, const char *authorities, co
   }
   // The cluster's authority may be an intermediate one.
   bool is_open = session && X509_VERIFY_PARAM_set_flags(SSL_get0_param(session), X509_V_FLAG_PARTIAL_CHAIN) == 1 &&
-                 X509_VERIFY_PARAM_set1_ip_asc(SSL_get0_param(session), address) == 1 && SSL_set_fd(session, fd) == 1 &&
+                 expect_name(session, address) && SSL_set_fd(session, fd) == 1 &&
                  SSL_connect(session) == 1;
   if (!is_open) {
     long verdict = session ? SSL_get_verify_result(session) : X509_V_OK;
@@ -87,6 +92,22 @@ bool ctls_has_name(const char *certificate, const char *name) {
       own && (X509_check_ip_asc(own, name, 0) == 1 || X509_check_host(own, name, 0, X509_CHECK_FLAG_NEVER_CHECK_SUBJECT, NULL) == 1);
   X509_free(own);
   return has_name;
+}
+
+void ctls_list_names(const char *certificate, char *text, int capacity) {
+  initialize();
+  X509 *own = read_certificate(certificate);
+  GENERAL_NAMES *names = own ? X509_get_ext_d2i(own, NID_subject_alt_name, NULL, NULL) : NULL;
+  BIO *output = BIO_new(BIO_s_mem());
+  for (int i = 0; i < sk_GENERAL_NAME_num(names); i++) {
+    GENERAL_NAME_print(output, sk_GENERAL_NAME_value(names, i));
+    BIO_puts(output, "\n");
+  }
+  int count = BIO_read(output, text, capacity - 1);
+  text[count > 0 ? count : 0] = 0;
+  BIO_free(output);
+  GENERAL_NAMES_free(names);
+  X509_free(own);
 }
 
 bool ctls_is_pair(const char *text, const char *key) {

@@ -17,6 +17,8 @@ package enum AgentCapability: String, Sendable, CaseIterable {
   case dnsPlacement = "dns-placement"
   /// It reports and measures volumes, and has the subcommand `volumes`.
   case volumes
+  /// It has the subcommands for clusters that Easel did not create.
+  case adoption
 
   /// What an agent of this build reports.
   package static let allNames: [String] = allCases.map(\.rawValue)

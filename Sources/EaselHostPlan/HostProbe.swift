@@ -2,13 +2,23 @@
 /// secret: of files that contain a key it prints only the certificate.
 package enum HostProbe {
   /// Each line of its output starts with a keyword.
-  package static let command = ["/bin/sh", "-c", script]
+  package static let command = ["/bin/sh", "-c", script()]
 
   /// The paths whose file systems a member needs space on.
   package static let filesystems = "/ /var/lib/etcd /var/lib/kubelet /var/lib/containerd /var/log"
 
-  private static let script = #"""
-    for unit in kubelet containerd; do
+  /// Older agents know the text with the defaults, so that must not change.
+  ///
+  /// - Parameters:
+  ///   - runtime: the name of its unit.
+  ///   - pods: the static pods with their ports.
+  ///   - certificates: shell words for their files, from /etc/kubernetes.
+  package static func script(
+    runtime: String = "containerd", pods: String = "etcd:2379 kube-apiserver:6443",
+    certificates: String = "pki/*.crt pki/etcd/*.crt"
+  ) -> String {
+    #"""
+    for unit in kubelet \#(runtime); do
       state=$(systemctl is-active $unit.service)
       echo "unit $unit $state"
       test "$state" = active || journalctl -q -o cat -n 30 -u $unit.service | grep -iE 'err|fail' | grep -vF $unit.service |
@@ -21,7 +31,7 @@ package enum HostProbe {
     fi
     cd /etc/kubernetes 2>/dev/null || exit 0
     ports=$(ss -Hltn)
-    for pod in etcd:2379 kube-apiserver:6443; do
+    for pod in \#(pods); do
       name=${pod%:*}
       test -e manifests/$name.yaml || continue
       echo "manifest $name"
@@ -31,7 +41,7 @@ package enum HostProbe {
         tail -n 1 | cut -d ' ' -f 4- | cut -c 1-600 | sed "s/^/log $name /"
     done
     set -- /dev/null
-    for file in admin.conf super-admin.conf controller-manager.conf scheduler.conf pki/*.crt pki/etcd/*.crt \
+    for file in admin.conf super-admin.conf controller-manager.conf scheduler.conf \#(certificates) \
       /var/lib/kubelet/pki/kubelet-client-current.pem; do
       if [ -e "$file" ]; then set -- "$@" "$file"; fi
     done
@@ -41,4 +51,5 @@ package enum HostProbe {
       inside {text = text $1}
       /BEGIN CERTIFICATE/ && !seen {inside = 1; text = ""}' "$@"
     """#
+  }
 }

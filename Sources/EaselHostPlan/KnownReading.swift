@@ -25,6 +25,10 @@ enum KnownReading {
     "cat /etc/easel/definition.json",
     MemberVerb.inspect.command(["#"]).joined(separator: " "),
     MemberVerb.observe.command(["#", "*", "*"]).joined(separator: " "),
+    WatchVerb.inspect.command(["#"]).joined(separator: " "),
+    WatchVerb.observe.command(["#", "*", "*"]).joined(separator: " "),
+    WatchVerb.probe.command().joined(separator: " "),
+    MemberVerb.watch.command(["etcd-*"]).joined(separator: " "),
   ].flatMap { (command: String) in
     InstallLayout.allCases.map { command.replacing("BIN", with: $0.binaries).split(separator: " ") }
   }

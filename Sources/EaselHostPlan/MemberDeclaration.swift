@@ -14,6 +14,12 @@ package enum MemberDeclaration {
 
   /// Exists once the host has become a member.
   package static let completeMark = "/etc/easel/member-complete"
+  /// Exists on the members of a cluster that Easel manages, but did not create.
+  package static let adoptedMark = "/etc/easel/adopted"
+  /// kubeadm applies the patches in it whenever Easel runs kubeadm.
+  package static let patches = "/etc/easel/patches"
+  /// What a host of such a cluster has got from an earlier member, and what that has replaced.
+  package static let inherited = "/etc/easel/inherited"
   /// A file for each address that the built-in network has given to a pod.
   package static let podAddresses = "/var/lib/cni/networks/easel"
   package static let manifests = "/etc/kubernetes/manifests"
@@ -44,6 +50,12 @@ package enum MemberDeclaration {
   package static let sysctls = [
     "net/ipv4/ip_forward", "net/bridge/bridge-nf-call-iptables", "net/bridge/bridge-nf-call-ip6tables",
   ]
+
+  /// The keys from which kubeadm issues all others, below /etc/kubernetes and in a backup's archive.
+  package static let keyPairs: [(publicKey: String, privateKey: String)] =
+    ["ca", "front-proxy-ca", "etcd/ca"].map { ("pki/\($0).crt", "pki/\($0).key") } + [("pki/sa.pub", "pki/sa.key")]
+  /// In a backup's archive: a line for each of those keys that the cluster keeps elsewhere.
+  package static let externalKeyList = "external-keys"
 
   /// What kubeadm writes on every control plane.
   package static let controlPlaneFiles: [String] = {
@@ -154,8 +166,43 @@ package enum MemberVerb: String, Sendable, CaseIterable {
   case checkPromises = "check-promises"
   /// In the pods of a check.
   case echo, reach, page, write
+  /// With a `WatchVerb`.
+  case watch
+  /// With the node's name, and the directory of kubeadm's patches if it is known: prints a `FoundHost`.
+  case discoverHost = "discover-host"
+  /// With the same: writes the patches with which kubeadm reproduces this host's files.
+  case keepSettings = "keep-settings"
+  /// With a file of kubeadm's documents, and components: puts the rest of the cluster's own configuration into that file.
+  case completeConfig = "complete-config"
+  /// With a role, the node's name and the patches to leave out: prints the files that a new host of that role needs.
+  case packFiles = "pack-files"
+  /// Writes those files from its input; those of Kubernetes only with `all`.
+  case unpackFiles = "unpack-files"
+  /// Puts back what they have replaced.
+  case removeFiles = "remove-files"
 
   package func command(_ arguments: [String] = []) -> [String] {
     [MemberDeclaration.agentLink, "member", rawValue] + arguments
   }
+}
+
+/// The subcommands of `easel-agent member watch`, for a cluster that kubeadm has made by hand. They find its ports, keys and etcd in
+/// the manifests, need no other program of Easel's, and keep no baseline.
+package enum WatchVerb: String, Sendable, CaseIterable {
+  /// Prints a `FoundCluster`.
+  case discover
+  /// `HostProbe`, for this host's runtime and folders.
+  case probe
+  /// As the verbs of `MemberVerb`.
+  case inspect, observe, check
+  /// Deletes what checks have left in the cluster.
+  case removeChecks = "remove-checks"
+  /// As etcdctl prints them in JSON.
+  case etcdStatus = "etcd-status"
+  case etcdMembers = "etcd-members"
+  case etcdHealth = "etcd-health"
+  /// With a directory, the cluster's name, whether etcd must have a quorum, and the external keys: prints the backup's name.
+  case backup
+
+  package func command(_ arguments: [String] = []) -> [String] { MemberVerb.watch.command([rawValue] + arguments) }
 }

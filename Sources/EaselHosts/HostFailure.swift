@@ -69,7 +69,7 @@ package enum HostFailure: String, Sendable, Hashable, CaseIterable {
     case .wrongArchitecture:
       return EaselError(
         .refused, .wrongArchitecture, "the agent does not support the architecture of \(host)\(why)",
-        advice: "only x86_64 hosts are supported")
+        advice: "only x86-64 and arm64 hosts are supported")
     case .sudoPasswordNeeded:
       return EaselError(
         .failed, .sudoPasswordNeeded, "sudo on \(host) asks for a password\(why)",

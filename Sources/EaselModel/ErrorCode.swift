@@ -67,9 +67,10 @@ package enum ErrorCode: String, Sendable, CaseIterable {
   case wantedUnreadable, wrongArchitecture, wrongDigest, wrongEnvironment, wrongPassphrase, wrongPassword
   case wrongThumbprint, wrongTransport, wrongType
   case copyFailed, notDelivered, nothingToPatch, notSchedulable, notScheduled, noWindow
-  case branchRewound, fingerprintDiffers, fleetBusy, fleetConflict, forgedOrder, forgedReport, invalidOrder, noFleet
+  case branchRewound, cannotManage, fingerprintDiffers, fleetBusy
+  case fleetConflict, forgedOrder, forgedReport, invalidOrder, noFleet
   case notASigner, otherFleet, repositoryLost, repositoryUnreachable, rolloutRunning, stickDamaged, unknownSite
-  case invalidRelease, siteUpgrading, targetFailed, unknownVolume
+  case invalidRelease, notKubeadm, onlyWatched, siteUpgrading, targetFailed, unknownVolume
   case upgradeFailed, volumeNotCovered, volumeNotRestored, volumeNotSaved
   case apiDown = "APIDown"
   case apiNotAnswering = "APINotAnswering"

@@ -103,6 +103,8 @@ package struct PlanPreview: Codable, Sendable, Hashable {
   package var settings: [String]?
   /// The files that were edited by hand and are overwritten, as sentences, where somebody has asked the hosts; nil for none.
   package var handEdits: [String]?
+  /// What an adoption has found, and what it keeps; nil for other changes.
+  package var sections: [PlanSection]?
 }
 
 extension PlanPreview {
@@ -161,6 +163,7 @@ extension PlanPreview {
       lines.append("\(title):")
       lines += items.map { "  - \($0)" }
     }
+    for found in sections ?? [] { section(found.title, found.lines) }
     section("Hosts to reset (all data is lost)", losses.map { "\($0.host) (\($0.machine))" })
     section("Edited by hand", handEdits ?? [])
     section("Settings", settings ?? [])

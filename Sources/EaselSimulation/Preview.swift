@@ -118,6 +118,7 @@ package enum Preview {
     let after = try copy.snapshot()
     (plan.layers, plan.nodes) = layers(operation, plan, from: site, to: after)
     plan.settings = settings(operation, in: after)
+    if case .adoptCluster(let adoption) = intent { plan.sections = adoption.sections }
     plan.machineChanges = machineChanges(operation, from: site, to: after)
     describeRollout(operation, in: &plan, copy.handedOut, from: site, to: after)
     plan.permanent += replacements(operation, from: site, to: after) + lostVolumes(operation, from: site, to: after)
@@ -208,7 +209,7 @@ package enum Preview {
     switch intent {
     case .retry, .skip, .abort, .approve, .setMaintenance, .setHostKey, .setSiteKey, .setContent, .setDownloads,
       .setHistory,
-      .setBackupInterval, .configureSite, .forgetCluster, .addAccount, .removeAccount, .addManagement,
+      .setBackupInterval, .configureSite, .addAccount, .removeAccount, .addManagement,
       .removeManagement,
       .setKubeconfig:
       false

@@ -6,7 +6,7 @@
 typedef struct ctls_session ctls_session;
 
 /// Starts TLS on a connected socket, which stays the caller's. The server's certificate must be signed by one of `authorities` and
-/// name the IP address. Returns null on failure, and points `reason` to a static text.
+/// have the IP address or DNS name. Returns null on failure, and points `reason` to a static text.
 ctls_session *_Nullable ctls_open(int fd, const char *_Nonnull address, const char *_Nonnull authorities,
                                   const char *_Nonnull certificate, const char *_Nonnull key,
                                   const char *_Nullable *_Nonnull reason);
@@ -19,6 +19,8 @@ void ctls_close(ctls_session *_Nonnull session);
 bool ctls_is_issued(const char *_Nonnull certificate, const char *_Nonnull key, const char *_Nonnull authorities);
 /// Whether the first certificate is valid for a host name or an IP address.
 bool ctls_has_name(const char *_Nonnull certificate, const char *_Nonnull name);
+/// Writes a line for each alternative name of the first certificate, such as `DNS:kubernetes`, and a terminating zero.
+void ctls_list_names(const char *_Nonnull certificate, char *_Nonnull text, int capacity);
 /// Whether a private key belongs to the first certificate of the text, or to one of its public keys.
 bool ctls_is_pair(const char *_Nonnull text, const char *_Nonnull key);
 /// Whether the first certificates of both texts have the same subject and the same alternative names, in any order.

@@ -63,9 +63,12 @@ extension Baseline {
 
   /// Rules and images carry Easel's mark. Files are taken as they are found only for the first baseline.
   func recordNewItems(of current: HostState, isFirst: Bool = true) throws {
+    var own = MemberDeclaration.owned + [MemberDeclaration.hostsBlock, NodeSettings.encryptionFile]
+    if isFirst, host.exists(MemberDeclaration.adoptedMark) {
+      own += InheritedFiles(node: "", host: host).paths(for: .controlPlane)
+    }
     for (name, item) in current.items where items[name] == nil && !stored.waived.contains(name) {
       let isMarked = [MemberDeclaration.rulePrefix, MemberDeclaration.imagePrefix].contains(where: name.hasPrefix)
-      let own = MemberDeclaration.owned + [MemberDeclaration.hostsBlock, NodeSettings.encryptionFile]
       if isMarked || isFirst && MemberDeclaration.isPath(name, in: own) { try record(item, as: name) }
     }
   }

@@ -36,6 +36,13 @@ struct PodManifest {
     return flags.compactMap(hostPath) + mounted.compactMap(\.path.string)
   }
 
+  /// Its volumes on the host, by their names.
+  var hostPaths: [String: String] {
+    Dictionary(volumes.compactMap { volume in volume.hostPath.path.string.map { (volume["name"].orEmpty, $0) } }) {
+      first, _ in first
+    }
+  }
+
   /// The value of a flag's last occurrence.
   func value(of flag: String) -> String? {
     zip(words, words.dropFirst() + [""]).compactMap { word, next in

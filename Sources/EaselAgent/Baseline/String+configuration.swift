@@ -2,11 +2,6 @@ import EaselModel
 import EaselYAML
 import FoundationEssentials
 
-extension KubernetesVersion {
-  /// Reads the numbers of `v1.2.3`, `3.5.21-0` or `1.6.20~ds1`.
-  init?(release word: Substring) { self.init("v" + word.trimmingPrefix("v").prefix { $0.isNumber || $0 == "." }) }
-}
-
 extension String {
   /// The words of YAML, JSON or TOML without quotes and comments, also where the text is malformed.
   var words: [Substring] {

@@ -38,6 +38,8 @@ final class APIClient {
   private var connection: (socket: Socket, session: OpaquePointer, reader: HTTPReader)?
   /// In milliseconds of the boot clock: no request waits beyond it.
   var deadline = Int64.max
+  /// The name that the server's certificate must have, if that is not its address.
+  var serverName: String?
 
   /// - Parameter kubeconfig: its text; nil for the administrator's.
   convenience init(address: String, port: UInt16 = 6443, kubeconfig: String? = nil) {
@@ -67,9 +69,11 @@ final class APIClient {
 
   /// Another client of the same server, which makes a connection of its own.
   func copy() -> APIClient {
-    APIClient(
+    let client = APIClient(
       address: address, port: port, authorities: credentials.authorities, certificate: credentials.certificate,
       key: credentials.key)
+    client.serverName = serverName
+    return client
   }
 
   /// The first half of a request.
@@ -118,7 +122,7 @@ final class APIClient {
     var reason: UnsafePointer<CChar>?
     guard
       let session = ctls_open(
-        socket.fd, address, credentials.authorities, credentials.certificate, credentials.key, &reason)
+        socket.fd, serverName ?? address, credentials.authorities, credentials.certificate, credentials.key, &reason)
     else { throw APIError("TLS with \(address):\(port): \(reason.map { String(cString: $0) } ?? "no response")") }
     let reader = HTTPReader {
       var isLate = false

@@ -10,12 +10,23 @@ struct APIInspection {
 
   let api: APIClient
   let cluster: String
+  /// False in a cluster that is only watched.
+  var hasBaseline = true
 
   /// Whether the row is of a defect that is normal while the host's control plane starts.
   static func mayLag(_ row: Row) -> Bool {
     [ClusterObservation.Defect.Kind.leaseStalled, .sandboxFails].contains {
       row.fields.starts(with: ["defect", $0.rawValue])
     }
+  }
+
+  /// Without the rows that may lag, while this host's kubelet is starting.
+  func settledRows(includesPods: Bool) async -> [Row] {
+    let rows = rows(includesPods: includesPods)
+    guard rows.contains(where: Self.mayLag), await UnitStatus.read(["kubelet"])["kubelet"]?.isStarting == true else {
+      return rows
+    }
+    return rows.filter { !Self.mayLag($0) }
   }
 
   /// A part that fails does not hide the others. The row `inspected` says that none has failed.
@@ -35,7 +46,7 @@ struct APIInspection {
     for part in parts {
       do { rows += try part() } catch {
         isComplete = false
-        guard (error as? APIError)?.status == 403, rows.isEmpty else {
+        guard (error as? APIError)?.status == 403, rows.isEmpty, hasBaseline else {
           rows.append(["error", "\(error)"])
           continue
         }
@@ -120,7 +131,7 @@ struct APIInspection {
 
   private func services() throws -> [Row] { try ServiceInspection.rows(api) }
 
-  private func objects() throws -> [Row] { try ObjectBaseline(api).defects().flatMap(Row.all) }
+  private func objects() throws -> [Row] { hasBaseline ? try ObjectBaseline(api).defects().flatMap(Row.all) : [] }
 
   /// Webhooks and APIServices whose Service has no ready endpoint.
   private func extensions() throws -> [Row] {

@@ -16,17 +16,36 @@ struct CheckRun {
   static let namespace = "/api/v1/namespaces/kube-system"
   private static let startSeconds: Int64 = 90
 
+  private static let ownConfiguration = "/etc/easel/settings/containerd.toml"
+
+  /// As this host's runtime or kubelet names it.
   static var pauseImage: String {
-    let files = ["/etc/easel/settings/containerd.toml", "/etc/containerd/config.toml"]
-    let line = files.compactMap(Files.text).joined(separator: "\n").split(separator: "\n").first {
-      $0.contains("sandbox_image")
+    let files =
+      [ownConfiguration, "/etc/containerd/config.toml", "/etc/crio/crio.conf"]
+      + HostReader().paths(matching: "/etc/crio/crio.conf.d/*") + ["/var/lib/kubelet/kubeadm-flags.env"]
+    let lines: [Substring] = files.compactMap(Files.text).flatMap { $0.split(separator: "\n") }.map {
+      $0.prefix { $0 != "#" }
     }
-    return line?.split(separator: "\"").dropFirst().first.map(String.init) ?? "registry.k8s.io/pause"
+    let separators: Set<Character> = [" ", "\t", "\"", "'", "="]
+    let words: [Substring] = lines.flatMap { line in line.split(whereSeparator: separators.contains) }
+    let keys: [Substring] = ["sandbox_image", "sandbox", "pause_image", "--pod-infra-container-image"]
+    return zip(words, words.dropFirst()).first { keys.contains($0) && $1.contains(":") }.map { String($1) }
+      ?? "registry.k8s.io/pause:3.10"
+  }
+
+  /// The nodes of an adopted cluster can each have another one. A node lists only its largest images, so the others may pull it.
+  private func image(on node: String) -> (name: String, pullPolicy: String) {
+    guard Files.status(Self.ownConfiguration) == nil else { return (Self.pauseImage, "Never") }
+    let listed = (try? api.get("/api/v1/nodes/\(node.percentEncoded)?resourceVersion=0"))?.status.images.array ?? []
+    let names = listed.flatMap { $0.names.array ?? [] }.map(\.orEmpty).filter { $0.contains("/pause:") }
+    return (names.first { $0 == Self.pauseImage } ?? names.first ?? Self.pauseImage, "IfNotPresent")
   }
 
   let api: APIClient
   let nodes: [String]
   let name: String
+  /// False in a cluster that is only watched.
+  var recordsBaseline = true
 
   init(api: APIClient, nodes: [String], name: String = ClusterCheck.namePrefix + Files.randomName().prefix(6)) {
     self.api = api
@@ -41,7 +60,7 @@ struct CheckRun {
       try removeLeftovers()
       let baseline = try ObjectBaseline(api)
       // The check does not depend on it, and the next one tries again.
-      try? baseline.record()
+      if recordsBaseline { try? baseline.record() }
       let hasDNS = try baseline.hasDNS || api.get("/apis/apps/v1/namespaces/kube-system/deployments/coredns") != nil
       let service = try create("services", service)
       for (index, node) in nodes.enumerated() { try create("pods", pod(index, on: node)) }
@@ -116,8 +135,9 @@ struct CheckRun {
       "runAsUser": 65535, "runAsNonRoot": true, "allowPrivilegeEscalation": false, "readOnlyRootFilesystem": true,
       "capabilities": ["drop": ["ALL"]], "seLinuxOptions": ["type": "spc_t"],
     ]
+    let image = image(on: node)
     let container: JSON = [
-      "name": .string(Self.container), "image": .string(Self.pauseImage), "imagePullPolicy": "Never",
+      "name": .string(Self.container), "image": .string(image.name), "imagePullPolicy": .string(image.pullPolicy),
       "securityContext": security,
       "command": ["/easel-agent", "member", .string(MemberVerb.echo.rawValue)],
       "volumeMounts": [["name": "agent", "mountPath": "/easel-agent", "readOnly": true]],
@@ -144,13 +164,13 @@ struct CheckRun {
   }
 
   /// Of checks that were killed. Younger objects may belong to one that is running.
-  private func removeLeftovers() throws {
+  func removeLeftovers(olderThan seconds: Double = Double(CheckPod.lifeSeconds)) throws {
     let objects = try ["services", "pods"].flatMap {
       try api.list("\(Self.namespace)/\($0)?labelSelector=\(Self.label)")
     }
     let old = objects.filter { object in
       Timestamp(object.metadata.creationTimestamp.orEmpty).map(Timestamp.wallClock().seconds) ?? 0
-        > Double(CheckPod.lifeSeconds)
+        > seconds
     }
     for name in Set(old.map(\.metadata.labels[Self.label].orEmpty)) {
       PromiseCheck(api: api, name: name, nodes: []).remove()

@@ -10,6 +10,19 @@ struct HTTPReader {
   init(next: @escaping () throws -> [UInt8]) { self.next = next }
 
   mutating func response() throws -> (status: Int, body: [UInt8]) {
+    var body: [UInt8] = []
+    let (limit, tooLarge) = (Self.limit, malformed)
+    let status = try response { part in
+      guard part.count <= limit - body.count else { throw tooLarge }
+      body += part
+    }
+    return (status, body)
+  }
+
+  /// The same for a body of any size, which `sink` gets in parts.
+  ///
+  /// - Returns: the status.
+  mutating func response(_ sink: ([UInt8]) throws -> Void) throws -> Int {
     let first = try line().split(separator: " ")
     guard first.count >= 2, first[0].hasPrefix("HTTP/1."), let status = Int(first[1]) else { throw malformed }
     var (length, isChunked) = (0, false)
@@ -17,15 +30,15 @@ struct HTTPReader {
       if header.hasPrefix("content-length:") { length = Int(header.dropFirst(15).drop { $0 == " " }) ?? -1 }
       if header.hasPrefix("transfer-encoding:") { isChunked = true }
     }
-    guard isChunked else { return (status, try take(length)) }
-    var body: [UInt8] = []
+    guard isChunked else {
+      try sink(take(length))
+      return status
+    }
     while true {
-      guard let size = Int(try line().prefix { $0 != ";" }, radix: 16), size <= Self.limit - body.count else {
-        throw malformed
-      }
-      body += try take(size)
+      guard let size = Int(try line().prefix { $0 != ";" }, radix: 16) else { throw malformed }
+      try sink(take(size))
       while !(try line().isEmpty) { guard size == 0 else { throw malformed } }
-      if size == 0 { return (status, body) }
+      if size == 0 { return status }
     }
   }
 

@@ -77,6 +77,24 @@ struct HostInspection {
     return rows + defects.flatMap(Row.all) + (isComplete ? [["inspected", "host"]] : [])
   }
 
+  /// The same for a cluster that is only watched: nothing is compared, and nothing is written.
+  func watchedRows(_ layout: ControlPlaneLayout?) async -> [Row] {
+    let units = await UnitStatus.read(["kubelet"])
+    var rows: [Row] = [["runtime", WatchCommand.runtime()]]
+    if let service = await silentService(among: units, nil) { rows.append(["silent", service]) }
+    if let kubelet = units["kubelet"], kubelet.restarts >= 2, kubelet.activeSeconds < Self.startSeconds {
+      rows.append(["restarting", "kubelet", await kubeletError() ?? ""])
+    }
+    var defects = readOnlyFilesystems()
+    if let layout {
+      rows += keys() + [["version", layout.version]]
+      if let directory = PodManifest(pod: "etcd")?.dataDirectory { defects += etcdData(in: directory + "/member") }
+      if units["kubelet"]?.activeSeconds ?? 0 >= Self.startSeconds { defects += stoppedComponents() }
+      if (try? layout.api().request("GET", "/readyz"))?.status == 200 { rows.append(["api", "ok"]) }
+    }
+    return rows + defects.flatMap(Row.all) + [["inspected", "host"]]
+  }
+
   /// A service that hangs is still active to systemd, and its node stays Ready for minutes.
   private func silentService(among units: [String: UnitStatus], _ comparison: Comparison?) async -> String? {
     if units["containerd"]?.activeSeconds ?? 0 >= 10, comparison?.hasListedImages == false,
@@ -113,11 +131,13 @@ struct HostInspection {
 
   private func networkSettings(routes: UnitStatus?) -> [ClusterObservation.Defect] {
     guard Files.status(MemberDeclaration.completeMark) != nil else { return [] }
-    let off = MemberDeclaration.sysctls.filter { Files.text("/proc/sys/\($0)") != "1" }
+    // An adopted cluster has no routes unit, and its pod network may use no bridge.
+    let isAdopted = Files.status(MemberDeclaration.adoptedMark) != nil
+    let off = MemberDeclaration.sysctls.prefix(isAdopted ? 1 : .max).filter { Files.text("/proc/sys/\($0)") != "1" }
       .map { "the kernel parameter \($0.replacing("/", with: ".")) = 1" }
     // The unit of f52f45e runs only at a boot, and is inactive before the first one.
     let isStopped = routes.map { $0.state == "failed" || $0.state == "inactive" && !$0.isOneshot } ?? false
-    return (off + (isStopped ? ["the unit easel-routes"] : [])).map { .init(.networkSetting, $0) }
+    return (off + (isStopped && !isAdopted ? ["the unit easel-routes"] : [])).map { .init(.networkSetting, $0) }
   }
 
   private func readOnlyFilesystems() -> [ClusterObservation.Defect] {
@@ -152,8 +172,9 @@ struct HostInspection {
 
   private func stoppedComponents() -> [ClusterObservation.Defect] {
     [("kube-scheduler", UInt16(10259)), ("kube-controller-manager", 10257)]
-      .filter { pod, port in
-        hasManifest(pod) && !["127.0.0.1", address].contains { Socket.isListening($0, port: port) }
+      .filter { pod, usual in
+        let port = PodManifest(pod: pod)?.value(of: "secure-port").flatMap { UInt16($0) } ?? usual
+        return hasManifest(pod) && !["127.0.0.1", address].contains { Socket.isListening($0, port: port) }
       }
       .map { pod, _ in .init(.componentDown, pod) }
   }

@@ -19,6 +19,7 @@ package enum MemberCommand {
       let kubeconfig = arguments.dropFirst(index + 1).first.flatMap(Files.text)
       return try ObjectBaseline(APIClient(address: argument(index), kubeconfig: kubeconfig))
     }
+    func input() -> [UInt8] { Array(sequence(state: ()) { _ in readLine(strippingNewline: false) }.joined().utf8) }
     // After the first argument.
     func pairs() throws -> [(String, String)] {
       try stride(from: 1, to: arguments.count, by: 2).map { (arguments[$0], try argument($0 + 1)) }
@@ -46,14 +47,23 @@ package enum MemberCommand {
     case .observe:
       let inspection = APIInspection(
         api: APIClient(address: try argument(0)), cluster: try argument(2).percentEncoded)
-      let rows = inspection.rows(includesPods: try argument(1) == "all")
-      guard rows.contains(where: APIInspection.mayLag),
-        await UnitStatus.read(["kubelet"])["kubelet"]?.isStarting == true
-      else { return rows.map(\.text) }
-      return rows.filter { !APIInspection.mayLag($0) }.map(\.text)
-    case .addKey:
-      let input = sequence(state: ()) { _ in readLine(strippingNewline: false) }.joined()
-      try KeyRotation().add(argument(0), from: Array(input.utf8))
+      return await inspection.settledRows(includesPods: try argument(1) == "all").map(\.text)
+    case .addKey: try KeyRotation().add(argument(0), from: input())
+    case .watch:
+      guard let verb = WatchVerb(rawValue: try argument(0)) else { throw SystemError("watch", number: EINVAL) }
+      return try await WatchCommand.run(verb, Array(arguments.dropFirst()))
+    case .discoverHost:
+      let discovery = HostDiscovery(node: try argument(0), patchDirectory: arguments.dropFirst().first)
+      return [try await WatchCommand.discovery { try await discovery.run() }]
+    case .keepSettings:
+      return try await HostDiscovery(node: argument(0), patchDirectory: arguments.dropFirst().first).keepSettings()
+    case .completeConfig: try ConfigCompletion.complete(argument(0), components: Array(arguments.dropFirst()))
+    case .packFiles:
+      let files = try InheritedFiles(node: argument(1)).pack(
+        for: Machine.Role(rawValue: argument(0)) ?? .worker, unshared: Array(arguments.dropFirst(2)))
+      return [String(decoding: try JSONWriter.encode(files), as: UTF8.self)]
+    case .unpackFiles: try InheritedFiles(node: "").unpack(.init(json: input()), includesCluster: arguments == ["all"])
+    case .removeFiles: try InheritedFiles(node: "").remove()
     case .useKey: try KeyRotation().use(argument(0))
     case .spreadDNS: return try DNSPlacement.spread(APIClient(address: argument(0)))
     case .measure: return await VolumeSizes().rows(of: arguments).map(\.text)

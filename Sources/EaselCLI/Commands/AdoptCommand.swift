@@ -7,29 +7,39 @@ private let reachOptions: [OptionDefinition] = [
 ]
 
 let adoptCommand = CommandDefinition(
-  name: "adopt", summary: "Adopt a cluster or a host from another site, or from one that is lost",
+  name: "adopt", summary: "Adopt a cluster that kubeadm has made, or a cluster or host of another site",
   subcommands: [
     CommandDefinition(
       name: "cluster", aliases: ["clusters", "cl"], summary: "Adopt a cluster with its hosts, without changing them",
       discussion:
-        "The cluster's definition is read from the cluster itself, through one of its control-plane hosts. A majority of the\n"
-        + "control planes must respond; other hosts are adopted when they come back. From then on the former owner is\n"
-        + "refused, and shows who adopted the cluster.\n\n"
+        "A cluster that someone has made with kubeadm is only watched: Easel installs its agent on each node's host, and changes\n"
+        + "nothing of Kubernetes. Repeat the command after nodes have joined or left. With --manage, Easel then keeps its settings,\n"
+        + "and can upgrade, scale and repair it. See docs/adopt.md.\n\n"
+        + "Of a cluster that another site manages, the definition is read from the cluster itself. A majority of the control planes\n"
+        + "must respond; other hosts are adopted when they come back. From then on the former owner is refused, and shows who\n"
+        + "adopted the cluster.\n\n"
         + "With --management or --kubeconfig, the cluster is one that Cluster API manages and Easel did not create. Easel then changes\n"
         + "its versions and sizes, and leaves everything else as it is; --dry-run lists that.",
       arguments: [ArgumentDefinition(name: "NAME", help: "The cluster's name", completes: .clusters)],
       options: [
         .value(
-          "via", "HOST[=ADDRESS]", "A control-plane host to read from, with its address if this site does not know it",
+          "via", "HOST[=ADDRESS]",
+          "A control-plane host to read from: a name that ssh or this site knows, or one with its address",
           repeats: true),
         .value(
           "user", "[HOST=]USER",
-          "The user to log in as with --via, or on one member (default: the former owner's)",
+          "The user to log in as, or on one member (default: the former owner's, or your ssh configuration's)",
           short: "u", repeats: true),
         .flag("local", "Read it from this machine, which is one of its control planes"),
-        .value("address", "HOST=ADDRESS", "Another address for a member than the former owner's", repeats: true),
+        .value("address", "HOST=ADDRESS", "Where ssh reaches a member, if not at its known address", repeats: true),
         .value(
           "host-key", "[HOST=]SHA256:...", "A host's key, if it is not in known_hosts", repeats: true),
+        .flag("manage", "Of a cluster that kubeadm has made: manage it, instead of only watching"),
+        .value("patches", "DIR", "With --manage: where its hosts have kubeadm's patches, if Easel does not find them"),
+        .value("check-pods", "ON", "Of such a cluster: off starts no test pod in it", choices: ["on", "off"]),
+        .flag(
+          "site-key",
+          "Of such a cluster: also install the site's own key, so that it is watched while nobody is logged in"),
       ] + reachOptions + objectOptions + changeOptions, formats: OutputFormat.all, run: adoptCluster),
     CommandDefinition(
       name: "host", aliases: ["hosts"], summary: "Adopt a single host",
@@ -45,10 +55,13 @@ let adoptCommand = CommandDefinition(
   ])
 
 let forgetCommand = CommandDefinition(
-  name: "forget", summary: "Forget a cluster that was adopted, here or by another site, or that no host runs any more",
+  name: "forget",
+  summary: "Forget a cluster that Easel did not create, that another site has adopted, or that no host runs any more",
   subcommands: [
     CommandDefinition(
-      name: "cluster", summary: "Remove the cluster and its hosts from this site; nothing in them changes",
+      name: "cluster", summary: "Remove the cluster and its hosts from this site; it keeps running",
+      discussion:
+        "From the hosts of a cluster that kubeadm has made, Easel also uninstalls its agent. See docs/adopt.md.",
       arguments: [ArgumentDefinition(name: "NAME", help: "The cluster's name", completes: .clusters)],
       options: changeOptions, formats: OutputFormat.all
     ) { invocation in
@@ -57,6 +70,7 @@ let forgetCommand = CommandDefinition(
   ])
 
 private func adoptCluster(_ invocation: Invocation) throws {
+  if invocation.has("via") || invocation.has("local") { try invocation.createSiteIfMissing() }
   let site = try invocation.snapshot
   guard site.site.spec.simulation == nil else {
     throw EaselError(

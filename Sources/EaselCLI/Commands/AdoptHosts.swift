@@ -4,19 +4,37 @@ import EaselSiteAPI
 
 /// Adopts a cluster through its hosts.
 func adoptThroughHosts(_ invocation: Invocation, in site: SiteSnapshot) throws {
-  let survey: ClusterSurvey
-  do {
-    survey = try invocation.site.send(adoptionRequest(invocation))
-  } catch let error as EaselError where error.is(.noAddress) {
-    throw invocation.usage(error.message)
+  let (request, name) = (try adoptionRequest(invocation, in: site), invocation.arguments[0])
+  let survey = try invocation.site.send(request)
+  guard survey.adoption.watch != nil else {
+    invocation.say(survey.text(ourSite: site.site))
+    return try invocation.perform(.adoptCluster(survey.adoption))
   }
-  invocation.say(survey.text(ourSite: site.site))
+  guard request.manages == survey.adoption.manages else {
+    throw EaselError(
+      .refused, .cannotManage,
+      "cluster \(name) is not watched yet, and Easel needs its agents to find what it must keep",
+      advice: "run this command without --manage first, then: \(easel: "adopt cluster \(name) --manage")")
+  }
+  // No plan is shown then.
+  if invocation.has("yes"), !invocation.has("dry-run"), Terminal.embedded == nil {
+    for section in survey.adoption.sections ?? [] where !section.lines.isEmpty {
+      invocation.say((["\(section.title):"] + section.lines.map { "  - \($0)" }).joined(separator: "\n"))
+    }
+  }
   try invocation.perform(.adoptCluster(survey.adoption))
 }
 
-private func adoptionRequest(_ invocation: Invocation) throws -> SurveyCluster {
-  guard invocation.has("via") || invocation.has("local") else {
-    throw invocation.usage("\(invocation.path) needs --via HOST=ADDRESS")
+private func adoptionRequest(_ invocation: Invocation, in site: SiteSnapshot) throws -> SurveyCluster {
+  let known = site.clusters.first(named: invocation.arguments[0])
+  guard invocation.has("via") || invocation.has("local") || known?.isWatched == true else {
+    guard let known, invocation.has("manage") else { throw invocation.usage("\(invocation.path) needs --via HOST") }
+    throw EaselError(.refused, .cannotManage, "Easel already manages cluster \(known.name)")
+  }
+  if let problem = ClusterValidation.check(name: invocation.arguments[0]) { throw problem }
+  if let directory = invocation.value("patches") {
+    guard invocation.has("manage") else { throw invocation.usage("--patches needs --manage") }
+    guard directory.hasPrefix("/") else { throw invocation.usage("--patches takes an absolute path on the hosts") }
   }
   let via = invocation.all("via").map(keyAndValue)
   var request = SurveyCluster(cluster: invocation.arguments[0], via: via.map(\.0))
@@ -24,9 +42,17 @@ private func adoptionRequest(_ invocation: Invocation) throws -> SurveyCluster {
   request.isLocal = invocation.has("local") ? true : nil
   request.port = try invocation.integer("port", in: 1...65_535)
   request.sshConfig = invocation.value("ssh-config").map(OperatorFile.absolute)
+  if let text = invocation.all("address").first(where: { keyAndValue($0).1 == nil }) {
+    throw invocation.usage("--address takes HOST=ADDRESS, not \"\(text)\"")
+  }
   for case (let host, let address?) in invocation.all("address").map(keyAndValue) { request.addresses[host] = address }
   (request.user, request.users) = perHost(invocation.all("user"))
   (request.hostKey, request.hostKeys) = perHost(invocation.all("host-key"))
+  request.fingerprints = invocation.all("host-key").filter { !$0.contains("=") }
+  request.manages = invocation.has("manage") ? true : nil
+  request.siteKey = invocation.has("site-key") ? true : nil
+  request.patchDirectory = invocation.value("patches")
+  request.checkPods = try invocation.checkPods()
   return request
 }
 

@@ -12,6 +12,7 @@ let checkClusterCommand = CommandDefinition(
   formats: OutputFormat.structures
 ) { invocation in
   let (before, name) = (try invocation.snapshot, try invocation.named(Cluster.self).name)
+  try invocation.named(Cluster.self).requireCheckPods()
   let site = try poll(cluster: name, in: invocation.site, alsoSimulated: true)
   let report = CheckReport(of: try site.require(Cluster.self, name), since: before.now, in: site)
   try invocation.print(report) { Terminal.out(report.text(program: invocation.site.program)) }

@@ -97,6 +97,7 @@ extension Diagnosis {
     if !verified.isEmpty, findings.allSatisfy({ $0.severity == .notice }) {
       lines += ["", "shown to work:"] + verified.map { "  - \($0)" }
     }
+    if let limits { lines += ["", "not covered:"] + limits.map { "  - \($0)" } }
     return lines.joined(separator: "\n")
   }
 }

@@ -1,11 +1,11 @@
 import EaselModel
 
 let setCommand = CommandDefinition(
-  name: "set", summary: "Set a cluster's maintenance windows, patch command and labels",
+  name: "set", summary: "Set a cluster's maintenance windows, patch command, check and labels",
   subcommands: [
     CommandDefinition(
       name: "cluster", aliases: ["clusters", "cl"],
-      summary: "Set a cluster's maintenance windows, patch command and labels",
+      summary: "Set a cluster's maintenance windows, patch command, check and labels",
       discussion: "The change applies at once and touches no host. The value none removes a setting.",
       arguments: [ArgumentDefinition(name: "NAME", help: "The cluster's name", completes: .clusters)],
       options: [
@@ -14,6 +14,7 @@ let setCommand = CommandDefinition(
         ),
         .value("time-zone", "ZONE", "The time zone of the windows, such as Europe/Berlin (default UTC)"),
         .value("patch-command", "COMMAND", "What easel patch cluster runs as root on each host"),
+        .value("check-pods", "ON", "Whether the check starts its test pods: on or off", choices: ["on", "off"]),
         .value(
           "label", "KEY=VALUE", "A label, for the waves of a rollout; those given replace all others", short: "l",
           repeats: true),
@@ -22,7 +23,7 @@ let setCommand = CommandDefinition(
 
 private func setCluster(_ invocation: Invocation) throws {
   guard invocation.command.options.contains(where: { invocation.has($0.name) }) else {
-    throw invocation.usage("\(invocation.path) needs --window, --time-zone, --patch-command or --label")
+    throw invocation.usage("\(invocation.path) needs --window, --time-zone, --patch-command, --check-pods or --label")
   }
   let cluster = try invocation.named(Cluster.self)
   var spec = cluster.spec
@@ -33,6 +34,7 @@ private func setCluster(_ invocation: Invocation) throws {
   if let command = invocation.value("patch-command") {
     spec.maintenance.patchCommand = command == "none" ? nil : command
   }
+  if let isOn = try invocation.checkPods() { spec.maintenance.checkPods = isOn ? nil : false }
   // An unchanged spec would complete an aborted upgrade.
   var intents: [Intent] =
     spec == cluster.spec ? [] : [.changeCluster(name: cluster.name, spec: spec, expecting: cluster.metadata.generation)]
@@ -43,4 +45,13 @@ private func setCluster(_ invocation: Invocation) throws {
   }
   guard !intents.isEmpty else { return invocation.say("cluster \(cluster.name) is unchanged") }
   try invocation.perform(intents, asks: false)
+}
+
+extension Invocation {
+  /// The value of `--check-pods`; nil without it.
+  func checkPods() throws -> Bool? {
+    guard let text = value("check-pods") else { return nil }
+    guard ["on", "off"].contains(text) else { throw usage("--check-pods takes on or off, not \"\(text)\"") }
+    return text == "on"
+  }
 }

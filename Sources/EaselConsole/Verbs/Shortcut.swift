@@ -29,6 +29,7 @@ struct Shortcut: Sendable {
   }
 
   static let all = site + fleet
+  static let adoption = "adopt cluster NAME --via HOST --user USER --check-pods ON"
 
   private static let site = [
     Shortcut(
@@ -41,7 +42,16 @@ struct Shortcut: Sendable {
     Shortcut(
       "cluster.label", nil, tr("Replace its labels"), on: "clusters cluster", "set cluster {name} --label LABELS"),
     Shortcut(
-      "cluster.forget", nil, tr("Forget it, and change nothing on its hosts"), on: "clusters cluster",
+      "cluster.manage", nil, tr("Manage it, if it is only watched"), on: "overview clusters cluster",
+      "adopt cluster {name} --manage"),
+    Shortcut(
+      "cluster.rediscover", nil, tr("Read its nodes again, if it is only watched"), on: "clusters cluster",
+      "adopt cluster {name} --user USER"),
+    Shortcut(
+      "cluster.check-pods", nil, tr("Turn the check's pods on or off"), on: "clusters cluster",
+      "set cluster {name} --check-pods ON"),
+    Shortcut(
+      "cluster.forget", nil, tr("Forget it, and leave it running"), on: "clusters cluster",
       "forget cluster {name}"),
     Shortcut(
       "site.automation", nil, tr("Choose what the site does automatically"), on: "overview settings",
@@ -70,8 +80,8 @@ struct Shortcut: Sendable {
     Shortcut("site.upgrade", nil, tr("Upgrade Easel"), on: "settings content", "upgrade site --version VERSION"),
     Shortcut("site.doctor", "C", tr("Check the site and its machine"), on: "settings", as: .viewer, "doctor"),
     Shortcut(
-      "site.adopt-cluster", nil, tr("Adopt a cluster of another site"), on: "overview clusters",
-      "adopt cluster NAME --via HOST --user USER"),
+      "site.adopt-cluster", nil, tr("Adopt a cluster of kubeadm, or of another site"), on: "overview clusters",
+      adoption),
     Shortcut(
       "site.adopt-host", nil, tr("Adopt a host of another site"), on: "hosts",
       "adopt host NAME --address IP --user USER"),

@@ -76,7 +76,7 @@ package enum Admission {
     case .adoptHost(let name, let spec, let labels, let epoch):
       return try rules.adopt(
         host: name, spec, labels, ownerEpoch: epoch, hostUID: newUID(), operationUID: newUID())
-    case .forgetCluster(let name): return try rules.forget(name)
+    case .forgetCluster(let name): return try rules.forget(name, operationUID: newUID())
     case .setSiteKey(let host, let on): return try rules.setSiteKey(host, on)
     case .setMaintenance(let host, let on): return try rules.setMaintenance(host, on)
     case .setContent(let folder): return try rules.setContent(folder)

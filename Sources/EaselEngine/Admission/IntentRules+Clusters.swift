@@ -7,6 +7,9 @@ extension IntentRules {
     _ name: String, _ given: Cluster.Spec, _ labels: [String: String], clusterUID: UID, operationUID: UID
   ) throws -> Admitted {
     var spec = given
+    guard spec.origin == nil else {
+      throw EaselError(.refused, .permanent, "only an adoption sets it", advice: "remove it", field: "spec.origin")
+    }
     try checkMaintenance(of: spec)
     let platform = Platforms.of(spec.mode).admission
     try platform.applyDefaults(to: &spec, name: name, replacing: nil, self)
@@ -235,6 +238,8 @@ extension IntentRules {
     var cluster = try self.cluster(name)
     try requireOwned(cluster)
     let machine = try self.machine(machine, of: cluster)
+    try cluster.requireManaged(to: "remove machines")
+    if let problem = cluster.endpointProblem(without: machine) { throw EaselError(.refused, .adopted, problem) }
     try requireIdle(ObjectReference(cluster))
     let old = cluster.spec
     var left = ""

@@ -26,6 +26,7 @@ extension IntentRules {
       throw EaselError(
         .refused, .notRunning, "cluster \(name) was never created completely", advice: "delete it and create it again")
     }
+    if verb == .checkCluster { try known.requireCheckPods() }
     if verb == .patchCluster { try requireSomethingToPatch(in: known) }
     var cluster = try Platforms.of(known).admission.prepare(verb, on: known, about: machine, self)
     let workflow = Platforms.of(known).workflow(verb)

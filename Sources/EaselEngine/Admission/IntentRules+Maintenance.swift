@@ -32,6 +32,8 @@ extension IntentRules {
     var admitted = nothing(
       ObjectReference(cluster), "change",
       "the windows of cluster \(cluster.name) are: \(spec.maintenance.windowsText)"
+        + (spec.runsCheckPods == known.spec.runsCheckPods
+          ? "" : "; its check pods are \(spec.runsCheckPods ? "on" : "off")")
         + (command == known.spec.maintenance.patchCommand ? "" : "; its patch command is: \(command ?? "none")"))
     admitted.writes = [Record(cluster)]
     // An abort returns to the spec from before.

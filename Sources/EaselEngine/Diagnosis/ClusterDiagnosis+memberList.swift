@@ -7,7 +7,9 @@ extension ClusterDiagnosis {
     guard cluster.status.operation == nil, let host = members.first(where: { $0.probe?.etcd == .serving })?.host else {
       return []
     }
-    return observed.etcd.filter { member in !machines.contains { $0.spec.nodeName == member.name } }.map { member in
+    // A control plane that was joined by hand is no stray member.
+    let known = machines.map(\.spec.nodeName) + cluster.unknownNodes(among: machines).map(\.name)
+    return observed.etcd.filter { !known.contains($0.name) }.map { member in
       Finding(
         cause: .unknownMember, summary: "etcd has the unknown member \(member.name)",
         evidence: [

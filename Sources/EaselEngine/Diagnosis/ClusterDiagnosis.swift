@@ -34,8 +34,11 @@ struct ClusterDiagnosis {
     // Pods fail for any of the causes above.
     if !found.contains(where: \.explainsSymptoms), let dns = dns(observed) { found.append(dns) }
     found += (observed.failedPulls ?? []).filter { !$0.isOfAgent }.map(pull) + [agentDown].compactMap(\.self)
-    if !found.contains(where: \.explainsSymptoms) { found += unknownMembers(members, observed) }
-    found += members.compactMap { wrongPeerURL(of: $0, observed) }
+    found += unknownNodes
+    if !cluster.isWatched {
+      if !found.contains(where: \.explainsSymptoms) { found += unknownMembers(members, observed) }
+      found += members.compactMap { wrongPeerURL(of: $0, observed) }
+    }
     let newest = members.compactMap { $0.own.host.appliance?.running }.max {
       $0.reference.version < $1.reference.version
     }

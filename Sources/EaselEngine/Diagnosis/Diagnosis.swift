@@ -50,6 +50,8 @@ package struct Diagnosis: Encodable, Sendable {
   package private(set) var findings: [Entry]
   /// What was shown to work, a sentence each.
   package private(set) var verified: [String]
+  /// What Easel does not see of a cluster, a sentence each; nil for nothing.
+  package let limits: [String]?
 
   package init(of cluster: Cluster, in site: SiteSnapshot) {
     // No repair of the cluster depends on it, and the overview has a row for each of its hosts.
@@ -77,6 +79,8 @@ package struct Diagnosis: Encodable, Sendable {
     observedAt = cluster.map(site.observedAt) ?? host.flatMap(site.lastSeen)
     let open = site.operations.active(on: cluster?.uid)
     verified = host == nil ? cluster.map { Self.evidence(of: $0, in: site) } ?? [] : []
+    let unchecked = cluster?.spec.runsCheckPods == false ? ["no test pod runs, as the check's pods are turned off"] : []
+    limits = host == nil ? ((cluster?.status.watch?.limits ?? []) + unchecked).nilIfEmpty : nil
     let own = open ?? site.operations.of(host?.uid).first { !$0.status.phase.isFinal }
     let stuck = own.flatMap { OperationDiagnosis(operation: $0, site: site).finding }
     // After the causes, which it may be waiting for.
@@ -87,7 +91,7 @@ package struct Diagnosis: Encodable, Sendable {
       RepairSchedule(cluster, machines: site.machines.of(cluster.uid), in: site)
     }
     findings = all.map { finding in
-      let usable = Self.remedies(for: finding, in: site, during: open)
+      let usable = Self.remedies(for: finding, of: cluster, in: site, during: open)
       let remedy = usable[0]
       return Entry(
         cause: finding.cause, severity: finding.severity, summary: finding.summary, hosts: finding.hosts,
@@ -95,7 +99,7 @@ package struct Diagnosis: Encodable, Sendable {
         evidence: finding.evidence, command: remedy.command, advice: remedy.advice.text,
         commands: remedy.advice.commands.isEmpty ? nil : remedy.advice.commands, intent: remedy.intent,
         remedies: Self.options(usable), items: finding.defects.filter(\.kind.isDrift).map(\.item).nilIfEmpty,
-        automation: schedule?.forecast(of: finding).nilIfEmpty)
+        automation: cluster?.isWatched == true ? nil : schedule?.forecast(of: finding).nilIfEmpty)
     }
   }
 
@@ -143,7 +147,9 @@ package struct Diagnosis: Encodable, Sendable {
   package static func hasProblem(_ host: Host) -> Bool { HostDiagnosis.hasProblem(host) }
 
   /// Admission is asked, so that the commands work in this very situation. In order of preference, and never empty.
-  static func remedies(for finding: Finding, in site: SiteSnapshot, during open: Operation?) -> [Remedy] {
+  static func remedies(for finding: Finding, of cluster: Cluster?, in site: SiteSnapshot, during open: Operation?)
+    -> [Remedy]
+  {
     func isAdmitted(_ intent: Intent, _ site: SiteSnapshot) -> Bool {
       (try? Admission.admit(intent, as: Actor(name: ""), in: site, now: site.now, newUID: { "diagnosis" })) != nil
     }
@@ -161,6 +167,7 @@ package struct Diagnosis: Encodable, Sendable {
             commands: remedy.command.hasPrefix("easel ") ? [remedy.command] : nil))
         : Remedy("easel abort \(open.name) --wait && \(remedy.command)", remedy.advice)
     }
+    if let cluster, cluster.isWatched, usable.isEmpty { return [finding.remedyByHand(in: cluster)] }
     return usable.isEmpty
       ? [Remedy("easel events", "no command repairs this now: repair the other findings first")] : usable
   }

@@ -57,7 +57,7 @@ extension Diagnosis {
         ),
       ]
       let lacksHost = observed.probes?.contains { $0.error != nil } == true
-      shown += claims.dropLast(lacksHost ? 1 : 0).filter(\.1.isEmpty).map(\.0)
+      shown += claims.dropLast(lacksHost || cluster.isWatched ? 1 : 0).filter(\.1.isEmpty).map(\.0)
     }
     guard let check = cluster.status.check, cluster.status.conditions[ClusterHealth.working]?.reason != "NotChecked"
     else { return shown }

@@ -45,6 +45,7 @@ package struct Finding: Sendable {
     case wouldNotStart = "WouldNotStart"
     case untried = "Untried"
     case unknownMember = "UnknownMember"
+    case unknownNode = "UnknownNode"
     case wrongPeerURL = "WrongPeerURL"
     case restored = "Restored"
     case strayManifest = "StrayManifest"
@@ -112,7 +113,7 @@ package struct Finding: Sendable {
     return severity != .notice
       && ![
         .clockSkew, .imagePull, .agentDown, .changed, .nodeMarks, .condition, .wouldNotStart, .imageWithdrawn,
-        .renewalUnfinished, .wrongPeerURL, .volumeNotSaved, .volumeLost,
+        .renewalUnfinished, .wrongPeerURL, .unknownNode, .volumeNotSaved, .volumeLost,
       ]
       .contains(cause)
   }

@@ -49,9 +49,9 @@ struct MemberDiagnosis {
   }
 
   var routes: Finding? {
-    guard host.status.phase == .ready, cluster.status.operation == nil || probe?.missingRoutes != nil else {
-      return nil
-    }
+    guard host.status.phase == .ready, cluster.status.operation == nil || probe?.missingRoutes != nil,
+      cluster.spec.origin == nil || !cluster.isWatched && cluster.spec.origin?.endpointFollowsMembers == true
+    else { return nil }
     let missing = probe?.missingRoutes.map { "it has no route to \($0.joined(separator: ", "))" }
     let outdated = machine.status.connectedDigest == nil ? "it did not respond when the members changed" : nil
     guard let evidence = missing ?? outdated else { return nil }
@@ -145,7 +145,7 @@ struct MemberDiagnosis {
 
   private var stoppedService: Finding? {
     guard machine.status.hasStaleEtcd != true, let probe, let state = probe.runtime ?? probe.kubelet else { return nil }
-    let unit = probe.runtime == nil ? "kubelet" : "containerd"
+    let unit = probe.stoppedUnit
     return repairable(
       probe.runtime == nil ? .kubeletStopped : .runtimeStopped, "\(unit) does not run on \(host.name)",
       // A unit that was stopped has not failed: its last error is an old one.

@@ -7,6 +7,8 @@ struct VolumeDiagnosis {
   let site: SiteSnapshot
 
   var findings: [Finding] {
+    // Its diagnosis says that it has no backups of volumes.
+    guard !cluster.isWatched else { return [] }
     let included = cluster.volumes.filter(\.isIncluded)
     let lost = cluster.volumes.compactMap(lost) + machines.compactMap(cordoned)
     guard !included.isEmpty, site.site.spec.backupVolumes != false else { return lost }

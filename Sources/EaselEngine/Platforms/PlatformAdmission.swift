@@ -27,9 +27,10 @@ extension IntentRules {
       guard let cluster = site.clusters.first(operation.spec.target.uid),
         !WorkflowIndex.has(operation.spec.verb, for: cluster)
       else { continue }
+      try cluster.requireManaged(to: operation.spec.verb.words)
+      let kind = cluster.spec.origin == nil ? "a cluster in \(cluster.spec.mode.words) mode" : "an adopted cluster"
       throw EaselError(
-        .refused, .notYet,
-        "a cluster in \(cluster.spec.mode.words) mode cannot do this: \(operation.spec.verb.words)",
+        .refused, .notYet, "\(kind) cannot do this: \(operation.spec.verb.words)",
         advice: Platforms.of(cluster).admission.fallbackAdvice)
     }
   }

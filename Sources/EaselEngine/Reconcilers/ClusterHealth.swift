@@ -51,8 +51,10 @@ struct ClusterHealth {
     let planesAreUp = planesUp >= wantedPlanes && planesUp == planes.count
     // A member that is away on request is no incident, but the cluster stands on the others alone until it is back.
     let planesAreAway = planesUp + planesAway >= wantedPlanes && planesUp + planesAway == planes.count
-    let workersAreUp = workersUp >= wantedWorkers && workersUp == workers.count
-    let workersAreAway = workersUp + workersAway >= wantedWorkers && workersUp + workersAway == workers.count
+    let strangers = cluster.unknownNodes(among: state.machines.values).filter { !$0.ready }.map(\.name)
+    let workersAreUp = workersUp >= wantedWorkers && workersUp == workers.count && strangers.isEmpty
+    let workersAreAway =
+      workersUp + workersAway >= wantedWorkers && workersUp + workersAway == workers.count && strangers.isEmpty
     // Without the API, a machine that has no trouble of its own may well be ready.
     func isUnknown(_ machines: [Machine], of desired: Int) -> Bool {
       seen?.nodes.first?.observedAt != nil && machines.count >= desired
@@ -75,7 +77,8 @@ struct ClusterHealth {
       "WorkersReady", workersAreUp ? .yes : workersAreUnknown ? .unknown : .no,
       reason: workersAreUp
         ? "AllReady" : workersAreUnknown ? "NotObserved" : workersAreAway ? Condition.awayOnRequest : "NotAllReady",
-      message: "\(workersUp) of \(wantedWorkers) ready" + (workersUp < workers.count ? missing(workers) : ""), at: now)
+      message: "\(workersUp) of \(wantedWorkers) ready" + (workersUp < workers.count ? missing(workers) : "")
+        + (strangers.isEmpty ? "" : "; not Ready, and without a machine: \(abridged(strangers, limit: 8))"), at: now)
     api(&conditions, initialized, planes, seen)
     etcd(&conditions, planes, seen)
     certificates(&conditions, seen)

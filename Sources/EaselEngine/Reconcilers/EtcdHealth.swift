@@ -61,6 +61,13 @@ extension ClusterHealth {
     guard !seen.etcd.allSatisfy({ $0.observedAt != nil }) else {
       return conditions.set("MembersConsistent", .unknown, reason: "NotObserved", at: now)
     }
+    guard state.cluster?.isWatched == false else {
+      // Its members can have other names than the nodes, and other hosts.
+      let failing = seen.etcd.filter { !$0.healthy }.map(\.name)
+      return conditions.set(
+        "MembersConsistent", failing.isEmpty ? .yes : .no, reason: failing.isEmpty ? "Consistent" : "Inconsistent",
+        message: failing.isEmpty ? "" : "not healthy in etcd: \(failing.joined(separator: ", "))", at: now)
+    }
     let members = Set(seen.etcd.lazy.filter { $0.voting && $0.healthy }.map(\.name))
     let expected = Set(planes.lazy.filter { !$0.status.leftEtcd && !isAway($0) }.map(\.spec.nodeName))
     let lacking = expected.subtracting(members).sorted()

@@ -92,7 +92,7 @@ struct AlertTracker {
 extension Alert.Spec {
   fileprivate init(_ entry: SiteFindings.Entry, during operation: Operation?, in site: SiteSnapshot) {
     let finding = entry.finding
-    let options = Diagnosis.options(Diagnosis.remedies(for: finding, in: site, during: operation))
+    let options = Diagnosis.options(Diagnosis.remedies(for: finding, of: entry.cluster, in: site, during: operation))
     self.init()
     (fingerprint, cause, severity, cluster) = (
       entry.fingerprint, finding.cause.rawValue, finding.severity.rawValue, entry.cluster?.name

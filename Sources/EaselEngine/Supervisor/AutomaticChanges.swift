@@ -28,7 +28,7 @@ struct AutomaticChanges {
   /// At most one for each cluster.
   mutating func due() -> [Change] {
     var candidates = [followAddresses(of: nil)]
-    for cluster in site.clusters where cluster.spec.has(.hosts) {
+    for cluster in site.clusters where cluster.spec.has(.hosts) && !cluster.isWatched {
       let own = findings.entriesOf[cluster.name] ?? []
       // Admission would refuse all else, and a large rollout has a thousand of these.
       if moved.isEmpty, [.pending, .running].contains(findings.operations[cluster.uid]?.status.phase) {

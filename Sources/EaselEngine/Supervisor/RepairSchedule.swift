@@ -65,6 +65,7 @@ struct RepairSchedule {
   private func since(_ key: String) -> Timestamp { site.site.status.faultsSince?[cluster.name]?[key] ?? site.now }
 
   private func exclusion(of fault: Fault) -> String? {
+    guard !cluster.isWatched else { return "Easel only watches this cluster" }
     guard policy.repair != .off else { return "automatic repairs are off" }
     guard !fault.isDrift else {
       if fault.defects.contains(where: { $0.mismatch != nil }) { return "data may depend on the change" }

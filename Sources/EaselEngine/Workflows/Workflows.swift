@@ -36,5 +36,7 @@ extension Workflow {
     .factoryResetHost,
     .adoptCluster,
     .adoptHost,
+    .manageCluster,
+    .releaseCluster,
   ]
 }

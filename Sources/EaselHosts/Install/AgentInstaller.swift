@@ -20,7 +20,7 @@ package struct AgentInstaller: Sendable {
 
   package var target: SSHTarget
   package var settings: SSHSettings
-  /// The local agent binary.
+  /// The agent for this machine's architecture.
   package var binary: String
   /// The sudo password, entered by the user. It is passed to sudo's standard input and never stored.
   package var password: Secret?
@@ -53,10 +53,7 @@ package struct AgentInstaller: Sendable {
   /// - Throws: `WrongArchitecture`, `SudoPasswordNeeded`, `SudoPasswordWrong`, `DiskFull`, ... before anything of the host is changed.
   package func install() async throws -> Result {
     let facts = try await probe()
-    guard facts.machine == "x86_64" else {
-      throw HostFailure.wrongArchitecture.error(target.host, "uname -m prints \(facts.machine)")
-    }
-    let bytes = try Data(contentsOf: URL(filePath: binary))
+    let bytes = try program(for: facts)
     let digest = SHA256.hex(bytes)
     if facts.digest == digest {
       return Result(copied: false, said: try await asRoot(setUp(user: facts.user), "set up the agent"))
@@ -75,6 +72,40 @@ package struct AgentInstaller: Sendable {
     return Result(copied: true, said: try await asRoot(script, "install the agent"))
   }
 
+  /// Runs the agent as root without installing it, from a directory that is deleted afterwards. /tmp may not allow programs.
+  ///
+  /// - Returns: its output.
+  package func runOnce(_ words: [String]) async throws -> String {
+    let bytes = try program(for: await probe())
+    let digest = SHA256.hex(bytes)
+    // Before the upload, which only root's script deletes.
+    _ = try await asRoot("true", "read the cluster")
+    let temporary = ShellWord.quote(try await upload(bytes, digest))
+    let script = """
+      trap 'rm -rf \(temporary) $work' EXIT
+      work=$(mktemp -d /usr/local/.easel.XXXXXXXX 2>/dev/null || mktemp -d /opt/.easel.XXXXXXXX) &&
+        cat \(temporary) > "$work/agent" && chmod 0700 "$work/agent" &&
+        echo "\(digest)  $work/agent" | sha256sum -c - > /dev/null && "$work/agent" \(ShellWord.line(words))
+      """
+    return try await asRoot(script, "read the cluster", outputLimit: 16 << 20)
+  }
+
+  /// Checks that the agent could be installed, on the host that has an address.
+  package func requireRoot(at address: String) async throws {
+    _ = try program(for: await probe())
+    let listed = try await asRoot(
+      "PATH=$PATH:/usr/sbin:/sbin; ip -o -4 address show || hostname -I", "install the agent")
+    guard listed.split(whereSeparator: { " /\n".contains($0) }).contains(address[...]) else {
+      throw EaselError(
+        .refused, .notAMember, "\(target.destination) is another host: it does not have the address \(address)")
+    }
+  }
+
+  private func program(for facts: Facts) throws -> Data {
+    let path = try AgentBinary.path(for: facts.machine, bits: facts.bits, on: target.host, own: binary)
+    return try Data(contentsOf: URL(filePath: path))
+  }
+
   /// Uninstalls the agent; `purge` also removes its owner record, journals and content.
   package func dismiss(purge: Bool) async throws {
     let words = ["uninstall"] + (purge ? ["--purge"] : []) + (prefix.isEmpty ? [] : ["--prefix", prefix])
@@ -90,15 +121,22 @@ package struct AgentInstaller: Sendable {
     return #""$agent" "# + ShellWord.line(words)
   }
 
+  package struct Facts: Sendable {
+    package let machine: String
+    /// Of its programs: `32` or `64`; empty if that is unknown.
+    package let bits: String
+    package let user: String
+    /// Its own one by which its sshd was reached, which jump hosts and translated addresses do not hide.
+    package let address: String
+    /// Of the installed agent; empty without one.
+    package let digest: String
+    package let layout: InstallLayout
+  }
+
   /// Reads facts about the host, without root.
-  ///
-  /// - Returns: also by which address of its own its sshd was reached, which jump hosts and translated addresses do not
-  ///   hide.
-  package func probe() async throws -> (
-    machine: String, user: String, address: String, digest: String, layout: InstallLayout
-  ) {
+  package func probe() async throws -> Facts {
     let script = """
-      echo machine=$(uname -m); echo user=$(id -un); \(Self.printAddress); \
+      echo machine=$(uname -m); echo bits=$(getconf LONG_BIT 2>/dev/null); echo user=$(id -un); \(Self.printAddress); \
       echo digest=$(sha256sum \(path(.standard)) \(path(.readOnlyUsr)) 2>/dev/null | tail -n 1 | cut -c1-64); \
       if [ -e \(path(.readOnlyUsr)) ]; then echo prefix=\(InstallLayout.readOnlyUsr.rawValue); fi
       """
@@ -111,10 +149,9 @@ package struct AgentInstaller: Sendable {
     guard let machine = values["machine"], !machine.isEmpty else {
       throw HostFailure.agentError.error(target.host, "its shell did not respond: \(said.prefix(200))")
     }
-    return (
-      machine, values["user"] ?? "", values["address"] ?? "", values["digest"] ?? "",
-      InstallLayout(prefix: values["prefix"])
-    )
+    return Facts(
+      machine: machine, bits: values["bits"] ?? "", user: values["user"] ?? "", address: values["address"] ?? "",
+      digest: values["digest"] ?? "", layout: InstallLayout(prefix: values["prefix"]))
   }
 
   /// Nodes need IPv4: after a login over IPv6, that of the same interface, or the host's first.
@@ -139,14 +176,15 @@ package struct AgentInstaller: Sendable {
   }
 
   /// Runs a script as root, with `$agent` set. It must not read standard input, which contains the password.
-  private func asRoot(_ script: String, _ doing: String) async throws -> String {
+  private func asRoot(_ script: String, _ doing: String, outputLimit: Int = 65_536) async throws -> String {
     let shell = ShellWord.line(["sh", "-c", locate + "\n" + script])
     switch target.privilege {
-    case .root: return try await run("\(shell) < /dev/null", input: [])
-    case .sudo: return try await run("sudo -n -- \(shell) < /dev/null", input: [])
+    case .root: return try await run("\(shell) < /dev/null", input: [], outputLimit: outputLimit)
+    case .sudo: return try await run("sudo -n -- \(shell) < /dev/null", input: [], outputLimit: outputLimit)
     case .sudoPassword:
       guard let password else { throw HostFailure.sudoPasswordNeeded.error(target.host, "to \(doing)") }
-      return try await run("sudo -k -S -p '' -- \(shell)", input: password.withBytes { $0 } + [10])
+      return try await run(
+        "sudo -k -S -p '' -- \(shell)", input: password.withBytes { $0 } + [10], outputLimit: outputLimit)
     }
   }
 
@@ -159,7 +197,7 @@ package struct AgentInstaller: Sendable {
     } ?? text
   }
 
-  private func run(_ command: String, input: [UInt8]) async throws -> String {
+  private func run(_ command: String, input: [UInt8], outputLimit: Int = 65_536) async throws -> String {
     let marked = "echo \(Self.marker); echo \(Self.marker) >&2; \(command)"
     let process = try await HostProcess(settings.launch(target, marked), host: target.host)
     let writer = Task.detached {
@@ -168,7 +206,10 @@ package struct AgentInstaller: Sendable {
       process.input.close()
     }
     var said: [UInt8] = []
-    while let bytes = try? await process.output.read(), !bytes.isEmpty { said = (said + bytes).suffix(65_536) }
+    while let bytes = try? await process.output.read(), !bytes.isEmpty {
+      said += bytes
+      said.removeFirst(max(0, said.count - outputLimit))
+    }
     let (status, messages) = await process.finish(graceSeconds: 60)
     let (output, complaints) = (afterMarker(String(decoding: said, as: UTF8.self)), afterMarker(messages))
     writer.cancel()

@@ -17,16 +17,10 @@ enum CipherOrder {
 
   /// ssh is asked once for each destination.
   static func options(for target: SSHTarget, program: String) async -> [String] {
-    var launch = ChildProcess.Launch([program, "-G"] + target.selection + ["--", target.destination])
-    if let options = known.withLock({ $0[launch.arguments] }) { return options }
-    (launch.environment, launch.output) = (SSHSettings.environment(), .pipe)
-    guard let child = try? ChildProcess(launch) else { return [] }
-    var printed: [UInt8] = []
-    while let bytes = try? await child.output?.read(), !bytes.isEmpty { printed += bytes }
-    child.output?.close()
-    _ = await child.wait()
-    let options = options(from: String(decoding: printed, as: UTF8.self))
-    known.withLock { $0[launch.arguments] = options }
+    let key = [program] + target.selection + [target.destination]
+    if let options = known.withLock({ $0[key] }) { return options }
+    guard let options = await target.configuration(program: program).map(options(from:)) else { return [] }
+    known.withLock { $0[key] = options }
     return options
   }
 }

@@ -1,5 +1,6 @@
 import EaselHostPlan
 import EaselModel
+import EaselProcess
 
 /// The ssh destination of a host, and how to become root there.
 package struct SSHTarget: Sendable, Hashable {
@@ -40,6 +41,24 @@ package struct SSHTarget: Sendable, Hashable {
   package var selection: [String] {
     (config.map { ["-F", $0] } ?? []) + (port.map { ["-p", String($0)] } ?? []) + (user.map { ["-l", $0] } ?? [])
       + aliasOptions
+  }
+
+  /// The name or address that ssh would connect to; nil if it does not say.
+  package func configuredHostName(_ settings: SSHSettings) async -> String? {
+    await configuration(program: settings.program)?.split(separator: "\n").first { $0.hasPrefix("hostname ") }
+      .map { String($0.dropFirst("hostname ".count)) }
+  }
+
+  /// What `ssh -G` prints; nil if ssh cannot be started.
+  func configuration(program: String) async -> String? {
+    var launch = ChildProcess.Launch([program, "-G"] + selection + ["--", destination])
+    (launch.environment, launch.output) = (SSHSettings.environment(), .pipe)
+    guard let child = try? ChildProcess(launch) else { return nil }
+    var printed: [UInt8] = []
+    while let bytes = try? await child.output?.read(), !bytes.isEmpty { printed += bytes }
+    child.output?.close()
+    _ = await child.wait()
+    return String(decoding: printed, as: UTF8.self)
   }
 
   private var aliasOptions: [String] { keyAlias.map { ["-o", "HostKeyAlias=\($0)", "-o", "CheckHostIP=no"] } ?? [] }

@@ -15,13 +15,14 @@ package enum Intent: Codable, Sendable, Hashable {
   case addHost(name: String, spec: Host.Spec, labels: [String: String])
   /// Removes a free host; with `force`, also one that does not respond.
   case removeHost(name: String, force: Bool)
-  /// Adopts a cluster with its hosts from another site, or from a lost one, without changing it.
+  /// Adopts a cluster with its hosts from another site, or from a lost one, without changing it. One that kubeadm has made by hand is
+  /// watched first, and managed on a second request.
   case adoptCluster(Adoption)
   /// Adopts a cluster that Cluster API manages and Easel did not create. Nothing in it changes.
   case adoptObjects(ObjectAdoption)
   /// Adopts a single host from another site. `ownerEpoch` is the highest epoch that the host has accepted.
   case adoptHost(name: String, spec: Host.Spec, labels: [String: String], ownerEpoch: Int64)
-  /// Removes a cluster that another site has adopted. Its hosts are not changed.
+  /// Removes a cluster that another site has adopted, or that Easel did not create. It keeps running.
   case forgetCluster(name: String)
   /// Records whether a host has the site's own key. The caller has already installed or removed the key.
   case setSiteKey(host: String, on: Bool)
@@ -70,6 +71,7 @@ extension Intent {
   package var stages: Bool {
     switch unscheduled {
     case .createCluster, .changeCluster, .rollOut: true
+    case .adoptCluster(let adoption): adoption.manages == true
     default: false
     }
   }

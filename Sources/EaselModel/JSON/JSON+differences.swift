@@ -50,3 +50,11 @@ extension Decodable {
     self = try json.withUnsafeBytes { try JSONReader(texts: 256).decode(Self.self, from: $0) }
   }
 }
+
+extension JSON {
+  /// Objects are merged field by field; otherwise the other value wins.
+  package func merging(_ other: JSON) -> JSON {
+    guard let own = object, let others = other.object else { return other }
+    return .object(own.merging(others) { $0.merging($1) })
+  }
+}

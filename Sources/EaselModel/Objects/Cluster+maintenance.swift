@@ -6,6 +6,8 @@ extension Cluster {
     package var timeZone: String?
     /// What `easel patch cluster` runs with `sh` as root on each host.
     package var patchCommand: String?
+    /// False keeps the pods of the check out of the cluster; nil for true.
+    package var checkPods: Bool?
 
     package init() {}
 
@@ -46,5 +48,19 @@ extension Cluster {
     }
 
     private static func weekday(of day: Int64) -> Int { Int((day % 7 + 10) % 7) }
+  }
+}
+
+extension Cluster.Spec {
+  package var runsCheckPods: Bool { maintenance.checkPods != false }
+}
+
+extension Cluster {
+  /// - Throws: `NotApplicable` (refused) if they are turned off.
+  package func requireCheckPods() throws {
+    guard !spec.runsCheckPods else { return }
+    throw EaselError(
+      .refused, .notApplicable, "the check's pods are turned off in cluster \(name)",
+      advice: "turn them on with: \(easel: "set cluster \(name) --check-pods on")")
   }
 }

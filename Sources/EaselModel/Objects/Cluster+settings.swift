@@ -134,6 +134,8 @@ extension Cluster.Settings {
     package var hostPath: String
     package var mountPath: String
     package var readOnly = false
+    /// Kubernetes' type of the path, such as `File`. Nil creates a directory, unless the volume is only read.
+    package var pathType: String?
 
     package init(name: String, hostPath: String, mountPath: String) {
       (self.name, self.hostPath, self.mountPath) = (name, hostPath, mountPath)

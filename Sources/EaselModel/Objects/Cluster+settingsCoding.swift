@@ -170,7 +170,7 @@ extension Cluster.Settings.APIServer: Codable {
 }
 
 extension Cluster.Settings.Volume: Codable {
-  private enum CodingKeys: String, CodingKey { case name, hostPath, mountPath, readOnly }
+  private enum CodingKeys: String, CodingKey { case name, hostPath, mountPath, readOnly, pathType }
 
   package init(from decoder: any Decoder) throws {
     let fields = try decoder.container(keyedBy: CodingKeys.self)
@@ -178,6 +178,7 @@ extension Cluster.Settings.Volume: Codable {
       name: try fields.decode(String.self, forKey: .name), hostPath: try fields.decode(String.self, forKey: .hostPath),
       mountPath: try fields.decode(String.self, forKey: .mountPath))
     try fields.read(.readOnly, into: &readOnly)
+    pathType = try fields.decodeIfPresent(String.self, forKey: .pathType)
   }
 
   package func encode(to encoder: any Encoder) throws {
@@ -186,6 +187,7 @@ extension Cluster.Settings.Volume: Codable {
     try fields.encode(hostPath, forKey: .hostPath)
     try fields.encode(mountPath, forKey: .mountPath)
     try fields.write(.readOnly, readOnly, unless: false)
+    try fields.encodeIfPresent(pathType, forKey: .pathType)
   }
 }
 

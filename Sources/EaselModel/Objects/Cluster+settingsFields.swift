@@ -34,7 +34,9 @@ extension Cluster.Spec {
     add("settings.kubelet.extraArgs", JSON.object(settings.kubelet.extraArgs.mapValues(JSON.string)))
     add("settings.apiServer.extraArgs", JSON.object(settings.apiServer.extraArgs.mapValues(JSON.string)))
     for volume in settings.apiServer.extraVolumes {
-      let value = "\(volume.hostPath) at \(volume.mountPath)\(volume.readOnly ? ", read-only" : "")"
+      let value =
+        "\(volume.hostPath) at \(volume.mountPath)\(volume.readOnly ? ", read-only" : "")"
+        + (volume.pathType.map { ", \($0)" } ?? "")
       fields.append(("settings.apiServer.extraVolumes[\(volume.name)]", value))
     }
     add("settings.apiServer.certSANs", settings.apiServer.certSANs)

@@ -134,6 +134,12 @@ package struct Cluster: Resource {
       set { givenMaintenance = newValue == Maintenance() ? nil : Boxed(newValue) }
     }
     private var givenMaintenance: Boxed<Maintenance>?
+    /// Nil for a cluster that Easel has created. Only an adoption sets it.
+    package var origin: Origin? {
+      get { foundOrigin?.value }
+      set { foundOrigin = newValue.map { Boxed($0) } }
+    }
+    private var foundOrigin: Boxed<Origin>?
 
     private enum CodingKeys: String, CodingKey {
       case mode, infrastructure, image, profile
@@ -142,6 +148,7 @@ package struct Cluster: Resource {
       case filledVariables = "variables"
       case givenSettings = "settings"
       case givenMaintenance = "maintenance"
+      case foundOrigin = "origin"
     }
 
     package init(
@@ -174,6 +181,7 @@ package struct Cluster: Resource {
       variables = try fields.decodeIfPresent([String: String].self, forKey: .filledVariables) ?? [:]
       if let given = try fields.decodeIfPresent(Settings.self, forKey: .givenSettings) { settings = given }
       if let given = try fields.decodeIfPresent(Maintenance.self, forKey: .givenMaintenance) { maintenance = given }
+      origin = try fields.decodeIfPresent(Origin.self, forKey: .foundOrigin)
     }
 
     /// Of a pool that does not state its own. Cluster API can add a machine before it removes one; a site's hosts change in place.
@@ -272,8 +280,10 @@ package struct Cluster: Resource {
     package var secrets: [String: Timestamp]
     /// The agent in the cluster, as it was last installed; nil in a cluster without one.
     package var agent: Agent?
-    /// Nil for a cluster that Easel has created.
+    /// Set for a cluster of Cluster API that Easel did not create.
     package var adopted: Adopted?
+    /// Set while Easel only watches the cluster.
+    package var watch: Watch?
     /// Its place in the last rollout that included it.
     package var rollout: RolloutWave?
 
@@ -308,8 +318,10 @@ extension Cluster {
     return endpoint.lastIndex(of: ":").map { String(endpoint[..<$0]) } ?? endpoint
   }
 
-  /// The endpoint is a name that Easel made up and keeps in the /etc/hosts of members: nobody else can resolve it.
-  package var endpointIsMembersOwn: Bool { endpointHost.hasSuffix(".easel.internal") }
+  /// The endpoint is a name in the /etc/hosts of members: nobody else can resolve it.
+  package var endpointIsMembersOwn: Bool {
+    endpointHost.hasSuffix(".easel.internal") || spec.origin?.endpointAddress != nil
+  }
 
   /// `spec.controlPlane.endpoint`, or what it defaults to. In controller mode the environment provides it: `-` before.
   package var endpointOrDefault: String {

@@ -11,6 +11,8 @@ package struct Host: Resource {
   package static let siteKeyInstalled = "SiteKey"
   /// The annotation of a host that did not respond when its cluster was adopted.
   package static let adoptsLater = "easel.dev/adopts-later"
+  /// The annotation of a host that was in the site before its cluster was watched. It stays when that is forgotten.
+  package static let precedesClusterKey = "easel.dev/precedes-cluster"
 
   /// Another site has adopted the host.
   package var belongsToAnotherSite: Bool { status.conditions[Host.owned]?.status == .no }

@@ -80,7 +80,9 @@ package struct NodeSettings: Codable, Sendable, Hashable {
     case .certificate: return list(certificateNames)
     case .apiServer, .controllerManager, .scheduler, .etcd:
       let component = component(part)
-      let volumes = component.extraVolumes.map { list([$0.name, $0.hostPath, $0.mountPath, "\($0.readOnly)"]) }
+      let volumes = component.extraVolumes.map {
+        list([$0.name, $0.hostPath, $0.mountPath, "\($0.readOnly)"] + [$0.pathType].compactMap(\.self))
+      }
       return [flags(component.extraArgs), .array(volumes)]
     case .encryptionKey, .encryption: return .bool(encryptsSecrets)
     case .permissions: return .bool(values.hardened)

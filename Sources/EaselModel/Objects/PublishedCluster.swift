@@ -87,6 +87,12 @@ package struct Adoption: Codable, Sendable, Hashable {
   package var ownerEpoch: Int64
   /// Hosts that did not respond; they are adopted when they come back.
   package var absent: [String]
+  /// Set if Easel did not create the cluster: it is then watched.
+  package var watch: Cluster.Watch?
+  /// True if such a cluster is to be managed from now on.
+  package var manages: Bool?
+  /// What its plan says of that.
+  package var sections: [PlanSection]?
 
   package init(cluster: PublishedCluster, ownerEpoch: Int64, absent: [String] = []) {
     (self.cluster, self.ownerEpoch, self.absent) = (cluster, ownerEpoch, absent)

@@ -41,7 +41,7 @@ package struct Receiver: TextCodable, Sendable, Hashable, CustomReflectable {
   /// The form that a site's spec has: a digest stands for the secret part.
   package func masked(in site: Site) -> Receiver {
     guard hasSecret else { return self }
-    return Receiver(origin + Self.maskPrefix + site.uid.derived(text).text.suffix(8)) ?? self
+    return Receiver(origin + Self.maskPrefix + String(site.uid.derived(text).text.suffix(8))) ?? self
   }
 
   /// A masked one with its address.

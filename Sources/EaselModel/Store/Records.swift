@@ -3,12 +3,13 @@ package struct Claim: Codable, Sendable, Hashable {
   package var host: UID
   package var cluster: UID
   package var machine: UID
-  /// The machine's /24 of the pod network; unique in the cluster.
+  /// The machine's /24 of the pod network; unique in the cluster. For a machine without one, its host stands in.
   package var podCIDR: String
   package var claimedAt: Timestamp
 
   package init(host: UID, cluster: UID, machine: UID, podCIDR: String, claimedAt: Timestamp) {
-    (self.host, self.cluster, self.machine, self.podCIDR, self.claimedAt) = (host, cluster, machine, podCIDR, claimedAt)
+    (self.host, self.cluster, self.machine, self.claimedAt) = (host, cluster, machine, claimedAt)
+    self.podCIDR = podCIDR.isEmpty ? host.text : podCIDR
   }
 }
 

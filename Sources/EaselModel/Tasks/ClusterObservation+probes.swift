@@ -45,6 +45,12 @@ extension ClusterObservation {
     package var peerURLs: String?
     /// The encryption configuration that the API server's manifest names; nil for none.
     package var encryptionFile: String?
+    /// Only in a cluster that is watched: the version in the API server's manifest.
+    package var version: KubernetesVersion?
+    /// Only there too: the name of the runtime's unit, unless it is containerd.
+    package var runtimeName: String?
+    /// Only there too: true if the API server uses an etcd that does not answer the agent. `etcd` is nil then.
+    package var isEtcdHidden: Bool?
 
     package init(node: String, error: String? = nil) { (self.node, self.error) = (node, error) }
 
@@ -53,8 +59,10 @@ extension ClusterObservation {
       inspection?.dataLoss == .foreign || etcd == .diverged && inspection?.dataLoss == nil
     }
     package var hasStoppedService: Bool { kubelet != nil || runtime != nil }
+    /// Of a host with a stopped service: the runtime goes before the kubelet, which fails with it.
+    package var stoppedUnit: String { runtime == nil ? "kubelet" : runtimeName ?? "containerd" }
     /// An API server whose etcd has failed can still say that it is ready.
-    package var isServing: Bool { apiReady == true && etcd == .serving }
+    package var isServing: Bool { apiReady == true && (etcd == .serving || isEtcdHidden == true) }
   }
 
   package struct Filesystem: Codable, Sendable, Hashable {

@@ -34,10 +34,14 @@ package struct TaskContext: Codable, Sendable, Hashable {
   package var keepsEdits: Bool?
   /// True if nobody has asked for the operation.
   package var isAutomatic: Bool?
+  /// Nil for a cluster that Easel has created.
+  package var origin: Cluster.Origin?
+  /// True if the cluster is only watched. Its hosts then have none of Easel's programs but the agent.
+  package var isWatched: Bool?
 
   enum CodingKeys: String, CodingKey {
     case clusterName, clusterUID, distribution, version, endpoint, clusterPodCIDR, networkLayer, serviceCIDR, member,
-      others, endpointAddress, settings, keepsEdits, isAutomatic
+      others, endpointAddress, settings, keepsEdits, isAutomatic, origin, isWatched
   }
 
   package init(

@@ -41,6 +41,8 @@ extension TaskPayload: Codable {
       try container.encodeIfPresent(context.settings, forKey: Key(.settings))
       try container.encodeIfPresent(context.keepsEdits, forKey: Key(.keepsEdits))
       try container.encodeIfPresent(context.isAutomatic, forKey: Key(.isAutomatic))
+      try container.encodeIfPresent(context.origin, forKey: Key(.origin))
+      try container.encodeIfPresent(context.isWatched, forKey: Key(.isWatched))
     }
     for (name, value) in try input.fields().sorted(by: { $0.key < $1.key }) {
       try container.encode(value, forKey: Key(stringValue: name))

@@ -32,6 +32,9 @@ extension ClusterValidation {
     permanent("spec.infrastructure.account", old.infrastructure?.account ?? "", new.infrastructure?.account ?? "")
     permanent(
       "spec.infrastructure.management", old.infrastructure?.management ?? "", new.infrastructure?.management ?? "")
+    if new.origin != old.origin {
+      findings.add("spec.origin", .permanent, "only an adoption sets it", advice: "remove it")
+    }
     permanent("spec.profile.name", old.profile.name, new.profile.name)
     permanent("spec.network.podCIDR", old.network.podCIDR, new.network.podCIDR)
     permanent("spec.network.serviceCIDR", old.network.serviceCIDR, new.network.serviceCIDR)
@@ -87,6 +90,10 @@ extension Cluster.Spec {
       if profile.name == Profile.builtInName, standing.profile.name == builtIn { spec.profile = standing.profile }
     }
     if spec.image == nil { spec.image = standing.image }
+    if let origin = standing.origin {
+      spec.origin = origin
+      if spec.network == Cluster.Network() { spec.network = standing.network }
+    }
     // It holds for the minor that it was given for.
     if spec.kubernetesVersion.minor == standing.kubernetesVersion.minor { spec.allowUntested = standing.allowUntested }
     if spec.profile.version.isEmpty { spec.profile.version = standing.profile.version }

@@ -20,17 +20,25 @@ package enum ClusterValidation {
     name: String, spec: Cluster.Spec, profile: Profile?, masked: Set<String>? = nil
   ) -> [EaselError] {
     var findings = Findings()
-    findings.form(
-      "metadata.name", name, Syntax.labelProblem(name, limit: longestName), code: .invalidName,
-      what: "a cluster name", advice: "use up to \(longestName) lower-case letters, digits and \"-\", such as edge-1")
+    findings.add([check(name: name)].compactMap(\.self))
     checkMode(spec, profile, &findings)
     checkProfile(spec, profile, masked, &findings)
-    checkNetwork(spec, &findings)
+    // Easel assigns no addresses in an adopted cluster, and may not even know its pod network.
+    if spec.origin == nil { checkNetwork(spec, &findings) }
     checkControlPlane(spec, &findings)
     checkPools(name: name, spec, &findings)
     checkHosts(spec, &findings)
     SettingsValidation.check(spec, &findings)
     return findings.errors
+  }
+
+  /// Nil for a valid name.
+  package static func check(name: String) -> EaselError? {
+    var findings = Findings()
+    findings.form(
+      "metadata.name", name, Syntax.labelProblem(name, limit: longestName), code: .invalidName,
+      what: "a cluster name", advice: "use up to \(longestName) lower-case letters, digits and \"-\", such as edge-1")
+    return findings.errors.first
   }
 
   /// The cluster network that contains the address of a host. Traffic from the cluster to that address would never

@@ -39,6 +39,12 @@ extension SettingsValidation {
         "\(path).name", volume.name,
         Syntax.labelProblem(volume.name) ?? (names.insert(volume.name).inserted ? nil : "another volume has it"),
         code: .invalidName, what: "a volume name", advice: "use lower-case letters, digits and \"-\", such as audit")
+      let types = ["Directory", "DirectoryOrCreate", "File", "FileOrCreate", "Socket", "CharDevice", "BlockDevice"]
+      if let type = volume.pathType, !type.isEmpty, !types.contains(type) {
+        findings.add(
+          "\(path).pathType", .invalidValue, "\"\(type)\" is not a type of path",
+          advice: "use one of: \(types.joined(separator: ", "))")
+      }
       for (name, text) in [("hostPath", volume.hostPath), ("mountPath", volume.mountPath)]
       where !text.hasPrefix("/") || text.split(separator: "/").contains("..") || !isOneLine(text) {
         findings.add(

@@ -80,3 +80,10 @@ package struct KubernetesVersion: Hashable, Comparable, Sendable, TextCodable {
 
   package static let expectedText = "a Kubernetes version such as v1.31.4"
 }
+
+extension KubernetesVersion {
+  /// Reads the numbers of `v1.2.3`, `3.5.21-0` or `1.6.20~ds1`.
+  package init?(release word: some StringProtocol) {
+    self.init("v" + String(word).trimmingPrefix("v").prefix { $0.isNumber || $0 == "." })
+  }
+}

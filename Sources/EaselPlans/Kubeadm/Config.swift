@@ -1,5 +1,5 @@
 internal import EaselHostPlan
-internal import EaselModel
+package import EaselModel
 
 /// kubeadm's configuration files, in the format of its version.
 extension KubeadmPlan {
@@ -31,7 +31,8 @@ extension KubeadmPlan {
       "apiVersion: \(rules.apiVersion)", "kind: ClusterConfiguration", "clusterName: \(context.clusterName)",
       "kubernetesVersion: \(context.version)", "controlPlaneEndpoint: \(context.endpoint)",
       "imageRepository: \(content.imageRepository(for: context.version, arch: architecture))",
-      "networking:", "  podSubnet: \(context.clusterPodCIDR)", "  serviceSubnet: \(context.serviceCIDR)",
+      "networking:", "  podSubnet: \(context.clusterPodCIDR.isEmpty ? "\"\"" : context.clusterPodCIDR)",
+      "  serviceSubnet: \(context.serviceCIDR)",
       "  dnsDomain: cluster.local",
     ]
     return lines + configuredPods.flatMap(section)
@@ -81,16 +82,18 @@ extension KubeadmPlan {
     return (lines + patches().map { "  " + $0 } + timeouts()).joined(separator: "\n") + "\n"
   }
 
-  private func patches() -> [String] { rules.hasKubeletPatch ? ["patches:", "  directory: \(Paths.patches)"] : [] }
+  private func patches() -> [String] { appliesPatches ? ["patches:", "  directory: \(Paths.patches)"] : [] }
+
+  /// An adopted cluster can have patches of its own before Easel has any.
+  var appliesPatches: Bool { rules.hasKubeletPatch || isAdopted && rules.hasPatches }
 
   /// What this host's kubelet needs whatever the first host of the cluster needed.
   func kubeletPatch() -> [PlanStep] {
-    guard rules.hasKubeletPatch else { return [] }
-    let lines =
-      cgroupDriver + [
-        "failCgroupV1: \(usesSystemdCgroups)",
-        "failSwapOn: \(!hasSwap)",
-      ] + volumePluginSettings
+    guard rules.hasKubeletPatch else { return appliesPatches ? [makePatchDirectory] : [] }
+    var lines = cgroupDriver + ["failCgroupV1: \(usesSystemdCgroups)", "failSwapOn: \(!hasSwap)"]
+    // Its cgroup driver must stay that of its containerd. Only what lets the kubelet start on this host is added.
+    if isAdopted { lines = ["kind: KubeletConfiguration"] + lines.filter { $0.hasSuffix("false") } }
+    lines += volumePluginSettings
     return volumePluginPatch + [
       kubeletSettingsPatch,
       PlanStep(
@@ -98,6 +101,10 @@ extension KubeadmPlan {
         .write(FileSpec(path: Paths.kubeletPatch, text: lines.map { $0 + "\n" }.joined())),
         undo: .remove([Paths.kubeletPatch])),
     ]
+  }
+
+  var makePatchDirectory: PlanStep {
+    PlanStep("make-patches", "Create the directory of patches", .directory(path: Paths.patches, mode: 0o755))
   }
 
   /// Long timeouts for hosts with two busy cores.
@@ -135,7 +142,7 @@ extension KubeadmPlan {
   private func kubeletArguments(joining: Bool) -> [(String, String)] {
     var arguments: [(String, String)] = []
     if joining && !rules.hasKubeletPatch {
-      arguments.append(("cgroup-driver", usesSystemdCgroups ? "systemd" : "cgroupfs"))
+      if !isAdopted { arguments.append(("cgroup-driver", usesSystemdCgroups ? "systemd" : "cgroupfs")) }
       if hasSwap { arguments.append(("fail-swap-on", "false")) }
     }
     return arguments + [("node-ip", member.address)]
@@ -158,4 +165,7 @@ package enum SecretName {
   static let kubeconfig = "kubeconfig"
   /// The whole EncryptionConfiguration.
   package static let encryption = "encryption-config"
+
+  /// What a new host of an adopted cluster gets from a member of its role.
+  package static func memberFiles(_ role: Machine.Role) -> String { "files-of-\(role.rawValue)" }
 }

@@ -27,7 +27,7 @@ extension KubeadmPlan {
   ///
   /// - Parameter least: the oldest containerd of the host's own that is kept; nil for the oldest that Kubernetes accepts.
   func containerd(keeping least: String? = nil) -> [PlanStep] {
-    let own = Self.hasOwnContainerd.check([least ?? rules.containerd])
+    let own = Self.hasOwnContainerd.check([least ?? oldestContainerd])
     var steps = runtimePrograms.map { item in
       var step = place(item, at: "\(Paths.runtime)/\(item.name)", step: "place-\(item.name)")
       step.check = own
@@ -50,8 +50,11 @@ extension KubeadmPlan {
           check: Script("command -v ctr >/dev/null").check(), undo: .remove([layout.writable.program("ctr")])),
       ]
     }
-    let stamp = Self.containerdStamp
-    steps += [
+    return steps + (isAdopted ? [] : configureOwnContainerd()) + startContainerdWithConfiguration()
+  }
+
+  private func configureOwnContainerd() -> [PlanStep] {
+    var steps = [
       saveHandEdits(containerdFiles),
       PlanStep(
         "save-containerd-config", "Back up containerd's original configuration",
@@ -69,8 +72,20 @@ extension KubeadmPlan {
             Paths.containerdConfigDropIn
           ])),
         check: Self.readsConfig.check([Paths.containerdConfig]), undo: .remove([Paths.containerdConfigDropIn])))
-    return steps + writeContainerdSettings() + [
-      recordChecksums(containerdFiles),
+    return steps + writeContainerdSettings() + [recordChecksums(containerdFiles)]
+  }
+
+  var stampContainerd: PlanStep {
+    let stamp = Self.containerdStamp
+    return PlanStep(
+      "stamp-containerd", "Record the configuration that containerd runs with",
+      .run(Script(stamp + #"write_stamp "$1""#).command([Paths.containerdStamp]).writing([Paths.containerdStamp])),
+      check: Script(stamp + #"stamp | cmp -s "$1" -"#).check([Paths.containerdStamp]))
+  }
+
+  private func startContainerdWithConfiguration() -> [PlanStep] {
+    let stamp = Self.containerdStamp
+    return [
       PlanStep(
         "enable-containerd", "Enable containerd",
         .unit(name: "containerd.service", state: .enabledAndStarted)),
@@ -83,10 +98,7 @@ extension KubeadmPlan {
       PlanStep(
         "wait-for-containerd", "Wait until containerd responds",
         .wait(.reading(["ctr", "-n", "k8s.io", "version"]), everySeconds: 1), timeLimitSeconds: 60),
-      PlanStep(
-        "stamp-containerd", "Record the configuration that containerd runs with",
-        .run(Script(stamp + #"write_stamp "$1""#).command([Paths.containerdStamp]).writing([Paths.containerdStamp])),
-        check: Script(stamp + #"stamp | cmp -s "$1" -"#).check([Paths.containerdStamp])),
+      stampContainerd,
     ] + checkContainerdSettings()
   }
 
@@ -94,7 +106,7 @@ extension KubeadmPlan {
   func upgradeTools() throws -> [PlanStep] {
     try requireContent()
     let version = runtimePrograms.first.flatMap { KubernetesVersion($0.version)?.digits }
-    return containerdChecks(least: version ?? rules.containerd) + containerd(keeping: version) + networkPlugins()
+    return containerdChecks(least: version ?? oldestContainerd) + containerd(keeping: version) + networkPlugins()
       + (try place(binaries: ContentIndex.tools)) + [
         waitForNode(kubectl: isControlPlane ? kubectl([]) : layout.kubectlAsNode([]))
       ]
@@ -103,7 +115,10 @@ extension KubeadmPlan {
   func networkPlugins() -> [PlanStep] {
     ContentIndex.networkPlugins.compactMap { name in
       content.newest(role: "cni", name: name, arch: architecture).map {
-        place($0, at: "\(Paths.plugins)/\(name)", step: "place-plugin-\(name)")
+        var step = place($0, at: "\(Paths.plugins)/\(name)", step: "place-plugin-\(name)")
+        // A package or the pod network may own it.
+        if isAdopted { step.check = .exists("\(Paths.plugins)/\(name)") }
+        return step
       }
     }
   }

@@ -4,12 +4,18 @@ internal import EaselModel
 enum ContextCheck {
   /// - Throws: `PlanInputInvalid` with the field, or `VersionUnsupported`.
   static func check(_ context: TaskContext) throws(EaselError) {
-    try check(context.version)
+    // Someone else upgrades a watched cluster, and no plan for it depends on its version.
+    if context.isWatched != true { try check(context.version) }
     try check(Argument.isLabel(context.clusterName), context.clusterName, "a cluster name (RFC 1123)", "clusterName")
     try check(Argument.isIdentity(context.clusterUID.text), context.clusterUID.text, "a uid", "clusterUID")
     try check(Argument.isEndpoint(context.endpoint), context.endpoint, "an endpoint host:port", "endpoint")
-    try check(Argument.isIPv4Network(context.clusterPodCIDR), context.clusterPodCIDR, "a network", "clusterPodCIDR")
-    try check(Argument.isIPv4Network(context.serviceCIDR), context.serviceCIDR, "a network", "serviceCIDR")
+    for (network, field) in [(context.clusterPodCIDR, "clusterPodCIDR"), (context.serviceCIDR, "serviceCIDR")] {
+      try check(
+        Argument.isIPv4Network(network) || context.origin != nil && network.isEmpty, network, "a network", field)
+    }
+    if let address = context.origin?.endpointAddress {
+      try check(Argument.isIPv4(address), address, "an address", "origin.endpointAddress")
+    }
     if !context.endpointAddress.isEmpty {
       try check(Argument.isIPv4(context.endpointAddress), context.endpointAddress, "an address", "endpointAddress")
     }
@@ -44,6 +50,8 @@ enum ContextCheck {
   static func check(_ member: TaskContext.Member, _ field: String) throws(EaselError) {
     try check(Argument.isSubdomain(member.nodeName), member.nodeName, "a node name (RFC 1123)", "\(field).nodeName")
     try check(Argument.isIPv4(member.address), member.address, "an IPv4 address", "\(field).address")
+    // The pod network of an adopted cluster assigns them itself.
+    guard !member.podCIDR.isEmpty else { return }
     try check(Argument.isIPv4Network(member.podCIDR), member.podCIDR, "an IPv4 network", "\(field).podCIDR")
   }
 

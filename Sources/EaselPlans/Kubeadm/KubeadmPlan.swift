@@ -28,7 +28,14 @@ struct KubeadmPlan: Sendable {
   /// The endpoint without its port.
   var endpointHost: String { context.endpoint.split(separator: ":").first.map(String.init) ?? context.endpoint }
   /// Easel's default endpoints are in /etc/hosts; the user's own endpoints are resolved by the user's DNS.
-  var keepsEndpointInHosts: Bool { endpointHost.hasSuffix(".easel.internal") }
+  var keepsEndpointInHosts: Bool { endpointHost.hasSuffix(".easel.internal") || context.origin?.endpointAddress != nil }
+  /// Whether someone else has created the cluster. Its pod network, kube-proxy and containerd's configuration then stay theirs.
+  var isAdopted: Bool { context.origin != nil }
+  var isWatched: Bool { context.isWatched == true }
+  /// The oldest one that Kubernetes accepts, and that reads the configuration.
+  var oldestContainerd: String {
+    [rules.containerd, context.origin?.oldestContainerd].compactMap(\.self).max(by: NaturalOrder.precedes) ?? ""
+  }
 
   func kubectl(_ arguments: [String], timeoutSeconds: Int = 30) -> [String] {
     layout.kubectl(arguments, at: member.address, timeoutSeconds: timeoutSeconds)

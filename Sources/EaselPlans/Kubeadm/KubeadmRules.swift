@@ -25,6 +25,9 @@ internal import EaselModel
   /// `imagePullPolicy` came with v1beta3; v1beta2 always pulls only missing images.
   var hasImagePullPolicy: Bool { known.configAPI != .v1beta2 }
 
+  /// `patches` in the files of init and join, and `--patches` for an upgrade, came with v1beta3.
+  var hasPatches: Bool { known.configAPI != .v1beta2 }
+
   /// A host's own kubelet settings as a patch: upgrades take it from their configuration, which came with v1beta4.
   var hasKubeletPatch: Bool { known.configAPI == .v1beta4 }
 

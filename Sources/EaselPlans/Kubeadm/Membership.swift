@@ -13,6 +13,8 @@ extension KubeadmPlan {
     // kubeadm's output is logged, so it must not contain the token.
     var arguments = [layout.program("kubeadm"), "init", "--config", Paths.kubeadmConfig, "--skip-token-print"]
     if !hasCoreDNS && !rules.hasSkipPhases { arguments.append("--skip-phases=addon/coredns") }
+    // An adopted cluster is initialized only from a snapshot, which has its own configuration and add-ons.
+    if isAdopted { arguments.append("--skip-phases=upload-config,addon") }
     var steps = checkVirtualIP(isFirst: true).map { step in
       var step = step
       step.check = .exists(Paths.complete)
@@ -27,6 +29,7 @@ extension KubeadmPlan {
       waitIfComplete(kubectl(["get", "--raw", "/readyz"])),
       clearHalfMade(initialized),
     ]
+    if isAdopted { steps += [inheritClusterFiles, completeConfiguration(Paths.kubeadmConfig, of: [])] }
     steps += createEncryptionKey()
     steps += [
       PlanStep(
@@ -61,6 +64,7 @@ extension KubeadmPlan {
         timeLimitSeconds: 300),
       clearHalfMade(joined),
     ]
+    if isAdopted { steps.append(inheritClusterFiles) }
     steps += receiveEncryptionKey(unless: joined.check)
     steps += [
       PlanStep(

@@ -4,7 +4,10 @@ internal import EaselModel
 /// `bridge-routes`: a bridge with a /24 on each machine, routes to all others (Routes.swift), and the cluster's names.
 extension KubeadmPlan {
   /// Applies the current member list to a member.
-  func connect() -> [PlanStep] { routes() + hosts() }
+  func connect() -> [PlanStep] {
+    let steps = routes() + hosts()
+    return steps.isEmpty ? [.nothing("Leave the routes to the cluster's pod network")] : steps
+  }
 
   func network() -> [PlanStep] {
     [
@@ -54,8 +57,11 @@ extension KubeadmPlan {
 
   /// Makes the node's own name and Easel's default endpoint resolvable.
   func hosts() -> [PlanStep] {
+    guard !isAdopted || keepsEndpointInHosts else { return [] }
     var lines = "\(member.address) \(member.nodeName)\n"
-    if keepsEndpointInHosts && !context.endpointAddress.isEmpty {
+    if let origin = context.origin, origin.endpointFollowsMembers != true, let address = origin.endpointAddress {
+      lines += "\(address) \(endpointHost)\n"
+    } else if keepsEndpointInHosts && !context.endpointAddress.isEmpty {
       // Clients try them in this order.
       let planes = (context.others + [member]).filter { $0.role == .controlPlane }
       let others = planes.map(\.address).filter { $0 != context.endpointAddress }

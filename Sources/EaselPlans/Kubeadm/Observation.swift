@@ -17,7 +17,11 @@ enum KubeadmObservation {
       plan.layout.etcdctl(arguments + ["-w", "json"], commandTimeoutSeconds: 4)
     }
     func probe() throws -> HostPlan {
-      try query("probe", "Check services, disks, routes and certificates", HostProbe.command)
+      let command = plan.isWatched ? WatchVerb.probe.command() : HostProbe.command
+      return try query("probe", "Check services, disks, routes and certificates", command)
+    }
+    func etcd(_ verb: WatchVerb, _ arguments: [String]) -> [String] {
+      plan.isWatched ? verb.command() : etcdctl(arguments)
     }
     switch part {
     case .member:
@@ -25,21 +29,23 @@ enum KubeadmObservation {
       return try [probe(), query("api", "Check that the API server is ready", kubectl(["get", "--raw", "/readyz"]))]
         + plans(.etcdStatus, plan)
     case .etcdStatus:
-      return [try query("etcd-status", "Read the status of the host's etcd member", etcdctl(["endpoint", "status"]))]
+      return [
+        try query(
+          "etcd-status", "Read the status of the host's etcd member", etcd(.etcdStatus, ["endpoint", "status"]))
+      ]
     case .inspectedMember:
-      let inspect = MemberVerb.inspect.command([plan.member.address])
+      let inspect = (plan.isWatched ? WatchVerb.inspect.command : MemberVerb.inspect.command)([plan.member.address])
       return try [probe(), query("inspect", "Compare the host with its baseline, and check its API server", inspect)]
     case .inspectedAPI(let hasAgent, let includesPods):
       let arguments = [plan.member.address, includesPods ? "all" : "nodes", hasAgent ? plan.context.clusterName : "-"]
-      return [
-        try query(
-          "observe", "Read the nodes, and search the cluster for defects", MemberVerb.observe.command(arguments))
-      ]
+      let observe = (plan.isWatched ? WatchVerb.observe.command : MemberVerb.observe.command)(arguments)
+      return [try query("observe", "Read the nodes, and search the cluster for defects", observe)]
     case .volumes(let paths): return [try query("sizes", "Measure the volumes", MemberVerb.measure.command(paths))]
     case .etcd:
       return [
-        try query("etcd-members", "List the etcd members", etcdctl(["member", "list"])),
-        try query("etcd-health", "Check the health of each etcd member", etcdctl(["endpoint", "health", "--cluster"])),
+        try query("etcd-members", "List the etcd members", etcd(.etcdMembers, ["member", "list"])),
+        try query(
+          "etcd-health", "Check the health of each etcd member", etcd(.etcdHealth, ["endpoint", "health", "--cluster"])),
       ]
     case .api(let hasAgent, let includesPods):
       var plans = [try query("nodes", "List the nodes", kubectl(["get", "nodes", "-o", KubectlOutput.nodesTemplate]))]
@@ -74,6 +80,8 @@ enum KubeadmObservation {
     report.probe.dataDirectory = inspection?.value("data-directory")
     report.probe.peerURLs = inspection?.value("peer-urls")
     report.probe.encryptionFile = inspection?.value("encryption-file")
+    report.probe.version = inspection?.value("version").flatMap(KubernetesVersion.init(release:))
+    report.probe.runtimeName = inspection?.value("runtime").flatMap { $0 == "containerd" ? nil : $0 }
     if let error = inspection?.kubeletError {
       report.probe.kubelet = "restarting again and again"
       if !error.isEmpty {
@@ -83,6 +91,13 @@ enum KubeadmObservation {
     guard member.role == .controlPlane else { return report }
     report.probe.apiReady = outputs["api"].map { Substring($0).trimmed() == "ok" }
     report.status = inspection?.etcdStatus ?? EtcdOutput.status(outputs["etcd-status"])
+    // Only a watched host reports its runtime. Its API server would not be ready without etcd.
+    if inspection?.value("runtime") != nil, outputs["etcd-status"] != nil, report.status == nil,
+      report.probe.apiReady == true
+    {
+      report.probe.etcd = nil
+      report.probe.isEtcdHidden = true
+    }
     return report
   }
 

@@ -16,7 +16,7 @@ enum Paths {
   /// kubeadm's configuration for an upgrade.
   static let upgradeConfig = "/etc/easel/kubeadm-upgrade.yaml"
   /// What holds for this host's kubelet alone: kubeadm lays it over the cluster's settings each time it writes them.
-  static let patches = "/etc/easel/patches"
+  static let patches = MemberDeclaration.patches
   static let kubeletPatch = "/etc/easel/patches/kubeletconfiguration+merge.yaml"
   /// Arguments of `ip -batch`.
   static let routes = "/etc/easel/routes"

@@ -18,7 +18,7 @@ extension KubeadmPlan {
           "staging \(context.version) needs \(needed / 1000) MB free below /var/lib: free space, then retry"),
         // The programs are staged after the images, so the content is on the disk then.
         evictionThresholdCheck(addingBytes: contentBytes, unless: .exists("\(stagedDirectory)/kubeadm")),
-      ] + containerdChecks(least: rules.containerd)
+      ] + containerdChecks(least: oldestContainerd)
     if isControlPlane {
       steps.append(
         require(
@@ -108,7 +108,7 @@ extension KubeadmPlan {
           [programs.joined(separator: " ")] + needs.filter { $0.kind == .module }.map(\.name)), "ToolMissing",
         "install the packages with what the host lacks, then retry")
     ]
-    return steps + containerdChecks(least: rules.containerd) + [
+    return steps + containerdChecks(least: oldestContainerd) + [
       require(
         "containers", "Check that containerd runs no other containers", Self.noContainers.reading(), "ContainerdInUse",
         "containerd runs containers of other programs, and creating a cluster changes its configuration: move them, or use "

@@ -5,7 +5,21 @@ internal import EaselModel
 extension KubeadmPlan {
   func prepare() throws -> [PlanStep] {
     try requireContent()
-    var steps = [
+    var steps = claimHost()
+    steps += kernel() + (settings.files(for: member.role).isEmpty ? [] : writeFiles())
+    steps += (isAdopted ? inheritHostFiles() : writeLogins()) + containerd() + networkPlugins()
+    let programs = try place(binaries: ContentIndex.versionedBinaries + ContentIndex.tools)
+    steps += try importExtraImages() + importImages(for: layout.program("kubeadm"), then: programs)
+    if isAdopted { steps += nameSandboxImage() }
+    if layout == .readOnlyUsr { steps.append(relabel(layout.binaries, step: "label-programs")) }
+    steps += writeKubeletSettings() + kubeletUnit()
+    if context.networkLayer == nil { steps += network() }
+    steps += connect()
+    return steps
+  }
+
+  func claimHost() -> [PlanStep] {
+    [
       PlanStep(
         "check-owner", "Check that the host belongs to no other cluster",
         .require(
@@ -17,15 +31,6 @@ extension KubeadmPlan {
         "write-member", "Record the cluster that the host belongs to",
         .write(FileSpec(path: Paths.member, text: memberFile)), undo: .remove([Paths.member])),
     ]
-    steps += kernel() + (settings.files(for: member.role).isEmpty ? [] : writeFiles())
-    steps += writeLogins() + containerd() + networkPlugins()
-    let programs = try place(binaries: ContentIndex.versionedBinaries + ContentIndex.tools)
-    steps += try importExtraImages() + importImages(for: layout.program("kubeadm"), then: programs)
-    if layout == .readOnlyUsr { steps.append(relabel(layout.binaries, step: "label-programs")) }
-    steps += writeKubeletSettings() + kubeletUnit()
-    if context.networkLayer == nil { steps += network() }
-    steps += connect()
-    return steps
   }
 
   /// JSON in one line; all values are validated and need no escaping.

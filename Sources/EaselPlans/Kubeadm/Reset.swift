@@ -72,7 +72,8 @@ extension KubeadmPlan {
   }
 
   private func networkReset() -> [PlanStep] {
-    let routes = context.networkLayer == nil ? ["proto", Self.routeProtocol] : ["root", context.clusterPodCIDR]
+    let isOwn = context.networkLayer == nil || context.clusterPodCIDR.isEmpty
+    let routes = isOwn ? ["proto", Self.routeProtocol] : ["root", context.clusterPodCIDR]
     return [
       // First, or it would restore the routes.
       PlanStep(

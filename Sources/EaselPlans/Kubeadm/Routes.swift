@@ -13,6 +13,7 @@ extension KubeadmPlan {
 
   /// Applied now, at each boot and whenever one is missing; routes of former members are removed.
   func routes() -> [PlanStep] {
+    guard !isAdopted else { return [] }
     let lines = peers.map(route)
     return [
       PlanStep(

@@ -37,6 +37,7 @@ extension KubeadmPlan {
     } else if isControlPlane && !ignoredUpgradeChecks.isEmpty {
       options = ["--ignore-preflight-errors=\(ignoredUpgradeChecks.joined(separator: ","))"]
     }
+    if appliesPatches, !rules.hasUpgradeConfiguration { options += ["--patches", Paths.patches] }
     if isControlPlane {
       // kubeadm uses the endpoint, which is this host itself on a control plane.
       steps.append(
@@ -122,13 +123,13 @@ extension KubeadmPlan {
 
   private static let manifests = Script("version=$1; shift\n" + manifestsText)
 
-  /// kubeadm writes its ConfigMap after the static pods, and kube-proxy's DaemonSet last.
+  /// kubeadm writes its ConfigMap after the static pods, and kube-proxy's DaemonSet last, if the cluster has one.
   private static let applied = Script(
     "version=$1; shift\n" + manifestsText + #"""
       "$@" -n kube-system get configmap kubeadm-config -o 'jsonpath={.data.ClusterConfiguration}' |
         grep -qxF "kubernetesVersion: $version" || exit 1
-      "$@" -n kube-system get daemonset kube-proxy -o 'jsonpath={.spec.template.spec.containers[0].image}' |
-        grep -qE ":$version\$"
+      image=$("$@" -n kube-system get daemonset kube-proxy --ignore-not-found -o 'jsonpath={.spec.template.spec.containers[0].image}') &&
+        case $image in "" | *":$version") ;; *) exit 1 ;; esac
       """#)
 
   private static let serverVersion = Script(

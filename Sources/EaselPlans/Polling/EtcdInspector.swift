@@ -8,8 +8,8 @@ package enum EtcdInspector {
   /// The control planes to ask: all that respond, if one of them does not serve or has no node, or if one of the cluster's objects
   /// is missing. An etcd that was emptied serves, and soon has the nodes again.
   package static func targets(of request: PollRequest, after observed: ClusterObservation) -> [PollRequest.Target] {
-    // An operation restarts members, and polls often.
-    guard request.includesPods else { return [] }
+    // An operation restarts members, and polls often. The hosts of a watched cluster may have no etcdctl, and other folders.
+    guard request.includesPods, request.context.isWatched != true else { return [] }
     let planes = request.targets.filter { observed.probe(of: $0.member.nodeName)?.etcd != nil }
     let isHealthy = planes.map(\.member.nodeName).allSatisfy { node in
       observed.probe(of: node)?.etcd == .serving && observed.nodes.contains { $0.name == node }

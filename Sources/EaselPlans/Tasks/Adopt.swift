@@ -19,9 +19,14 @@ extension TaskDefinition<NoInput, AdoptResult> {
     succeeded: { task, site in
       site.updateHost {
         $0.takeIn(task)
-        if let key = task.result?.siteKey {
-          $0.status.conditions.set(Host.siteKeyInstalled, .yes, reason: "Installed", message: key, at: task.endedAt)
-        }
+        $0.noteSiteKey(of: task)
       }
     })
+}
+
+extension Host {
+  mutating func noteSiteKey(of task: FinishedTask<NoInput, AdoptResult>) {
+    guard let key = task.result?.siteKey else { return }
+    status.conditions.set(Host.siteKeyInstalled, .yes, reason: "Installed", message: key, at: task.endedAt)
+  }
 }

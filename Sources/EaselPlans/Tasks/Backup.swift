@@ -37,11 +37,11 @@ package struct BackupResult: TaskData {
     "\(time.description.prefix(19).filter { !"-:".contains($0) })Z-\(cluster)"
   }
 
-  /// Deletes the host's copy, if the site has rejected it.
+  /// Deletes the host's copy: the site has rejected it, or only watches the cluster.
   package func discardPlan() throws -> HostPlan {
     try HostPlan(
       title: "discard backup \(backup)",
-      steps: [PlanStep("discard", "Remove the rejected backup", .remove(["\(Paths.backups)/\(backup)"]))])
+      steps: [PlanStep("discard", "Remove the host's copy", .remove(["\(Paths.backups)/\(backup)"]))])
   }
 }
 
@@ -50,7 +50,10 @@ extension TaskDefinition<BackupInput, BackupResult> {
     .backup, words: "back up etcd and keys of", impact: .none, timeLimitSeconds: 900,
     simulation: Simulation((5, 2)),
     plan: Plan(title: { context, _ in "back up \(context.clusterName) on \(context.here)" }, steps: { $0.backup($1) }),
-    read: { try $0.noteBackup() },
+    read: { output in
+      output.keepMemberFiles()
+      return try output.noteBackup()
+    },
     succeeded: Self.noteBackup)
 
   package static let saveSnapshot = TaskDefinition(
@@ -84,7 +87,7 @@ extension TaskDefinition<BackupInput, BackupResult> {
     backup.status.verified = hasQuorum
     status.add(Record(backup))
     status.updateCluster { cluster in
-      guard !task.hasOperation, !cluster.volumes.isEmpty else { return }
+      guard !task.hasOperation, !cluster.volumes.isEmpty, !cluster.isWatched else { return }
       var record = cluster.status.volumeRecord ?? Cluster.VolumeRecord()
       record.scheduledBackup = name
       record.scheduledAt = task.endedAt

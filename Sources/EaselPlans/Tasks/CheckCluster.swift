@@ -64,7 +64,8 @@ extension TaskDefinition<CheckInput, CheckResult> {
     plan: Plan(
       title: { context, _ in "run test pods in \(context.clusterName)" },
       steps: { plan, input in
-        let command = Command.reading(MemberVerb.check.command([plan.member.address] + input.nodes))
+        let verb = plan.isWatched ? WatchVerb.check.command : MemberVerb.check.command
+        let command = Command.reading(verb([plan.member.address] + input.nodes))
         let check = PlanStep(
           "check", "Start a pod on each node, connect them, and delete them",
           .capture(command, output: "check", secret: false), timeLimitSeconds: 300)

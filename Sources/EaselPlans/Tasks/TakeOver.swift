@@ -5,13 +5,14 @@ extension TaskVerb {
   package static let takeOver = TaskVerb("take-over")
 }
 
-extension TaskDefinition<NoInput, NoResult> {
+extension TaskDefinition<NoInput, AdoptResult> {
   package static let takeOver = TaskDefinition(
     .takeOver, words: "adopt", impact: .settingsChange, timeLimitSeconds: 300,
     simulation: Simulation((2, 2), parts: ["record the new owner", "read the inventory"]),
     succeeded: { task, site in
       site.updateHost {
         $0.takeIn(task)
+        $0.noteSiteKey(of: task)
         $0.metadata.annotations[Host.adoptsLater] = nil
         $0.status.conditions.set(Host.owned, .yes, reason: "TakenOver", at: task.endedAt)
       }

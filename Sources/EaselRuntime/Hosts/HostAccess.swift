@@ -1,4 +1,5 @@
 import EaselAgentProtocol
+import EaselContent
 import EaselHosts
 import EaselModel
 import EaselProcess
@@ -70,6 +71,27 @@ package struct HostAccess: Sendable {
       installer.authorizeLoginUser = password != nil
       _ = try await installer.install()
     }
+  }
+
+  /// Runs the agent on a host without installing it.
+  ///
+  /// - Returns: its output.
+  package func runAgentOnce(on host: Host, _ words: [String]) async throws -> String {
+    guard host.spec.transport == .local else {
+      return try await AgentInstaller(SSHTarget(host), connection.settings, binary: connection.agentBinary).runOnce(
+        words)
+    }
+    guard geteuid() == 0 else {
+      throw EaselError(.refused, .needsRoot, "only root can read this machine's cluster", advice: "run easel with sudo")
+    }
+    let binary = connection.agentBinary
+    return try await onOwnThread { try Program.run([binary] + words, timeoutSeconds: 120) }
+  }
+
+  /// Checks that the agent could be installed on a host, and that this is the one with an address.
+  package func requireRoot(on host: Host, at address: String) async throws {
+    try await AgentInstaller(SSHTarget(host), connection.settings, binary: connection.agentBinary).requireRoot(
+      at: address)
   }
 
   /// Runs the agent's own set-up, or its removal, on this machine.

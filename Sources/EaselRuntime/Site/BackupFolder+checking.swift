@@ -1,5 +1,6 @@
 import EaselEngine
 import EaselFiles
+import EaselHostPlan
 import EaselModel
 import EaselPlans
 import EaselYAML
@@ -31,7 +32,7 @@ extension BackupFolder {
     do {
       try TarReader.read(archive, named: "pki.tar") { entry in
         let bytes = try entry.bytes()
-        if ClusterKeys.files.contains(entry.path) { keys[entry.path] = bytes }
+        if (ClusterKeys.files + [MemberDeclaration.externalKeyList]).contains(entry.path) { keys[entry.path] = bytes }
         let configuration = EncryptionConfiguration(bytes)
         if configuration.hasKnownKind { encryptionKeys += configuration.keys }
       }

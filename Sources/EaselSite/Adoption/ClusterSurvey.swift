@@ -19,26 +19,27 @@ private struct Surveyor {
 
   /// - Throws: `NoAddress` (usage), `OtherCluster`, `NotAMember`, or the errors of the connections.
   func run() throws -> ClusterSurvey {
+    let watched = site.clusters.first(named: request.cluster).flatMap { $0.isWatched ? $0 : nil }
     var read: ReadDefinition?
     var keptBy: String?
     var reasons: [EaselError] = []
-    if request.isLocal == true {
-      read = try definition(
-        through: Host(candidate: ThisMachine.hostName(), spec: Host.Spec(transport: .local, address: "")))
-      if read?.isKept == true { keptBy = ThisMachine.hostName() }
-    }
-    for name in request.via where read == nil || keptBy != nil {
+    for reach in sources(of: watched) where read == nil || keptBy != nil {
       do {
-        let found = try definition(through: try host(name, request.viaAddresses[name]))
+        let host = try reach()
+        guard watched == nil, let found = try definition(through: host) else {
+          return try KubeadmSurvey(request: request, site: site, call: call).run(via: host)
+        }
         // Of the copies that hosts keep the newest counts: epochs grow with owners, generations with changes.
         if found.isKept, let known = read?.cluster, Self.age(known) >= Self.age(found.cluster) { continue }
-        (read, keptBy) = (found, found.isKept ? name : nil)
+        (read, keptBy) = (found, found.isKept ? host.name : nil)
       } catch let error as EaselError {
         if error.category == .usage || error.category == .refused { throw error }
         reasons.append(error)
       }
     }
-    guard let read else { throw EaselError.all(reasons) ?? EaselError(.usage, .noAddress, "--via gives no host") }
+    guard let read else {
+      throw EaselError.all(reasons) ?? EaselError(.usage, .noAddress, "easel adopt cluster needs --via HOST")
+    }
     var cluster = read.cluster
     let addresses = request.addresses.merging(request.viaAddresses) { given, _ in given }
     for index in cluster.members.indices { setTransport(&cluster.members[index].host, addresses) }
@@ -68,6 +69,12 @@ private struct Surveyor {
       }
     }
     result.adoption.ownerEpoch = max(result.adoption.ownerEpoch, cluster.owner.epoch)
+    if request.patchDirectory != nil || request.checkPods != nil || request.siteKey != nil {
+      throw EaselError(
+        .usage, .notApplicable,
+        "--patches, --check-pods and --site-key are for a cluster that Easel does not manage yet",
+        advice: "leave them out")
+    }
     result.unknownNodes = read.nodes.filter { node in !cluster.members.contains { $0.nodeName == node } }
     guard cluster.name == request.cluster else {
       throw EaselError(
@@ -96,18 +103,18 @@ private struct Surveyor {
 
   private func givenKey(_ name: String) -> String? { request.hostKeys[name] ?? request.hostKey }
 
+  /// The hosts to read from, in order. Each is contacted only when its turn comes.
+  private func sources(of watched: Cluster?) -> [() throws -> Host] {
+    let local = Host(candidate: ThisMachine.hostName(), spec: Host.Spec(transport: .local, address: ""))
+    let planes = site.machines.of(watched?.uid ?? "").filter(\.isControlPlane).compactMap(\.host?.name)
+    let names = request.via.isEmpty && request.isLocal != true ? planes.sorted(by: NaturalOrder.precedes) : request.via
+    return (request.isLocal == true ? [{ local }] : [])
+      + names.map { name in { try host(name, request.viaAddresses[name]) } }
+  }
+
   private func host(_ name: String, _ address: String?) throws -> Host {
-    if let known = site.hosts.first(named: name), address == nil { return known }
-    guard let address else {
-      throw EaselError(.usage, .noAddress, "this site knows no host \"\(name)\": give --via \(name)=ADDRESS")
-    }
-    let target = HostAddress(
-      name: name, address: address, user: request.users[name] ?? request.user, port: request.port)
-    var host = Host(candidate: name, spec: target.spec)
-    host.spec.sshConfig = request.sshConfig
-    host.spec.hostKey = givenKey(name)
-    host.spec.hostKey = try call.verifyKey(of: host)
-    return host
+    if let known = site.hosts.first(named: name), address == nil || address == known.spec.address { return known }
+    return try call.reach(Host(candidate: name, spec: request.spec(of: name, at: address ?? "")), for: request)
   }
 
   /// A host that this site knows is reached as it always was; any other one as its former owner did, unless told otherwise. The key
@@ -133,14 +140,19 @@ private struct Surveyor {
     entry.spec.siteKey = nil
   }
 
-  private func definition(through host: Host) throws -> ReadDefinition {
+  /// Nil if Easel did not create the host's cluster.
+  private func definition(through host: Host) throws -> ReadDefinition? {
     try call.withHosts { access in
       let client = try access.client(for: host)
-      let facts = try await client.inventory()
+      let facts: HostFacts
+      do { facts = try await client.inventory() } catch let error as EaselError
+        where HostFailure(error) == .agentMissing
+      {
+        return nil
+      }
       guard facts.ownerCluster != nil else {
-        throw EaselError(
-          .refused, .notAMember, "\(host.name) is a member of no cluster",
-          advice: "give a control-plane host with --via")
+        await client.close()
+        return nil
       }
       var last: EaselError?
       for distribution in Distributions.all {

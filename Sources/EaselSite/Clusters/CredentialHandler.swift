@@ -13,6 +13,7 @@ extension IssueCredential: HandledRequest {
   func handle(_ call: Call) throws -> Credential {
     try validate()
     let cluster = try call.snapshot.require(Cluster.self, cluster)
+    try cluster.requireManaged(to: "add users and their roles")
     let (admin, role) = (try call.kubeconfig(of: cluster), call.user.role)
     // The prefix keeps a Unix user from being taken for one that the cluster knows.
     let user = "easel:\(call.user.name)"

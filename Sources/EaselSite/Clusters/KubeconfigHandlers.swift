@@ -57,7 +57,7 @@ extension Call {
     let isServed = planes.contains { !$0.missingParts(of: NodeSettings(cluster.spec)).contains(.virtualIP) }
     if cluster.endpointIsMembersOwn, let address = cluster.spec.controlPlane.virtualIP, isServed {
       text = KubeconfigText.text(text, through: address)
-    } else if cluster.endpointIsMembersOwn {
+    } else if cluster.endpointIsMembersOwn, cluster.endpointOrDefault.hasSuffix(":6443") {
       let (serving, others) = KubeconfigText.servers(
         among: planes.map { ($0.spec.nodeName, $0.address) }, observed: cluster.status.observed)
       let addresses = serving + others

@@ -1,11 +1,13 @@
 package import EaselClusterAPI
 package import EaselModel
 
-/// Reads the definition of a cluster that this site does not own, and asks each member for its owner.
+/// Reads the definition of a cluster that this site does not own, and asks each member for its owner. A cluster that Easel did not
+/// create is discovered instead.
 package struct SurveyCluster: SiteRequest {
   package static let kind = RequestKind<ClusterSurvey>.read(.administrator)
   package var cluster: String
-  /// The control-plane hosts to read from. One that the site does not know needs an entry in `viaAddresses`.
+  /// The control-plane hosts to read from. One that the site does not know, and that has no entry in `viaAddresses`, is a name for
+  /// ssh. A cluster that the site watches needs none.
   package var via: [String]
   /// Whether this machine is a control plane to read from, and is reached without ssh from now on.
   package var isLocal: Bool?
@@ -21,6 +23,15 @@ package struct SurveyCluster: SiteRequest {
   package var addresses: [String: String] = [:]
   package var users: [String: String] = [:]
   package var hostKeys: [String: String] = [:]
+  /// Further fingerprints, each of any host. The others are only for a cluster that Easel did not create.
+  package var fingerprints: [String]?
+  /// True if it is watched, and is to be managed.
+  package var manages: Bool?
+  /// Where its hosts have kubeadm's patches.
+  package var patchDirectory: String?
+  package var checkPods: Bool?
+  /// Whether its hosts get the site's key.
+  package var siteKey: Bool?
   package init(cluster: String, via: [String]) { (self.cluster, self.via) = (cluster, via) }
   package var usesLocalFiles: Bool { sshConfig != nil }
 }

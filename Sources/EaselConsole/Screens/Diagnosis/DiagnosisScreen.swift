@@ -116,8 +116,10 @@ struct DiagnosisScreen: ConsoleScreen {
   }
 
   private var verified: [[Span]] {
-    guard let shown = diagnosis?.verified, !shown.isEmpty else { return [] }
-    return [[Span(tr("Shown to work"), .heading)]] + shown.map { [Span("  "), Span($0)] }
+    func list(_ title: String, _ items: [String]) -> [[Span]] {
+      items.isEmpty ? [] : [[Span(title, .heading)]] + items.map { [Span("  "), Span($0)] }
+    }
+    return list(tr("Shown to work"), diagnosis?.verified ?? []) + list(tr("Not covered"), diagnosis?.limits ?? [])
   }
 
   private func details(of option: Diagnosis.Option) -> [[Span]] {

@@ -20,6 +20,7 @@ enum PlanLines {
     }
     list(tr("Blocked by"), plan.obstacles, .critical)
     lines += effects(plan, learnt: learnt)
+    for section in plan.sections ?? [] { list(section.title, section.lines, .plain) }
     list(tr("Warnings"), plan.warnings ?? [], .warning)
     list(tr("Downloads"), plan.downloads, .info)
     list(tr("Interrupts"), plan.interruptions, .warning)

@@ -3,7 +3,7 @@ internal import EaselSiteAPI
 internal import EaselTerminal
 
 /// The kinds of site on the start page.
-enum SiteChoice: Sendable, Hashable { case simulated(hosts: Int, withSample: Bool), thisMachine, overSSH }
+enum SiteChoice: Sendable, Hashable { case simulated(hosts: Int, withSample: Bool), thisMachine, overSSH, toWatch }
 
 /// Creates the first site after a confirmation.
 struct SiteMaking {
@@ -27,6 +27,7 @@ struct SiteMaking {
           [Span(tr("This machine becomes the first host of a site: Easel installs its agent on it."), .warning)],
           [Span(tr("Nothing else changes here until a cluster is created. The host can be reset and removed again."))],
         ]
+      case .toWatch: [[Span(tr("An empty site. You name a control plane of your cluster on the next page."))]]
       case .overSSH: [[Span(tr("An empty site. You add its first host on the next page."))]]
       }
     if !environment.statePath.isEmpty { body.append([Span(tr("The state is stored in \(environment.statePath)."))]) }

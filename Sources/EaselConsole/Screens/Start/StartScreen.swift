@@ -7,8 +7,9 @@ struct StartScreen: ConsoleScreen {
     [
       Option(
         "simulated", tr("Try it: a simulated site"), detail: tr("hosts in memory; no real host is touched")),
+      Option("watch", tr("Watch a kubeadm cluster"), detail: tr("one that you have; nothing of Kubernetes changes")),
       Option("local", tr("This machine"), detail: tr("a cluster on the machine that you are on")),
-      Option("ssh", tr("Hosts over SSH"), detail: tr("machines you reach with ssh; or adopt a cluster")),
+      Option("ssh", tr("Hosts over SSH"), detail: tr("machines you reach with ssh")),
       Option("restore", tr("Restore a site"), detail: tr("from a site backup on a stick or in a folder")),
     ], chosen: ["simulated"])
   private var making = SiteMaking()
@@ -42,13 +43,19 @@ struct StartScreen: ConsoleScreen {
         return [.open(page)]
       }
       return [.open(FilePicker(.input, title: tr("Choose the site backup"), then: restore))]
+    case "watch": return SiteMaking.requests(.toWatch, surroundings.environment)
     case "local": return SiteMaking.requests(.thisMachine, surroundings.environment)
     default: return SiteMaking.requests(.overSSH, surroundings.environment)
     }
   }
 
   mutating func receive(_ reply: Reply, _ surroundings: Surroundings) -> [Request] {
-    making.receive(reply, then: choice.chosen.first == "ssh" ? [AddHostScreen()] : [])
+    guard choice.chosen.first == "watch" else {
+      return making.receive(reply, then: choice.chosen.first == "ssh" ? [AddHostScreen()] : [])
+    }
+    let words = Shortcut.adoption.split(separator: " ").map(String.init)
+    return making.receive(
+      reply, then: Shortcut.open(words, title: tr("Watch a kubeadm cluster"), surroundings).map { [$0] } ?? [])
   }
 
   mutating func draw(on canvas: Canvas, _ surroundings: Surroundings) {
@@ -62,8 +69,8 @@ struct StartScreen: ConsoleScreen {
     }
     var shown = choice
     if body.width < 60 { for index in shown.options.indices { shown.options[index].detail = "" } }
-    shown.draw(hasFocus: true, on: body.part(Rect(y: row, width: body.width, height: 4)))
-    row += 5
+    shown.draw(hasFocus: true, on: body.part(Rect(y: row, width: body.width, height: shown.options.count)))
+    row += shown.options.count + 1
     if let problem = making.problem {
       _ = body.paragraph(tr("That failed: \(problem.description)"), y: row, .critical)
     } else if body.height > row + 1 {

@@ -15,6 +15,7 @@ struct CheckSchedule {
 
   static func reconcile(_ state: DecisionState) {
     guard let cluster = state.cluster, state.site.restoredFrom == nil else { return }
+    if !cluster.spec.runsCheckPods, cluster.status.check != nil { state.updateCluster { $0.status.check = nil } }
     if cluster.status.check?.promises != nil, state.promises.isEmpty {
       state.updateCluster { $0.status.check?.promises = nil }
     }
@@ -27,7 +28,9 @@ struct CheckSchedule {
       if isLost || state.operation?.status.phase.isMoving == true { Attempts(state: state).cancel(last) }
       return
     }
-    guard isDue(cluster, after: last, state), let request = request(in: state) else { return }
+    guard cluster.spec.runsCheckPods, isDue(cluster, after: last, state), let request = request(in: state) else {
+      return
+    }
     state.start(request, item: cluster.name, stage: "check", attempt: 1, for: name, "running the test pods")
   }
 
@@ -98,7 +101,7 @@ extension DecisionState {
     else {
       return nil
     }
-    let canSpread = nodes.count > 1 && host(of: runner)?.spreadsDNS(in: site) == true
+    let canSpread = nodes.count > 1 && cluster?.isWatched == false && host(of: runner)?.spreadsDNS(in: site) == true
     var input = CheckInput(nodes: nodes, spreadsDNS: spreadsDNS && canSpread)
     let able = working.filter { nodes.contains($0.spec.nodeName) }.compactMap(host(of:))
     // The pods run the agent of their node.

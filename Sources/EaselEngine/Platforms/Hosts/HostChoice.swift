@@ -68,10 +68,12 @@ struct HostChoice {
     }
 
     var machines = NewMachines(state: state)
+    let used = Set(state.claims.lazy.filter { $0.cluster == cluster.uid }.map(\.podCIDR))
+    // The pod network of an adopted cluster assigns them itself.
     let networks =
-      state.distribution?.podRanges(
-        chosen.count, in: cluster.spec.network.podCIDR,
-        besides: Set(state.claims.lazy.filter { $0.cluster == cluster.uid }.map(\.podCIDR))) ?? []
+      cluster.spec.origin != nil
+      ? chosen.map { _ in "" }
+      : state.distribution?.podRanges(chosen.count, in: cluster.spec.network.podCIDR, besides: used) ?? []
     guard networks.count == chosen.count else {
       return .blocked(
         Block(
@@ -88,7 +90,7 @@ struct HostChoice {
         $0.status.cluster = cluster.name
         $0.status.machine = machine.name
       }
-      state.decision.reasons.append("\(machine.name) takes host \(host.name), pods \(cidr)")
+      state.decision.reasons.append("\(machine.name) takes host \(host.name)" + (cidr.isEmpty ? "" : ", pods \(cidr)"))
     }
     return .done
   }

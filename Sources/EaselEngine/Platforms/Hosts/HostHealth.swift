@@ -65,7 +65,11 @@ enum HostHealth {
         $0.status.conditions.set("Clean", .yes, reason: "Member", at: time)
       }
     }
-    guard let machine = state.machines.values.first(where: { $0.host?.uid == uid }),
+    // The hosts of a watched cluster are not marked, and those of one that is being forgotten lose their mark.
+    guard state.cluster?.isWatched == false, state.operation?.spec.verb != .releaseCluster,
+      let machine = state.machines.values.first(where: { $0.host?.uid == uid }),
+      // An observation from before the mark can still arrive.
+      state.operation?.spec.verb != .manageCluster,
       let joined = machine.status.joinedAt,
       joined < time, !machine.status.hostReset, machine.status.phase != .deleting
     else { return }

@@ -38,7 +38,7 @@ struct HostPlatform: Platform {
         default: "host does not respond"
         }
     } else if standing.isStopped {
-      standing.trouble = state.probe(of: machine)?.runtime == nil ? "kubelet does not run" : "containerd does not run"
+      standing.trouble = "\(state.probe(of: machine)?.stoppedUnit ?? "") does not run"
     }
     return standing
   }
@@ -61,7 +61,8 @@ struct HostPlatform: Platform {
         let isAsked = host.status.phase != .notReady || isRequested || asksAll && machine.isControlPlane
         var target = PollRequest.Target(
           host: host.uid, member: state.member(machine), failure: isAsked ? nil : "\(host.name) does not respond")
-        (target.canInspect, target.marks) = (state.canInspect(machine), isQuiet ? state.marks(of: machine) : nil)
+        target.canInspect = state.canInspect(machine) || cluster.isWatched
+        target.marks = isQuiet && !cluster.isWatched ? state.marks(of: machine) : nil
         target.comparesItems = host.comparesItems(in: state.site)
         if isQuiet, host.handlesVolumes(in: state.site) {
           target.volumePaths = cluster.volumes.filter { $0.node == machine.spec.nodeName }.compactMap(\.path)
@@ -98,7 +99,7 @@ struct HostPlatform: Platform {
     HostHealth.endStarts(state)
     HostHealth.pollDoubtfulHosts(state)
     CheckSchedule.reconcile(state)
-    VolumeSchedule.reconcile(state)
+    if state.cluster?.isWatched == false { VolumeSchedule.reconcile(state) }
   }
 }
 

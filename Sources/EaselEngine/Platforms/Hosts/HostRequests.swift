@@ -41,16 +41,23 @@ extension DecisionState {
     TaskContext.membersDigest(others: others(than: machine), endpointAddress: endpointAddress(for: machine))
   }
 
+  /// What connects the pods in place of the built-in network; nil if that does.
+  var networkLayer: String? {
+    before.profile?.spec.networkLayer?.name ?? (cluster?.spec.origin == nil ? nil : "adopted")
+  }
+
   /// The place of a machine in its cluster, which every plan on its host is made from.
   func context(on machine: Machine) -> TaskContext? {
     guard let cluster, let distribution else { return nil }
     var context = TaskContext(
       clusterName: cluster.name, clusterUID: cluster.uid, distribution: distribution.name,
       version: cluster.spec.kubernetesVersion, endpoint: cluster.endpointOrDefault,
-      clusterPodCIDR: cluster.spec.network.podCIDR, networkLayer: before.profile?.spec.networkLayer?.name,
+      clusterPodCIDR: cluster.spec.network.podCIDR, networkLayer: networkLayer,
       serviceCIDR: cluster.spec.network.serviceCIDR, member: member(machine), others: others(than: machine),
       endpointAddress: endpointAddress(for: machine))
     if nodeSettings != NodeSettings() { context.settings = nodeSettings }
+    context.origin = cluster.spec.origin
+    if cluster.isWatched { context.isWatched = true }
     if isAutomatic { context.isAutomatic = true }
     if isAutomatic || repair != nil && operation?.spec.verb == .repairCluster { context.keepsEdits = true }
     return context
@@ -72,8 +79,11 @@ extension DecisionState {
     guard let placement = placement(on: machine) else {
       return .blocked(Block("NoHost", "\(machine.name) is not bound to a host"))
     }
-    let logins = task.verb == .prepare ? loginSecrets : []
-    return .task(TaskRequest(task, input, on: placement, secrets: secrets + logins))
+    var secrets = secrets + (task.verb == .prepare ? loginSecrets : [])
+    if let cluster, cluster.spec.origin != nil, [.prepare, .join, .initializeFromSnapshot].contains(task.verb) {
+      secrets.append(ObjectReference(cluster).secret(SecretName.memberFiles(machine.spec.role)))
+    }
+    return .task(TaskRequest(task, input, on: placement, secrets: secrets))
   }
 
   func request(_ task: TaskDefinition<NoInput, some TaskData>, on machine: Machine) -> Act {

@@ -1,19 +1,21 @@
+internal import EaselHostPlan
 internal import EaselModel
 
 /// The keys and files that a cluster needs beside its etcd. A backup requires and saves them, and a restore puts them back.
 package enum ClusterKeys {
-  /// Below /etc/kubernetes, and in a backup's archive. kubeadm issues all other certificates from these.
-  static let pairs =
-    ["ca", "front-proxy-ca", "etcd/ca"].map { (publicKey: "pki/\($0).crt", privateKey: "pki/\($0).key") }
-    + [(publicKey: "pki/sa.pub", privateKey: "pki/sa.key")]
+  static let pairs = MemberDeclaration.keyPairs
 
   package static let files = pairs.flatMap { [$0.publicKey, $0.privateKey] }
 
   /// What is missing, unreadable or mismatched in the files of an archive; empty if a cluster can be restored with them.
   package static func problems(in archive: [String: [UInt8]]) -> [String] {
-    pairs.flatMap { publicName, privateName -> [String] in
+    let external = String(decoding: archive[MemberDeclaration.externalKeyList] ?? [], as: UTF8.self).split(
+      separator: "\n")
+    return pairs.flatMap { publicName, privateName -> [String] in
       guard let publicFile = archive[publicName], let privateFile = archive[privateName] else {
-        return [publicName, privateName].filter { archive[$0] == nil }.map { "\($0) is missing" }
+        return [publicName, privateName].filter { archive[$0] == nil && !external.contains($0[...]) }.map {
+          "\($0) is missing"
+        }
       }
       let publicKeys = KeyFile.publicKeys(in: publicFile)
       guard !publicKeys.isEmpty else { return ["\(publicName) is damaged"] }

@@ -5,6 +5,7 @@ internal import EaselModel
 extension KubeadmPlan {
   /// The copies contain the cluster's keys, so only root can read the directory.
   func backup(_ input: BackupInput) -> [PlanStep] {
+    guard !isWatched else { return watchedBackup(input) }
     let etcdctl = layout.etcdctl([])
     let configured = ClusterKeys.files(of: settings.component(.apiServer)).flatMap { [$0.flag, $0.path] }
     let tool = "\(repairTools)/etcdutl-backup"
@@ -56,6 +57,16 @@ extension KubeadmPlan {
       PlanStep(
         "read-backup", "Record the path of the backup",
         .capture(.reading(["cat", "\(Paths.backups)/.latest"]), output: "backup", secret: false)),
+    ] + (isAdopted ? [packMemberFiles(for: .controlPlane, isRequired: false)] : [])
+  }
+
+  private func watchedBackup(_ input: BackupInput) -> [PlanStep] {
+    let arguments = [Paths.backups, context.clusterName, "\(input.requiresQuorum != false)"]
+    let command = Command(WatchVerb.backup.command(arguments + (context.origin?.externalKeys ?? [])))
+    return [
+      PlanStep(
+        "save", "Save the keys and a snapshot of etcd", .capture(command, output: "backup", secret: false),
+        check: .idempotent(because: "it starts from an empty directory"), timeLimitSeconds: 800)
     ]
   }
 

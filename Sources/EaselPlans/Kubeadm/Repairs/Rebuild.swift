@@ -209,8 +209,8 @@ extension KubeadmPlan {
     version=$(sed -n 's|^ *image: .*/kube-apiserver:||p' \#(Paths.manifests)/kube-apiserver.yaml)
     config=$("$@" -n kube-system get configmap kubeadm-config -o yaml) || exit 1
     if echo "$config" | grep -q "kubernetesVersion: $version\$"; then exit 0; fi
-    image=$("$@" -n kube-system get daemonset kube-proxy -o 'jsonpath={.spec.template.spec.containers[0].image}') &&
-      "$@" -n kube-system set image --field-manager=easel daemonset/kube-proxy "kube-proxy=${image%:*}:$version" &&
+    image=$("$@" -n kube-system get daemonset kube-proxy --ignore-not-found -o 'jsonpath={.spec.template.spec.containers[0].image}') &&
+      { test -z "$image" || "$@" -n kube-system set image --field-manager=easel daemonset/kube-proxy "kube-proxy=${image%:*}:$version"; } &&
       echo "$config" | sed "s/kubernetesVersion: v[0-9.]*/kubernetesVersion: $version/" | "$@" replace --field-manager=easel -f -
     """#)
 }

@@ -21,7 +21,9 @@ extension KubeadmPlan {
           timeLimitSeconds: step.timeLimitSeconds)
       }
     }
-    if restartsAll || input.mentions("kernel parameter", Paths.sysctls, Paths.modules) { steps += kernel() }
+    if restartsAll && !isAdopted || input.mentions("kernel parameter", Paths.sysctls, Paths.modules) {
+      steps += kernel()
+    }
     if restartsAll, input.mentions("/containerd") {
       steps.append(
         PlanStep(

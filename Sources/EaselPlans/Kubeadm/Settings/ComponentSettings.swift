@@ -35,8 +35,8 @@ extension KubeadmPlan {
     switch pod.part {
     case .apiServer:
       if !rules.hasTimeouts { lines.append("  timeoutForControlPlane: 10m0s") }
-      lines +=
-        ["  certSANs:", "  - \(endpointHost)", "  - 127.0.0.1"] + settings.certificateNames.map { "  - \(quoted($0))" }
+      let names = (isAdopted ? [] : [endpointHost, "127.0.0.1"]) + settings.certificateNames.map(quoted)
+      lines += ["  certSANs:"] + names.map { "  - \($0)" }
     // The site's store assigns the pod networks; the controller must not assign others.
     case .controllerManager where context.networkLayer == nil: component.extraArgs["allocate-node-cidrs"] = "false"
     case .etcd: (lines, indent) = (lines + ["  local:", "    dataDir: /var/lib/etcd"], "    ")
@@ -57,7 +57,9 @@ extension KubeadmPlan {
         "    readOnly: \(volume.readOnly)",
       ]
       // What is only read must be there already, as a file or a directory.
-      if !volume.readOnly { lines.append("    pathType: DirectoryOrCreate") }
+      if let type = volume.pathType ?? (volume.readOnly ? nil : "DirectoryOrCreate"), !type.isEmpty {
+        lines.append("    pathType: \(type)")
+      }
     }
     return lines
   }
@@ -124,9 +126,19 @@ extension KubeadmPlan {
   /// - Parameter documents: further ones, each with its separator.
   func composeConfiguration(_ pods: [StaticPod], adding documents: [String] = []) -> [PlanStep] {
     let text = (pods.flatMap(section) + ["---"] + initDocument() + documents).joined(separator: "\n") + "\n"
+    if isAdopted {
+      let header = "apiVersion: \(rules.apiVersion)\nkind: ClusterConfiguration\n"
+      return checkVolumes() + [
+        makePatchDirectory,
+        PlanStep(
+          "write-section", "Write the settings",
+          .write(FileSpec(path: Self.composedConfig, mode: 0o600, text: header + text))),
+        completeConfiguration(Self.composedConfig, of: pods),
+      ]
+    }
     let replaced = pods.map(\.part.rawValue).joined(separator: "|")
     return checkVolumes() + [
-      PlanStep("make-patches", "Create the directory of patches", .directory(path: Paths.patches, mode: 0o755)),
+      makePatchDirectory,
       PlanStep(
         "write-section", "Write the settings",
         .write(FileSpec(path: Self.section, mode: 0o600, text: text))),
@@ -139,7 +151,7 @@ extension KubeadmPlan {
   }
 
   /// Last, so that joins and upgrades get only settings with which a component has started.
-  private func uploadConfiguration() -> [PlanStep] {
+  func uploadConfiguration() -> [PlanStep] {
     [
       PlanStep(
         "upload-config", "Write the settings into the ConfigMap kubeadm-config",

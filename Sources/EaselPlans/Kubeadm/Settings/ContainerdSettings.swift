@@ -241,11 +241,3 @@ extension KubeadmPlan {
       }
       """)
 }
-
-extension JSON {
-  /// Objects are merged field by field; otherwise the other value wins.
-  func merging(_ other: JSON) -> JSON {
-    guard let own = object, let others = other.object else { return other }
-    return .object(own.merging(others) { $0.merging($1) })
-  }
-}

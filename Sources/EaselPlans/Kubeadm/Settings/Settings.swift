@@ -6,14 +6,18 @@ extension KubeadmPlan {
   var settings: NodeSettings { context.settings ?? NodeSettings() }
 
   /// Before a host is prepared.
-  func checkSettings() -> [PlanStep] { isControlPlane ? checkVolumes() + checkVirtualIP(isFirst: false) : [] }
+  func checkSettings() -> [PlanStep] {
+    guard isControlPlane else { return [] }
+    // A host of an adopted cluster gets its volumes from a member.
+    return (isAdopted ? [] : checkVolumes()) + checkVirtualIP(isFirst: false)
+  }
 
   /// In a reset, once the containers are gone.
   func removeSettings() -> [PlanStep] {
     [
       releaseVirtualIP(), removeRegistries(), keepFiles([]),
       PlanStep("remove-settings", "Remove the cluster's settings", .remove([Paths.containerdProxy, Paths.settings])),
-    ]
+    ] + (isAdopted ? removeInheritance : [])
   }
 }
 

@@ -9,12 +9,7 @@ extension HostTask {
   static let adopt = direct(.adopt) { run in
     run.log(["install the agent and read the inventory"])
     let observed = try await run.session.ways.adopt(run.host, fence: run.fence, name: run.siteName, by: run.actor)
-    var result = AdoptResult(siteKey: nil)
-    if run.host.spec.siteKey == true {
-      run.log(["install the site's key on the host, restricted to the agent"])
-      result.siteKey = try await run.session.ways.installSiteKey(on: run.host)
-    }
-    return (result, observed)
+    return (AdoptResult(siteKey: try await run.installSiteKey()), observed)
   }
 
   static let installPackages = HostTask(verb: .installPackages) { run in
@@ -27,7 +22,8 @@ extension HostTask {
     run.log(["adopt the host and read the inventory"])
     let observed = try await run.session.ways.adopt(
       run.host, fence: run.fence, name: run.siteName, by: run.actor, force: true)
-    return (NoResult(), observed)
+    // A host that has had an agent has the key too.
+    return (AdoptResult(siteKey: run.host.status.agentVersion == nil ? try await run.installSiteKey() : nil), observed)
   }
 
   static let upgradeAgent = direct(.upgradeHostAgent) { run in
@@ -61,5 +57,14 @@ extension HostTask {
     await run.session.close()
     try await run.session.ways.dismiss(run.host, site: run.fence.site)
     return (NoResult(), nil)
+  }
+}
+
+extension TaskRun {
+  /// - Returns: its fingerprint; nil if the host is not to have it.
+  fileprivate func installSiteKey() async throws -> String? {
+    guard host.spec.siteKey == true else { return nil }
+    log(["install the site's key on the host, restricted to the agent"])
+    return try await session.ways.installSiteKey(on: host)
   }
 }

@@ -12,13 +12,13 @@ extension HostTask {
   static let backup = afterPlan(.backup) { run, result in
     run.log(["copy the backup \(result.backup) to the site"])
     result.backupBytes = Quoted(try await run.backups.take(result.backup, from: run.session.client(), fence: run.fence))
-    let name = result.backup
+    let (name, plan) = (result.backup, try result.discardPlan())
+    let discard = RunRequest(key: "\(run.task.key)/discard", digest: try plan.digest(), fence: run.fence, plan: plan)
+    if run.task.spec.context?.isWatched == true { _ = try? await run.session.client().run(discard, patience: .none) }
     do {
       try await onOwnThread { try run.backups.accept(name, kubeconfig: run.kubeconfig) }
     } catch let error as EaselError {
-      let plan = try result.discardPlan()
-      let request = RunRequest(key: "\(run.task.key)/discard", digest: try plan.digest(), fence: run.fence, plan: plan)
-      _ = try? await run.session.client().run(request, patience: .none)
+      _ = try? await run.session.client().run(discard, patience: .none)
       throw DurableTask.Failure(code: error.code, message: error.message, retryable: false)
     }
   }

@@ -47,8 +47,10 @@ extension IntentRules {
     cluster.status.initializedAt = wanted.initializedAt
     cluster.status.observedGeneration = cluster.metadata.generation
     cluster.status.kubernetesVersion = wanted.members.compactMap(\.status.kubeletVersion).min()
+    cluster.status.watch = adoption.watch
+    if adoption.watch != nil { cluster.status.kubernetesVersion = wanted.spec.kubernetesVersion }
     // What a former owner has minted is not here, and what we had minted before may be void.
-    cluster.status.secrets = [:]
+    if known?.isWatched != true { cluster.status.secrets = [:] }
 
     var writes = [Record(cluster)]
     var deletes: [(kind: Kind, uid: UID)] = []
@@ -61,6 +63,8 @@ extension IntentRules {
       released.append(host.uid)
       if var free = site.hosts.first(host.uid), !wanted.members.contains(where: { same($0, free) }) {
         (free.status.cluster, free.status.machine) = (nil, nil)
+        // It has left a watched cluster, and may have joined another one: no new cluster must take it unasked.
+        if adoption.watch != nil { free.spec.maintenance = true }
         writes.append(Record(free))
       }
     }
@@ -96,15 +100,20 @@ extension IntentRules {
         Record(
           makeOperation(.adoptHost, "adopt", on: ObjectReference(host), generation: 1, uid: newUID())))
     }
-    let operation = makeOperation(
-      .adoptCluster, "adopt", on: ObjectReference(cluster), generation: cluster.metadata.generation, uid: operationUID)
+    let manages = adoption.manages == true
+    var operation = makeOperation(
+      manages ? .manageCluster : .adoptCluster, manages ? "manage" : "adopt", on: ObjectReference(cluster),
+      generation: cluster.metadata.generation, uid: operationUID)
+    if manages { operation.spec.fetches = try fetches(for: cluster.spec, cluster) }
     let planes = wanted.members.count { $0.role == .controlPlane }
     let owner = wanted.owner.name.isEmpty ? "site \(wanted.owner.site)" : "site \(wanted.owner.name)"
-    var admitted = accept(
-      operation, "adopt",
-      "adopt cluster \(wanted.name) with \(count(wanted.members.count, "host")), \(count(planes, "control plane")), from \(owner)"
-        + (later.isEmpty ? "" : "; when they come back: \(list(later.map(\.name)))"),
-      writing: writes)
+    let subject =
+      "cluster \(wanted.name) with \(count(wanted.members.count, "host")), \(count(planes, "control plane"))"
+    let detail =
+      adoption.watch != nil
+      ? "\(manages ? "manage" : "watch") \(subject)"
+      : "adopt \(subject), from \(owner)" + (later.isEmpty ? "" : "; when they come back: \(list(later.map(\.name)))")
+    var admitted = accept(operation, manages ? "manage" : "adopt", detail, writing: writes)
     (admitted.deletes, admitted.newClaims, admitted.releasedClaims) = (deletes, claims, released)
     admitted.leastEpoch = adoption.ownerEpoch
     return admitted
@@ -132,8 +141,21 @@ extension IntentRules {
 
   /// Only what another site has adopted is forgotten just so, or what Cluster API keeps: it goes on without us. Its hosts are forgotten with
   /// it.
-  func forget(_ name: String) throws -> Admitted {
+  func forget(_ name: String, operationUID: UID) throws -> Admitted {
     let cluster = try self.cluster(name)
+    if cluster.spec.origin != nil, cluster.status.conditions[Host.owned]?.status != .no, !hasLeftItsHosts(cluster.uid) {
+      try requireIdle(ObjectReference(cluster))
+      let operation = makeOperation(
+        .releaseCluster, "forget", on: ObjectReference(cluster), generation: cluster.metadata.generation,
+        uid: operationUID)
+      let staying = site.machines.of(cluster.uid).compactMap { $0.host.flatMap { site.hosts.first($0.uid) } }
+        .filter(\.precedesCluster).map(\.name)
+      return accept(
+        operation, "forget",
+        "forget cluster \(name), which keeps running"
+          + (staying.isEmpty ? "" : "; the site had \(list(staying)) before, and keeps them with their agents"),
+        writing: [])
+    }
     let isAdopted = cluster.status.adopted != nil
     if isAdopted { try requireIdle(ObjectReference(cluster)) }
     guard isAdopted || hasLeftItsHosts(cluster.uid) || cluster.status.conditions[Host.owned]?.status == .no else {
@@ -201,15 +223,27 @@ extension IntentRules {
     let profile = site.profiles.composed(for: wanted.spec)
     // What stands is taken as it stands: an even control plane is no reason to leave it to nobody.
     let problems = ClusterValidation.check(name: wanted.name, spec: wanted.spec, profile: profile).filter {
-      !$0.is(.controlPlaneSize)
+      !$0.is(.controlPlaneSize) && !(adoption.watch != nil && $0.is(.versionNotAllowed))
     }
     try throwAll(problems)
+    let known = site.clusters.first(wanted.uid)
+    if adoption.watch != nil, let known, known.name != wanted.name || !known.isWatched {
+      throw EaselError(
+        .conflict, .clusterExists,
+        "this site already \(known.isWatched ? "watches" : "manages") that cluster, as \(known.name)",
+        advice: "to give it another name, first run: \(easel: "forget cluster \(known.name)")")
+    }
+    if adoption.manages == true, known?.isWatched != true {
+      throw EaselError(
+        .refused, .cannotManage, "cluster \(wanted.name) is not watched",
+        advice: "watch it first: \(easel: "adopt cluster \(wanted.name) --via HOST")")
+    }
     if let other = site.clusters.first(named: wanted.name), other.uid != wanted.uid {
       throw EaselError(
         .conflict, .clusterExists, "this site already has another cluster \"\(wanted.name)\"",
         advice: hasLeftItsHosts(other.uid)
           ? "no host runs that one any more: \(easel: "forget cluster \(other.name)")"
-          : "adopt it into a new site: choose another --state")
+          : adoption.watch != nil ? "choose another name" : "adopt it into a new site: choose another --state")
     }
     let planes = wanted.members.filter { $0.role == .controlPlane }
     let present = planes.filter { !adoption.absent.contains($0.host.name) }
@@ -248,6 +282,7 @@ extension IntentRules {
             : "remove it from there first")
       }
       try requireIdle(ObjectReference(host), orWith: .adoptHost)
+      if cluster.isWatched, claims[host.uid] == nil { host.metadata.annotations[Host.precedesClusterKey] = "true" }
     } else {
       try checkNew(host: member.host.name, member.host.spec)
       host = Host(
@@ -257,7 +292,9 @@ extension IntentRules {
     host.status.cluster = cluster.name
     host.status.machine = member.name
     // Known to carry an agent: it is asked how it is from now on.
-    if host.status.agentVersion == nil { host.status.agentVersion = member.host.agentVersion ?? "unknown" }
+    if host.status.agentVersion == nil, !cluster.isWatched {
+      host.status.agentVersion = member.host.agentVersion ?? "unknown"
+    }
     host.metadata.annotations[Host.adoptsLater] = absent ? "true" : nil
     return host
   }

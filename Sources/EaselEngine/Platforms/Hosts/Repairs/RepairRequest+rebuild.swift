@@ -106,7 +106,9 @@ extension RepairRequest {
         "the control plane shrinks from \(desired) to \(staying + count); with free hosts: easel scale cluster \(name) --control-plane \(desired)"
       )
     }
-    if staying == 0, !cluster.endpointIsMembersOwn {
+    if staying == 0,
+      !cluster.endpointIsMembersOwn || cluster.spec.origin.map({ $0.endpointFollowsMembers != true }) == true
+    {
       repair.consequences.append("the endpoint \(cluster.endpointOrDefault) must lead to \(repair.hosts[0])")
     }
     // An operation that is closed for this one may have waited for hosts.

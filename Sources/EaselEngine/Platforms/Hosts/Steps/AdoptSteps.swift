@@ -87,7 +87,7 @@ extension WorkflowStep {
         name: "forget-unadopted", title: "removing hosts that were not adopted",
         isDone: { state, _ in state.clusterDeleted },
         act: { state, _ in
-          state.letGo()
+          state.letGo(keeping: { $0.status.conditions[Host.owned]?.status == .yes }, "stays with its owner")
           return .done
         })
     ])
@@ -125,16 +125,16 @@ extension DecisionState {
     return ours > all / 2
   }
 
-  /// Forgets a cluster that is not ours, and its hosts but those that are: nothing is done to any of them.
-  fileprivate func letGo() {
+  /// Forgets a cluster, and its hosts but those to keep: nothing is done to any of them.
+  func letGo(keeping isKept: (Host) -> Bool, _ outcome: String) {
     for machine in machines.values.sorted(by: { $0.name < $1.name }) {
-      let ours = host(of: machine)?.status.conditions[Host.owned]?.status == .yes
+      let stays = host(of: machine).map(isKept) ?? false
       release(machine)
-      if !ours, let host = machine.host { deleteHost(host.uid) }
+      if !stays, let host = machine.host { deleteHost(host.uid) }
     }
     guard let cluster else { return }
     deleteCluster()
     decision.forgottenSecrets.append("cluster/\(cluster.uid)/")
-    event(.normal, "Forgotten", "cluster \(cluster.name) stays with its owner", about: ObjectReference(cluster))
+    event(.normal, "Forgotten", "cluster \(cluster.name) \(outcome)", about: ObjectReference(cluster))
   }
 }

@@ -66,7 +66,8 @@ extension WorkflowStep {
       })
     // A cluster of older agents cannot be checked; its diagnosis says so.
     let applies: @Sendable (DecisionState) -> Bool = { state in
-      state.standingControlPlanes.isEmpty || state.standingControlPlanes.contains(where: state.canInspect)
+      state.cluster?.spec.runsCheckPods != false
+        && (state.standingControlPlanes.isEmpty || state.standingControlPlanes.contains(where: state.canInspect))
     }
     let title = "Check pods, Services and DNS" + (isRequired ? ", and spread DNS if needed" : "")
     return WorkflowStep(name, title, items: { applies($0) ? Item.cluster($0) : [] }, expected: applies, [stage])

@@ -64,7 +64,7 @@ extension Stage {
 extension DecisionState {
   fileprivate func isProbed(_ machine: Machine) -> Bool {
     machine.status.link != nil || machine.status.preparedVersion != nil || machine.status.joinedAt != nil
-      || before.profile?.spec.networkLayer != nil
+      || networkLayer != nil
   }
 
   fileprivate var unprobed: [Machine] { orderedMachines.filter { $0.status.phase != .deleting && !isProbed($0) } }

@@ -21,6 +21,9 @@ extension Stage {
   static let markLeaving = leaving(
     "leave", "marking it as leaving",
     isDone: { _, machine in machine.status.phase == .deleting },
+    gate: { state, machine in
+      state.cluster?.endpointProblem(without: machine).map { Block("HoldsEndpoint", $0, needsOperator: true) }
+    },
     act: { state, machine in
       state.updateMachine(machine.uid) {
         $0.status.phase = .deleting

@@ -51,7 +51,7 @@ struct VolumeSchedule {
 extension Cluster {
   /// Those that a backup includes.
   func volumesToSave(at site: Site) -> [ObservedVolume] {
-    site.spec.includesVolumes ? volumes.filter(\.isIncluded) : []
+    site.spec.includesVolumes && !isWatched ? volumes.filter(\.isIncluded) : []
   }
 }
 
