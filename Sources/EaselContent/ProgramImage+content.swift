@@ -21,15 +21,16 @@ extension ProgramImage {
   ///
   /// - Returns: the archive's size in bytes.
   /// - Throws: `ContentBusy` while somebody else writes there.
-  package static func add(to folder: String, name: String, helm: String?) throws -> Int64 {
+  package static func add(to folder: String, name: String, helm: String?, other: OtherProgram? = nil) throws -> Int64 {
     let writer = try ContentWriter(path: folder)
     let file = writer.partial("\(itemName).tar")
-    let (size, sha256) = try write(to: file.path, name: name, helm: helm)
+    let (size, sha256) = try write(to: file.path, name: name, helm: helm, other: other)
     try writer.keep(
       file,
       as: ContentIndex.Item(
-        path: "images/\(itemName).tar", sha256: sha256, size: size, role: "image", name: itemName,
-        version: "", arch: architecture, images: [name]))
+        path: "images/\(other.map { "\($0.architecture)/" } ?? "")\(itemName).tar", sha256: sha256, size: size,
+        role: "image", name: itemName,
+        version: "", arch: other?.architecture ?? architecture, images: [name]))
     return size
   }
 }

@@ -9,6 +9,17 @@ internal import FoundationEssentials
 ///
 /// Everything keeps its path, so the loader finds it there as it does here. The same files always produce the same image.
 package enum ProgramImage {
+  /// This release for the other architecture, as packages bring it.
+  package struct OtherProgram: Sendable {
+    package static let fileName = "cluster-agent.tar"
+
+    let architecture: String
+    /// Has /usr/bin/easel and its libraries.
+    let archive: String
+
+    package init(architecture: String, archive: String) { (self.architecture, self.archive) = (architecture, archive) }
+  }
+
   private static let certificates = [
     "/etc/ssl/certs/ca-certificates.crt", "/etc/pki/tls/certs/ca-bundle.crt", "/etc/ssl/ca-bundle.pem",
   ]
@@ -18,14 +29,17 @@ package enum ProgramImage {
   /// - Parameters:
   ///   - name: the image's reference.
   ///   - helm: a statically linked program, as the project publishes it; nil leaves charts out.
-  package static func write(to path: String, name: String, helm: String?) throws -> (size: Int64, sha256: String) {
-    if let problem = ccurl_load() {
+  ///   - other: takes the place of the running program and its libraries.
+  package static func write(to path: String, name: String, helm: String?, other: OtherProgram? = nil) throws -> (
+    size: Int64, sha256: String
+  ) {
+    if other == nil, let problem = ccurl_load() {
       throw EaselError(
         .failed, .libcurlMissing, "loading libcurl, which the agent needs: \(String(cString: problem))",
         advice: Advice(CCURL_ADVICE))
     }
-    var files: [(path: String, source: String, mode: Int64)] = libraries.map { ($0, $0, 0o755) }
-    files.append(("/usr/bin/easel", "/proc/self/exe", 0o755))
+    var files: [(path: String, source: String, mode: Int64)] =
+      other == nil ? libraries.map { ($0, $0, 0o755) } + [("/usr/bin/easel", "/proc/self/exe", 0o755)] : []
     if let helm { files.append(("/usr/bin/helm", helm, 0o755)) }
     if let trusted = certificates.first(where: { FileManager.default.fileExists(atPath: $0) }) {
       files.append((trusted, trusted, 0o644))
@@ -36,15 +50,21 @@ package enum ProgramImage {
       layer += ImageArchive.header(folder, 0, mode: 0o755)
     }
     for file in files.sorted(by: { $0.path < $1.path }) {
-      guard let data = FileManager.default.contents(atPath: file.source) else {
-        throw EaselError(.notFound, .fileUnreadable, "reading \(file.source)", file: file.source)
-      }
+      let data = try contents(of: file.source)
       layer += ImageArchive.header(String(file.path.dropFirst()), Int64(data.count), mode: file.mode)
       layer += data
       layer += ImageArchive.padding(Int64(data.count))
     }
-    layer += [UInt8](repeating: 0, count: 1024)
-    return try write(layer, to: path, name: try ImageReference(name))
+    // The other archive continues this one, and brings its end.
+    layer += try other.map { try contents(of: $0.archive) } ?? Data(count: 1024)
+    return try write(layer, for: other?.architecture ?? architecture, to: path, name: try ImageReference(name))
+  }
+
+  private static func contents(of path: String) throws -> Data {
+    guard let data = FileManager.default.contents(atPath: path) else {
+      throw EaselError(.notFound, .fileUnreadable, "reading \(path)", file: path)
+    }
+    return data
   }
 
   /// `lib/`, `lib/x86_64-linux-gnu/`.
@@ -52,9 +72,11 @@ package enum ProgramImage {
     path.indices.dropFirst().filter { path[$0] == "/" }.map { String(path[...$0].dropFirst()) }
   }
 
-  private static func write(_ layer: [UInt8], to path: String, name: ImageReference) throws -> (
-    size: Int64, sha256: String
-  ) {
+  private static func write(_ layer: [UInt8], for architecture: String, to path: String, name: ImageReference) throws
+    -> (
+      size: Int64, sha256: String
+    )
+  {
     let sha256 = SHA256.hex(layer)
     let configuration: JSON = [
       "architecture": .string(architecture), "os": "linux",

@@ -57,7 +57,15 @@ package struct HostNeeds: Sendable {
   }
 }
 
+extension Inventory {
+  func has(_ trait: HostTrait) -> Bool { traits?.contains(trait.rawValue) == true }
+}
+
 extension HostTrait {
+  static let memoryCgroupAdvice =
+    "Add cgroup_enable=memory to the kernel's command line, and reboot. On a Raspberry Pi, that is the only line of "
+    + "/boot/firmware/cmdline.txt"
+
   fileprivate func warning(host: String) -> String {
     switch self {
     case .fips:
@@ -69,6 +77,15 @@ extension HostTrait {
     case .multipath:
       "multipathd on \(host) takes the devices of storage such as Longhorn, whose volumes then do not mount. If you add such "
         + "storage and have no multipath disks, as root there: systemctl disable --now multipathd.socket multipathd.service"
+    case .noMemoryCgroup: "\(host) has no memory cgroup, without which no kubelet starts. \(Self.memoryCgroupAdvice)"
+    case .largePages:
+      "\(host) has memory pages above 4 KiB, with which many images end with \"Unsupported system page size\". On a "
+        + "Raspberry Pi 5, add the line kernel=kernel8.img to /boot/firmware/config.txt, and reboot"
+    case .swapReturns:
+      "swap is off on \(host), but its next start turns it on again. Its kubelet will tolerate that, and pods will not use it"
+    case .noClock:
+      "\(host) has no clock that runs without power, so it starts with an old time, at which new certificates are not yet "
+        + "valid. Give it a time server that it reaches without the Internet (NTP= in /etc/systemd/timesyncd.conf)"
     }
   }
 }

@@ -70,7 +70,7 @@ package enum ManifestWriter {
   }
 
   private static func list(_ records: [Record]) throws -> [UInt8] {
-    let items = try records.map(object).joined(separator: [UInt8(ascii: ",")])
+    let items = Array(try records.map(object).joined(separator: [UInt8(ascii: ",")]))
     return headed(Manifest.listKind, Array("{\"items\":[".utf8) + items + Array("]}".utf8))
   }
 

@@ -168,7 +168,7 @@ struct KeptPatches {
     for (name, bytes) in files where !Self.isForKubelet(name) {
       try Files.replace("\(work)/patches/\(name)", mode: 0o600, bytes: bytes)
     }
-    let local: JSON = [
+    var local: JSON = [
       "apiVersion": configuration.apiVersion, "kind": "InitConfiguration",
       "nodeRegistration": ["name": .string(node), "criSocket": "unix:///run/containerd/containerd.sock"],
       "localAPIEndpoint": [
@@ -176,9 +176,9 @@ struct KeptPatches {
         "bindPort": .int(Int(layout.port)),
       ],
     ]
+    if !files.keys.allSatisfy(Self.isForKubelet) { local.patches = ["directory": .string("\(work)/patches")] }
     let text = [configuration, local].map(\.yamlDocument).joined(separator: "---\n")
     try Files.replace("\(work)/kubeadm.yaml", mode: 0o600, bytes: Array(text.utf8))
-    let patches = files.keys.allSatisfy(Self.isForKubelet) ? [] : ["--patches", "\(work)/patches"]
     let script = #"""
       mount -t tmpfs tmpfs \#(MemberDeclaration.manifests) || exit 1
       for phase in "control-plane all" "etcd local"; do
@@ -189,7 +189,7 @@ struct KeptPatches {
     let command = ["unshare", "--mount", "--propagation", "private", "/bin/sh", "-c", script, "easel"]
     do {
       return Self.documents(
-        in: try await Subprocess.require(command + ["--config", "\(work)/kubeadm.yaml"] + patches, seconds: 60))
+        in: try await Subprocess.require(command + ["--config", "\(work)/kubeadm.yaml"], seconds: 60))
     } catch {
       throw DiscoveryProblem(
         "kubeadm cannot write manifests from the cluster's configuration and the patches: \(error)",

@@ -21,9 +21,11 @@ package struct NetworkProbe: Sendable {
     let servers = Self.nameServers(in: read("/run/systemd/resolve/resolv.conf") ?? read("/etc/resolv.conf") ?? "")
     var checks: [@Sendable () async -> NetworkCheck] = [{ await offThread(gateway) }]
     if servers.isEmpty { checks.append { NetworkCheck("DNS", .note, "no name server is set: only addresses work") } }
-    checks += servers.map { server in { await offThread { nameServer(server) } } }
+    checks += servers.map { server in { @Sendable in await offThread { nameServer(server) } } }
     checks.append { await time(skew: skew) }
-    checks += request.targets.prefix(NetworkRequest.targetLimit).map { target in { await connect(to: target) } }
+    checks += request.targets.prefix(NetworkRequest.targetLimit).map { target in
+      { @Sendable in await connect(to: target) }
+    }
     var results: [NetworkCheck] = []
     for task in checks.map({ Task(operation: $0) }) { results.append(await task.value) }
     return results

@@ -77,16 +77,20 @@ extension IntentRules {
   private func fetches(for verb: Operation.Verb, _ repair: Operation.Repair?, in cluster: Cluster) -> [String]? {
     guard let content, cluster.spec.has(.hosts), site.site.spec.simulation == nil, site.site.spec.downloads != .forbid
     else { return nil }
-    let arch = architecture(for: cluster.spec, cluster)
+    let needed = architectures(for: cluster.spec, cluster, repair: repair)
     let version = cluster.spec.kubernetesVersion
-    if verb == .restoreCluster, repair?.hosts.isEmpty == false, !content.missing(for: version, arch: arch).isEmpty {
-      return [FetchItem("\(version)", arch: arch).description]
+    let lacking = needed.affected(by: verb == .restoreCluster && repair?.hosts.isEmpty == false).filter {
+      [.restoreCluster, .replaceMachine].contains(verb)
+        && !content.missing(for: version, role: $0.role, arch: $0.name).isEmpty
     }
+    var items = lacking.map { FetchItem("\(version)", arch: $0.name) }
     let saves = verb == .backupCluster && !cluster.volumesToSave(at: site.site).isEmpty
-    guard saves || repair?.volumes?.contains(where: \.bringsData) == true, content.restic(arch: arch) == nil else {
-      return nil
+    if saves || repair?.volumes?.contains(where: \.bringsData) == true {
+      // A version comes with restic.
+      items += needed.map(\.name).filter { content.restic(arch: $0) == nil && !lacking.map(\.name).contains($0) }
+        .map { FetchItem("restic", arch: $0) }
     }
-    return [FetchItem("restic", arch: arch).description]
+    return items.isEmpty ? nil : items.map(\.description)
   }
 
   private func resolve(

@@ -46,23 +46,25 @@ extension IntentRules {
     return unused.sorted().map(ObjectReference(cluster).secret)
   }
 
-  /// The item of the step `fetch-content` for new images of the settings; nil if the content has them.
+  /// The items of the step `fetch-content` for new images of the settings that the content lacks.
   ///
   /// - Throws: `ContentMissing` (refused) where nothing may be downloaded.
-  func imageFetch(for spec: Cluster.Spec, insteadOf old: Cluster.Spec?, _ cluster: Cluster?) throws -> String? {
+  func imageFetches(for spec: Cluster.Spec, insteadOf old: Cluster.Spec?, _ cluster: Cluster?) throws -> [String] {
     let images = NodeSettings(spec).images()
-    guard let content, !images.isEmpty, images != old.map({ NodeSettings($0).images() }) else { return nil }
-    let arch = architecture(for: spec, cluster)
-    let missing = content.missing(images: images, arch: arch)
-    guard let first = missing.first else { return nil }
-    guard site.site.spec.downloads != .forbid else {
-      throw EaselError(
-        .refused, .contentMissing,
-        "the site's content lacks \(missing.joined(separator: ", ")), and downloads are forbidden",
-        advice: .carry(missing.map { "--image \($0)" }.joined(separator: " ")),
-        field: first == NodeSettings.kubeVIPImage ? SettingsValidation.virtualIPField : "spec.settings.images")
-    }
-    return FetchItem.images(arch: arch).description
+    guard let content, !images.isEmpty else { return [] }
+    return try architectures(for: spec, cluster).affected(by: images != old.map { NodeSettings($0).images() })
+      .compactMap { arch in
+        let missing = content.missing(images: images, arch: arch.name)
+        guard let first = missing.first else { return nil }
+        guard site.site.spec.downloads != .forbid else {
+          throw EaselError(
+            .refused, .contentMissing,
+            "the site's content lacks \(missing.joined(separator: ", "))\(arch.words), and downloads are forbidden",
+            advice: arch.carry(missing.map { "--image \($0)" }.joined(separator: " ")),
+            field: first == NodeSettings.kubeVIPImage ? SettingsValidation.virtualIPField : "spec.settings.images")
+        }
+        return FetchItem.images(arch: arch.name).description
+      }
   }
 
   /// Other machines in the network are found by the first control plane.

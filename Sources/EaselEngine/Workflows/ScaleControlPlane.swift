@@ -10,6 +10,7 @@ extension Workflow {
   static let scaleControlPlane = Workflow(
     .scaleControlPlane, changes: .members, phase: { _ in .scaling },
     steps: [
+      .fetchContent,
       .chooseHosts,
       .preflight,
       .probeNetwork,

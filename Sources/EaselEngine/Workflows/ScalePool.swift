@@ -9,6 +9,7 @@ extension Workflow {
   static let scalePool = Workflow(
     .scalePool, changes: .members, phase: { _ in .scaling },
     steps: [
+      .fetchContent,
       .chooseHosts,
       .preflight,
       .probeNetwork,

@@ -12,6 +12,8 @@ package enum AgentBinary {
     package static let ownMachine = "x86_64"
   #endif
 
+  package static let otherMachine = machines[ownMachine == machines[0] ? 1 : 0]
+
   /// A file for an architecture: in `<exe>/` for this program's own, in `<exe>/MACHINE/`, or in `<exe>/../lib/easel/agents/MACHINE/`.
   /// Nil if none of them has it.
   package static func path(of name: String = "easel-agent", for machine: String = ownMachine) -> String? {
@@ -21,7 +23,7 @@ package enum AgentBinary {
     let parent = parts.dropLast().reduce("") { "\($0)/\($1)" }
     let folders =
       (machine == ownMachine ? [folder] : []) + ["\(folder)/\(machine)", "\(parent)/lib/easel/agents/\(machine)"]
-    return folders.map { "\($0)/\(name)" }.first { access($0, X_OK) == 0 }
+    return folders.map { "\($0)/\(name)" }.first { access($0, R_OK) == 0 }
   }
 
   /// The agent for a host.

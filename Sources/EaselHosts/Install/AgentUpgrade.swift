@@ -11,8 +11,24 @@ package struct AgentUpgrade: Sendable {
   private let binary: String
   private let content: ContentReference
 
-  /// - Parameter binary: the path of the agent to install.
-  package init(binary: String) async throws {
+  /// - Parameters:
+  ///   - binary: the path of the agent to install.
+  ///   - runsHere: false for that of another architecture, which is taken to be of this release.
+  package init(binary: String, runsHere: Bool = true) async throws {
+    let bytes = try Data(contentsOf: URL(filePath: binary), options: .mappedIfSafe)
+    let found =
+      runsHere ? try await Self.reportedBuild(of: binary) : BuildID.of(program: bytes).map(AgentBuild.init(digest:))
+    guard let found else {
+      throw EaselError(
+        .failed, .agentBinaryMismatch, "\(binary) is not the agent of Easel \(AgentProtocol.release)",
+        advice: "install easel and easel-agent of the same release")
+    }
+    (self.binary, build) = (binary, found)
+    content = ContentReference(sha256: SHA256.hex(bytes), size: Int64(bytes.count), name: "easel-agent")
+  }
+
+  /// Nil unless it is of this release.
+  private static func reportedBuild(of binary: String) async throws -> AgentBuild? {
     var launch = ChildProcess.Launch([binary, "version"])
     launch.output = .pipe
     let child = try ChildProcess(launch)
@@ -20,14 +36,9 @@ package struct AgentUpgrade: Sendable {
     while let bytes = try await child.output?.read(), !bytes.isEmpty { output += bytes }
     let fields = String(decoding: output, as: UTF8.self).split(separator: " ")
     guard await child.wait() == .exited(0), fields.count > 1, fields[1].hasPrefix(AgentProtocol.release + "+") else {
-      throw EaselError(
-        .failed, .agentBinaryMismatch, "\(binary) is not the agent of Easel \(AgentProtocol.release)",
-        advice: "install easel and easel-agent of the same release")
+      return nil
     }
-    let bytes = try Data(contentsOf: URL(filePath: binary), options: .mappedIfSafe)
-    self.binary = binary
-    build = AgentBuild(String(fields[1]))
-    content = ContentReference(sha256: SHA256.hex(bytes), size: Int64(bytes.count), name: "easel-agent")
+    return AgentBuild(String(fields[1]))
   }
 
   /// What the host's content store needs before the plan runs.

@@ -41,8 +41,10 @@ extension Cluster {
   package func requireManaged(to action: String) throws {
     guard isWatched else { return }
     throw EaselError(
-      .refused, .onlyWatched, "Easel only watches cluster \(name), so it does not \(action)",
-      advice: "to see what it would take to manage it: \(easel: "adopt cluster \(name) --manage --dry-run")")
+      .refused, .onlyWatched, "Easel only watches cluster \(name), so it cannot do this: \(action)",
+      advice:
+        "to see what it would take to manage it: \(easel: "adopt cluster \(name) --manage --dry-run"); to stop watching it: \(easel: "forget cluster \(name)")"
+    )
   }
 }
 

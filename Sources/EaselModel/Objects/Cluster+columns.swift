@@ -4,6 +4,7 @@ extension Cluster {
     // A cluster whose operation has stopped is not failed yet.
     PrintedColumn("PHASE") { cluster, _ in
       if cluster.status.phase == .failed, cluster.status.operation != nil { return "Stopped" }
+      if cluster.isWatched, cluster.status.phase == .running { return "Watched" }
       return cluster.isPaused && cluster.status.operation == nil ? "Paused" : cluster.status.phase.words
     },
     PrintedColumn("VERSION") { cluster, _ in cluster.status.kubernetesVersion?.description ?? "-" },
@@ -18,7 +19,9 @@ extension Cluster {
     PrintedColumn("ENDPOINT", wide: true) { cluster, _ in cluster.endpointOrDefault },
     PrintedColumn("PROFILE", wide: true) { cluster, _ in "\(cluster.spec.profile.name) \(cluster.spec.profile.version)"
     },
-    PrintedColumn("PODS", wide: true) { cluster, _ in cluster.spec.network.podCIDR },
+    PrintedColumn("PODS", wide: true) { cluster, _ in
+      cluster.spec.network.podCIDR.isEmpty ? "-" : cluster.spec.network.podCIDR
+    },
     PrintedColumn("SEEN", wide: true) { cluster, site in site.ago(cluster.status.observedAt) },
   ]
 }

@@ -22,7 +22,9 @@ package struct ManagementProposal: Sendable {
     let unshared = differing(\.patches)
     spec.origin?.unsharedPatches = unshared.isEmpty ? nil : unshared
     obstacles = Self.obstacles(in: watch) + grouped(\.obstacles)
-    if let directory = patchDirectory, members.allSatisfy({ $0.host.patchDirectory == nil }) {
+    if let directory = patchDirectory, members.count == watch.nodes.count,
+      members.allSatisfy({ $0.host.patchDirectory == nil })
+    {
       obstacles.append("no member has patches in \(directory)")
     }
     takeSettings()

@@ -24,7 +24,7 @@ extension KubeadmPlan {
         guard image == agent.image else { continue }
         throw EaselError(
           .refused, .contentMissing, "the content directory is missing the agent's image \(image) for \(architecture)",
-          advice: "retry: the site packs it again; hosts of another architecture than the site's are not supported yet")
+          advice: "retry: the site packs it again")
       }
       steps += importAddOnImage(image, from: item, "\(index + 1)")
     }

@@ -57,7 +57,7 @@ struct KubeadmPlan: Sendable {
   /// Without CAP_SYS_RESOURCE (in containers), containerd cannot protect pods from the out-of-memory killer.
   var restrictsOOMScore: Bool { inventory.map { !$0.canSetOOMScore } ?? false }
   /// Swap stays on: the kubelet is configured to start anyway, and pods do not use it.
-  var hasSwap: Bool { (inventory?.swapBytes ?? 0) > 0 }
+  var hasSwap: Bool { (inventory?.swapBytes ?? 0) > 0 || inventory?.has(.swapReturns) == true }
   /// Without kernel modules (in a container, or if everything is built in) the size of the connection tracking table
   /// cannot be changed, so kube-proxy must not try. The first control plane decides for the whole cluster.
   var leavesConntrackAlone: Bool { inventory.map { !$0.hasKernelModules } ?? false }

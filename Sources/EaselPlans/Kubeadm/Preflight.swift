@@ -5,7 +5,7 @@ internal import EaselModel
 extension KubeadmPlan {
   func preflight() throws -> [PlanStep] {
     try requireSupportedLayout()
-    return toolChecks() + platformChecks() + networkChecks() + stateChecks()
+    return toolChecks() + platformChecks() + cgroupChecks() + networkChecks() + stateChecks()
   }
 
   /// What an upgrade needs of a member, beyond its content.
@@ -95,6 +95,17 @@ extension KubeadmPlan {
       require(
         "machine-id", "Check the machine ID", .reading(["test", "-s", "/etc/machine-id"]), "MachineIDMissing",
         "/etc/machine-id is empty, so the node would have no unique ID: run systemd-machine-id-setup"),
+    ]
+  }
+
+  /// The host may have been mended since its inventory was read.
+  private func cgroupChecks() -> [PlanStep] {
+    guard inventory?.has(.noMemoryCgroup) == true else { return [] }
+    let script = Script("grep -qsw memory /sys/fs/cgroup/cgroup.controllers || test -d /sys/fs/cgroup/memory")
+    return [
+      require(
+        "memory-cgroup", "Check the memory cgroup", script.reading(), "MemoryCgroupMissing",
+        "the kubelet needs the memory cgroup. \(HostTrait.memoryCgroupAdvice)")
     ]
   }
 

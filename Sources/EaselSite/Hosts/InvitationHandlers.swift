@@ -63,9 +63,12 @@ extension AnswerGateway: HandledRequest {
     case ("invitation", "script", 1):
       try gateway.requireOpen(name, now: .wallClock())
       return Array(ApplianceAssets.text("box/join.sh").utf8)
-    case ("invitation", "agent", 1):
+    case ("invitation", "agent", 1), ("invitation", "agent", 3):
       try gateway.requireOpen(name, now: .wallClock())
-      return Array(try Data(contentsOf: URL(filePath: try HostAccess(directory).connection.agentBinary)))
+      let (machine, bits) = words.count == 3 ? (words[1], words[2]) : ("x86_64", "64")
+      let own = try HostAccess(directory).connection.agentBinary
+      return Array(
+        try Data(contentsOf: URL(filePath: AgentBinary.path(for: machine, bits: bits, on: "this host", own: own))))
     case ("invitation", "register", 4):
       let taken = Set(try call.snapshot.hosts.names)
       let chosen = try gateway.register(

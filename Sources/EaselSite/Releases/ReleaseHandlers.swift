@@ -52,7 +52,11 @@ extension PackRelease: HandledRequest {
     guard let agent = AgentBinary.path(), let release = ReleaseJournal.running else {
       throw EaselError(.failed, .agentBinaryMissing, "easel-agent was not found beside \(ThisMachine.program())")
     }
-    try ReleaseContent.add(release, program: ThisMachine.executable(), agent: agent, to: target)
+    var others: [String: String] = [:]
+    for name in ContentIndex.filesForOtherHosts {
+      others[name] = AgentBinary.path(of: name, for: AgentBinary.otherMachine)
+    }
+    try ReleaseContent.add(release, program: ThisMachine.executable(), agent: agent, others: others, to: target)
     return "Easel \(release) for \(Pull.ownArchitecture) is in \(target)"
   }
 }

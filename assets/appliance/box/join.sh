@@ -157,10 +157,9 @@ run() {
 }
 
 install() {
-  [ "$(uname -m)" = x86_64 ] || fail "Easel's agent runs on x86_64, and this host is $(uname -m)"
   [ -d /run/systemd/system ] || fail "this host does not run systemd"
   command -v sshd >/dev/null || fail "sshd is not installed: install the OpenSSH server, and run the line again"
-  dial $config/invitation "$address" agent >$config/easel-agent
+  dial $config/invitation "$address" agent "$(uname -m)" "$(getconf LONG_BIT)" >$config/easel-agent
   chmod 700 $config/easel-agent
   $config/easel-agent install-unit --place
   rm -f $config/easel-agent $state/authorized_keys

@@ -57,10 +57,15 @@ enum ClusterPages {
       page.heading(tr("Applications"))
       for (name, places) in addresses { page.fact(name, places.joined(separator: ", ")) }
     }
+    if let watch = cluster.status.watch {
+      page.heading(tr("Only watched"), tr("Easel changes nothing in this cluster"))
+      for limit in watch.limits { page.text(limit, .muted) }
+    }
     page.heading(tr("Conditions"))
     page.conditions(cluster.status.conditions, at: site.now)
     page.heading(tr("Definition"))
     page.fact(tr("Mode"), mode(cluster.spec), permanent: true)
+    if cluster.spec.origin != nil { page.fact(tr("Origin"), tr("created with kubeadm, and adopted"), permanent: true) }
     if let place = cluster.spec.infrastructure {
       let words =
         cluster.status.adopted.map { tr("\(place.environment), adopted in namespace \($0.namespace)") }
@@ -72,7 +77,8 @@ enum ClusterPages {
     if let image = cluster.spec.image { page.fact(tr("Image"), image.description) }
     page.fact(tr("Endpoint"), cluster.endpointOrDefault, permanent: true)
     if let address = cluster.spec.controlPlane.virtualIP { page.fact(tr("Virtual IP"), address) }
-    page.fact(tr("Pod network"), cluster.spec.network.podCIDR, permanent: true)
+    let pods = cluster.spec.network.podCIDR
+    page.fact(tr("Pod network"), pods.isEmpty ? tr("not in kubeadm's configuration") : pods, permanent: true)
     page.fact(tr("Service network"), cluster.spec.network.serviceCIDR, permanent: true)
     page.fact(tr("Created"), Words.momentAndZone(cluster.metadata.createdAt))
     return page.lines

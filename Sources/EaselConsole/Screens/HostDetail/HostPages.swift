@@ -80,6 +80,7 @@ enum HostPages {
     if case let names = HostNeeds(inventory).names, !names.isEmpty {
       page.fact(tr("Missing"), names.joined(separator: ", "), .warning)
     }
+    for warning in HostNeeds(inventory).warnings(host: inventory.hostname) { page.text(warning, .warning) }
     if let skew = inventory.clockSkewSeconds {
       let tenths = Double(Int(skew * 10)) / 10
       page.fact(tr("Clock offset"), "\(tenths)s", abs(skew) > 1 ? .warning : .plain)

@@ -67,6 +67,7 @@ extension OverviewPanes {
     let unknown = site.details.monitoring.problems[cluster.name] == nil ? [] : fact(tr("pods"), tr("unknown"), .stale)
     return [
       [Span(" " + (cluster.status.kubernetesVersion ?? cluster.spec.kubernetesVersion).description, .muted)],
+      cluster.isWatched ? [Span("  " + tr("only watched"), .info)] : [],
       pods.map { share(tr("pods"), $0.pods - $0.failing, of: $0.pods) } ?? unknown,
       fact(tr("backup"), backup.text, backup.style),
       fact(tr("control"), control.text, control.style), fact(tr("workers"), workers.text, workers.style),

@@ -7,7 +7,7 @@ struct AdoptedAdmission: PlatformAdmission {
   func applyDefaults(to spec: inout Cluster.Spec, name: String, replacing cluster: Cluster?, _ rules: IntentRules)
     throws
   {
-    if spec != cluster?.spec { try cluster?.requireManaged(to: "change it") }
+    if spec != cluster?.spec { try cluster?.requireManaged(to: "change its definition") }
   }
 
   func checkChange(to spec: Cluster.Spec, of cluster: Cluster, _ rules: IntentRules) throws {

@@ -28,7 +28,10 @@ extension HostTask {
 
   static let upgradeAgent = direct(.upgradeHostAgent) { run in
     let connection = run.session.ways.connection
-    let upgrade = try await AgentUpgrade(binary: connection.agentBinary)
+    let machine = run.host.status.inventory?.architecture ?? AgentBinary.ownMachine
+    let upgrade = try await AgentUpgrade(
+      binary: AgentBinary.path(for: machine, on: run.host.name, own: connection.agentBinary),
+      runsHere: machine == AgentBinary.ownMachine)
     let client = try await run.session.client()
     let installed = AgentBuild(try await client.hello().build)
     if upgrade.build.replaces(installed) {

@@ -52,10 +52,14 @@ struct HostAdmission: PlatformAdmission {
     for spec: Cluster.Spec, insteadOf old: Cluster.Spec?, _ cluster: Cluster?, _ profile: Profile?, _ rules: IntentRules
   ) throws -> [String]? {
     let items = try rules.fetches(for: spec, insteadOf: old, cluster, profile)
-    if let profile, old?.profiles != spec.profiles || old?.variables != spec.variables {
-      try rules.requireAddOnImages(of: profile, for: spec, cluster)
+    if let profile {
+      let isChanged = old?.profiles != spec.profiles || old?.variables != spec.variables
+      for arch in rules.architectures(for: spec, cluster).affected(by: isChanged) {
+        try rules.requireAddOnImages(of: profile, for: spec, on: arch)
+      }
     }
-    return try rules.imageFetch(for: spec, insteadOf: old, cluster).map { (items ?? []) + [$0] } ?? items
+    let images = try rules.imageFetches(for: spec, insteadOf: old, cluster)
+    return images.isEmpty ? items : (items ?? []) + images
   }
 
   func prepare(_ verb: Operation.Verb, on cluster: Cluster, about machine: Machine?, _ rules: IntentRules) throws
@@ -69,9 +73,9 @@ struct HostAdmission: PlatformAdmission {
 
 extension IntentRules {
   /// Where nothing may be downloaded, hosts are taken to have no network either.
-  fileprivate func requireAddOnImages(of profile: Profile, for spec: Cluster.Spec, _ cluster: Cluster?) throws {
+  fileprivate func requireAddOnImages(of profile: Profile, for spec: Cluster.Spec, on arch: NeededArchitecture) throws {
     guard let content, site.site.spec.downloads == .forbid, site.site.spec.simulation == nil else { return }
-    let check = AddOnImageCheck(profile, for: spec, content: content, arch: architecture(for: spec, cluster))
+    let check = AddOnImageCheck(profile, for: spec, content: content, arch: arch.name)
     if let layer = check.unrendered.first {
       throw EaselError(
         .refused, .imagesUnknown,
@@ -82,8 +86,8 @@ extension IntentRules {
     guard !check.missing.isEmpty else { return }
     throw EaselError(
       .refused, .contentMissing,
-      "the site's content lacks \(check.missing.joined(separator: ", ")), and downloads are forbidden",
-      advice: .carry("--profile PROFILE").appending(
+      "the site's content lacks \(check.missing.joined(separator: ", "))\(arch.words), and downloads are forbidden",
+      advice: arch.carry("--profile PROFILE").appending(
         "; or name a registry that hosts reach in spec.settings.registries"),
       field: "spec.profile")
   }

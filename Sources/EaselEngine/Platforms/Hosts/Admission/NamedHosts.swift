@@ -3,16 +3,6 @@ internal import EaselPlans
 
 /// The hosts that a cluster's definition names, and those that it will take.
 extension IntentRules {
-  /// Of the hosts that a cluster has, else of one that it can take.
-  func architecture(for spec: Cluster.Spec, _ cluster: Cluster?) -> String {
-    let member = cluster.flatMap { cluster in site.machines.first { $0.spec.cluster.uid == cluster.uid } }
-    let host =
-      member?.host.flatMap { site.hosts.first($0.uid) }
-      ?? spec.controlPlane.hosts.first.flatMap { site.hosts.first(named: $0) }
-      ?? site.hosts.first { $0.status.cluster == nil && $0.canBeTaken }
-    return ContentIndex.architecture(of: host?.status.inventory?.architecture)
-  }
-
   /// Named hosts must exist and belong to nobody else. Whether enough are free is for the workflow, which can wait for them.
   func requireHosts(_ spec: Cluster.Spec, for cluster: Cluster?) throws {
     let paths =
