@@ -41,7 +41,7 @@ TEST_PACKAGES := bzip2 tmux openssh-server openssh-client sqlite3 procps iproute
 export SWIFT_BACKTRACE := enable=no
 
 .PHONY: help build package test test-units test-engine test-commands test-more-commands test-terminals lint format bench run soak lives texts docs clean packages test-packages bench-packages swift FORCE
-.PHONY: portable release-test binary-test check check-skips test-build lint-packages
+.PHONY: cross portable release-test binary-test check check-skips test-build lint-packages
 
 help: ## Show this list
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "  %-14s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
@@ -85,6 +85,10 @@ bin/easel bin/easel-agent: FORCE $(STATIC)
 
 package: build ## Make a package for Debian and Ubuntu, and an archive for any Linux, in bin/
 	@packaging/package.sh
+
+cross: build ## Also build the agent for hosts of the other architecture (needs root, and 6 GB in /var/cache/easel-cross)
+	@$(call install,mmdebstrap curl)
+	@packaging/cross.sh easel-agent
 
 # Strips a product into bin/ by rename, only when it is newer than what lies there.
 define publish
