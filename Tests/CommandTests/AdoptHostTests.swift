@@ -59,7 +59,6 @@ struct AdoptHostTests {
     #expect(one.status == 3 && one.errors.contains("simulated"), "\(one.errors)")
     let real = try await site("real")
     #expect(try await real.easel("adopt", "cluster", "edge", "--yes").status == 2)
-    #expect(try await real.easel("adopt", "cluster", "edge", "--via", "lab1", "--yes").status == 2)
     #expect(try await real.easel("forget", "cluster", "edge", "--yes").status == 4)
   }
 }

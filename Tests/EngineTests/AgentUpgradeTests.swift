@@ -59,7 +59,7 @@ import Testing
     try report(
       [
         "send-files", "owner-only-queries", "usage", "container-logs", "member", "items", "dns-placement",
-        "volumes", "of-a-later-release",
+        "volumes", "adoption", "of-a-later-release",
       ],
       from: "h2")
     #expect(try upgradedAgents(by: upgrade(to: 32)) == ["h1"])

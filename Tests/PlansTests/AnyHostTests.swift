@@ -190,6 +190,10 @@ import Testing
     var inventory = server()
     inventory.traits = [trait.rawValue, "of a newer agent"]
     let warnings = HostNeeds(inventory).warnings(host: "n1")
-    #expect(warnings.count == 1 && warnings[0].contains("n1") && warnings[0].lowercased().contains(trait.rawValue))
+    #expect(warnings.count == 1 && warnings[0].contains("n1"))
+    let words: [HostTrait: String] = [
+      .largePages: "pages", .swapReturns: "swap", .noMemoryCgroup: "memory cgroup", .noClock: "no clock",
+    ]
+    #expect(warnings[0].lowercased().contains(words[trait] ?? trait.rawValue))
   }
 }

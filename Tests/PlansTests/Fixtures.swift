@@ -79,6 +79,8 @@ func input(for verb: TaskVerb, role: Machine.Role = .controlPlane, about subject
   case .installPackages: PackagesInput(manager: "apt-get", packages: ["iptables"])
   case .provideNeeds: NeedsInput(needs, on: nil)
   case .bindVolumes: TransferInput([.init(claim: "shop/db", volume: "pv-db", path: "/srv/db", host: "one")])
+  case .readMemberFiles: MemberFilesInput(roles: [role])
+  case .releaseCluster: ReleaseInput(hasAgent: false)
   case .expectProbes, .probeNetwork: ProbeInput(peers: [subject])
   case .fence: FenceInput(servingSeconds: 600)
   case .stopControlPlane, .rebuildEtcd: etcdInput(usesOwnData: true)

@@ -51,7 +51,7 @@ enum OrderSamples {
         proxy: {http: p\(n), https: p\(n), noProxy: [n\(n)], login: \(isFirst), loginRevision: \(n)}
         dns: {upstreams: [1.1.1.\(n)]}
         kubelet: {config: {a: {b: \(n), c: \(n)}}, extraArgs: {a: v\(n)}}
-        apiServer: {extraArgs: {a: v\(n)}, extraVolumes: [{name: v\(n), hostPath: /a, mountPath: /b}], certSANs: [s\(n)]}
+        apiServer: {extraArgs: {a: v\(n)}, extraVolumes: [{name: v\(n), hostPath: /a, mountPath: /b, pathType: File}], certSANs: [s\(n)]}
         controllerManager: \(flags)
         scheduler: \(flags)
         etcd: \(flags)
@@ -61,7 +61,10 @@ enum OrderSamples {
         encryptSecrets: \(isFirst)
         hardened: \(isFirst)
         images: [i\(n)]
-      maintenance: {windows: ["Sat 0\(n):00-05:00"], timeZone: Z\(n), patchCommand: c\(n)}
+      maintenance: {windows: ["Sat 0\(n):00-05:00"], timeZone: Z\(n), patchCommand: c\(n), checkPods: \(isFirst)}
+      origin:
+        {endpointAddress: 13.0.0.\(n), endpointFollowsMembers: \(isFirst), lacksEndpoint: \(isFirst), externalKeys: [k\(n)],
+         patchDirectory: /p\(n), unsharedPatches: [u\(n)], oldestContainerd: \(n).0.0}
       """
   }
 

@@ -37,6 +37,7 @@ extension Words {
     "power-on-machines": tr("power on machines"), "reboot-host": tr("reboot host"),
     "shut-down-host": tr("shut down host"), "power-on-host": tr("power on host"), "reset-host": tr("reset host"),
     "factory-reset-host": tr("factory reset host"), "factory-reset": tr("factory reset"),
+    "manage-cluster": tr("manage cluster"), "release-cluster": tr("release cluster"),
     "adopt-cluster": tr("adopt cluster"), "adopt-host": tr("adopt host"), "upgrade-host": tr("upgrade host"),
     "change-profile": tr("change profile"), "upgrade-agent": tr("upgrade agent"), "upgrade-tools": tr("upgrade tools"),
     "upgrade-providers": tr("upgrade providers"), "patch-cluster": tr("patch cluster"),

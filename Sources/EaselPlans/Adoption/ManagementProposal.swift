@@ -48,7 +48,7 @@ package struct ManagementProposal: Sendable {
       obstacles.append(
         "the control planes lack \(found.externalKeys.joined(separator: ", ")), with which Easel issues certificates")
     } else if let problem = found.etcdProblem {
-      obstacles.append("etcd does not answer: \(problem)")
+      obstacles.append("etcd does not respond: \(problem)")
     }
     if (found.podNetworks + found.serviceNetworks).contains(where: { $0.contains(":") }) {
       obstacles.append("it has IPv6 networks, and Easel gives nodes only IPv4")

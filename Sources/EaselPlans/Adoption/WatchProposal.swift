@@ -67,7 +67,7 @@ package struct WatchProposal: Sendable {
       )
     }
     if let problem = found.etcdProblem {
-      limits.append("etcd does not answer Easel (\(problem)): its members are not observed, and backups fail")
+      limits.append("etcd does not respond Easel (\(problem)): its members are not observed, and backups fail")
     }
     if !found.externalKeys.isEmpty {
       limits.append(

@@ -13,6 +13,9 @@ enum ContextCheck {
       try check(
         Argument.isIPv4Network(network) || context.origin != nil && network.isEmpty, network, "a network", field)
     }
+    if context.origin == nil, let bare = ([context.member] + context.others).first(where: \.podCIDR.isEmpty) {
+      try check(false, bare.podCIDR, "an IPv4 network", "podCIDR")
+    }
     if let address = context.origin?.endpointAddress {
       try check(Argument.isIPv4(address), address, "an address", "origin.endpointAddress")
     }

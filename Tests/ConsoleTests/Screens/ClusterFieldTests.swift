@@ -19,7 +19,7 @@ struct ClusterFieldTests {
         let name =
           [
             "givenAddOnProfiles": "addOnProfiles", "filledVariables": "variables", "givenSettings": "settings",
-            "givenMaintenance": "maintenance",
+            "givenMaintenance": "maintenance", "foundOrigin": "origin",
           ][
             child.label] ?? child.label ?? ""
         return paths(of: boxed[name] ?? child.value, at: name)

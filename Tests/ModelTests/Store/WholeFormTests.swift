@@ -74,6 +74,7 @@ import Testing
       member: member,
       others: [member], endpointAddress: "192.0.2.1")
     (context.keepsEdits, context.isAutomatic) = (true, true)
+    (context.origin, context.isWatched) = (Cluster.Origin(), true)
     context.settings = NodeSettings()
     context.settings?.values.kubelet.config = ["maxPods": 200]
     try check(context)

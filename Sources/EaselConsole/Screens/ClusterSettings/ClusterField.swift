@@ -160,6 +160,9 @@ struct ClusterField: Sendable {
       "settings.apiServer.extraVolumes[].readOnly", .form(.volume, tr("Read-only"), .flag),
       tr("Whether the API server can only read it. Then the path must exist.")),
     ClusterField(
+      "settings.apiServer.extraVolumes[].pathType", .action(nil),
+      tr("The type of the hostPath, as an adopted cluster had it.")),
+    ClusterField(
       "settings.scheduler.extraArgs", .form(.components, tr("Scheduler flags"), .pairs),
       tr("Flags of the schedulers, without their dashes.")),
     ClusterField(
@@ -207,5 +210,9 @@ struct ClusterField: Sendable {
     ClusterField(
       "maintenance.patchCommand", .form(.maintenance, tr("Patch command"), .text),
       tr("In agent mode, the shell command that updates the packages of a host. It runs as root.")),
+    ClusterField(
+      "maintenance.checkPods", .action(nil),
+      tr("False keeps the check from starting pods. The option --check-pods of easel set cluster changes it.")),
+    ClusterField("origin", .action(nil), tr("What Easel has found out about a cluster that kubeadm has made.")),
   ]
 }

@@ -7,10 +7,10 @@ struct StartScreen: ConsoleScreen {
     [
       Option(
         "simulated", tr("Try it: a simulated site"), detail: tr("hosts in memory; no real host is touched")),
-      Option("watch", tr("Watch a kubeadm cluster"), detail: tr("one that you have; nothing of Kubernetes changes")),
       Option("local", tr("This machine"), detail: tr("a cluster on the machine that you are on")),
       Option("ssh", tr("Hosts over SSH"), detail: tr("machines you reach with ssh")),
       Option("restore", tr("Restore a site"), detail: tr("from a site backup on a stick or in a folder")),
+      Option("watch", tr("Watch a kubeadm cluster"), detail: tr("one that you have; nothing of Kubernetes changes")),
     ], chosen: ["simulated"])
   private var making = SiteMaking()
 

@@ -73,7 +73,7 @@ extension ProgramImage.OtherProgram {
     else {
       throw EaselError(
         .refused, .agentBinaryMissing, "this installation has no agent for clusters on \(architecture)",
-        advice: "use a package with both architectures, or build it with: make cross")
+        advice: "choose control planes of the site's own architecture")
     }
     self.init(architecture: architecture, archive: archive)
   }

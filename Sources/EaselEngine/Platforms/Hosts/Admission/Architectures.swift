@@ -17,7 +17,7 @@ struct NeededArchitecture {
 }
 
 extension IntentRules {
-  /// Those of a cluster's members, and of the hosts that it is about to take.
+  /// Those of a cluster's members, and of the hosts that it names. Any other host that it takes has the members' architecture.
   ///
   /// - Parameter repair: names hosts that take the place of members, in any role.
   func architectures(for spec: Cluster.Spec, _ cluster: Cluster?, repair: Operation.Repair? = nil)
@@ -27,14 +27,10 @@ extension IntentRules {
     let own = members.compactMap { machine in
       machine.host.flatMap { site.hosts.first($0.uid) }.map { (host: $0, role: machine.spec.role) }
     }
-    let named = Set(spec.controlPlane.hosts + spec.pools.flatMap(\.hosts))
-    var free = site.hosts.filter { $0.status.cluster == nil && $0.canBeTaken && !named.contains($0.name) }[...]
     var taken = own
     func take(_ count: Int, as role: Machine.Role, from names: [String]) {
       let chosen = names.compactMap(site.hosts.first(named:)).filter { $0.status.cluster == nil }.prefix(max(0, count))
-      let others = free.prefix(max(0, count - chosen.count))
-      free = free.dropFirst(others.count)
-      taken += (chosen + others).map { ($0, role) }
+      taken += chosen.map { ($0, role) }
     }
     take(
       spec.controlPlane.replicas - members.count(where: \.isControlPlane), as: .controlPlane,
@@ -46,6 +42,9 @@ extension IntentRules {
       let replacesWorkers =
         !repair.retired.isEmpty && !repair.retired.contains { site.machines.first($0.uid)?.isControlPlane == true }
       take(repair.hosts.count, as: replacesWorkers ? .worker : .controlPlane, from: repair.hosts)
+    }
+    if !taken.contains(where: { $0.role == .controlPlane }) {
+      take(1, as: .controlPlane, from: site.hosts.filter(\.canBeTaken).map(\.name))
     }
     func roles(of hosts: [(host: Host, role: Machine.Role)]) -> [String: Machine.Role] {
       Dictionary(hosts.map { (ContentIndex.architecture(of: $0.host.status.inventory?.architecture), $0.role) }) {

@@ -1,0 +1,112 @@
+import EaselEngine
+import EaselModel
+import EaselPlans
+import EaselSimulation
+import FoundationEssentials
+import Testing
+
+/// A cluster that someone else has created with kubeadm.
+@Suite struct WatchedClusterTests {
+  /// All that a watched cluster's hosts are asked to do. `WatchPlanTests` shows that their plans leave Kubernetes alone.
+  private static let harmless: Set<TaskVerb> = [
+    .takeOver, .readCredentials, .backup, .checkCluster, .releaseCluster, .releaseHost, .dismiss,
+  ]
+
+  private struct Watching {
+    let scene: Scene
+    var adoption: Adoption
+    let earlierTasks: Set<UID>
+
+    /// The site has created the cluster itself, and takes it for a stranger's.
+    init() throws {
+      scene = try Scene(hosts: 6)
+      try scene.create(3, 1)
+      let tasks = try scene.site.snapshot().tasks
+      let published = try #require(tasks.last { $0.spec.verb == .publish })
+      var cluster = try JSONDecoder().decode(
+        PublishedCluster.self, from: Data(TaskDefinition.publish.input(of: published).definition.utf8))
+      cluster.spec.origin = Cluster.Origin()
+      earlierTasks = Set(tasks.map(\.uid))
+      adoption = Adoption(cluster: cluster, ownerEpoch: 0)
+      adoption.watch = Cluster.Watch(limits: [])
+      try scene.site.store.write(epoch: nil) { writer in
+        var own = try #require(try writer.object(Cluster.self, name: "edge"))
+        (own.spec.origin, own.status.watch, own.status.agent) = (cluster.spec.origin, Cluster.Watch(limits: []), nil)
+        try writer.put(own, expecting: own.metadata.resourceVersion)
+      }
+      try scene.site.replaceLeader()
+      try #require(try scene.run(.adoptCluster(adoption)).status.phase == .succeeded)
+    }
+
+    func verbs() throws -> Set<TaskVerb> {
+      Set(try scene.site.snapshot().tasks.filter { !earlierTasks.contains($0.uid) }.map(\.spec.verb))
+    }
+  }
+
+  @Test func `whatever a user asks for is refused, or gives the hosts only harmless tasks`() throws {
+    let watching = try Watching()
+    let scene = watching.scene
+    let machines = try scene.site.snapshot().machines
+    var intents: [Intent] = WorkflowCommand.all.flatMap { command in
+      ["edge-cp-2", "edge-workers-1"].map {
+        .run(command.verb, cluster: "edge", machine: command.subject == .cluster ? nil : $0)
+      }
+    }
+    // Only simulated hosts have a power button.
+    intents += HostAction.allCases.filter { ![.upgrade, .powerOff, .powerOn].contains($0) }.map {
+      .host($0, names: [machines[0].host?.name ?? ""])
+    }
+    intents += [
+      .deleteCluster(name: "edge"), .removeMachine(cluster: "edge", machine: "edge-workers-1"),
+      try scene.change { $0.pools[0].replicas = 2 }, try scene.change { $0.settings.kubelet.extraArgs["v"] = "2" },
+      try scene.change { $0.kubernetesVersion = KubernetesVersion(major: 1, minor: 32, patch: 1) },
+    ]
+    var accepted: Set<Operation.Verb> = []
+    for intent in intents {
+      if let operation = try? scene.run(intent, ifAny: true) { accepted.insert(operation.spec.verb) }
+    }
+    #expect(accepted == [.backupCluster, .checkCluster])
+    #expect(try watching.verbs().subtracting(Self.harmless) == [])
+  }
+
+  @Test(arguments: SimulatedHost.Defect.allCases)
+  func `no automation acts on a fault`(defect: SimulatedHost.Defect) throws {
+    let watching = try Watching()
+    let site = try UnattendedSite(watching.scene, ["repair": "all", "renew-certificates": "on"])
+    site.site.checksStatus = false
+    let worker = try #require(try site.site.snapshot().machines.first { !$0.isControlPlane }?.host?.uid)
+    site.site.world.setDefect(defect, on: worker)
+    try site.run(seconds: 7200)
+    #expect(try watching.verbs().subtracting(Self.harmless) == [])
+    #expect(site.site.world.hosts[worker]?.defects.contains(defect) == true)
+  }
+
+  @Test func `it is forgotten with its hosts`() throws {
+    let watching = try Watching()
+    #expect(try watching.scene.run(.forgetCluster(name: "edge")).status.phase == .succeeded)
+    #expect(try watching.scene.site.snapshot().clusters.isEmpty)
+    #expect(try watching.verbs().subtracting(Self.harmless) == [])
+  }
+
+  @Test func `once it is managed, it is scaled and upgraded, and new hosts get a member's files first`() throws {
+    var watching = try Watching()
+    let scene = watching.scene
+    watching.adoption.manages = true
+    #expect(try scene.run(.adoptCluster(watching.adoption)).status.phase == .succeeded)
+    #expect(try !scene.cluster().isWatched)
+    let scaled = try scene.run(scene.change { ($0.pools[0].replicas, $0.pools[0].hosts) = (2, ["h5"]) })
+    let steps = scaled.status.steps.filter { !$0.items.isEmpty }.map(\.name)
+    #expect(scaled.status.phase == .succeeded, "\(scaled.status.message)")
+    #expect(try #require(steps.firstIndex(of: "read-member-files")) < #require(steps.firstIndex(of: "prepare-hosts")))
+    let upgrade = try scene.change { $0.kubernetesVersion = KubernetesVersion(major: 1, minor: 32, patch: 1) }
+    #expect(try scene.run(upgrade).status.phase == .succeeded)
+    #expect(scene.site.violations == [])
+  }
+}
+
+extension Scene {
+  @discardableResult
+  fileprivate func run(_ intent: Intent, ifAny: Bool) throws -> Operation? {
+    try site.submit(intent).operation.map { try site.run($0.name, limit: 900) }
+  }
+}

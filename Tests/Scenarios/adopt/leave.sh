@@ -1,0 +1,40 @@
+#!/bin/bash
+# On the managed cluster, a newer package replaces no kubelet, certificates are renewed, a lost file is repaired, and a control plane is replaced
+# by one with the same settings. When it is forgotten, kubeadm still works, and a host returns to its packages as the manual says.
+# state: kubeadm-packaged
+# deadline: 20
+# load: all
+# files: docs/adopt.md
+
+kubelet_is() { equal "the kubelet of $1" "$(on "$1" '/proc/$(systemctl show -P MainPID kubelet)/exe --version')" "Kubernetes $2"; }
+
+watched
+repairs_off
+easel adopt cluster "$CLUSTER" --manage --yes --wait
+
+HAND_VERSION=$SECOND by_hand lab4 packages kubelet
+on lab4 systemctl restart kubelet
+kubelet_is lab4 "$FIRST"
+healthy
+
+easel renew certificates "$CLUSTER" --yes --wait
+on lab3 rm "$MANIFESTS/kube-scheduler.yaml"
+eventually 120 "the finding" says kube-scheduler easel diagnose "$CLUSTER"
+easel repair cluster "$CLUSTER" --yes --wait
+healthy
+settings_survive lab1 lab2 lab3 lab4
+
+easel host add lab5 --ssh-config "$LAB_SSH_CONFIG" --yes --wait
+easel replace machine "$(machine_on lab3)" --yes --wait
+settings_survive lab1 lab2 lab4 lab5
+healthy
+
+easel forget cluster "$CLUSTER" --yes --wait
+not on lab1 test -e /usr/local/bin/easel-agent
+on lab1 kubeadm certs check-expiration
+on lab2 kubeadm upgrade node --patches /etc/easel/patches
+sed -n '/^rm \/usr\/local/,/^systemctl/p' "$LAB_CHECKOUT/docs/adopt.md" | on lab2 bash -e
+equal "the kubelet's program" "$(on lab2 'readlink /proc/$(systemctl show -P MainPID kubelet)/exe')" /usr/bin/kubelet
+eventually 240 "the nodes" nodes_are_ready 4
+eventually 240 "the pods" pods_are_ready
+settings_survive lab1 lab2 lab4 lab5
