@@ -5,7 +5,8 @@ import EaselYAML
 enum OrderFormat {
   /// The fields that format 1 lacks. A test fails for each new field until it is listed here or in a later format.
   static let added: [Kind: [[String]]] = [
-    .site: [["automation", "enforce"], ["automation", "repairAfterMinutes"], ["backupVolumes"]]
+    .site: [["automation", "enforce"], ["automation", "repairAfterMinutes"], ["backupVolumes"]],
+    .cluster: [["maintenance", "checkPods"], ["origin"]],
   ]
 
   /// The first thing in a definition for which a site with format 1 refuses its order.
