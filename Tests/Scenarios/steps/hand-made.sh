@@ -1,5 +1,5 @@
 # hand-made.sh: clusters that kubeadm makes by hand, and what their hosts and their API hold; sourced.
-# shellcheck shell=bash
+# shellcheck shell=bash disable=SC2016,SC2034 # hosts expand what is in single quotes, and the states use the variables
 ENDPOINT=api.shop.example
 
 # by_hand HOST STEP [ARGUMENT...]
