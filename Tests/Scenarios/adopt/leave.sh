@@ -5,6 +5,7 @@
 # deadline: 20
 # load: all
 # files: docs/adopt.md
+# shellcheck disable=SC2016 # hosts expand what is in single quotes
 
 kubelet_is() { equal "the kubelet of $1" "$(on "$1" '/proc/$(systemctl show -P MainPID kubelet)/exe --version')" "Kubernetes $2"; }
 
