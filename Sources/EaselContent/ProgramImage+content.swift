@@ -30,7 +30,7 @@ extension ProgramImage {
       as: ContentIndex.Item(
         path: "images/\(other.map { "\($0.architecture)/" } ?? "")\(itemName).tar", sha256: sha256, size: size,
         role: "image", name: itemName,
-        version: "", arch: other?.architecture ?? architecture, images: [name]))
+        version: "", arch: other?.architecture ?? Pull.ownArchitecture, images: [name]))
     return size
   }
 }

@@ -57,7 +57,7 @@ package enum ProgramImage {
     }
     // The other archive continues this one, and brings its end.
     layer += try other.map { try contents(of: $0.archive) } ?? Data(count: 1024)
-    return try write(layer, for: other?.architecture ?? architecture, to: path, name: try ImageReference(name))
+    return try write(layer, for: other?.architecture ?? Pull.ownArchitecture, to: path, name: try ImageReference(name))
   }
 
   private static func contents(of path: String) throws -> Data {
@@ -124,10 +124,4 @@ package enum ProgramImage {
     }
     return paths
   }
-
-  #if arch(arm64)
-    static let architecture = "arm64"
-  #else
-    static let architecture = "amd64"
-  #endif
 }

@@ -32,7 +32,7 @@ package enum ReleaseContent {
     try makeFolder(folder)
     try requireSpace(items.reduce(0) { $0 + $1.size }, at: folder)
     for item in items {
-      let folder = item.arch == items[0].arch ? folder : "\(folder)/\(item.arch == "arm64" ? "aarch64" : "x86_64")"
+      let folder = item.arch == items[0].arch ? folder : "\(folder)/\(ContentIndex.machine(of: item.arch))"
       try makeFolder(folder)
       let partial = PartialFile(path: "\(folder)/\(item.name).partial")
       unlink(partial.path)

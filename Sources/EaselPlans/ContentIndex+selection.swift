@@ -95,6 +95,9 @@ extension ContentIndex {
     }
   }
 
+  /// What `uname -m` prints on one of the two architectures that hosts can have.
+  package static func machine(of architecture: String) -> String { architecture == "arm64" ? "aarch64" : "x86_64" }
+
   /// The missing items for a Kubernetes version, such as `image kube-proxy v1.31.4`; empty if it is complete.
   ///
   /// CoreDNS is optional: without it, clusters are created without it.

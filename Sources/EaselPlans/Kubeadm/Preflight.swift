@@ -61,7 +61,7 @@ extension KubeadmPlan {
   }
 
   private func platformChecks() -> [PlanStep] {
-    let machine = architecture == "arm64" ? "aarch64" : "x86_64"
+    let machine = ContentIndex.machine(of: architecture)
     let skew = inventory?.clockSkewSeconds.map { $0.isFinite ? Int(min(abs($0), 1e9).rounded()) : 0 } ?? 0
     let memory = isControlPlane ? 1_700_000 : 900_000
     let processors = isControlPlane ? 2 : 1
