@@ -44,10 +44,7 @@ let createCommand = CommandDefinition(
         .value(
           "management", "NAME", "The management cluster that creates it (default: the only one)",
           completes: .managements),
-        .value(
-          "control-plane-hosts", "HOSTS", "Hosts to use for the control plane, separated by commas", completes: .hosts),
-        .value("worker-hosts", "HOSTS", "Hosts to use for the pool workers, separated by commas", completes: .hosts),
-        .value("pool-hosts", "NAME=HOSTS", "Hosts to use for a pool, separated by commas", repeats: true),
+      ] + hostOptions + [
         .value(
           "profile", "NAME[@VERSION]",
           "The profile, such as edge with storage, ingress and metrics (default kubeadm; with --environment its own)",
@@ -109,25 +106,12 @@ func clusterRequest(
       ?? kubernetesVersion(invocation, for: [profile.reference] + addOns, within: limit))
   request.image = image
   request.controlPlaneReplicas = try invocation.integer("control-plane")
-  request.controlPlaneHosts = commaList(invocation.value("control-plane-hosts"))
   request.endpoint = invocation.value("endpoint")
   request.podCIDR = invocation.value("pod-cidr")
   request.serviceCIDR = invocation.value("service-cidr")
   request.pools = try poolSizes(invocation).map { Cluster.Pool(name: $0.name, size: $0.size) }
   request.usesDefaultRollout = true
-  for (pool, hosts) in try pairs(invocation, "pool-hosts") {
-    guard let index = request.pools.firstIndex(where: { $0.name == pool }) else {
-      throw invocation.usage("--pool-hosts names the pool \"\(pool)\", which does not exist")
-    }
-    request.pools[index].hosts = commaList(hosts)
-  }
-  let workerHosts = commaList(invocation.value("worker-hosts"))
-  if !workerHosts.isEmpty {
-    guard let index = request.pools.firstIndex(where: { $0.name == ClusterDefaults.poolName }) else {
-      throw invocation.usage("--worker-hosts needs --workers N")
-    }
-    request.pools[index].hosts = workerHosts
-  }
+  try invocation.preferHosts(controlPlane: &request.controlPlaneHosts, pools: &request.pools)
   return request
 }
 
@@ -145,13 +129,14 @@ let scaleCommand = CommandDefinition(
         .value(
           "set", "NAME=VALUE", "In controller mode: a field of the environment, or POOL.FIELD for one pool",
           repeats: true),
-      ] + clusterChangeOptions, formats: OutputFormat.all
+      ] + hostOptions + clusterChangeOptions, formats: OutputFormat.all
     ) { invocation in
       let snapshot = try invocation.snapshot
       let cluster = try snapshot.require(Cluster.self, invocation.arguments[0])
       var spec = cluster.spec.scaled(
         controlPlane: try invocation.integer("control-plane"), pools: try poolSizes(invocation), cluster, in: snapshot)
       try spec.take(pairs(invocation, "set"), of: nil, invocation)
+      try invocation.preferHosts(controlPlane: &spec.controlPlane.hosts, pools: &spec.pools)
       if !["control-plane", "workers", "pool"].contains(where: invocation.has) {
         throw invocation.usage("give what to scale: --control-plane N, --workers N or --pool NAME=N")
       }

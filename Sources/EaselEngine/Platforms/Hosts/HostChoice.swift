@@ -55,8 +55,14 @@ struct HostChoice {
     if !short.isEmpty {
       let needed = missing.reduce(0) { $0 + $1.count }
       let blocks = free.compactMap { eligibility.blocker(of: $0, claimedBy: nil)?.block(for: $0) }
-      let reasons = ["SystemDiffers", "Overlap", "InvalidAddress"].compactMap { reason in
+      var reasons = ["SystemDiffers", "Overlap", "InvalidAddress"].compactMap { reason in
         blocks.first { $0.reason == reason }?.message
+      }
+      // Nothing else keeps such a host from being chosen.
+      if let other = free.first(where: { eligibility.blocker(of: $0, claimedBy: nil) == nil }) {
+        reasons.append(
+          "host \(other.name) has another architecture than the members, so it joins only if you name it, as with "
+            + "--worker-hosts \(other.name)")
       }
       let which = short.map { "\($0.1) for \($0.0)" }.joined(separator: ", ")
       return .blocked(

@@ -1,0 +1,31 @@
+import EaselSiteAPI
+import EaselModel
+
+/// Which hosts a cluster takes when it is created or grows.
+let hostOptions: [OptionDefinition] = [
+  .value("control-plane-hosts", "HOSTS", "Hosts to use for the control plane, separated by commas", completes: .hosts),
+  .value("worker-hosts", "HOSTS", "Hosts to use for the pool workers, separated by commas", completes: .hosts),
+  .value("pool-hosts", "NAME=HOSTS", "Hosts to use for a pool, separated by commas", repeats: true),
+]
+
+extension Invocation {
+  /// Puts the hosts of `hostOptions` before those that a definition names already.
+  func preferHosts(controlPlane: inout [String], pools: inout [Cluster.Pool]) throws {
+    func prefer(_ text: String?, to hosts: inout [String]) {
+      let given = commaList(text)
+      hosts = given + hosts.filter { !given.contains($0) }
+    }
+    prefer(value("control-plane-hosts"), to: &controlPlane)
+    for (pool, hosts) in try pairs(self, "pool-hosts") {
+      guard let index = pools.firstIndex(where: { $0.name == pool }) else {
+        throw usage("--pool-hosts names the pool \"\(pool)\", which does not exist")
+      }
+      prefer(hosts, to: &pools[index].hosts)
+    }
+    guard !commaList(value("worker-hosts")).isEmpty else { return }
+    guard let index = pools.firstIndex(where: { $0.name == ClusterDefaults.poolName }) else {
+      throw usage("--worker-hosts needs --workers N")
+    }
+    prefer(value("worker-hosts"), to: &pools[index].hosts)
+  }
+}
