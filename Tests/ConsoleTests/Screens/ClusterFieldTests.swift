@@ -51,7 +51,7 @@ struct ClusterFieldTests {
   @Test(arguments: ClusterSection.Kind.allCases)
   func `what is typed into a section is in the spec, and is shown again`(kind: ClusterSection.Kind) throws {
     let examples: [FieldSyntax: String] = [
-      .text: "a", .number: "7", .flag: "yes", .list: "a b", .pairs: "a=1 'b=x y'",
+      .text: "a", .number: "7", .flag: "yes", .optOut: "no", .list: "a b", .pairs: "a=1 'b=x y'",
       .taints: "a=b:NoSchedule c:NoExecute", .json: #"{"a":1}"#, .file: "ca.pem", .windows: "Sat 02:00-05:00",
     ]
     var spec = Cluster.Spec(

@@ -211,8 +211,8 @@ struct ClusterField: Sendable {
       "maintenance.patchCommand", .form(.maintenance, tr("Patch command"), .text),
       tr("In agent mode, the shell command that updates the packages of a host. It runs as root.")),
     ClusterField(
-      "maintenance.checkPods", .action(nil),
-      tr("False keeps the check from starting pods. The option --check-pods of easel set cluster changes it.")),
+      "maintenance.checkPods", .form(.maintenance, tr("Check pods"), .optOut),
+      tr("Whether the check starts pods to test the pod network and DNS. The default is true.")),
     ClusterField("origin", .action(nil), tr("What Easel has found out about a cluster that kubeadm has made.")),
   ]
 }

@@ -75,7 +75,7 @@ struct ClusterSection {
   func summary(in spec: JSON) -> String {
     fields.dropFirst(index == nil ? 0 : 1).compactMap { field in
       let value = value(field.path, in: spec)
-      guard ![.null, false, [], [:]].contains(value) else { return nil }
+      guard field.syntax == .optOut ? value == false : ![.null, false, [], [:]].contains(value) else { return nil }
       return field.syntax == .file || field.syntax == .flag
         ? field.label : "\(field.label): \(field.syntax.text(of: value))"
     }.joined(separator: "; ")

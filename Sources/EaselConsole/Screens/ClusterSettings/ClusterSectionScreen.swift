@@ -21,9 +21,9 @@ struct ClusterSectionScreen: FormScreen {
     (self.section, self.cluster, title, isNew) = (section, cluster, section.title(in: spec), section.isNew(in: spec))
     var fields = section.fields.map { field in
       let value = section.value(field.path, in: spec)
+      let text = field.syntax.text(of: value)
       return Field(
-        field.path, field.label,
-        field.syntax == .flag ? .flag(value == true) : .text(TextField(field.syntax.text(of: value), limit: 1 << 16)),
+        field.path, field.label, field.syntax.isFlag ? .flag(text == "yes") : .text(TextField(text, limit: 1 << 16)),
         help: field.help,
         keys: field.syntax.hint, placeholder: field.syntax == .file && value != .null ? tr("unchanged") : "",
         path: field.syntax == .file ? .input : nil)

@@ -6,11 +6,15 @@ enum FieldSyntax: CaseIterable {
   case text, number, flag, list, pairs, taints, json, windows
   /// The path of a file whose text is the value.
   case file
+  /// A flag that is on unless the definition says false.
+  case optOut
+
+  var isFlag: Bool { self == .flag || self == .optOut }
 
   var hint: String {
     switch self {
     case .text, .number: ""
-    case .flag: tr("Space toggles it.")
+    case .flag, .optOut: tr("Space toggles it.")
     case .list: tr("Separate them with blanks.")
     case .pairs: tr("Write name=value, separated by blanks; quote a value with blanks.")
     case .taints: tr("Write key=value:NoSchedule, separated by blanks.")
@@ -24,6 +28,7 @@ enum FieldSyntax: CaseIterable {
     switch self {
     case .file: ""
     case .flag: value == true ? "yes" : "no"
+    case .optOut: value == false ? "no" : "yes"
     case .text, .number, .json: value == .null ? "" : value.string ?? value.text
     case .windows: (value.array ?? []).compactMap(\.string).joined(separator: "; ")
     case .list: (value.array ?? []).compactMap(\.string).joined(separator: " ")
@@ -50,6 +55,7 @@ enum FieldSyntax: CaseIterable {
     switch self {
     case .text: return .string(text)
     case .flag: return .bool(text == "yes")
+    case .optOut: return text == "yes" ? .null : false
     case .list: return .array(words.map(JSON.string))
     case .windows:
       let windows = text.split(separator: ";").map { String($0).trimmed }

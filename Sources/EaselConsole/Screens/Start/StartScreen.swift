@@ -10,7 +10,7 @@ struct StartScreen: ConsoleScreen {
       Option("local", tr("This machine"), detail: tr("a cluster on the machine that you are on")),
       Option("ssh", tr("Hosts over SSH"), detail: tr("machines you reach with ssh")),
       Option("restore", tr("Restore a site"), detail: tr("from a site backup on a stick or in a folder")),
-      Option("watch", tr("Watch a kubeadm cluster"), detail: tr("one that you have; nothing of Kubernetes changes")),
+      Option("watch", tr("Watch a kubeadm cluster"), detail: tr("one that you have; nothing in it changes")),
     ], chosen: ["simulated"])
   private var making = SiteMaking()
 
@@ -70,7 +70,7 @@ struct StartScreen: ConsoleScreen {
     var shown = choice
     if body.width < 60 { for index in shown.options.indices { shown.options[index].detail = "" } }
     shown.draw(hasFocus: true, on: body.part(Rect(y: row, width: body.width, height: shown.options.count)))
-    row += shown.options.count + 1
+    row += shown.options.count + (body.height > 10 ? 1 : 0)
     if let problem = making.problem {
       _ = body.paragraph(tr("That failed: \(problem.description)"), y: row, .critical)
     } else if body.height > row + 1 {
