@@ -81,6 +81,21 @@ import Testing
     #expect(site.site.world.hosts[worker]?.defects.contains(defect) == true)
   }
 
+  @Test func `it is backed up every day, and a fault raises an alert`() throws {
+    let watching = try Watching()
+    let site = try UnattendedSite(watching.scene)
+    site.site.checksStatus = false
+    try site.run(seconds: 25 * 3600)
+    // A simulated cluster is polled only after a change, and a poll starts a backup that is due.
+    site.site.world.edit(cluster: try watching.scene.cluster().uid) { _ in }
+    try site.run(seconds: 600)
+    #expect(try site.site.snapshot().objects[Backup.self].contains { $0.spec.isScheduled == true })
+    let worker = try #require(try site.site.snapshot().machines.first { !$0.isControlPlane }?.host?.uid)
+    site.site.world.setDefect(.kubeletStopped, on: worker)
+    try site.run(seconds: 900)
+    #expect(site.firing.contains { "\($0)".contains("KubeletStopped") }, "\(site.firing)")
+  }
+
   @Test func `it is forgotten with its hosts`() throws {
     let watching = try Watching()
     #expect(try watching.scene.run(.forgetCluster(name: "edge")).status.phase == .succeeded)
