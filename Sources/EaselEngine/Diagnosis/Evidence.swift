@@ -84,8 +84,10 @@ extension Diagnosis {
     let isForced = operation.isForcedRepair
     let decidesOnItems = WorkflowCommand.of(operation.spec.verb)?.choosesItems == true
     let faults = operation.spec.verb == .upgradeProviders ? [] : (observed.controllers ?? []).compactMap(\.knownFault)
-    return (defects + observed.untriedFiles + (decidesOnItems ? [] : observed.mismatches)).map(\.sentence)
-      + faults.map { "\($0); run this first: easel upgrade providers \(cluster.name)" }
-      + (isForced ? [] : operation.spec.repair?.untouched ?? [])
+    let mismatches = decidesOnItems ? [] : observed.mismatches
+    var hazards = (defects + observed.untriedFiles + mismatches).map(\.sentence)
+    hazards += faults.map { "\($0); run this first: easel upgrade providers \(cluster.name)" }
+    if !isForced { hazards += operation.spec.repair?.untouched ?? [] }
+    return hazards
   }
 }

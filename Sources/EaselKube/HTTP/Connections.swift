@@ -204,7 +204,7 @@ extension Route {
     let host = server[start..<end]
     let hasPort = host.last != "]" && host.contains(":")
     return (
-      server[..<start] + serverName + server[end...], "::\(host)\(hasPort ? "" : ":443")", ["Host: \(host)"]
+      "\(server[..<start])\(serverName)\(server[end...])", "::\(host)\(hasPort ? "" : ":443")", ["Host: \(host)"]
     )
   }
 }

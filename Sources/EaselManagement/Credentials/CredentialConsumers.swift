@@ -110,9 +110,9 @@ extension KubeObject {
   fileprivate func uses(_ object: KubeObject) -> Bool {
     let pod = json.spec.template.spec
     let containers = pod.containers.array ?? []
-    let sources: [JSON] =
-      (pod.volumes.array ?? []) + containers.flatMap { $0.envFrom.array ?? [] }
-      + containers.flatMap { $0.env.array ?? [] }.map(\.valueFrom)
+    var sources: [JSON] = pod.volumes.array ?? []
+    sources += containers.flatMap { $0.envFrom.array ?? [] }
+    sources += containers.flatMap { $0.env.array ?? [] }.map(\.valueFrom)
     let field = object.kind == .secret ? "secret" : "configMap"
     return sources.contains { source in
       [source[field].secretName, source[field].name, source[field + "Ref"].name, source[field + "KeyRef"].name]
