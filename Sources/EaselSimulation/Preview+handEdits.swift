@@ -15,8 +15,15 @@ extension Preview {
       .flatMap { $0.spec.repair?.items?[cluster.name] ?? [] }
     let changed = (cluster.status.observed?.defects(.changed) ?? []).filter { $0.node == nil }.map(\.subject)
     let objects = Set(accepted + changed).filter { $0.first?.isUppercase == true }
-    return objects.filter { !$0.hasPrefix("ConfigMap ") && !$0.hasSuffix("easel-agent") }.sorted().map {
+    var warnings = objects.filter { !$0.hasPrefix("ConfigMap ") && !$0.hasSuffix("easel-agent") }.sorted().map {
       "\($0) was changed by hand, and kubeadm may write it again: save it with kubectl, and repeat the change afterwards"
     }
+    // The changes from before an adoption are part of the baseline.
+    if cluster.spec.origin != nil, upgradedAt == .zero {
+      warnings.append(
+        "kubeadm writes the Deployment coredns and the DaemonSet kube-proxy again: if you have ever changed them, save them with kubectl, and repeat the change afterwards"
+      )
+    }
+    return warnings
   }
 }

@@ -29,6 +29,7 @@ struct ClusterDiscovery {
     }
     found.ownAddresses = NetworkInterfaces.read().flatMap(\.addresses).map { String($0.prefix { $0 != "/" }) }
     found.isMarked = Files.status(Baseline.memberFile) != nil
+    found.apiPort = Int(layout.port)
     let own = "\(layout.server.value(of: "advertise-address") ?? ""):\(layout.port)"
     let shared = found.configuration?.controlPlaneEndpoint.string.flatMap { $0.isEmpty ? nil : $0 }
     found.endpoint = shared.map { Kubeconfig.withPort($0, layout.port) } ?? own

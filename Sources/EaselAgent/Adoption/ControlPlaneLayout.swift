@@ -23,6 +23,10 @@ struct ControlPlaneLayout {
   }
 
   var port: UInt16 { server.value(of: "secure-port").flatMap { UInt16($0) } ?? 6443 }
+  /// Where this host reaches its own API server.
+  var localAddress: String {
+    server.value(of: "bind-address").flatMap { ["0.0.0.0", "::"].contains($0) ? nil : $0 } ?? "127.0.0.1"
+  }
   var keyDirectory: String { server.hostPath(of: "client-ca-file").map(Files.parent) ?? "/etc/kubernetes/pki" }
   var version: String { String(server.image.prefix { $0 != "@" }.split(separator: ":").last ?? "") }
   var etcdServers: [String] { (server.value(of: "etcd-servers") ?? "").split(separator: ",").map(String.init) }
@@ -33,14 +37,13 @@ struct ControlPlaneLayout {
 
   /// As the cluster's administrator. Every API server's certificate has the name `kubernetes`.
   func api() throws -> APIClient {
-    let bound = server.value(of: "bind-address").flatMap { ["0.0.0.0", "::"].contains($0) ? nil : $0 }
     guard let kubeconfig = Kubeconfig(at: APIClient.adminConfig) ?? Kubeconfig(at: "/etc/kubernetes/super-admin.conf")
     else {
       throw DiscoveryProblem(
         "\(APIClient.adminConfig) is missing or damaged",
         advice: "write it again there with: kubeadm init phase kubeconfig admin")
     }
-    let client = kubeconfig.client(of: bound ?? "127.0.0.1", port: port)
+    let client = kubeconfig.client(of: localAddress, port: port)
     client.serverName = "kubernetes"
     return client
   }
@@ -84,13 +87,18 @@ struct Kubeconfig {
     Endpoint(endpoint) == nil ? "\(endpoint):\(port)" : endpoint
   }
 
+  var certificateFile: String? { user["client-certificate"].string }
+  /// In PEM.
+  var certificate: String { text("client-certificate", of: user) }
+
+  private func text(_ field: String, of entry: JSON) -> String {
+    entry[field].string.flatMap(Files.text) ?? KubeconfigText("data: " + entry["\(field)-data"].orEmpty)["data"]
+  }
+
   func client(of address: String, port: UInt16) -> APIClient {
-    func text(_ field: String, of entry: JSON) -> String {
-      entry[field].string.flatMap(Files.text) ?? KubeconfigText("data: " + entry["\(field)-data"].orEmpty)["data"]
-    }
-    return APIClient(
+    APIClient(
       address: address, port: port, authorities: text("certificate-authority", of: cluster),
-      certificate: text("client-certificate", of: user), key: text("client-key", of: user))
+      certificate: certificate, key: text("client-key", of: user))
   }
 
   /// Of the server that it names.

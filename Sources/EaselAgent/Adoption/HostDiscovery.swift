@@ -22,6 +22,7 @@ struct HostDiscovery {
     let inherited = InheritedFiles(node: node)
     found.patches = patches.files.mapValues { inherited.namesThisHost($0) ? "" : SHA256.hex($0) }
     try await readKubelet(into: &found)
+    found.obstacles += await UnlistedCertificates.obstacles() + Self.secondManifests(in: MemberDeclaration.manifests)
     let layout = ControlPlaneLayout()
     if let layout {
       found.obstacles += Self.obstacles(of: layout, node: node)
@@ -105,6 +106,20 @@ struct HostDiscovery {
   }
 
   // MARK: The control plane
+
+  /// The kubelet reads every file there whose name has no leading dot. Easel would take a copy for a file that it must keep.
+  static func secondManifests(in directory: String) -> [String] {
+    var files: [String: [String]] = [:]
+    for name in (Files.names(in: directory) ?? []).sorted() where !name.hasPrefix(".") {
+      guard let manifest = (try? Files.read("\(directory)/\(name)")).flatMap(JSON.init(yaml:)),
+        let pod = manifest.metadata.name.string
+      else { continue }
+      files[pod, default: []].append(name)
+    }
+    return files.filter { $0.value.count > 1 }.sorted { $0.key < $1.key }.map { pod, names in
+      "the pod \(pod) has several manifests (\(names.joined(separator: ", "))): move the copies out of \(directory), and restart the kubelet"
+    }
+  }
 
   private static func obstacles(of layout: ControlPlaneLayout, node: String) -> [String] {
     let etcd = PodManifest(pod: "etcd")

@@ -78,7 +78,7 @@ struct ManifestDifference {
         continue
       }
       if Set(values).count > 1 {
-        obstacles.append("has --\(name) \(values.count) times")
+        obstacles.append("has --\(name) \(values.count) times, and Easel keeps one value for each flag")
       } else if ClusterConfiguration.isSetting((name, values[0]), of: part) {
         flags[name] = values[0]
       } else {

@@ -74,6 +74,7 @@ enum WatchCommand {
         line.replacing("certificate \(client ?? "-") ", with: "certificate apiserver-etcd-client ")
           .replacing("certificate \(keys)/", with: "certificate pki/"))
     }
+    if let certificate = UnlistedCertificates.ofKubelet { lines.append("certificate kubelet.conf \(certificate)") }
     guard let layout, !layout.hasOwnEtcd else { return lines }
     var isListening = false
     for url in layout.etcdServers where !isListening {

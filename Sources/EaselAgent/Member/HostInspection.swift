@@ -88,6 +88,7 @@ struct HostInspection {
     var defects = readOnlyFilesystems()
     if let layout {
       rows += keys() + [["version", layout.version]]
+      defects += await UnlistedCertificates.inMemory()
       if let directory = PodManifest(pod: "etcd")?.dataDirectory { defects += etcdData(in: directory + "/member") }
       if units["kubelet"]?.activeSeconds ?? 0 >= Self.startSeconds { defects += stoppedComponents() }
       if (try? layout.api().request("GET", "/readyz"))?.status == 200 { rows.append(["api", "ok"]) }

@@ -54,10 +54,9 @@ extension RestartInspection {
 
   private func first(of files: [String], unreadBy pod: String) async -> String? {
     guard !files.isEmpty else { return nil }
-    // The kernel keeps 15 characters of a program's name.
-    let ages = await host.output(["/bin/sh", "-c", #"ps -o etimes= -C "$1"; true"#, "easel", String(pod.prefix(15))])
-    if ages == nil { unjudged += files }
-    return first(of: files, youngerThan: ages?.words.first.flatMap { Int64($0) } ?? 0)
+    let age = await host.runningSeconds(of: pod)
+    if age == nil { unjudged += files }
+    return first(of: files, youngerThan: age ?? 0)
   }
 
   /// By the time of the inode, which `mv` and `chmod` change too.
@@ -67,6 +66,16 @@ extension RestartInspection {
       guard stat(host.root + path, &status) == 0 else { return false }
       let age = Int64(time(nil) - status.st_ctim.tv_sec)
       return age >= 0 && age < seconds - 1
+    }
+  }
+}
+
+extension HostReader {
+  /// 0 if the program does not run; nil if that is unknown.
+  func runningSeconds(of program: String) async -> Int64? {
+    // The kernel keeps 15 characters of a program's name.
+    await output(["/bin/sh", "-c", #"ps -o etimes= -C "$1"; true"#, "easel", String(program.prefix(15))]).map {
+      $0.words.first.flatMap { Int64($0) } ?? 0
     }
   }
 }

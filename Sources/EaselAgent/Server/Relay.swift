@@ -34,8 +34,10 @@ package enum Relay {
   }
 
   /// Connects the standard streams to the API server of this control plane, for a site that cannot reach its port. TLS passes through.
-  package static func carryAPI(port: UInt16 = 6443) throws {
-    let socket = try Socket(to: "127.0.0.1", port: port, timeoutMilliseconds: 30_000)
+  package static func carryAPI() throws {
+    let layout = ControlPlaneLayout()
+    let socket = try Socket(
+      to: layout?.localAddress ?? "127.0.0.1", port: layout?.port ?? 6443, timeoutMilliseconds: 30_000)
     try Files.write(1, Array(AgentProtocol.apiGreeting.utf8), "standard output")
     withExtendedLifetime(socket) { carry(socket.fd, named: "the API server", input: 0, output: 1) }
   }

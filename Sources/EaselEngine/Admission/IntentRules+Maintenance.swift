@@ -31,9 +31,9 @@ extension IntentRules {
     let command = spec.maintenance.patchCommand
     var admitted = nothing(
       ObjectReference(cluster), "change",
-      "the windows of cluster \(cluster.name) are: \(spec.maintenance.windowsText)"
-        + (spec.runsCheckPods == known.spec.runsCheckPods
-          ? "" : "; its check pods are \(spec.runsCheckPods ? "on" : "off")")
+      (spec.runsCheckPods == known.spec.runsCheckPods
+        ? "" : "the check's pods are \(spec.runsCheckPods ? "on" : "off"); ")
+        + "the windows of cluster \(cluster.name) are: \(spec.maintenance.windowsText)"
         + (command == known.spec.maintenance.patchCommand ? "" : "; its patch command is: \(command ?? "none")"))
     admitted.writes = [Record(cluster)]
     // An abort returns to the spec from before.

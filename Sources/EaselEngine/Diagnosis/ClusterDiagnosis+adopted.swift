@@ -21,25 +21,38 @@ extension ClusterDiagnosis {
   }
 }
 
+extension DefectDiagnosis {
+  func oldCertificate(_ defect: ClusterObservation.Defect) -> Finding {
+    let host = members.first { $0.spec.nodeName == defect.node }?.host?.name ?? ""
+    return Finding(
+      cause: .certificatesExpiring, summary: "\(defect.subject) on \(host) still uses its old certificate",
+      evidence: [defect.text, "it stops working when the old one expires"], hosts: [host],
+      remedies: [Remedy("ssh \(host) sudo pkill -f '^\(defect.subject)'", "the kubelet then starts it again")])
+  }
+}
+
 extension Finding {
   /// What its people can do in a cluster that Easel does not change.
   func remedyByHand(in cluster: Cluster) -> Remedy {
-    let host = hosts.first ?? "HOST"
-    let advice: Advice =
+    let (host, again) = (hosts.first ?? "HOST", "adopt cluster \(cluster.name)")
+    let (command, advice): (String, Advice) =
       switch cause {
       case .certificatesExpired, .certificatesExpiring:
-        "run kubeadm certs renew all on each control plane, restart its static pods, then run: \(easel: "adopt cluster \(cluster.name)")"
+        (
+          "ssh \(host) sudo kubeadm certs renew all",
+          "do that on each control plane, restart its static pods, then run: \(easel: again); for kubelet.conf, use kubeadm kubeconfig user"
+        )
       case .kubeletStopped:
-        "run systemctl restart kubelet on \(host); if it fails, see: \(easel: "logs \(host)/kubelet")"
-      case .runtimeStopped: "start that service on \(host) with systemctl"
+        ("ssh \(host) sudo systemctl restart kubelet", "if that fails, see: \(easel: "logs \(host)/kubelet")")
+      case .runtimeStopped: ("ssh \(host) systemctl --failed", "start that service with systemctl")
       case .nodeNotReady:
-        "see: \(easel: "logs \(host)/kubelet"); if the node was removed on purpose, run: \(easel: "adopt cluster \(cluster.name)")"
-      case .apiServerDown: "see: \(easel: "logs \(host)/kube-apiserver")"
+        ("easel logs \(host)/kubelet", "if the node was removed on purpose, run: \(easel: again)")
+      case .apiServerDown: ("easel logs \(host)/kube-apiserver", "this shows why it does not respond")
       case .quorumLost, .dataLost, .etcdCorrupt:
-        "etcdutl restores the snapshot that this writes: \(easel: "backup export NAME --to DIR")"
-      case .dnsOnOneNode: "delete one of these pods with kubectl"
-      default: "repair the cause by hand"
+        ("easel backup export NAME --to DIR", "etcdutl restores the snapshot that this writes")
+      case .dnsOnOneNode: ("kubectl -n kube-system get pods -l k8s-app=kube-dns", "delete one of these pods")
+      default: ("easel diagnose \(cluster.name)", "repair the cause by hand, then check again")
       }
-    return Remedy("easel diagnose \(cluster.name)", "Easel only watches this cluster: \(advice)")
+    return Remedy(command, "Easel only watches this cluster: \(advice)")
   }
 }

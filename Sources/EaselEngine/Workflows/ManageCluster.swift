@@ -17,7 +17,7 @@ extension Workflow {
       .readMemberFiles { _ in true },
       .endWatching,
       .publishDefinition,
-      .checkOnce,
+      .checkWithoutRestart,
     ])
 
   /// Forgets a cluster that someone else has created, which keeps running.

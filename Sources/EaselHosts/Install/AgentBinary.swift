@@ -41,7 +41,8 @@ package enum AgentBinary {
     if let path = machine == ownMachine ? own : path(for: machine) { return path }
     var error = HostFailure.wrongArchitecture.error(host, "uname -m prints \(machine)")
     if machines.contains(machine) {
-      error.remedy = "this installation has no agent for it: build it with: make cross"
+      error.remedy =
+        "this installation has no agent for it: install a package with the agents of both architectures, as make cross builds them"
     }
     throw error
   }

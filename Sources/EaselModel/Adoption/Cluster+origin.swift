@@ -16,6 +16,8 @@ extension Cluster {
     package var unsharedPatches: [String]?
     /// The oldest containerd that reads the members' configuration; nil for any.
     package var oldestContainerd: String?
+    /// The port of the API servers, if it is not 6443. Such a cluster is only watched.
+    package var apiPort: Int?
 
     package init() {}
   }
@@ -29,6 +31,9 @@ extension Cluster {
   }
 
   package var isWatched: Bool { status.watch != nil }
+
+  /// Where each control plane serves the API. The endpoint can have another port.
+  package var apiPort: UInt16 { UInt16(clamping: spec.origin?.apiPort ?? 6443) }
 
   /// The nodes of an adopted cluster that are no machines: their hosts could not be reached, or they have joined later.
   package func unknownNodes(among machines: some Sequence<Machine>) -> [ClusterObservation.Node] {

@@ -33,6 +33,8 @@ package struct FoundCluster: Codable, Sendable {
   package var configuration: JSON?
   /// `host:port`.
   package var endpoint = ""
+  /// Of the API server that was asked.
+  package var apiPort = 6443
   /// Where /etc/hosts sends the endpoint's name; nil if it does not.
   package var endpointAddress: String?
   /// One for each address family; none if Kubernetes does not know the pods' network.

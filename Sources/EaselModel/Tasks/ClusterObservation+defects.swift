@@ -34,6 +34,8 @@ extension ClusterObservation {
       case deadExtension = "DeadExtension"
       /// All pods of a Deployment run on this node, although another one could run some.
       case onOneNode = "OnOneNode"
+      /// A component whose kubeconfig was written after it had started. It reads that file only once.
+      case oldCertificate = "OldCertificate"
 
       /// Whether it is a difference from a baseline or from the definition, which a repair undoes.
       package var isDrift: Bool { [.missing, .changed, .duplicateManifest, .networkSetting, .nodeMark].contains(self) }
@@ -84,6 +86,7 @@ extension ClusterObservation {
         case .writeRefused: "the API server cannot create a \(subject)"
         case .sandboxFails: "pod \(subject) gets no sandbox"
         case .deadWebhook, .deadExtension: "\(subject) has no server"
+        case .oldCertificate: "\(subject) has not been restarted since its certificate was renewed"
         case .onOneNode: "all pods of \(subject) run on one node"
         }
       return words + ((mismatch?.message ?? detail).map { ": \($0)" } ?? "")

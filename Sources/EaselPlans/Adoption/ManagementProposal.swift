@@ -178,13 +178,16 @@ package struct ManagementProposal: Sendable {
 
   private var yours: [String] {
     [
-      "the pod network (\(found.networkDaemonSet ?? "")), and the configuration of CoreDNS and kube-proxy",
+      "the pod network (\(found.networkDaemonSet ?? "")), and the ConfigMaps of CoreDNS and kube-proxy",
       "containerd's configuration with its registries, /etc/default/kubelet, and the labels of the control planes",
     ]
   }
 
   private var limits: [String] {
-    var lines = ["members cannot change their addresses; replace them instead"]
+    var lines = [
+      "members cannot change their addresses; replace them instead",
+      "as with kubeadm by hand, an upgrade writes the Deployment coredns and the DaemonSet kube-proxy again, without your changes",
+    ]
     if spec.origin?.lacksEndpoint == true {
       lines.append("kubeadm joins no further control plane, as the cluster has no controlPlaneEndpoint")
     }

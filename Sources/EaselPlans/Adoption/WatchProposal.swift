@@ -30,6 +30,7 @@ package struct WatchProposal: Sendable {
     origin.endpointFollowsMembers = isOnMember ? true : nil
     origin.lacksEndpoint = found.configuration?.controlPlaneEndpoint.string ?? "" == "" ? true : nil
     origin.externalKeys = found.externalKeys.isEmpty ? nil : found.externalKeys
+    origin.apiPort = found.apiPort == 6443 ? nil : found.apiPort
     spec.origin = origin
   }
 
@@ -60,14 +61,17 @@ package struct WatchProposal: Sendable {
   }
 
   package var limits: [String] {
-    var limits = ["it does not compare files and objects with an earlier state, and backs up no volumes"]
+    var limits = [
+      "it does not compare files and objects with an earlier state, and backs up no volumes",
+      "it does not judge whether the services would start again with their present files",
+    ]
     if !found.externalEtcd.isEmpty {
       limits.append(
         "etcd is outside the cluster (\(abridged(found.externalEtcd, limit: 3))): Easel does not see its hosts, their disks or certificates"
       )
     }
     if let problem = found.etcdProblem {
-      limits.append("etcd does not respond Easel (\(problem)): its members are not observed, and backups fail")
+      limits.append("etcd does not respond to Easel (\(problem)): its members are not observed, and backups fail")
     }
     if !found.externalKeys.isEmpty {
       limits.append(

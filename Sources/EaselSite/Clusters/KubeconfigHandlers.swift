@@ -70,7 +70,10 @@ extension Call {
         )
       }
     }
-    if !planes.isEmpty { text = try KubeconfigText.text(text, addingContextsFor: planes.map { ($0.name, $0.address) }) }
+    if !planes.isEmpty {
+      text = try KubeconfigText.text(
+        text, addingContextsFor: planes.map { ($0.name, $0.address) }, port: cluster.apiPort)
+    }
     return text
   }
 }

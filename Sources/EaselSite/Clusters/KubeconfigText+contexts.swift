@@ -11,7 +11,9 @@ extension KubeconfigText {
   }
 
   /// The same with a further context for each API server, named after its machine. The current context stays.
-  package static func text(_ text: String, addingContextsFor servers: [(name: String, address: String)]) throws
+  package static func text(
+    _ text: String, addingContextsFor servers: [(name: String, address: String)], port: UInt16 = 6443
+  ) throws
     -> String
   {
     var config =
@@ -24,7 +26,7 @@ extension KubeconfigText {
     for (name, address) in servers {
       var (cluster, context) = (cluster, context)
       cluster.name = .string(name)
-      cluster.cluster.server = "https://\(address.contains(":") ? "[\(address)]" : address):6443"
+      cluster.cluster.server = "https://\(address.contains(":") ? "[\(address)]" : address):\(port)"
       cluster.cluster["tls-server-name"] = checkedName.map(JSON.string) ?? .null
       context.name = .string(name)
       context.context.cluster = .string(name)

@@ -33,8 +33,8 @@ struct ClusterRoute: Equatable, Sendable {
     guard cluster.spec.has(.hosts) else { return try await work(client(kubeconfig)) }
     // The address of a host that dials the site is one of its own network, and may be another machine's here.
     let addresses = hosts.values.filter { $0.tunnel == nil }.map(\.address)
-    if let address = try await onOwnThread({ OpenPort.first(of: addresses, port: 6443) }) {
-      return try await work(client(KubeconfigText.text(kubeconfig, through: address)))
+    if let address = try await onOwnThread({ OpenPort.first(of: addresses, port: Int(cluster.apiPort)) }) {
+      return try await work(client(KubeconfigText.text(kubeconfig, through: address, port: Int(cluster.apiPort))))
     }
     guard
       let host = try hosts.keys.randomElement().flatMap({ uid in

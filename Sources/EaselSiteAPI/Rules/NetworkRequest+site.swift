@@ -19,7 +19,7 @@ extension NetworkRequest {
       $0.spec.cluster.uid == cluster?.uid && $0.host?.uid != host.uid && $0.status.joinedAt != nil
     }
     targets += (others.filter(\.isControlPlane) + others.filter { !$0.isControlPlane }).map {
-      Target("member \($0.spec.nodeName)", host: $0.address, port: $0.isControlPlane ? 6443 : 10250)
+      Target("member \($0.spec.nodeName)", host: $0.address, port: $0.isControlPlane ? cluster?.apiPort ?? 6443 : 10250)
     }
     self.init(targets: Array(targets.prefix(Self.targetLimit)), clockMilliseconds: site.now.milliseconds)
   }

@@ -16,6 +16,8 @@ healthy
 equal "the containers that have ended" "$(comm -23 "$WORK/containers" <(containers))" ""
 settings_survive lab1 lab2 lab3 lab4
 
+easel content pull "$SECOND"
+easel check upgrade "$CLUSTER" --version "$SECOND"
 easel upgrade cluster "$CLUSTER" --version "$SECOND" --yes --wait
 members_are 3 1 "$SECOND"
 settings_survive lab1 lab2 lab3 lab4

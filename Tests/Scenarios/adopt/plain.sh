@@ -1,8 +1,8 @@
 #!/bin/bash
 # A cluster with kubeadm's defaults is watched within 30 s: its pods, a stopped kubelet, the check and a verified backup. No change is accepted,
-# and no automation acts. When it is forgotten, its hosts and its API are as they were.
+# and no automation acts. When it is forgotten, its hosts and its API are as they were. Certificates that kubeadm does not list are watched too.
 # state: kubeadm-plain
-# deadline: 10
+# deadline: 15
 
 record_contents
 watched
@@ -26,3 +26,12 @@ left_alone
 equal "the state of the kubelet" "$(on lab2 systemctl show -P ActiveState kubelet)" inactive
 on lab2 systemctl start kubelet
 healthy
+
+on lab1 kubeadm certs renew scheduler.conf
+diagnosed CertificatesExpiring "kube-scheduler on lab1 still uses its old certificate"
+on lab1 "pkill -f '^kube-scheduler'"
+healthy
+on lab1 "echo controlPlaneEndpoint: $(lab_address lab1):6443 | cat /root/kubeadm.yaml - | sed -n '1,3p; \$p' >/root/user.yaml"
+on lab1 kubeadm kubeconfig user --config /root/user.yaml --client-name system:node:lab2 --org system:nodes --validity-period 5s |
+  on lab2 'cat >/etc/kubernetes/kubelet.conf'
+diagnosed CertificatesExpired "certificates have expired on lab2"

@@ -9,6 +9,8 @@ watched --check-pods off
 healthy
 diagnosis_has "etcd is outside the cluster"
 easel get pods --cluster "$CLUSTER" | contains kube-apiserver-lab1
+easel kubeconfig "$CLUSTER" >"$WORK/kubeconfig"
+in_lab "$KUBECTL" --kubeconfig "$WORK/kubeconfig" --cache-dir "$WORK/kubectl" --context edge-cp-1 get nodes
 easel backup cluster "$CLUSTER" --wait
 equal "whether the backup is verified" "$(easel get backup "$(newest_backup)" -o json | jq .status.verified)" true
 easel check cluster "$CLUSTER"

@@ -31,7 +31,13 @@ etcd:
     certFile: /etc/ssl/etcd/client.pem
     keyFile: /etc/ssl/etcd/client.key
 END
-  kubeadm_join lab2
+  on lab2 'cat >/root/kubeadm.yaml && kubeadm join --config /root/kubeadm.yaml' <<END
+apiVersion: kubeadm.k8s.io/v1beta4
+kind: JoinConfiguration
+caCertPath: /etc/kubernetes/ssl/ca.crt
+discovery:
+  bootstrapToken: {apiServerEndpoint: "$(lab_address lab1):8443", token: $(on lab1 kubeadm token create 2>/dev/null), unsafeSkipCAVerification: true}
+END
   dns_spread
   settled 2
 }

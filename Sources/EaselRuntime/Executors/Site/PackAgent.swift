@@ -73,7 +73,7 @@ extension ProgramImage.OtherProgram {
     else {
       throw EaselError(
         .refused, .agentBinaryMissing, "this installation has no agent for clusters on \(architecture)",
-        advice: "choose control planes of the site's own architecture")
+        advice: "install a package with the agents of both architectures, as make cross builds them")
     }
     self.init(architecture: architecture, archive: archive)
   }

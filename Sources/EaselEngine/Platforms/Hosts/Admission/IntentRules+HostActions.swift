@@ -76,6 +76,9 @@ extension IntentRules {
       if operation.abortedAt == nil { return "\(holds); end that first: \(easel: "abort \(operation.name) --wait")" }
       return "\(holds): \(operation.status.phase == .stopped ? operation.stoppedAdvice : "wait until it has ended")"
     }
+    if let cluster = site.clusters.first(claim.cluster), cluster.isWatched {
+      return "its hosts leave the site together with the watched cluster: \(easel: "forget cluster \(cluster.name)")"
+    }
     let planes = site.machines.count { $0.spec.cluster.uid == claim.cluster && $0.isControlPlane }
     return machine.isControlPlane && planes == 1
       ? "remove the machine first; the only control plane goes with its whole cluster: \(easel: "delete cluster \(machine.spec.cluster.name)")"

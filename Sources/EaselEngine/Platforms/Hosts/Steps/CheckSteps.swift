@@ -3,13 +3,15 @@ internal import EaselPlans
 
 extension WorkflowStep {
   /// The last step of each change that can affect workloads.
-  static let checkWorkloads = checking(isRequired: true)
+  static let checkWorkloads = checking(isRequired: true, maySpreadDNS: true)
+  /// The same for a change that promises to restart no pod.
+  static let checkWithoutRestart = checking(isRequired: true, maySpreadDNS: false)
   /// The same for a change of add-ons, where they promise something that can be checked.
   static let checkPromises = checkWorkloads.renamed(checkWorkloads.name) { state in
     state.addOns.contains { $0.promises?.isEmpty == false }
   }
   /// The same for an operation that only asks.
-  static let checkOnce = checking(isRequired: false)
+  static let checkOnce = checking(isRequired: false, maySpreadDNS: false)
 
   /// In a repair whose purpose it is that the check moves a pod of CoreDNS.
   static let confirmSpread = WorkflowStep(
@@ -25,7 +27,7 @@ extension WorkflowStep {
   private static let settleSeconds = 180.0
   private static let pauseSeconds = 5.0
 
-  private static func checking(isRequired: Bool) -> WorkflowStep {
+  private static func checking(isRequired: Bool, maySpreadDNS: Bool) -> WorkflowStep {
     let name = "check-workloads"
     let stage = Stage(
       name: name, title: "running the test pods", skip: .stage("the operation ends although pods may not work"),
@@ -49,7 +51,7 @@ extension WorkflowStep {
             return .blocked(.waiting("checking again soon: \(failure)"))
           }
         }
-        let spreadsDNS = isRequired && checks.isEmpty && (!state.isAutomatic || state.isSpreadingDNS)
+        let spreadsDNS = maySpreadDNS && checks.isEmpty && (!state.isAutomatic || state.isSpreadingDNS)
         // Nobody could tell an automatic repair to go on without an add-on that it has not changed.
         let coversPromises = state.changesAddOns || !state.isAutomatic
         if let request = state.checkRequest(
@@ -69,7 +71,7 @@ extension WorkflowStep {
       state.cluster?.spec.runsCheckPods != false
         && (state.standingControlPlanes.isEmpty || state.standingControlPlanes.contains(where: state.canInspect))
     }
-    let title = "Check pods, Services and DNS" + (isRequired ? ", and spread DNS if needed" : "")
+    let title = "Check pods, Services and DNS" + (maySpreadDNS ? ", and spread DNS if needed" : "")
     return WorkflowStep(name, title, items: { applies($0) ? Item.cluster($0) : [] }, expected: applies, [stage])
   }
 }
