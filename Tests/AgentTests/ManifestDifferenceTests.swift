@@ -20,6 +20,16 @@ import Testing
     return ManifestDifference(.apiServer, rendered: rendered, live: pod)
   }
 
+  @Test func `a second manifest of a pod is an obstacle, unless the kubelet ignores it`() {
+    let folder = TestFolder()
+    for (file, pod) in [("etcd.yaml", "etcd"), (".etcd.yaml.swp", "etcd"), ("haproxy.yaml", "haproxy")] {
+      folder.write(file, "metadata: {name: \(pod)}")
+    }
+    #expect(HostDiscovery.secondManifests(in: folder.path) == [])
+    folder.write("etcd.yaml.backup", #"{"metadata": {"name": "etcd"}}"#)
+    #expect(HostDiscovery.secondManifests(in: folder.path).first?.contains("(etcd.yaml, etcd.yaml.backup)") == true)
+  }
+
   @Test func `flags count in every spelling`() {
     let found = difference { _, container in
       container.command = ["kube-apiserver", "--allow-privileged"]

@@ -103,6 +103,15 @@ import Testing
     #expect(try watching.verbs().subtracting(Self.harmless) == [])
   }
 
+  @Test func `managing it does not succeed while its check fails`() throws {
+    var watching = try Watching()
+    let scene = watching.scene
+    scene.site.world.edit(cluster: try scene.cluster().uid) { $0.failingPart = ClusterCheck.Part.allCases.last }
+    watching.adoption.manages = true
+    let status = try scene.run(.adoptCluster(watching.adoption)).status
+    #expect(status.phase == .stopped && status.message.contains("(simulated)"))
+  }
+
   @Test func `once it is managed, it is scaled and upgraded, and new hosts get a member's files first`() throws {
     var watching = try Watching()
     let scene = watching.scene

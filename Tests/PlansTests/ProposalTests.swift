@@ -70,7 +70,7 @@ import Testing
     var found = Self.cluster()
     let (limit, edit) = try #require(Self.unusual[reason])
     edit(&found)
-    let limits = try WatchProposal(found, reaching: ["a", "b", "c", "d", "e"]).limits.dropFirst()
+    let limits = try WatchProposal(found, reaching: ["a", "b", "c", "d", "e"]).limits.dropFirst(2)
     #expect(limits.map { $0.contains(limit ?? "?") } == (limit == nil ? [] : [true]))
     #expect(try proposal(found).obstacles.map { $0.contains(reason) } == [true])
   }

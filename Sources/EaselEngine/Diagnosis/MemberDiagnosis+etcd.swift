@@ -30,6 +30,10 @@ extension MemberDiagnosis {
     case .serving: return nil
     case .diverged: return damaged("it runs with other data than the other members")
     case _ where hasCrashed: return damaged("etcd keeps crashing")
+    case .notRunning where cluster.isWatched:
+      // It may be outside the cluster.
+      return finding(
+        .memberDamaged, "the etcd that \(host.name) uses does not run", log(of: "etcd") + symptoms.suffix(1), [again])
     case .notRunning where unreachablePeers.isEmpty: return damaged("etcd does not run, although the kubelet does")
     case .notRunning: return isolated("etcd does not run")
     case .noLeader: return observed.hasQuorum == true ? isolated("it runs, but has no leader") : nil

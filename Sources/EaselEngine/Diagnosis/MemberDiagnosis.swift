@@ -38,7 +38,9 @@ struct MemberDiagnosis {
     guard let failure = stoppedService ?? controlPlane ?? unreadyNode ?? silentService else { return nil }
     guard !isSimulated, !(failure.cause == .memberDamaged && isProvenDamaged),
       let since = host.status.conditions["Reachable"]?.since,
-      own.now.seconds(since: since) < Self.startSeconds
+      own.now.seconds(since: since) < Self.startSeconds,
+      // The first response of a watched host is no return.
+      !cluster.isWatched || since.seconds(since: host.metadata.createdAt) > 60
     else {
       return failure
     }

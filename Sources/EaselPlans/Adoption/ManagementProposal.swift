@@ -194,6 +194,11 @@ package struct ManagementProposal: Sendable {
     if let holder = planes.first(where: { $0.node.address == Endpoint(found.endpoint)?.host }) {
       lines.append("the endpoint is the address of \(holder.node.name), which therefore cannot be removed or replaced")
     }
+    if spec.origin?.endpointFollowsMembers == true {
+      lines.append(
+        "only on the members does the endpoint's name follow the control planes: change your DNS before you remove the one that it names"
+      )
+    }
     let repository = found.configuration?.imageRepository.string ?? ""
     if !["", "registry.k8s.io", "k8s.gcr.io"].contains(repository) {
       lines.append("upgrades and new hosts pull Kubernetes' images from \(repository), which must have them")

@@ -13,7 +13,7 @@ easel kubeconfig "$CLUSTER" >"$WORK/kubeconfig"
 in_lab "$KUBECTL" --kubeconfig "$WORK/kubeconfig" --cache-dir "$WORK/kubectl" --context edge-cp-1 get nodes
 easel backup cluster "$CLUSTER" --wait
 equal "whether the backup is verified" "$(easel get backup "$(newest_backup)" -o json | jq .status.verified)" true
-easel check cluster "$CLUSTER"
+exits 3 easel check cluster "$CLUSTER" | has "pods are turned off"
 admin get events -A | lacks easel
 refused "its etcd is outside the cluster" adopt cluster "$CLUSTER" --manage
 forgotten_without_difference
