@@ -123,20 +123,19 @@ package enum Preview {
     describeRollout(operation, in: &plan, copy.handedOut, from: site, to: after)
     plan.permanent += replacements(operation, from: site, to: after) + lostVolumes(operation, from: site, to: after)
     plan.permanent += lostManagements(operation, in: site) + networkLimits(operation, in: after)
-    let warnings =
-      plan.hosts.compactMap { site.hosts.first(named: $0) }.filter { $0.status.cluster == nil }
-      .flatMap {
-        [$0.duplicateMachineID(among: site.hosts), leaseWarning($0, site.site)].compactMap(\.self)
-          + HostNeeds($0.status.inventory).warnings(host: $0.name)
-      }
-      + layerWarnings(plan, of: after.clusters.first(operation.spec.target.uid), in: site, content: content)
-      + controllerWarnings(operation, from: site, to: after) + spareMachineWarnings(plan, operation, in: after)
-      + boxWarnings(plan, image: after.clusters.first(operation.spec.target.uid)?.spec.image, in: site)
-    let hazards =
-      (site.clusters.first(operation.spec.target.uid).map { Diagnosis.hazards(of: $0, for: operation) } ?? [])
-      + overwrittenObjects(operation, in: site) + versionWarnings(operation, in: after)
-      + redundancyWarnings(operation, in: after)
-    plan.warnings = warnings.isEmpty && hazards.isEmpty ? nil : warnings + hazards
+    let joining = plan.hosts.compactMap { site.hosts.first(named: $0) }.filter { $0.status.cluster == nil }
+    let changed = after.clusters.first(operation.spec.target.uid)
+    var warnings: [String] = joining.flatMap { host -> [String] in
+      [host.duplicateMachineID(among: site.hosts), leaseWarning(host, site.site)].compactMap(\.self)
+        + HostNeeds(host.status.inventory).warnings(host: host.name)
+    }
+    warnings += layerWarnings(plan, of: changed, in: site, content: content)
+    warnings += controllerWarnings(operation, from: site, to: after) + spareMachineWarnings(plan, operation, in: after)
+    warnings += boxWarnings(plan, image: changed?.spec.image, in: site)
+    warnings += site.clusters.first(operation.spec.target.uid).map { Diagnosis.hazards(of: $0, for: operation) } ?? []
+    warnings += overwrittenObjects(operation, in: site) + versionWarnings(operation, in: after)
+    warnings += redundancyWarnings(operation, in: after)
+    plan.warnings = warnings.isEmpty ? nil : warnings
     return plan
   }
 

@@ -28,13 +28,12 @@ func printPacks(_ invocation: Invocation, named names: [String]) throws {
   let isWide = format == .wide
   var table = Table(
     ["NAME", "KIND", "VERSION", "KUBERNETES", "DESCRIPTION"] + (isWide ? ["PORTS", "HOSTS NEED", "FILE"] : []))
-  table.rows = packs.map { pack in
-    let more =
-      [pack.ports ?? [], (pack.requires ?? []).map(\.description) + (pack.hostNeeds ?? [])].map {
-        $0.isEmpty ? "-" : $0.joined(separator: "; ")
-      } + [library.files[pack.name] ?? "built in"]
-    return [pack.name, pack.kind.words, pack.versions[0], pack.kubernetes ?? "any", pack.description]
-      + (isWide ? more : [])
+  func cell(_ words: [String]) -> String { words.isEmpty ? "-" : words.joined(separator: "; ") }
+  table.rows = packs.map { pack -> [String] in
+    let usual: [String] = [pack.name, pack.kind.words, pack.versions[0], pack.kubernetes ?? "any", pack.description]
+    let needs: [String] = (pack.requires ?? []).map(\.description) + (pack.hostNeeds ?? [])
+    let more: [String] = [cell(pack.ports ?? []), cell(needs), library.files[pack.name] ?? "built in"]
+    return isWide ? usual + more : usual
   }
   Terminal.out(table.text())
 }

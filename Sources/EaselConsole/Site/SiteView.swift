@@ -24,9 +24,11 @@ struct SiteView: Sendable {
   let audit: [AuditRecord]
   /// The problems, most urgent first.
   var attention: [Attention] {
-    let urgent = problems.prefix { $0.urgency != .notice }
-    return details.monitoring.pods.isEmpty
-      ? problems : urgent + Attention.pods(details.monitoring) + problems.dropFirst(urgent.count)
+    guard !details.monitoring.pods.isEmpty else { return problems }
+    var all = problems
+    all.insert(
+      contentsOf: Attention.pods(details.monitoring), at: all.firstIndex { $0.urgency == .notice } ?? all.endIndex)
+    return all
   }
   /// Those of the site's own objects.
   private let problems: [Attention]

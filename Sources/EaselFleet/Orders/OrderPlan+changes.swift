@@ -152,9 +152,9 @@ extension OrderPlan {
 
   /// A receiver that the site does not have yet needs its whole address.
   private func unmasked(_ given: Site.Spec) -> Site.Spec {
-    let known =
-      input.manifests.flatMap { $0.record.as(Site.self)?.spec.receivers ?? [] }
-      + input.sealedReceivers.values.joined() + input.formerReceivers
+    var known: [Receiver] = input.manifests.flatMap { $0.record.as(Site.self)?.spec.receivers ?? [] }
+    known += input.sealedReceivers.values.joined()
+    known += input.formerReceivers
     func whole(_ receiver: Receiver) -> Receiver { known.first { $0.masked(in: site.site) == receiver } ?? receiver }
     var spec = given
     spec.notify = spec.notify?.map(whole)

@@ -72,10 +72,9 @@ struct ClusterDetailScreen: ListTabsScreen {
     Tab.allCases.filter { $0 != .volumes || open == .volumes || cluster?.volumes.isEmpty == false }
   }
 
-  private static let workflowBindings: [Binding] = WorkflowActions.all.map(\.binding)
+  static let keys = KeyMap("cluster", Array(bindingGroups.joined()))
 
-  static let keys = KeyMap(
-    "cluster",
+  private static let bindingGroups: [[Binding]] = [
     [
       Binding("open", [.enter], tr("Open the selected one"), hint: tr("open"), group: tr("Cluster")),
       // These come first so that they are hinted on their tab.
@@ -99,37 +98,39 @@ struct ClusterDetailScreen: ListTabsScreen {
       Binding(
         "addon.logs", [.character("L")], tr("Log of the selected pod, or of an add-on"), hint: tr("logs"),
         group: tr("Cluster")),
-    ] + WorkloadsTab.bindings + [ClusterActions.diagnose, ClusterActions.workloads] + ClusterActions.changes
-      + workflowBindings + [
-        Binding(
-          "cluster.export", [], tr("Export a backup for etcd's own tools"), group: tr("Cluster"),
-          changes: true),
-        Binding(
-          "cluster.pause", [], tr("Pause or resume Cluster API's work on its machines"),
-          group: tr("Cluster"), changes: true),
-        Binding(
-          "cluster.kubeconfig", [], tr("Import a new kubeconfig for the site"), group: tr("Cluster"),
-          changes: true),
-        Binding(
-          "cluster.personal-kubeconfig", [.character("H")], tr("Save a personal kubeconfig"), group: tr("Cluster")),
-        Binding("cluster.objects", [.character("O")], tr("Its Cluster API objects"), group: tr("Cluster")),
-        Binding(
-          "cluster.operation", [.character("o")], tr("Its latest operation"), hint: tr("operation"),
-          group: tr("Cluster")),
+    ], WorkloadsTab.bindings, [ClusterActions.diagnose, ClusterActions.workloads], ClusterActions.changes,
+    WorkflowActions.all.map(\.binding),
+    [
+      Binding(
+        "cluster.export", [], tr("Export a backup for etcd's own tools"), group: tr("Cluster"),
+        changes: true),
+      Binding(
+        "cluster.pause", [], tr("Pause or resume Cluster API's work on its machines"),
+        group: tr("Cluster"), changes: true),
+      Binding(
+        "cluster.kubeconfig", [], tr("Import a new kubeconfig for the site"), group: tr("Cluster"),
+        changes: true),
+      Binding(
+        "cluster.personal-kubeconfig", [.character("H")], tr("Save a personal kubeconfig"), group: tr("Cluster")),
+      Binding("cluster.objects", [.character("O")], tr("Its Cluster API objects"), group: tr("Cluster")),
+      Binding(
+        "cluster.operation", [.character("o")], tr("Its latest operation"), hint: tr("operation"),
+        group: tr("Cluster")),
 
-        Binding(
-          "operation.retry", [.character("r")], tr("Retry the operation that stopped"), group: tr("Cluster"),
-          changes: true),
-        Binding(
-          "operation.abort", [.character("A")], tr("Abort the running operation"), group: tr("Cluster"), changes: true),
-        Binding(
-          "operation.engine", [.character("E")], tr("Start an engine if none is running"), hint: tr("start engine"),
-          group: tr("Cluster"), changes: true),
-        Binding(
-          "cluster.edit", [.character("e")], tr("Edit its definition in $EDITOR"), group: tr("Cluster"), changes: true),
-        Binding("cluster.compare", [.character("=")], tr("Compare with the previous definition"), group: tr("Cluster")),
-        Binding("page.pager", [.character("p")], tr("Open the page in $PAGER"), group: tr("Cluster")),
-      ] + ObjectList<NodeRow>.markBindings.filter { $0.action != "list.mark" })
+      Binding(
+        "operation.retry", [.character("r")], tr("Retry the operation that stopped"), group: tr("Cluster"),
+        changes: true),
+      Binding(
+        "operation.abort", [.character("A")], tr("Abort the running operation"), group: tr("Cluster"), changes: true),
+      Binding(
+        "operation.engine", [.character("E")], tr("Start an engine if none is running"), hint: tr("start engine"),
+        group: tr("Cluster"), changes: true),
+      Binding(
+        "cluster.edit", [.character("e")], tr("Edit its definition in $EDITOR"), group: tr("Cluster"), changes: true),
+      Binding("cluster.compare", [.character("=")], tr("Compare with the previous definition"), group: tr("Cluster")),
+      Binding("page.pager", [.character("p")], tr("Open the page in $PAGER"), group: tr("Cluster")),
+    ], ObjectList<NodeRow>.markBindings.filter { $0.action != "list.mark" },
+  ]
 
   func offers(_ action: ActionID) -> Bool {
     if action == "node.replace", replaces { return false }
