@@ -86,9 +86,10 @@ bin/easel bin/easel-agent: FORCE $(STATIC)
 package: build ## Make a package for Debian and Ubuntu, and an archive for any Linux, in bin/
 	@packaging/package.sh
 
-cross: build ## Also build the agent for hosts of the other architecture (needs root, and 6 GB in /var/cache/easel-cross)
+cross: build ## Make the packages of x86-64 and arm64, each with the agents of both (needs root, and 6 GB in /var/cache/easel-cross)
 	@$(call install,mmdebstrap curl)
-	@packaging/cross.sh easel-agent
+	@packaging/cross.sh
+	@packaging/package.sh
 
 # Strips a product into bin/ by rename, only when it is newer than what lies there.
 define publish

@@ -1,16 +1,13 @@
 #!/bin/bash
-# cross.sh PRODUCT...: builds programs for the other architecture into bin/MACHINE/. It needs root and mmdebstrap.
+# cross.sh: builds both programs for the other architecture into bin/MACHINE/. It needs root and mmdebstrap.
 #
 # Swift's modules are read only by the compiler that wrote them, and Debian unstable has one release for both architectures. So its compiler
 # runs in a root of its own, with the other architecture's runtime. The C libraries are those of Debian 12, as in a native build.
 set -euo pipefail
 cd "$(dirname "$0")/.."
-cache=${EASEL_CROSS_CACHE:-/var/cache/easel-cross}
+. packaging/architectures.sh
+cache=$cross_cache machine=$other_machine arch=$(debian_architecture "$other_machine")
 mirror=${EASEL_DEBIAN_MIRROR:-http://deb.debian.org/debian}
-case $(uname -m) in
-  x86_64) machine=aarch64 arch=arm64 ;;
-  *) machine=x86_64 arch=amd64 ;;
-esac
 triplet=$machine-linux-gnu
 libraries=(libc6-dev libgcc-12-dev libstdc++-12-dev zlib1g-dev libbz2-dev libncurses-dev libsqlite3-dev libyaml-dev libsodium-dev
   libssl-dev libarchive-dev libcurl4-openssl-dev)
@@ -62,8 +59,8 @@ cat >"$cache/compiler/destination.json" <<END
 END
 
 # A copy with the times of the originals, so that only what has changed is compiled again.
-source=$cache/compiler/source
-rm -rf "$source"
+source=$cache/compiler/source sources=$(packaging/hash-sources.sh)
+rm -rf "$source" "bin/$machine/sources"
 mkdir -p "$source" "$cache"/compiler/{sysroot,runtime} "bin/$machine"
 cp -a Package.swift Sources Tests assets themes packaging "$source/"
 
@@ -74,9 +71,12 @@ in_compiler() {
     "$cache" "$@"
 }
 in_compiler clang --target="$triplet" --sysroot=/sysroot -O2 -fPIC -c /source/packaging/newer-libc.c -o /newer-libc.o
-for product in "$@"; do
+for product in easel-agent easel; do
   in_compiler swift build -c release --package-path /source --scratch-path /build --destination /destination.json --product "$product" \
     --no-color-diagnostics -debug-info-format none --static-swift-stdlib \
     -Xlinker -L/sysroot/static -Xlinker /newer-libc.o -Xlinker --icf=safe -Xlinker --no-export-dynamic -Xlinker --strip-all
   install -m 0755 "$cache/compiler/build/$machine-unknown-linux-gnu/release/$product" "bin/$machine/$product"
 done
+packaging/cluster-agent.sh "$machine"
+packaging/cluster-agent.sh "$own_machine"
+echo "$sources" >"bin/$machine/sources"

@@ -3,4 +3,4 @@
 bin=$(dirname "$(readlink -f "$0")")
 if "$bin/easel-program" version >/dev/null 2>&1; then exec "$bin/easel-program" "$@"; fi
 libc=$bin/../lib/easel/libc
-exec "$libc"/ld-linux-*.so.2 --argv0 "$bin/easel" --library-path "$libc" "$bin/easel-program" "$@"
+exec "$libc"/ld-linux-*.so.[12] --argv0 "$bin/easel" --library-path "$libc" "$bin/easel-program" "$@"

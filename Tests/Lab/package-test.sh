@@ -71,7 +71,8 @@ manual_is_clean() {
 
 [[ $EUID == 0 ]] || die "needs root, to change the root of processes"
 install_missing "${LAB_COMMANDS[@]}" busybox:busybox-static tmux:tmux groff:groff-base
-deb=$(ls "$LAB_CHECKOUT"/bin/easel_*.deb) archive=$(ls "$LAB_CHECKOUT"/bin/easel-*.tar.gz) || die "there is no package; run: make package"
+deb=$(ls "$LAB_CHECKOUT"/bin/easel_*_"$(dpkg --print-architecture)".deb) && archive=$(ls "$LAB_CHECKOUT"/bin/easel-*-"$(uname -m)".tar.gz) ||
+  die "there is no package; run: make package"
 work=$(mktemp -d)
 trap 'rm -rf --one-file-system "$work"' EXIT
 
