@@ -1,10 +1,13 @@
 #!/usr/bin/env python3
-"""push-image.py REGISTRY NAME:TAG ROOTDIR ENTRYPOINT...: pushes a one-layer image for this architecture, below an index as upstream's have."""
-import hashlib, json, subprocess, sys, urllib.request
+"""push-image.py REGISTRY NAME:TAG ROOTDIR ENTRYPOINT...: pushes a one-layer image for this architecture, below an index as upstream's have.
+
+With the variable ADDED_ARCH, the image is for that architecture, and is added to the index that the tag has."""
+import hashlib, json, os, subprocess, sys, urllib.request
 
 registry, name, root, *entrypoint = sys.argv[1:]
 repository, tag = name.rsplit(":", 1)
-arch = subprocess.run(["dpkg", "--print-architecture"], stdout=subprocess.PIPE, text=True, check=True).stdout.strip()
+added = os.environ.get("ADDED_ARCH")
+arch = added or subprocess.run(["dpkg", "--print-architecture"], stdout=subprocess.PIPE, text=True, check=True).stdout.strip()
 layer = subprocess.run(["tar", "--numeric-owner", "--owner=0", "--group=0", "--mtime=@0", "--sort=name", "-C", root, "-cf", "-", "."],
                        stdout=subprocess.PIPE, check=True).stdout
 
@@ -27,4 +30,6 @@ config = json.dumps({"architecture": arch, "os": "linux", "rootfs": {"type": "la
 push_blob(layer)
 push_blob(config)
 image = push_manifest(None, "manifest.v1+json", {"config": descriptor("config.v1+json", config), "layers": [descriptor("layer.v1.tar", layer)]})
-push_manifest(tag, "index.v1+json", {"manifests": [image | {"platform": {"architecture": arch, "os": "linux"}}]})
+index = urllib.request.Request(f"{registry}/v2/{repository}/manifests/{tag}", headers={"Accept": "application/vnd.oci.image.index.v1+json"})
+others = json.load(urllib.request.urlopen(index))["manifests"] if added else []
+push_manifest(tag, "index.v1+json", {"manifests": others + [image | {"platform": {"architecture": arch, "os": "linux"}}]})

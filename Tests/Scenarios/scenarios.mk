@@ -6,7 +6,7 @@ BROUGHT = $(foreach name,PROGRAMS MIRROR TEMPLATES,$(if $($(name)),$(name)=$(abs
 play = $(BROUGHT) $(PYTHON) Tests/Runner/scenarios.py $(if $(MINUTES),--minutes $(MINUTES)) $(if $(SWEEP_ONLY),--unrecorded) $(OPTIONS) \
   $(foreach pattern,$(or $(SCENARIOS),$(PHASES),$(1)),'$(pattern)')
 
-GROUPS := account adopt advice appliance automation conformance disaster fleet health hosts invite lab pack package roles security selinux
+GROUPS := account adopt advice appliance arm64 automation conformance disaster fleet health hosts invite lab pack package roles security selinux
 GROUPS += settings stick sweep systems takeover template unattended upgrade versions volumes edge
 BENCHMARKS := appliance health recovery unattended volumes
 .PHONY: scenarios scenario-packages tested lab-test-short appliance-test-short lab-selftest move-sweep controller-test provider-test dashboard-bench
@@ -19,6 +19,8 @@ $(GROUPS:%=%-test): %-test: package scenario-packages
 	@$(call play,$*)
 
 package-test: binary-test
+
+arm64-test: cross
 
 lab-test-short: override OPTIONS += --build debug --verbose
 lab-test-short: portable scenario-packages ## Play the scenarios that CI plays, with the debug build
