@@ -160,18 +160,7 @@ push_images() {
   done
 }
 
-# The registry and who pushes are alone in a network of their own.
-cat >"$work/registry.yml" <<END
-version: 0.1
-log: {level: error, accesslog: {disabled: true}}
-storage: {filesystem: {rootdirectory: $out/registry}}
-http: {addr: "127.0.0.1:5000"}
-END
 export -f image stand_in with_libraries push_images
-export out base kubernetes tools here work triplet
-unshare --net --pid --fork --kill-child bash -euo pipefail -c '
-  ip link set lo up
-  "$out/bin/docker-registry" serve "$work/registry.yml" >"$work/registry.log" 2>&1 &
-  until curl -s -o /dev/null http://127.0.0.1:5000/v2/; do sleep 0.05; done
-  push_images "$@"' push "$@"
+export base kubernetes tools here work triplet
+bash "$here/with-registry.sh" "$out" push_images "$@"
 rm -rf "$work"

@@ -9,6 +9,9 @@
 # stand-ins: programs that fail, for the arm64 programs and images that a worker does not start
 . "$STEPS/arm64.sh"
 
+# The operation is Blocked while its host does not respond.
+awaits_retry() { [[ -n $(stopped_operation) ]]; }
+
 create_arm64_host
 publish_for_arm64 "$PROGRAMS/arm64/${SECOND#v}" "${SECOND#v}"
 arm64_start box1 cgroup_disable=memory
@@ -25,6 +28,7 @@ exits 1 easel scale cluster "$CLUSTER" --workers 2 --worker-hosts box1 --yes --w
 
 on box1 sync
 arm64_start box1
+eventually 180 "the return of box1" awaits_retry
 easel retry "$(stopped_operation)" --yes --wait
 # The emulated host can be too slow for a poll while it starts pods.
 eventually 300 "a check" easel check cluster "$CLUSTER"
