@@ -64,7 +64,7 @@ enum OrderSamples {
       maintenance: {windows: ["Sat 0\(n):00-05:00"], timeZone: Z\(n), patchCommand: c\(n), checkPods: \(isFirst)}
       origin:
         {endpointAddress: 13.0.0.\(n), endpointFollowsMembers: \(isFirst), lacksEndpoint: \(isFirst), externalKeys: [k\(n)],
-         patchDirectory: /p\(n), unsharedPatches: [u\(n)], oldestContainerd: \(n).0.0}
+         patchDirectory: /p\(n), unsharedPatches: [u\(n)], oldestContainerd: \(n).0.0, apiPort: 844\(n)}
       """
   }
 
