@@ -125,6 +125,6 @@ struct OrderPlanTests {
   /// Sites of earlier releases refuse an order with a new field, and `OrderFormat` lets headquarters know that before.
   @Test func `the fields of an order are those that its format knows`() throws {
     let counts = try [sample(.site, 1).fieldPaths.count, sample(.cluster, 1).fieldPaths.count]
-    #expect(counts == [22, 62], "list the new fields in OrderFormat, then count them here")
+    #expect(counts == [22, 63], "list the new fields in OrderFormat, then count them here")
   }
 }
