@@ -247,6 +247,7 @@ import Testing
     try await member.issue("apiserver", by: "ca", names: "DNS:b,DNS:a")
     let renewed = member.text("\(MemberHost.pki)/apiserver.key")
     #expect(try await member.defects() == [])
+    #expect(try member.baseline().stored.renewed == Set(["crt", "key"].map { "\(MemberHost.pki)/apiserver.\($0)" }))
     try await member.issue("apiserver", by: "ca", names: "DNS:a")
     #expect(try await member.defects().count == 2)
     try await member.issue("apiserver", by: "other")
@@ -255,5 +256,7 @@ import Testing
     #expect(try await member.baseline().defects().compactMap(\.mismatch?.kind) == [.otherCluster, .otherSigningKey])
     try await member.restoreAll()
     #expect(member.text("\(MemberHost.pki)/apiserver.key") == renewed)
+    try await member.step(.writes, ["/etc"]) { try await member.issue("apiserver", by: "ca") }
+    #expect(try member.baseline().stored.renewed == [])
   }
 }

@@ -2,7 +2,7 @@ import EaselHostPlan
 import EaselModel
 import Glibc
 
-/// The certificates that a hand-made node depends on, and that `kubeadm certs check-expiration` does not show.
+/// The certificates that a node depends on, and that `kubeadm certs check-expiration` does not show.
 enum UnlistedCertificates {
   private static let rotated = "/var/lib/kubelet/pki/kubelet-client-current.pem"
 
@@ -19,12 +19,14 @@ enum UnlistedCertificates {
   }
 
   /// The components that run with a certificate which is no longer in their kubeconfig.
-  static func inMemory() async -> [Defect] {
+  ///
+  /// - Parameter renewed: the files that have a new certificate; nil takes any write for a renewal.
+  static func inMemory(among renewed: Set<String>? = nil) async -> [Defect] {
     var found: [Defect] = []
     for pod in ["kube-controller-manager", "kube-scheduler"] {
       var status = stat()
-      guard let file = PodManifest(pod: pod)?.hostPath(of: "kubeconfig"), stat(file, &status) == 0,
-        let running = await HostReader().runningSeconds(of: pod)
+      guard let file = PodManifest(pod: pod)?.hostPath(of: "kubeconfig"), renewed?.contains(file) != false,
+        stat(file, &status) == 0, let running = await HostReader().runningSeconds(of: pod)
       else { continue }
       let age = Int64(time(nil) - status.st_mtim.tv_sec)
       if age >= 0, age < running - 1 { found.append(Defect(.oldCertificate, pod)) }

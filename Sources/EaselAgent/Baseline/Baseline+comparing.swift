@@ -27,7 +27,10 @@ extension Baseline {
   /// Records renewed certificates, and remembers what people have written.
   func follow(_ current: HostState) throws {
     try recordNewItems(of: current, isFirst: items.isEmpty)
-    for name in renewals(in: current) { try record(current.items[name], as: name) }
+    for name in renewals(in: current) {
+      try record(current.items[name], as: name)
+      stored.renewed = (stored.renewed ?? []).union([name])
+    }
     edits = edits.filter { items[$0.key] != nil }
     for (name, item) in current.items {
       guard let recorded = items[name] else { continue }

@@ -15,6 +15,8 @@ final class Baseline {
     var edits: [String: HostState.Item]?
     /// What was recorded of the edited files that the running plan has overwritten, in case it rolls back.
     var displaced: [String: HostState.Item]?
+    /// The files whose recorded version is a renewal that no plan has made, so that their readers may not have restarted.
+    var renewed: Set<String>?
   }
 
   static let memberFile = "/etc/easel/member.json"
@@ -77,6 +79,7 @@ final class Baseline {
     if items[name]?.digest != item?.digest, let earlier = copy(of: name), !earlier.isEmpty {
       try copies.archive(earlier, of: name)
     }
+    if items[name]?.digest != item?.digest { stored.renewed?.remove(name) }
     stored.state.items[name] = item
   }
 

@@ -38,6 +38,7 @@ struct HostInspection {
     if let comparison, Files.status(Baseline.pendingFile) == nil {
       let restart = RestartInspection(differences: comparison.differences)
       defects += await restart.defects() + restart.runtimePrograms(of: units["containerd"])
+      defects += await UnlistedCertificates.inMemory(among: comparison.baseline.renewed ?? [])
       if let file = await restart.untriedFile(units: units, baseline: comparison.baseline) {
         rows.append(["unread", file])
       }

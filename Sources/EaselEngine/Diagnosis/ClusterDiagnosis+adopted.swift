@@ -21,27 +21,12 @@ extension ClusterDiagnosis {
   }
 }
 
-extension DefectDiagnosis {
-  func oldCertificate(_ defect: ClusterObservation.Defect) -> Finding {
-    let host = members.first { $0.spec.nodeName == defect.node }?.host?.name ?? ""
-    return Finding(
-      cause: .certificatesExpiring, summary: "\(defect.subject) on \(host) still uses its old certificate",
-      evidence: [defect.text, "it stops working when the old one expires"], hosts: [host],
-      remedies: [Remedy("ssh \(host) sudo pkill -f '^\(defect.subject)'", "the kubelet then starts it again")])
-  }
-}
-
 extension Finding {
   /// What its people can do in a cluster that Easel does not change.
   func remedyByHand(in cluster: Cluster) -> Remedy {
     let (host, again) = (hosts.first ?? "HOST", "adopt cluster \(cluster.name)")
     let (command, advice): (String, Advice) =
       switch cause {
-      case .certificatesExpired, .certificatesExpiring:
-        (
-          "ssh \(host) sudo kubeadm certs renew all",
-          "do that on each control plane, restart its static pods, then run: \(easel: again); for kubelet.conf, use kubeadm kubeconfig user"
-        )
       case .kubeletStopped:
         ("ssh \(host) sudo systemctl restart kubelet", "if that fails, see: \(easel: "logs \(host)/kubelet")")
       case .runtimeStopped: ("ssh \(host) systemctl --failed", "start that service with systemctl")

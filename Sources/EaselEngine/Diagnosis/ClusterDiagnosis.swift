@@ -28,9 +28,8 @@ struct ClusterDiagnosis {
     guard cluster.status.conditions[Host.owned]?.status != .no else { return conditions }
     let members = members(observed)
     var found = merge(members.compactMap { member in member.primary.map { (member, $0) } }, of: members, observed)
-    found +=
-      [certificates(observed), alarm(members, observed)].compactMap(\.self) + clocks(members)
-      + members.compactMap(\.routes)
+    let expired = CertificateDiagnosis(cluster: cluster, now: site.now).expired(hosts: hosts(of:))
+    found += [expired, alarm(members, observed)].compactMap(\.self) + clocks(members) + members.compactMap(\.routes)
     // Pods fail for any of the causes above.
     if !found.contains(where: \.explainsSymptoms), let dns = dns(observed) { found.append(dns) }
     found += (observed.failedPulls ?? []).filter { !$0.isOfAgent }.map(pull) + [agentDown].compactMap(\.self)
@@ -73,27 +72,6 @@ struct ClusterDiagnosis {
   }
 
   // MARK: The whole cluster
-
-  private func certificates(_ observed: ClusterObservation) -> Finding? {
-    let expired = observed.certificates.filter { $0.expiresAt <= site.now }
-    guard let first = expired.min(by: { $0.expiresAt < $1.expiresAt }) else { return nil }
-    let byNode = Dictionary(grouping: expired, by: \.node).sorted { $0.key < $1.key }
-    let isAuthority = expired.contains(where: \.isAuthority)
-    return Finding(
-      cause: .certificatesExpired, severity: .critical,
-      summary: "certificates have expired on \(byNode.count == 1 ? first.node : "\(byNode.count) nodes")",
-      evidence: byNode.prefix(7).map { node, list in
-        "\(node): \(list.map(\.name).joined(separator: ", ")); since \(list.map(\.expiresAt).min() ?? first.expiresAt)"
-      },
-      hosts: hosts(of: Set(byNode.map(\.key))), since: first.expiresAt,
-      remedies: [
-        isAuthority
-          ? Remedy(
-            "easel create cluster NAME",
-            "a certificate authority has expired, which Easel cannot renew: move the workloads to a new cluster")
-          : Remedy(.renewCertificates, on: name, "issues new ones for control planes and kubelets")
-      ])
-  }
 
   private func alarm(_ members: [MemberDiagnosis], _ observed: ClusterObservation) -> Finding? {
     guard let alarm = observed.alarms.first else { return nil }

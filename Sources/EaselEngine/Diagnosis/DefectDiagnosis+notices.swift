@@ -20,7 +20,7 @@ extension DefectDiagnosis {
   /// A file that still differs from the baseline has a finding already.
   private var untriedFiles: [Finding] {
     observed.untriedFiles.filter { !observed.defects(.changed, .unusable).contains(where: $0.isAbout) }.map { defect in
-      let host = members.first { $0.spec.nodeName == defect.node }?.host?.name ?? ""
+      let host = machine(with: defect)?.host?.name ?? ""
       return Finding(
         cause: .untried, severity: .notice, summary: "\(defect.shortSubject) is not in effect yet on \(host)",
         evidence: [defect.text, "it is unknown whether that service would start again"], hosts: [host],
@@ -57,7 +57,7 @@ extension DefectDiagnosis {
 
   private var otherNotices: [Finding] {
     var found = observed.defects(.foreignManifest, .restored, .deadExtension).map { defect in
-      let machine = members.first { $0.spec.nodeName == defect.node }
+      let machine = machine(with: defect)
       var finding = Finding(
         cause: .deadExtension, severity: .notice, summary: [defect].summary(on: machine?.host?.name),
         evidence: [defect.text],

@@ -44,6 +44,8 @@ struct DefectDiagnosis {
     return found + notices
   }
 
+  func machine(with defect: ClusterObservation.Defect) -> Machine? { members.first { $0.spec.nodeName == defect.node } }
+
   // MARK: Causes
 
   private func findings(of machine: Machine, explaining others: inout [Finding]) -> [Finding] {

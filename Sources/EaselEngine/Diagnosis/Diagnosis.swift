@@ -131,7 +131,10 @@ package struct Diagnosis: Encodable, Sendable {
   }
 
   private static func findings(of cluster: Cluster, in site: SiteSnapshot) -> [Finding] {
-    findings(of: cluster, machines: site.machines.of(cluster.uid), in: site)
+    var found = findings(of: cluster, machines: site.machines.of(cluster.uid), in: site)
+    let end = found.firstIndex { $0.severity == .notice } ?? found.endIndex
+    found.insert(contentsOf: CertificateDiagnosis(cluster: cluster, now: site.now).expiring, at: end)
+    return found
   }
 
   /// Without their remedies, which are costly to check. The most severe first.

@@ -57,9 +57,8 @@ package struct SiteFindings {
       }
       faults[cluster.uid] = found.flatMap(\.faults)
       // A failed backup is a notice.
-      add(
-        found.filter { $0.severity != .notice || $0.cause == .condition } + Self.expiring(cluster, at: site.now),
-        of: cluster)
+      add(found.filter { $0.severity != .notice || $0.cause == .condition }, of: cluster)
+      add(CertificateDiagnosis(cluster: cluster, now: site.now).expiring, of: cluster)
     }
     for host in site.hosts {
       let describe = Remedy("easel describe host \(host.name)", "shows the details")
@@ -76,23 +75,6 @@ package struct SiteFindings {
     }
     add(Self.ofSite(site, freeBytes: freeBytes))
     entriesOf = Dictionary(grouping: entries, by: \.cluster?.name)
-  }
-
-  private static func expiring(_ cluster: Cluster, at now: Timestamp) -> [Finding] {
-    let due = cluster.status.observed?.certificates.filter {
-      (0..<($0.isAuthority ? 180 * 86_400 : Cluster.renewalSeconds.urgent)).contains($0.expiresAt.seconds(since: now))
-    }
-    guard let first = due?.min(by: { $0.expiresAt < $1.expiresAt }) else { return [] }
-    let remedy =
-      first.isAuthority
-      ? Remedy(
-        "easel create cluster NAME", "Easel cannot renew a certificate authority: move the workloads to a new cluster")
-      : Remedy(.renewCertificates, on: cluster.name, "issues new ones")
-    return [
-      Finding(
-        cause: .certificatesExpiring, summary: "certificates expire soon",
-        evidence: ["\(first.name) on \(first.node) expires at \(first.expiresAt)"], remedies: [remedy])
-    ]
   }
 
   /// Those about the site itself.

@@ -18,6 +18,8 @@ on lab4 systemctl restart kubelet
 kubelet_is lab4 "$FIRST"
 healthy
 
+on lab2 kubeadm certs renew scheduler.conf
+diagnosed CertificatesExpiring "kube-scheduler on lab2 still uses its old certificate"
 easel renew certificates "$CLUSTER" --yes --wait
 on lab3 rm "$MANIFESTS/kube-scheduler.yaml"
 eventually 120 "the finding" says kube-scheduler easel diagnose "$CLUSTER"

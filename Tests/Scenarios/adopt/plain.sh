@@ -29,9 +29,12 @@ healthy
 
 on lab1 kubeadm certs renew scheduler.conf
 diagnosed CertificatesExpiring "kube-scheduler on lab1 still uses its old certificate"
+refused "kube-scheduler has not been restarted" adopt cluster "$CLUSTER" --manage
 on lab1 "pkill -f '^kube-scheduler'"
 healthy
 on lab1 "echo controlPlaneEndpoint: $(lab_address lab1):6443 | cat /root/kubeadm.yaml - | sed -n '1,3p; \$p' >/root/user.yaml"
 on lab1 kubeadm kubeconfig user --config /root/user.yaml --client-name system:node:lab2 --org system:nodes --validity-period 5s |
   on lab2 'cat >/etc/kubernetes/kubelet.conf'
 diagnosed CertificatesExpired "certificates have expired on lab2"
+diagnosis_has "kubeadm kubeconfig user"
+refused "a certificate that the kubelet does not renew" adopt cluster "$CLUSTER" --manage

@@ -1,10 +1,12 @@
 #!/bin/bash
-# Certificates that were renewed by hand raise no alarm, edits can be accepted, and a second manifest refuses an upgrade, which then runs
-# without a false alarm.
+# Certificates that were renewed by hand raise no alarm once their readers have restarted, edits can be accepted, and a second manifest refuses
+# an upgrade, which then runs without a false alarm.
 # state: 3+1
 # deadline: 20
 
 on lab2 kubeadm certs renew all
+diagnosed "CertificatesExpiring CertificatesExpiring" "kube-scheduler on lab2 still uses its old certificate"
+on lab2 "pkill -f '^kube-scheduler|^kube-controller-manager'"
 healthy
 
 on lab2 "echo '# mine' >>$MANIFESTS/kube-scheduler.yaml"
