@@ -15,5 +15,7 @@ import Testing
     let hosts = try JSON(try await site.easel("get", "hosts", "-o", "json").output)["items"]?.array ?? []
     let taken = hosts.filter { $0["status.cluster"]?.string == "edge" }.compactMap { $0["metadata.name"]?.string }
     #expect(taken == ["host2", "host3", "host6", "host8"])
+    let idle = try await site.easel("scale", "cluster", "edge", "--workers", "2", "--worker-hosts", "host7", "--yes")
+    #expect(idle.status == 2 && idle.errors.contains("host7 would not join"))
   }
 }

@@ -140,6 +140,7 @@ let scaleCommand = CommandDefinition(
       if !["control-plane", "workers", "pool"].contains(where: invocation.has) {
         throw invocation.usage("give what to scale: --control-plane N, --workers N or --pool NAME=N")
       }
+      try invocation.requireRoom(forHostsOf: spec, besides: cluster.spec, among: snapshot.machines.of(cluster.uid))
       try invocation.perform(
         .changeCluster(name: cluster.name, spec: spec, expecting: cluster.metadata.generation))
     }

@@ -1,5 +1,5 @@
-import EaselSiteAPI
 import EaselModel
+import EaselSiteAPI
 
 /// Which hosts a cluster takes when it is created or grows.
 let hostOptions: [OptionDefinition] = [
@@ -27,5 +27,16 @@ extension Invocation {
       throw usage("--worker-hosts needs --workers N")
     }
     prefer(value("worker-hosts"), to: &pools[index].hosts)
+  }
+
+  /// Refuses a host of `hostOptions` that no new machine would take.
+  func requireRoom(forHostsOf spec: Cluster.Spec, besides old: Cluster.Spec, among machines: [Machine]) throws {
+    let known = old.controlPlane.hosts + old.pools.flatMap(\.hosts) + machines.compactMap(\.host?.name)
+    var groups = [(pool: String?.none, size: spec.controlPlane.replicas, hosts: spec.controlPlane.hosts)]
+    groups += spec.pools.map { ($0.name, $0.replicas, $0.hosts) }
+    for (pool, size, hosts) in groups where machines.count(where: { $0.spec.pool == pool }) >= size {
+      guard let host = hosts.first(where: { !known.contains($0) }) else { continue }
+      throw usage("\(host) would not join, as \(pool.map { "the pool \($0)" } ?? "the control plane") does not grow")
+    }
   }
 }

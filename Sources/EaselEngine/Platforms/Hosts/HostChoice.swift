@@ -22,7 +22,7 @@ struct HostChoice {
     var free = state.before.freeHosts.compactMap { state.hosts[$0] }
       .filter { !named.contains($0.name) && !taken.contains($0.uid) }
     var chosen: [(group: MissingMachines, host: Host)] = []
-    var short: [(String, Int)] = []
+    var short: [(pool: String?, count: Int)] = []
     let byName = Dictionary(state.hosts.values.map { ($0.name, $0) }, uniquingKeysWith: { a, _ in a })
     let own = Set(state.machines.values.compactMap { $0.host?.uid })
 
@@ -50,7 +50,7 @@ struct HostChoice {
         chosen.append((group, host))
         missing -= 1
       }
-      if missing > 0 { short.append((group.pool.map { "pool \($0)" } ?? "the control plane", missing)) }
+      if missing > 0 { short.append((group.pool, missing)) }
     }
     if !short.isEmpty {
       let needed = missing.reduce(0) { $0 + $1.count }
@@ -60,11 +60,13 @@ struct HostChoice {
       }
       // Nothing else keeps such a host from being chosen.
       if let other = free.first(where: { eligibility.blocker(of: $0, claimedBy: nil) == nil }) {
+        let option = short[0].pool.map { "--pool-hosts \($0)=" } ?? "--control-plane-hosts "
         reasons.append(
           "host \(other.name) has another architecture than the members, so it joins only if you name it, as with "
-            + "--worker-hosts \(other.name)")
+            + option + other.name)
       }
-      let which = short.map { "\($0.1) for \($0.0)" }.joined(separator: ", ")
+      let which = short.map { "\($0.count) for \($0.pool.map { "pool \($0)" } ?? "the control plane")" }.joined(
+        separator: ", ")
       return .blocked(
         Block(
           "NotEnoughHosts",
