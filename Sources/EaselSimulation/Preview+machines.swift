@@ -83,6 +83,16 @@ extension Preview {
     ]
   }
 
+  /// Says so if a control plane leaves an adopted cluster, as Easel does not know where its endpoint leads.
+  static func endpointWarnings(_ operation: Operation, from site: SiteSnapshot, to after: SiteSnapshot) -> [String] {
+    guard let cluster = after.clusters.first(operation.spec.target.uid), cluster.spec.origin != nil, !cluster.isWatched
+    else { return [] }
+    let leaving = site.machines.of(cluster.uid).filter { $0.isControlPlane && after.machines.first($0.uid) == nil }
+    return leaving.map { machine in
+      "if your DNS or your load balancer leads \(cluster.endpointHost) to \(machine.address), change that first: \(machine.name) stops serving the API"
+    }
+  }
+
   /// What a new cluster needs in its environment, and what it will lack.
   static func controllerWarnings(_ operation: Operation, from site: SiteSnapshot, to after: SiteSnapshot) -> [String] {
     guard operation.spec.verb == .createCluster, site.site.spec.simulation == nil,

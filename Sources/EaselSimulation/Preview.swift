@@ -134,7 +134,7 @@ package enum Preview {
     warnings += boxWarnings(plan, image: changed?.spec.image, in: site)
     warnings += site.clusters.first(operation.spec.target.uid).map { Diagnosis.hazards(of: $0, for: operation) } ?? []
     warnings += overwrittenObjects(operation, in: site) + versionWarnings(operation, in: after)
-    warnings += redundancyWarnings(operation, in: after)
+    warnings += redundancyWarnings(operation, in: after) + endpointWarnings(operation, from: site, to: after)
     plan.warnings = warnings.isEmpty ? nil : warnings
     return plan
   }

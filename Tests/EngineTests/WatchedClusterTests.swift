@@ -112,6 +112,36 @@ import Testing
     #expect(status.phase == .stopped && status.message.contains("(simulated)"))
   }
 
+  @Test func `its diagnosis warns of certificates, with the command that renews each`() throws {
+    let scene = try Watching().scene
+    for (name, command) in [("admin.conf", "kubeadm certs renew all"), ("kubelet.conf", "kubeadm kubeconfig user")] {
+      for (seconds, cause) in [(3600.0, Finding.Cause.certificatesExpiring), (-1, .certificatesExpired)] {
+        var (site, cluster) = (try scene.site.snapshot(), try scene.cluster())
+        cluster.status.observed?.certificates = [
+          .init(node: "h1", name: name, expiresAt: site.now.adding(seconds: seconds))
+        ]
+        site.clusters = Objects([cluster])
+        let finding = Diagnosis(of: cluster, in: site).findings.first
+        #expect(finding?.cause == cause && finding?.command.contains(command) == true)
+      }
+    }
+  }
+
+  @Test func `the plans of a managed one name what Easel cannot keep`() throws {
+    var watching = try Watching()
+    let scene = watching.scene
+    watching.adoption.manages = true
+    try #require(try scene.run(.adoptCluster(watching.adoption)).status.phase == .succeeded)
+    func warnings(_ intent: Intent) throws -> String {
+      let plan = try Preview.of(intent, as: Actor(name: "test"), in: scene.site.snapshot())
+      #expect(plan.completes, "\(plan.obstacles)")
+      return plan.warnings?.joined() ?? ""
+    }
+    let upgrade = try scene.change { $0.kubernetesVersion = KubernetesVersion(major: 1, minor: 32, patch: 1) }
+    #expect(try warnings(upgrade).contains("the Deployment coredns") && !warnings(upgrade).contains("your DNS"))
+    #expect(try warnings(.run(.replaceMachine, cluster: "edge", machine: "edge-cp-2")).contains("your DNS"))
+  }
+
   @Test func `once it is managed, it is scaled and upgraded, and new hosts get a member's files first`() throws {
     var watching = try Watching()
     let scene = watching.scene
