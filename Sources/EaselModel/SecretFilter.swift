@@ -19,6 +19,12 @@ package struct SecretFilter {
       ["sig=", "signature=", "credential=", "auth=", "code="],
       #/(?i)([?&][\w-]*(?:sig|signature|credential|auth|code)=)[^\s&"']+/#
     ),
+    // A kubelet prints the whole container when it cannot start one.
+    (["envvar{"], #/(EnvVar\{Name:[^,]*,Value:)(?!,ValueFrom:).+?(?=,ValueFrom:|$)/#),
+    (
+      ["\"value"],
+      #/(?i)(name\\?": ?\\?"[\w.-]*(?:pass|token|secret|key)[\w.-]*\\?", ?\\?"value\\?": ?\\?")[^"]*[^"\\]/#
+    ),
     (["eyj"], #/()eyJ[\w-]{8,}\.[\w-]+\.[\w-]*/#),
     (["token ", "token=", "token:", "token\""], #/(^|[^a-z0-9.-])[a-z0-9]{6}\.[a-z0-9]{16}(?![a-z0-9])/#),
     (["bearer ", "basic "], #/(?i)(authorization\W{1,4}(?:bearer|basic) )[^\s"']+/#),

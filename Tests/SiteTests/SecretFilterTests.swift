@@ -12,6 +12,10 @@ import Testing
     ("got eyJhbGciOiJSUzI1NiJ9.eyJzdWIiOiJ4In0.c2ln from pod", "eyJzdWIi"),
     ("-----BEGIN RSA PRIVATE KEY-----\nMIIEow\n-----END RSA PRIVATE KEY-----", "MIIEow"),
     ("--certificate-key=0f0f0f0f", "0f0f"),
+    (
+      "Env:[]EnvVar{EnvVar{Name:A,Value:,ValueFrom:nil,},EnvVar{Name:DSN,Value:a b,hunter2,ValueFrom:nil,},}", "hunter2"
+    ),
+    (#"{"name":"API_TOKEN","value":"hunter2"}"#, "hunter2"), (#"{\"name\":\"PASS\",\"value\":\"hunter2\"}"#, "hunter2"),
   ])
   func `what has the form of a secret is removed, and the next line stays`(text: String, secret: String) {
     let filtered = SecretFilter(values: []).filter(text + "\nnext line")
