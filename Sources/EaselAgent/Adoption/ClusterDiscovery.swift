@@ -93,7 +93,7 @@ struct ClusterDiscovery {
     let byControllers = (object.metadata.managedFields.array ?? []).filter { entry in
       !["kubectl", "kubelet", "easel"].contains(where: entry.manager.orEmpty.hasPrefix)
     }.map(\.fieldsV1["f:metadata"]["f:labels"])
-    for (key, value) in labels where !isKubernetes(key) && byControllers.allSatisfy({ $0["f:\(key)"] == .null }) {
+    for (key, value) in labels where !isAutomatic(key) && byControllers.allSatisfy({ $0["f:\(key)"] == .null }) {
       node.labels[key] = value.orEmpty
     }
     node.taints = (object.spec.taints.array ?? []).compactMap { taint in
@@ -104,6 +104,11 @@ struct ClusterDiscovery {
       return Cluster.Taint(key: key, value: taint["value"].string, effect: effect)
     }
     return node
+  }
+
+  /// The labels that each kubelet gives its node. Others of that domain, such as a zone, come from people.
+  private static func isAutomatic(_ label: String) -> Bool {
+    ["hostname", "arch", "os"].contains { label == "kubernetes.io/\($0)" || label == "beta.kubernetes.io/\($0)" }
   }
 
   /// Roles are in Kubernetes' domain too, but people set them.

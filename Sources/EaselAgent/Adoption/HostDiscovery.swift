@@ -5,7 +5,7 @@ import EaselModel
 /// Finds what a member of a watched cluster has beyond kubeadm's defaults, and what of it Easel could not keep. It only reads.
 struct HostDiscovery {
   /// Flags that describe one node, or that kubeadm sets itself.
-  private static let nodeFlags = [
+  static let nodeFlags = [
     "container-runtime", "container-runtime-endpoint", "pod-infra-container-image", "node-labels", "provider-id",
     "register-with-taints", "address", "network-plugin",
   ]
@@ -33,6 +33,7 @@ struct HostDiscovery {
         found.files[file.path] = SHA256.hex(file.content.utf8)
       }
     } catch { found.obstacles.append("\(error)") }
+    for path in inherited.kubeletFiles.own { found.files[path] = "" }
     let config = Files.text(NodeService.containerdConfig) ?? ""
     let version = config.split(separator: "\n").first { $0.hasPrefix("version") }?.filter(\.isNumber)
     found.containerdConfigVersion = version.flatMap { Int($0) } ?? 0

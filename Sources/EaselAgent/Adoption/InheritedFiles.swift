@@ -30,6 +30,7 @@ struct InheritedFiles {
       "/etc/machine-id", "/etc/ssl/certs", "/etc/pki/tls/certs", "/etc/pki/ca-trust", "/etc/ca-certificates",
       "/etc/easel", "/etc/cni", "/etc/containerd/config.toml.easel-saved", "/run", "/var/run", "/proc", "/sys", "/dev",
     ]
+  private static let kubeletVariables = ["/etc/default/kubelet", "/etc/sysconfig/kubelet"]
   /// Of these, only what a flag names.
   private static let crowded = ["/etc", "/etc/kubernetes", "/etc/kubernetes/pki/etcd", "/etc/ssl", "/etc/pki"]
 
@@ -47,19 +48,33 @@ struct InheritedFiles {
     return words.contains { own.contains(String($0)) } || words.contains("providerID")
   }
 
+  /// What people have added to the kubelet's unit. The files that describe one node are not shared.
+  var kubeletFiles: (shared: [String], own: [String]) {
+    let all = (files(at: "/etc/systemd/system/kubelet.service.d") + Self.kubeletVariables.flatMap(files)).filter {
+      !MemberDeclaration.owned.contains($0)
+    }
+    let own = all.filter { path in
+      let text = Files.text(host.root + path) ?? ""
+      return namesThisHost(Array(text.utf8)) || HostDiscovery.nodeFlags.contains { text.contains("--\($0)") }
+    }
+    return (all.filter { !own.contains($0) }, own)
+  }
+
   /// Without patches.
   func paths(for role: Machine.Role) -> [String] {
     let containerd = ["/etc/containerd", "/etc/systemd/system/containerd.service.d", "/etc/crictl.yaml"].flatMap(files)
-    var roots = containerd + ["/var/lib/kubelet/config.json", "/var/lib/kubelet/seccomp"]
-    let readers =
-      containerd.filter { $0.hasSuffix(".toml") }
-      + ["config.yaml", "kubeadm-flags.env"].map { "/var/lib/kubelet/\($0)" }
-      + ["/etc/default/kubelet", "/etc/sysconfig/kubelet"]
+    let kubelet = kubeletFiles
+    var roots = containerd + kubelet.shared + ["/var/lib/kubelet/config.json", "/var/lib/kubelet/seccomp"]
+    var readers = containerd.filter { $0.hasSuffix(".toml") || $0.hasSuffix(".conf") } + kubelet.shared + kubelet.own
+    readers += ["/var/lib/kubelet/config.yaml", "/var/lib/kubelet/kubeadm-flags.env"]
     for text in readers.compactMap({ Files.text(host.root + $0) }) {
       let words = text.split(whereSeparator: \.isNewline).flatMap { line in
         line.prefix { $0 != "#" }.split { $0.isWhitespace || "\"'=,:[]".contains($0) }
       }
-      roots += words.map(String.init).filter { $0.hasPrefix("/etc/") && $0 != MemberDeclaration.manifests }
+      // In a unit, a dash marks a file that may be missing.
+      roots += words.map { String($0.trimmingPrefix("-")) }.filter {
+        $0.hasPrefix("/etc/") && $0 != MemberDeclaration.manifests
+      }
     }
     for path in role == .controlPlane ? files(at: MemberDeclaration.manifests) : [] {
       guard let manifest = host.content(path).flatMap(PodManifest.init(_:)) else { continue }
@@ -70,7 +85,7 @@ struct InheritedFiles {
     }
     let trimmed = roots.map { "/" + $0.split(separator: "/").joined(separator: "/") }
     return Set(trimmed.filter { !Self.crowded.contains($0) }.flatMap(files))
-      .filter { !MemberDeclaration.isPath($0, in: Self.excluded) }.sorted()
+      .filter { !MemberDeclaration.isPath($0, in: Self.excluded + kubelet.own) }.sorted()
   }
 
   /// A directory outside of /etc has data or logs, and stands for itself.
@@ -165,7 +180,9 @@ struct InheritedFiles {
     _ = try RemoveTrees(protected: []).remove([host.root + MemberDeclaration.inherited]) { _ in }
   }
 
+  /// An equal file keeps its time, or it would seem to be newer than the service that has read it.
   private func copy(_ bytes: [UInt8], to path: String, mode: UInt32) throws {
+    if Files.status(path)?.mode == mode, (try? Files.read(path)) == bytes { return }
     try Files.makeDirectories(Files.parent(of: path))
     try Files.replace(path, mode: mode, bytes: bytes)
   }

@@ -154,7 +154,7 @@ package struct ManagementProposal: Sendable {
       let marks = pool.labels.sorted(by: <).map { "\($0)=\($1)" } + pool.taints.map(\.text)
       lines.append("labels and taints, as the pool \(pool.name): \(marks.joined(separator: ", "))")
     }
-    let files = Set(members.flatMap(\.host.files.keys)).sorted()
+    let files = Set(members.flatMap { $0.host.files.filter { !$0.value.isEmpty }.keys }).sorted()
     return lines + files.map { "\($0), which new hosts get too" }
   }
 
@@ -186,6 +186,9 @@ package struct ManagementProposal: Sendable {
   private var limits: [String] {
     var lines = [
       "members cannot change their addresses; replace them instead",
+      "a new or replaced member gets only what is listed as kept: no other files, packages, mounts, kernel parameters or firewall rules, "
+        + "no annotations of a node, and no labels or taints of a control plane",
+      "upgrades and new members do not get later edits of the manifests or of the kubelet's configuration: make those in \(Paths.patches) too",
       "as with kubeadm by hand, an upgrade writes the Deployment coredns and the DaemonSet kube-proxy again, without your changes",
     ]
     if spec.origin?.lacksEndpoint == true {
@@ -209,8 +212,11 @@ package struct ManagementProposal: Sendable {
     lines += (spec.origin?.unsharedPatches ?? []).map {
       "the patch \($0) is for single hosts, so new ones do not get it"
     }
-    lines += differing(\.files).map {
+    lines += differing { $0.files.filter { !$0.value.isEmpty } }.map {
       "\($0) differs between members; a new host gets that of the first one of its role"
+    }
+    lines += grouped { host in
+      host.files.filter(\.value.isEmpty).keys.sorted().map { "\($0) describes one node, so new hosts do not get it" }
     }
     let shared = spec.settings.kubelet.extraArgs
     return lines

@@ -71,9 +71,8 @@ extension KubeadmPlan {
       PlanStep(
         "write-hosts", "Add \(endpointHost) and the node names to /etc/hosts",
         .block(path: "/etc/hosts", marker: "easel", text: lines),
-        undo: .block(path: "/etc/hosts", marker: "easel", text: "")),
-      copyHosts,
-    ]
+        undo: .block(path: "/etc/hosts", marker: "easel", text: ""))
+    ] + dropFormerEndpoint() + [copyHosts]
   }
 
   /// cloud-init can write /etc/hosts anew at each boot, and pods in the host's network have a copy from when they started.

@@ -113,7 +113,10 @@ extension KubeadmPlan {
   /// The directories of kubelet and etcd may be mount points, so they are emptied but not deleted. So is their `lost+found`, which
   /// fsck needs.
   private func fileReset(binaries: [String], plugins: [String]) -> [PlanStep] {
-    [
+    // The other drop-ins of an adopted host were there before Easel.
+    let dropIns =
+      isAdopted ? [Paths.kubeletDropIn, Paths.kubeletSettingsDropIn] : ["/etc/systemd/system/kubelet.service.d"]
+    return [
       PlanStep(
         "empty-directories", "Empty the directories of kubelet and etcd",
         .run(Self.emptyDirectories.command(["/var/lib/kubelet", "/var/lib/etcd"])),
@@ -129,7 +132,8 @@ extension KubeadmPlan {
             "/etc/kubernetes", context.networkLayer == nil ? Paths.network : "/etc/cni/net.d", "/var/lib/cni",
             "/run/kubernetes", "/run/flannel", "/var/log/pods",
             "/var/log/containers", layout.kubernetesPlugins, Paths.kubeletUnit,
-            "/etc/systemd/system/kubelet.service.d", Paths.routesUnit, Paths.sysctls, Paths.modules,
+          ] + dropIns + [
+            Paths.routesUnit, Paths.sysctls, Paths.modules,
             Paths.networkManager, Paths.containerdConfigDropIn, layout.staged,
             Paths.archives, Paths.backups, repairTools,
           ] + binaries), timeLimitSeconds: 120),

@@ -1,6 +1,7 @@
 #!/bin/bash
-# On the managed cluster, a newer package replaces no kubelet, certificates are renewed, a lost file is repaired, and a control plane is replaced
-# by one with the same settings. When it is forgotten, kubeadm still works, and a host returns to its packages as the manual says.
+# On the managed cluster, a newer package replaces no kubelet, certificates are renewed, a lost file is repaired, and the only worker and the
+# control plane that the endpoint named are replaced by ones with the same settings. When it is forgotten, kubeadm still works, and a host returns to
+# its packages as the manual says.
 # state: kubeadm-packaged
 # deadline: 20
 # load: all
@@ -9,6 +10,11 @@
 
 kubelet_is() { equal "the kubelet of $1" "$(on "$1" '/proc/$(systemctl show -P MainPID kubelet)/exe --version')" "Kubernetes $2"; }
 
+DROP_IN=/etc/systemd/system/kubelet.service.d/30-memory.conf
+for host in lab1 lab2 lab3 lab4; do
+  on $host "mkdir -p ${DROP_IN%/*} && printf '[Service]\nEnvironment=GOGC=77\n' >$DROP_IN && systemctl daemon-reload"
+done
+admin label node lab4 topology.kubernetes.io/zone=b
 watched
 repairs_off
 easel adopt cluster "$CLUSTER" --manage --yes --wait
@@ -27,17 +33,22 @@ easel repair cluster "$CLUSTER" --yes --wait
 healthy
 settings_survive lab1 lab2 lab3 lab4
 
+easel replace machine "$(machine_on lab4)" --with lab4 --yes --wait
+equal "the zone of lab4" "$(admin get node lab4 -o 'jsonpath={.metadata.labels.topology\.kubernetes\.io/zone}')" b
 easel host add lab5 --ssh-config "$LAB_SSH_CONFIG" --yes --wait
-easel replace machine "$(machine_on lab3)" --yes --wait
-settings_survive lab1 lab2 lab4 lab5
+easel replace machine "$(machine_on lab1)" --with lab5 --yes --wait
+ADMIN_HOST=lab2
+for host in lab4 lab5; do on $host 'xargs -0 </proc/$(systemctl show -P MainPID kubelet)/environ' | contains GOGC=77; done
+for host in lab2 lab3 lab4 lab5; do on $host getent ahosts "$ENDPOINT" | lacks "$(lab_address lab1)"; done
+settings_survive lab2 lab3 lab4 lab5
 healthy
 
 easel forget cluster "$CLUSTER" --yes --wait
-not on lab1 test -e /usr/local/bin/easel-agent
-on lab1 kubeadm certs check-expiration
+not on lab2 test -e /usr/local/bin/easel-agent
+on lab2 kubeadm certs check-expiration
 on lab2 kubeadm upgrade node --patches /etc/easel/patches
 sed -n '/^rm \/usr\/local/,/^systemctl/p' "$LAB_CHECKOUT/docs/adopt.md" | on lab2 bash -e
 equal "the kubelet's program" "$(on lab2 'readlink /proc/$(systemctl show -P MainPID kubelet)/exe')" /usr/bin/kubelet
 eventually 240 "the nodes" nodes_are_ready 4
 eventually 240 "the pods" pods_are_ready
-settings_survive lab1 lab2 lab4 lab5
+settings_survive lab2 lab3 lab4 lab5

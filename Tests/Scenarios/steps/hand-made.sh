@@ -4,8 +4,8 @@ ENDPOINT=api.shop.example
 
 # by_hand HOST STEP [ARGUMENT...]
 by_hand() { on "$1" "VERSION=${HAND_VERSION:-$FIRST} INTERNET=$LAB_INTERNET bash -s ${*:2}" <"$LAB_DIR/hand-made.sh"; }
-# admin ARGUMENT...: kubectl as the administrator uses it, on lab1.
-admin() { on lab1 kubectl --kubeconfig /etc/kubernetes/admin.conf --cache-dir /run/kubectl "${@@Q}"; }
+# admin ARGUMENT...: kubectl as the administrator uses it, on ADMIN_HOST or lab1.
+admin() { on "${ADMIN_HOST:-lab1}" kubectl --kubeconfig /etc/kubernetes/admin.conf --cache-dir /run/kubectl "${@@Q}"; }
 
 # kubeadm_init [OPTION...]: on lab1. The standard input has the first documents of its configuration.
 kubeadm_init() {

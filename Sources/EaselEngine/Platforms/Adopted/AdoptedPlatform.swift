@@ -35,6 +35,10 @@ struct AdoptedPlatform: Platform {
       default: [step]
       }
     }
+    // The site's copy serves when the only member of a role is replaced.
+    if workflow.verb == .acceptChanges {
+      workflow.steps.append(.readMemberFiles { $0.cluster?.status.observed?.apiHealthy == true })
+    }
     return workflow
   }
 

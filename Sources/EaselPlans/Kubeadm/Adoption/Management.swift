@@ -59,6 +59,28 @@ extension KubeadmPlan {
     done
     """#)
 
+  /// The users' own line in /etc/hosts comes before Easel's, so clients would first try a control plane that has left.
+  func dropFormerEndpoint() -> [PlanStep] {
+    guard let origin = context.origin, origin.endpointFollowsMembers == true, let address = origin.endpointAddress,
+      !(context.others + [member]).contains(where: { $0.role == .controlPlane && $0.address == address })
+    else { return [] }
+    return [
+      PlanStep(
+        "drop-former-endpoint", "Take \(endpointHost) from the line of \(address) in /etc/hosts",
+        .run(Self.dropName.command(["/etc/hosts", address, endpointHost])),
+        check: .idempotent(because: "it removes only what is there"))
+    ]
+  }
+
+  /// It writes in place, as the file can be a mount point.
+  static let dropName = Script(
+    #"""
+    rest=$(awk -v address="$2" -v name="$3" '$1 == address {
+      for (i = 2; i <= NF; i++) if ($i == name) { $i = ""; $0 = $0; $1 = $1; if ($2 == "" || $2 ~ /^#/) next }
+    } { print }' "$1") || exit 1
+    [ "$rest" = "$(cat "$1")" ] || printf '%s\n' "$rest" >"$1"
+    """#)
+
   var markAdopted: PlanStep {
     PlanStep(
       "mark-adopted", "Record that Easel did not create the cluster",
