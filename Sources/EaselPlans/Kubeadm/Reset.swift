@@ -6,7 +6,8 @@ internal import EaselModel
 /// Needs neither the API nor etcd: member and node were already removed from another host.
 extension KubeadmPlan {
   func reset() -> [PlanStep] {
-    let plugins = ContentIndex.networkPlugins.flatMap { name in
+    // Those of an adopted host can be a package's.
+    let plugins = (isAdopted ? [] : ContentIndex.networkPlugins).flatMap { name in
       content.items.filter { $0.role == "cni" && $0.name == name }.map { "\($0.sha256)  \(Paths.plugins)/\(name)" }
     }
     var kubeadm = resetCommand

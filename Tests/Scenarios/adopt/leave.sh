@@ -38,6 +38,7 @@ equal "the zone of lab4" "$(admin get node lab4 -o 'jsonpath={.metadata.labels.t
 easel host add lab5 --ssh-config "$LAB_SSH_CONFIG" --yes --wait
 easel replace machine "$(machine_on lab1)" --with lab5 --yes --wait
 ADMIN_HOST=lab2
+equal "the changed files of lab1's package" "$(on lab1 dpkg -V kubernetes-cni)" ""
 for host in lab4 lab5; do on $host 'xargs -0 </proc/$(systemctl show -P MainPID kubelet)/environ' | contains GOGC=77; done
 for host in lab2 lab3 lab4 lab5; do on $host getent ahosts "$ENDPOINT" | lacks "$(lab_address lab1)"; done
 settings_survive lab2 lab3 lab4 lab5
