@@ -27,7 +27,7 @@ import Testing
     }
     #expect(HostDiscovery.secondManifests(in: folder.path) == [])
     folder.write("etcd.yaml.backup", #"{"metadata": {"name": "etcd"}}"#)
-    #expect(HostDiscovery.secondManifests(in: folder.path).first?.contains("(etcd.yaml, etcd.yaml.backup)") == true)
+    #expect(HostDiscovery.secondManifests(in: folder.path).map(\.subject) == [folder.path + "/etcd.yaml.backup"])
   }
 
   @Test func `flags count in every spelling`() {
@@ -79,9 +79,9 @@ import Testing
     #expect(applying(ManifestDifference.patch(from: old, to: new, mergesLists: false) ?? [:], to: old) == new)
   }
 
-  @Test func `the first IPv4 line of a name counts, without comments`() {
+  @Test func `the IPv4 lines of a name count, without comments`() {
     let text = "# 192.0.2.9 api\r\n::1 api\r\n192.0.2.1\tcp1 API # old\r\n192.0.2.2 api\r\n"
-    #expect(Resolver.address(of: "api", inHosts: text) == "192.0.2.1")
-    #expect(Resolver.address(of: "old", inHosts: text) == nil)
+    #expect(Resolver.addresses(of: "api", inHosts: text) == ["192.0.2.1", "192.0.2.2"])
+    #expect(Resolver.addresses(of: "old", inHosts: text) == [])
   }
 }

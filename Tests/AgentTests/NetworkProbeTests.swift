@@ -1,4 +1,5 @@
 import EaselAgentProtocol
+import EaselModel
 import Glibc
 import Testing
 
@@ -34,6 +35,19 @@ struct NetworkProbeTests {
     let checks = await probe.run(request)
     #expect(checks.map(\.subject) == ["gateway", "DNS", "time", "open", "closed"])
     #expect(checks.map(\.verdict) == [.note, .failed, .failed, .ok, .failed])
+  }
+
+  @Test func `the endpoint of a kubeconfig is a defect until something listens there`() async throws {
+    let (server, folder) = (try boundSocket(SOCK_STREAM), TestFolder())
+    defer { close(server.socket) }
+    let endpoint = "127.0.0.1:\(server.port)"
+    let text = "clusters: [{cluster: {server: 'https://\(endpoint)/'}}]\nusers: [{user: {token: t}}]\n"
+    try Files.replace(folder.path + "/kubelet.conf", mode: 0o600, bytes: Array(text.utf8))
+    let files = ["kubelet.conf", "missing.conf"].map { "\(folder.path)/\($0)" }
+    #expect(await EndpointInspection.defects(in: files).map(\.subject) == [endpoint])
+    listen(server.socket, 1)
+    #expect(await EndpointInspection.defects(in: files).isEmpty)
+    withExtendedLifetime(folder) {}
   }
 
   @Test func `the gateway is that of the default route with the lowest metric`() {

@@ -96,6 +96,22 @@ import Testing
     #expect(site.firing.contains { "\($0)".contains("KubeletStopped") }, "\(site.firing)")
   }
 
+  @Test func `it is not ready while a node cannot connect to the endpoint`() throws {
+    let scene = try Watching().scene
+    let site = try UnattendedSite(scene)
+    site.site.checksStatus = false
+    let uid = try scene.cluster().uid
+    // The simulation repeats its last poll, and that of an adoption has no defects.
+    try scene.run(.run(.checkCluster, cluster: "edge", machine: nil))
+    site.site.world.edit(cluster: uid) { $0.objectDefects = [.init(.deadEndpoint, "api.example:6443")] }
+    try site.run(seconds: 900)
+    #expect(try scene.cluster().status.conditions["Ready"]?.status == .no)
+    #expect(site.firing.contains { "\($0)".contains("EndpointDown") }, "\(site.firing)")
+    site.site.world.edit(cluster: uid) { $0.objectDefects = nil }
+    try site.run(seconds: 900)
+    #expect(try scene.cluster().status.conditions["Ready"]?.status == .yes)
+  }
+
   @Test func `it is forgotten with its hosts`() throws {
     let watching = try Watching()
     #expect(try watching.scene.run(.forgetCluster(name: "edge")).status.phase == .succeeded)

@@ -33,8 +33,10 @@ struct ClusterDiscovery {
     let own = "\(layout.server.value(of: "advertise-address") ?? ""):\(layout.port)"
     let shared = found.configuration?.controlPlaneEndpoint.string.flatMap { $0.isEmpty ? nil : $0 }
     found.endpoint = shared.map { Kubeconfig.withPort($0, layout.port) } ?? own
-    found.endpointAddress = Resolver.address(
-      of: Endpoint(found.endpoint)?.host ?? "", inHosts: Files.text("/etc/hosts") ?? "")
+    let listed = Resolver.addresses(of: Endpoint(found.endpoint)?.host ?? "", inHosts: Files.text("/etc/hosts") ?? "")
+    // An earlier line can be of a control plane that has left.
+    found.endpointAddress =
+      listed.first(where: found.nodes.filter(\.isControlPlane).map(\.address).contains) ?? listed.first
     func networks(_ flag: String, of pod: PodManifest?) -> [String] {
       (pod?.value(of: flag) ?? "").split(separator: ",").map(String.init)
     }

@@ -87,6 +87,9 @@ struct Kubeconfig {
     Endpoint(endpoint) == nil ? "\(endpoint):\(port)" : endpoint
   }
 
+  var serverName: String? { cluster["tls-server-name"].string }
+  /// Whether it has what `client` needs.
+  var isVerifying: Bool { !certificate.isEmpty && !text("certificate-authority", of: cluster).isEmpty }
   var certificateFile: String? { user["client-certificate"].string }
   /// In PEM.
   var certificate: String { text("client-certificate", of: user) }
@@ -105,27 +108,7 @@ struct Kubeconfig {
   func client() async throws -> APIClient {
     guard let endpoint = Endpoint(endpoint) else { throw APIError("\(endpoint) is not the address of a server") }
     let client = client(of: try await Resolver.address(of: endpoint.host), port: UInt16(clamping: endpoint.port))
-    client.serverName = endpoint.host
+    client.serverName = serverName ?? endpoint.host
     return client
-  }
-}
-
-/// A static program cannot use the system's resolver itself.
-enum Resolver {
-  static func address(of name: String) async throws -> String {
-    if IPAddress(name)?.family == .v4 { return name }
-    guard let found = await Subprocess.output(["getent", "ahostsv4", "--", name])?.split(separator: " ").first else {
-      throw APIError("\(name) has no IPv4 address")
-    }
-    return String(found)
-  }
-
-  /// Nil if the text of /etc/hosts does not have the name.
-  static func address(of name: String, inHosts text: String) -> String? {
-    let lines = text.split(whereSeparator: \.isNewline).map { line in
-      line.prefix { $0 != "#" }.lowercased().split(whereSeparator: \.isWhitespace)
-    }
-    return lines.first { $0.dropFirst().contains(name.lowercased()[...]) && IPAddress(String($0[0]))?.family == .v4 }
-      .map { String($0[0]) }
   }
 }

@@ -22,7 +22,9 @@ struct HostDiscovery {
     let inherited = InheritedFiles(node: node)
     found.patches = patches.files.mapValues { inherited.namesThisHost($0) ? "" : SHA256.hex($0) }
     try await readKubelet(into: &found)
-    found.obstacles += await UnlistedCertificates.obstacles() + Self.secondManifests(in: MemberDeclaration.manifests)
+    found.obstacles += await UnlistedCertificates.obstacles()
+    found.obstacles += Self.secondManifests().map { "\($0.text); move it out of that folder, and restart the kubelet" }
+    found.obstacles += await EndpointInspection.defects().map(\.text)
     let layout = ControlPlaneLayout()
     if let layout {
       found.obstacles += Self.obstacles(of: layout, node: node)
@@ -109,7 +111,7 @@ struct HostDiscovery {
   // MARK: The control plane
 
   /// The kubelet reads every file there whose name has no leading dot. Easel would take a copy for a file that it must keep.
-  static func secondManifests(in directory: String) -> [String] {
+  static func secondManifests(in directory: String = MemberDeclaration.manifests) -> [Defect] {
     var files: [String: [String]] = [:]
     for name in (Files.names(in: directory) ?? []).sorted() where !name.hasPrefix(".") {
       guard let manifest = (try? Files.read("\(directory)/\(name)")).flatMap(JSON.init(yaml:)),
@@ -117,8 +119,9 @@ struct HostDiscovery {
       else { continue }
       files[pod, default: []].append(name)
     }
-    return files.filter { $0.value.count > 1 }.sorted { $0.key < $1.key }.map { pod, names in
-      "the pod \(pod) has several manifests (\(names.joined(separator: ", "))): move the copies out of \(directory), and restart the kubelet"
+    return files.sorted { $0.key < $1.key }.flatMap { pod, names in
+      let original = names.first { $0 == "\(pod).yaml" } ?? names[0]
+      return names.filter { $0 != original }.map { Defect(.duplicateManifest, "\(directory)/\($0)", detail: pod) }
     }
   }
 

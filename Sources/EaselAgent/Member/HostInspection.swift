@@ -30,6 +30,7 @@ struct HostInspection {
     // The site ends this process after 12 s, and would lose all rows.
     let deadline = csys_boot_milliseconds() + 11_000
     async let listed = UnitStatus.read(["kubelet", "containerd", "easel-routes"])
+    async let deadEndpoints = Files.status(MemberDeclaration.adoptedMark) == nil ? [] : EndpointInspection.defects()
     let comparison = try? await Comparison(with: Baseline())
     var defects = comparison?.differences ?? []
     let units = await listed
@@ -75,18 +76,20 @@ struct HostInspection {
       if isReady { rows.append(["api", "ok"]) }
       isComplete = isComplete && (isReady || hadTime)
     }
+    defects += await deadEndpoints
     return rows + defects.flatMap(Row.all) + (isComplete ? [["inspected", "host"]] : [])
   }
 
   /// The same for a cluster that is only watched: nothing is compared, and nothing is written.
   func watchedRows(_ layout: ControlPlaneLayout?) async -> [Row] {
+    async let deadEndpoints = EndpointInspection.defects()
     let units = await UnitStatus.read(["kubelet"])
     var rows: [Row] = [["runtime", WatchCommand.runtime()]]
     if let service = await silentService(among: units, nil) { rows.append(["silent", service]) }
     if let kubelet = units["kubelet"], kubelet.restarts >= 2, kubelet.activeSeconds < Self.startSeconds {
       rows.append(["restarting", "kubelet", await kubeletError() ?? ""])
     }
-    var defects = readOnlyFilesystems()
+    var defects = readOnlyFilesystems() + HostDiscovery.secondManifests()
     if let layout {
       rows += keys() + [["version", layout.version]]
       defects += await UnlistedCertificates.inMemory()
@@ -94,6 +97,7 @@ struct HostInspection {
       if units["kubelet"]?.activeSeconds ?? 0 >= Self.startSeconds { defects += stoppedComponents() }
       if (try? layout.api().request("GET", "/readyz"))?.status == 200 { rows.append(["api", "ok"]) }
     }
+    defects += await deadEndpoints
     return rows + defects.flatMap(Row.all) + [["inspected", "host"]]
   }
 

@@ -21,6 +21,22 @@ extension ClusterDiagnosis {
   }
 }
 
+extension DefectDiagnosis {
+  /// Without any API server, other findings name the cause.
+  var deadEndpoint: Finding? {
+    let defects = observed.defects(.deadEndpoint)
+    guard let first = defects.first, observed.apiHealthy else { return nil }
+    return Finding(
+      cause: .endpointDown, summary: "the endpoint \(first.subject) does not respond",
+      evidence: defects.prefix(7).map { "\($0.node ?? ""): \($0.text)" } + [
+        "kubectl fails there, and so does a kubelet that has to connect again"
+      ],
+      remedies: [
+        Remedy("easel diagnose \(cluster.name)", "correct your load balancer, your DNS or /etc/hosts, then check again")
+      ])
+  }
+}
+
 extension Finding {
   /// What its people can do in a cluster that Easel does not change.
   func remedyByHand(in cluster: Cluster) -> Remedy {
@@ -35,6 +51,8 @@ extension Finding {
       case .apiServerDown: ("easel logs \(host)/kube-apiserver", "this shows why it does not respond")
       case .quorumLost, .dataLost, .etcdCorrupt:
         ("easel backup export NAME --to DIR", "etcdutl restores the snapshot that this writes")
+      case .strayManifest:
+        ("ssh \(host) ls /etc/kubernetes/manifests", "move the copy out of that folder, as the kubelet may run either")
       case .dnsOnOneNode: ("kubectl -n kube-system get pods -l k8s-app=kube-dns", "delete one of these pods")
       default: ("easel diagnose \(cluster.name)", "repair the cause by hand, then check again")
       }

@@ -26,6 +26,7 @@ struct DefectDiagnosis {
     found += [revision, objects(explaining: &others)].compactMap(\.self) + observed.defects(.deadWebhook).map(webhook)
     found += observed.defects(.unusable).filter { $0.node == nil }.map(unusableObject)
     found += keyFindings + others + observed.defects(.oldCertificate).map(oldCertificate)
+    found += [deadEndpoint].compactMap(\.self)
     for symptom in symptoms {
       let index = found.firstIndex { $0.explainsSymptoms && (symptom.hosts.isEmpty || $0.hosts == symptom.hosts) }
       guard let index else {

@@ -143,6 +143,12 @@ package struct Diagnosis: Encodable, Sendable {
     var found = DefectDiagnosis(cluster: cluster, machines: machines, site: site)?.completing(others) ?? others
     found += ServiceDiagnosis(cluster: cluster, site: site).findings(beside: found)
     found += VolumeDiagnosis(cluster: cluster, machines: machines, site: site).findings
+    if found.contains(where: { $0.cause == .noAccess }),
+      site.operations.active(on: cluster.uid)?.spec.verb == .releaseCluster
+    {
+      // That operation uninstalls the agents.
+      found.removeAll { $0.cause == .noAccess }
+    }
     return Finding.Severity.allCases.flatMap { severity in found.filter { $0.severity == severity } }
   }
 

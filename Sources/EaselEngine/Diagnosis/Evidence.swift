@@ -79,7 +79,8 @@ extension Diagnosis {
   package static func hazards(of cluster: Cluster, for operation: Operation) -> [String] {
     guard let observed = cluster.status.observed else { return [] }
     let defects = observed.defects(
-      .duplicateManifest, .foreignManifest, .deadWebhook, .deadExtension, .writeRefused, .leaseStalled, .unusable)
+      .duplicateManifest, .foreignManifest, .deadWebhook, .deadExtension, .writeRefused, .leaseStalled, .unusable,
+      .deadEndpoint)
     // What a forced repair loses must not disappear below a long list.
     let isForced = operation.isForcedRepair
     let decidesOnItems = WorkflowCommand.of(operation.spec.verb)?.choosesItems == true

@@ -28,6 +28,7 @@ package struct Finding: Sendable {
     case runtimeStopped = "RuntimeStopped"
     case apiServerDown = "APIServerDown"
     case apiServerSlow = "APIServerSlow"
+    case endpointDown = "EndpointDown"
     case nodeNotReady = "NodeNotReady"
     case otherImage = "OtherImage"
     case operationStopped = "OperationStopped"
@@ -113,7 +114,7 @@ package struct Finding: Sendable {
     return severity != .notice
       && ![
         .clockSkew, .imagePull, .agentDown, .changed, .nodeMarks, .condition, .wouldNotStart, .imageWithdrawn,
-        .renewalUnfinished, .wrongPeerURL, .unknownNode, .volumeNotSaved, .volumeLost,
+        .renewalUnfinished, .wrongPeerURL, .unknownNode, .endpointDown, .volumeNotSaved, .volumeLost,
       ]
       .contains(cause)
   }

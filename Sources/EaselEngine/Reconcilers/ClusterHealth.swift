@@ -193,7 +193,8 @@ struct ClusterHealth {
       "ControlPlaneReady", "WorkersReady", "APIServing", "EtcdQuorum", "MembersConsistent", "EtcdWritable", "PodRoutes",
       Host.owned, Self.observed,
     ]
-    let wrong = (wanted + ["DNSReady", Self.working, Self.intact, Self.restartable]).compactMap { conditions[$0] }
+    let optional = ["DNSReady", Self.working, Self.intact, Self.restartable, Self.endpointReachable]
+    let wrong = (wanted + optional).compactMap { conditions[$0] }
       .contains {
         $0.status == .no && $0.reason != Condition.awayOnRequest && $0.reason != Self.changed
       }

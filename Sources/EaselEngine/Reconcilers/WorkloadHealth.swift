@@ -7,6 +7,7 @@ extension ClusterHealth {
   static let intact = "Intact"
   static let restartable = "Restartable"
   static let observed = "Observed"
+  static let endpointReachable = "EndpointReachable"
   /// The reason of `Intact` for edits by hand, which do not change the phase.
   static let changed = "Changed"
   /// The reason of `Working` while the API server's timeouts hide whether it works.
@@ -34,6 +35,10 @@ extension ClusterHealth {
         Self.restartable, problem: obstacles.isEmpty ? nil : ("WouldNotStart", message(obstacles)),
         isObserved: isComplete, at: state.now)
     }
+    let endpoints = observed.apiHealthy ? observed.defects(.deadEndpoint) : []
+    conditions.report(
+      Self.endpointReachable, problem: endpoints.isEmpty ? nil : ("EndpointDown", message(endpoints)),
+      isObserved: isComplete && observed.apiHealthy, at: state.now)
     let missing = observed.defects(.missing, .lost, .etcdDataMissing, .networkSetting, .keysDiffer)
     let changed = observed.defects(.changed, .nodeMark, .duplicateManifest)
     conditions.report(

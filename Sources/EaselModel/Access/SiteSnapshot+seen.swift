@@ -69,6 +69,7 @@ extension SiteSnapshot {
   private static let observedConditions = [
     "Ready", "ControlPlaneReady", "WorkersReady", "APIServing", "EtcdQuorum", "MembersConsistent", "EtcdWritable",
     "PodRoutes", "DNSReady", "AddOnsReady", "CertificatesValid", "Working", "Intact", "Restartable", "Observed",
+    "EndpointReachable",
   ]
 }
 

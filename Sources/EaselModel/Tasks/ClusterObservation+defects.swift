@@ -36,6 +36,8 @@ extension ClusterObservation {
       case onOneNode = "OnOneNode"
       /// A component whose kubeconfig was written after it had started. It reads that file only once.
       case oldCertificate = "OldCertificate"
+      /// The server in a kubeconfig of an adopted cluster's node, to which that node cannot connect.
+      case deadEndpoint = "DeadEndpoint"
 
       /// Whether it is a difference from a baseline or from the definition, which a repair undoes.
       package var isDrift: Bool { [.missing, .changed, .duplicateManifest, .networkSetting, .nodeMark].contains(self) }
@@ -87,6 +89,7 @@ extension ClusterObservation {
         case .sandboxFails: "pod \(subject) gets no sandbox"
         case .deadWebhook, .deadExtension: "\(subject) has no server"
         case .oldCertificate: "\(subject) has not been restarted since its certificate was renewed"
+        case .deadEndpoint: "the endpoint \(subject) does not respond"
         case .onOneNode: "all pods of \(subject) run on one node"
         }
       return words + ((mismatch?.message ?? detail).map { ": \($0)" } ?? "")

@@ -173,6 +173,7 @@ package struct ManagementProposal: Sendable {
         + (found.endpointAddress == nil ? "" : "; a block for the endpoint in /etc/hosts"),
       "the static pods, the certificates and the kubelet's configuration, from the next upgrade or repair on",
       "repairs and renewals, as far as the site's automation allows them",
+      "after an abort, the cluster is watched again, and the hosts keep the programs and units that they have got",
     ]
   }
 

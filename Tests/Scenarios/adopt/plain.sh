@@ -27,6 +27,11 @@ equal "the state of the kubelet" "$(on lab2 systemctl show -P ActiveState kubele
 on lab2 systemctl start kubelet
 healthy
 
+on lab1 cp "$MANIFESTS/kube-scheduler.yaml"{,.bak}
+diagnosed StrayManifest "is a second manifest of a static pod"
+on lab1 rm "$MANIFESTS/kube-scheduler.yaml.bak"
+healthy
+
 on lab1 kubeadm certs renew scheduler.conf
 diagnosed CertificatesExpiring "kube-scheduler on lab1 still uses its old certificate"
 refused "kube-scheduler has not been restarted" adopt cluster "$CLUSTER" --manage
