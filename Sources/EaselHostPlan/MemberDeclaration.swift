@@ -174,6 +174,10 @@ package enum MemberVerb: String, Sendable, CaseIterable {
   case keepSettings = "keep-settings"
   /// With a file of kubeadm's documents, and components: puts the rest of the cluster's own configuration into that file.
   case completeConfig = "complete-config"
+  /// With the text of a ClusterConfiguration: prints those of its settings that the cluster's own has lost.
+  case checkConfig = "check-config"
+  /// With the node's name, a file of kubeadm's documents, and a component: fails if a patch would override one of its flags.
+  case checkPatches = "check-patches"
   /// With a role, the node's name and the patches to leave out: prints the files that a new host of that role needs.
   case packFiles = "pack-files"
   /// Writes those files from its input; those of Kubernetes only with `all`.

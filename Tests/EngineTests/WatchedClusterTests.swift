@@ -9,7 +9,7 @@ import Testing
 @Suite struct WatchedClusterTests {
   /// All that a watched cluster's hosts are asked to do. `WatchPlanTests` shows that their plans leave Kubernetes alone.
   private static let harmless: Set<TaskVerb> = [
-    .takeOver, .readCredentials, .backup, .checkCluster, .releaseCluster, .releaseHost, .dismiss,
+    .takeOver, .readCredentials, .backup, .checkCluster, .reachHost, .releaseCluster, .releaseHost, .dismiss,
   ]
 
   private struct Watching {
@@ -117,6 +117,19 @@ import Testing
     #expect(try watching.scene.run(.forgetCluster(name: "edge")).status.phase == .succeeded)
     #expect(try watching.scene.site.snapshot().clusters.isEmpty)
     #expect(try watching.verbs().subtracting(Self.harmless) == [])
+  }
+
+  @Test func `forgetting removes nothing until each host has responded or is skipped`() throws {
+    let watching = try Watching()
+    let scene = watching.scene
+    let worker = try #require(try scene.site.snapshot().machines.first { !$0.isControlPlane })
+    scene.site.world.kill(try #require(worker.host?.uid))
+    let stopped = try scene.run(.forgetCluster(name: "edge"))
+    #expect(stopped.status.phase == .stopped)
+    #expect(try watching.verbs().isDisjoint(with: [.releaseCluster, .releaseHost, .dismiss]))
+    try scene.site.submit(.skip(operation: stopped.name, step: "reach-hosts", item: worker.name))
+    try scene.site.settle(seconds: 600)
+    #expect(try scene.site.snapshot().clusters.isEmpty)
   }
 
   @Test func `managing it does not succeed while its check fails`() throws {

@@ -11,7 +11,7 @@ import Testing
     return try KubeadmDistribution().plan(for: verb, context: context, inventory: server(), content: fullContent).steps
   }
 
-  @Test(arguments: [TaskVerb.readCredentials, .backup, .checkCluster, .releaseCluster, .releaseHost])
+  @Test(arguments: [TaskVerb.readCredentials, .backup, .checkCluster, .reachHost, .releaseCluster, .releaseHost])
   func `a watched host runs only the agent, and only Easel's own folders change`(verb: TaskVerb) throws {
     let own = ["/var/lib/easel", "/etc/easel/", "/run/easel", "/usr/local/lib/easel"]
     let steps = try steps(verb, isWatched: true)

@@ -22,6 +22,11 @@ struct ControlPlaneLayout {
     self.server = server
   }
 
+  static func required() throws -> ControlPlaneLayout {
+    guard let layout = ControlPlaneLayout() else { throw APIError("the API server's manifest is missing") }
+    return layout
+  }
+
   var port: UInt16 { server.value(of: "secure-port").flatMap { UInt16($0) } ?? 6443 }
   /// Where this host reaches its own API server.
   var localAddress: String {

@@ -8,7 +8,7 @@ import Glibc
 /// kubeadm records nowhere which patches it has applied, and an upgrade drops all edits. So it is asked what it would write, and
 /// that is compared with what is there.
 struct KeptPatches {
-  private static let pods: [(name: String, part: NodeSettings.Part)] = [
+  static let pods: [(name: String, part: NodeSettings.Part)] = [
     ("kube-apiserver", .apiServer), ("kube-controller-manager", .controllerManager), ("kube-scheduler", .scheduler),
     ("etcd", .etcd),
   ]
@@ -67,6 +67,15 @@ struct KeptPatches {
 
   static func isKept(_ name: String) -> Bool {
     targets.contains { name.hasPrefix($0 + usersMark) || name.hasPrefix($0 + editsMark) }
+  }
+
+  /// The patches of the static pods in Easel's directory, by their names.
+  static var installed: [String: [UInt8]] {
+    var files: [String: [UInt8]] = [:]
+    for name in Files.names(in: MemberDeclaration.patches) ?? [] where targets.contains(where: name.hasPrefix) {
+      files[name] = try? Files.read("\(MemberDeclaration.patches)/\(name)", limit: HostReader.copyLimit)
+    }
+    return files.filter { !isForKubelet($0.key) }
   }
 
   static func isForKubelet(_ name: String) -> Bool { name.hasPrefix(kubelet) }
@@ -146,7 +155,10 @@ struct KeptPatches {
         "it has \(own.map { "kubeadm \($0)" } ?? "no kubeadm"), and its manifests can be compared only with that of \(version): install that"
       )
     }
-    let rendered = try await render(configuration, layout)
+    let rendered = try await Self.render(configuration, with: files, node: node, layout)
+    found.obstacles += SettingsCheck.flags(of: ClusterConfiguration(configuration), overriddenIn: rendered).map {
+      "a patch overrides \($0), which kubeadm's configuration sets too: give both the same value"
+    }
     for (name, part) in Self.pods {
       let path = PodManifest.path(of: name)
       guard let live = (try? Files.read(path)).flatMap(JSON.init(yaml:)),
@@ -161,7 +173,9 @@ struct KeptPatches {
   }
 
   /// kubeadm runs in a mount namespace of its own, where the directory of manifests is an empty one in memory.
-  private func render(_ configuration: JSON, _ layout: ControlPlaneLayout) async throws -> [JSON] {
+  static func render(_ configuration: JSON, with files: [String: [UInt8]], node: String, _ layout: ControlPlaneLayout)
+    async throws -> [JSON]
+  {
     let work = "/run/easel-agent/render-\(Files.randomName())"
     try Files.makeDirectories("\(work)/patches", mode: 0o700)
     defer { _ = try? RemoveTrees(protected: []).remove([work]) { _ in } }

@@ -51,7 +51,7 @@ struct ManifestDifference {
     return containers.first ?? .null
   }
 
-  private static func flags(of container: JSON) -> [String: [String]] {
+  static func flags(of container: JSON) -> [String: [String]] {
     flags(in: ((container.command.array ?? []) + (container.args.array ?? [])).dropFirst().map(\.orEmpty))
   }
 

@@ -8,10 +8,7 @@ import Glibc
 enum WatchCommand {
   /// - Returns: the lines to print.
   static func run(_ verb: WatchVerb, _ arguments: [String]) async throws -> [String] {
-    func layout() throws -> ControlPlaneLayout {
-      guard let layout = ControlPlaneLayout() else { throw APIError("the API server's manifest is missing") }
-      return layout
-    }
+    let layout = ControlPlaneLayout.required
     switch verb {
     case .discover: return [try await discovery { try await ClusterDiscovery().run() }]
     case .probe: return try await probe(ControlPlaneLayout())

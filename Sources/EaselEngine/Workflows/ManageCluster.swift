@@ -24,6 +24,7 @@ extension Workflow {
   static let releaseCluster = Workflow(
     .releaseCluster, permanent: leftBehind,
     steps: [
+      .reachHosts,
       .releaseObjects,
       .releaseHosts,
       .forgetAdopted,

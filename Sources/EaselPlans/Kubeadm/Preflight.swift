@@ -27,7 +27,7 @@ extension KubeadmPlan {
           "the kubelet would keep the old version from a second manifest: move it out of \(Paths.manifests), then retry"
         ))
     }
-    steps += etcdVersionChecks
+    steps += checkStoredSettings() + etcdVersionChecks
     if rules.mayRefuseImages {
       steps.append(
         require(

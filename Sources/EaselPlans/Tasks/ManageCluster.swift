@@ -10,12 +10,15 @@ extension TaskVerb {
   package static let readMemberFiles = TaskVerb("read-member-files")
   /// Delete Easel's objects. Runs on a control-plane host.
   package static let releaseCluster = TaskVerb("release-cluster")
+  package static let reachHost = TaskVerb("reach-host")
   package static let releaseHost = TaskVerb("release-host")
 }
 
 package struct MemberFilesInput: TaskInput {
   /// Those for which this member is the model.
   package var roles: [Machine.Role]
+  /// True if a control plane is about to join.
+  package var joinsControlPlane: Bool?
 
   package init(roles: [Machine.Role]) { self.roles = roles }
 }
@@ -45,6 +48,14 @@ extension TaskDefinition<NoInput, NoResult> {
       }
     })
 
+  package static let reachHost = TaskDefinition(
+    .reachHost, words: "reach", impact: .none, isReadOnly: true, timeLimitSeconds: 60,
+    plan: Plan(
+      title: { "reach \($0.here)" },
+      steps: {
+        [$0.require("agent", "Check that the agent runs commands", .reading(["true"]), "AgentError", "it runs none")]
+      }))
+
   package static let releaseHost = TaskDefinition(
     .releaseHost, words: "remove Easel's records from", impact: .none, timeLimitSeconds: 120,
     plan: Plan(title: { "remove the records of \($0.clusterName) from \($0.here)" }, steps: { $0.releaseHost() }))
@@ -55,7 +66,10 @@ extension TaskDefinition<MemberFilesInput, NoResult> {
     .readMemberFiles, words: "read the files for new hosts on", impact: .none, isReadOnly: true, timeLimitSeconds: 120,
     plan: Plan(
       title: { context, _ in "read the files for new hosts on \(context.here)" },
-      steps: { plan, input in input.roles.map { plan.packMemberFiles(for: $0, isRequired: true) } }),
+      steps: { plan, input in
+        (input.joinsControlPlane == true ? plan.checkStoredSettings() : [])
+          + input.roles.map { plan.packMemberFiles(for: $0, isRequired: true) }
+      }),
     read: { output in
       output.keepMemberFiles()
       return NoResult()

@@ -9,7 +9,7 @@ extension TaskType {
     TaskDefinition.manageHost.type,
     TaskDefinition.readMemberFiles.type,
     TaskDefinition.releaseCluster.type,
-    TaskDefinition.releaseHost.type,
+    TaskDefinition.reachHost.type, TaskDefinition.releaseHost.type,
     TaskDefinition.fetchContent.type,
     TaskDefinition.installPackages.type, TaskDefinition.preflight.type,
     TaskDefinition.expectProbes.type, TaskDefinition.probeNetwork.type, TaskDefinition.prepare.type,

@@ -54,6 +54,7 @@ extension CheckUpgrade: HandledRequest {
           nodeName: machine.spec.nodeName, address: machine.address, podCIDR: machine.podCIDR,
           role: machine.spec.role), endpointAddress: machine.address)
       context.origin = cluster.spec.origin
+      context.settings = NodeSettings(cluster.spec)
       questions.append(
         (
           host,

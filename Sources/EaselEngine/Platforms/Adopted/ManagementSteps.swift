@@ -57,8 +57,11 @@ extension WorkflowStep {
       state, item in
       guard let machine = state[item] else { return .done }
       let roles = Machine.Role.allCases.filter { state.model(for: $0)?.uid == machine.uid }
-      return state.request(
-        .readMemberFiles, MemberFilesInput(roles: roles.isEmpty ? [machine.spec.role] : roles), on: machine)
+      var input = MemberFilesInput(roles: roles.isEmpty ? [machine.spec.role] : roles)
+      if state.orderedMachines.contains(where: { $0.isControlPlane && $0.status.joinedAt == nil }) {
+        input.joinsControlPlane = true
+      }
+      return state.request(.readMemberFiles, input, on: machine)
     }
     return WorkflowStep(
       name, "Read the files that new hosts need",
@@ -70,6 +73,21 @@ extension WorkflowStep {
         }.map { Item.machine($0) }
       }, expected: isNeeded, [read])
   }
+
+  /// An adoption can have been aborted before it came to a host.
+  private static func machinesWithAgents(_ state: DecisionState) -> [Item] {
+    allMachines(state).filter { state[$0].flatMap(state.host(of:))?.status.inventory != nil }
+  }
+
+  /// Before anything is removed, so that an abort at a silent host leaves the cluster as it was.
+  static let reachHosts = WorkflowStep(
+    "reach-hosts", "Check that the hosts respond", items: machinesWithAgents,
+    lane: { state, _ in .parallel(state) },
+    [
+      stage("reach-host", "reaching the host", skip: .item("Easel's agent stays on the host")) { state, item in
+        state.onOwnHost(.reachHost, item)
+      }
+    ])
 
   static let releaseObjects = WorkflowStep(
     "release-objects", "Delete Easel's objects in the cluster", items: { Item.cluster($0) },
@@ -83,8 +101,10 @@ extension WorkflowStep {
   static let releaseHosts = WorkflowStep(
     "release-hosts", "Remove Easel from the hosts",
     items: { state in
-      // An adoption can have been aborted before it came to a host.
-      allMachines(state).filter { state[$0].flatMap(state.host(of:))?.status.inventory != nil }
+      let skipped = state.operation?.status.steps.first { $0.name == reachHosts.name }?.items.filter {
+        $0.state == .skipped
+      }
+      return machinesWithAgents(state).filter { item in skipped?.contains { $0.name == item.name } != true }
     }, lane: { state, _ in .parallel(state) },
     [
       stage("release-host", "removing Easel's records", skip: .item("Easel's agent stays on the host")) { state, item in

@@ -81,7 +81,8 @@ extension KubeadmPlan {
     let membersAreHealthy = PlanStep(
       "wait-for-etcd", "Wait until every member of etcd is healthy",
       .wait(.reading(layout.etcdctl(["endpoint", "health", "--cluster"])), everySeconds: 1), timeLimitSeconds: 300)
-    return (pod.part == .etcd ? quorumCheck(unless: .none) : []) + composeConfiguration([pod]) + [
+    let preparation = (pod.part == .etcd ? quorumCheck(unless: .none) : []) + composeConfiguration([pod])
+    return preparation + checkPatches(of: pod) + [
       evictionThresholdCheck(), saveHandEdits([pod.manifest]), rollback.snapshot,
       PlanStep(
         "write-manifest", "Write the manifest of \(pod.name)",
@@ -123,11 +124,13 @@ extension KubeadmPlan {
     }
   }
 
+  var clusterHeader: [String] { ["apiVersion: \(rules.apiVersion)", "kind: ClusterConfiguration"] }
+
   /// - Parameter documents: further ones, each with its separator.
   func composeConfiguration(_ pods: [StaticPod], adding documents: [String] = []) -> [PlanStep] {
     let text = (pods.flatMap(section) + ["---"] + initDocument() + documents).joined(separator: "\n") + "\n"
     if isAdopted {
-      let header = "apiVersion: \(rules.apiVersion)\nkind: ClusterConfiguration\n"
+      let header = clusterHeader.map { $0 + "\n" }.joined()
       return checkVolumes() + [
         makePatchDirectory,
         PlanStep(

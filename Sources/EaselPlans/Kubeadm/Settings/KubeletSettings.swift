@@ -30,7 +30,7 @@ extension KubeadmPlan {
     let rollback = Rollback(
       component: "kubelet",
       files: [Paths.kubeletConfiguration, Paths.kubeletSettingsPatch, Paths.kubeletSettingsDropIn, Paths.upstreams])
-    var steps = [rollback.snapshot] + writeKubeletSettings()
+    var steps = checkKubeletFlags() + [rollback.snapshot] + writeKubeletSettings()
     let rewrites = input.parts.contains(.kubelet) && rules.hasKubeletPatch
     if rewrites {
       steps += [saveHandEdits([Paths.kubeletConfiguration])] + kubeletPatch()

@@ -1,0 +1,58 @@
+internal import EaselHostPlan
+internal import EaselModel
+
+/// People also write kubeadm's ConfigMap, and in an adopted cluster its patches and the kubelet's variables. These steps fail where
+/// one of those would take the place of a setting of the definition.
+extension KubeadmPlan {
+  /// On a control plane, before kubeadm writes manifests from its ConfigMap.
+  func checkStoredSettings() -> [PlanStep] {
+    guard isControlPlane else { return [] }
+    let text = (clusterHeader + StaticPod.all.flatMap(section)).joined(separator: "\n") + "\n"
+    return [
+      require(
+        "stored-settings", "Check that the ConfigMap kubeadm-config has the definition's settings",
+        Self.findsNothing.reading(MemberVerb.checkConfig.command([text])), "SettingsRejected",
+        "kubeadm would drop settings of the definition. Put them back into the ConfigMap kubeadm-config, "
+          + "for example with easel repair cluster \(context.clusterName) after an abort. It lacks")
+    ]
+  }
+
+  /// After `composeConfiguration`.
+  func checkPatches(of pod: StaticPod) -> [PlanStep] {
+    guard isAdopted else { return [] }
+    return [
+      require(
+        "patches", "Check that no patch overrides a flag of \(pod.name)",
+        .reading(MemberVerb.checkPatches.command([member.nodeName, Self.composedConfig, pod.part.rawValue])),
+        "SettingsRejected",
+        "a patch in \(Paths.patches) would override the setting. Take the flag out of it on each control plane, then retry"
+      )
+    ]
+  }
+
+  func checkKubeletFlags() -> [PlanStep] {
+    let flags = settings.values.kubelet.extraArgs.sorted(by: <).map { "--\($0)=\($1)" }
+    guard isAdopted, !flags.isEmpty else { return [] }
+    return [
+      require(
+        "kubelet-flags", "Check that no variable overrides a flag of the kubelet", Self.keepsFlags.reading(flags),
+        "SettingsRejected",
+        "KUBELET_EXTRA_ARGS would override the setting. Take the flag out of /etc/default/kubelet on each host, then retry"
+      )
+    ]
+  }
+
+  /// An earlier agent does not know the command, and finds nothing.
+  private static let findsNothing = Script(
+    #"found=$("$@" 2>/dev/null) || exit 0; test -z "$found" || { echo "$found" | paste -sd ';' >&2; exit 1; }"#)
+
+  /// The last value on a command line counts.
+  private static let keepsFlags = Script(
+    #"""
+    given=$({ systemctl show -p Environment --value kubelet.service; grep -hsv '^ *#' /etc/default/kubelet /etc/sysconfig/kubelet; } | tr -d "\"'")
+    for flag; do
+      last=$(printf '%s\n' "$given" | grep -oe "${flag%%=*}=[^[:space:]]*" | tail -n 1)
+      test "${last:-$flag}" = "$flag" || { echo "${flag%%=*}" >&2; exit 1; }
+    done
+    """#)
+}
