@@ -38,6 +38,14 @@ import Testing
       patchDirectory: nil)
   }
 
+  @Test func `a patch that all control planes have is shared, also if one worker has it too`() throws {
+    let proposal = try proposal { name, host in
+      if name != "e" { host.patches["etcd0a+json.json"] = "digest" }
+      if name == "d" { host.patches["kubeletconfiguration0a.yaml"] = "digest" }
+    }
+    #expect(proposal.spec.origin?.unsharedPatches == ["kubeletconfiguration0a.yaml"])
+  }
+
   @Test
   func `the definition has the flags of the configuration and of the manifests, and a pool for each kind of worker`()
     throws

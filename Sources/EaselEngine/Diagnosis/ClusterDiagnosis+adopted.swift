@@ -44,11 +44,15 @@ extension Finding {
     let (command, advice): (String, Advice) =
       switch cause {
       case .kubeletStopped:
-        ("ssh \(host) sudo systemctl restart kubelet", "if that fails, see: \(easel: "logs \(host)/kubelet")")
+        ("ssh \(host) sudo systemctl restart kubelet", "if the node was reset on purpose, run: \(easel: again)")
       case .runtimeStopped: ("ssh \(host) systemctl --failed", "start that service with systemctl")
       case .nodeNotReady:
         ("easel logs \(host)/kubelet", "if the node was removed on purpose, run: \(easel: again)")
       case .apiServerDown: ("easel logs \(host)/kube-apiserver", "this shows why it does not respond")
+      case .componentDown:
+        ("ssh \(host) ls /etc/kubernetes/manifests", "put a missing manifest back, or else read the component's log")
+      case .memberDamaged:
+        ("easel logs \(host)/etcd", "if it is no longer a control plane on purpose, run: \(easel: again)")
       case .quorumLost, .dataLost, .etcdCorrupt:
         ("easel backup export NAME --to DIR", "etcdutl restores the snapshot that this writes")
       case .strayManifest:

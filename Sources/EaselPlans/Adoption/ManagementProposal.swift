@@ -15,7 +15,12 @@ package struct ManagementProposal: Sendable {
   /// - Parameter hosts: by the names of their nodes.
   package init(_ watch: WatchProposal, hosts: [String: FoundHost], patchDirectory: String?) {
     self.watch = watch
-    members = watch.nodes.compactMap { node in hosts[node.name].map { (node, $0) } }
+    members = watch.nodes.compactMap { node in
+      guard var host = hosts[node.name] else { return nil }
+      // kubeadm applies no other patches on a worker.
+      if !node.isControlPlane { host.patches = host.patches.filter { $0.key.hasPrefix("kubeletconfiguration") } }
+      return (node, host)
+    }
     spec = watch.spec
     spec.origin?.patchDirectory = patchDirectory
     spec.origin?.oldestContainerd = members.contains { $0.host.containerdConfigVersion > 2 } ? "2.0.0" : nil
