@@ -26,6 +26,15 @@ import Testing
     #expect(copies.map(folder.read) == ["a = 2\nauth = \"own\"\n"])
   }
 
+  @Test func `managing again stops at a flag or name servers that only Easel's earlier files have`() throws {
+    let unit = try folder.write("20-easel.conf", #"ExecStart=kubelet "--first=1" "--second-flag=a b" $EXTRA"#)
+    let script = KubeadmPlan.hasNoOtherSettings
+    #expect(try folder.run(script, [unit, "", "first", "second-flag"]) == [])
+    #expect(try folder.run(script, [unit + ".absent", ""]) == [])
+    #expect(try folder.run(script, [unit, "", "first", "second"]) == nil)
+    #expect(try folder.run(script, [unit, try folder.write("upstreams", ""), "first", "second-flag"]) == nil)
+  }
+
   @Test func `without checksums, a file is edited if it is newer than the join and the upgrade`() throws {
     let files = [
       try folder.write("at-join", "", age: 400), try folder.write("at-upgrade", "", age: 250),

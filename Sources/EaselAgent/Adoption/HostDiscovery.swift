@@ -71,7 +71,7 @@ struct HostDiscovery {
     let owner = #"dpkg-query -S "$1" || dpkg-query -S "${1#/usr}" || rpm -qf "$1""#
     found.isPackaged = await Subprocess.output(["/bin/sh", "-c", owner, "easel", found.kubeletProgram]) != nil
     let flags = ManifestDifference.flags(in: Array(words.dropFirst()))
-    for (name, values) in flags where values.count == 1 && !Self.nodeFlags.contains(name) {
+    for (name, values) in flags where Set(values).count == 1 && !Self.nodeFlags.contains(name) {
       if ClusterConfiguration.isSetting((name, values[0]), of: .kubelet) { found.kubeletFlags[name] = values[0] }
     }
     let config = (try? Files.read("/var/lib/kubelet/config.yaml")).flatMap(JSON.init(yaml:)) ?? .null

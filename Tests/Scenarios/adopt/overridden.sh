@@ -1,6 +1,6 @@
 #!/bin/bash
 # A setting of a managed cluster never silently loses against a patch, the kubelet's variables, or an older file that someone uploads with
-# kubeadm.
+# kubeadm. A flag that only Easel's drop-in still has survives when the cluster is forgotten and managed again.
 # state: kubeadm-packaged
 # deadline: 15
 
@@ -22,4 +22,12 @@ exits 3 easel check upgrade "$CLUSTER" --version "$SECOND" | contains "--profili
 stopped "kubeadm would drop settings" replace machine "$(machine_on lab3)" --with lab5
 easel repair cluster "$CLUSTER" --item kubeadm-config --yes --wait
 easel check upgrade "$CLUSTER" --version "$SECOND"
+
+on lab3 systemctl restart kubelet
+on lab4 "rm /etc/default/kubelet && systemctl restart kubelet"
+healthy
+easel forget cluster "$CLUSTER" --yes --wait
+easel adopt cluster "$CLUSTER" --via lab1 --ssh-config "$LAB_SSH_CONFIG" --yes --wait
+easel adopt cluster "$CLUSTER" --manage --yes --wait
+on lab4 systemctl restart kubelet
 settings_survive lab1 lab2 lab3 lab4

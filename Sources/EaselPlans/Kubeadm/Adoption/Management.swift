@@ -16,7 +16,7 @@ extension KubeadmPlan {
     try requireContent()
     let kubelet = layout.program("kubelet")
     let keep = MemberVerb.keepSettings.command([member.nodeName] + [context.origin?.patchDirectory].compactMap(\.self))
-    var steps = try place(binaries: ["kubeadm", "kubectl"] + ContentIndex.tools)
+    var steps = try [checkEarlierSettings] + place(binaries: ["kubeadm", "kubectl"] + ContentIndex.tools)
     steps += [
       PlanStep(
         "keep-settings", "Write the patches with which kubeadm reproduces this host's files",

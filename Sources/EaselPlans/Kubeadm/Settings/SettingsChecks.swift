@@ -42,6 +42,27 @@ extension KubeadmPlan {
     ]
   }
 
+  /// A cluster that was forgotten still runs with Easel's files, which the next management writes anew.
+  var checkEarlierSettings: PlanStep {
+    let files = [Paths.kubeletSettingsDropIn, settings.values.dns.upstreams.isEmpty ? Paths.upstreams : ""]
+    return require(
+      "earlier-settings", "Check that Easel's earlier files have no other settings",
+      Self.hasNoOtherSettings.reading(files + settings.values.kubelet.extraArgs.keys.sorted()), "SettingsRejected",
+      "this host would lose a setting that Easel wrote earlier. Move it to KUBELET_EXTRA_ARGS in /etc/default/kubelet, "
+        + "restart the kubelet, abort, and manage the cluster again")
+  }
+
+  /// With Easel's drop-in, a file of name servers that must not exist, and the names of the definition's flags.
+  static let hasNoOtherSettings = Script(
+    #"""
+    unit=$1; upstreams=$2; shift 2
+    test ! -e "$upstreams" || { echo "the name servers in $upstreams, as a file for --resolv-conf" >&2; exit 1; }
+    for name in $(grep -soE '"--[^="]+' "$unit" | cut -c 4-); do
+      if grep -qsE -e "^[^#]*--$name[= ]" /etc/default/kubelet /etc/sysconfig/kubelet; then continue; fi
+      case " $* " in *" $name "*) ;; *) echo "--$name in $unit" >&2; exit 1 ;; esac
+    done
+    """#)
+
   /// An earlier agent does not know the command, and finds nothing.
   private static let findsNothing = Script(
     #"found=$("$@" 2>/dev/null) || exit 0; test -z "$found" || { echo "$found" | paste -sd ';' >&2; exit 1; }"#)
