@@ -112,6 +112,17 @@ import Testing
     #expect(try scene.cluster().status.conditions["Ready"]?.status == .yes)
   }
 
+  @Test func `a lost etcd is no reason to add a host`() throws {
+    let scene = try Watching().scene
+    try scene.run(.run(.backupCluster, cluster: "edge", machine: nil))
+    for machine in try scene.site.snapshot().machines where machine.isControlPlane {
+      scene.site.world.setDefect(.etcdDamaged, on: try #require(machine.host?.uid))
+    }
+    try scene.site.settle(seconds: 300)
+    let commands = try scene.diagnosis().findings.map(\.command)
+    #expect(!commands.isEmpty && !commands.contains("easel host add NAME"), "\(commands)")
+  }
+
   @Test func `it is forgotten with its hosts`() throws {
     let watching = try Watching()
     #expect(try watching.scene.run(.forgetCluster(name: "edge")).status.phase == .succeeded)

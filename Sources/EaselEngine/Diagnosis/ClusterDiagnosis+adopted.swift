@@ -52,7 +52,7 @@ extension Finding {
       case .componentDown:
         ("ssh \(host) ls /etc/kubernetes/manifests", "put a missing manifest back, or else read the component's log")
       case .memberDamaged:
-        ("easel logs \(host)/etcd", "if it is no longer a control plane on purpose, run: \(easel: again)")
+        ("easel logs \(host)/kube-apiserver", "start its etcd; if the node has a new role, run: \(easel: again)")
       case .quorumLost, .dataLost, .etcdCorrupt:
         ("easel backup export NAME --to DIR", "etcdutl restores the snapshot that this writes")
       case .strayManifest:

@@ -176,7 +176,11 @@ package struct Diagnosis: Encodable, Sendable {
             commands: remedy.command.hasPrefix("easel ") ? [remedy.command] : nil))
         : Remedy("easel abort \(open.name) --wait && \(remedy.command)", remedy.advice)
     }
-    if let cluster, cluster.isWatched, usable.isEmpty { return [finding.remedyByHand(in: cluster)] }
+    if let cluster, cluster.isWatched {
+      // A free host serves only a restore or a replacement.
+      let rest = usable.filter { $0.command != "easel host add NAME" }
+      return rest.isEmpty ? [finding.remedyByHand(in: cluster)] : rest
+    }
     return usable.isEmpty
       ? [Remedy("easel events", "no command repairs this now: repair the other findings first")] : usable
   }
