@@ -35,6 +35,14 @@ import Testing
     #expect(try folder.run(script, [unit, try folder.write("upstreams", ""), "first", "second-flag"]) == nil)
   }
 
+  @Test(arguments: [
+    ("true", true), ("echo usage >&2; exit 2", true), ("/absent/agent", true), ("echo --a-flag", false),
+    ("echo connection refused >&2; exit 1", false), ("exit 137", false),
+  ])
+  func `only an agent that finds nothing or lacks the check passes it`(agent: String, passes: Bool) throws {
+    #expect((try folder.run(KubeadmPlan.findsNothing, ["sh", "-c", agent]) != nil) == passes)
+  }
+
   @Test func `without checksums, a file is edited if it is newer than the join and the upgrade`() throws {
     let files = [
       try folder.write("at-join", "", age: 400), try folder.write("at-upgrade", "", age: 250),

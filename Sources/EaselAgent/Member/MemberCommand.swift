@@ -58,7 +58,7 @@ package enum MemberCommand {
     case .keepSettings:
       return try await HostDiscovery(node: argument(0), patchDirectory: arguments.dropFirst().first).keepSettings()
     case .completeConfig: try ConfigCompletion.complete(argument(0), components: Array(arguments.dropFirst()))
-    case .checkConfig: return try SettingsCheck.unstored(argument(0))
+    case .checkConfig: return try await SettingsCheck.unstored(argument(0))
     case .checkPatches: try await SettingsCheck.requireUnpatched(argument(2), in: argument(1), node: argument(0))
     case .packFiles:
       let files = try InheritedFiles(node: argument(1)).pack(

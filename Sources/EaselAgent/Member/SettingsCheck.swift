@@ -22,11 +22,11 @@ enum SettingsCheck {
   /// The settings that this control plane has, and that the ConfigMap lacks.
   ///
   /// - Parameter text: a ClusterConfiguration with the definition's settings.
-  static func unstored(_ text: String) throws -> [String] {
+  static func unstored(_ text: String) async throws -> [String] {
     let layout = try ControlPlaneLayout.required()
-    guard let wanted = JSON(yaml: Array(text.utf8)),
-      let stored = try ClusterDiscovery.document("ClusterConfiguration", in: "kubeadm-config", layout.api())
-    else { throw APIError("the ConfigMap is missing or damaged") }
+    guard let wanted = JSON(yaml: Array(text.utf8)), let stored = try await storedConfiguration(layout) else {
+      throw APIError("the ConfigMap is missing or damaged")
+    }
     let certificate = layout.server.hostPath(of: "tls-cert-file").flatMap(Files.text) ?? ""
     return settings(of: ClusterConfiguration(wanted), missingFrom: ClusterConfiguration(stored)) { setting in
       switch setting {
@@ -34,6 +34,17 @@ enum SettingsCheck {
       case .volume(let path): layout.server.hostPaths.values.contains(path)
       case .name(let name): ctls_has_name(certificate, name)
       }
+    }
+  }
+
+  /// While this host's API server is down, kubeadm still reads it through the endpoint.
+  private static func storedConfiguration(_ layout: ControlPlaneLayout) async throws -> JSON? {
+    func read(_ api: APIClient) throws -> JSON? {
+      try ClusterDiscovery.document("ClusterConfiguration", in: "kubeadm-config", api)
+    }
+    do { return try read(layout.api()) } catch {
+      guard let kubeconfig = Kubeconfig(at: APIClient.adminConfig) else { throw error }
+      return try await read(kubeconfig.client())
     }
   }
 

@@ -12,8 +12,8 @@ extension KubeadmPlan {
       require(
         "stored-settings", "Check that the ConfigMap kubeadm-config has the definition's settings",
         Self.findsNothing.reading(MemberVerb.checkConfig.command([text])), "SettingsRejected",
-        "kubeadm would drop settings of the definition. Put them back into the ConfigMap kubeadm-config, "
-          + "for example with easel repair cluster \(context.clusterName) after an abort. It lacks")
+        "kubeadm would drop settings of the definition that its ConfigMap kubeadm-config lacks. Put them back and retry, "
+          + "or abort and run easel repair cluster \(context.clusterName) --item kubeadm-config. The check found")
     ]
   }
 
@@ -48,24 +48,28 @@ extension KubeadmPlan {
     return require(
       "earlier-settings", "Check that Easel's earlier files have no other settings",
       Self.hasNoOtherSettings.reading(files + settings.values.kubelet.extraArgs.keys.sorted()), "SettingsRejected",
-      "this host would lose a setting that Easel wrote earlier. Move it to KUBELET_EXTRA_ARGS in /etc/default/kubelet, "
-        + "restart the kubelet, abort, and manage the cluster again")
+      "this host would lose a setting that Easel wrote earlier. Give it as a flag in KUBELET_EXTRA_ARGS in "
+        + "/etc/default/kubelet, restart the kubelet, abort, and manage the cluster again")
   }
 
   /// With Easel's drop-in, a file of name servers that must not exist, and the names of the definition's flags.
   static let hasNoOtherSettings = Script(
     #"""
     unit=$1; upstreams=$2; shift 2
-    test ! -e "$upstreams" || { echo "the name servers in $upstreams, as a file for --resolv-conf" >&2; exit 1; }
+    test ! -e "$upstreams" || { echo "the name servers in $upstreams (move that file, and name it in --resolv-conf)" >&2; exit 1; }
     for name in $(grep -soE '"--[^="]+' "$unit" | cut -c 4-); do
       if grep -qsE -e "^[^#]*--$name[= ]" /etc/default/kubelet /etc/sysconfig/kubelet; then continue; fi
       case " $* " in *" $name "*) ;; *) echo "--$name in $unit" >&2; exit 1 ;; esac
     done
     """#)
 
-  /// An earlier agent does not know the command, and finds nothing.
-  private static let findsNothing = Script(
-    #"found=$("$@" 2>/dev/null) || exit 0; test -z "$found" || { echo "$found" | paste -sd ';' >&2; exit 1; }"#)
+  /// An earlier agent finds nothing: it does not know the command (status 2), or has no link (127).
+  static let findsNothing = Script(
+    #"""
+    found=$("$@" 2>&1)
+    case $?:$found in 0: | 2:* | 127:*) exit 0 ;; esac
+    echo "$found" | paste -sd ';' >&2; exit 1
+    """#)
 
   /// The last value on a command line counts.
   private static let keepsFlags = Script(
