@@ -11,6 +11,7 @@
 
 # The operation is Blocked while its host does not respond.
 awaits_retry() { [[ -n $(stopped_operation) ]]; }
+checked() { easel check cluster "$CLUSTER" >>"$WORK/checks" 2>&1 || { tail -n 5 "$WORK/checks"; return 1; }; }
 
 create_arm64_host
 publish_for_arm64 "$PROGRAMS/arm64/${SECOND#v}" "${SECOND#v}"
@@ -31,7 +32,8 @@ arm64_start box1
 eventually 180 "the return of box1" awaits_retry
 easel retry "$(stopped_operation)" --yes --wait
 # The emulated host can be too slow for a poll while it starts pods.
-eventually 300 "a check" easel check cluster "$CLUSTER"
+eventually 900 "a check" checked
+cat "$WORK/checks"
 equal "the nodes in the check" "$(cluster_json | jq .status.check.nodes)" 3
 
 save_kubeconfig
