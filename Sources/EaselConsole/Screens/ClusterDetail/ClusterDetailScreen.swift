@@ -330,10 +330,10 @@ struct ClusterDetailScreen: ListTabsScreen {
   /// Cluster API creates another machine for each that is deleted.
   private var replaces: Bool { cluster?.spec.has(.clusterAPI) ?? false }
 
-  /// Why the cluster cannot do something in its mode; nil if it can.
+  /// Why the cluster cannot do something; nil if it can.
   private func missing(_ verb: Operation.Verb) -> String? {
     guard let cluster, !WorkflowIndex.has(verb, for: cluster) else { return nil }
-    return tr("not in \(Words.word(cluster.spec.mode)) mode")
+    return WorkflowActions.limit(of: cluster)
   }
 
   func obstacle(to action: ActionID, _ surroundings: Surroundings) -> String? {

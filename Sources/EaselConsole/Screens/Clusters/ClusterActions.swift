@@ -33,7 +33,7 @@ enum ClusterActions {
   /// Whether an action has an effect on a cluster in its current state.
   static func offers(_ action: ActionID, _ cluster: Cluster?, isHeld: Bool) -> Bool {
     if action == "cluster.create" || action == "cluster.apply" { return true }
-    guard let cluster else { return false }
+    guard let cluster, !needsManagement(action, cluster) else { return false }
     if isHeld, worksWhileHeld(action, cluster) { return true }
     switch action {
     case "cluster.objects", "cluster.kubeconfig": return cluster.spec.has(.clusterAPI)
@@ -46,6 +46,13 @@ enum ClusterActions {
     }
   }
 
+  /// Whether an action would change a cluster that Easel only watches.
+  private static func needsManagement(_ action: ActionID, _ cluster: Cluster) -> Bool {
+    guard cluster.isWatched else { return false }
+    if let verb = WorkflowActions.verb(of: action) { return !WorkflowIndex.has(verb, for: cluster) }
+    return action == "cluster.edit" || changes.contains { $0.action == action }
+  }
+
   /// Whether the cluster's operation waits between nodes, which can last for weeks.
   static func isHeld(_ cluster: Cluster, _ site: SiteView) -> Bool {
     cluster.status.operation.flatMap(site.operation)?.heldAt != nil
@@ -56,8 +63,9 @@ enum ClusterActions {
     action == "cluster.settings" || cluster.spec.has(.hosts) && WorkflowActions.verb(of: action)?.canInterrupt == true
   }
 
-  /// The operation that an action has to wait for.
+  /// That the cluster is only watched, or the operation that an action has to wait for.
   static func obstacle(to action: ActionID, _ cluster: Cluster?, isHeld: Bool) -> String? {
+    if let cluster, needsManagement(action, cluster) { return WorkflowActions.limit(of: cluster) }
     guard var idle = cluster, let operation = idle.status.operation.take(), !offers(action, cluster, isHeld: isHeld),
       offers(action, idle, isHeld: false)
     else { return nil }
@@ -69,6 +77,9 @@ enum ClusterActions {
     if action == "cluster.create" { return [.open(CreateWizardScreen(surroundings))] }
     if action == "cluster.apply" { return [.open(ApplyScreen())] }
     guard var cluster else { return [.say(tr("no cluster is selected"), isProblem: false)] }
+    if needsManagement(action, cluster) {
+      return [.say(tr("Easel only watches \(cluster.name): choose Manage it in the actions (a)"), isProblem: true)]
+    }
     if isHeld(cluster, site), worksWhileHeld(action, cluster) { cluster.status.operation = nil }
     switch action {
     case "cluster.scale": return whenIdle(cluster, site) { [.open(ScaleScreen(cluster))] }

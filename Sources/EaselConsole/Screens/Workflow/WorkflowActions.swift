@@ -25,6 +25,11 @@ enum WorkflowActions {
 
   static func verb(of action: ActionID) -> Operation.Verb? { all.first { $0.binding.action == action }?.verb }
 
+  /// Why a cluster lacks a workflow.
+  static func limit(of cluster: Cluster) -> String {
+    cluster.isWatched ? tr("only watched") : tr("not in \(Words.word(cluster.spec.mode)) mode")
+  }
+
   /// Opens the workflow's form, or at once its plan if there is nothing to choose.
   ///
   /// - Parameter given: arguments that are not asked for.
@@ -35,7 +40,7 @@ enum WorkflowActions {
     guard let command = WorkflowCommand.of(verb), let (title, confirm) = words(of: verb, on: machine ?? cluster.name),
       WorkflowIndex.has(verb, for: cluster)
     else {
-      return [.say(tr("not in \(Words.word(cluster.spec.mode)) mode"), isProblem: true)]
+      return [.say(limit(of: cluster), isProblem: true)]
     }
     if command.choosesItems, let screen = DifferencesScreen(verb, on: cluster, title: title, confirm: confirm) {
       return [.open(screen)]
