@@ -17,7 +17,14 @@ struct HostDiscovery {
   let patchDirectory: String?
 
   func run() async throws -> FoundHost {
-    let patches = try await KeptPatches(node: node, directory: patchDirectory)
+    let patches: KeptPatches
+    do {
+      patches = try await KeptPatches(node: node, directory: patchDirectory)
+    } catch let error as APIError where error.status == 401 && UnlistedCertificates.ofKubelet != nil {
+      // It reads the cluster with the kubelet's certificate, which may have expired.
+      throw DiscoveryProblem(
+        "\(error), and \(UnlistedCertificates.unrenewed)", advice: "write a new kubelet.conf, as the diagnosis says")
+    }
     var found = patches.found
     let inherited = InheritedFiles(node: node)
     found.patches = patches.files.mapValues { inherited.namesThisHost($0) ? "" : SHA256.hex($0) }

@@ -5,6 +5,7 @@ import Glibc
 /// The certificates that a node depends on, and that `kubeadm certs check-expiration` does not show.
 enum UnlistedCertificates {
   private static let rotated = "/var/lib/kubelet/pki/kubelet-client-current.pem"
+  static let unrenewed = "its kubelet.conf has a certificate that the kubelet does not renew"
 
   /// That of kubelet.conf, in Base64, unless it is the one that the kubelet renews. Once it has expired, the kubelet no longer starts.
   static var ofKubelet: String? {
@@ -36,8 +37,7 @@ enum UnlistedCertificates {
 
   /// Easel's own renewal would not notice these.
   static func obstacles() async -> [String] {
-    let kubelet =
-      "its kubelet.conf has a certificate that the kubelet does not renew: let its client-certificate and client-key name \(rotated)"
+    let kubelet = "\(unrenewed): let its client-certificate and client-key name \(rotated)"
     return await inMemory().map { "\($0.text): restart it" } + (ofKubelet == nil ? [] : [kubelet])
   }
 }
