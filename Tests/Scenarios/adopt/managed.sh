@@ -2,7 +2,7 @@
 # The cluster of 3 + 1 with packages is managed without a restart of a pod, and then upgraded and scaled, while its application answers.
 # A new control plane gets its audit policy and its patches. Its settings survive all that and a restore.
 # state: kubeadm-packaged
-# deadline: 30
+# deadline: 20
 # load: all
 
 containers() { admin get pods -A -o json | jq -r '.items[] | select(.metadata.namespace != "easel-check") | .status.containerStatuses[]?.containerID' | sort; }
