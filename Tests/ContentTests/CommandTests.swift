@@ -201,7 +201,7 @@ import TestServers
   }
 
   @Test(arguments: [
-    ("content pull", "needs a version"), ("content pull 1.35", "use a version such as v1.35"),
+    ("content pull", "needs a version"), ("content pull 135", "use a version such as v1.35"),
     ("content pull v1.35 --from v1.34", "--to-version"),
     ("content add nothing", "there is no content.json"), ("content sign", "--key FILE"),
     ("content remove v9", "no content.json"),

@@ -1,7 +1,7 @@
 import EaselModel
 
 /// An option of a command: `--name`, perhaps `-n`, perhaps with a value.
-struct OptionDefinition: Sendable {
+struct OptionDefinition: ValueDefinition {
   var name: String
   var short: Character?
   /// The placeholder of the value in help, for example `DIR`; nil for a switch.
@@ -12,11 +12,12 @@ struct OptionDefinition: Sendable {
   /// The valid values; of a switch, those that it can be given after an equals sign.
   var choices: [String] = []
   var completes: Completes = .nothing
+  var field: FormField?
 
   static func flag(
-    _ name: String, _ help: String, short: Character? = nil, choices: [String] = []
+    _ name: String, _ help: String, short: Character? = nil, choices: [String] = [], field: FormField? = nil
   ) -> OptionDefinition {
-    OptionDefinition(name: name, short: short, value: nil, help: help, choices: choices)
+    OptionDefinition(name: name, short: short, value: nil, help: help, choices: choices, field: field)
   }
 
   /// What follows its name in help: ` DIR`, or `[=server]`.
@@ -26,10 +27,11 @@ struct OptionDefinition: Sendable {
 
   static func value(
     _ name: String, _ value: String, _ help: String, short: Character? = nil, repeats: Bool = false,
-    choices: [String] = [], completes: Completes = .nothing
+    choices: [String] = [], completes: Completes = .nothing, field: FormField? = nil
   ) -> OptionDefinition {
     OptionDefinition(
-      name: name, short: short, value: value, help: help, repeats: repeats, choices: choices, completes: completes)
+      name: name, short: short, value: value, help: help, repeats: repeats, choices: choices, completes: completes,
+      field: field)
   }
 }
 
@@ -52,12 +54,13 @@ extension Completes {
 }
 
 /// A positional argument.
-struct ArgumentDefinition: Sendable {
+struct ArgumentDefinition: ValueDefinition {
   var name: String
   var help: String
   var required = true
   var repeats = false
   var completes: Completes = .nothing
+  var field: FormField?
 }
 
 /// A command with its options and its action; help, completion and parsing are derived from it.
@@ -114,8 +117,20 @@ struct Invocation: Sendable {
   var site = SiteSession()
 
   func has(_ option: String) -> Bool { values[option] != nil }
-  func value(_ option: String) -> String? { values[option]?.last }
-  func all(_ option: String) -> [String] { values[option] ?? [] }
+  func value(_ option: String) -> String? { all(option).last }
+
+  /// The values of an option in their canonical form.
+  func all(_ option: String) -> [String] {
+    let definition = command.options.first { $0.name == option }
+    return (values[option] ?? []).map { definition?.canonical($0) ?? $0 }
+  }
+
+  /// The arguments in their canonical form.
+  var canonicalArguments: [String] {
+    arguments.enumerated().map { index, word in
+      (command.arguments.dropFirst(index).first ?? command.arguments.last)?.canonical(word) ?? word
+    }
+  }
 
   /// The positional argument at an index, if it was given.
   func argument(_ index: Int) -> String? { index < arguments.count ? arguments[index] : nil }
@@ -124,6 +139,11 @@ struct Invocation: Sendable {
   func integer(_ option: String, in range: ClosedRange<Int> = 0...100_000) throws -> Int? {
     guard let text = value(option) else { return nil }
     guard let number = Int(text), range.contains(number) else {
+      if let field = command.options.first(where: { $0.name == option })?.field, let unit = field.unit {
+        throw usage(
+          "--\(option) takes a whole number of \(unit.rawValue) from \(range.lowerBound) to \(range.upperBound), "
+            + "also as a time such as \(field.example), not \"\(values[option]?.last ?? text)\"")
+      }
       throw usage("--\(option) takes a whole number from \(range.lowerBound) to \(range.upperBound), not \"\(text)\"")
     }
     return number

@@ -38,9 +38,9 @@ enum ManualPage {
   private static func details(_ command: CommandDefinition) -> [String] {
     let words =
       command.discussion.isEmpty ? [] : [".PP"] + command.discussion.split(separator: "\n").map { escaped(String($0)) }
-    return words + command.arguments.flatMap { item("", $0.name, $0.help) }
+    return words + command.arguments.flatMap { item("", $0.name, $0.fullHelp) }
       + (command.shownOptions + (command.name == rootCommand.name ? globalOptions : [])).flatMap { option in
-        item((option.short.map { "-\($0), " } ?? "") + "--\(option.name)", option.placeholder, option.help)
+        item((option.short.map { "-\($0), " } ?? "") + "--\(option.name)", option.placeholder, option.fullHelp)
       }
   }
 

@@ -10,9 +10,15 @@ let accountChoicesCommand = CommandDefinition(
   arguments: [
     accountName,
     ArgumentDefinition(
-      name: "FIELD", help: "The field, as --set of easel create cluster names it", required: false, completes: .fields),
+      name: "FIELD", help: "The field, as --set of easel create cluster names it", required: false, completes: .fields,
+      field: FormField(
+        "Field", example: "region", empty: "list the fields", help: "A field of a new cluster in this environment")),
   ],
-  options: [.value("set", "NAME=VALUE", "The value of another field", repeats: true)]
+  options: [
+    .value(
+      "set", "NAME=VALUE", "The value of another field", repeats: true,
+      field: FormField("Values", example: "region=eu-central-1"))
+  ]
 ) { invocation in
   let (account, isSimulated) = try storedAccount(invocation)
   let environment = try Environment.named(account.spec.environment)

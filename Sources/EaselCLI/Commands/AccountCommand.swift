@@ -4,9 +4,12 @@ import EaselSiteAPI
 
 let environmentOption = OptionDefinition.value(
   "environment", "NAME", "The environment: \(Environment.all.map(\.name).joined(separator: ", "))",
-  choices: Environment.all.map(\.name))
+  choices: Environment.all.map(\.name),
+  field: FormField(
+    "Environment", empty: "None", names: Dictionary(uniqueKeysWithValues: Environment.all.map { ($0.name, $0.title) })))
 
-let accountName = ArgumentDefinition(name: "NAME", help: "The account's name", completes: .accounts)
+let accountName = ArgumentDefinition(
+  name: "NAME", help: "The account's name", completes: .accounts, field: FormField("Account", example: "aws-prod"))
 
 let accountCommand = CommandDefinition(
   name: "account", summary: "Add and remove accounts in environments such as AWS",
@@ -20,9 +23,16 @@ let accountCommand = CommandDefinition(
       options: [
         environmentOption,
         .value(
-          "from-file", "FILE", "Read the credentials from this file; - is standard input", completes: .files),
-        .value("set", "NAME=VALUE", "The value of one of the environment's fields", repeats: true),
-        .value("set-file", "NAME=FILE", "The same from a file, such as ca=FILE", repeats: true, completes: .files),
+          "from-file", "FILE", "Read the credentials from this file; - is standard input", completes: .files,
+          field: FormField("File with credentials", example: "/home/alice/.aws/credentials")),
+        .value(
+          "set", "NAME=VALUE", "The value of one of the environment's fields", repeats: true,
+          field: FormField("Values", example: "region=eu-central-1")),
+        .value(
+          "set-file", "NAME=FILE", "The same from a file, such as ca=FILE", repeats: true, completes: .files,
+          field: FormField(
+            "Values from files", example: "password=/root/password.txt",
+            help: "A name, an equals sign and the file with the value; - as the file asks for the value")),
       ] + changeOptions, formats: OutputFormat.all
     ) { invocation in
       guard let environment = invocation.value("environment") else {
@@ -53,7 +63,9 @@ let accountCommand = CommandDefinition(
         "With --set, it is also asked for all that the machines of such a cluster need, as it is before a creation.",
       arguments: [accountName],
       options: [
-        .value("set", "NAME=VALUE", "The value of one of the cluster's fields", repeats: true), definitionOptions[0],
+        .value(
+          "set", "NAME=VALUE", "The value of one of the cluster's fields", repeats: true,
+          field: FormField("Values", example: "region=eu-central-1")), definitionOptions[0],
       ]
     ) { invocation in
       let (account, isSimulated) = try storedAccount(invocation)

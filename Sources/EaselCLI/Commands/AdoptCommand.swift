@@ -2,8 +2,10 @@ import EaselModel
 import EaselSiteAPI
 
 private let reachOptions: [OptionDefinition] = [
-  .value("port", "PORT", "The ssh port", short: "p"),
-  .value("ssh-config", "FILE", "An ssh_config file instead of your own", completes: .files),
+  .value("port", "PORT", "The ssh port", short: "p", field: FormField("SSH port", example: "2222", empty: "22")),
+  .value(
+    "ssh-config", "FILE", "An ssh_config file instead of your own", completes: .files,
+    field: FormField("SSH configuration", example: "/etc/easel/ssh_config")),
 ]
 
 let adoptCommand = CommandDefinition(
@@ -20,37 +22,76 @@ let adoptCommand = CommandDefinition(
         + "adopted the cluster.\n\n"
         + "With --management or --kubeconfig, the cluster is one that Cluster API manages and Easel did not create. Easel then changes\n"
         + "its versions and sizes, and leaves everything else as it is; --dry-run lists that.",
-      arguments: [ArgumentDefinition(name: "NAME", help: "The cluster's name", completes: .clusters)],
+      arguments: [
+        ArgumentDefinition(
+          name: "NAME", help: "The cluster's name", completes: .clusters,
+          field: FormField(
+            "Name of the cluster", example: "legacy", source: .words([]),
+            help: "What Easel calls it. For a cluster of kubeadm, choose any name; one of another site keeps its own"))
+      ],
       options: [
         .value(
           "via", "HOST[=ADDRESS]",
           "A control-plane host to read from: a name that ssh or this site knows, or one with its address",
-          repeats: true),
+          repeats: true,
+          field: FormField(
+            "A control plane", example: "192.168.1.21",
+            help: "The address of one control plane, or a name that your ssh knows. Easel finds the other nodes there")),
         .value(
           "user", "[HOST=]USER",
           "The user to log in as, or on one member (default: the former owner's, or your ssh configuration's)",
-          short: "u", repeats: true),
-        .flag("local", "Read it from this machine, which is one of its control planes"),
-        .value("address", "HOST=ADDRESS", "Where ssh reaches a member, if not at its known address", repeats: true),
+          short: "u", repeats: true,
+          field: FormField(
+            "Log in as", example: "ubuntu", empty: "as ssh does",
+            help: "Root, or a user with sudo, for whom your SSH key works. For a single node, write node2=admin")),
+        .flag(
+          "local", "Read it from this machine, which is one of its control planes", field: FormField("This machine")),
         .value(
-          "host-key", "[HOST=]SHA256:...", "A host's key, if it is not in known_hosts", repeats: true),
-        .flag("manage", "Of a cluster that kubeadm has made: manage it, instead of only watching"),
-        .value("patches", "DIR", "With --manage: where its hosts have kubeadm's patches, if Easel does not find them"),
-        .value("check-pods", "ON", "Of such a cluster: off starts no test pod in it", choices: ["on", "off"]),
+          "address", "HOST=ADDRESS", "Where ssh reaches a member, if not at its known address", repeats: true,
+          field: FormField("Other addresses", example: "node2=192.168.1.22")),
+        .value(
+          "host-key", "[HOST=]SHA256:...", "A host's key, if it is not in known_hosts", repeats: true,
+          field: FormField("Host key", example: "SHA256:nThbg6kXUpJWGl7E1IGOCspRomTxdCARLviKw6E5SY8")),
+        .flag(
+          "manage", "Of a cluster that kubeadm has made: manage it, instead of only watching",
+          field: FormField("Manage it")),
+        .value(
+          "patches", "DIR", "With --manage: where its hosts have kubeadm's patches, if Easel does not find them",
+          field: FormField("Folder of patches", example: "/etc/kubernetes/patches")),
+        .value(
+          "check-pods", "ON", "Of such a cluster: off starts no test pod in it", choices: ["on", "off"],
+          field: FormField(
+            "Test pods", standard: "on",
+            help: "The health check starts small pods to test the network and DNS. Without them it only reads")),
         .flag(
           "site-key",
-          "Of such a cluster: also install the site's own key, so that it is watched while nobody is logged in"),
+          "Of such a cluster: also install the site's own key, so that it is watched while nobody is logged in",
+          field: FormField("Install the site's key")),
       ] + reachOptions + objectOptions + changeOptions, formats: OutputFormat.all, run: adoptCluster),
     CommandDefinition(
       name: "host", aliases: ["hosts"], summary: "Adopt a single host",
-      arguments: [ArgumentDefinition(name: "NAME", help: "The host's name in this site", completes: .hosts)],
+      arguments: [
+        ArgumentDefinition(
+          name: "NAME", help: "The host's name in this site", completes: .hosts,
+          field: FormField("Host", example: "node1", source: .words([])))
+      ],
       options: [
-        .value("address", "IP", "The address at which other cluster members reach it"),
-        .flag("local", "This machine, without ssh"),
-        .value("user", "USER", "The user to log in as (default: from your ssh configuration)", short: "u"),
-        .value("ssh-host", "HOST", "The host name for ssh, if it is not the address"),
-        .value("host-key", "SHA256:...", "The host's key, if it is not in known_hosts"),
-        .value("label", "KEY=VALUE", "A label of the host", short: "l", repeats: true),
+        .value(
+          "address", "IP", "The address at which other cluster members reach it",
+          field: FormField("Address", example: "192.168.1.21")),
+        .flag("local", "This machine, without ssh", field: FormField("This machine")),
+        .value(
+          "user", "USER", "The user to log in as (default: from your ssh configuration)", short: "u",
+          field: FormField("Log in as", example: "ubuntu")),
+        .value(
+          "ssh-host", "HOST", "The host name for ssh, if it is not the address",
+          field: FormField("Name for SSH", example: "node1.example.com")),
+        .value(
+          "host-key", "SHA256:...", "The host's key, if it is not in known_hosts",
+          field: FormField("Host key", example: "SHA256:nThbg6kXUpJWGl7E1IGOCspRomTxdCARLviKw6E5SY8")),
+        .value(
+          "label", "KEY=VALUE", "A label of the host", short: "l", repeats: true,
+          field: FormField("Labels", example: "region=south", source: .labels)),
       ] + reachOptions + changeOptions, formats: OutputFormat.all, run: adoptHost),
   ])
 
@@ -62,7 +103,10 @@ let forgetCommand = CommandDefinition(
       name: "cluster", summary: "Remove the cluster and its hosts from this site; it keeps running",
       discussion:
         "From the hosts of a cluster that kubeadm has made, Easel also uninstalls its agent. See docs/adopt.md.",
-      arguments: [ArgumentDefinition(name: "NAME", help: "The cluster's name", completes: .clusters)],
+      arguments: [
+        ArgumentDefinition(
+          name: "NAME", help: "The cluster's name", completes: .clusters, field: FormField("Cluster", example: "edge"))
+      ],
       options: changeOptions, formats: OutputFormat.all
     ) { invocation in
       try invocation.perform(.forgetCluster(name: invocation.arguments[0]), typedName: invocation.arguments[0])

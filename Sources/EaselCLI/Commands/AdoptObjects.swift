@@ -3,11 +3,18 @@ import EaselModel
 import EaselSiteAPI
 
 let objectOptions: [OptionDefinition] = [
-  .value("management", "NAME", "The management cluster with the Cluster API objects of the cluster"),
   .value(
-    "kubeconfig", "FILE", "The kubeconfig of a cluster that manages itself through Cluster API", completes: .files),
-  .value("context", "NAME", "A context of the kubeconfig (default: its current one)"),
-  .value("namespace", "NAME", "The namespace of the Cluster, if there are several of that name", short: "n"),
+    "management", "NAME", "The management cluster with the Cluster API objects of the cluster",
+    field: FormField("Management cluster", example: "management")),
+  .value(
+    "kubeconfig", "FILE", "The kubeconfig of a cluster that manages itself through Cluster API", completes: .files,
+    field: FormField("Kubeconfig", example: "/home/alice/.kube/config")),
+  .value(
+    "context", "NAME", "A context of the kubeconfig (default: its current one)",
+    field: FormField("Context", example: "admin@edge")),
+  .value(
+    "namespace", "NAME", "The namespace of the Cluster, if there are several of that name", short: "n",
+    field: FormField("Namespace", example: "shop")),
 ]
 
 /// Adopts a cluster through its Cluster API objects.

@@ -6,7 +6,8 @@ import EaselProcess
 import EaselSiteAPI
 
 private let cacheOption = OptionDefinition.value(
-  "cache", "DIR", "Where tools, packages and downloads are kept (default: \(Forge.defaultCache))", completes: .files)
+  "cache", "DIR", "Where tools, packages and downloads are kept (default: \(Forge.defaultCache))", completes: .files,
+  field: FormField("Cache folder", example: "/var/cache/easel"))
 
 let applianceCommand = CommandDefinition(
   name: "appliance", summary: "Build the operating system of boxes: installer and updates",
@@ -16,22 +17,37 @@ let applianceCommand = CommandDefinition(
     CommandDefinition(
       name: "init", summary: "Create the definition of an image, and its signing keys outside it",
       arguments: [
-        ArgumentDefinition(name: "NAME", help: "Of the image, and of the folder to create", completes: .newFiles)
+        ArgumentDefinition(
+          name: "NAME", help: "Of the image, and of the folder to create", completes: .newFiles,
+          field: FormField("Name of the image", example: "shop-os"))
       ],
       options: [
-        .value("keys", "DIR", "The folder of the keys (default: ~/.config/easel/appliance/NAME)", completes: .files)
+        .value(
+          "keys", "DIR", "The folder of the keys (default: ~/.config/easel/appliance/NAME)", completes: .files,
+          field: FormField(
+            "Folder of the keys", example: "/root/keys/shop-os",
+            help: "Without one, the keys are stored below ~/.config/easel/appliance"))
       ],
       run: initialize),
     CommandDefinition(
       name: "build", summary: "Build the installer and the image, as signed content",
       discussion: "Needs root and mmdebstrap. The first build sets up the other tools, and takes some minutes.",
-      arguments: [ArgumentDefinition(name: "DIR", help: "The folder with appliance.yaml", completes: .files)],
+      arguments: [
+        ArgumentDefinition(
+          name: "DIR", help: "The folder with appliance.yaml", completes: .files,
+          field: FormField("Definition", example: "shop-os"))
+      ],
       options: [
-        .value("to", "DIR", "The folder to fill (default: out)", completes: .newFiles),
-        .flag("no-installer", "Only the content, for an update"),
-        .flag("disk", "Also an installed disk image, for hypervisors and clouds"),
-        .flag("refresh", "Install the newest packages instead of the cached ones"),
-        .value("sources", "FILE", "Mirrors of Kubernetes' files, as for easel content pull", completes: .files),
+        .value(
+          "to", "DIR", "The folder to fill (default: out)", completes: .newFiles,
+          field: FormField("Folder", example: "/media/stick/content")),
+        .flag("no-installer", "Only the content, for an update", field: FormField("Without the installer")),
+        .flag(
+          "disk", "Also an installed disk image, for hypervisors and clouds", field: FormField("With a disk image")),
+        .flag("refresh", "Install the newest packages instead of the cached ones", field: FormField("Newest packages")),
+        .value(
+          "sources", "FILE", "Mirrors of Kubernetes' files, as for easel content pull", completes: .files,
+          field: FormField("File of mirrors", example: "/etc/easel/sources.yaml")),
         cacheOption,
       ], formats: OutputFormat.structures, run: build),
     CommandDefinition(
@@ -41,10 +57,12 @@ let applianceCommand = CommandDefinition(
       arguments: [
         ArgumentDefinition(
           name: "PATH", help: "A folder with boot.efi, root.raw and verity.raw, a build's output, or a box.yaml",
-          completes: .files)
+          completes: .files, field: FormField("Image or file", example: "box.yaml"))
       ],
       options: [
-        .value("to", "DIR", "A content folder that gets the image if it passes", completes: .newFiles), cacheOption,
+        .value(
+          "to", "DIR", "A content folder that gets the image if it passes", completes: .newFiles,
+          field: FormField("Folder", example: "/media/stick/content")), cacheOption,
       ],
       formats: OutputFormat.structures, run: check),
   ])

@@ -12,7 +12,7 @@ let applyCommand = CommandDefinition(
   options: [
     .value(
       "filename", "FILE", "A YAML or JSON file, or a profile's folder; - is standard input", short: "f", repeats: true,
-      completes: .files),
+      completes: .files, field: FormField("Files", example: "cluster.yaml")),
     registryLoginOption, proxyLoginOption,
   ] + clusterChangeOptions, formats: OutputFormat.all
 ) { invocation in

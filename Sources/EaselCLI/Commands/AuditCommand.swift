@@ -6,7 +6,11 @@ let auditCommand = CommandDefinition(
   subcommands: [
     CommandDefinition(
       name: "list", aliases: ["ls"], summary: "List who did what, oldest first",
-      options: [.value("tail", "N", "Only the newest N records")], formats: OutputFormat.structures
+      options: [
+        .value(
+          "tail", "N", "Only the newest N records",
+          field: FormField("Newest records", example: "100", empty: "all", help: "How many records are shown"))
+      ], formats: OutputFormat.structures
     ) { invocation in
       let records = try invocation.site.send(ListAuditRecords(tail: invocation.integer("tail")))
       if invocation.format.isStructured { return try printValue(ItemList(items: records), format: invocation.format) }

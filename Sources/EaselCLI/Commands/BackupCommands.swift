@@ -12,7 +12,9 @@ let backupCommand = CommandDefinition(
     "A consistent copy of the state directory, also while an engine runs. Logs and content are not included.\n"
     + "Without the passphrase nobody can read the file, including you.",
   arguments: [
-    ArgumentDefinition(name: "FILE", help: "The file to write; an existing one is replaced", completes: .newFiles)
+    ArgumentDefinition(
+      name: "FILE", help: "The file to write; an existing one is replaced", completes: .newFiles,
+      field: FormField("Save as", example: "/media/stick/site.backup"))
   ],
   options: [passphraseFile]
 ) { invocation in
@@ -31,7 +33,7 @@ let restoreCommand = CommandDefinition(
   arguments: [
     ArgumentDefinition(
       name: "FILE", help: "A file of easel site backup, or a copy, whose passphrase is the recovery key",
-      completes: .files)
+      completes: .files, field: FormField("Backup or copy", example: "/media/stick/site.backup"))
   ],
   options: [passphraseFile]
 ) { invocation in
@@ -51,11 +53,15 @@ let verifyBackupCommand = CommandDefinition(
   arguments: [
     ArgumentDefinition(
       name: "BACKUP", help: "The backup's name (default: the newest of each cluster)", required: false,
-      completes: .backups)
+      completes: .backups, field: FormField("Backup", example: "edge-backup-3"))
   ],
   options: [
-    .value("file", "FILE", "Verify the snapshots in this copy or backup of a site", completes: .files), passphraseFile,
-    .value("content", "DIR", "Take etcd from this content folder, such as a fleet's", completes: .files),
+    .value(
+      "file", "FILE", "Verify the snapshots in this copy or backup of a site", completes: .files,
+      field: FormField("Copy of a site", example: "/media/stick/site.backup")), passphraseFile,
+    .value(
+      "content", "DIR", "Take etcd from this content folder, such as a fleet's", completes: .files,
+      field: FormField("Content folder", example: "/srv/content")),
   ],
   formats: OutputFormat.structures
 ) { invocation in

@@ -10,8 +10,16 @@ let clusterBackupCommand = CommandDefinition(
       discussion:
         "etcd.db is a snapshot for etcdutl; pki.tar has /etc/kubernetes/pki. Neither is encrypted: they contain all Secrets of the\n"
         + "cluster, and the keys of its certificate authorities. Existing files are not overwritten.",
-      arguments: [ArgumentDefinition(name: "BACKUP", help: "The backup's name", completes: .backups)],
-      options: [.value("to", "DIR", "The directory for the files", completes: .newFiles)]
+      arguments: [
+        ArgumentDefinition(
+          name: "BACKUP", help: "The backup's name", completes: .backups,
+          field: FormField("Backup", example: "edge-backup-3"))
+      ],
+      options: [
+        .value(
+          "to", "DIR", "The directory for the files", completes: .newFiles,
+          field: FormField("Folder", example: "/media/stick/backup", isRequired: true))
+      ]
     ) { invocation in
       guard let directory = invocation.value("to") else { throw invocation.usage("\(invocation.path) needs --to DIR") }
       let paths = try invocation.site.send(

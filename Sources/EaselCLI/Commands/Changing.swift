@@ -12,7 +12,9 @@ let dryRunOption = OptionDefinition.flag("dry-run", "Print the plan and change n
 let changeOptions: [OptionDefinition] = [
   yesOption,
   .flag("wait", "Wait until the operation has ended", short: "w"),
-  .value("timeout", "SECONDS", "With --wait: exit with status 6 after this time; the operation continues"),
+  .value(
+    "timeout", "SECONDS", "With --wait: exit with status 6 after this time; the operation continues",
+    field: FormField("Timeout", example: "2m", unit: .seconds)),
   dryRunOption,
 ]
 
@@ -26,7 +28,10 @@ let clusterChangeOptions =
 
 let scheduleOption = OptionDefinition.value(
   "at", "WHEN", "Stage now, but disrupt nodes only in the cluster's windows (window) or after easel approve (approval)",
-  choices: Operation.Schedule.allCases.map(\.rawValue))
+  choices: Operation.Schedule.allCases.map(\.rawValue),
+  field: FormField(
+    "When", empty: "Now", names: ["window": "In the cluster's windows", "approval": "After an approval"],
+    help: "When the nodes may be disrupted. The change is staged now in any case"))
 
 extension Invocation {
   func perform(_ intent: Intent, asks: Bool = true, typedName: String? = nil, secrets: [String: [String: Secret]] = [:])

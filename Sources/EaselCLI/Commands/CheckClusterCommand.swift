@@ -8,7 +8,10 @@ let checkClusterCommand = CommandDefinition(
   discussion:
     "It starts a pod on each Ready node, with an image that the nodes have, and deletes all that it has created. Exit status 1\n"
     + "unless the cluster was shown to work. See docs/health.md.",
-  arguments: [ArgumentDefinition(name: "CLUSTER", help: "The cluster's name", completes: .clusters)],
+  arguments: [
+    ArgumentDefinition(
+      name: "CLUSTER", help: "The cluster's name", completes: .clusters, field: FormField("Cluster", example: "edge"))
+  ],
   formats: OutputFormat.structures
 ) { invocation in
   let (before, name) = (try invocation.snapshot, try invocation.named(Cluster.self).name)

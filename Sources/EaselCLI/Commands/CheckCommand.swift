@@ -9,7 +9,10 @@ let checkCommand = CommandDefinition(
     CommandDefinition(
       name: "host", summary: "Check a host's gateway, DNS and time, its cluster's registries, and the other members",
       discussion: "The host's agent makes the connections. Exit status 1 if one fails.",
-      arguments: [ArgumentDefinition(name: "HOST", help: "The host's name", completes: .hosts)],
+      arguments: [
+        ArgumentDefinition(
+          name: "HOST", help: "The host's name", completes: .hosts, field: FormField("Host", example: "node1"))
+      ],
       formats: OutputFormat.structures
     ) { invocation in
       let checks = try invocation.site.send(CheckNetwork(host: invocation.arguments[0]))
@@ -25,8 +28,16 @@ let checkCommand = CommandDefinition(
       discussion:
         "It checks the rules, the content and every host of the cluster, and needs no internet connection. Exit status 3 if something is\n"
         + "missing or refused.",
-      arguments: [ArgumentDefinition(name: "CLUSTER", help: "The cluster's name", completes: .clusters)],
-      options: [.value("version", "VERSION", "The Kubernetes version, for example v1.32.1", completes: .versions)],
+      arguments: [
+        ArgumentDefinition(
+          name: "CLUSTER", help: "The cluster's name", completes: .clusters,
+          field: FormField("Cluster", example: "edge"))
+      ],
+      options: [
+        .value(
+          "version", "VERSION", "The Kubernetes version, for example v1.32.1", completes: .versions,
+          field: FormField("Kubernetes", example: "v1.35.6", isRequired: true))
+      ],
       formats: OutputFormat.structures
     ) { invocation in
       guard let version = invocation.value("version").flatMap({ KubernetesVersion($0) }) else {

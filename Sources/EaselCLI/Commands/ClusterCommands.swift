@@ -4,23 +4,31 @@ import EaselEngine
 import EaselModel
 import EaselSiteAPI
 
-private let clusterName = ArgumentDefinition(name: "NAME", help: "The cluster's name", completes: .clusters)
+private let clusterName = ArgumentDefinition(
+  name: "NAME", help: "The cluster's name", completes: .clusters, field: FormField("Cluster", example: "edge"))
 
 /// What a new cluster consists of, wherever its machines come from.
 let definitionOptions: [OptionDefinition] = [
   .value(
     "version", "VERSION",
     "v1.35.6, or v1.35 for its newest patch release (default: the newest in the site's content, otherwise upstream)",
-    completes: .versions),
-  .value("control-plane", "N", "Control-plane machines: 1, 3, 5 or 7 (default 1)"),
-  .value("workers", "N", "Workers, in a pool named workers (default 0); with --environment also a range such as 2..6"),
-  .value("pool", "NAME=N", "A pool of workers", repeats: true),
-  .value("pod-cidr", "CIDR", "The pods' network; permanent"),
-  .value("service-cidr", "CIDR", "The services' network; permanent"),
+    completes: .versions, field: FormField("Kubernetes", example: "v1.35")),
+  .value(
+    "control-plane", "N", "Control-plane machines: 1, 3, 5 or 7 (default 1)",
+    field: FormField("Control planes", example: "3")),
+  .value(
+    "workers", "N", "Workers, in a pool named workers (default 0); with --environment also a range such as 2..6",
+    field: FormField("Workers", example: "2")),
+  .value("pool", "NAME=N", "A pool of workers", repeats: true, field: FormField("Pools", example: "gpu=2")),
+  .value("pod-cidr", "CIDR", "The pods' network; permanent", field: FormField("Pod network", example: "10.244.0.0/16")),
+  .value(
+    "service-cidr", "CIDR", "The services' network; permanent",
+    field: FormField("Service network", example: "10.96.0.0/12")),
 ]
 
 private let untestedOption = OptionDefinition.flag(
-  "allow-untested", "Try the minor after the newest that Easel knows, by the rules of that one")
+  "allow-untested", "Try the minor after the newest that Easel knows, by the rules of that one",
+  field: FormField("Allow an untested version"))
 
 let createCommand = CommandDefinition(
   name: "create", summary: "Create a cluster, or the folder of a profile",
@@ -38,23 +46,29 @@ let createCommand = CommandDefinition(
         .value(
           "mode", "MODE",
           "Where it runs (default: controller with --environment, appliance if all hosts are boxes, else agent)",
-          choices: Cluster.Mode.allCases.map(\.rawValue)),
+          choices: Cluster.Mode.allCases.map(\.rawValue), field: FormField("Mode", empty: "Automatic")),
         environmentOption,
-        .value("account", "NAME", "The account in the environment (default: the only one)", completes: .accounts),
+        .value(
+          "account", "NAME", "The account in the environment (default: the only one)", completes: .accounts,
+          field: FormField("Account", example: "aws-prod")),
         .value(
           "management", "NAME", "The management cluster that creates it (default: the only one)",
-          completes: .managements),
+          completes: .managements, field: FormField("Management cluster", example: "management")),
       ] + hostOptions + [
         .value(
           "profile", "NAME[@VERSION]",
           "The profile, such as edge with storage, ingress and metrics (default kubeadm; with --environment its own)",
-          completes: .profiles),
+          completes: .profiles, field: FormField("Profile", example: "edge")),
         addOnProfileOptions[0],
-        .value("endpoint", "HOST:PORT", "The load balancer in front of the API servers; permanent"),
-        .value("label", "KEY=VALUE", "A label of the cluster", short: "l", repeats: true),
+        .value(
+          "endpoint", "HOST:PORT", "The load balancer in front of the API servers; permanent",
+          field: FormField("Endpoint", example: "api.example.com:6443")),
+        .value(
+          "label", "KEY=VALUE", "A label of the cluster", short: "l", repeats: true,
+          field: FormField("Labels", example: "region=south", source: .labels)),
         .value(
           "set", "NAME=VALUE", "The value of one of the profile's variables, or of the environment's fields",
-          repeats: true),
+          repeats: true, field: FormField("Values", example: "region=eu-central-1")),
         variableOptions[1], patchOption, untestedOption,
       ] + settingsOptions + clusterChangeOptions, formats: OutputFormat.all
     ) { invocation in
@@ -122,13 +136,18 @@ let scaleCommand = CommandDefinition(
       name: "cluster", aliases: ["clusters", "cl"], summary: "Change how many machines a cluster has",
       arguments: [clusterName],
       options: [
-        .value("control-plane", "N", "Control-plane machines: 1, 3, 5 or 7"),
         .value(
-          "workers", "N", "Machines of the pool workers; in controller mode also a range for the autoscaler: 2..6"),
-        .value("pool", "NAME=N", "Machines of a pool; a new pool is created", repeats: true),
+          "control-plane", "N", "Control-plane machines: 1, 3, 5 or 7", field: FormField("Control planes", example: "3")
+        ),
+        .value(
+          "workers", "N", "Machines of the pool workers; in controller mode also a range for the autoscaler: 2..6",
+          field: FormField("Workers", example: "2")),
+        .value(
+          "pool", "NAME=N", "Machines of a pool; a new pool is created", repeats: true,
+          field: FormField("Pools", example: "gpu=2")),
         .value(
           "set", "NAME=VALUE", "In controller mode: a field of the environment, or POOL.FIELD for one pool",
-          repeats: true),
+          repeats: true, field: FormField("Values", example: "region=eu-central-1")),
       ] + hostOptions + clusterChangeOptions, formats: OutputFormat.all
     ) { invocation in
       let snapshot = try invocation.snapshot
@@ -191,14 +210,20 @@ let upgradeCommand = CommandDefinition(
         .value(
           "version", "VERSION",
           "v1.35.6, or v1.35 for its newest patch (without options: the one that the console proposes)",
-          completes: .versions), profileOption,
+          completes: .versions, field: FormField("Kubernetes", example: "v1.35")), profileOption,
         .value(
           "image", "NAME@NUMBER",
-          "For a cluster of boxes: their next system, with its Kubernetes; NAME alone for the newest"),
+          "For a cluster of boxes: their next system, with its Kubernetes; NAME alone for the newest",
+          field: FormField(
+            "System image", example: "shop-os@2", source: .images,
+            help: "For a cluster of boxes: their next system, with its Kubernetes; without a number, the newest")),
         .flag(
           "tools",
-          "Only containerd, runc and the CNI plugins, to those that the site's content has for the cluster's version"),
-        .value("delete-data", "ADDON", "Also delete the data of an add-on that leaves the profile", repeats: true),
+          "Only containerd, runc and the CNI plugins, to those that the site's content has for the cluster's version",
+          field: FormField("Only the tools")),
+        .value(
+          "delete-data", "ADDON", "Also delete the data of an add-on that leaves the profile", repeats: true,
+          field: FormField("Delete the data of", example: "longhorn")),
       ]
         + addOnProfileOptions + variableOptions + [patchOption, untestedOption, scheduleOption] + clusterChangeOptions,
       formats: OutputFormat.all,
@@ -267,7 +292,8 @@ let deleteCommand = CommandDefinition(
   ])
 
 let machineName = ArgumentDefinition(
-  name: "MACHINE", help: "The name of the machine, or of its node", completes: .machines)
+  name: "MACHINE", help: "The name of the machine, or of its node", completes: .machines,
+  field: FormField("Machine", example: "edge-workers-1"))
 let machineWords = ["machines", "node", "nodes", "ma", "no"]
 
 let removeCommand = CommandDefinition(
@@ -282,8 +308,12 @@ let removeCommand = CommandDefinition(
     },
     CommandDefinition(
       name: "host", aliases: ["hosts"], summary: "Remove a free host from the site and uninstall the agent",
-      arguments: [ArgumentDefinition(name: "NAME", help: "The host's name", completes: .hosts)],
-      options: [.flag("force", "Also if the host cannot be reached")] + changeOptions, formats: OutputFormat.all,
+      arguments: [
+        ArgumentDefinition(
+          name: "NAME", help: "The host's name", completes: .hosts, field: FormField("Host", example: "node1"))
+      ],
+      options: [.flag("force", "Also if the host cannot be reached", field: FormField("Even if unreachable"))]
+        + changeOptions, formats: OutputFormat.all,
       run: removeHost),
   ])
 

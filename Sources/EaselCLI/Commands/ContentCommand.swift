@@ -6,14 +6,17 @@ import EaselPlans
 import EaselSiteAPI
 
 private let directoryArgument = ArgumentDefinition(
-  name: "DIR", help: "The content folder (default: the site's)", required: false, completes: .files)
+  name: "DIR", help: "The content folder (default: the site's)", required: false, completes: .files,
+  field: FormField("Folder", example: "/media/stick/content"))
 private let architecture = OptionDefinition.value(
   "arch", "ARCH", "amd64, arm64 ...; can be repeated", repeats: true,
-  choices: ["amd64", "arm64", "ppc64le", "s390x"])
+  choices: ["amd64", "arm64", "ppc64le", "s390x"], field: FormField("Architectures"))
 
 private let imageOptions: [OptionDefinition] = [
-  .value("image", "IMAGE", "An additional image, for clusters that list it; can be repeated", repeats: true),
-  .flag("virtual-ip", "Also kube-vip, for clusters with a virtual IP"),
+  .value(
+    "image", "IMAGE", "An additional image, for clusters that list it; can be repeated", repeats: true,
+    field: FormField("Additional images", example: "docker.io/library/nginx:1.27")),
+  .flag("virtual-ip", "Also kube-vip, for clusters with a virtual IP", field: FormField("With kube-vip")),
 ]
 
 let contentCommand = CommandDefinition(
@@ -27,49 +30,69 @@ let contentCommand = CommandDefinition(
       discussion: "Repeat an interrupted pull to resume it.",
       arguments: [
         ArgumentDefinition(
-          name: "VERSION", help: "v1.35 for its newest patch, or v1.35.6", required: false, repeats: true)
+          name: "VERSION", help: "v1.35 for its newest patch, or v1.35.6", required: false, repeats: true,
+          field: FormField("Kubernetes", example: "v1.35", source: .versions))
       ],
       options: [
-        .value("to", "DIR", "The folder to fill (default: the site's)", completes: .newFiles),
-        .value("from", "VERSION", "With --to-version: every version on the upgrade path from here"),
-        .value("to-version", "VERSION", "The last version of the upgrade path"),
-        .value("for", "FILE", "Only what a site is missing, from its \"easel content wanted\"", completes: .files),
+        .value(
+          "to", "DIR", "The folder to fill (default: the site's)", completes: .newFiles,
+          field: FormField("Folder", example: "/media/stick/content")),
+        .value(
+          "from", "VERSION", "With --to-version: every version on the upgrade path from here",
+          field: FormField("Upgrade path from", example: "v1.33", source: .versions)),
+        .value(
+          "to-version", "VERSION", "The last version of the upgrade path",
+          field: FormField("Upgrade path to", example: "v1.35", source: .versions)),
+        .value(
+          "for", "FILE", "Only what a site is missing, from its \"easel content wanted\"", completes: .files,
+          field: FormField("List of a site", example: "wanted.json")),
         architecture,
         imageOptions[0], imageOptions[1],
         .value(
           "profile", "DIR",
           "Also a profile's charts and images, and helm; or by name one of the site's, or a built-in one such as aws-default",
-          repeats: true, completes: .files),
+          repeats: true, completes: .files, field: FormField("Profile", example: "edge")),
         variableOptions[0],
         .value(
           "provider", "ENVIRONMENT", "Also what a management cluster for an environment needs, such as aws",
           repeats: true,
-          choices: Environment.all.map(\.name)),
+          choices: Environment.all.map(\.name), field: FormField("Environments")),
         ipamOption,
         .value(
           "sources", "FILE", "Mirrors and tool versions (default: sources.yaml in ~/.config/easel or /etc/easel)",
-          completes: .files),
+          completes: .files, field: FormField("File of mirrors", example: "/etc/easel/sources.yaml")),
         .value(
           "version-table", "FILE",
-          "The kubernetes-versions.json of a later Easel, for minors that this one does not know", completes: .files),
+          "The kubernetes-versions.json of a later Easel, for minors that this one does not know", completes: .files,
+          field: FormField("Table of versions", example: "kubernetes-versions.json")),
       ], formats: OutputFormat.structures, run: pullContent),
     contentPushCommand,
     CommandDefinition(
       name: "wanted", summary: "List what this site needs and has, for: easel content pull --for",
       options: [
-        .value("version", "VERSION", "v1.36, or v1.36.1; can be repeated", repeats: true),
-        .value("from", "VERSION", "Every version on the upgrade path from here to --version"), architecture,
+        .value(
+          "version", "VERSION", "v1.36, or v1.36.1; can be repeated", repeats: true,
+          field: FormField("Kubernetes", example: "v1.35", source: .versions)),
+        .value(
+          "from", "VERSION", "Every version on the upgrade path from here to --version",
+          field: FormField("Upgrade path from", example: "v1.33", source: .versions)), architecture,
         .value(
           "profile", "NAME[@VERSION]", "Also the images of a profile that no cluster uses yet", repeats: true,
-          completes: .profiles),
+          completes: .profiles, field: FormField("Profile", example: "edge")),
         variableOptions[0],
       ] + imageOptions, formats: [.json], run: printWanted),
     CommandDefinition(
       name: "add", summary: "Copy a folder's content into the site's",
       arguments: [
-        ArgumentDefinition(name: "DIR", help: "The folder to copy from, such as /media/stick", completes: .files)
+        ArgumentDefinition(
+          name: "DIR", help: "The folder to copy from, such as /media/stick", completes: .files,
+          field: FormField("Folder", example: "/media/stick/content"))
       ],
-      options: [.value("to", "DIR", "The folder to copy to (default: the site's)", completes: .newFiles)],
+      options: [
+        .value(
+          "to", "DIR", "The folder to copy to (default: the site's)", completes: .newFiles,
+          field: FormField("Folder", example: "/media/stick/content"))
+      ],
       formats: OutputFormat.structures, run: add),
     CommandDefinition(
       name: "list", summary: "List the contents of a folder", arguments: [directoryArgument],
@@ -77,7 +100,11 @@ let contentCommand = CommandDefinition(
     CommandDefinition(
       name: "verify", summary: "Verify all files against their digests",
       arguments: [directoryArgument],
-      options: [.value("key", "KEY", "The public key that must have signed it, or its file", completes: .files)],
+      options: [
+        .value(
+          "key", "KEY", "The public key that must have signed it, or its file", completes: .files,
+          field: FormField("Public key", example: "content.key.pub"))
+      ],
       formats: OutputFormat.structures, run: verify),
     CommandDefinition(
       name: "sbom", summary: "Print the programs and images of a folder as SPDX, for a scanner",
@@ -87,13 +114,24 @@ let contentCommand = CommandDefinition(
     CommandDefinition(
       name: "keygen", summary: "Create a key to sign content with",
       arguments: [
-        ArgumentDefinition(name: "FILE", help: "The secret key; the public one becomes FILE.pub", completes: .newFiles)
+        ArgumentDefinition(
+          name: "FILE", help: "The secret key; the public one becomes FILE.pub", completes: .newFiles,
+          field: FormField("Save as", example: "content.key"))
       ],
-      options: [.flag("no-password", "Do not encrypt the secret key")], run: makeKey),
+      options: [.flag("no-password", "Do not encrypt the secret key", field: FormField("Without a password"))],
+      run: makeKey),
     CommandDefinition(
       name: "sign", summary: "Sign a folder's index, and with it all files that it lists",
-      arguments: [ArgumentDefinition(name: "DIR", help: directoryArgument.help, required: false, completes: .newFiles)],
-      options: [.value("key", "FILE", "The secret key, of easel or minisign", completes: .files)], run: sign),
+      arguments: [
+        ArgumentDefinition(
+          name: "DIR", help: directoryArgument.help, required: false, completes: .newFiles,
+          field: FormField("Folder", example: "/media/stick/content"))
+      ],
+      options: [
+        .value(
+          "key", "FILE", "The secret key, of easel or minisign", completes: .files,
+          field: FormField("Secret key", example: "content.key", isRequired: true))
+      ], run: sign),
     trustCommand,
   ])
 

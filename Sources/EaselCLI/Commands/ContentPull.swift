@@ -15,7 +15,7 @@ private func selection(_ invocation: Invocation, versions: [VersionWish]) throws
 }
 
 func pullContent(_ invocation: Invocation) throws {
-  var versions = try invocation.arguments.map(VersionWish.init)
+  var versions = try invocation.canonicalArguments.map(VersionWish.init)
   if invocation.has("to-version"), !invocation.has("from") {
     throw invocation.usage("--to-version needs --from VERSION")
   }

@@ -12,11 +12,17 @@ let contentPushCommand = CommandDefinition(
     "Images keep their paths: registry.k8s.io/pause:3.10 becomes harbor.example/k8s/pause:3.10. The login is that of podman, docker or\n"
     + "helm registry login. Repeat an interrupted push to resume it.",
   arguments: [
-    ArgumentDefinition(name: "REGISTRY", help: "Such as harbor.example/k8s; with http:// for one without TLS")
+    ArgumentDefinition(
+      name: "REGISTRY", help: "Such as harbor.example/k8s; with http:// for one without TLS",
+      field: FormField("Registry", example: "harbor.example/k8s"))
   ],
   options: [
-    .value("from", "DIR", "The content folder (default: the site's)", completes: .files),
-    .value("ca", "FILE", "The private authority of the registry's certificate", completes: .files),
+    .value(
+      "from", "DIR", "The content folder (default: the site's)", completes: .files,
+      field: FormField("Content folder", example: "/srv/content")),
+    .value(
+      "ca", "FILE", "The private authority of the registry's certificate", completes: .files,
+      field: FormField("Certificate authority", example: "/etc/ssl/harbor-ca.pem")),
   ]
 ) { invocation in
   let text = invocation.arguments[0]

@@ -4,10 +4,18 @@ import EaselSiteAPI
 let describeCommand = CommandDefinition(
   name: "describe", summary: "Show the details of one object, with its conditions and latest events",
   arguments: [
-    ArgumentDefinition(name: "TYPE", help: Kind.plurals.joined(separator: ", "), completes: .types),
-    ArgumentDefinition(name: "NAME", help: "The object's name", required: false, completes: .named),
+    ArgumentDefinition(
+      name: "TYPE", help: Kind.plurals.joined(separator: ", "), completes: .types,
+      field: FormField("Kind of object", example: "clusters")),
+    ArgumentDefinition(
+      name: "NAME", help: "The object's name", required: false, completes: .named,
+      field: FormField("Name", example: "edge")),
   ],
-  options: [.flag("objects", "Of a cluster in controller mode: show its Cluster API objects below their owners")],
+  options: [
+    .flag(
+      "objects", "Of a cluster in controller mode: show its Cluster API objects below their owners",
+      field: FormField("With its Cluster API objects"))
+  ],
   formats: OutputFormat.structures
 ) { invocation in
   var words = invocation.arguments[0].split(separator: "/", maxSplits: 1).map(String.init)

@@ -14,12 +14,13 @@ let diagnoseCommand = CommandDefinition(
   arguments: [
     ArgumentDefinition(
       name: "NAME", help: "A cluster, a host or a machine; also cluster/NAME or host/NAME", repeats: true,
-      completes: .clusters)
+      completes: .clusters, field: FormField("Cluster or host", example: "edge", help: "A cluster, a host or a machine")
+    )
   ],
   options: [
     .value(
       "bundle", "FILE", "Also write a support archive (.tar.gz) with status and logs, without secrets",
-      completes: .newFiles)
+      completes: .newFiles, field: FormField("Support bundle", example: "support.tar.gz"))
   ],
   formats: OutputFormat.structures, run: diagnose)
 

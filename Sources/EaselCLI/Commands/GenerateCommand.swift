@@ -11,9 +11,14 @@ let generateCommand = CommandDefinition(
       discussion:
         "Of an existing cluster in controller mode; or, with --environment, of a new one, which is not created. The objects are\n"
         + "valid for any management cluster with the environment's provider. They contain no credentials.",
-      arguments: [ArgumentDefinition(name: "NAME", help: "The cluster's name", completes: .clusters)],
+      arguments: [
+        ArgumentDefinition(
+          name: "NAME", help: "The cluster's name", completes: .clusters, field: FormField("Cluster", example: "edge"))
+      ],
       options: [environmentOption] + definitionOptions + [
-        .value("set", "NAME=VALUE", "The value of one of the environment's fields", repeats: true), variableOptions[1],
+        .value(
+          "set", "NAME=VALUE", "The value of one of the environment's fields", repeats: true,
+          field: FormField("Values", example: "region=eu-central-1")), variableOptions[1],
         patchOption,
       ], formats: OutputFormat.structures, run: generate),
     CommandDefinition(
@@ -21,7 +26,9 @@ let generateCommand = CommandDefinition(
       summary: "Print the variables with which image-builder makes a machine image for a profile",
       discussion: "Save them to a file, and name that file in image-builder's PACKER_VAR_FILES.",
       arguments: [
-        ArgumentDefinition(name: "PROFILE", help: "The profile, as NAME or NAME@VERSION", completes: .profiles)
+        ArgumentDefinition(
+          name: "PROFILE", help: "The profile, as NAME or NAME@VERSION", completes: .profiles,
+          field: FormField("Profile", example: "edge", help: "Without a version, such as edge@1.0.0, its newest one"))
       ],
       options: definitionOptions.filter { $0.name == "version" }
     ) { invocation in

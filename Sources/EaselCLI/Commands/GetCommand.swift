@@ -6,16 +6,19 @@ let getCommand = CommandDefinition(
   arguments: [
     ArgumentDefinition(
       name: "TYPE", help: (Kind.plurals + ["packs"] + WorkloadType.allCases.map(\.rawValue)).joined(separator: ", "),
-      completes: .types),
+      completes: .types, field: FormField("Kind of object", example: "clusters")),
     ArgumentDefinition(
-      name: "NAME", help: "Only the objects with these names", required: false, repeats: true, completes: .named),
+      name: "NAME", help: "Only the objects with these names", required: false, repeats: true, completes: .named,
+      field: FormField("Names", example: "edge", empty: "all")),
   ],
   options: [
-    .value("cluster", "NAME", "Only objects of this cluster", completes: .clusters),
+    .value(
+      "cluster", "NAME", "Only objects of this cluster", completes: .clusters,
+      field: FormField("Cluster", example: "edge")),
     .value(
       "selector", "SELECTOR",
       "Only objects with these labels: zone=a, zone!=a, zone in (a,b), zone, !zone; separated by commas",
-      short: "l"), packsOption,
+      short: "l", field: FormField("With the labels", example: "region=south", source: .labels)), packsOption,
   ] + workloadOptions,
   formats: OutputFormat.all
 ) { invocation in

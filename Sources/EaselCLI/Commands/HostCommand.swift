@@ -2,7 +2,8 @@ import EaselFiles
 import EaselModel
 import EaselSiteAPI
 
-private let hostName = ArgumentDefinition(name: "NAME", help: "The host's name", completes: .hosts)
+private let hostName = ArgumentDefinition(
+  name: "NAME", help: "The host's name", completes: .hosts, field: FormField("Host", example: "node1"))
 
 let hostCommand = CommandDefinition(
   name: "host", summary: "Add, list, reboot and remove hosts, and read their logs",
@@ -14,22 +15,41 @@ let hostCommand = CommandDefinition(
         + "host key is shown, and stored only after you confirm it; without a terminal, give it with\n"
         + "--host-key. Adding the first host creates the site.",
       arguments: [
-        ArgumentDefinition(name: "NAME", help: "The host's name, for ssh and in the site", repeats: true)
+        ArgumentDefinition(
+          name: "NAME", help: "The host's name, for ssh and in the site", repeats: true,
+          field: FormField("Hosts", example: "node1"))
       ],
       options: [
-        .value("address", "IP", "The address at which other cluster members reach the host (default: what ssh does)"),
-        .flag("local", "This machine, without ssh"),
-        .value("ssh-host", "HOST", "The host name for ssh, if it is neither the name nor the address"),
-        .value("port", "PORT", "The ssh port", short: "p"),
-        .value("user", "USER", "The user to log in as (default: from your ssh configuration)", short: "u"),
-        .value("ssh-config", "FILE", "An ssh_config file instead of your own", completes: .files),
         .value(
-          "host-key", "SHA256:...", "The host's key, if it is not in known_hosts; once for each host", repeats: true),
-        .flag("site-key", "Also install the site's own key, to start the agent: protect it like root's key"),
-        .flag("install-packages", "Also install what the host lacks for Kubernetes, with its own package manager"),
-        .flag("ask-sudo-password", "Ask for the sudo password once; it is never stored"),
+          "address", "IP", "The address at which other cluster members reach the host (default: what ssh does)",
+          field: FormField("Address", example: "192.168.1.21")),
+        .flag("local", "This machine, without ssh", field: FormField("This machine")),
+        .value(
+          "ssh-host", "HOST", "The host name for ssh, if it is neither the name nor the address",
+          field: FormField("Name for SSH", example: "node1.example.com")),
+        .value("port", "PORT", "The ssh port", short: "p", field: FormField("SSH port", example: "2222", empty: "22")),
+        .value(
+          "user", "USER", "The user to log in as (default: from your ssh configuration)", short: "u",
+          field: FormField("User", example: "ubuntu")),
+        .value(
+          "ssh-config", "FILE", "An ssh_config file instead of your own", completes: .files,
+          field: FormField("SSH configuration", example: "/etc/easel/ssh_config")),
+        .value(
+          "host-key", "SHA256:...", "The host's key, if it is not in known_hosts; once for each host", repeats: true,
+          field: FormField("Host key", example: "SHA256:nThbg6kXUpJWGl7E1IGOCspRomTxdCARLviKw6E5SY8")),
+        .flag(
+          "site-key", "Also install the site's own key, to start the agent: protect it like root's key",
+          field: FormField("Install the site's key")),
+        .flag(
+          "install-packages", "Also install what the host lacks for Kubernetes, with its own package manager",
+          field: FormField("Install missing packages")),
+        .flag(
+          "ask-sudo-password", "Ask for the sudo password once; it is never stored",
+          field: FormField("Sudo needs a password")),
         .flag("sudo-password-stdin", "Read the sudo password from standard input"),
-        .value("label", "KEY=VALUE", "A label of the host", short: "l", repeats: true),
+        .value(
+          "label", "KEY=VALUE", "A label of the host", short: "l", repeats: true,
+          field: FormField("Labels", example: "region=south", source: .labels)),
       ] + changeOptions, formats: OutputFormat.all, run: addHosts),
     hostSetCommand, hostKeyCommand, hostUpgradeCommand, installPackagesCommand,
     CommandDefinition(name: "list", aliases: ["ls"], summary: "List hosts", formats: OutputFormat.all) { invocation in
@@ -39,14 +59,20 @@ let hostCommand = CommandDefinition(
     },
     CommandDefinition(
       name: "remove", aliases: ["rm", "delete"], summary: "Remove a free host from the site and uninstall the agent",
-      arguments: [hostName], options: [.flag("force", "Also if the host cannot be reached")] + changeOptions,
+      arguments: [hostName],
+      options: [.flag("force", "Also if the host cannot be reached", field: FormField("Even if unreachable"))]
+        + changeOptions,
       formats: OutputFormat.all,
       run: removeHost),
     CommandDefinition(
       name: "trust", summary: "Confirm a host's new key after it was reinstalled",
       discussion: "The key that the host presents is compared with --host-key, or shown for you to confirm.",
       arguments: [hostName],
-      options: [.value("host-key", "SHA256:...", "The key as read on the host itself")] + changeOptions,
+      options: [
+        .value(
+          "host-key", "SHA256:...", "The key as read on the host itself",
+          field: FormField("Host key", example: "SHA256:nThbg6kXUpJWGl7E1IGOCspRomTxdCARLviKw6E5SY8"))
+      ] + changeOptions,
       formats: OutputFormat.all,
       run: trustHost),
     CommandDefinition(
@@ -54,7 +80,8 @@ let hostCommand = CommandDefinition(
       summary: "Turn maintenance on or off: the host gets no new machine, and its cluster no automatic repair",
       arguments: [
         hostName,
-        ArgumentDefinition(name: "STATE", help: "on or off", completes: .choices(["on", "off"])),
+        ArgumentDefinition(
+          name: "STATE", help: "on or off", completes: .choices(["on", "off"]), field: FormField("Maintenance")),
       ], options: changeOptions, formats: OutputFormat.all
     ) { invocation in
       guard ["on", "off"].contains(invocation.arguments[1]) else {
@@ -66,10 +93,16 @@ let hostCommand = CommandDefinition(
     CommandDefinition(
       name: "logs", summary: "Show the log of a systemd unit on a host",
       arguments: [
-        hostName, ArgumentDefinition(name: "UNIT", help: "For example kubelet, containerd or easel-agent"),
+        hostName,
+        ArgumentDefinition(
+          name: "UNIT", help: "For example kubelet, containerd or easel-agent",
+          field: FormField("Unit", example: "kubelet", source: .words(["kubelet", "containerd", "easel-agent"]))),
       ],
       options: [
-        .flag("follow", "Follow the log until Ctrl-C", short: "f"), .value("tail", "N", "Only the last N lines"),
+        .flag("follow", "Follow the log until Ctrl-C", short: "f"),
+        .value(
+          "tail", "N", "Only the last N lines",
+          field: FormField("Last lines", example: "100", help: "How many lines are shown")),
       ]
     ) { invocation in
       try printUnitLog(host: invocation.arguments[0], unit: invocation.arguments[1], invocation)
@@ -121,7 +154,11 @@ let hostCommand = CommandDefinition(
         "For a host that is free in this site but has leftovers: of a cluster of another site, or of a failed installation.\n"
         + "All Kubernetes data on it is lost. Members of this site's clusters are refused: remove the machine instead.",
       arguments: [hostName],
-      options: [.flag("factory", "Of a box: erase all its data and settings, and remove it from the site")]
+      options: [
+        .flag(
+          "factory", "Of a box: erase all its data and settings, and remove it from the site",
+          field: FormField("To the factory state"))
+      ]
         + changeOptions,
       formats: OutputFormat.all
     ) { invocation in
@@ -131,7 +168,7 @@ let hostCommand = CommandDefinition(
   ] + inviteCommands)
 
 private let hostNames = ArgumentDefinition(
-  name: "NAME", help: "The hosts' names", repeats: true, completes: .hosts)
+  name: "NAME", help: "The hosts' names", repeats: true, completes: .hosts, field: FormField("Hosts", example: "node1"))
 
 private func actOnHosts(_ action: HostAction, _ invocation: Invocation) throws {
   let typedName = action == .shutDown && invocation.arguments.count == 1 ? invocation.arguments[0] : nil

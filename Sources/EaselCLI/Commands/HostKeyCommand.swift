@@ -1,7 +1,8 @@
 import EaselModel
 import EaselSiteAPI
 
-private let hostName = ArgumentDefinition(name: "NAME", help: "The host's name", completes: .hosts)
+private let hostName = ArgumentDefinition(
+  name: "NAME", help: "The host's name", completes: .hosts, field: FormField("Host", example: "node1"))
 
 /// The site's own key on hosts: offered, never put there silently.
 let hostKeyCommand = CommandDefinition(

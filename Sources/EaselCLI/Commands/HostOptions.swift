@@ -3,9 +3,15 @@ import EaselSiteAPI
 
 /// Which hosts a cluster takes when it is created or grows.
 let hostOptions: [OptionDefinition] = [
-  .value("control-plane-hosts", "HOSTS", "Hosts to use for the control plane, separated by commas", completes: .hosts),
-  .value("worker-hosts", "HOSTS", "Hosts to use for the pool workers, separated by commas", completes: .hosts),
-  .value("pool-hosts", "NAME=HOSTS", "Hosts to use for a pool, separated by commas", repeats: true),
+  .value(
+    "control-plane-hosts", "HOSTS", "Hosts to use for the control plane, separated by commas", completes: .hosts,
+    field: FormField("Hosts of the control plane", example: "node1,node2,node3")),
+  .value(
+    "worker-hosts", "HOSTS", "Hosts to use for the pool workers, separated by commas", completes: .hosts,
+    field: FormField("Hosts of the workers", example: "node4,node5")),
+  .value(
+    "pool-hosts", "NAME=HOSTS", "Hosts to use for a pool, separated by commas", repeats: true,
+    field: FormField("Hosts of other pools", example: "gpu=node6,node7")),
 ]
 
 extension Invocation {

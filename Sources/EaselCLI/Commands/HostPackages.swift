@@ -6,7 +6,11 @@ import EaselSiteAPI
 let installPackagesCommand = CommandDefinition(
   name: "install-packages", summary: "Install what free hosts lack for Kubernetes, with their own package manager",
   discussion: "Creating or scaling a cluster does the same for hosts that still need it; its plan shows that.",
-  arguments: [ArgumentDefinition(name: "NAME", help: "The hosts' names", repeats: true, completes: .hosts)],
+  arguments: [
+    ArgumentDefinition(
+      name: "NAME", help: "The hosts' names", repeats: true, completes: .hosts,
+      field: FormField("Hosts", example: "node1"))
+  ],
   options: changeOptions, formats: OutputFormat.all
 ) { invocation in try invocation.perform(invocation.arguments.map { .host(.installPackages, names: [$0]) }) }
 

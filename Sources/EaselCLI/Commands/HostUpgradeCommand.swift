@@ -6,9 +6,12 @@ let hostUpgradeCommand = CommandDefinition(
     "Nodes and pods keep running, and no sudo password is needed. An agent of this build or of a later release stays.\n"
     + "With --all, hosts that are unreachable, busy or another site's are left out and named; the exit status is then 1.",
   arguments: [
-    ArgumentDefinition(name: "NAME", help: "The hosts' names", required: false, repeats: true, completes: .hosts)
+    ArgumentDefinition(
+      name: "NAME", help: "The hosts' names", required: false, repeats: true, completes: .hosts,
+      field: FormField("Hosts", example: "node1"))
   ],
-  options: [.flag("all", "All hosts of the site")] + changeOptions, formats: OutputFormat.all
+  options: [.flag("all", "All hosts of the site", field: FormField("All hosts"))] + changeOptions,
+  formats: OutputFormat.all
 ) { invocation in
   guard invocation.has("all") == invocation.arguments.isEmpty else {
     throw invocation.usage("give either the names of hosts or --all")

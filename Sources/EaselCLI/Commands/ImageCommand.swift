@@ -8,9 +8,15 @@ let imageCommand = CommandDefinition(
     "The archive is for `ctr images import`; `easel content push` uploads the image to a registry. No Docker is needed.\n"
     + "See docs/cluster-agent.md.",
   options: [
-    .value("output", "FILE", "The archive to write", completes: .newFiles),
-    .value("helm", "PATH", "The helm program to include; profiles with charts need it", completes: .files),
-    .value("name", "IMAGE", "The image's name (default: easel.dev/easel, with a tag of its own for each build)"),
+    .value(
+      "output", "FILE", "The archive to write", completes: .newFiles,
+      field: FormField("Save as", example: "easel-image.tar", isRequired: true)),
+    .value(
+      "helm", "PATH", "The helm program to include; profiles with charts need it", completes: .files,
+      field: FormField("Helm program", example: "/usr/local/bin/helm")),
+    .value(
+      "name", "IMAGE", "The image's name (default: easel.dev/easel, with a tag of its own for each build)",
+      field: FormField("Name of the image", example: "harbor.example/k8s/easel:1")),
   ]
 ) { invocation in
   guard let file = invocation.value("output") else { throw invocation.usage("--output is missing") }

@@ -4,7 +4,7 @@ import EaselYAML
 
 let patchOption = OptionDefinition.value(
   "patch", "FILE", "In controller mode: changes to the Cluster API objects, in the place of earlier ones",
-  repeats: true, completes: .files)
+  repeats: true, completes: .files, field: FormField("Patches", example: "patch.yaml"))
 
 /// Where a new cluster's machines are to be; nil for the site's own hosts.
 func infrastructure(_ invocation: Invocation, in snapshot: SiteSnapshot) throws -> Cluster.Infrastructure? {

@@ -3,7 +3,9 @@ import EaselProcess
 import EaselSiteAPI
 import Glibc
 
-private let pendingName = ArgumentDefinition(name: "NAME", help: "The pending host's name, from easel host invitations")
+private let pendingName = ArgumentDefinition(
+  name: "NAME", help: "The pending host's name, from easel host invitations",
+  field: FormField("Host", example: "box2", source: .pendingHosts))
 
 /// The subcommands of `easel host` for hosts that register themselves.
 let inviteCommands = [
@@ -13,10 +15,16 @@ let inviteCommands = [
       "Prints a code for a box, and a line and a cloud-init snippet for any other Linux. The host dials this machine, also from\n"
       + "behind NAT, and can do nothing until you accept it. On a terminal the command waits for the host and asks.",
     options: [
-      .value("address", "ADDRESS", "The address or name under which hosts reach this machine (default: its first)"),
-      .value("port", "PORT", "The port that hosts dial (default 7422)"),
-      .value("uses", "N", "How many hosts may use it, for an OS image (default 1)"),
-      .value("expires", "HOURS", "When it expires (default 1)"),
+      .value(
+        "address", "ADDRESS", "The address or name under which hosts reach this machine (default: its first)",
+        field: FormField("Address", example: "192.168.1.21")),
+      .value("port", "PORT", "The port that hosts dial (default 7422)", field: FormField("Port", example: "7423")),
+      .value(
+        "uses", "N", "How many hosts may use it, for an OS image (default 1)",
+        field: FormField("Number of hosts", example: "10")),
+      .value(
+        "expires", "HOURS", "When it expires (default 1)",
+        field: FormField("Expires after", example: "2d", unit: .hours)),
       .flag("no-wait", "Do not wait for the host"),
     ], formats: OutputFormat.structures, run: invite),
   CommandDefinition(
@@ -27,8 +35,12 @@ let inviteCommands = [
     name: "accept", summary: "Add a host that has registered itself",
     discussion: "Compare the fingerprint with the one that the host shows.", arguments: [pendingName],
     options: [
-      .value("fingerprint", "SHA256:...", "As the host shows it; then nothing is asked"),
-      .value("address", "IP", "The address at which other members reach it (default: the one that it has reported)"),
+      .value(
+        "fingerprint", "SHA256:...", "As the host shows it; then nothing is asked",
+        field: FormField("Fingerprint", example: "SHA256:nThbg6kXUpJWGl7E1IGOCspRomTxdCARLviKw6E5SY8")),
+      .value(
+        "address", "IP", "The address at which other members reach it (default: the one that it has reported)",
+        field: FormField("Address", example: "192.168.1.21")),
     ] + changeOptions, formats: OutputFormat.all
   ) { try accept($0.site.send(ListInvitations()).pending($0.arguments[0], in: $0.snapshot), $0) },
   CommandDefinition(RejectHost.self), CommandDefinition(RevokeInvitation.self),

@@ -11,14 +11,27 @@ let kubeconfigCommand = CommandDefinition(
     + "In controller mode, --import gives the site a new kubeconfig when its own no longer works.\n\n"
     + "With --personal, the cluster signs a short-lived certificate with your name and the rights of your role. With --exec, kubectl\n"
     + "runs this command again, also over ssh, whenever it needs a new one. See docs/roles.md.",
-  arguments: [ArgumentDefinition(name: "CLUSTER", help: "The cluster's name", completes: .clusters)],
+  arguments: [
+    ArgumentDefinition(
+      name: "CLUSTER", help: "The cluster's name", completes: .clusters, field: FormField("Cluster", example: "edge"))
+  ],
   options: [
-    .value("file", "FILE", "Write it to a file that only you can read, instead of printing it", completes: .newFiles),
-    .value("import", "FILE", "Try this kubeconfig, and store it in the place of the site's", completes: .files),
-    .value("context", "NAME", "With --import: a context of the kubeconfig (default: its current one)"),
-    .flag("personal", "Give it a short-lived certificate of your own"),
-    .value("ttl", "TIME", "With --personal: how long the certificate lasts, from 10m to 24h (default 8h)"),
-    .flag("exec", "With --personal: make a kubeconfig that renews its certificate through this command"),
+    .value(
+      "file", "FILE", "Write it to a file that only you can read, instead of printing it", completes: .newFiles,
+      field: FormField("Save as", example: "edge.kubeconfig")),
+    .value(
+      "import", "FILE", "Try this kubeconfig, and store it in the place of the site's", completes: .files,
+      field: FormField("Import from", example: "admin.conf")),
+    .value(
+      "context", "NAME", "With --import: a context of the kubeconfig (default: its current one)",
+      field: FormField("Context", example: "admin@edge")),
+    .flag("personal", "Give it a short-lived certificate of your own", field: FormField("Personal")),
+    .value(
+      "ttl", "TIME", "With --personal: how long the certificate lasts, from 10m to 24h (default 8h)",
+      field: FormField("Valid for", example: "90m")),
+    .flag(
+      "exec", "With --personal: make a kubeconfig that renews its certificate through this command",
+      field: FormField("Renews automatically")),
     .flag("credential", "With --personal: print an ExecCredential for kubectl, and keep it until it expires"),
   ]
 ) { invocation in

@@ -4,12 +4,18 @@ import EaselSiteAPI
 let eventsCommand = CommandDefinition(
   name: "events", aliases: ["ev"], summary: "Show events",
   arguments: [
-    ArgumentDefinition(name: "TYPE", help: "Only about objects of this type", required: false, completes: .types),
-    ArgumentDefinition(name: "NAME", help: "Only about this object", required: false, completes: .named),
+    ArgumentDefinition(
+      name: "TYPE", help: "Only about objects of this type", required: false, completes: .types,
+      field: FormField("Kind of object", example: "clusters")),
+    ArgumentDefinition(
+      name: "NAME", help: "Only about this object", required: false, completes: .named,
+      field: FormField("Name", example: "edge")),
   ],
   options: [
     .flag("follow", "Follow new events", short: "f"),
-    .value("tail", "N", "Only the newest N events"),
+    .value(
+      "tail", "N", "Only the newest N events",
+      field: FormField("Newest events", example: "100", help: "How many events are shown")),
   ], formats: OutputFormat.structures
 ) { invocation in
   var about: UID?
@@ -56,12 +62,21 @@ let logsCommand = CommandDefinition(
     + "easel logs CLUSTER/ADDON prints the logs of the add-on's pods, and easel logs CLUSTER/NAMESPACE/POD[/CONTAINER] that of any pod.",
   arguments: [
     ArgumentDefinition(
-      name: "NAME", help: "OPERATION, TASK, HOST/UNIT, CLUSTER/ADDON or CLUSTER/NAMESPACE/POD", completes: .operations)
+      name: "NAME", help: "OPERATION, TASK, HOST/UNIT, CLUSTER/ADDON or CLUSTER/NAMESPACE/POD", completes: .operations,
+      field: FormField(
+        "Log of", example: "node1/kubelet",
+        help:
+          "An operation, a task, a unit such as node1/kubelet, an add-on such as edge/ingress, or a pod such as edge/shop/cart-0"
+      ))
   ],
   options: [
     .flag("follow", "Follow the log until the operation or task has ended, or until Ctrl-C", short: "f"),
-    .value("tail", "N", "Only the last N lines"),
-    .flag("previous", "Of a pod: the run before this one, such as the one that crashed"),
+    .value(
+      "tail", "N", "Only the last N lines",
+      field: FormField("Last lines", example: "100", help: "How many lines are shown")),
+    .flag(
+      "previous", "Of a pod: the run before this one, such as the one that crashed",
+      field: FormField("The previous run")),
   ]
 ) { invocation in
   let name = invocation.arguments[0]

@@ -4,9 +4,11 @@ import EaselModel
 import EaselSiteAPI
 
 private let managementName = ArgumentDefinition(
-  name: "NAME", help: "The management cluster's name on this site", completes: .managements)
+  name: "NAME", help: "The management cluster's name on this site", completes: .managements,
+  field: FormField("Management cluster", example: "management"))
 
-let ipamOption = OptionDefinition.flag("ipam", "Also the provider of static addresses, for vSphere without DHCP")
+let ipamOption = OptionDefinition.flag(
+  "ipam", "Also the provider of static addresses, for vSphere without DHCP", field: FormField("Static addresses"))
 
 let managementCommand = CommandDefinition(
   name: "management", summary: "Add and remove management clusters, where Cluster API creates machines",
@@ -20,17 +22,26 @@ let managementCommand = CommandDefinition(
         + "The kubeconfig is stored encrypted. Run the command again to replace it, or to resume an interrupted installation.",
       arguments: [managementName],
       options: [
-        .value("kubeconfig", "FILE", "The cluster's kubeconfig (default: kubectl's)", completes: .files),
-        .value("context", "NAME", "A context of the kubeconfig (default: its current one)"),
-        .value("from", "KUBECONFIG", "Install what the management cluster of this kubeconfig has", completes: .files),
-        .value("host", "HOST", "Create the cluster first, on this free host", completes: .hosts),
+        .value(
+          "kubeconfig", "FILE", "The cluster's kubeconfig (default: kubectl's)", completes: .files,
+          field: FormField("Kubeconfig", example: "/home/alice/.kube/config")),
+        .value(
+          "context", "NAME", "A context of the kubeconfig (default: its current one)",
+          field: FormField("Context", example: "admin@edge")),
+        .value(
+          "from", "KUBECONFIG", "Install what the management cluster of this kubeconfig has", completes: .files,
+          field: FormField("Copy from", example: "other.kubeconfig")),
+        .value(
+          "host", "HOST", "Create the cluster first, on this free host", completes: .hosts,
+          field: FormField("Create it on", example: "node1")),
         environmentOption, ipamOption,
         .value(
           "account", "NAME", "For MAAS, whose provider has one account for all clusters: give it this one",
-          completes: .accounts),
+          completes: .accounts, field: FormField("Account", example: "aws-prod")),
         .value(
           "image-registry", "REGISTRY",
-          "Take the images from here, such as harbor.example/k8s; their paths stay the same"),
+          "Take the images from here, such as harbor.example/k8s; their paths stay the same",
+          field: FormField("Registry", example: "harbor.example/k8s")),
       ] + changeOptions, formats: OutputFormat.all, run: initialize),
     CommandDefinition(
       name: "get", aliases: ["list", "ls"], summary: "List the management clusters", formats: OutputFormat.all

@@ -10,7 +10,7 @@ let metricsCommand = CommandDefinition(
   options: [
     .value(
       "file", "FILE", "Replace this file atomically instead, for node-exporter's textfile collector",
-      completes: .newFiles)
+      completes: .newFiles, field: FormField("Metrics file", example: "/var/lib/node-exporter/easel.prom"))
   ]
 ) { invocation in
   let text = Metrics.text(of: try invocation.snapshot, now: .wallClock())

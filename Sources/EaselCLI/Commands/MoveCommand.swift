@@ -8,14 +8,26 @@ let moveCommand = CommandDefinition(
   discussion:
     "The machines keep running, and the cluster's objects move with their status. You can interrupt the command at any moment, also\n"
     + "with kill -9: run it again, on any machine, to continue. Until the first object is deleted, --abort goes back instead.",
-  arguments: [ArgumentDefinition(name: "CLUSTER", help: "The name of the Cluster object")],
+  arguments: [
+    ArgumentDefinition(
+      name: "CLUSTER", help: "The name of the Cluster object", field: FormField("Cluster", example: "edge"))
+  ],
   options: [
-    .value("from", "KUBECONFIG", "The present management cluster (default: kubectl's)", completes: .files),
-    .value("to", "KUBECONFIG", "The new management cluster (default: kubectl's)", completes: .files),
-    .value("from-context", "NAME", "A context of the first kubeconfig"),
-    .value("to-context", "NAME", "A context of the second kubeconfig"),
-    .value("namespace", "NAME", "The cluster's namespace (default: the context's)", short: "n"),
-    .flag("abort", "End an interrupted move: the cluster stays where it was"),
+    .value(
+      "from", "KUBECONFIG", "The present management cluster (default: kubectl's)", completes: .files,
+      field: FormField("Present kubeconfig", example: "old.kubeconfig")),
+    .value(
+      "to", "KUBECONFIG", "The new management cluster (default: kubectl's)", completes: .files,
+      field: FormField("New kubeconfig", example: "new.kubeconfig")),
+    .value(
+      "from-context", "NAME", "A context of the first kubeconfig",
+      field: FormField("Present context", example: "admin@old")),
+    .value(
+      "to-context", "NAME", "A context of the second kubeconfig", field: FormField("New context", example: "admin@new")),
+    .value(
+      "namespace", "NAME", "The cluster's namespace (default: the context's)", short: "n",
+      field: FormField("Namespace", example: "shop")),
+    .flag("abort", "End an interrupted move: the cluster stays where it was", field: FormField("End the move")),
     dryRunOption,
     yesOption,
   ]

@@ -2,15 +2,17 @@ import EaselEngine
 import EaselModel
 import EaselSiteAPI
 
-private let operationName = ArgumentDefinition(name: "OPERATION", help: "The operation's name", completes: .operations)
+private let operationName = ArgumentDefinition(
+  name: "OPERATION", help: "The operation's name", completes: .operations,
+  field: FormField("Operation", example: "upgrade-edge-2"))
 private let waitOptions = changeOptions.filter { $0.name != "dry-run" }
 private let formats: [OutputFormat] = [.json, .yaml, .name]
 
 let retryCommand = CommandDefinition(
   name: "retry", summary: "Retry a stopped step", arguments: [operationName],
   options: [
-    .value("step", "STEP", "Only this step, by its name or its title"),
-    .value("item", "NAME", "Only this machine or host"),
+    .value("step", "STEP", "Only this step, by its name or its title", field: FormField("Step", example: "drain")),
+    .value("item", "NAME", "Only this machine or host", field: FormField("Machine or host", example: "edge-workers-1")),
   ] + waitOptions, formats: formats
 ) { invocation in
   let step = try stoppedStep(invocation, in: invocation.snapshot)
@@ -21,8 +23,12 @@ let retryCommand = CommandDefinition(
 let skipCommand = CommandDefinition(
   name: "skip", summary: "Skip a stopped step, if it can be skipped", arguments: [operationName],
   options: [
-    .value("step", "STEP", "If several have stopped: the step, by its name or its title"),
-    .value("item", "NAME", "If several have stopped: the machine or host"),
+    .value(
+      "step", "STEP", "If several have stopped: the step, by its name or its title",
+      field: FormField("Step", example: "drain")),
+    .value(
+      "item", "NAME", "If several have stopped: the machine or host",
+      field: FormField("Machine or host", example: "edge-workers-1")),
   ] + waitOptions, formats: formats
 ) { invocation in
   let (name, snapshot) = (invocation.arguments[0], try invocation.snapshot)

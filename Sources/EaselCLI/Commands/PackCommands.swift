@@ -5,7 +5,7 @@ import Glibc
 
 let packsOption = OptionDefinition.value(
   "packs", "DIR", "A folder with more packs (besides ~/.config/easel/packs and /etc/easel/packs)", repeats: true,
-  completes: .files)
+  completes: .files, field: FormField("Folders with packs", example: "/srv/packs"))
 
 private func library(_ invocation: Invocation) throws -> PackLibrary {
   let folders = invocation.all("packs").map(OperatorFile.absolute)
@@ -42,13 +42,22 @@ let createProfileCommand = CommandDefinition(
   name: "profile", aliases: ["profiles"], summary: "Write the folder of a profile, from packs or from Palette's export",
   discussion:
     "Nothing is downloaded, and no site is needed. Edit the folder, keep it in Git, and add it to a site with easel apply -f DIR.",
-  arguments: [ArgumentDefinition(name: "NAME", help: "The profile's name")],
+  arguments: [ArgumentDefinition(name: "NAME", help: "The profile's name", field: FormField("Name", example: "shop"))],
   options: [
     .value(
-      "pack", "NAME[@VERSION]", "A pack, see easel get packs; repeat it in the order of installation", repeats: true),
-    .value("from", "FILE", "A profile that Palette has exported", completes: .files),
-    .value("version", "VERSION", "The profile's version (default: 1.0.0, or that of the export)"),
-    .value("to", "DIR", "The folder to create (default: NAME)", completes: .newFiles), packsOption,
+      "pack", "NAME[@VERSION]", "A pack, see easel get packs; repeat it in the order of installation", repeats: true,
+      field: FormField("Packs", example: "cert-manager", source: .packs)),
+    .value(
+      "from", "FILE", "A profile that Palette has exported", completes: .files,
+      field: FormField("Palette's export", example: "export.json")),
+    .value(
+      "version", "VERSION", "The profile's version (default: 1.0.0, or that of the export)",
+      field: FormField("Version", example: "1.1.0")),
+    .value(
+      "to", "DIR", "The folder to create (default: NAME)", completes: .newFiles,
+      field: FormField(
+        "Folder", example: "profiles/shop", help: "The folder to create; without one, it gets the profile's name")),
+    packsOption,
   ]
 ) { invocation in
   guard invocation.has("pack") != invocation.has("from") else {

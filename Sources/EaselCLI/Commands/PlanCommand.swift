@@ -8,9 +8,15 @@ let planCommand = CommandDefinition(
     "easel plan OPERATION shows an operation's steps; easel plan -f FILE shows what applying a file would do. Every command that changes\n"
     + "something shows its plan with --dry-run; -o wide adds the steps on each host.",
   arguments: [
-    ArgumentDefinition(name: "OPERATION", help: "An operation's name", required: false, completes: .operations)
+    ArgumentDefinition(
+      name: "OPERATION", help: "An operation's name", required: false, completes: .operations,
+      field: FormField("Operation", example: "upgrade-edge-2"))
   ],
-  options: [.value("filename", "FILE", "A file to plan", short: "f", repeats: true, completes: .files)],
+  options: [
+    .value(
+      "filename", "FILE", "A file to plan", short: "f", repeats: true, completes: .files,
+      field: FormField("Files", example: "cluster.yaml"))
+  ],
   formats: [.json, .yaml, .wide]
 ) { invocation in
   let snapshot = try invocation.snapshot

@@ -6,22 +6,29 @@ import Glibc
 
 /// Where a profile is chosen.
 let profileOption = OptionDefinition.value(
-  "profile", "NAME[@VERSION]", "The profile; without a version its newest one", completes: .profiles)
+  "profile", "NAME[@VERSION]", "The profile; without a version its newest one", completes: .profiles,
+  field: FormField("Profile", example: "edge"))
 
 let addOnProfileOptions: [OptionDefinition] = [
   .value(
     "addon-profile", "NAME[@VERSION]", "A profile whose add-ons come on top; can be repeated", repeats: true,
-    completes: .profiles),
+    completes: .profiles, field: FormField("Add-on profiles", example: "monitoring")),
   .value(
-    "remove-addon-profile", "NAME", "Remove an add-on profile with its add-ons", repeats: true, completes: .profiles),
+    "remove-addon-profile", "NAME", "Remove an add-on profile with its add-ons", repeats: true, completes: .profiles,
+    field: FormField("Add-on profiles to remove", example: "monitoring")),
 ]
 
 /// The values of a profile's variables.
 let variableOptions: [OptionDefinition] = [
-  .value("set", "NAME=VALUE", "The value of one of the profile's variables", repeats: true),
+  .value(
+    "set", "NAME=VALUE", "The value of one of the profile's variables", repeats: true,
+    field: FormField("Variables", example: "replicas=2")),
   .value(
     "set-file", "NAME=FILE", "The same from a file, as secrets need it; - is standard input, or asks for it",
-    repeats: true, completes: .files),
+    repeats: true, completes: .files,
+    field: FormField(
+      "Values from files", example: "password=/root/password.txt",
+      help: "A name, an equals sign and the file with the value; - as the file asks for the value")),
 ]
 
 /// - Throws: `NoSuchProfile`, with the versions that there are.
@@ -125,7 +132,10 @@ let diffCommand = CommandDefinition(
     CommandDefinition(
       name: "cluster", aliases: ["clusters", "cl"],
       summary: "Show what another version of its profile would change, by layer and by node",
-      arguments: [ArgumentDefinition(name: "NAME", help: "The cluster's name", completes: .clusters)],
+      arguments: [
+        ArgumentDefinition(
+          name: "NAME", help: "The cluster's name", completes: .clusters, field: FormField("Cluster", example: "edge"))
+      ],
       options: [profileOption, variableOptions[0]] + addOnProfileOptions, formats: OutputFormat.structures, run: compare
     )
   ])
@@ -219,7 +229,11 @@ func profileLines(_ profile: Profile, in snapshot: SiteSnapshot) -> [String] {
 
 let deleteProfileCommand = CommandDefinition(
   name: "profile", aliases: ["profiles"], summary: "Delete a version of a profile that no cluster uses",
-  arguments: [ArgumentDefinition(name: "NAME@VERSION", help: "The profile and its version", completes: .profiles)],
+  arguments: [
+    ArgumentDefinition(
+      name: "NAME@VERSION", help: "The profile and its version", completes: .profiles,
+      field: FormField("Profile", example: "shop@1.0.0"))
+  ],
   options: changeOptions, formats: OutputFormat.all
 ) { invocation in
   let name = invocation.arguments[0]
@@ -247,13 +261,19 @@ let rolloutCommand = CommandDefinition(
         + "is deferred until it is back.",
       arguments: [
         ArgumentDefinition(
-          name: "NAME[@VERSION]", help: "The profile; without a version its newest one", completes: .profiles)
+          name: "NAME[@VERSION]", help: "The profile; without a version its newest one", completes: .profiles,
+          field: FormField("Profile", example: "shop@1.1.0"))
       ],
       options: [
-        .value("first", "CLUSTER", "The cluster to start with (default: the first by name)", completes: .clusters),
         .value(
-          "wave", "KEY=VALUE", "Clusters with this label change together; those in no wave come last", repeats: true),
-        .value("max-failures", "N", "How many clusters may fail before the rest wait (default 0)"), scheduleOption,
+          "first", "CLUSTER", "The cluster to start with (default: the first by name)", completes: .clusters,
+          field: FormField("Start with", example: "edge")),
+        .value(
+          "wave", "KEY=VALUE", "Clusters with this label change together; those in no wave come last", repeats: true,
+          field: FormField("Waves", example: "region=south", source: .labels)),
+        .value(
+          "max-failures", "N", "How many clusters may fail before the rest wait (default 0)",
+          field: FormField("Failures allowed", example: "2")), scheduleOption,
       ] + changeOptions,
       formats: OutputFormat.all
     ) { invocation in

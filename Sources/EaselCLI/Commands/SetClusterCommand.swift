@@ -7,17 +7,30 @@ let setCommand = CommandDefinition(
       name: "cluster", aliases: ["clusters", "cl"],
       summary: "Set a cluster's maintenance windows, patch command, check and labels",
       discussion: "The change applies at once and touches no host. The value none removes a setting.",
-      arguments: [ArgumentDefinition(name: "NAME", help: "The cluster's name", completes: .clusters)],
+      arguments: [
+        ArgumentDefinition(
+          name: "NAME", help: "The cluster's name", completes: .clusters, field: FormField("Cluster", example: "edge"))
+      ],
       options: [
         .value(
-          "window", "WINDOW", "A weekly window such as 'Sat 02:00-05:00'; those given replace all others", repeats: true
+          "window", "WINDOW", "A weekly window such as 'Sat 02:00-05:00'; those given replace all others",
+          repeats: true, field: FormField("Windows", example: "'Sat 02:00-05:00'", empty: "none", emptyValue: "none")
         ),
-        .value("time-zone", "ZONE", "The time zone of the windows, such as Europe/Berlin (default UTC)"),
-        .value("patch-command", "COMMAND", "What easel patch cluster runs as root on each host"),
-        .value("check-pods", "ON", "Whether the check starts its test pods: on or off", choices: ["on", "off"]),
+        .value(
+          "time-zone", "ZONE", "The time zone of the windows, such as Europe/Berlin (default UTC)",
+          field: FormField("Time zone", example: "Europe/Berlin", emptyValue: "none")),
+        .value(
+          "patch-command", "COMMAND", "What easel patch cluster runs as root on each host",
+          field: FormField("Patch command", example: "apt-get -y upgrade", emptyValue: "none")),
+        .value(
+          "check-pods", "ON", "Whether the check starts its test pods: on or off", choices: ["on", "off"],
+          field: FormField(
+            "Test pods", standard: "on",
+            help: "The health check starts small pods to test the network and DNS. Without them it only reads")),
         .value(
           "label", "KEY=VALUE", "A label, for the waves of a rollout; those given replace all others", short: "l",
-          repeats: true),
+          repeats: true,
+          field: FormField("Labels", example: "region=south", source: .labels, empty: "none", emptyValue: "none")),
       ], formats: OutputFormat.structures, run: setCluster)
   ])
 

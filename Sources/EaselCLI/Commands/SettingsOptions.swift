@@ -6,35 +6,59 @@ import FoundationEssentials
 let registryLoginOption = OptionDefinition.value(
   "registry-login", "HOST=FILE",
   "A registry's login, from a file with USER:PASSWORD; - is standard input, or asks for it",
-  repeats: true, completes: .files)
+  repeats: true, completes: .files,
+  field: FormField(
+    "Logins of registries", example: "docker.io=login.txt",
+    help: "A registry, an equals sign and a file with a line such as alice:secret; - as the file asks for it"))
 
 let proxyLoginOption = OptionDefinition.value(
   "proxy-login", "FILE", "The proxy's login, from a file with USER:PASSWORD; - is standard input, or asks for it",
-  completes: .files)
+  completes: .files,
+  field: FormField(
+    "Login of the proxy", example: "login.txt", help: "A file with a line such as alice:secret; - asks for it"))
 
 /// The common settings of a new cluster. A file has all of them: docs/cluster-settings.md.
 let settingsOptions: [OptionDefinition] = [
   .value(
     "schedulable", "BOOL", "Whether workloads run on control planes (default: only without workers)",
-    choices: ["true", "false"]),
+    choices: ["true", "false"], field: FormField("Pods on control planes", names: ["true": "Yes", "false": "No"])),
   .value(
     "encrypt-secrets", "BOOL", "Whether Secrets are encrypted in etcd (default true); it cannot be turned off later",
-    choices: ["true", "false"]),
-  .flag("hardened", "Add the audit log and the other settings of the CIS benchmark"),
-  .value("virtual-ip", "ADDRESS", "A free address of the control planes' subnet that survives any one of them"),
-  .value("dns", "ADDRESS", "A name server that CoreDNS forwards to (default: those of the host)", repeats: true),
-  .value("proxy", "URL", "The proxy for pulling images"),
-  .value("no-proxy", "NAMES", "Hosts, domains and networks to reach without it, separated by commas", repeats: true),
-  .value("registry-mirror", "HOST=URL", "A mirror to try before a registry, such as docker.io", repeats: true),
+    choices: ["true", "false"], field: FormField("Encrypt Secrets", standard: "true")),
+  .flag("hardened", "Add the audit log and the other settings of the CIS benchmark", field: FormField("Hardened")),
   .value(
-    "registry-ca", "HOST=FILE", "The certificate authority of a registry or a mirror", repeats: true, completes: .files),
+    "virtual-ip", "ADDRESS", "A free address of the control planes' subnet that survives any one of them",
+    field: FormField("Virtual IP", example: "192.168.1.50")),
+  .value(
+    "dns", "ADDRESS", "A name server that CoreDNS forwards to (default: those of the host)", repeats: true,
+    field: FormField("Name servers", example: "192.168.1.1")),
+  .value(
+    "proxy", "URL", "The proxy for pulling images", field: FormField("Proxy", example: "http://proxy.example.com:3128")),
+  .value(
+    "no-proxy", "NAMES", "Hosts, domains and networks to reach without it, separated by commas", repeats: true,
+    field: FormField("Without the proxy", example: "example.com,10.0.0.0/8")),
+  .value(
+    "registry-mirror", "HOST=URL", "A mirror to try before a registry, such as docker.io", repeats: true,
+    field: FormField("Mirrors", example: "docker.io=https://mirror.example.com")),
+  .value(
+    "registry-ca", "HOST=FILE", "The certificate authority of a registry or a mirror", repeats: true, completes: .files,
+    field: FormField("Authorities of registries", example: "harbor.example=ca.pem")),
   registryLoginOption, proxyLoginOption,
   .value(
     "image", "IMAGE", "An image that every node gets from the site's content; or the system of boxes, as NAME@NUMBER",
-    repeats: true),
-  .value("cert-san", "NAME", "A further name or address in the API servers' certificate", repeats: true),
-  .value("kubelet-arg", "NAME=VALUE", "A flag of the kubelets, such as max-pods=200", repeats: true),
-  .value("api-server-arg", "NAME=VALUE", "A flag of the API servers", repeats: true),
+    repeats: true,
+    field: FormField(
+      "Images", example: "docker.io/library/nginx:1.27",
+      help: "An image that every node gets from the site's content; or the system of boxes, such as shop-os@2")),
+  .value(
+    "cert-san", "NAME", "A further name or address in the API servers' certificate", repeats: true,
+    field: FormField("Further names of the API", example: "api.example.com")),
+  .value(
+    "kubelet-arg", "NAME=VALUE", "A flag of the kubelets, such as max-pods=200", repeats: true,
+    field: FormField("Flags of the kubelets", example: "max-pods=200")),
+  .value(
+    "api-server-arg", "NAME=VALUE", "A flag of the API servers", repeats: true,
+    field: FormField("Flags of the API servers", example: "event-ttl=2h")),
 ]
 
 extension Cluster.Spec {

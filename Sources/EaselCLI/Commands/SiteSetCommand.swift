@@ -7,16 +7,26 @@ let siteSetCommand = CommandDefinition(
     "A running engine applies the change at once, and reloads content.json whenever it changes. The targets or receivers\n"
     + "of an option replace those that it had. The site acts automatically only while an engine runs: see docs/unattended.md.",
   options: [
-    .value("content", "DIR", "The folder with content.json", completes: .files),
-    .value("keep-operations", "N", "Keep at most N operations that have ended, with their tasks and logs"),
+    .value(
+      "content", "DIR", "The folder with content.json", completes: .files,
+      field: FormField("Content folder", example: "/srv/content")),
+    .value(
+      "keep-operations", "N", "Keep at most N operations that have ended, with their tasks and logs",
+      field: FormField(
+        "Operations to keep", example: "500",
+        help: "At most this many operations that have ended are kept, with their tasks and logs")),
     .value(
       "keep-days", "D",
-      "Keep them for D days; the last few of each cluster and host, and the audit log, are always kept"),
+      "Keep them for this long; the last few of each cluster and host, and the audit log, are always kept",
+      field: FormField("Keep them for", example: "90d", unit: .days)),
     .value(
       "downloads", "WHEN", "Download content on request (ask), always (allow) or never (forbid)",
-      choices: Site.Downloads.allCases.map(\.rawValue)),
-    .value("backup-every", "HOURS", "Back up each cluster every HOURS hours (default 24), or never with 0"),
-  ] + SiteSetting.all.map { .value($0.name, $0.placeholder, $0.help, repeats: $0.repeats, choices: $0.choices) }
+      choices: Site.Downloads.allCases.map(\.rawValue),
+      field: FormField("Download content", names: ["ask": "On request", "allow": "Always", "forbid": "Never"])),
+    .value(
+      "backup-every", "HOURS", "Back up each cluster this often (default 24h), or never with 0",
+      field: FormField("Back up clusters every", example: "12h", unit: .hours, empty: "never", emptyValue: "0")),
+  ] + SiteSetting.all.map(\.option)
 ) { invocation in
   let (operations, days) = (
     try invocation.integer("keep-operations", in: 0...1_000_000),
@@ -60,6 +70,9 @@ private struct UnattendedChange {
     let (site, wantsKey) = (try invocation.snapshot.site, invocation.value("backup-key") == "new")
     var spec = site.spec
     for setting in given where !(wantsKey && setting.name == "backup-key") {
+      if setting.option.field?.unit != nil, invocation.value(setting.name).flatMap({ Int($0) }) == nil {
+        _ = try invocation.integer(setting.name, in: 0...525_600)
+      }
       try setting.set(&spec, invocation.all(setting.name))
     }
     if wantsKey || spec.backupTargets != nil && spec.backupKey == nil {

@@ -8,7 +8,11 @@ let statusCommand = CommandDefinition(
   summary: "Show what the console's Overview shows: findings, clusters, nodes with their load, and failing pods",
   discussion:
     "Of a large site, load and pods are shown for \(Monitoring.clusterLimit) clusters and \(Monitoring.nodeLimit) nodes. See docs/dashboard.md.",
-  options: [.value("cluster", "NAME", "Include the load and the pods of this cluster", completes: .clusters)],
+  options: [
+    .value(
+      "cluster", "NAME", "Include the load and the pods of this cluster", completes: .clusters,
+      field: FormField("Cluster", example: "edge"))
+  ],
   formats: OutputFormat.structures
 ) { invocation in
   let monitoring = try invocation.site.send(GetMonitoring(cluster: invocation.value("cluster")))

@@ -7,7 +7,9 @@ let upgradeSiteCommand = CommandDefinition(
     "The engine tries the release as soon as no operation runs. If that does not come up healthy, the earlier release returns with\n"
     + "its store. Clusters keep running. Interrupting this command does not stop the upgrade.",
   options: [
-    .value("version", "VERSION", "Such as 1.0.0 (default: the newest in the content)"), yesOption, dryRunOption,
+    .value(
+      "version", "VERSION", "Such as 1.0.0 (default: the newest in the content)",
+      field: FormField("Release of Easel", example: "1.0.0")), yesOption, dryRunOption,
   ]
 ) { invocation in
   let wanted = try invocation.value("version").map { try ReleaseNumber(option: "version", $0) }

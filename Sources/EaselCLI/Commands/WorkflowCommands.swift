@@ -32,25 +32,40 @@ extension CommandDefinition {
     let completions: [Kind: Completes] = [
       .machine: .machines, .host: .hosts, .backup: .backups, .volumeBackup: .volumeBackups,
     ]
+    let examples: [Kind: String] = [
+      .machine: "edge-cp-1", .host: "node6", .backup: "edge-backup-3", .volumeBackup: "edge-shop-database-3",
+    ]
     var options: [OptionDefinition] = command.arguments.map {
       .value(
         $0.name, $0.kind == .volumeBackup ? "BACKUP" : $0.kind.rawValue.uppercased(), $0.help,
-        completes: completions[$0.kind] ?? .nothing)
+        completes: completions[$0.kind] ?? .nothing, field: FormField($0.label, example: examples[$0.kind] ?? ""))
     }
-    options += command.flags.map { .flag($0.name, $0.help) }
+    options += command.flags.map { .flag($0.name, $0.help, field: FormField($0.label)) }
     if command.choosesItems {
       options.append(
         .value(
-          "item", "ITEM", "Only this file or object, such as n1:/etc/containerd/config.toml or coredns", repeats: true))
+          "item", "ITEM", "Only this file or object, such as n1:/etc/containerd/config.toml or coredns", repeats: true,
+          field: FormField("Only these items", example: "coredns")))
     }
     if command.verb == .repairCluster {
-      options.append(.flag("force", "With --item: restore it although that can lose data, which the plan describes"))
+      options.append(
+        .flag(
+          "force", "With --item: restore it although that can lose data, which the plan describes",
+          field: FormField("Even if data can be lost")))
     }
     let subject =
       switch command.subject {
-      case .cluster: ArgumentDefinition(name: "CLUSTER", help: "The cluster's name", completes: .clusters)
+      case .cluster:
+        ArgumentDefinition(
+          name: "CLUSTER", help: "The cluster's name", completes: .clusters,
+          field: FormField("Cluster", example: "edge"))
       case .machine, .node: machineName
-      case .volume: ArgumentDefinition(name: "VOLUME", help: "CLUSTER/NAMESPACE/CLAIM", completes: .volumes)
+      case .volume:
+        ArgumentDefinition(
+          name: "VOLUME", help: "CLUSTER/NAMESPACE/CLAIM", completes: .volumes,
+          field: FormField(
+            "Volume", example: "edge/shop/database",
+            help: "The cluster, the namespace and the claim. Its present data is kept beside the restored one"))
       }
     self.init(
       name: name, aliases: aliases[name] ?? [], summary: command.summary, arguments: [subject],

@@ -16,8 +16,10 @@ enum WorkloadType: String, CaseIterable {
 }
 
 let workloadOptions: [OptionDefinition] = [
-  .value("namespace", "NAME", "Of pods, claims and warnings: only those in this namespace", short: "n"),
-  .value("node", "NAME", "Of pods: only those on this node"),
+  .value(
+    "namespace", "NAME", "Of pods, claims and warnings: only those in this namespace", short: "n",
+    field: FormField("Namespace", example: "shop")),
+  .value("node", "NAME", "Of pods: only those on this node", field: FormField("Node", example: "node1")),
 ]
 
 /// Prints what the console's Workloads tab lists, in its order.

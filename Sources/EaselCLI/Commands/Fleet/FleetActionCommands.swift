@@ -14,12 +14,22 @@ let fleetActionCommands = Action.Verb.allCases.map { verb in
     discussion:
       "A site does it once, at its next sync, unless the order has expired by then. Its report has the result.",
     arguments: [fleetSitesArgument],
-    options: siteChoiceOptions + [.value("cluster", "NAME", "Only this cluster")]
-      + (isAboutOperation ? [.value("operation", "NAME", "Only this operation")] : [])
-      + (verb == .skip ? [.value("item", "NAME", "If several have stopped: the machine or host")] : [])
+    options: siteChoiceOptions + [
+      .value("cluster", "NAME", "Only this cluster", field: FormField("Cluster", example: "edge"))
+    ]
+      + (isAboutOperation
+        ? [.value("operation", "NAME", "Only this operation", field: FormField("Operation", example: "upgrade-edge-2"))]
+        : [])
+      + (verb == .skip
+        ? [
+          .value(
+            "item", "NAME", "If several have stopped: the machine or host",
+            field: FormField("Machine or host", example: "edge-workers-1"))
+        ] : [])
       + [
         .value(
-          "expires", "TIME", "How long the order counts, such as 2h (default 1d; by stick, the fleet's stickDays)"),
+          "expires", "TIME", "How long the order counts, such as 2h (default 1d; by stick, the fleet's stickDays)",
+          field: FormField("Expires after", example: "2h")),
         yesOption, dryRunOption,
       ]
   ) { try order(verb, $0) }

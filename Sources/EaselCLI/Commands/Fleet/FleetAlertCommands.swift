@@ -9,7 +9,7 @@ let fleetMetricsCommand = CommandDefinition(
   options: [
     .value(
       "file", "FILE", "Replace this file atomically instead, for node-exporter's textfile collector",
-      completes: .newFiles)
+      completes: .newFiles, field: FormField("Metrics file", example: "/var/lib/node-exporter/fleet.prom"))
   ]
 ) { invocation in
   let text = try invocation.headquarters.view().metrics(at: .wallClock())
@@ -21,8 +21,12 @@ let fleetNotifyCommand = CommandDefinition(
   name: "notify", summary: "Choose who this clone tells about silent sites, findings and stopped rollouts",
   discussion: "Each easel fleet sync in this clone sends what has begun or ended. The addresses are in no commit.",
   options: [
-    .value("to", "RECEIVER", "Send alerts to \(Receiver.expectedText); none turns it off", repeats: true),
-    .flag("test", "Send a test notice to each receiver"),
+    .value(
+      "to", "RECEIVER", "Send alerts to \(Receiver.expectedText); none turns it off", repeats: true,
+      field: FormField(
+        "Send alerts to", example: "https://ntfy.example.com/shops", empty: "nobody", emptyValue: "none",
+        help: receiverHelp)),
+    .flag("test", "Send a test notice to each receiver", field: FormField("Send a test notice")),
   ]
 ) { invocation in
   let fleet = try invocation.headquarters

@@ -14,12 +14,23 @@ let fleetCommand = CommandDefinition(
     fleetUnpinCommand, fleetSealCommand, fleetSealURLCommand, fleetDeleteCommand, fleetRemoveCommand, fleetLeaveCommand,
   ] + fleetActionCommands)
 
-let fleetSiteArgument = ArgumentDefinition(name: "SITE", help: "The site's name in the fleet")
-let fleetSitesArgument = ArgumentDefinition(name: "SITE", help: "The sites", required: false, repeats: true)
-let siteChoiceOptions = [selectorOption("Also the sites with these labels"), .flag("all", "All sites")]
-let stickOption = OptionDefinition.value("stick", "DIR", "The folder at which a stick is mounted", completes: .newFiles)
+let fleetSiteArgument = ArgumentDefinition(
+  name: "SITE", help: "The site's name in the fleet", field: FormField("Site", example: "shop-17", source: .fleetSites))
+let fleetSitesArgument = ArgumentDefinition(
+  name: "SITE", help: "The sites", required: false, repeats: true,
+  field: FormField("Sites", example: "shop-17", source: .fleetSites))
+let siteChoiceOptions = [
+  selectorOption("Also the sites with these labels"), .flag("all", "All sites", field: FormField("All sites")),
+]
+let stickOption = OptionDefinition.value(
+  "stick", "DIR", "The folder at which a stick is mounted", completes: .newFiles,
+  field: FormField("Stick", example: "/media/stick"))
 
-func selectorOption(_ help: String) -> OptionDefinition { .value("selector", "KEY=VALUE", help, short: "l") }
+func selectorOption(_ help: String) -> OptionDefinition {
+  .value(
+    "selector", "KEY=VALUE", help, short: "l",
+    field: FormField("With the labels", example: "region=south", source: .labels))
+}
 
 extension Invocation {
   /// The fleet of `--fleet`, or the one in the current folder; nil at a site.
@@ -67,11 +78,10 @@ extension Invocation {
   /// In seconds.
   func duration(_ option: String) throws -> Int? {
     try value(option).map { text in
-      let units: [Character: Int] = ["s": 1, "m": 60, "h": 3600, "d": 86_400]
-      guard let unit = text.last.flatMap({ units[$0] }), let count = Int(text.dropLast()),
-        (1...1000 * 86_400 / unit).contains(count)
-      else { throw usage("--\(option) takes a time from 1s to 1000d, such as 30m or 2h, not \"\(text)\"") }
-      return count * unit
+      guard let seconds = TimeUnit.seconds(in: text), (1...1000 * 86_400).contains(seconds) else {
+        throw usage("--\(option) takes a time from 1s to 1000d, such as 30m or 2h, not \"\(text)\"")
+      }
+      return seconds
     }
   }
 

@@ -5,14 +5,25 @@ import EaselSiteAPI
 
 let fleetInitCommand = CommandDefinition(
   name: "init", summary: "Create the repository of a fleet, with you as its first signer",
-  arguments: [ArgumentDefinition(name: "DIR", help: "A new folder; it names the fleet", completes: .newFiles)],
+  arguments: [
+    ArgumentDefinition(
+      name: "DIR", help: "A new folder; it names the fleet", completes: .newFiles,
+      field: FormField("Folder", example: "shops"))
+  ],
   options: [
     .value(
-      "remote", "URL", "An empty repository at a git host; without one, sites join the folder itself, or by stick"),
+      "remote", "URL", "An empty repository at a git host; without one, sites join the folder itself, or by stick",
+      field: FormField("Repository", example: "git@git.example.com:shops.git")),
     .value(
-      "key", "FILE", "Your SSH key (default: git's user.signingkey, one in ~/.ssh, or a new one)", completes: .files),
-    .value("signer", "NAME", "Your name in the sites' audit logs (default: your user)"),
-    .value("simulated", "N", "With N simulated sites, 1 to 100000"),
+      "key", "FILE", "Your SSH key (default: git's user.signingkey, one in ~/.ssh, or a new one)", completes: .files,
+      field: FormField("Signing key", example: "/home/alice/.ssh/id_ed25519")),
+    .value(
+      "signer", "NAME", "Your name in the sites' audit logs (default: your user)",
+      field: FormField("Your name", example: "alice")),
+    .value(
+      "simulated", "N", "With N simulated sites, 1 to 100000",
+      field: FormField(
+        "Simulated sites", example: "200", help: "For a simulated fleet: how many sites it has, 1 to 100000")),
   ]
 ) { invocation in
   try Terminal.requireWritable()

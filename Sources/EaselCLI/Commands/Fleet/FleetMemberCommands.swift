@@ -4,10 +4,17 @@ import EaselModel
 import EaselSiteAPI
 
 private let labelOption = OptionDefinition.value(
-  "label", "KEY=VALUE", "A label, which selects the site's groups; KEY= removes one", repeats: true)
+  "label", "KEY=VALUE", "A label, which selects the site's groups; KEY= removes one", repeats: true,
+  field: FormField(
+    "Labels", example: "region=south", source: .labels,
+    help: "Labels select the site's groups. One without a value, such as region=, is removed"))
 private let sshOption = OptionDefinition.value(
-  "ssh", "URL", "Where the console reaches the site live: ssh://USER@HOST, or none")
-let fleetClusterArgument = ArgumentDefinition(name: "CLUSTER", help: "The cluster's name")
+  "ssh", "URL", "Where the console reaches the site live: ssh://USER@HOST, or none",
+  field: FormField(
+    "SSH address", example: "ssh://root@shop-17.example.com", emptyValue: "none",
+    help: "Where the console reaches the site live"))
+let fleetClusterArgument = ArgumentDefinition(
+  name: "CLUSTER", help: "The cluster's name", field: FormField("Cluster", example: "edge"))
 
 private func sshAddress(_ invocation: Invocation) throws -> String? {
   guard let url = invocation.value("ssh"), url != "none" else { return nil }
@@ -18,11 +25,21 @@ private func sshAddress(_ invocation: Invocation) throws -> String? {
 let fleetAcceptCommand = CommandDefinition(
   name: "accept", summary: "Accept a site that has joined",
   discussion: "The definitions of its clusters are taken into the repository from its report.",
-  arguments: [ArgumentDefinition(name: "SITE", help: fleetSiteArgument.help, required: false)],
+  arguments: [
+    ArgumentDefinition(
+      name: "SITE", help: fleetSiteArgument.help, required: false,
+      field: FormField("Site", example: "shop-17", source: .fleetSites))
+  ],
   options: [
-    .value("fingerprint", "SHA256:...", "What easel fleet status shows at the site"), labelOption,
+    .value(
+      "fingerprint", "SHA256:...", "What easel fleet status shows at the site",
+      field: FormField("Fingerprint", example: "SHA256:nThbg6kXUpJWGl7E1IGOCspRomTxdCARLviKw6E5SY8")), labelOption,
     sshOption,
-    .value("file", "FILE", "Many sites, a line each: NAME FINGERPRINT KEY=VALUE ...", completes: .files),
+    .value(
+      "file", "FILE", "Many sites, a line each: NAME FINGERPRINT KEY=VALUE ...", completes: .files,
+      field: FormField(
+        "List of sites", example: "sites.txt",
+        help: "Many sites, a line each, with the name, the fingerprint and any labels")),
   ]
 ) { invocation in
   let (labels, ssh) = (try pairs(invocation, "label"), try sshAddress(invocation))
@@ -46,11 +63,23 @@ let fleetInviteCommand = CommandDefinition(
   discussion:
     "Each gets its groups' files, their sealed values and the versions of the last rollouts. An invitation contains the site's\n"
     + "key: keep it secret, and delete it after its use. The file authorized_keys has the public keys, for the git host.",
-  arguments: [ArgumentDefinition(name: "SITE", help: "The names of the sites", required: false, repeats: true)],
+  arguments: [
+    ArgumentDefinition(
+      name: "SITE", help: "The names of the sites", required: false, repeats: true,
+      field: FormField("New sites", example: "shop-201"))
+  ],
   options: [
-    .value("file", "FILE", "Many sites, a line each: NAME KEY=VALUE ...", completes: .files), labelOption,
-    .value("to", "DIR", "The folder for the invitations, outside of the clone", completes: .newFiles),
-    .value("url", "URL", "The repository as the sites reach it (default: this clone's, without its login)"),
+    .value(
+      "file", "FILE", "Many sites, a line each: NAME KEY=VALUE ...", completes: .files,
+      field: FormField(
+        "List of sites", example: "sites.txt", help: "Many sites, a line each, such as: shop-201 region=south")),
+    labelOption,
+    .value(
+      "to", "DIR", "The folder for the invitations, outside of the clone", completes: .newFiles,
+      field: FormField("Folder", example: "/media/stick/invitations", isRequired: true)),
+    .value(
+      "url", "URL", "The repository as the sites reach it (default: this clone's, without its login)",
+      field: FormField("Repository", example: "git@git.example.com:shops.git")),
   ]
 ) { invocation in
   let file = invocation.value("file")

@@ -7,9 +7,12 @@ let fleetPlanCommand = CommandDefinition(
     "It runs the sites' own rules on their last reports, and publishes nothing. The exit status is 3 if a site will refuse\n"
     + "its order, or if sync would not publish it.",
   arguments: [
-    ArgumentDefinition(name: "COMMIT", help: "A commit or a branch (default: the files in the folder)", required: false)
+    ArgumentDefinition(
+      name: "COMMIT", help: "A commit or a branch (default: the files in the folder)", required: false,
+      field: FormField("Commit or branch", example: "main"))
   ],
-  options: [.flag("all", "Print every line, not only the first 20 of each kind")], formats: OutputFormat.structures
+  options: [.flag("all", "Print every line, not only the first 20 of each kind", field: FormField("Show every line"))],
+  formats: OutputFormat.structures
 ) { invocation in
   let session = try FleetSession(invocation.headquarters, merges: false)
   let plan = try session.plan(of: invocation.argument(0))
@@ -35,7 +38,9 @@ let fleetUnpinCommand = CommandDefinition(
     + "files has left. With --field, the sites take their groups' values.",
   arguments: [fleetSitesArgument],
   options: siteChoiceOptions + [
-    .value("field", "PATH", "A field below spec, such as kubernetesVersion or settings.kubelet", repeats: true)
+    .value(
+      "field", "PATH", "A field below spec, such as kubernetesVersion or settings.kubelet", repeats: true,
+      field: FormField("Fields", example: "kubernetesVersion"))
   ] + waveOptions + [yesOption]
 ) { invocation in
   let fields = invocation.all("field").map { $0.trimmingPrefix("spec.").split(separator: ".").map(String.init) }

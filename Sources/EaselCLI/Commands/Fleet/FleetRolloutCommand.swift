@@ -5,9 +5,14 @@ import EaselSiteAPI
 
 let waveOptions: [OptionDefinition] = [
   .value(
-    "waves", "1,10%,100%", "Go in waves: how many sites have the order after each (a rollout's default is 1,10%,100%)"),
-  .value("soak", "TIME", "How long a wave must stay healthy before the next one, such as 2h"),
-  .value("max-failures", "N", "How many sites may fail before it stops (default 0)"),
+    "waves", "1,10%,100%", "Go in waves: how many sites have the order after each (a rollout's default is 1,10%,100%)",
+    field: FormField("Waves", example: "1,10%,100%")),
+  .value(
+    "soak", "TIME", "How long a wave must stay healthy before the next one, such as 2h",
+    field: FormField("Wait between waves", example: "2h")),
+  .value(
+    "max-failures", "N", "How many sites may fail before it stops (default 0)",
+    field: FormField("Failures allowed", example: "2")),
 ]
 
 let fleetRolloutCommand = CommandDefinition(
@@ -16,13 +21,26 @@ let fleetRolloutCommand = CommandDefinition(
     "Each sync at headquarters releases the next wave when the last one has reported healthy. --max-failures alone changes the budget\n"
     + "of the current rollout, which lets a stopped one continue.",
   options: [
-    .value("version", "VERSION", "v1.36.1, or v1.36 for the newest in the fleet's content, otherwise upstream"),
-    .value("image", "NAME@NUMBER", "For boxes: an image in the fleet's content"),
-    .value("profile", "NAME@VERSION", "A profile in the fleet's repository"),
-    .value("easel", "VERSION", "A release of Easel in the fleet's content"),
-    .flag("changes", "The commits in this clone that are not published yet; they become one commit"),
+    .value(
+      "version", "VERSION", "v1.36.1, or v1.36 for the newest in the fleet's content, otherwise upstream",
+      field: FormField("Kubernetes", example: "v1.35", source: .versions)),
+    .value(
+      "image", "NAME@NUMBER", "For boxes: an image in the fleet's content",
+      field: FormField("System image", example: "shop-os@2")),
+    .value(
+      "profile", "NAME@VERSION", "A profile in the fleet's repository",
+      field: FormField("Profile", example: "shop@1.1.0")),
+    .value(
+      "easel", "VERSION", "A release of Easel in the fleet's content",
+      field: FormField("Release of Easel", example: "1.1.0")),
+    .flag(
+      "changes", "The commits in this clone that are not published yet; they become one commit",
+      field: FormField("Unpublished commits")),
     selectorOption("Only the sites with these labels, such as region=south"),
-  ] + waveOptions + [.flag("abort", "End the rollout; sites that have the order keep it"), yesOption, dryRunOption]
+  ] + waveOptions + [
+    .flag("abort", "End the rollout; sites that have the order keep it", field: FormField("End the rollout")),
+    yesOption, dryRunOption,
+  ]
 ) { invocation in
   let actions = ["version", "image", "profile", "easel", "changes", "abort"].filter(invocation.has)
   let budget = try invocation.integer("max-failures")

@@ -8,9 +8,15 @@ let fleetSealCommand = CommandDefinition(
   name: "seal", summary: "Encrypt masked values and logins of a cluster to the keys of sites", discussion: laterSites,
   arguments: [fleetClusterArgument, fleetSitesArgument],
   options: siteChoiceOptions + [
-    .value("set-file", "NAME=FILE", "The value of a masked variable; - asks for it", repeats: true, completes: .files),
+    .value(
+      "set-file", "NAME=FILE", "The value of a masked variable; - asks for it", repeats: true, completes: .files,
+      field: FormField(
+        "Values from files", example: "password=/root/password.txt",
+        help: "A name, an equals sign and the file with the value; - as the file asks for the value")),
     registryLoginOption, proxyLoginOption,
-    .value("remove", "NAME", "Remove a sealed value from the orders; a cluster that has it keeps it", repeats: true),
+    .value(
+      "remove", "NAME", "Remove a sealed value from the orders; a cluster that has it keeps it", repeats: true,
+      field: FormField("Values to remove", example: "password")),
   ] + waveOptions + [yesOption]
 ) { invocation in
   var values: [String: Secret?] = [:]
@@ -44,12 +50,22 @@ let fleetSealURLCommand = CommandDefinition(
   arguments: [
     ArgumentDefinition(
       name: "KIND", help: "notify, heartbeat or repository",
-      completes: .choices(Member.SiteValue.allCases.map(\.rawValue))),
+      completes: .choices(Member.SiteValue.allCases.map(\.rawValue)),
+      field: FormField(
+        "Address of",
+        names: [
+          "notify": "The receivers of alerts", "heartbeat": "The receivers of heartbeats",
+          "repository": "The repository",
+        ])),
     fleetSitesArgument,
   ],
   options: siteChoiceOptions + [
-    .value("file", "FILE", "The file with the addresses; - asks for one", completes: .files),
-    .flag("remove", "Remove it from the orders; receivers return to the site's own, and the repository stays"),
+    .value(
+      "file", "FILE", "The file with the addresses; - asks for one", completes: .files,
+      field: FormField("File with the addresses", example: "receivers.txt")),
+    .flag(
+      "remove", "Remove it from the orders; receivers return to the site's own, and the repository stays",
+      field: FormField("Remove it instead")),
   ] + waveOptions + [yesOption]
 ) { invocation in
   guard let kind = Member.SiteValue(rawValue: invocation.arguments[0]) else {

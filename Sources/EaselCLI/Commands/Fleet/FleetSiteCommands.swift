@@ -6,6 +6,7 @@ import EaselSiteAPI
 import EaselYAML
 
 private let modes = Membership.Mode.allCases.map(\.rawValue)
+private let modeNames = ["follow": "Are applied", "approve": "Wait for an approval here", "hold": "Are not applied"]
 private let modeHelp =
   "Whether the site applies orders (follow), asks for approval first (approve), or applies none (hold)"
 
@@ -13,12 +14,27 @@ let fleetJoinCommand = CommandDefinition(
   name: "join", summary: "Let this site follow a fleet",
   discussion:
     "It prints the fingerprint with which headquarters accepts the site. Join again to change the address; the key stays.",
-  arguments: [ArgumentDefinition(name: "URL", help: "The git repository; leave it out with --stick", required: false)],
+  arguments: [
+    ArgumentDefinition(
+      name: "URL", help: "The git repository; leave it out with --stick", required: false,
+      field: FormField(
+        "Repository", example: "git@git.example.com:shops.git",
+        help:
+          "The fleet's git repository. Leave it empty if you have an invitation, or if only a stick reaches this site"))
+  ],
   options: [
-    .value("name", "NAME", "The site's name in the fleet (default: its own)"), stickOption,
-    .value("id", "ID", "The fleet's id; without it, the site trusts the fleet that it finds first"),
-    .value("invitation", "FILE", "The site's file from easel fleet invite", completes: .files),
-    .value("mode", "MODE", modeHelp, choices: modes),
+    .value(
+      "name", "NAME", "The site's name in the fleet (default: its own)",
+      field: FormField("Name of this site", example: "shop-17")), stickOption,
+    .value(
+      "id", "ID", "The fleet's id; without it, the site trusts the fleet that it finds first",
+      field: FormField("Fleet's id", example: "3f9c2a7be41d05c86e12")),
+    .value(
+      "invitation", "FILE", "The site's file from easel fleet invite", completes: .files,
+      field: FormField("Invitation", example: "/media/stick/shop-17.yaml")),
+    .value(
+      "mode", "MODE", modeHelp, choices: modes,
+      field: FormField("Orders", empty: "As before, or as invited", names: modeNames)),
   ], formats: OutputFormat.structures
 ) { invocation in
   var request = try invocation.value("invitation").map(invitation) ?? JoinFleet(name: nil, url: nil)
@@ -69,7 +85,10 @@ let fleetApproveCommand = CommandDefinition(
 
 let fleetModeCommand = CommandDefinition(
   name: "mode", summary: "Choose what this site does with orders",
-  arguments: [ArgumentDefinition(name: "MODE", help: modeHelp, completes: .choices(modes))]
+  arguments: [
+    ArgumentDefinition(
+      name: "MODE", help: modeHelp, completes: .choices(modes), field: FormField("Orders", names: modeNames))
+  ]
 ) { invocation in
   guard let mode = Membership.Mode(rawValue: invocation.arguments[0]) else {
     throw invocation.usage("the mode is one of: \(modes.joined(separator: ", "))")

@@ -17,10 +17,13 @@ let fleetStatusCommand = CommandDefinition(
   name: "status", summary: "Show the fleet's sites, the last report of one, or this site's order",
   discussion: "It shows what the last sync has brought, and contacts nobody.",
   arguments: [
-    ArgumentDefinition(name: "SITE", help: "At headquarters: the site whose report to show", required: false)
+    ArgumentDefinition(
+      name: "SITE", help: "At headquarters: the site whose report to show", required: false,
+      field: FormField("Site", example: "shop-17", source: .fleetSites))
   ],
   options: [
-    selectorOption("Only the sites with these labels"), .flag("all", "List all sites, not only the 20 most urgent"),
+    selectorOption("Only the sites with these labels"),
+    .flag("all", "List all sites, not only the 20 most urgent", field: FormField("List all sites")),
   ], formats: OutputFormat.structures
 ) { invocation in
   guard let fleet = try invocation.fleet else {

@@ -10,10 +10,15 @@ let fleetSyncCommand = CommandDefinition(
   options: [
     stickOption,
     selectorOption("At headquarters: the sites whose content the stick gets (default: all that only a stick reaches)"),
-    .flag("overwrite", "At headquarters: replace a forged commit at the git host with this clone's branch"),
-    .flag("allow-plain-urls", "At headquarters: publish addresses that look as if they contain a secret"),
+    .flag(
+      "overwrite", "At headquarters: replace a forged commit at the git host with this clone's branch",
+      field: FormField("Replace a forged commit")),
+    .flag(
+      "allow-plain-urls", "At headquarters: publish addresses that look as if they contain a secret",
+      field: FormField("Publish plain addresses")),
     .value(
-      "sign", "COMMIT", "At headquarters: sign the unsigned commit at the git host, such as a merged pull request"),
+      "sign", "COMMIT", "At headquarters: sign the unsigned commit at the git host, such as a merged pull request",
+      field: FormField("Commit to sign", example: "4be81c0")),
   ]
 ) { invocation in
   let (stick, round) = (invocation.value("stick").map(OperatorFile.normalized), try invocation.selector)
@@ -41,11 +46,18 @@ let fleetResolveCommand = CommandDefinition(
   name: "resolve", summary: "Decide about a site that differs from its order",
   discussion:
     "What the site keeps stays until an order changes the same field. A cluster that exists only at the site is never deleted.",
-  arguments: [ArgumentDefinition(name: "SITE", help: "At headquarters: the site's name", required: false)],
+  arguments: [
+    ArgumentDefinition(
+      name: "SITE", help: "At headquarters: the site's name", required: false,
+      field: FormField("Site", example: "shop-17", source: .fleetSites))
+  ],
   options: [
     .value(
       "keep", "SIDE", "Whose definitions stay: the site's or the fleet's",
-      choices: Member.Decision.Side.allCases.map(\.rawValue)), yesOption,
+      choices: Member.Decision.Side.allCases.map(\.rawValue),
+      field: FormField(
+        "Keep", names: ["site": "What the site has", "fleet": "What the fleet has ordered"], isRequired: true)),
+    yesOption,
   ]
 ) { invocation in
   guard let side = invocation.value("keep").flatMap(Member.Decision.Side.init) else {
