@@ -16,6 +16,7 @@ package enum Impact: String, Sendable, Hashable, CaseIterable, Spoken {
   case noNewPods = "no-new-pods"
   case takesPods = "schedulable"
   case settingsChange = "settings-change"
+  case joinsSite = "joins-this-site"
   case none = "none"
 
   /// The width of the longest one.
@@ -30,7 +31,7 @@ extension Impact {
     case .shutsDown: .halt
     case .reboots: .reboot
     case .servicesRestart, .joins, .starts, .softwareInstalled: .restart
-    case .podsMove, .leavesCluster, .leavesEtcd, .noNewPods, .takesPods, .settingsChange: .reload
+    case .podsMove, .leavesCluster, .leavesEtcd, .noNewPods, .takesPods, .settingsChange, .joinsSite: .reload
     case .none: .none
     }
   }

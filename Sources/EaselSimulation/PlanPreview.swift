@@ -53,9 +53,15 @@ package struct PlanPreview: Codable, Sendable, Hashable {
     /// The machines or hosts that take part in it.
     package var items: Int
     package var seconds: Double
+    /// For how long it ran beside earlier steps; nil in the plan of an earlier release.
+    package var overlapSeconds: Double?
+    package var parts: [Part]?
 
-    package init(step: String, title: String, items: Int, seconds: Double) {
-      (self.step, self.title, self.items, self.seconds) = (step, title, items, seconds)
+    /// The share of one machine or host, counted from the start of the step.
+    package struct Part: Codable, Sendable, Hashable {
+      package var name: String
+      package var startsAfterSeconds: Double
+      package var seconds: Double
     }
   }
 
@@ -183,7 +189,7 @@ extension PlanPreview {
       lines.append("Host \(host)")
       for step in steps where step.host == host {
         var line = "  \(pad("\(step.number)", 3, right: true)). \(pad(step.action, 44)) "
-        line += "\(pad(step.impact.words, Impact.width)) \(step.reason)"
+        line += "\(pad(step.impact == .none ? "" : step.impact.words, Impact.width)) \(step.reason)"
         if !step.risk.isEmpty { line += "; \(step.risk)" }
         lines.append(line)
         if let text = step.text {
@@ -197,7 +203,7 @@ extension PlanPreview {
     if operation == nil, steps.isEmpty, obstacles.isEmpty { return lines.joined(separator: "\n") }
     let count = "\(steps.count) step\(steps.count == 1 ? "" : "s") on \(order.count) host\(order.count == 1 ? "" : "s")"
     if obstacles.isEmpty {
-      lines.append("\(count), about \(duration(expectedSeconds))")
+      lines.append("\(count), about \(Double(expectedSeconds).asElapsed)")
     } else {
       lines.append(
         "Blocked\(steps.isEmpty ? " before its first step" : ", with \(count) planned"): see the obstacles above")
@@ -208,10 +214,6 @@ extension PlanPreview {
   private func pad(_ text: String, _ width: Int, right: Bool = false) -> String {
     let blank = String(repeating: " ", count: max(0, width - text.count))
     return right ? blank + text : text + blank
-  }
-
-  private func duration(_ seconds: Int) -> String {
-    seconds < 120 ? "\(seconds) s" : "\((seconds + 30) / 60) min"
   }
 }
 
@@ -226,7 +228,7 @@ extension PlanPreview {
       sentences.append("The cluster stops.")
     } else if !interruptions.isEmpty {
       sentences.append(
-        pause > 0 ? "The API pauses for about \(Double(pause).asDuration)." : "Parts of the cluster are interrupted.")
+        pause > 0 ? "The API pauses for about \(Double(pause).asElapsed)." : "Parts of the cluster are interrupted.")
     }
     if felt.contains(.podsMove) || machineChanges.contains(where: { $0.action != .create }) {
       sentences.append("Pods move.")
@@ -245,8 +247,6 @@ extension PlanPreview {
     guard !steps.isEmpty else { return "" }
     let count = hosts.count { $0 != Self.engineHost }
     let extent = count == 0 ? "About" : "\(count) \(count == 1 ? "host" : "hosts"), about"
-    return
-      (["\(extent) \(expectedSeconds < 90 ? "\(expectedSeconds) seconds" : "\((expectedSeconds + 30) / 60) minutes")."]
-      + consequences).joined(separator: " ")
+    return (["\(extent) \(Double(expectedSeconds).asElapsed)."] + consequences).joined(separator: " ")
   }
 }

@@ -61,7 +61,7 @@ package enum Preview {
     else {
       try rehearsal.take(admitted)
       return PlanPreview(
-        summary: "immediately, without an operation; the result: \(admitted.submission.message)", operation: nil,
+        summary: announcement(of: admitted), operation: nil,
         steps: [], permanent: takeOver(admitted, of: site), interruptions: [], obstacles: [], hosts: [],
         credentials: [], expectedSeconds: 0, completes: true, timing: [], losses: [], machines: [:])
     }
@@ -304,19 +304,25 @@ package enum Preview {
       hosts: Set(tasks.compactMap(\.spec.target.host?.name)).sorted(by: NaturalOrder.precedes),
       credentials: credentials(for: steps, hosts: hosts),
       expectedSeconds: seconds,
-      completes: ended, timing: timing(of: operation), losses: losses(steps, in: site),
+      completes: ended, timing: operation.status.timing, losses: losses(steps, in: site),
       machines: Dictionary(
         (Array(site.machines) + Array(try copy.snapshot().machines)).compactMap { machine in
           machine.host.map { ($0.name, machine.name) }
         }, uniquingKeysWith: { _, new in new }))
   }
 
-  private static func timing(of operation: Operation) -> [PlanPreview.Timing] {
-    operation.status.steps.map { step in
-      let end = step.finishedAt ?? operation.status.finishedAt
-      let seconds = step.startedAt.flatMap { start in end.map { $0.seconds(since: start) } } ?? 0
-      return PlanPreview.Timing(step: step.name, title: step.title, items: step.items.count, seconds: seconds)
+  /// What a change without an operation will do. Admission words its message for when it is done.
+  private static func announcement(of admitted: Admitted) -> String {
+    var message = admitted.submission.message
+    if admitted.writes.isEmpty, admitted.deletes.isEmpty, !message.contains(" was ") { return message }
+    let tenses = [" was ": " will be ", " is now ": " will be ", " now has": " will have", " are: ": " will be: "]
+    // Only the first verb is Easel's own: a user's text may follow it.
+    let verbs = tenses.compactMap { done, planned in message.firstRange(of: done).map { (range: $0, planned: planned) }
     }
+    if let verb = verbs.min(by: { $0.range.lowerBound < $1.range.lowerBound }) {
+      message.replaceSubrange(verb.range, with: verb.planned)
+    }
+    return "at once: \(message)"
   }
 
   /// The hosts that are reset with what a member has kept on them.

@@ -31,7 +31,9 @@ package final class SimulatedExecutor: Executor {
   private var parts: [String: [UInt8]?] = [:]
   private var savedNow: Timestamp
   /// Where virtual and real time were tied together, when there is a pace.
-  private let anchor: (virtual: Timestamp, real: Int64)
+  private var anchor: (virtual: Timestamp, real: Int64)
+  /// The time that the clock is waiting to leap to; nil right after a leap.
+  private var awaited: Timestamp?
 
   package init(_ world: SimulatedWorld, now: Timestamp, sender: HostOwner, pace: Pace? = nil) {
     (self.world, self.now, self.sender, self.pace) = (world, now, sender, pace)
@@ -79,10 +81,14 @@ package final class SimulatedExecutor: Executor {
     let next = [world.nextEvent(), deadline].compactMap { $0 }.min()
     let comesSoon = next.map { $0.seconds(since: now) < SimulatedWorld.longestLeap } ?? false
     guard let pace else { return comesSoon }
+    // New work starts at the time at which the clock has stood. It must not be charged with the pause.
+    if let next, let awaited, next < awaited { anchor = (now, pace.clock()) }
+    awaited = next ?? .never
     if let next, let times = pace.times {
       let elapsed = Double(pace.clock() - anchor.real) * times
       let virtual = anchor.virtual.adding(seconds: elapsed / 1000)
       if next <= virtual {
+        awaited = nil
         advance(to: virtual)
         return true
       }

@@ -112,7 +112,7 @@ import Testing
     let kubeconfig = try await site.easel("kubeconfig", "edge")
     #expect(kubeconfig.status == 4 && kubeconfig.errors.contains("simulated"), "\(kubeconfig.errors)")
     let dry = try await site.easel("host", "maintenance", "host1", "on", "--dry-run")
-    #expect(dry.status == 0 && dry.output.hasPrefix("immediately, without an operation"), "\(dry.output)\(dry.errors)")
+    #expect(dry.status == 0 && dry.output.hasPrefix("at once: host host1 will be "), "\(dry.output)\(dry.errors)")
   }
 
   @Test(.timeLimit(.minutes(15)))

@@ -82,7 +82,10 @@ extension LocalBoxService {
         return "\(cluster.name): \(cluster.status.phase.words), \(ready) of \(cluster.spec.machineCount) nodes ready"
       }
       return .site(
-        clusters + site.operations.filter { !$0.status.phase.isFinal }.map { "\($0.name): \($0.status.phase.words)" })
+        clusters
+          + site.operations.filter { !$0.status.phase.isFinal }.map {
+            "\($0.name): \($0.waitWords ?? $0.status.phase.words)"
+          })
     }
     guard TextFile.exists("/etc/easel-join/site") else { return .none }
     let words = (TextFile.read("/run/easel-join/status")?.trimmed ?? "pending dialling the site").split(

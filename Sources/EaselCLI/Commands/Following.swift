@@ -136,7 +136,7 @@ struct OperationFollower {
     let doing = tasks.filter { $0.status.state == .running }
     waits.note(operation.status.steps, runningTasks: Set(doing.map(\.name)), at: MonotonicClock.milliseconds())
     for step in operation.status.steps {
-      for item in step.items {
+      for item in step.items where !operation.isWaitingAsPlanned || item.state != .blocked {
         let key = "\(step.name)/\(item.name)"
         guard shown[key] != item.state || tries[key] != item.attempt, item.state != .waiting else { continue }
         (shown[key], tries[key]) = (item.state, item.attempt)
@@ -149,7 +149,9 @@ struct OperationFollower {
     }
     if operation.status.phase == .blocked, shown["blocked:\(operation.status.message)"] == nil {
       shown["blocked:\(operation.status.message)"] = .blocked
-      print("blocked \(operation.status.message)")
+      print(
+        operation.waitWords.map { "waiting \($0) (\(operation.status.message))" }
+          ?? "blocked \(operation.status.message)")
     }
     guard live else { return }
     let done = operation.status.steps.count(where: \.state.isOver)

@@ -60,8 +60,8 @@ private func initialiseSite(_ invocation: Invocation) throws {
   let (path, snapshot) = (try invocation.site.send(request), try invocation.snapshot)
   if invocation.format.isStructured { return try printObject(snapshot.site, format: invocation.format) }
   Terminal.out(
-    count.map { "created the simulated site \(snapshot.site.name) with \($0) hosts in \(path)" }
-      ?? "created the site \(snapshot.site.name) in \(path); add hosts with: easel host add NAME")
+    count.map { "created the simulated site".naming(snapshot.site.name) + " with \($0) hosts in \(path)" }
+      ?? "created the site".naming(snapshot.site.name) + " in \(path); add hosts with: easel host add NAME")
 }
 
 private func loadSite(_ invocation: Invocation) throws {

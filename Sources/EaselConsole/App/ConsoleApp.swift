@@ -200,7 +200,7 @@ package struct ConsoleApp: Application {
 
   /// Schedules the next read.
   private mutating func follow(isTold: Bool) -> [ConsoleEffect] {
-    let isBusy = feed?.view.unfinished.isEmpty == false
+    let isBusy = feed?.view.unfinished.contains { !$0.isWaitingAsPlanned } == true
     let pause = Duration.milliseconds(isBusy ? 250 : 1000)
     following.isTold = isTold
     following.isLooking = false

@@ -20,6 +20,7 @@ struct LearntTimes: Sendable {
   }
 
   private struct Past {
+    var target: String
     var status: Operation.Status
     /// The steps that had something to do.
     var work: [Operation.Step]
@@ -31,12 +32,17 @@ struct LearntTimes: Sendable {
 
   init(_ verb: Operation.Verb?, in operations: Objects<Operation>) {
     past = operations.filter { $0.spec.verb == verb && $0.status.phase == .succeeded }
+      // An earlier release has counted a wait as a part of the step after it.
+      .filter { $0.spec.schedule == nil || $0.status.waits != nil }
       .sorted { $0.spec.requestedAt < $1.spec.requestedAt }
-      .map { Past(status: $0.status, work: $0.status.steps.filter(\.hasWork)) }
+      .map { Past(target: $0.spec.target.name, status: $0.status, work: $0.status.steps.filter(\.hasWork)) }
     var lengths: [Key: [Double]] = [:]
-    for step in past.flatMap(\.status.steps) where step.state == .done && !step.items.isEmpty {
-      guard let start = step.startedAt, let end = step.finishedAt else { continue }
-      lengths[Key(step: step.name, items: step.items.count), default: []].append(end.seconds(since: start))
+    for status in past.map(\.status) {
+      for step in status.steps where step.state == .done && !step.items.isEmpty {
+        guard let start = step.startedAt, let end = step.finishedAt else { continue }
+        lengths[Key(step: step.name, items: step.items.count), default: []].append(
+          status.workSeconds(from: start, to: end))
+      }
     }
     steps = lengths.compactMapValues(Self.entry)
   }
@@ -54,7 +60,9 @@ struct LearntTimes: Sendable {
     let alike = past.filter { $0.status.steps.map { Key(step: $0.name, items: $0.items.count) } == shape }
     return Self.entry(
       alike.compactMap { past in
-        past.status.startedAt.flatMap { start in past.status.finishedAt?.seconds(since: start) }
+        past.status.startedAt.flatMap { start in
+          past.status.finishedAt.map { past.status.workSeconds(from: start, to: $0) }
+        }
       })
   }
 
@@ -72,20 +80,29 @@ struct LearntTimes: Sendable {
         old.name == new.name && (new.state == .waiting || old.items.count == new.items.count)
       }
     }
-    return alike?.status.steps.map { step in
-      let seconds = step.startedAt.flatMap { start in step.finishedAt?.seconds(since: start) } ?? 0
-      return PlanPreview.Timing(step: step.name, title: step.title, items: step.items.count, seconds: seconds)
+    guard let alike else { return nil }
+    let names = Set(begun.flatMap(\.items).map(\.name) + [target.name])
+    // Machines are named after their cluster. Those that this operation has not named may not take part in it.
+    return alike.status.timing.map { timing in
+      var timing = timing
+      timing.parts = timing.parts?.compactMap { part in
+        var part = part
+        if part.name.hasPrefix(alike.target) { part.name = target.name + part.name.dropFirst(alike.target.count) }
+        return names.contains(part.name) ? part : nil
+      }
+      return timing
     }
   }
 
   /// The text for an estimate: `about 2m10s; took 1m50s here (3 times)`.
   static func sentence(assumed: Double, learnt: Entry?) -> String {
-    let supposed = Words.duration(assumed)
-    guard let learnt else { return tr("about \(supposed)") }
-    let (took, count) = (Words.duration(learnt.seconds), learnt.count)
+    tr("about \(Words.duration(assumed))") + (learnt.map(sentence) ?? "").prefixed("; ")
+  }
+
+  static func sentence(_ learnt: Entry) -> String {
+    let took = Words.duration(learnt.seconds)
     return tr(
-      count, one: "about \(supposed); took \(took) here (\(count) time)",
-      other: "about \(supposed); took \(took) here (\(count) times)")
+      learnt.count, one: "took \(took) here (\(learnt.count) time)", other: "took \(took) here (\(learnt.count) times)")
   }
 }
 

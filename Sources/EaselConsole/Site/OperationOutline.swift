@@ -6,23 +6,60 @@ internal import EaselTerminal
 enum OperationOutline {
   static func items(_ operation: Operation, site: SiteView) -> [TreeItem] {
     let standstill = Standstill(of: operation, site)
-    let going = Clock(state: nil, end: standstill?.since ?? site.now, stands: standstill != nil)
+    let going = Clock(
+      status: operation.status, state: nil, end: standstill?.since ?? site.now, stands: standstill != nil)
     let abort = operation.abortSteps.filter(\.hasWork)
     let own = operation.ownSteps.filter(\.hasWork).flatMap { step -> [TreeItem] in
-      guard let abortedAt = operation.abortedAt else { return lines(step, going, site) }
+      guard let abortedAt = operation.abortedAt else {
+        let waits = waits(before: step, of: operation, site)
+        // Such a step does nothing but wait.
+        if !waits.isEmpty, Operation.Gate(rawValue: step.name) != nil, step.state != .stopped { return waits }
+        return waits + lines(withoutWait(step, of: operation), going, site)
+      }
       // Steps that were unfinished at an abort stopped then. Steps that had not started never will, unless the abort
       // includes them.
       if step.state == .waiting {
         return abort.contains { $0.title == step.title }
-          ? [] : lines(step, Clock(state: tr("not run"), end: abortedAt), site)
+          ? [] : lines(step, Clock(status: operation.status, state: tr("not run"), end: abortedAt), site)
       }
-      return lines(step, Clock(state: tr("abandoned"), end: abortedAt), site)
+      return lines(step, Clock(status: operation.status, state: tr("abandoned"), end: abortedAt), site)
     }
     return own + abort.flatMap { lines($0, going, site) }
   }
 
+  /// The id of the line of the waits before a step.
+  static func waitID(_ step: String) -> String { "\(step)//wait" }
+
+  /// One line for all the waits that a step has had.
+  private static func waits(before step: Operation.Step, of operation: Operation, _ site: SiteView) -> [TreeItem] {
+    let waits = (operation.status.waits ?? []).filter { $0.step == step.name }
+    guard let last = waits.last else { return [] }
+    let seconds = waits.map { ($0.finishedAt ?? site.now).seconds(since: $0.startedAt) }.reduce(0, +)
+    let state = last.finishedAt == nil ? Span(tr("waiting"), .info) : Span(tr("done"), .ok)
+    return [
+      TreeItem(
+        waitID(step.name), depth: 0, [Span(operation.title(of: last), .heading)], trailing: [state, time(seconds)])
+    ]
+  }
+
+  /// What waits for its time is pending, not blocked.
+  private static func withoutWait(_ step: Operation.Step, of operation: Operation) -> Operation.Step {
+    guard step.state == .blocked, operation.isWaitingAsPlanned else { return step }
+    var pending = Operation.Step(name: step.name, title: step.title)
+    if step.items.contains(where: \.state.isOver) {
+      pending.items = step.items.map { $0.state.isOver ? $0 : Operation.Item(name: $0.name, state: .waiting) }
+    }
+    return pending
+  }
+
+  private static func time(_ seconds: Double?) -> Span {
+    let text = seconds.map(Words.duration) ?? ""
+    return Span(String(repeating: " ", count: max(0, 7 - text.count)) + text, .muted)
+  }
+
   /// How to show states and times.
   private struct Clock {
+    var status: Operation.Status
     /// Replaces the word for an unfinished state.
     var state: String?
     /// The end time of unfinished steps.
@@ -31,8 +68,6 @@ enum OperationOutline {
     var stands = false
 
     func trailing(_ state: Operation.StepState, _ start: Timestamp?, _ finish: Timestamp?) -> [Span] {
-      let time = start.map { Words.duration((finish ?? end).seconds(since: $0)) } ?? ""
-      let pad = String(repeating: " ", count: max(0, 7 - time.count))
       let word =
         if state.isOpen || state == .waiting, let given = self.state {
           Span(state == .waiting ? tr("not run") : given, .muted)
@@ -41,7 +76,7 @@ enum OperationOutline {
         } else {
           Span(state.word, state.style)
         }
-      return [word, Span(pad + time, .muted)]
+      return [word, time(start.map { status.workSeconds(from: $0, to: finish ?? end) })]
     }
   }
 

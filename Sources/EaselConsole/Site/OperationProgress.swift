@@ -7,18 +7,24 @@ internal import EaselTerminal
 struct OperationProgress: Sendable {
   /// 0...1; while it is being aborted, the progress of the abort.
   var fraction: Double
-  /// The title of the running or stopped step.
+  /// The title of the running or stopped step, or what it waits for as planned.
   var step: String
   /// The active host and its stage, in one line.
   var detail: String
+  /// Without the waits for its time.
   var elapsed: Double
   /// The progress of an incomplete operation that has ended.
   var given: String?
 
+  let isMoving: Bool
+
   /// The share as short text: `50%`, or `3/7` steps if it ended incomplete.
   private(set) var share = ""
+  /// All of it for one cell: `62% Join workers`, `Stopped: Join workers` or `Scheduled for Sat 02:00`.
+  private(set) var summary = Span("")
 
   init(_ operation: Operation, site: SiteView) {
+    isMoving = operation.activity == .moving
     let steps = operation.stepsAtWork.filter(\.hasWork)
     let times = operation.abortedAt == nil && !operation.status.phase.isFinal ? Self.expected(operation, site) : nil
     var (done, whole) = (0.0, 0.0)
@@ -26,7 +32,7 @@ struct OperationProgress: Sendable {
       // Steps without a duration count a little.
       let weight = times.map { max(0.5, $0[step.name]?.seconds ?? 0) } ?? 1
       whole += weight
-      done += weight * Self.part(of: step, lasting: times == nil ? nil : weight, site)
+      done += weight * Self.part(of: step, lasting: times == nil ? nil : weight, in: operation, site)
     }
     fraction = operation.status.phase == .succeeded ? 1 : whole > 0 ? done / whole : 0
     if !operation.status.phase.isFinal, operation.status.phase != .stopped {
@@ -49,18 +55,27 @@ struct OperationProgress: Sendable {
         other: "ended with \(whole) of \(own.count) steps done")
       share = "\(whole)/\(own.count)"
     }
-    elapsed = (operation.status.finishedAt ?? site.now).seconds(
-      since: operation.status.startedAt ?? operation.spec.requestedAt)
+    elapsed = operation.elapsed(at: operation.status.finishedAt ?? site.now)
+    summary = Span(
+      operation.activity == .moving ? "\(share) \(step)" : operation.phaseWord + step.prefixed(": "),
+      operation.phaseStyle)
+    if let phrase = operation.waitPhrase {
+      step = phrase
+      summary.text = phrase
+      if operation.activity != .awaitsTurn { detail = operation.currentWait?.opening ?? "" }
+    }
   }
 
   /// The duration of each step: from the confirmed plan, otherwise from the last similar operation; nil if unknown.
-  private static func expected(_ operation: Operation, _ site: SiteView) -> [String: PlanPreview.Timing]? {
+  static func expected(_ operation: Operation, _ site: SiteView) -> [String: PlanPreview.Timing]? {
     let known = site.plans[operation.name] ?? site.learnt[operation.spec.verb]?.timing(like: operation)
     return known.map { Dictionary($0.map { ($0.step, $0) }, uniquingKeysWith: { first, _ in first }) }
   }
 
   /// The finished part of a step, 0...1: by time if known, otherwise by the stages of its machines.
-  private static func part(of step: Operation.Step, lasting seconds: Double?, _ site: SiteView) -> Double {
+  private static func part(of step: Operation.Step, lasting seconds: Double?, in operation: Operation, _ site: SiteView)
+    -> Double
+  {
     switch step.state {
     case .done, .skipped: return 1
     case .waiting: return 0
@@ -72,7 +87,7 @@ struct OperationProgress: Sendable {
       if step.state == .stopped {
         return step.items.isEmpty ? 0 : Double(step.items.count(where: \.state.isOver)) / Double(step.items.count)
       }
-      return min(0.95, max(0, site.now.seconds(since: start)) / seconds)
+      return min(0.95, operation.status.workSeconds(from: start, to: site.now) / seconds)
     }
     guard !step.items.isEmpty else { return 0 }
     let parts = step.items.map { item -> Double in
@@ -87,32 +102,11 @@ struct OperationProgress: Sendable {
     return parts.reduce(0, +) / Double(parts.count)
   }
 
-  /// The estimated remaining seconds; nil if unknown.
-  ///
-  /// A pending step takes its planned time, or longer if it took longer here for the same number of machines. Nil as
-  /// soon as a step takes longer than estimated.
+  /// The estimated remaining seconds; nil if unknown, and as soon as a step takes longer than estimated.
   static func remaining(_ operation: Operation, site: SiteView) -> Double? {
-    guard operation.status.phase == .running, operation.abortedAt == nil, Standstill(of: operation, site) == nil else {
-      return nil
-    }
-    guard let expected = expected(operation, site) else { return nil }
-    let learnt = site.learnt[operation.spec.verb]
-    var left = 0.0
-    for step in operation.status.steps where !step.state.isOver {
-      // Unplanned steps have nothing to do or start soon.
-      guard let planned = expected[step.name] else {
-        if step.startedAt == nil { continue }
-        return nil
-      }
-      guard let start = step.startedAt else {
-        left += max(planned.seconds, learnt?.step(step.name, items: planned.items)?.seconds ?? 0)
-        continue
-      }
-      let whole = learnt?.step(step.name, items: step.items.count)?.seconds ?? planned.seconds
-      let spent = site.now.seconds(since: start)
-      guard spent <= whole else { return nil }
-      left += whole - spent
-    }
-    return left
+    guard operation.status.phase == .running, Standstill(of: operation, site) == nil,
+      let forecast = OperationForecast(operation, site), !forecast.isOverdue
+    else { return nil }
+    return forecast.end - operation.elapsed(at: site.now)
   }
 }

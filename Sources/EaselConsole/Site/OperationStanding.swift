@@ -22,10 +22,37 @@ extension Operation {
 
   /// Its phase, or "aborting"; stopped operations need the user in both cases.
   var phaseWord: String {
-    isAborting && status.phase != .stopped ? tr("Aborting") : Words.word(status.phase)
+    if isWaitingAsPlanned { return activity == .awaitsWindow ? tr("Scheduled") : tr("Waiting") }
+    return isAborting && status.phase != .stopped ? tr("Aborting") : Words.word(status.phase)
   }
 
-  var phaseStyle: Style { isAborting && status.phase != .stopped ? .warning : status.phase.style }
+  var phaseStyle: Style {
+    isWaitingAsPlanned ? .info : isAborting && status.phase != .stopped ? .warning : status.phase.style
+  }
+
+  /// The translation of `waitWords`.
+  var waitPhrase: String? {
+    switch activity {
+    case .awaitsWindow: tr("Scheduled for \(currentWait?.shortOpening ?? tr("the next window"))")
+    case .awaitsApproval: tr("Waits for approval")
+    case .awaitsTurn: tr("Waits for its turn")
+    case .moving, .blocked, .stopped, .ended: nil
+    }
+  }
+
+  /// The title of a wait among its steps.
+  func title(of wait: Wait) -> String {
+    if wait.step == Gate.rollout.rawValue { return tr("Wait for its turn") }
+    return spec.schedule == .window ? tr("Wait for the window") : tr("Wait for approval")
+  }
+
+  /// The seconds that it has worked until a time.
+  func elapsed(at time: Timestamp) -> Double {
+    status.workSeconds(from: status.startedAt ?? spec.requestedAt, to: time)
+  }
+
+  /// Whether an item only waits for the operation's time.
+  func isPending(_ item: Item) -> Bool { item.state == .waiting || item.state == .blocked && isWaitingAsPlanned }
 }
 
 /// Reports that operations wait because no engine is running.

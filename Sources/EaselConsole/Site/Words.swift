@@ -3,16 +3,7 @@ internal import EaselModel
 /// The format of times, sizes and counts on all screens.
 enum Words {
   /// A duration in at most two units: `8s`, `4m12s`, `3h05m`, `12d`.
-  static func duration(_ seconds: Double) -> String {
-    let total = Int(max(0, seconds.isFinite ? seconds : 0))
-    func two(_ value: Int) -> String { value < 10 ? "0\(value)" : "\(value)" }
-    switch total {
-    case ..<60: return "\(total)s"
-    case ..<3600: return "\(total / 60)m\(two(total % 60))s"
-    case ..<86_400: return "\(total / 3600)h\(two(total / 60 % 60))m"
-    default: return "\(total / 86_400)d"
-    }
-  }
+  static func duration(_ seconds: Double) -> String { seconds.asElapsed }
 
   /// Seconds after which an observation is stale: several were missed.
   static let oldAfter = 180.0

@@ -4,9 +4,10 @@ internal import EaselModel
 extension IntentRules {
   func checkMaintenance(of spec: Cluster.Spec) throws {
     guard TimeZoneRules.named(spec.maintenance.zoneName) != nil else {
+      let example = TimeZoneRules.names(like: spec.maintenance.zoneName).first ?? "Europe/Berlin"
       throw EaselError(
         .usage, .invalidSetting, "the site's machine does not know the time zone \"\(spec.maintenance.zoneName)\"",
-        advice: "use a name such as Europe/Berlin; if it is one, install the package tzdata",
+        advice: "use a name such as \(example); if it is one, install the package tzdata",
         field: "spec.maintenance.timeZone")
     }
     guard let command = spec.maintenance.patchCommand else { return }

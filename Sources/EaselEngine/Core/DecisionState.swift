@@ -26,6 +26,8 @@ final class DecisionState {
   /// The step whose health gate this decision has found open.
   var passedHealthGate: String?
   var hasReachedSchedule = false
+  /// The opening of the window for which this decision makes the operation wait.
+  var awaitedWindow: Timestamp?
   private var sorted: [Machine]?
   /// Tasks by what they are for, item and stage, in the order of attempts.
   private var slots: [Slot: [String]] = [:]

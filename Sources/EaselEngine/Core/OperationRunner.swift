@@ -113,9 +113,25 @@ struct OperationRunner {
     operation.status.reason = reason
     operation.status.message = message
     operation.status.finishedAt = state.now
+    recordWait(of: &operation, at: nil)
     state.operation = operation
     state.event(
       phase == .succeeded ? .normal : .warning, reason, "\(operation.name): \(message)", about: operation.spec.target)
+  }
+
+  /// Starts, updates or ends the record of its wait.
+  private func recordWait(of operation: inout Operation, at step: Operation.Step?) {
+    let awaited = operation.heldAt == .schedule || operation.heldAt == .rollout ? step?.name : nil
+    var waits = operation.status.waits ?? []
+    if operation.currentWait?.step != awaited {
+      if operation.currentWait != nil { waits[waits.count - 1].finishedAt = state.now }
+      if let awaited { waits.append(Operation.Wait(step: awaited, startedAt: state.now)) }
+    }
+    if awaited != nil {
+      waits[waits.count - 1].until = state.awaitedWindow
+      waits[waits.count - 1].timeZone = state.cluster?.spec.maintenance.timeZone
+    }
+    operation.status.waits = waits.isEmpty ? nil : waits
   }
 
   private func settleGeneration() {
@@ -161,10 +177,12 @@ struct OperationRunner {
       operation.status.reason = current.map { _ in "Running" } ?? ""
       operation.status.message = current?.title ?? ""
     }
+    recordWait(of: &operation, at: current)
     state.operation = operation
     if operation.status.phase != old.phase, operation.status.phase == .stopped || operation.status.phase == .blocked {
       state.event(
-        operation.isWaitingAsPlanned ? .normal : .warning, operation.status.phase.rawValue,
+        operation.isWaitingAsPlanned ? .normal : .warning,
+        operation.isWaitingAsPlanned && operation.heldAt == .schedule ? "Scheduled" : operation.status.phase.rawValue,
         "\(operation.name): \(operation.status.message)",
         about: operation.spec.target)
     }

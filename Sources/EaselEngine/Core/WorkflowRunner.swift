@@ -117,6 +117,9 @@ struct WorkflowRunner {
           || step.stages.first { $0.name == item.stage }?.skip.means != nil)
     }
     if record.state != old, record.startedAt == nil, !record.items.isEmpty { record.startedAt = state.now }
+    if state.operation?.currentWait?.step == step.name {
+      record.startedAt = record.items.compactMap(\.startedAt).min() ?? record.startedAt
+    }
     if record.state.isOver {
       if record.finishedAt == nil, !record.items.isEmpty {
         record.finishedAt = state.now
@@ -154,6 +157,8 @@ struct WorkflowRunner {
         state.decision.reasons.append("\(step.name) stopped at \(item.name): \(block.message)")
       }
     }
+    // Its work starts when its time has come.
+    if old.stage == Operation.Gate.schedule.rawValue, new.stage != old.stage { new.startedAt = state.now }
     if new.state == .blocked, old.state != .blocked || old.message != new.message {
       state.decision.reasons.append("\(step.name) is waiting at \(item.name): \(new.message)")
     }

@@ -59,6 +59,7 @@ struct RollingGates {
         needsOperator: true)
     }
     guard start > state.now else { return nil }
+    state.awaitedWindow = start
     // A simulated clock does not leap further.
     state.lookAgain(at: min(start, state.now.adding(seconds: 43_200)))
     return Block("WaitingForWindow", "waits for the window from \(maintenance.localText(of: start))")

@@ -52,6 +52,18 @@ extension Double {
     default: return "\(total / 86_400)d"
     }
   }
+
+  /// Seconds as plans and operations show them, in at most two units: `8s`, `4m12s`, `3h05m`, `12d`.
+  package var asElapsed: String {
+    let total = Int(max(0, isFinite ? self : 0))
+    func two(_ value: Int) -> String { value < 10 ? "0\(value)" : "\(value)" }
+    switch total {
+    case ..<60: return "\(total)s"
+    case ..<3600: return "\(total / 60)m\(two(total % 60))s"
+    case ..<86_400: return "\(total / 3600)h\(two(total / 60 % 60))m"
+    default: return "\(total / 86_400)d"
+    }
+  }
 }
 
 extension SiteSnapshot {

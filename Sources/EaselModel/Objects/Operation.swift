@@ -14,6 +14,8 @@ package struct Operation: Resource {
 
     package init(rawValue: String) { self.rawValue = rawValue }
     package init(_ name: String) { rawValue = name }
+
+    package var words: String { rawValue.asAction }
   }
 
   /// When an abort was requested; nil if none was.
@@ -179,6 +181,8 @@ package struct Operation: Resource {
     package var finishedAt: Timestamp?
     /// How many of `spec.controls` have been processed.
     package var answeredControls: Int?
+    /// In order; nil if it has never waited for its time.
+    package var waits: [Wait]?
 
     package init() { self.init(phase: .pending) }
 
@@ -200,11 +204,11 @@ extension Operation {
   /// A description: `shut down machine edge-cp-2 of cluster edge`.
   package var title: String {
     let (words, target) = (spec.verb.words, spec.target.name)
-    guard spec.target.kind == .cluster else { return "\(words) \(target)" }
+    guard spec.target.kind == .cluster else { return words.naming(target) }
     let names = spec.named.map(\.name)
     if names.isEmpty {
       return spec.verb.rawValue.hasPrefix("scale-")
-        ? "\(words) of cluster \(target)" : "\(words) \(target)"
+        ? "\(words) of cluster \(target)" : words.naming(target)
     }
     let verb = names.count == 1 && words.hasSuffix("machines") ? String(words.dropLast()) : words
     let rest = names.count > 8 ? " and \(names.count - 8) more" : ""
@@ -221,7 +225,7 @@ extension Operation {
   package static let columns: [PrintedColumn<Operation>] = [
     .name, PrintedColumn("VERB") { operation, _ in operation.spec.verb.words },
     PrintedColumn("TARGET") { operation, _ in operation.spec.target.name },
-    PrintedColumn("PHASE") { operation, _ in operation.status.phase.words },
+    PrintedColumn("PHASE") { operation, _ in operation.waitWords ?? operation.status.phase.words },
     PrintedColumn("STEPS") { operation, _ in
       "\(operation.status.steps.count(where: \.state.isOver))/\(operation.status.steps.count)"
     }, .age, PrintedColumn("BY", wide: true) { operation, _ in operation.spec.actor },

@@ -23,6 +23,20 @@ package struct TimeZoneRules: Sendable {
     }
   }
 
+  /// The names of the system's zones, in order; empty without its database.
+  package static let names: [String] = {
+    guard let table = try? Data(contentsOf: URL(filePath: "/usr/share/zoneinfo/zone.tab")) else { return [] }
+    let rows = String(decoding: table, as: UTF8.self).split(separator: "\n").filter { !$0.hasPrefix("#") }
+    return ["UTC"] + rows.compactMap { $0.split(separator: "\t").dropFirst(2).first.map(String.init) }.sorted()
+  }()
+
+  /// The zones that a text such as `Paris` or `new york` may mean.
+  package static func names(like text: String) -> [String] {
+    guard let city = text.lowercased().replacing(" ", with: "_").split(separator: "/").last else { return [] }
+    let exact = names.filter { $0.lowercased().split(separator: "/").last == city }
+    return exact.isEmpty ? names.filter { $0.lowercased().contains(city) } : exact
+  }
+
   private init() {}
 
   /// Skips the block with 32-bit times, which every file begins with.

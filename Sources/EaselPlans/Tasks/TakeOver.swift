@@ -7,7 +7,7 @@ extension TaskVerb {
 
 extension TaskDefinition<NoInput, AdoptResult> {
   package static let takeOver = TaskDefinition(
-    .takeOver, words: "adopt", impact: .settingsChange, timeLimitSeconds: 300,
+    .takeOver, words: "adopt", impact: .joinsSite, timeLimitSeconds: 300,
     simulation: Simulation((2, 2), parts: ["record the new owner", "read the inventory"]),
     succeeded: { task, site in
       site.updateHost {

@@ -47,10 +47,11 @@ package enum Glyph: Sendable, CaseIterable {
 }
 
 extension GlyphSet {
-  /// What stands for a block of a chart, from ▁ to █; nil for other characters, and where the terminal has it.
+  /// What stands for a block of a chart, from ▁ to █, ▌ or ░; nil for other characters, and where the terminal has it.
   func substitute(forBlock scalar: UInt32) -> UInt32? {
     guard self != .unicode, scalar >= 0x2581 else { return nil }
-
+    if self == .ascii, scalar == 0x258C { return Glyph.vertical.scalar(in: self).value }
+    if self == .ascii, scalar == 0x2591 { return Glyph.track.scalar(in: self).value }
     let levels = Array((self == .ascii ? "_.-:=+*#" : "__▄▄▄▄██").unicodeScalars)
     return scalar <= 0x2588 ? levels[Int(scalar - 0x2581)].value : nil
   }

@@ -21,7 +21,7 @@ build() {
   see box1 "> $CLUSTER "
   press box1 Enter B
   confirm_plan 'Back up'
-  succeeds "backup cluster $CLUSTER"
+  succeeds "back up cluster $CLUSTER"
   see box1 'The site is copied to its targets' "$BOOT_LIMIT"
   vm_unplug box1
   vm_power_cut box1

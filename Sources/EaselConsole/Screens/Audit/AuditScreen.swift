@@ -13,7 +13,7 @@ struct AuditScreen: ListScreen {
   /// The full text of a record, which may not fit its column.
   var footnote: String? {
     list.selected.map { row in
-      "\(Words.moment(row.at))  \(row.actor): \(row.verb.inWords) \(row.object.name)" + row.detail.prefixed("  ")
+      "\(Words.moment(row.at))  \(row.actor): \(row.verb.asAction.naming(row.object.name))" + row.detail.prefixed("  ")
     }
   }
 
@@ -30,7 +30,7 @@ struct AuditScreen: ListScreen {
     },
     .time(Column("time", tr("TIME"), ideal: 19, drop: 2), .real, order: { Double($0.sequence) }) { $0.at },
     ListColumn(Column("who", tr("WHO"), min: 8, ideal: 14, flex: 1)) { TableCell($0.actor) },
-    ListColumn(Column("verb", tr("ACTION"), min: 8, ideal: 11, flex: 1)) { TableCell($0.verb.inWords) },
+    ListColumn(Column("verb", tr("ACTION"), min: 8, ideal: 11, flex: 1)) { TableCell($0.verb.asAction) },
     ListColumn(Column("object", tr("TO"), min: 8, ideal: 14, flex: 1)) { TableCell($0.object.name) },
     ListColumn(Column("detail", tr("DETAIL"), min: 14, ideal: 36, flex: 3, drop: 1)) { TableCell($0.detail, .muted) },
     ListColumn(Column("hash", tr("HASH"), min: 12, ideal: 12, drop: 6)) {

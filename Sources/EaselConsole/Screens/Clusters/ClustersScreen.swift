@@ -73,6 +73,7 @@ struct ClustersScreen: ListScreen {
         let count = row.cluster.status.conditions.count
         return TableCell(count == 0 ? tr("none reported") : tr("\(count) good"), .muted)
       }
+      if bad == ["Ready"], row.operation?.isMoving == true { return TableCell(tr("being changed"), .info) }
       return TableCell(tr("bad: \(bad.joined(separator: ", "))"), .warning)
     },
     ListColumn(
@@ -87,9 +88,9 @@ struct ClustersScreen: ListScreen {
     ListColumn(Column("profile", tr("PROFILE"), min: 10, ideal: 12, flex: 1, drop: 8)) {
       TableCell($0.cluster.spec.profile.name, .muted)
     },
-    ListColumn(Column("progress", tr("PROGRESS"), min: 16, ideal: 20, flex: 2, drop: 4)) { row in
+    ListColumn(Column("progress", tr("PROGRESS"), min: 16, ideal: 23, flex: 2, drop: 4)) { row in
       guard let progress = row.operation else { return TableCell("") }
-      return TableCell("\(Int(progress.fraction * 100))% \(progress.step)", .info)
+      return TableCell(progress.summary.text, progress.summary.style)
     },
     ListColumn(
       Column("age", tr("AGE"), min: 6, ideal: 6, align: .right, drop: 5),

@@ -38,7 +38,7 @@ enum OperationActions {
       guard operation.pendingSchedule != nil else {
         return [.say(tr("\(name) waits for no window or approval"), isProblem: false)]
       }
-      let body = [[Span(tr("It continues now, to its end: \(operation.title)."))], []]
+      let body = OperationApproval.lines(operation, surroundings.site)
       return [
         .ask(
           Dialog(tr("Approve \(name)"), body: body, confirm: tr("Approve")),

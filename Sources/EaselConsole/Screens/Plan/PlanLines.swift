@@ -139,7 +139,7 @@ enum PlanLines {
     switch impact {
     case .dataLost, .shutsDown, .reboots: .critical
     case .servicesRestart, .podsMove, .leavesCluster, .leavesEtcd: .warning
-    case .joins, .starts, .softwareInstalled, .noNewPods, .takesPods, .settingsChange: .info
+    case .joins, .starts, .softwareInstalled, .noNewPods, .takesPods, .settingsChange, .joinsSite: .info
     case .none: .muted
     }
   }

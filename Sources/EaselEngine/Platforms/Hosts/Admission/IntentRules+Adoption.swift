@@ -134,7 +134,7 @@ extension IntentRules {
       writes = [Record(host)]
     }
     let operation = makeOperation(.adoptHost, "adopt", on: ObjectReference(host), generation: 1, uid: operationUID)
-    var admitted = accept(operation, "adopt", "adopt host \(name) at \(host.spec.address)", writing: writes)
+    var admitted = accept(operation, "adopt", "adopt host".naming(name) + " at \(host.spec.address)", writing: writes)
     admitted.leastEpoch = ownerEpoch
     return admitted
   }

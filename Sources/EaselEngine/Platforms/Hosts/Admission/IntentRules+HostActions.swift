@@ -182,7 +182,7 @@ extension IntentRules {
       verb, action.rawValue, on: reference, generation: host.metadata.generation, uid: operationUID)
     // Written as it is: an engine that is about to give the host to a cluster decides again.
     return accept(
-      operation, "host-\(action.rawValue)", "\(Self.words(action)) host \(host.name)", writing: [Record(host)])
+      operation, "host-\(action.rawValue)", "\(Self.words(action)) host".naming(host.name), writing: [Record(host)])
   }
 
   private func requirePowerButton(_ hosts: [Host], _ action: HostAction) throws {

@@ -8,7 +8,7 @@ extension IntentRules {
     try checkNew(host: name, spec, labels)
     let host = Host(metadata: Metadata(name: name, uid: hostUID, createdAt: now, labels: labels), spec: spec)
     let operation = makeOperation(.addHost, "add", on: ObjectReference(host), generation: 1, uid: operationUID)
-    return accept(operation, "host-add", "add host \(name) at \(spec.address)", writing: [Record(host)])
+    return accept(operation, "host-add", "add host".naming(name) + " at \(spec.address)", writing: [Record(host)])
   }
 
   /// What every host that is new to the site must keep.
@@ -51,7 +51,7 @@ extension IntentRules {
     if force { host.metadata.annotations["easel.dev/force-removal"] = "true" }
     let operation = makeOperation(
       .removeHost, "remove", on: ObjectReference(host), generation: host.metadata.generation, uid: operationUID)
-    return accept(operation, "host-remove", "remove host \(name)", writing: force ? [Record(host)] : [])
+    return accept(operation, "host-remove", "remove host".naming(name), writing: force ? [Record(host)] : [])
   }
 
   func setSiteKey(_ name: String, _ on: Bool) throws -> Admitted {
