@@ -15,6 +15,10 @@ extension ConsoleApp {
       case .back: effects += back()
       case .root(let tab): effects += root(tab)
       case .submit(let changes): effects += submit(changes, from: number)
+      case .refuse(let error): effects += refuse(error)
+      case .remedy(let requests):
+        stack[stack.count - 1].remedy = .open
+        effects += run(requests, from: number)
       case .ask(let dialog, let then): question = Question(dialog, then, from: number, in: feed?.view)
       case .menu(var menu):
         for (index, item) in menu.items.enumerated() {
@@ -121,7 +125,7 @@ extension ConsoleApp {
     let left = stack.removeLast()
     keepDraft(of: left.screen)
     if !left.screen.isFlow { forward.append(left) }
-    return run(left.screen.left(surroundings), from: left.number) + begin()
+    return run(left.screen.left(surroundings), from: left.number) + closeRemedy() + begin()
   }
 
   /// Goes back in the history: to the previous page, or to the main tab before this one.
@@ -200,14 +204,13 @@ extension ConsoleApp {
   ) -> [ConsoleEffect] {
     log(command, result.map { $0.map(\.message).joined(separator: "; ") })
     switch result {
-    case .failure(let refused):
-      let error = refused.addressed(to: environment.program)
-
-      note = (error.message + error.advice.prefixed("; "), true)
+    case .failure(let error):
+      let isShown = stack.last?.number == number
+      if isShown, !(top is PlanScreen) { return refuse(error) }
+      if isShown { note = (error.message, true) } else { say(error) }
       guard let index = stack.firstIndex(where: { $0.number == number }) else { return [] }
       return run(stack[index].screen.receive(.refused(error), surroundings), from: number)
     case .success(let submissions):
-
       let lines = command.split(whereSeparator: \.isNewline)
       note = ("$ \(lines.first ?? "")" + (lines.count > 1 ? tr(" ...  (@ shows all of it)") : ""), false)
       var effects = look()
@@ -219,15 +222,17 @@ extension ConsoleApp {
         forgetMarks(of: asker)
       }
       guard stack.last?.number == number, top.isFlow else { return effects }
-      while stack.count > 1, top.isFlow {
+      while stack.count > 1, top.isFlow, stack.last?.remedy == nil {
         if let draft = top.draft { environment.files.saveDraft(nil, named: draft.name) }
         stack.removeLast()
       }
       forgetMarks(of: stack.count - 1)
       let operations = submissions.compactMap(\.operation)
+      let isRemedy = stack.last?.remedy != nil
       switch operations.count {
-      case 0: effects += begin()
-      case 1: effects += open(OperationDetailScreen(operations[0].name))
+      case 0: effects += closeRemedy() + begin()
+      case 1: effects += open(OperationDetailScreen(operations[0].name, closesWhenDone: isRemedy))
+      case _ where isRemedy: effects += open(RootTab.operations.screen)
       default: effects += root(.operations)
       }
       return effects

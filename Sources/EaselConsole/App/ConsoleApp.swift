@@ -15,6 +15,7 @@ package struct ConsoleApp: Application {
   struct Entry {
     let number: Int
     var screen: any ConsoleScreen
+    var remedy: RemedyState?
   }
 
   var environment: ConsoleEnvironment
@@ -301,7 +302,7 @@ package struct ConsoleApp: Application {
       if isNews { refresh() }
       // New data may cause the screen to request more.
       let asked = !wanted && top.wantsTicks ? begin(again: true) : []
-      return watchOver(new.view) + follow(isTold: isTold) + asked
+      return watchOver(new.view) + follow(isTold: isTold) + asked + returnFromRemedy()
     case .glance(let first):
       if feed == nil { glance = first }
       return []

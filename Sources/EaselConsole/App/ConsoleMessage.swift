@@ -38,6 +38,8 @@ package enum ConsoleMessage: Sendable {
 package enum Reply: Sendable {
   case plans(Result<PlannedChanges, EaselError>)
   case log(Result<[String], EaselError>, from: Int)
+  /// The lines of several tasks, by their names.
+  case logs([String: Result<[String], EaselError>])
   case units(Result<[HostUnit], EaselError>)
   case usage(Result<HostUsage, EaselError>, host: String)
   case unitLog(Result<HostLogPage, EaselError>, unit: String)
@@ -86,6 +88,8 @@ package enum Reply: Sendable {
   case report(String, ReportPage?)
   /// The submitted intent was refused; nothing has changed.
   case refused(EaselError)
+  /// The remedy that the screen has opened is done, or was left.
+  case returned
 }
 
 extension Result where Failure == EaselError {

@@ -39,6 +39,10 @@ enum Request {
   case submit(ChangeSet)
   /// Asks for confirmation, then continues with the requests.
   case ask(Dialog, [Request])
+  /// Shows why a change without a plan was refused, with its remedies.
+  case refuse(EaselError)
+  /// Opens the remedy of a refusal; this screen gets `Reply.returned` after it.
+  case remedy([Request])
   /// Shows a menu; the chosen action arrives in `perform`.
   case menu(Menu)
   case say(String, isProblem: Bool)

@@ -50,6 +50,7 @@ struct RequestScreen: FormScreen {
     switch reply {
     case .done(.success(let message), let command):
       return [.back, .say(message.isEmpty ? "$ \(command)" : message, isProblem: false)]
+    case .done(.failure(let error), _) where error.commands != nil: return [.refuse(error)]
     case .done(.failure(let error), _): problem = error.addressed(to: surroundings.environment.program)
     default: break
     }

@@ -64,6 +64,7 @@ extension PlainConsole {
       await press(.enter, .enter)
       return .page
     }
+    if words.isDigits, page.count > 0 { return await open(words) }
     let action = binding(words)?.action
     let isAbout = action?.rawValue.hasPrefix("plan.") == true
     if isAbout || words.hasPrefix("save ") {

@@ -210,7 +210,8 @@ extension PlainConsole {
     let leave = app.stack.count > 1 ? "back" : "quit"
     if let plan = app.top as? PlanScreen {
       let ahead = plan.awaitsConfirmation ? [plan.typed.map { tr("\($0) to confirm") } ?? tr("yes to confirm")] : []
-      return (ahead + planWords(app) + ["back"]).joined(separator: ", ")
+      let remedies = page.count == 0 ? [] : [tr("a number opens")]
+      return (ahead + remedies + planWords(app) + ["back"]).joined(separator: ", ")
     }
     guard app.top.plainForm == nil else {
       let words =

@@ -205,7 +205,7 @@ struct ClusterField: Sendable {
       "maintenance.windows", .form(.maintenance, tr("Windows"), .windows),
       tr("The weekly times at which scheduled changes may disrupt nodes.")),
     ClusterField(
-      "maintenance.timeZone", .form(.maintenance, tr("Time zone"), .text),
+      "maintenance.timeZone", .form(.maintenance, tr("Time zone"), .timeZone),
       tr("The time zone of the windows, such as Europe/Berlin. The default is UTC.")),
     ClusterField(
       "maintenance.patchCommand", .form(.maintenance, tr("Patch command"), .text),

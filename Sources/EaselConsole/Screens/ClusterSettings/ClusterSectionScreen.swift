@@ -25,7 +25,8 @@ struct ClusterSectionScreen: FormScreen {
       return Field(
         field.path, field.label, field.syntax.isFlag ? .flag(text == "yes") : .text(TextField(text, limit: 1 << 16)),
         help: field.help,
-        keys: field.syntax.hint, placeholder: field.syntax == .file && value != .null ? tr("unchanged") : "",
+        keys: field.syntax.hint,
+        placeholder: field.syntax == .file && value != .null ? tr("unchanged") : field.syntax.example,
         path: field.syntax == .file ? .input : nil)
     }
     if section.kind == .registry || section.kind == .network { fields.append(RegistryLogin.field("")) }
@@ -44,6 +45,12 @@ struct ClusterSectionScreen: FormScreen {
   mutating func validate() {
     problem = ""
     for field in form.fields { form.setError(nil, for: field.id) }
+    for field in section.fields where field.syntax == .timeZone {
+      // The suggestions stay while the arrows move among them.
+      guard case let text = form.text(of: field.path).trimmed, !TimeZoneRules.names.contains(text) else { continue }
+      form[field.path]?.suggestions = Suggestions(
+        TimeZoneRules.names(like: text).prefix(5).map { Option($0, $0) }, for: text)
+    }
   }
 
   private func changes(_ site: SiteView, _ files: any UserFiles) throws(EaselErrorText) -> ChangeSet {

@@ -3,13 +3,15 @@ internal import EaselTerminal
 
 /// How a value of a definition is typed into a field.
 enum FieldSyntax: CaseIterable {
-  case text, number, flag, list, pairs, taints, json, windows
+  case text, number, flag, list, pairs, taints, json, windows, timeZone
   /// The path of a file whose text is the value.
   case file
   /// A flag that is on unless the definition says false.
   case optOut
 
   var isFlag: Bool { self == .flag || self == .optOut }
+
+  var example: String { self == .windows ? "Sat 02:00-05:00" : self == .timeZone ? "Europe/Berlin" : "" }
 
   var hint: String {
     switch self {
@@ -20,6 +22,7 @@ enum FieldSyntax: CaseIterable {
     case .taints: tr("Write key=value:NoSchedule, separated by blanks.")
     case .json: tr("Write it as JSON.")
     case .windows: tr("Write them like this: Sat 02:00-05:00; Mon-Fri 22:00-04:00")
+    case .timeZone: tr("A city is enough.")
     case .file: tr("Empty: it stays. A dash removes it.")
     }
   }
@@ -29,7 +32,7 @@ enum FieldSyntax: CaseIterable {
     case .file: ""
     case .flag: value == true ? "yes" : "no"
     case .optOut: value == false ? "no" : "yes"
-    case .text, .number, .json: value == .null ? "" : value.string ?? value.text
+    case .text, .number, .json, .timeZone: value == .null ? "" : value.string ?? value.text
     case .windows: (value.array ?? []).compactMap(\.string).joined(separator: "; ")
     case .list: (value.array ?? []).compactMap(\.string).joined(separator: " ")
     case .pairs:
@@ -54,6 +57,14 @@ enum FieldSyntax: CaseIterable {
     let words = text.split { $0 == " " || $0 == "," }.map(String.init)
     switch self {
     case .text: return .string(text)
+    case .timeZone:
+      // Without a database here, the site decides.
+      if TimeZoneRules.named(text) != nil || TimeZoneRules.names.isEmpty { return .string(text) }
+      let similar = TimeZoneRules.names(like: text)
+      let examples = similar.isEmpty ? "Europe/Berlin" : similar.prefix(3).joined(separator: ", ")
+      return .string(
+        try require(
+          similar.count == 1 ? similar.first : nil, tr("\(text) is no time zone: enter one such as \(examples)")))
     case .flag: return .bool(text == "yes")
     case .optOut: return text == "yes" ? .null : false
     case .list: return .array(words.map(JSON.string))

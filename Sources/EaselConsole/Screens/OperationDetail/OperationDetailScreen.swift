@@ -15,7 +15,22 @@ struct OperationDetailScreen: ConsoleScreen {
   private var folded: Set<String> = []
   private var site: SiteView?
 
-  init(_ name: String) { self.name = name }
+  /// Whether it is the remedy of a refusal, to which it returns.
+  private let closesWhenDone: Bool
+
+  init(_ name: String, closesWhenDone: Bool = false) {
+    self.name = name
+    self.closesWhenDone = closesWhenDone
+  }
+
+  var wantsTicks: Bool { closesWhenDone }
+
+  mutating func begin(_ surroundings: Surroundings) -> [Request] {
+    if closesWhenDone, let operation, [.succeeded, .aborted].contains(operation.status.phase) {
+      return [.back, .say(tr("\(name) has ended: \(operation.phaseWord)"), isProblem: false)]
+    }
+    return []
+  }
 
   var title: String { name }
   var tab: RootTab { .operations }

@@ -119,12 +119,6 @@ enum PlanLines {
     }
   }
 
-  static func refusal(_ error: EaselError) -> [[Span]] {
-    var lines: [[Span]] = [[Span(tr("Refused; nothing has changed."), .critical)]]
-    for problem in error.each { lines += [[]] + self.problem(problem) }
-    return lines
-  }
-
   /// An error with its position, advice and code.
   static func problem(_ problem: EaselError) -> [[Span]] {
     var what = problem

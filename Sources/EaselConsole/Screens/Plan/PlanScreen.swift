@@ -18,7 +18,9 @@ struct PlanScreen: ConsoleScreen {
   /// Creates the page again from the current state; nil if its object no longer exists.
   private let remake: (@Sendable (SiteView) -> (any ConsoleScreen)?)?
   private var plans: Result<[PlanPreview], EaselError>?
-  private var refusal: EaselError?
+  private var refusal: Refusal?
+  /// Whether a missing window opens its form at once. After that form, it is only offered.
+  private var asksForWindow = true
   /// The site while the plan is being made; then the state that the plan depends on.
   private var basis: SiteView?
   private var premises: [Premise] = []
@@ -48,10 +50,7 @@ struct PlanScreen: ConsoleScreen {
   }
 
   /// Whether it was refused or is stale and cannot be confirmed.
-  private var isDead: Bool {
-    if case .failure = plans { return true }
-    return refusal != nil || stale != nil
-  }
+  private var isDead: Bool { refusal != nil || stale != nil }
 
   private enum Focus { case name, cancel, confirm }
   private var focus: Focus
@@ -108,7 +107,7 @@ struct PlanScreen: ConsoleScreen {
     ])
 
   var timings: [[PlanPreview.Timing]] {
-    if case .success(let plans) = plans { plans.map(\.timing) } else { [] }
+    if case .success(let plans) = plans, refusal == nil { plans.map(\.timing) } else { [] }
   }
 
   func offers(_ action: ActionID) -> Bool {
@@ -120,16 +119,15 @@ struct PlanScreen: ConsoleScreen {
     return changes.file == nil && plans.allSatisfy { $0.operation?.isSchedulable == true && $0.settings == nil }
   }
 
-  private func replanning(_ change: (Intent) -> Intent) -> [Request] {
+  private func replanning(asksForWindow: Bool = false, _ change: (Intent) -> Intent) -> [Request] {
     var changes = changes
     changes.intents = changes.intents.map(change)
     // A page that is made anew would forget the schedule.
     let remake = changes.intents.first?.schedule == nil ? remake : nil
-    return [
-      .replace(
-        PlanScreen(
-          changes, title: title, confirm: confirm, tab: tab, typedName: ownName, preface: preface, remake: remake))
-    ]
+    var screen = PlanScreen(
+      changes, title: title, confirm: confirm, tab: tab, typedName: ownName, preface: preface, remake: remake)
+    screen.asksForWindow = asksForWindow
+    return [.replace(screen)]
   }
 
   /// Whether refreshing the plan can change it.
@@ -170,6 +168,7 @@ struct PlanScreen: ConsoleScreen {
         premises = zip(changes.intents, plans).map { Premise($0, hosts: $1.hosts, in: basis) }
       }
       basis = nil
+      if case .failure(let error) = result { return refuse(error, surroundings) }
       focus = typed == nil ? .cancel : .name
       refresh(surroundings)
     case .refused(let error) where error.is(.conflict) && changes.file == nil:
@@ -179,14 +178,23 @@ struct PlanScreen: ConsoleScreen {
       isSubmitted = false
       focus = .cancel
       pager.top = 0
-    case .refused(let error):
-      refusal = error
-      isSubmitted = false
-      focus = .cancel
+    case .refused(let error): return refuse(error, surroundings)
+    case .returned: return perform("plan.again", surroundings)
     default: return []
     }
     lines = compose(surroundings)
     return []
+  }
+
+  private mutating func refuse(_ error: EaselError, _ surroundings: Surroundings) -> [Request] {
+    refusal = Refusal(error, surroundings)
+    isSubmitted = false
+    focus = .cancel
+    pager.top = 0
+    lines = compose(surroundings)
+    guard asksForWindow, error.is(.noWindow), refusal?.remedies.count == 1 else { return [] }
+    return [.say(tr("\(error.message): set one, and the plan follows"), isProblem: false)]
+      + perform("open", surroundings)
   }
 
   private func compose(_ surroundings: Surroundings) -> [[Span]] {
@@ -199,19 +207,15 @@ struct PlanScreen: ConsoleScreen {
         ? tr("There is nothing left to plan.") : tr("It no longer applies. Refresh the plan.")
       lines = [[Span(why, .warning)], [Span("  " + next)], []] + lines
     }
-    if let refusal { lines = PlanLines.refusal(refusal) + [[]] + lines }
-    switch plans {
-    case .success(let plans):
-      for (number, plan) in plans.enumerated() {
-        let learnt = surroundings.site.map { LearntTimes(plan.operation, in: $0.snapshot.operations) }
-        if plans.count > 1 {
-          lines += [[Span(tr("Change \(number + 1) of \(plans.count)"), .muted)]] + PlanLines.head(plan)
-        }
-        lines += PlanLines.lines(plan, learnt: learnt)
-        if number < plans.count - 1, lines.last?.isEmpty == false { lines.append([]) }
+    if let refusal { lines = refusal.lines + (lines.isEmpty ? [] : [[]]) + lines }
+    guard case .success(let plans) = plans else { return lines }
+    for (number, plan) in plans.enumerated() {
+      let learnt = surroundings.site.map { LearntTimes(plan.operation, in: $0.snapshot.operations) }
+      if plans.count > 1 {
+        lines += [[Span(tr("Change \(number + 1) of \(plans.count)"), .muted)]] + PlanLines.head(plan)
       }
-    case .failure(let error): lines = PlanLines.refusal(error) + [[]] + preface
-    case nil: break
+      lines += PlanLines.lines(plan, learnt: learnt)
+      if number < plans.count - 1, lines.last?.isEmpty == false { lines.append([]) }
     }
     return lines
   }
@@ -227,6 +231,7 @@ struct PlanScreen: ConsoleScreen {
   mutating func handle(_ key: Key, _ surroundings: Surroundings) -> [Request]? {
     if let next = unheard.popFirst(), key.typed == next { return [] }
     unheard = ""
+    if refusal?.handle(key) == true { return [] }
     if focus == .name {
       switch key {
       case .enter where mayConfirm, .down where mayConfirm: focus = .confirm
@@ -247,6 +252,7 @@ struct PlanScreen: ConsoleScreen {
   }
 
   mutating func perform(_ action: ActionID, _ surroundings: Surroundings) -> [Request] {
+    if let requests = refusal?.perform(action, surroundings) { return requests }
     switch action {
     case "tab.next", "tab.previous":
       switch focus {
@@ -281,7 +287,7 @@ struct PlanScreen: ConsoleScreen {
             current: ActionID(rawValue: "plan.\(changes.intents.first?.schedule?.rawValue ?? "now")")))
       ]
     case "plan.now": return replanning { $0.at(nil) }
-    case "plan.window": return replanning { $0.at(.window) }
+    case "plan.window": return replanning(asksForWindow: true) { $0.at(.window) }
     case "plan.approval": return replanning { $0.at(.approval) }
     case "plan.steps":
       guard case .success(let plans) = plans, plans.contains(where: { !$0.steps.isEmpty }) else {
@@ -289,19 +295,7 @@ struct PlanScreen: ConsoleScreen {
       }
       return [.open(PlanStepsScreen(changes, plans))]
     case "plan.compare":
-      let changed = changed(surroundings)
-      if changed.count > 1 {
-        return [
-          .menu(
-            Menu(
-              tr("Compare the definition of"),
-              changed.map { Menu.Item(ActionID(rawValue: Self.comparing + $0.name), $0.name) }))
-        ]
-      }
-      guard let first = changed.first else {
-        return [.say(tr("this plan does not change an existing definition"), isProblem: false)]
-      }
-      return [.open(first.comparison)]
+      return compare(surroundings)
     case "plan.pager":
       return External.show(lines.map(\.plainText).joined(separator: "\n"), named: "plan.txt", surroundings)
     case "plan.copy":
@@ -312,41 +306,15 @@ struct PlanScreen: ConsoleScreen {
       return command.contains(where: \.isNewline)
         ? [.open(TextScreen(command, title: tr("The command that does the same"), tab: tab))]
         : [.say("$ " + command, isProblem: false)]
-    default:
-      if let chosen = changed(surroundings).first(where: { action.rawValue == Self.comparing + $0.name }) {
-        return [.open(chosen.comparison)]
-      }
+    default: return compare(chosen: action, surroundings)
     }
     return []
-  }
-
-  private static let comparing = "plan.compare "
-
-  /// An existing cluster that gets another definition.
-  private struct Changed {
-    var name: String
-    var old: Cluster.Spec
-    var new: Cluster.Spec
-
-    var comparison: CompareScreen {
-      CompareScreen(name, from: old, to: new, label: tr("with this plan"), intent: nil)
-    }
-  }
-
-  private func changed(_ surroundings: Surroundings) -> [Changed] {
-    changes.intents.compactMap { intent in
-      guard case .changeCluster(let name, let spec, _, _) = intent.unscheduled,
-        let cluster = surroundings.site?.cluster(name)
-      else {
-        return nil
-      }
-      return Changed(name: name, old: cluster.spec, new: spec)
-    }
   }
 
   mutating func paste(_ text: String) { if focus == .name { name.insert(text) } }
 
   mutating func draw(on canvas: Canvas, _ surroundings: Surroundings) {
+    if let refusal { return refusal.draw(lines, &pager, on: canvas) }
     let footer = typed == nil ? 2 : 3
     let text = canvas.part(Rect(x: 1, width: canvas.width - 1, height: max(0, canvas.height - footer)))
     if plans == nil {
@@ -377,5 +345,8 @@ struct PlanScreen: ConsoleScreen {
 
   mutating func lines(_ surroundings: Surroundings) -> [PlainLine] {
     (plans == nil ? [[Span(tr("Making the plan ..."))]] : lines).map { PlainLine($0.plainText) }
+      + (refusal?.choices ?? [])
   }
+
+  mutating func select(_ row: Int, _ surroundings: Surroundings) { refusal?.selected = row }
 }

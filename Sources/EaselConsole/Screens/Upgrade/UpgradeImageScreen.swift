@@ -33,7 +33,8 @@ struct UpgradeImageScreen: FormScreen {
       Field(
         "image", tr("Image"),
         .choice(Choice(options, chosen: Set(options.filter { $0.disabledReason == nil }.prefix(1).map(\.id)))),
-        help: tr("Each box reboots once, the control planes first. One whose node does not become Ready falls back."))
+        help: tr("Each box reboots once, the control planes first. One whose node does not become Ready falls back.")),
+      ScheduleField.field(for: cluster),
     ])
   }
 
@@ -46,11 +47,13 @@ struct UpgradeImageScreen: FormScreen {
     }
     var spec = cluster.spec
     spec.use(image)
-    let intent = Intent.changeCluster(name: cluster.name, spec: spec, expecting: cluster.metadata.generation)
+    var intent = Intent.changeCluster(name: cluster.name, spec: spec, expecting: cluster.metadata.generation)
+    if let site = surroundings.site { intent = intent.onto(site, from: cluster.spec) }
     return [
       .open(
         PlanScreen(
-          intent, title: tr("Upgrade \(cluster.name) to \(image.reference.description)"), confirm: tr("Upgrade"),
+          intent.at(ScheduleField.schedule(in: form)),
+          title: tr("Upgrade \(cluster.name) to \(image.reference.description)"), confirm: tr("Upgrade"),
           tab: tab))
     ]
   }

@@ -37,6 +37,7 @@ struct UpgradeScreen: VersionForm {
         A downgrade is not possible.
         """
       )
+    let when = ScheduleField.field(for: cluster, chosen: ScheduleField.schedule(in: form))
     if isChoice {
       let count = behind.count
       let options = ([unfinished].compactMap { $0 } + reachable.reversed()).map { version in
@@ -54,13 +55,15 @@ struct UpgradeScreen: VersionForm {
         Field(
           "version", tr("Version "),
           .choice(Choice(options, chosen: Set([proposed?.description].compactMap { $0 }))),
-          help: help)
+          help: help),
+        when,
       ])
     } else {
       form = Form([
         Field(
           "version", tr("Version"), .text(TextField("", limit: 40)), help: help,
-          placeholder: "v1.\(cluster.spec.kubernetesVersion.minor + 1).0")
+          placeholder: "v1.\(cluster.spec.kubernetesVersion.minor + 1).0"),
+        when,
       ])
     }
   }
@@ -94,7 +97,8 @@ struct UpgradeScreen: VersionForm {
     return [
       .open(
         PlanScreen(
-          intent, title: tr("Upgrade \(cluster.name) to \(spec.kubernetesVersion)"), confirm: tr("Upgrade"),
+          intent.at(ScheduleField.schedule(in: form)),
+          title: tr("Upgrade \(cluster.name) to \(spec.kubernetesVersion)"), confirm: tr("Upgrade"),
           tab: .clusters))
     ]
   }
