@@ -42,7 +42,9 @@ final class SiteSession: Sendable {
   @discardableResult
   func connect(_ options: SessionOptions = SessionOptions()) throws -> SiteConnection {
     guard fleet == nil else {
-      throw EaselError(.usage, .usage, "this command acts on one site, not on a fleet", advice: "leave out --fleet")
+      throw EaselError(
+        .usage, .usage, "this command acts on one site, not on a fleet",
+        advice: "leave out --fleet, or list its sites: \(easel: "fleet status")")
     }
     return try opened.withLock { opened in
       if opened == nil, let url { opened = SiteConnection(try RemoteSite(Transport(url: url), options: options)) }

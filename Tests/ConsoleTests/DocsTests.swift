@@ -58,8 +58,9 @@ struct DocsTests {
   // Command line
 
   private static func help(_ words: [String]) -> String {
+    let arguments = words.isEmpty ? "--all" : words.joined(separator: " ")
     guard
-      let file = popen("COLUMNS=80 '\(TmuxTerminal.easel)' \(words.joined(separator: " ")) --help </dev/null 2>&1", "r")
+      let file = popen("COLUMNS=80 '\(TmuxTerminal.easel)' help \(arguments) </dev/null 2>&1", "r")
     else { return "" }
     defer { pclose(file) }
     var bytes: [UInt8] = []

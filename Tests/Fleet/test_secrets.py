@@ -72,7 +72,8 @@ class SecretTests(unittest.TestCase):
         texts = {"the receiver": str(self.posts), "headquarters": fleet.hq("sync", status=None) + fleet.hq("metrics")}
         texts["the repository"] = fleet.run("git -C host.git log --all --patch")
         texts["the report"] = fleet.hq("status lyon")
-        kinds = re.search(r"TYPE +(.*), packs", fleet.run(f"{EASEL} get --help"))[1].split(", ")
+        usage = " ".join(fleet.run(f"{EASEL} get --help").split("arguments:")[1].split())
+        kinds = re.search(r"TYPE (.*), packs", usage)[1].split(", ")
         lines = [f"get {kind} -o json" for kind in kinds]
         lines += ["events", "audit export", "metrics", "status", "doctor", "site show", "fleet status", "diagnose edge"]
         for site in sites:

@@ -36,7 +36,7 @@ import Testing
       }
     }
     do {
-      _ = try ArgumentParser(root: rootCommand).parse(filled)
+      _ = try ArgumentParser(root: rootCommand).parseDeclared(filled)
       return nil
     } catch { return "\(error)" }
   }

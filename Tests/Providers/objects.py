@@ -53,7 +53,8 @@ class Site:
         run(*self.command, "site", "init")
 
     def environments(self) -> list[str]:
-        (names,) = re.findall(r"The environment: (.*)", run(*self.command, "generate", "cluster", "--help"))
+        usage = " ".join(run(*self.command, "generate", "cluster", "--help").split())
+        (names,) = re.findall(r"The environment: ([\w-]+(?:, [\w-]+)*)", usage)
         return [name for name in names.split(", ") if name != "dev"]
 
     def generate(self, name: str, environment: str, fields: str, version: str = VERSION, size: int = 1) -> list[Object]:

@@ -3,9 +3,45 @@ import EaselModel
 /// Parses the arguments into an invocation of a command, or into a usage error with the closest match.
 struct ArgumentParser {
   var root: CommandDefinition
+  private var grammar: Grammar { Grammar(root: root) }
 
-  /// Parses the arguments after the program name. Options can be anywhere; `--` ends them.
+  /// Parses the arguments after the program name, in any spelling. The declared one takes precedence.
   func parse(_ words: [String]) throws -> Invocation {
+    let (leading, options) = split(words)
+    let hasFleet = options.prefix { $0 != "--" }.contains { $0 == "--fleet" || $0.hasPrefix("--fleet=") }
+    if hasFleet, let declared = grammar.declaredForFleet(leading) { return try parseDeclared(declared + options) }
+    var invocation: Invocation
+    do { invocation = try parseDeclared(words) } catch {
+      guard let declared = grammar.declared(leading) else { throw error }
+      invocation = try parseDeclared(declared + options)
+    }
+    invocation.arguments = grammar.addingType(to: invocation.arguments, of: invocation.command)
+    return invocation
+  }
+
+  /// Separates the plain words before the command's first own option from all the rest.
+  private func split(_ words: [String]) -> (leading: [String], options: [String]) {
+    var leading: [String] = []
+    var options: [String] = []
+    var rest = words[...]
+    while let word = rest.popFirst() {
+      guard word.hasPrefix("-") else {
+        leading.append(word)
+        continue
+      }
+      options.append(word)
+      let name = word.hasPrefix("--") ? word.prefix { $0 != "=" } : word.prefix(2)
+      let global = (globalOptions + [outputOption]).first { option in
+        name == "--\(option.name)" || option.short.map { name == "-\($0)" } == true
+      }
+      guard let global else { break }
+      if global.value != nil, name == word, let value = rest.popFirst() { options.append(value) }
+    }
+    return (leading, options + rest)
+  }
+
+  /// Parses the spelling that help shows. Options can be anywhere; `--` ends them.
+  func parseDeclared(_ words: [String]) throws -> Invocation {
     var invocation = Invocation(path: root.name, command: root)
     var index = 0
     var optionsEnded = false
@@ -19,7 +55,7 @@ struct ArgumentParser {
       } else if !optionsEnded, word.hasPrefix("-"), word.count > 1 {
         try short(word, words, &index, &invocation)
       } else if !invocation.command.subcommands.isEmpty, invocation.arguments.isEmpty {
-        try descend(word, &invocation)
+        try descend(word, before: words.dropFirst(index).first, &invocation)
       } else {
         invocation.arguments.append(word)
       }
@@ -31,7 +67,7 @@ struct ArgumentParser {
     return invocation
   }
 
-  private func descend(_ word: String, _ invocation: inout Invocation) throws {
+  private func descend(_ word: String, before following: String?, _ invocation: inout Invocation) throws {
     // `delete cluster/edge` is `delete cluster edge`, as everywhere in kubectl.
     let parts = word.split(separator: "/", maxSplits: 1).map(String.init)
     if let next = invocation.command.subcommand(word) ?? parts.first.flatMap(invocation.command.subcommand),
@@ -43,10 +79,9 @@ struct ArgumentParser {
     } else if !invocation.command.arguments.isEmpty {
       invocation.arguments.append(word)
     } else {
-      let names = invocation.command.subcommands.filter { !$0.hidden }.map(\.name)
       throw EaselError(
         .usage, .unknownVerb, "\(invocation.path) has no verb \"\(word)\"",
-        advice: suggestion(word, among: names) ?? "one of: \(names.joined(separator: ", "))")
+        advice: grammar.advice(for: word, before: following, in: invocation))
     }
   }
 
@@ -54,7 +89,8 @@ struct ArgumentParser {
     let body = word.dropFirst(2)
     let name = String(body.prefix { $0 != "=" })
     let attached = body.contains("=") ? String(body.dropFirst(name.count + 1)) : nil
-    guard let option = option(in: invocation, where: { $0.name == name }) else {
+    let declared = option(in: invocation) { $0.name == name }
+    guard let option = declared ?? option(in: invocation, where: { $0.explicitName == name }) else {
       let names = (invocation.command.options + globalOptions).map(\.name)
       throw EaselError(
         .usage, .unknownOption, "\(invocation.path) has no option --\(name)",
@@ -125,7 +161,7 @@ struct ArgumentParser {
     let definitions = invocation.command.arguments
     let given = invocation.arguments.count
     if invocation.command.run == nil {
-      let names = invocation.command.subcommands.filter { !$0.hidden }.map(\.name)
+      let names = invocation.command.shownSubcommands.map(\.name)
       throw invocation.usage("\(invocation.path) needs one of: \(names.joined(separator: ", "))")
     }
     // Of a command that writes a file, `--output` is the file.

@@ -28,7 +28,7 @@ enum Completion {
     var names: [String] = []
     walk(rootCommand, path: "easel") { command, path in
       let options = command.shownOptions + globalOptions
-      let next = command.subcommands.filter { !$0.hidden }.map(\.name) + options.map { "--\($0.name)" }
+      let next = command.shownSubcommands.map(\.name) + options.map { "--\($0.name)" }
       words.append("    '\(path)') words='\(next.joined(separator: " "))' ;;")
       for option in options where option.value != nil {
         let keys = ["--\(option.name)"] + (option.short.map { ["-\($0)"] } ?? [])
@@ -95,7 +95,7 @@ enum Completion {
   private static func fish() -> String {
     var lines = ["# Completion for easel. Load it with: easel completion fish | source", "complete -c easel -f"]
     for option in globalOptions { lines.append(fish(option, condition: nil)) }
-    let verbs = rootCommand.subcommands.filter { !$0.hidden }
+    let verbs = rootCommand.shownSubcommands
     for verb in verbs {
       lines.append("complete -c easel -n __fish_use_subcommand -a \(verb.name) -d \(quoted(verb.summary))")
       let condition = "__fish_seen_subcommand_from \(verb.name)"
