@@ -38,6 +38,19 @@ import Testing
     }
   }
 
+  @Test func `single labels are edited, and the short spellings reach the cluster`() async throws {
+    let site = try TestSite()
+    try await site.easel("site", "init", "--simulated", "8", "--sample")
+    let pods = try await site.easel("get", "pods", "-o", "name").output
+    #expect(try await site.easel("get", "pods", "-n", "shop", "-A", "-o", "name").output == pods && !pods.isEmpty)
+    try await site.easel("set", "sample", "--add-label", "a=1", "--add-label", "b=2")
+    try await site.easel("cluster", "set", "sample", "--add-label", "c=3", "--remove-label", "a")
+    #expect(try await site.easel("set", "sample", "--add-label", "b=9", "--remove-label", "typo").status == 4)
+    #expect(try await site.easel("set", "sample", "--add-label", "b=9", "--remove-label", "b").status == 2)
+    let cluster = try await JSON(site.easel("describe", "sample", "-o", "json").output)
+    #expect(["a", "b", "c"].map { cluster["metadata.labels.\($0)"] } == [nil, .string("2"), .string("3")])
+  }
+
   @Test func `a second site in the same directory is a conflict`() async throws {
     let site = try TestSite()
     #expect(try await site.easel("site", "init").status == 0)

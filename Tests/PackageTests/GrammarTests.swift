@@ -109,7 +109,7 @@ import Testing
       for explainsVerbs in [false, true] {
         let text = helpText(command, path: (["easel"] + path).joined(separator: " "), explainsVerbs: explainsVerbs)
         #expect(text.split(separator: "\n").allSatisfy { $0.count <= 80 }, "\(path)")
-        let source = ([command.summary, command.discussion] + command.options.map(\.help)).joined(separator: " ")
+        let source = ([command.summary, command.discussion] + command.options.map(\.fullHelp)).joined(separator: " ")
         let shown = Set(text.split(whereSeparator: \.isWhitespace))
         #expect(source.split(whereSeparator: \.isWhitespace).filter { !shown.contains($0) } == [], "\(path)")
       }

@@ -19,7 +19,7 @@ func helpText(_ command: CommandDefinition, path: String, explainsVerbs: Bool = 
   } else {
     for group in groups { page.add("\(group):", verbs.filter { $0.group == group }.map { ($0.name, $0.summary) }) }
   }
-  page.add("arguments:", command.arguments.map { ($0.name, $0.help) })
+  page.add("arguments:", command.arguments.map { ($0.name, $0.fullHelp) })
   page.add("options:", command.shownOptions.map(optionRow))
   page.add("everywhere:", globalOptions.map(optionRow))
   return page.text
@@ -87,7 +87,7 @@ func usageText(_ command: CommandDefinition, path: String) -> String {
 let helpCommand = CommandDefinition(
   name: "help", summary: "Explain a verb",
   arguments: [ArgumentDefinition(name: "VERB", help: "A verb, and what follows it", required: false, repeats: true)],
-  options: [.flag("all", "List all verbs with their summaries")], run: explainVerb)
+  options: [.flag("all", "List all verbs with their summaries", field: FormField("All verbs"))], run: explainVerb)
 
 private func explainVerb(_ invocation: Invocation) throws {
   let asked = try ArgumentParser(root: rootCommand).parse(invocation.arguments + ["--help"])
@@ -96,5 +96,5 @@ private func explainVerb(_ invocation: Invocation) throws {
 
 private func optionRow(_ option: OptionDefinition) -> (String, String) {
   let short = option.short.map { "-\($0), " } ?? "    "
-  return ("\(short)--\(option.name)\(option.placeholder)", option.help)
+  return ("\(short)--\(option.name)\(option.placeholder)", option.fullHelp)
 }

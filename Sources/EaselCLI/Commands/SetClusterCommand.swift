@@ -31,12 +31,19 @@ let setCommand = CommandDefinition(
           "label", "KEY=VALUE", "A label, for the waves of a rollout; those given replace all others", short: "l",
           repeats: true,
           field: FormField("Labels", example: "region=south", source: .labels, empty: "none", emptyValue: "none")),
+        .value(
+          "add-label", "KEY=VALUE", "Add or change a label, and keep the others", repeats: true,
+          field: FormField("Add labels", example: "ring=canary", source: .labels)),
+        .value(
+          "remove-label", "KEY", "Remove a label, and keep the others", repeats: true,
+          field: FormField("Remove labels", example: "ring")),
       ], formats: OutputFormat.structures, run: setCluster)
   ])
 
 private func setCluster(_ invocation: Invocation) throws {
   guard invocation.command.options.contains(where: { invocation.has($0.name) }) else {
-    throw invocation.usage("\(invocation.path) needs --window, --time-zone, --patch-command, --check-pods or --label")
+    let names = invocation.command.options.map { "--\($0.name)" }
+    throw invocation.usage("\(invocation.path) needs one of \(names.joined(separator: ", "))")
   }
   let cluster = try invocation.named(Cluster.self)
   var spec = cluster.spec
@@ -51,13 +58,26 @@ private func setCluster(_ invocation: Invocation) throws {
   // An unchanged spec would complete an aborted upgrade.
   var intents: [Intent] =
     spec == cluster.spec ? [] : [.changeCluster(name: cluster.name, spec: spec, expecting: cluster.metadata.generation)]
-  if invocation.has("label") {
-    intents.append(
-      .setLabels(
-        cluster: cluster.name, labels: invocation.all("label") == ["none"] ? [:] : try pairs(invocation, "label")))
+  if ["label", "add-label", "remove-label"].contains(where: invocation.has) {
+    intents.append(.setLabels(cluster: cluster.name, labels: try labels(of: cluster, invocation)))
   }
   guard !intents.isEmpty else { return invocation.say("cluster \(cluster.name) is unchanged") }
   try invocation.perform(intents, asks: false)
+}
+
+private func labels(of cluster: Cluster, _ invocation: Invocation) throws -> [String: String] {
+  var labels = cluster.metadata.labels
+  if invocation.has("label") { labels = invocation.all("label") == ["none"] ? [:] : try pairs(invocation, "label") }
+  let added = try pairs(invocation, "add-label")
+  for key in Set(invocation.all("remove-label")).sorted() {
+    guard added[key] == nil else { throw invocation.usage("the label \(key) is both added and removed") }
+    guard labels.removeValue(forKey: key) != nil else {
+      throw EaselError(
+        .notFound, .notFound, "cluster \(cluster.name) has no label \"\(key)\"",
+        advice: "see its labels: \(easel: "describe cluster \(cluster.name)")")
+    }
+  }
+  return labels.merging(added) { $1 }
 }
 
 extension Invocation {

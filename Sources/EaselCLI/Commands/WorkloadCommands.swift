@@ -19,6 +19,9 @@ let workloadOptions: [OptionDefinition] = [
   .value(
     "namespace", "NAME", "Of pods, claims and warnings: only those in this namespace", short: "n",
     field: FormField("Namespace", example: "shop")),
+  .flag(
+    "all-namespaces", "Of pods, claims and warnings: those in all namespaces, which is the default", short: "A",
+    field: FormField("All namespaces")),
   .value("node", "NAME", "Of pods: only those on this node", field: FormField("Node", example: "node1")),
 ]
 
@@ -32,8 +35,9 @@ func printWorkloads(_ type: WorkloadType, named names: [String], _ invocation: I
     throw invocation.usage("easel get \(type.rawValue) needs --cluster NAME")
   }
   let workloads = try invocation.site.send(ListWorkloads(cluster: cluster))
+  let onlyNamespace = invocation.has("all-namespaces") ? nil : invocation.value("namespace")
   func isShown(_ namespace: String, _ name: String) -> Bool {
-    invocation.value("namespace") ?? namespace == namespace && (names.isEmpty || names.contains(name))
+    onlyNamespace ?? namespace == namespace && (names.isEmpty || names.contains(name))
   }
   func age(_ time: Timestamp) -> String { max(0, site.now.seconds(since: time)).asDuration }
   func print<Item: Encodable>(_ items: [Item], _ headings: [String], _ row: (Item) -> [String]) throws {
