@@ -71,6 +71,24 @@ extension SimulatedHost {
       cursor: "\(new.last?.number ?? known)")
   }
 
+  /// The log of one of its tasks up to the part that the site has heard of. Lines are only ever added.
+  package func log(of task: DurableTask) -> [String] {
+    let current = running.first { $0.key == task.name }
+    guard let start = task.status.startedAt,
+      let end = current?.endsAt ?? journal[task.name]?.status.finishedAt ?? task.status.finishedAt
+    else { return [] }
+    let parts = task.spec.verb.simulatedParts
+    let count = task.status.state == .succeeded ? parts.count : task.status.progress?.step ?? 0
+    var lines = ["\(start) started on \(name) (simulated)"]
+    for (index, part) in parts.prefix(count).enumerated() {
+      let time = start.adding(seconds: end.seconds(since: start) * Double(index) / Double(parts.count))
+      lines.append("\(time) " + (parts.count == 1 ? task.title : "step \(index + 1) of \(parts.count): \(part)"))
+    }
+    guard task.status.state.isFinal else { return lines }
+    let failure = task.status.failure.map { ": \($0.code): \($0.message)" } ?? ""
+    return lines + ["\(task.status.finishedAt ?? end) \(task.status.state.words.lowercased())\(failure)"]
+  }
+
   private func log(of unit: String) -> [SimulatedLogLine] { history.filter { $0.unit == unit } }
 
   func requireAnswer() throws {

@@ -152,22 +152,4 @@ extension SimulatedWorld {
       update(world)
     }
   }
-
-  /// The lines that a task's host has kept of it; empty for an unknown task.
-  package func log(ofTask name: String) -> [String] {
-    for host in hosts.values {
-      if let entry = host.journal[name] {
-        let end = entry.status.failure.map { "failed: \($0.code): \($0.message)" } ?? "done"
-        return [
-          "\(entry.status.startedAt ?? .zero) \(host.name): started",
-          "\(entry.status.finishedAt ?? .zero) \(host.name): \(end)",
-        ]
-      }
-      if let task = host.running.first(where: { $0.key == name }) {
-        return ["\(task.startedAt) \(host.name): started"]
-          + task.verb.simulatedParts.map { "\(host.name): \($0)" }
-      }
-    }
-    return []
-  }
 }

@@ -58,7 +58,12 @@ final class PlaySite: FakeSite {
   }
 
   func log(ofTask name: String, from line: Int) throws -> [String] {
-    lock.withLock { _ in Array(site.world.log(ofTask: name).dropFirst(line)) }
+    try lock.withLock { _ in
+      guard let task = try site.store.read({ try $0.object(DurableTask.self, name: name) }),
+        let host = task.spec.target.host
+      else { return [] }
+      return Array(try simulated(host.name).log(of: task).dropFirst(line))
+    }
   }
 
   func units(ofHost name: String) throws -> [HostUnit] { try lock.withLock { _ in try simulated(name).hostUnits } }

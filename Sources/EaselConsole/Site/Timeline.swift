@@ -1,50 +1,140 @@
+internal import EaselEngine
 internal import EaselModel
+internal import EaselSimulation
 internal import EaselTerminal
 
-/// An operation as a lane for each of its machines or hosts, on one axis of time that ends at its expected end.
-enum Timeline {
-  static func lanes(_ operation: Operation, _ site: SiteView, width: Int) -> [[Span]] {
+/// An operation or a plan as a lane for its target and for each machine. Times are seconds of work since its start, so a wait
+/// for a window has a position but no length.
+struct Timeline {
+  /// What one machine does in one step.
+  struct Segment {
+    let step: String
+    let title: String
+    /// `waiting` for an estimate.
+    let state: Operation.StepState
+    let start: Double
+    let end: Double
+  }
+
+  struct Lane {
+    let name: String
+    var segments: [Segment] = []
+    var state = Span("")
+  }
+
+  struct Wait {
+    let position: Double
+    let label: String
+    let isOver: Bool
+  }
+
+  /// The first is that of the target.
+  private(set) var lanes: [Lane] = []
+  private(set) var waits: [Wait] = []
+  /// Nil before it starts and after it has ended.
+  private(set) var now: Double?
+  private(set) var end = 1.0
+  private var indices: [String: Int] = [:]
+
+  /// Only estimates.
+  init(_ plan: PlanPreview) {
+    add(OperationForecast(plan.timing), started: [:], fetches: plan.fetches, into: tr("content"))
+  }
+
+  init(_ operation: Operation, _ site: SiteView) {
     // What an abort has cut off did not end as its state says.
-    guard !operation.isAborting, operation.status.phase != .aborted else { return [] }
-    var (order, parts) = ([String](), [String: [(step: Operation.Step, item: Operation.Item)]]())
+    guard operation.abortedAt == nil, operation.status.phase != .aborted, !operation.status.steps.isEmpty else {
+      return
+    }
+    let target = operation.spec.target.name
+    let fetches = operation.spec.fetches ?? []
+    let elapsed = operation.elapsed(at: operation.status.finishedAt ?? site.now)
+    now = operation.status.phase.isFinal ? nil : elapsed
+    waits = (operation.status.waits ?? []).map { wait in
+      Wait(
+        position: operation.elapsed(at: wait.startedAt), label: wait.shortOpening ?? tr("wait"),
+        isOver: wait.finishedAt != nil)
+    }
+    _ = index(of: target)
+    var started: [String: Segment] = [:]
+    var pending: Set<Int> = []
     for step in operation.status.steps {
-      for item in step.items where item.name != operation.spec.target.name || operation.spec.target.kind == .host {
-        if parts[item.name] == nil { order.append(item.name) }
-        parts[item.name, default: []].append((step, item))
+      for item in step.items {
+        let lane = index(of: fetches.contains(item.name) ? target : item.name)
+        guard let start = item.startedAt, !operation.isPending(item) else {
+          pending.insert(lane)
+          continue
+        }
+        let segment = Segment(
+          step: step.name, title: step.title, state: item.state, start: operation.elapsed(at: start),
+          end: item.finishedAt.map(operation.elapsed) ?? elapsed)
+        started["\(step.name)/\(item.name)"] = segment
+        append(segment, to: lane)
       }
     }
-    let (start, now) = (
-      operation.status.startedAt ?? operation.spec.requestedAt, operation.status.finishedAt ?? site.now
-    )
-    let name = CellText.widest(of: order, least: 8, most: width / 4)
-    let columns = max(8, width - name - min(36, width / 3) - 2)
-    let seconds = max(1, now.seconds(since: start) + (OperationProgress.remaining(operation, site: site) ?? 0))
-    func column(_ time: Timestamp) -> Int {
-      min(columns - 1, max(0, Int(time.seconds(since: start) / seconds * Double(columns))))
+    let forecast = OperationForecast(operation, site)
+    if let forecast { add(forecast, started: started, fetches: fetches, into: target) }
+    for index in lanes.indices {
+      lanes[index].state = Self.state(of: lanes[index], isPending: pending.contains(index), in: operation)
     }
-    return order.map { lane in
-      var cells = [Span](repeating: Span("▁", .muted), count: columns)
-      let own = parts[lane] ?? []
-      for (index, part) in own.enumerated() {
-        guard let begun = part.item.startedAt else { continue }
-        // Steps that follow each other differ in height.
-        let cell = Span(index % 2 == 0 ? "█" : "▆", part.item.state.style)
-        for place in column(begun)...max(column(begun), column(part.item.finishedAt ?? now)) { cells[place] = cell }
+    if lanes[0].segments.isEmpty, waits.isEmpty { lanes.removeFirst() }
+  }
+
+  private static func state(of lane: Lane, isPending: Bool, in operation: Operation) -> Span {
+    if let open = lane.segments.last(where: { !$0.state.isOver && $0.state != .waiting }) {
+      return Span(open.state.word, open.state.style)
+    }
+    if operation.status.phase.isFinal { return isPending ? Span(tr("not run"), .muted) : Span(tr("done"), .ok) }
+    // Otherwise it is not known whether a later step needs it.
+    return Span(isPending || lane.segments.last?.state == .waiting ? tr("pending") : "", .muted)
+  }
+
+  /// - Parameters:
+  ///   - started: by `step/item`.
+  ///   - lane: the lane of the downloads.
+  private mutating func add(
+    _ forecast: OperationForecast, started: [String: Segment], fetches: [String], into lane: String
+  ) {
+    for step in forecast.steps {
+      let scale = step.timing.seconds > 0 ? step.seconds / step.timing.seconds : 1
+      for part in step.timing.parts ?? [] {
+        let actual = started["\(step.timing.step)/\(part.name)"]
+        let start = actual?.start ?? max(now ?? 0, step.start + part.startsAfterSeconds * scale)
+        let estimate = Segment(
+          step: step.timing.step, title: step.timing.title, state: .waiting, start: actual?.end ?? start,
+          end: start + part.seconds * scale)
+        guard actual == nil || actual?.state == .doing, estimate.end > estimate.start else { continue }
+        append(estimate, to: index(of: fetches.contains(part.name) ? lane : part.name))
       }
-      let open = own.first { !$0.item.state.isOver && $0.item.state != .waiting }
-      let isDone =
-        operation.status.phase.isFinal
-        || own.allSatisfy(\.item.state.isOver)
-          && operation.status.steps.allSatisfy { $0.state != .waiting || !$0.hasWork }
-      let state = open.map {
-        Span($0.item.state == .doing ? $0.step.title : "\($0.item.state.word): \($0.step.title)", $0.item.state.style)
-      }
-      let isComplete = own.allSatisfy(\.item.state.isOver)
-      return [.padded(lane, name), Span(" ")] + cells.joiningRuns + [
-        Span(" "),
-        state
-          ?? (!isDone ? Span(tr("waiting"), .muted) : isComplete ? Span(tr("done"), .ok) : Span(tr("not run"), .muted)),
-      ]
     }
   }
+
+  private mutating func index(of name: String) -> Int {
+    if let index = indices[name] { return index }
+    indices[name] = lanes.count
+    lanes.append(Lane(name: name))
+    return lanes.count - 1
+  }
+
+  private mutating func append(_ segment: Segment, to lane: Int) {
+    lanes[lane].segments.append(segment)
+    end = max(end, segment.end)
+  }
+}
+
+extension Timeline.Segment {
+  /// Its names, longest first.
+  var labels: [String] {
+    let clause = title.prefix { $0 != "," }
+    let full = clause.prefix(1).lowercased() + clause.dropFirst()
+    return [full, Self.shortLabels[step] ?? String(full.prefix { $0 != " " })]
+  }
+
+  /// For the steps that the first word of their title does not name.
+  private static let shortLabels = [
+    "backup-etcd": tr("back up"), "backup-volumes": tr("back up"), "safeguard": tr("back up"),
+    "connect-members": tr("routes"), "connect-successor": tr("routes"), "describe-nodes": tr("labels"),
+    "import-images": tr("images"), "install-agent": tr("agent"), "install-add-ons": tr("add-ons"),
+    "publish-definition": tr("publish"), "shut-down-machines": tr("shut down"),
+  ]
 }

@@ -66,7 +66,7 @@ extension Call {
   }
 
   /// The host as the simulated world has it on disk.
-  private func simulated(_ host: Host) throws -> SimulatedHost {
+  func simulated(_ host: Host) throws -> SimulatedHost {
     guard let bytes = try store.read({ try $0.worldPart("host/\(host.uid)") }) else {
       return SimulatedHost(uid: host.uid, name: host.name, address: host.spec.address)
     }

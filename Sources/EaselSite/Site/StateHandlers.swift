@@ -2,6 +2,7 @@ import EaselContent
 import EaselModel
 import EaselPlans
 import EaselRuntime
+import EaselSimulation
 import EaselSiteAPI
 import EaselStore
 import Synchronization
@@ -128,7 +129,12 @@ extension GetTaskLog: HandledRequest {
   func handle(_ call: Call) throws -> [String] {
     if let lines = TaskLogs(call.directory).lines(ofTask: task, from: max(0, from)) { return call.masked(lines) }
     guard let task = try ListTasks(name: task).handle(call).first else { throw try call.snapshot.notFound(.task, task) }
-    return Array(task.summary.dropFirst(max(0, from)))
+    let host = try task.spec.target.host.flatMap { host in
+      try call.store.read { try $0.object(Host.self, uid: host.uid) }
+    }
+    let simulated =
+      try host.flatMap { $0.spec.transport == .simulated ? try call.simulated($0).log(of: task) : nil } ?? []
+    return Array((simulated.isEmpty ? task.summary : simulated).dropFirst(max(0, from)))
   }
 }
 

@@ -2,7 +2,7 @@ internal import EaselEngine
 internal import EaselModel
 internal import EaselTerminal
 
-/// An operation as a live tree: steps, hosts, times, and the last line of each log.
+/// An operation as a timeline, a live tree of its steps, and the log of the selected one.
 struct OperationDetailScreen: ConsoleScreen {
   let name: String
   private var tree = TreeState()
@@ -13,7 +13,8 @@ struct OperationDetailScreen: ConsoleScreen {
   private var follows = true
   /// The steps that were folded when they had finished; the user may open them again.
   private var folded: Set<String> = []
-  private var site: SiteView?
+  private var timeline: Timeline?
+  private var log = OperationLog()
 
   /// Whether it is the remedy of a refusal, to which it returns.
   private let closesWhenDone: Bool
@@ -23,13 +24,24 @@ struct OperationDetailScreen: ConsoleScreen {
     self.closesWhenDone = closesWhenDone
   }
 
-  var wantsTicks: Bool { closesWhenDone }
+  var wantsTicks: Bool { closesWhenDone || !log.isComplete }
 
   mutating func begin(_ surroundings: Surroundings) -> [Request] {
     if closesWhenDone, let operation, [.succeeded, .aborted].contains(operation.status.phase) {
       return [.back, .say(tr("\(name) has ended: \(operation.phaseWord)"), isProblem: false)]
     }
+    return log.read()
+  }
+
+  mutating func receive(_ reply: Reply, _ surroundings: Surroundings) -> [Request] {
+    if case .logs(let logs) = reply { log.take(logs) }
     return []
+  }
+
+  /// Linear mode has the log as a page of its own.
+  private mutating func selectLog(_ surroundings: Surroundings) {
+    guard let operation, let site = surroundings.site, !surroundings.environment.isLinear else { return }
+    log.select(line, of: operation, site)
   }
 
   var title: String { name }
@@ -94,7 +106,7 @@ struct OperationDetailScreen: ConsoleScreen {
     standstill = Standstill(of: operation, site)
     let kept = tree.selected(in: items)?.id
     items = OperationOutline.items(operation, site: site)
-    self.site = site
+    timeline = Timeline(operation, site)
     // Linear mode has no keys to unfold them.
     for step in operation.status.steps
     where !surroundings.environment.isLinear && step.state == .done
@@ -106,17 +118,23 @@ struct OperationDetailScreen: ConsoleScreen {
     let shown = tree.shown(items)
     if follows, !operation.status.phase.isFinal, let step = operation.currentStep {
       let item = step.items.first { $0.state != .done && $0.state != .waiting && $0.state != .skipped }
-      let id = item.map { "\(step.name)/\($0.name)" } ?? step.name
+      let id =
+        operation.isWaitingAsPlanned
+        ? OperationOutline.waitID(step.name) : item.map { "\(step.name)/\($0.name)" } ?? step.name
       if let index = shown.firstIndex(where: { $0.id == id }) { tree.scroll.selected = index }
+    } else if follows, operation.status.phase == .succeeded {
+      tree.scroll.selected = max(0, shown.count - 1)
     } else if let kept, let index = shown.firstIndex(where: { $0.id == kept }) {
       tree.scroll.selected = index
     }
+    selectLog(surroundings)
   }
 
   mutating func handle(_ key: Key, _ surroundings: Surroundings) -> [Request]? {
     guard tree.handle(key, items: items) else { return nil }
     follows = false
-    return []
+    selectLog(surroundings)
+    return log.isComplete ? [] : log.read() + [.effect(.startTimer("tick", after: .milliseconds(500)))]
   }
 
   private var line: (step: String, item: String?)? {
@@ -159,30 +177,44 @@ struct OperationDetailScreen: ConsoleScreen {
         tr("Operation \(name) no longer exists."), .muted)
       return
     }
-    var head = OperationHead.draw(operation, surroundings, on: canvas)
-    let lanes = site.map { Timeline.lanes(operation, $0, width: canvas.width - 3) } ?? []
-    if case let room = (canvas.height - head) / 2 - 1, room > 1, !lanes.isEmpty {
-      let more = lanes.count > room ? [[Span(tr("and \(lanes.count - room + 1) more"), .muted)]] : []
-      for lane in lanes.prefix(room - more.count) + more {
-        canvas.spans(lane, x: 2, y: head)
-        head += 1
-      }
-      head += 1
-    }
-    Tree(items, empty: tr("Its steps are not known yet.")).draw(
-      &tree, on: canvas.part(Rect(y: head, width: canvas.width, height: canvas.height - head)))
+    let head = OperationHead.draw(operation, surroundings, on: canvas)
+    let hasPanes = canvas.height - head >= 20
+    // The frame of a pane takes the place of the empty line below the head.
+    let body = canvas.rows(.fixed(hasPanes ? head - 1 : head), .flex(1))[1]
+    let room = body.height / 2 - (hasPanes ? 0 : 2)
+    let lanes = timeline?.lines(width: body.width - 4, room: room, selected: line?.item) ?? []
+    let parts = body.rows(.fixed(lanes.isEmpty ? 0 : lanes.count + (hasPanes ? 2 : 1)), .flex(1))
+    let chart = hasPanes ? parts[0].pane([Span(tr("Timeline"), .heading)]) : parts[0]
+    for (row, lane) in lanes.enumerated() { chart.spans(lane, x: hasPanes ? 1 : 2, y: row) }
+    Tree(items, empty: tr("Its steps are not known yet.")).draw(&tree, on: hasPanes ? drawLog(on: parts[1]) : parts[1])
+  }
+
+  /// - Returns: the inside of the pane of the steps, which is beside or above it.
+  private func drawLog(on canvas: Canvas) -> Canvas {
+    let half = canvas.width / 2
+    let columns = [
+      Rect(width: half, height: canvas.height), Rect(x: half, width: canvas.width - half, height: canvas.height),
+    ]
+    let panes = half >= 55 ? columns.map(canvas.part) : canvas.rows(.flex(3), .flex(2))
+    let live = log.isLive && standstill == nil ? [Span("  " + tr("live"), .accent)] : []
+    let inside = panes[1].pane([Span(log.title, .heading)] + live)
+    log.draw(on: inside.part(inside.bounds.inset(horizontal: 1)))
+    let steps = panes[0].pane([Span(tr("Steps"), .heading)])
+    return steps.part(Rect(width: steps.width - 1, height: steps.height))
   }
 
   mutating func lines(_ surroundings: Surroundings) -> [PlainLine] {
     guard let site = surroundings.site, let operation else { return [PlainLine(tr("There is no operation \(name)."))] }
     let progress = OperationProgress(operation, site: site)
-    let state = "\(operation.name): \(operation.phaseWord)"
+    let state = "\(operation.name): \(operation.waitPhrase ?? operation.phaseWord)"
     // Linear mode reads every changed line aloud, so use steps of ten percent.
     let share = operation.status.phase.isMoving ? "\(Int(progress.fraction * 10) * 10)%" : progress.share
     var lines = [PlainLine("\(state), \(progress.given ?? share)")]
     if let standstill { lines.append(PlainLine(standstill.sentence)) }
     if let sequel = OperationHead.sequel(to: operation, surroundings) { lines.append(PlainLine(sequel.text)) }
-    if !operation.status.message.isEmpty { lines.append(PlainLine(operation.status.message)) }
+    if case let message = OperationHead.message(of: operation, surroundings), !message.isEmpty {
+      lines.append(PlainLine(message))
+    }
     for (index, item) in tree.shown(items).enumerated() {
       let state = item.trailing.plainText.split(separator: " ").joined(separator: " ")
       let text = String(repeating: "  ", count: item.depth) + item.spans.plainText + state.prefixed(": ")
@@ -199,81 +231,5 @@ struct OperationDetailScreen: ConsoleScreen {
 
   func actsOnRow(_ action: ActionID) -> Bool {
     action == "operation.log" || action == "operation.skip" && offers(action)
-  }
-}
-
-/// The lines above an operation's tree.
-enum OperationHead {
-  /// The machines or target of the operation.
-  private static func about(_ operation: Operation) -> String {
-    let names = operation.spec.named.map(\.name)
-    if names.count > 2 { return tr("\(names[0]) and \(names.count - 1) more") }
-    if !names.isEmpty { return names.joined(separator: ", ") }
-    let target = operation.spec.target.name
-    return operation.spec.verb.rawValue.hasPrefix("scale-") ? tr("of \(target)") : target
-  }
-
-  /// Returns the number of rows used.
-  static func draw(_ operation: Operation, _ surroundings: Surroundings, on canvas: Canvas) -> Int {
-    guard let site = surroundings.site, canvas.height > 2 else { return 0 }
-    let progress = OperationProgress(operation, site: site)
-    if canvas.height <= 6 {
-      let share = operation.status.phase == .succeeded ? "" : progress.share
-      canvas.spans(
-        [
-          Span(operation.phaseWord, operation.phaseStyle), Span("  \(share)  "),
-          Span(Words.duration(progress.elapsed), .muted),
-        ], x: 1)
-      return 1
-    }
-    var time = Words.duration(progress.elapsed)
-    if let left = surroundings.remaining(of: operation) { time = tr("\(time), about \(Words.duration(left)) left") }
-    // Keep both ends close together on wide pages.
-    canvas.part(Rect(width: min(canvas.width, 100), height: 1)).statusLine(
-      left: [
-        Span(" " + Words.verb(operation.spec.verb), .heading),
-        Span(" \(about(operation))  "),
-        Span(operation.phaseWord, operation.phaseStyle),
-      ],
-      right: [Span(tr("\(time)  by \(operation.spec.actor) "), .muted)])
-    if let given = progress.given {
-      canvas.text(given, x: 1, y: 1, operation.status.phase.style)
-    } else {
-      let style: Style = operation.status.phase == .stopped ? .critical : Style(.bar)
-      ProgressBar(progress.fraction, style: style).draw(x: 1, y: 1, width: max(0, canvas.width - 2), on: canvas)
-    }
-    var row = 2
-    func paragraph(_ text: String, _ style: Style) {
-      let lines = CellText.wrap(text, width: max(1, canvas.width - 2)).prefix(
-        max(0, min(max(3, canvas.height / 3), canvas.height - 6)))
-      for line in lines {
-        canvas.text(line, x: 1, y: row, style)
-        row += 1
-      }
-    }
-    if let standstill = Standstill(of: operation, site) { paragraph(standstill.sentence, .critical) }
-    let message = operation.status.message
-    if !message.isEmpty, operation.status.phase != .running { paragraph(message, operation.status.phase.style) }
-    if let sequel = sequel(to: operation, surroundings) { paragraph(sequel.text, sequel.style) }
-    return row + 1
-  }
-
-  /// What follows on an operation that has succeeded.
-  static func sequel(to operation: Operation, _ surroundings: Surroundings) -> Span? {
-    switch surroundings.site.flatMap({ CopyProgress(after: operation, in: $0.snapshot) }) {
-    case nil: offer(after: operation, surroundings).map { Span($0, .accent) }
-    case .pending, .postponed: Span(tr("The site's copy does not have this backup yet. Do not pull a stick."), .warning)
-    case .failed(let target, let error): Span(tr("The copy of the site to \(target) has failed: \(error)"), .critical)
-    case .copied: Span(tr("The site is copied to its targets, with this backup."), .accent)
-    }
-  }
-
-  /// What to do with a cluster that has just been created.
-  private static func offer(after operation: Operation, _ surroundings: Surroundings) -> String? {
-    guard operation.hasCreatedCluster, surroundings.site?.isSimulated == false,
-      surroundings.missingRole(for: "cluster.save-kubeconfig") == nil
-    else { return nil }
-    let key = surroundings.keys["operation"].keys(for: "cluster.save-kubeconfig").first?.label ?? ":kubeconfig"
-    return tr("\(operation.spec.target.name) is ready. Press \(key) to save its kubeconfig to a folder or a stick.")
   }
 }

@@ -79,14 +79,29 @@ struct OperationsScreen: ListScreen {
     [.open(OperationDetailScreen(row.operation.name))]
   }
 
-  func detail(of row: Row, _ site: SiteView) -> (title: String, lines: [[Span]])? {
-    let steps = OperationOutline.items(row.operation, site: site).filter { $0.depth == 0 }.map {
-      $0.trailing + [Span("  ")] + $0.spans
+  /// The selected operation is shown below the list, where its timeline has the whole width.
+  func detail(_ surroundings: Surroundings) -> (title: String, lines: [[Span]])? { nil }
+
+  mutating func draw(on canvas: Canvas, _ surroundings: Surroundings) {
+    guard canvas.height >= 26, let operation = list.selected?.operation, let site = surroundings.site else {
+      return list.draw(on: canvas)
     }
-    return (
-      row.operation.name,
-      (list.detail?.lines ?? []) + [[]] + Timeline.lanes(row.operation, site, width: 52).prefix(12) + [[]] + steps
-    )
+    let parts = canvas.rows(.fixed(min(list.rows.count + 3, canvas.height / 2)), .flex(1))
+    list.draw(on: parts[0])
+    let inside = parts[1].pane([
+      Span(operation.title + "  ", .heading), Span(operation.waitPhrase ?? operation.phaseWord, operation.phaseStyle),
+    ])
+    let lanes = Timeline(operation, site).lines(width: inside.width - 2, room: max(11, inside.height / 2))
+    let all = OperationOutline.items(operation, site: site)
+    let steps = (lanes.count + all.count <= inside.height ? all : all.filter { $0.depth == 0 }).map { item in
+      [Span.padded("", max(0, 16 - item.trailing.cellWidth))] + item.trailing + [.padded("", 2 + 2 * item.depth)]
+        + item.spans
+    }
+    var lines = lanes + steps
+    if lines.count > inside.height {
+      lines = lines.prefix(inside.height - 1) + [[Span(tr("and \(lines.count - inside.height + 1) more"), .muted)]]
+    }
+    for (row, line) in lines.enumerated() { inside.spans(line, x: 1, y: row) }
   }
 
   func offers(_ action: ActionID, _ row: Row?) -> Bool { OperationActions.offers(action, row?.operation) }

@@ -5,7 +5,7 @@ internal import EaselTerminal
 
 /// A plan as lines of text: what stands against it, the effect on each host, the rest, and every step.
 enum PlanLines {
-  static func lines(_ plan: PlanPreview, learnt: LearntTimes?) -> [[Span]] {
+  static func lines(_ plan: PlanPreview, learnt: LearntTimes?, withSteps: Bool = true) -> [[Span]] {
     var lines: [[Span]] = []
     func list(_ title: String, _ items: [String], _ style: Style) {
       guard !items.isEmpty else { return }
@@ -28,28 +28,26 @@ enum PlanLines {
     list(tr("Edited by hand"), plan.handEdits ?? [], .warning)
     list(tr("Settings"), plan.settings ?? [], .info)
     lines += layers(plan)
-    guard !plan.steps.isEmpty else {
-      list(tr("Credentials"), plan.credentials, .muted)
-      return lines
-    }
-    lines.append([Span(tr("Steps, in this order"), .heading)])
+    lines += withSteps ? steps(plan, learnt: learnt) : []
+    list(tr("Credentials"), plan.credentials, .muted)
+    return lines
+  }
+
+  static func steps(_ plan: PlanPreview, learnt: LearntTimes?) -> [[Span]] {
+    guard !plan.steps.isEmpty else { return [] }
+    var lines = [[Span(tr("Steps, in this order"), .heading)]]
     for (number, phase) in plan.phases.enumerated() {
       let timing = plan.timing.first { $0.title == phase.reason }
       let time = LearntTimes.sentence(
         assumed: phase.seconds, learnt: timing.flatMap { learnt?.step($0.step, items: $0.items) })
       lines.append([Span("  \(number + 1). "), Span(phase.reason, .accent), Span("  \(time)", .muted)])
       for step in phase.steps {
-        lines.append(
-          [
-            Span("     "), .padded(step.host, 14), Span(" "),
-            .padded(Words.word(step.impact), Impact.width, style(step.impact)),
-            Span(" "), Span(step.action),
-          ] + (step.risk.isEmpty ? [] : [Span("; \(step.risk)", .warning)]))
+        let impact = step.impact == .none ? [] : [Span(": "), Span(Words.word(step.impact), style(step.impact))]
+        let risk = step.risk.isEmpty ? [] : [Span("; \(step.risk)", .warning)]
+        lines.append([Span("     "), .padded(step.host, 14), Span(" "), Span(step.action)] + impact + risk)
       }
     }
-    lines.append([])
-    list(tr("Credentials"), plan.credentials, .muted)
-    return lines
+    return lines + [[]]
   }
 
   /// What it is, and what it does to how many hosts for how long.
@@ -63,9 +61,9 @@ enum PlanLines {
   private static func effects(_ plan: PlanPreview, learnt: LearntTimes?) -> [[Span]] {
     var lines: [[Span]] = []
     guard !plan.steps.isEmpty else { return lines }
-    let time = LearntTimes.sentence(assumed: Double(plan.expectedSeconds), learnt: learnt?.whole(like: plan.timing))
+    let time = (learnt?.whole(like: plan.timing)).map { "; " + LearntTimes.sentence($0) } ?? ""
     let (steps, impacts) = (plan.steps.count, plan.impacts)
-    let count = tr(steps, one: "  \(steps) step, \(time)", other: "  \(steps) steps, \(time)")
+    let count = tr(steps, one: "  \(steps) step", other: "  \(steps) steps") + time
     let title = plan.machineChanges.isEmpty ? tr("Effect on each host") : tr("Effect on each machine")
     lines.append([Span(title, .heading), Span(count, .muted)])
     let name = CellText.widest(of: plan.machineChanges.map(\.machines), least: 14)
@@ -80,8 +78,14 @@ enum PlanLines {
           (place == 0 ? [] : [Span(", ")]) + [Span(Words.word(impact), style(impact))]
         }
     }
-    if impacts.isEmpty, plan.machineChanges.isEmpty { lines.append([Span(tr("  none"), .muted)]) }
-
+    let affected = Set(impacts.map(\.host))
+    lines += plan.hosts.filter { !affected.contains($0) }.map { host in
+      [
+        Span("  "), .padded(host, 14), Span(" "), .padded(plan.machines[host] ?? "", 18, .muted),
+        Span(" " + tr("keeps running"), .ok),
+      ]
+    }
+    if lines.count == 1 { lines.append([Span("  " + tr("no machine is changed"), .muted)]) }
     return lines + [[]]
   }
 

@@ -30,6 +30,7 @@ struct PlanScreen: ConsoleScreen {
   private var before: Cluster.Spec?
   private var lines: [[Span]] = []
   private var pager = PagerState(wraps: true)
+  private var wide: WidePlan?
   private var name = TextField()
   /// What is still being typed of a name while its plan has become stale: these letters are no commands.
   private var unheard: Substring = ""
@@ -197,7 +198,7 @@ struct PlanScreen: ConsoleScreen {
       + perform("open", surroundings)
   }
 
-  private func compose(_ surroundings: Surroundings) -> [[Span]] {
+  private mutating func compose(_ surroundings: Surroundings) -> [[Span]] {
     var lines = preface
     if case .success(let plans) = plans, plans.count == 1 { lines = PlanLines.head(plans[0]) + preface }
     if let stale {
@@ -211,6 +212,7 @@ struct PlanScreen: ConsoleScreen {
     guard case .success(let plans) = plans else { return lines }
     for (number, plan) in plans.enumerated() {
       let learnt = surroundings.site.map { LearntTimes(plan.operation, in: $0.snapshot.operations) }
+      if plans.count == 1, !plan.steps.isEmpty { wide = WidePlan(plan, preface: preface, learnt: learnt) }
       if plans.count > 1 {
         lines += [[Span(tr("Change \(number + 1) of \(plans.count)"), .muted)]] + PlanLines.head(plan)
       }
@@ -242,13 +244,18 @@ struct PlanScreen: ConsoleScreen {
         return [.say(tr("the name does not match: type \(typed ?? ""), or press Esc"), isProblem: true)]
       case .tab, .down, .enter: focus = .cancel
       case .backTab: focus = mayConfirm ? .confirm : .cancel
-      case .pageDown, .pageUp: _ = pager.handle(key)
+      case .pageDown, .pageUp: _ = scroll(key)
       case .escape: return nil
       default: return name.handle(key) ? [] : nil
       }
       return []
     }
-    return pager.handle(key) ? [] : nil
+    return scroll(key) ? [] : nil
+  }
+
+  private mutating func scroll(_ key: Key) -> Bool {
+    wide?.scroll(key)
+    return pager.handle(key)
   }
 
   mutating func perform(_ action: ActionID, _ surroundings: Surroundings) -> [Request] {
@@ -320,13 +327,14 @@ struct PlanScreen: ConsoleScreen {
     if plans == nil {
       text.text(tr("Making the plan ..."), .muted)
     }
-    Pager(lines).draw(&pager, on: text)
+    let belowWide = stale == nil && WidePlan.fits(text) ? wide?.draw(&pager, on: text) : nil
+    if belowWide == nil { Pager(lines).draw(&pager, on: text) }
+    let below = belowWide ?? pager.linesBelow
     let bottom = canvas.part(Rect(x: 1, y: text.height, width: canvas.width - 1, height: canvas.height - text.height))
     if bottom.height > 1 {
       bottom.rule(y: 0)
-      let more = tr(
-        pager.linesBelow, one: " \(pager.linesBelow) more line: PgDn ", other: " \(pager.linesBelow) more lines: PgDn ")
-      if pager.linesBelow > 0 { bottom.text(more, x: max(0, bottom.width - CellText.width(of: more) - 2), .accent) }
+      let more = tr(below, one: " \(below) more line: PgDn ", other: " \(below) more lines: PgDn ")
+      if below > 0 { bottom.text(more, x: max(0, bottom.width - CellText.width(of: more) - 2), .accent) }
     }
     if let typed, bottom.height > 2 {
       let place = names.count > 1 ? " (\(namesTyped + 1)/\(names.count))" : ""
