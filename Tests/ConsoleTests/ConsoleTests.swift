@@ -158,7 +158,7 @@ struct ConsoleTests {
       return player.user.farewell
     }
     let rest =
-      "operation wait-1 is blocked until its hosts are ready; operation upgrade-lab-2 has stopped and needs you to act; "
+      "operation wait-1 is blocked; operation upgrade-lab-2 has stopped and needs you to act; "
       + "see them with: easel get operations"
     #expect(await said(engine: true) == "operations run-1, run-2 continue; \(rest)")
     #expect(await said(engine: false) == "operations run-1, run-2 are waiting: no engine is running; \(rest)")

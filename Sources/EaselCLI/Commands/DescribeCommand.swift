@@ -128,6 +128,11 @@ func section(_ title: String, _ table: Table) -> [String] {
 func operationLines(_ operation: Operation) -> [String] {
   var lines = ["", "Steps:"]
   for step in operation.status.steps where step.hasWork {
+    if step.state == .blocked, let wait = operation.waitWords {
+      lines += ["  waiting  \(wait)", "  pending  \(step.title)"]
+      lines += step.items.filter(\.state.isOver).map { "    \($0.state.words)  \($0.name)" }
+      continue
+    }
     let message = step.message.isEmpty ? "" : "  (\(step.message))"
     lines.append("  \(step.state.words)  \(step.title)\(message)")
     for item in step.items {

@@ -301,7 +301,7 @@ package struct ConsoleApp: Application {
       let wanted = top.wantsTicks
       if isNews { refresh() }
       // New data may cause the screen to request more.
-      let asked = !wanted && top.wantsTicks ? begin(again: true) : []
+      let asked = (!wanted || isNews && top is OperationDetailScreen) && top.wantsTicks ? begin(again: true) : []
       return watchOver(new.view) + follow(isTold: isTold) + asked + returnFromRemedy()
     case .glance(let first):
       if feed == nil { glance = first }

@@ -5,29 +5,25 @@ extension Timeline {
   /// A line for each lane, for a pane that has no room for the axis.
   static func lanes(_ operation: Operation, _ site: SiteView, width: Int) -> [[Span]] {
     let timeline = Timeline(operation, site)
-    let chart = Chart(timeline, showing: timeline.lanes.indices, width: width)
+    let chart = Chart(timeline, showing: timeline.lanes.indices, width: width, isDense: true, glyphs: nil)
     return timeline.lanes.indices.map { chart.rows(of: $0).bar }
   }
 
-  /// The rows that it uses of a height: the axis, and for each lane its bar, with a gap below it if there is room.
-  func height(within room: Int) -> Int {
-    lanes.isEmpty || room < 2 ? 0 : min(room, 1 + lanes.count * pitch(within: room))
-  }
-
+  /// The rows of each lane: its bar, and gaps if there is room.
   private func pitch(within room: Int) -> Int { max(1, min(room > 18 ? 3 : 2, (room - 1) / max(1, lanes.count))) }
 
   /// At most `room` lines. If not all lanes fit, the selected one is among those shown.
-  func lines(width: Int, room: Int, selected: String? = nil) -> [[Span]] {
-    guard height(within: room) > 0 else { return [] }
+  func lines(width: Int, room: Int, glyphs: GlyphSet, selected: String? = nil) -> [[Span]] {
+    guard !lanes.isEmpty, room > 2 else { return [] }
     let count = lanes.count < room ? lanes.count : room - 2
     let first = max(0, (lanes.firstIndex { $0.name == selected } ?? 0) + 1 - count)
-    let chart = Chart(self, showing: first..<first + count, width: width)
+    let pitch = pitch(within: room)
+    let chart = Chart(self, showing: first..<first + count, width: width, isDense: pitch == 1, glyphs: glyphs)
     var lines = [chart.axis]
     for index in chart.shown {
       let isSelected = selected == lanes[index].name
       let rows = chart.rows(of: index, isSelected: isSelected)
-      let pitch = pitch(within: room)
-      lines += pitch == 1 ? [rows.bar] : (pitch == 2 ? [] : [[]]) + [rows.bar, rows.captions]
+      lines += pitch == 1 ? [rows.bar] : (pitch == 2 ? [] : [chart.gap]) + [rows.bar, rows.captions]
     }
     return lines + (count < lanes.count ? [[Span(tr("and \(lanes.count - count) more"), .muted)]] : [])
   }
@@ -50,8 +46,14 @@ extension Timeline {
     private let waitWidth: Int
     private let columnsPerSecond: Double
     private let tick: Int
+    /// Without gaps, the bars are lower than their rows, so that they do not touch.
+    private let isDense: Bool
+    /// Nil leaves out the guide lines.
+    private let glyphs: GlyphSet?
 
-    init(_ timeline: Timeline, showing shown: Range<Int>, width: Int) {
+    init(_ timeline: Timeline, showing shown: Range<Int>, width: Int, isDense: Bool, glyphs: GlyphSet?) {
+      self.isDense = isDense
+      self.glyphs = glyphs
       self.timeline = timeline
       self.shown = shown
       names = Timeline.shortened(timeline.lanes[shown].map(\.name), to: max(8, width / 4))
@@ -61,7 +63,7 @@ extension Timeline {
       waitWidth = min(12, columns / 3 / max(1, timeline.waits.count))
       let scale = Double(columns - waitWidth * timeline.waits.count) / timeline.end
       columnsPerSecond = scale
-      tick = Self.tickSeconds.first { Double($0) * scale >= 10 } ?? 86_400 * (1 + Int(10 / scale / 86_400))
+      tick = Self.tickSeconds.first { Double($0) * scale >= 8 } ?? 86_400 * (1 + Int(10 / scale / 86_400))
     }
 
     /// What ends at the position of a wait is left of it, and what starts there is right of it.
@@ -73,6 +75,21 @@ extension Timeline {
 
     private var blank: [Span] { [Span](repeating: Span(" "), count: columns) }
     private var indent: [Span] { [Span(String(repeating: " ", count: margin))] }
+
+    var gap: [Span] { indent + background(isLane: false).joiningRuns }
+
+    /// A vertical line marks the present, and the line of a lane leads up to it.
+    private func background(isLane: Bool) -> [Span] {
+      var cells = blank
+      guard let glyphs else { return cells }
+      let present = timeline.now.map { column($0) } ?? columns
+      if isLane {
+        cells.replaceSubrange(
+          ..<present, with: repeatElement(Span(Glyph.horizontal.text(in: glyphs), Style(.track)), count: present))
+      }
+      if present < columns { cells[present] = Span(Glyph.vertical.text(in: glyphs), .border) }
+      return cells
+    }
 
     var axis: [Span] {
       func two(_ value: Int) -> String { value < 10 ? "0\(value)" : "\(value)" }
@@ -88,14 +105,13 @@ extension Timeline {
     /// The bar, and for the row below it the names that it had no room for.
     func rows(of index: Int, isSelected: Bool = false) -> (bar: [Span], captions: [Span]) {
       let lane = timeline.lanes[index]
-      var cells = blank
-      var captions = blank
+      var cells = background(isLane: true)
+      var captions = background(isLane: false)
       var captionEnd = 0
       for block in blocks(of: lane) {
         let range = block.start..<block.end
         let labels = block.segment.labels
-        let role = block.segment.state == .doing ? Role.accent : block.segment.state.style.role
-        let isNamed = paint(range, solidUntil: block.solidEnd, role, labels, in: &cells)
+        let isNamed = paint(range, solidUntil: block.solidEnd, block.segment.role, labels, in: &cells)
         guard !isNamed, let label = labels.last, block.start >= captionEnd else { continue }
         write(label, at: block.start, in: &captions) { _ in block.segment.state == .doing ? .accent : .muted }
         captionEnd = block.start + label.count + 1
@@ -145,17 +161,19 @@ extension Timeline {
       _ range: Range<Int>, solidUntil solidEnd: Int, _ role: Role, _ labels: [String], in cells: inout [Span]
     ) -> Bool {
       guard let last = range.last else { return false }
-      let shade = Span("░", role == .muted ? .border : Style(role))
-      for column in range { cells[column] = column < solidEnd ? Span(" ", Style(role, .reverse)) : shade }
-      if last < solidEnd {
+      let solid = isDense ? Span("▆", Style(role)) : Span(" ", Style(role, .reverse))
+      for column in range { cells[column] = column < solidEnd ? solid : Span("░", Style(role)) }
+      if last < solidEnd, !isDense {
         cells[last] = Span("▌", Style(role))
       } else if range.count > 1 {
         cells[last] = Span(" ")
       }
+      // Only a solid bar shows its length behind a label.
+      let room = range.count - (last < solidEnd && !isDense ? 1 : 3)
       let padded = labels.map { " \($0) " } + labels.suffix(1)
-      guard let label = padded.first(where: { CellText.width(of: $0) < range.count }) else { return false }
-      let start = range.lowerBound + (range.count - 1 - CellText.width(of: label)) / 2
-      write(label, at: start, in: &cells) { Style(role, $0 < solidEnd ? .reverse : []) }
+      guard let label = padded.first(where: { CellText.width(of: $0) <= room }) else { return false }
+      let start = range.lowerBound + (range.count - CellText.width(of: label) - 1) / 2
+      write(label, at: start, in: &cells) { Style(role, $0 < solidEnd && !isDense ? .reverse : []) }
       return true
     }
 

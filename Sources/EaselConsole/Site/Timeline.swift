@@ -11,9 +11,9 @@ struct Timeline {
     let step: String
     let title: String
     /// `waiting` for an estimate.
-    let state: Operation.StepState
+    var state: Operation.StepState
     let start: Double
-    let end: Double
+    var end: Double
   }
 
   struct Lane {
@@ -36,9 +36,15 @@ struct Timeline {
   private(set) var end = 1.0
   private var indices: [String: Int] = [:]
 
+  /// Their items are no machines, and run in the lane of the target.
+  private static let targetSteps: Set = ["fetch-content", "install-add-ons"]
+
   /// Only estimates.
   init(_ plan: PlanPreview) {
-    add(OperationForecast(plan.timing), started: [:], fetches: plan.fetches, into: tr("content"))
+    let members = Set(plan.machines.values).union(plan.hosts)
+    let parts = plan.timing.filter { !Self.targetSteps.contains($0.step) }.flatMap { $0.parts ?? [] }
+    let target = parts.first { !members.contains($0.name) }?.name ?? tr("this site")
+    add(OperationForecast(plan.timing), started: [:], target: target)
   }
 
   init(_ operation: Operation, _ site: SiteView) {
@@ -47,7 +53,6 @@ struct Timeline {
       return
     }
     let target = operation.spec.target.name
-    let fetches = operation.spec.fetches ?? []
     let elapsed = operation.elapsed(at: operation.status.finishedAt ?? site.now)
     now = operation.status.phase.isFinal ? nil : elapsed
     waits = (operation.status.waits ?? []).map { wait in
@@ -60,7 +65,7 @@ struct Timeline {
     var pending: Set<Int> = []
     for step in operation.status.steps {
       for item in step.items {
-        let lane = index(of: fetches.contains(item.name) ? target : item.name)
+        let lane = index(of: Self.targetSteps.contains(step.name) ? target : item.name)
         guard let start = item.startedAt, !operation.isPending(item) else {
           pending.insert(lane)
           continue
@@ -72,8 +77,7 @@ struct Timeline {
         append(segment, to: lane)
       }
     }
-    let forecast = OperationForecast(operation, site)
-    if let forecast { add(forecast, started: started, fetches: fetches, into: target) }
+    if let forecast = OperationForecast(operation, site) { add(forecast, started: started, target: target) }
     for index in lanes.indices {
       lanes[index].state = Self.state(of: lanes[index], isPending: pending.contains(index), in: operation)
     }
@@ -89,12 +93,8 @@ struct Timeline {
     return Span(isPending || lane.segments.last?.state == .waiting ? tr("pending") : "", .muted)
   }
 
-  /// - Parameters:
-  ///   - started: by `step/item`.
-  ///   - lane: the lane of the downloads.
-  private mutating func add(
-    _ forecast: OperationForecast, started: [String: Segment], fetches: [String], into lane: String
-  ) {
+  /// - Parameter started: by `step/item`.
+  private mutating func add(_ forecast: OperationForecast, started: [String: Segment], target: String) {
     for step in forecast.steps {
       let scale = step.timing.seconds > 0 ? step.seconds / step.timing.seconds : 1
       for part in step.timing.parts ?? [] {
@@ -104,7 +104,7 @@ struct Timeline {
           step: step.timing.step, title: step.timing.title, state: .waiting, start: actual?.end ?? start,
           end: start + part.seconds * scale)
         guard actual == nil || actual?.state == .doing, estimate.end > estimate.start else { continue }
-        append(estimate, to: index(of: fetches.contains(part.name) ? lane : part.name))
+        append(estimate, to: index(of: Self.targetSteps.contains(step.timing.step) ? target : part.name))
       }
     }
   }
@@ -117,12 +117,30 @@ struct Timeline {
   }
 
   private mutating func append(_ segment: Segment, to lane: Int) {
-    lanes[lane].segments.append(segment)
     end = max(end, segment.end)
+    // Items that share a lane become one segment, in the state that matters most.
+    guard var last = lanes[lane].segments.last, last.step == segment.step,
+      (last.state == .waiting) == (segment.state == .waiting)
+    else {
+      return lanes[lane].segments.append(segment)
+    }
+    last.end = max(last.end, segment.end)
+    if last.state.isOver || segment.state == .stopped { last.state = segment.state }
+    lanes[lane].segments[lanes[lane].segments.count - 1] = last
   }
 }
 
 extension Timeline.Segment {
+  /// The colour of its state. Finished steps differ by their kind: checks, preparations and changes.
+  var role: Role {
+    guard state == .done else { return state == .doing ? .accent : state.style.role }
+    switch step.prefix(while: \.isLetter) {
+    case "preflight", "probe", "check", "confirm", "wait": return .bar
+    case "fetch", "prepare", "stage", "pack", "import", "provide": return .mark
+    default: return .ok
+    }
+  }
+
   /// Its names, longest first.
   var labels: [String] {
     let clause = title.prefix { $0 != "," }
@@ -135,6 +153,6 @@ extension Timeline.Segment {
     "backup-etcd": tr("back up"), "backup-volumes": tr("back up"), "safeguard": tr("back up"),
     "connect-members": tr("routes"), "connect-successor": tr("routes"), "describe-nodes": tr("labels"),
     "import-images": tr("images"), "install-agent": tr("agent"), "install-add-ons": tr("add-ons"),
-    "publish-definition": tr("publish"), "shut-down-machines": tr("shut down"),
+    "step-etcd": "etcd", "publish-definition": tr("publish"), "shut-down-machines": tr("shut down"),
   ]
 }

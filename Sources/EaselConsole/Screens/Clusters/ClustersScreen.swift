@@ -88,7 +88,7 @@ struct ClustersScreen: ListScreen {
     ListColumn(Column("profile", tr("PROFILE"), min: 10, ideal: 12, flex: 1, drop: 8)) {
       TableCell($0.cluster.spec.profile.name, .muted)
     },
-    ListColumn(Column("progress", tr("PROGRESS"), min: 16, ideal: 23, flex: 2, drop: 4)) { row in
+    ListColumn(Column("progress", tr("PROGRESS"), min: 23, ideal: 23, flex: 2, drop: 4)) { row in
       guard let progress = row.operation else { return TableCell("") }
       return TableCell(progress.summary.text, progress.summary.style)
     },

@@ -182,10 +182,15 @@ struct OperationDetailScreen: ConsoleScreen {
     // The frame of a pane takes the place of the empty line below the head.
     let body = canvas.rows(.fixed(hasPanes ? head - 1 : head), .flex(1))[1]
     let room = body.height / 2 - (hasPanes ? 0 : 2)
-    let lanes = timeline?.lines(width: body.width - 4, room: room, selected: line?.item) ?? []
+    let lanes = timeline?.lines(width: body.width - 4, room: room, glyphs: canvas.glyphs, selected: line?.item) ?? []
     let parts = body.rows(.fixed(lanes.isEmpty ? 0 : lanes.count + (hasPanes ? 2 : 1)), .flex(1))
     let chart = hasPanes ? parts[0].pane([Span(tr("Timeline"), .heading)]) : parts[0]
     for (row, lane) in lanes.enumerated() { chart.spans(lane, x: hasPanes ? 1 : 2, y: row) }
+    var items = items
+    // Keeps the times off the frame.
+    for index in items.indices where hasPanes && !items[index].trailing.isEmpty {
+      items[index].trailing.append(Span(" "))
+    }
     Tree(items, empty: tr("Its steps are not known yet.")).draw(&tree, on: hasPanes ? drawLog(on: parts[1]) : parts[1])
   }
 
@@ -199,8 +204,7 @@ struct OperationDetailScreen: ConsoleScreen {
     let live = log.isLive && standstill == nil ? [Span("  " + tr("live"), .accent)] : []
     let inside = panes[1].pane([Span(log.title, .heading)] + live)
     log.draw(on: inside.part(inside.bounds.inset(horizontal: 1)))
-    let steps = panes[0].pane([Span(tr("Steps"), .heading)])
-    return steps.part(Rect(width: steps.width - 1, height: steps.height))
+    return panes[0].pane([Span(tr("Steps"), .heading)])
   }
 
   mutating func lines(_ surroundings: Surroundings) -> [PlainLine] {

@@ -51,7 +51,9 @@ enum OperationHead {
     }
     if let standstill = Standstill(of: operation, site) { paragraph(standstill.sentence, .critical) }
     let message = message(of: operation, surroundings)
-    if !message.isEmpty, operation.status.phase != .running { paragraph(message, operation.phaseStyle) }
+    if !message.isEmpty, message != "done", operation.status.phase != .running {
+      paragraph(message, operation.phaseStyle)
+    }
     if let sequel = sequel(to: operation, surroundings) { paragraph(sequel.text, sequel.style) }
     return row + 1
   }

@@ -86,12 +86,13 @@ struct OperationsScreen: ListScreen {
     guard canvas.height >= 26, let operation = list.selected?.operation, let site = surroundings.site else {
       return list.draw(on: canvas)
     }
-    let parts = canvas.rows(.fixed(min(list.rows.count + 3, canvas.height / 2)), .flex(1))
+    let parts = canvas.rows(.fixed(min(list.rows.count + 3, canvas.height * 2 / 5)), .flex(1))
     list.draw(on: parts[0])
     let inside = parts[1].pane([
       Span(operation.title + "  ", .heading), Span(operation.waitPhrase ?? operation.phaseWord, operation.phaseStyle),
     ])
-    let lanes = Timeline(operation, site).lines(width: inside.width - 2, room: max(11, inside.height / 2))
+    let lanes = Timeline(operation, site).lines(
+      width: inside.width - 2, room: max(13, inside.height / 2), glyphs: canvas.glyphs)
     let all = OperationOutline.items(operation, site: site)
     let steps = (lanes.count + all.count <= inside.height ? all : all.filter { $0.depth == 0 }).map { item in
       [Span.padded("", max(0, 16 - item.trailing.cellWidth))] + item.trailing + [.padded("", 2 + 2 * item.depth)]

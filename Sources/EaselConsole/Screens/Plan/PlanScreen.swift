@@ -112,7 +112,8 @@ struct PlanScreen: ConsoleScreen {
   }
 
   func offers(_ action: ActionID) -> Bool {
-    action == "plan.schedule" ? isSchedulable : action != "plan.again" || isOutdated
+    if action == "plan.steps", case .failure = plans { return false }
+    return action == "plan.schedule" ? isSchedulable : action != "plan.again" || isOutdated
   }
 
   private var isSchedulable: Bool {
@@ -212,9 +213,12 @@ struct PlanScreen: ConsoleScreen {
     guard case .success(let plans) = plans else { return lines }
     for (number, plan) in plans.enumerated() {
       let learnt = surroundings.site.map { LearntTimes(plan.operation, in: $0.snapshot.operations) }
-      if plans.count == 1, !plan.steps.isEmpty { wide = WidePlan(plan, preface: preface, learnt: learnt) }
       if plans.count > 1 {
         lines += [[Span(tr("Change \(number + 1) of \(plans.count)"), .muted)]] + PlanLines.head(plan)
+      }
+      // Imports may come before it.
+      if number == plans.count - 1, plans.firstIndex(where: { !$0.steps.isEmpty }) == number {
+        wide = WidePlan(plan, head: lines, learnt: learnt)
       }
       lines += PlanLines.lines(plan, learnt: learnt)
       if number < plans.count - 1, lines.last?.isEmpty == false { lines.append([]) }

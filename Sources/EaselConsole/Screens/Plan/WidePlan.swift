@@ -8,8 +8,8 @@ struct WidePlan {
   private let timeline: Timeline
   private var stepPager = PagerState(wraps: true)
 
-  init(_ plan: PlanPreview, preface: [[Span]], learnt: LearntTimes?) {
-    effects = PlanLines.head(plan) + preface + PlanLines.lines(plan, learnt: learnt, withSteps: false)
+  init(_ plan: PlanPreview, head: [[Span]], learnt: LearntTimes?) {
+    effects = head + PlanLines.lines(plan, learnt: learnt, withSteps: false)
     steps = PlanLines.steps(plan, learnt: learnt)
     timeline = Timeline(plan)
   }
@@ -22,7 +22,7 @@ struct WidePlan {
   /// - Returns: the number of lines below the longer column.
   mutating func draw(_ pager: inout PagerState, on canvas: Canvas) -> Int {
     let room = min(canvas.height / 2, max(canvas.height / 4, canvas.height - steps.count - 2))
-    let lanes = timeline.lines(width: canvas.width - 5, room: room)
+    let lanes = timeline.lines(width: canvas.width - 5, room: room, glyphs: canvas.glyphs)
     let height = canvas.height - (lanes.isEmpty ? 0 : lanes.count + 2)
     let left = canvas.width * 2 / 5
     Pager(effects).draw(&pager, on: canvas.part(Rect(width: left, height: height)))
