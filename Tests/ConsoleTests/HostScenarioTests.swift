@@ -9,7 +9,7 @@ import Testing
 /// What an operator does with hosts, by keys, on a site whose engine and hosts really do it.
 struct HostScenarioTests {
   /// The key of an action, from the key map, so that remapping cannot rot these tests.
-  private func key(_ action: String, in map: KeyMap = HostsScreen.keys) throws -> Key {
+  private func key(_ action: String, in map: KeyMap = KeyBook().own("hosts", subject: .host)) throws -> Key {
     try #require(map.bindings.first { $0.action.rawValue == action }?.keys.first)
   }
 
@@ -116,7 +116,7 @@ struct HostScenarioTests {
     #expect(player.shows("it was shut down by alice; power it on to use it again"))
     await player.go("overview")
     #expect(player.shows("host is shut down (member of edge)") && player.shows("1 shut down"), "\(player.screen)")
-    await player.press(try key("host.shutdown", in: OverviewScreen.keys))
+    await player.press(try key("host.shutdown", in: KeyBook().own("overview", subject: .host)))
     #expect(player.shows("Power on sim-3"), "on a simulated site the same key presses the power button")
     await player.press(.tab, .enter)
     await finish(site, player)

@@ -23,12 +23,12 @@ struct RoleTests {
     let player = try await player(as: role)
     #expect(player.shows("alice (\(role.rawValue))"))
     var refused = 0
-    for (name, keys) in [
-      ("clusters", [Key.c("2")]), ("cluster", [.c("2"), .enter]), ("hosts", [.c("3")]), ("profiles", [.c("5")]),
-    ] {
+    for keys in [[Key.c("2")], [.c("2"), .enter], [.c("3")], [.c("5")]] {
       for key in [.escape] + keys { await player.press(key) }
-      for binding in try #require(KeyBook.screens.first { $0.name == name }).bindings
-      where ActionRoles.role(of: binding.action) > role {
+      let site = try #require(player.user.app.surroundings.site)
+      for binding in player.user.app.ownKeys.bindings {
+        let needed = ActionRoles.role(of: binding.action, on: player.open.subject, site)
+        guard needed > role else { continue }
         guard let key = binding.keys.first else {
           await player.act("actions")
           #expect(
@@ -39,7 +39,7 @@ struct RoleTests {
         }
         await player.press(key)
         #expect(
-          player.shows("this \(ActionRoles.role(of: binding.action).requirement); you are alice"), "\(binding.action)")
+          player.shows("this \(needed.requirement); you are alice"), "\(binding.action)")
         refused += 1
       }
     }

@@ -44,7 +44,9 @@ struct TerminalCycleTests {
     ) { terminal in
       try terminal.press("7", "C")
       try expect(terminal, "none changed")
-      try terminal.press("1", "a", "End", "Up", "Up", "Up", "Enter")
+      try terminal.press("1", "a")
+      try terminal.type("back up the site")
+      try terminal.press("Enter")
       try expect(terminal, "Save to where?")
       try terminal.press("e")
       try answer(terminal, "Esc returns to the list", file)

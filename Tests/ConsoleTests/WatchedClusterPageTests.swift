@@ -12,7 +12,7 @@ struct WatchedClusterPageTests {
     snapshot.clusters[index].spec.origin = Cluster.Origin()
     snapshot.clusters[index].status.watch = Cluster.Watch(limits: [])
     snapshot.clusters[index].status.operation = nil
-    let player = Player(FrozenSite(SiteView(snapshot)))
+    let player = Player(FrozenSite(SiteView(snapshot)), size: Size(width: 120, height: 60))
     await player.user.settle()
     await player.go("cluster edge")
     return player
@@ -21,6 +21,7 @@ struct WatchedClusterPageTests {
   @Test func `the actions name the reason why no change is possible`() async throws {
     let player = try await player()
     await player.press(.c("a"))
+    #expect(player.user.app.menu?.items.first?.label == "Manage it")
     for label in ClusterActions.changes.map(\.help) + ["Restore a backup"] {
       #expect(player.shows("\(label)  only watched"), "\(player.screen)")
     }

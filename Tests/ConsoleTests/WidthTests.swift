@@ -120,7 +120,7 @@ struct ReadingTests {
     player.user.runs = { desk.run($0) }
     await player.user.settle()
     await player.go("compare lab")
-    await player.press(.c("a"), .c("p"))
+    await player.press(.c("a"), .c("p"), .enter)
     let text = desk.file("compare.txt") ?? ""
     #expect(
       text.contains("kubernetesVersion") && text.split(separator: "\n").allSatisfy { $0.count <= width }, "\(text)")

@@ -11,8 +11,10 @@ extension ConsoleApp {
       return []
     }
     switch destination.action {
-    case .cluster(let action, _) where refuses(action), .host(let action, _) where refuses(action),
-      .operation(let action, _, _) where refuses(action):
+    case .cluster(let action, let name) where refuses(action, on: name.map { Subject(kind: .cluster, name: $0) }):
+      return []
+    case .host(let action, let name) where refuses(action, on: Subject(kind: .host, name: name)),
+      .operation(let action, let name, _) where refuses(action, on: Subject(kind: .operation, name: name)):
       return []
     case .open(let screen): return open(screen())
     case .command(let call): return open(CommandScreen(call, surroundings.site))

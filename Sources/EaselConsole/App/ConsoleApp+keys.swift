@@ -17,10 +17,10 @@ extension ConsoleApp {
       if key.typed != nil, top.takesText { return [] }
     }
     if let action = keys.action(for: key) {
-      if refuses(action) { return [] }
+      if refuses(action, on: top.subject) { return [] }
       return noticed(key, action) { $0.perform(action) }
     }
-    if book.effective(top.keyMap.name).action(for: key) != nil {
+    if ownKeys.action(for: key) != nil {
       note = (tr("this console is read-only"), true)
       return []
     }
@@ -34,54 +34,6 @@ extension ConsoleApp {
     case .right: return noticed(key, "open") { $0.run($0.top.perform("open", surroundings), from: number) }
     default: return mainTab(standard)
     }
-  }
-
-  /// Runs an action of a key or of a menu.
-  private mutating func perform(_ action: ActionID) -> [ConsoleEffect] {
-    let (number, surroundings) = (stack[stack.count - 1].number, surroundings)
-    if let shortcut = Shortcut.named(action) {
-      return run(shortcut.requests(for: top.subject, surroundings), from: number)
-    }
-    if action == "form.browse" {
-      guard let field = top.plainForm?.focused, let use = field.path else { return [] }
-      return open(FilePicker(use, title: field.label) { [.fill($0)] })
-    }
-    let isOwn = book[top.keyMap.name].bindings.contains { $0.action == action }
-    if !isOwn, let effects = global(action) { return effects }
-    return run(top.perform(action, surroundings), from: number)
-  }
-
-  /// The actions of the current screen, also those without a key.
-  private var actionMenu: Menu {
-    let (top, surroundings) = (top, surroundings)
-    let own = FormKeys.of(book[top.keyMap.name], top).bindings.filter { binding in
-      !["open", "tab.", "list."].contains(where: binding.action.rawValue.hasPrefix)
-    }
-    let items = own.compactMap { binding -> Menu.Item? in
-      let obstacle = top.obstacle(to: binding.action, surroundings)
-      guard obstacle != nil || offers(binding.action) else { return nil }
-      return Menu.Item(
-        binding.action, binding.help, key: binding.keys.first,
-        disabledReason: binding.changes && environment.isReadOnly ? tr("read-only") : obstacle)
-    }
-    let hasVerbs = environment.commandLine != nil && !environment.isStartPage && !top.isFlow
-    return Menu(
-      top.subject.map { tr("Actions on \($0.name)") } ?? tr("Actions"),
-      items + (hasVerbs ? [Menu.Item("verbs", tr("All commands ..."), key: .character(":"))] : []) + [
-        Menu.Item("help", tr("Help"), key: book["global"].keys(for: "help").first)
-      ])
-  }
-
-  /// Whether an action of the current screen has an effect now.
-  func offers(_ action: ActionID) -> Bool {
-    Shortcut.named(action)?.applies(to: top.subject) ?? true && top.offers(action)
-  }
-
-  /// Says so if the user's role does not allow an action.
-  mutating func refuses(_ action: ActionID) -> Bool {
-    guard let refusal = surroundings.refusal(of: action) else { return false }
-    note = (refusal, true)
-    return true
   }
 
   /// Numbers open the main tabs, except while a change is being edited.
@@ -183,7 +135,10 @@ extension ConsoleApp {
       return []
     case "help":
       return open(HelpScreen(about: top, keys: book, hasTabs: tabs != nil))
-    case "actions": return run([.menu(actionMenu)], from: 0)
+    case "actions":
+      menu = palette
+      paletteSubject = top.subject
+      return []
     case "verbs": return open(CommandListScreen(about: top.subject, on: top.tab, surroundings))
     case "commands": return open(CommandLogScreen())
     case "mouse":
@@ -246,9 +201,14 @@ extension ConsoleApp {
 
   private mutating func choose(_ key: Key) -> [ConsoleEffect] {
     guard var open = menu else { return [] }
-    let outcome = open.handle(book.movement(key) == .left ? .escape : key)
+    let isPalette = open.search != nil
+    let outcome = open.handle(!isPalette && book.movement(key) == .left ? .escape : key)
     menu = outcome == .open ? open : nil
     guard case .chosen(let action) = outcome else { return [] }
+    if isPalette, let subject = paletteSubject, subject != top.subject, action.kind != nil {
+      note = (tr("nothing was done: \(subject.name) is no longer selected"), true)
+      return []
+    }
     return perform(action)
   }
 
@@ -270,6 +230,8 @@ extension ConsoleApp {
   mutating func paste(_ text: String) {
     if question != nil {
       question?.dialog.paste(text)
+    } else if menu?.search != nil {
+      menu?.paste(text)
     } else if prompt.isOpen {
       prompt.paste(text, surroundings)
     } else if top.isTyping {

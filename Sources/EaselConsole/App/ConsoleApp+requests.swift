@@ -20,11 +20,7 @@ extension ConsoleApp {
         stack[stack.count - 1].remedy = .open
         effects += run(requests, from: number)
       case .ask(let dialog, let then): question = Question(dialog, then, from: number, in: feed?.view)
-      case .menu(var menu):
-        for (index, item) in menu.items.enumerated() {
-          menu.items[index].disabledReason = surroundings.missingRole(for: item.action) ?? item.disabledReason
-        }
-        self.menu = menu
+      case .menu(let menu): self.menu = menu
       case .say(let text, let isProblem): note = (text, isProblem)
       case .perform(let work):
         effects.append(

@@ -40,6 +40,8 @@ package struct ConsoleApp: Application {
   var note: (text: String, isProblem: Bool)?
   var question: Question?
   var menu: Menu?
+  /// The object of the open palette. The selection can move below it when the site changes.
+  var paletteSubject: Subject?
   var prompt = CommandPrompt()
   /// Whether Ctrl-C was pressed once.
   var isQuitArmed = false
@@ -112,26 +114,13 @@ package struct ConsoleApp: Application {
     site?.reached = reached
     return Surroundings(
       site: site, environment: environment, staleSince: stale.map { $0.since ?? .zero }, commands: commands,
-      keys: book, serial: feed?.serial ?? 0)
+      keys: book, serial: feed?.serial ?? 0,
+      subject: site?.details.user?.role == .administrator ? nil : stack.last?.screen.subject)
   }
 
   var top: any ConsoleScreen {
     get { stack[stack.count - 1].screen }
     set { stack[stack.count - 1].screen = newValue }
-  }
-
-  /// The enabled keys of the current screen.
-  var keys: KeyMap {
-    let map = book.effective(top.keyMap.name)
-    return environment.isReadOnly ? map.readOnly : map
-  }
-
-  /// The hints of the keys with an effect in the current state. Global keys are always included.
-  var offeredHints: [KeyHint] {
-    let (top, own) = (top, book[top.keyMap.name].bindings)
-    return keys.hinted { top.hint($0) }.hints.filter { hint in
-      hint.action.map { action in !own.contains { $0.action == action } || offers(action) } ?? true
-    }
   }
 
   private var silence: String {

@@ -16,6 +16,8 @@ struct Surroundings {
   var keys: KeyBook
   /// Changes when more than the time may have changed on the site.
   var serial = 0
+  /// The object whose actions the role of the user is checked for; nil for an administrator, who may run all.
+  var subject: Subject?
 
   /// The estimated remaining seconds of an operation; nil if unknown or finished.
   func remaining(of operation: Operation) -> Double? {
@@ -108,9 +110,8 @@ protocol ConsoleScreen {
 
   /// Whether an action has an effect in the current state. Other keys explain why not, but are not hinted.
   func offers(_ action: ActionID) -> Bool
-  /// Why an action has no effect, for the menu; nil leaves it out there.
-  func obstacle(to action: ActionID, _ surroundings: Surroundings) -> String?
-  /// What the shortcuts of its key map act on.
+  /// The object that it shows or has selected, whose keys and palette it gets from `ObjectActions`. To run one of those
+  /// actions in its own way, a screen lists the binding in its key map.
   var subject: Subject? { get }
   /// What a wide terminal shows beside its list.
   func detail(_ surroundings: Surroundings) -> (title: String, lines: [[Span]])?
@@ -176,7 +177,6 @@ extension ConsoleScreen {
   func offers(_ action: ActionID) -> Bool { true }
   func hint(_ action: ActionID) -> String? { nil }
   var footnote: String? { nil }
-  func obstacle(to action: ActionID, _ surroundings: Surroundings) -> String? { nil }
   var subject: Subject? { nil }
   func detail(_ surroundings: Surroundings) -> (title: String, lines: [[Span]])? { plainList?.detail }
   var plainForm: Form? { nil }

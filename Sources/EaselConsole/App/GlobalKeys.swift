@@ -1,3 +1,4 @@
+internal import EaselModel
 internal import EaselTerminal
 
 /// The global keys, the movement keys, and all key maps with the user's changes.
@@ -32,7 +33,9 @@ struct KeyBook: Sendable {
       Binding("history.forward", [.character("]")], tr("Forward in the history"), group: tr("Go")),
       Binding("tab.next", [.tab], tr("Next tab"), group: tr("Go")),
       Binding("tab.previous", [.backTab], tr("Previous tab"), group: tr("Go")),
-      Binding("actions", [.character("a")], tr("All actions of this page"), hint: tr("actions"), group: tr("Console")),
+      Binding(
+        "actions", [.character("a")], tr("All actions of the selection and the page"), hint: tr("actions"),
+        group: tr("Console")),
       Binding(
         "command", [.character(":")], tr("Command line: open any page, run any action"), hint: tr("go to"),
         group: tr("Console")),
@@ -70,7 +73,11 @@ struct KeyBook: Sendable {
     }
     yieldDefaults(to: Set(changes.keys.map(ActionID.init(rawValue:))))
     for map in maps.values.sorted(by: { $0.name < $1.name }) {
-      problems += effective(map.name).problems.map { "keys: \($0)" }
+      // The list and the page of an object always have its keys too.
+      let kind = changed.isEmpty ? nil : ObjectActions.kinds.first { map.name.hasPrefix($0.rawValue.lowercased()) }
+      // In the list of profiles, one key serves both comparisons.
+      let keys = effective(map.name, subject: kind).filtered { $0 != "profile.previous" || !map.has("profile.compare") }
+      problems += keys.problems.map { "keys: \($0)" }
     }
     problems += movementConflicts
   }
@@ -110,8 +117,10 @@ struct KeyBook: Sendable {
     return found
   }
 
-  /// The key maps of all screens, for help, remapping and the conflict check.
-  static let screens: [KeyMap] = [
+  /// The key maps of all objects and screens, for help, remapping and the conflict check.
+  static let screens = ObjectActions.keyMaps + pages
+
+  private static let pages: [KeyMap] = [
     OverviewScreen.keys, ClustersScreen.keys, ClusterDetailScreen.keys, HostsScreen.keys, HostDetailScreen.keys,
     HostDetailScreen.logKeys,
     OperationsScreen.keys, OperationDetailScreen.keys, LogScreen.keys, AddOnLogScreen.keys, ObjectTreeScreen.keys,
@@ -130,11 +139,32 @@ struct KeyBook: Sendable {
 
   subscript(_ name: String) -> KeyMap { maps[name] ?? KeyMap(name, []) }
 
-  /// The keys of a screen, then the global ones.
-  func effective(_ name: String) -> KeyMap {
+  /// The keys of a screen and of its subject. A key that both have is the screen's, unless the user has chosen it.
+  func own(_ name: String, subject kind: Kind?) -> KeyMap {
+    guard let object = ObjectActions.keyMap(of: kind)?.name else { return self[name] }
+    func yielding(_ bindings: [Binding], to taken: [Key]) -> [Binding] {
+      bindings.map { binding in
+        var binding = binding
+        if binding.keys.contains(where: taken.contains), !changed.contains(binding.action) {
+          binding.keys.removeAll(where: taken.contains)
+        }
+        return binding
+      }
+    }
+    let screen = self[name]
+    var bindings = yielding(screen.bindings, to: shadowed[object] ?? [])
+    let added = yielding(self[object].bindings.filter { !screen.has($0.action) }, to: bindings.flatMap(\.keys))
+    // The hints for an object matter more than those for its list.
+    bindings.insert(contentsOf: added, at: bindings.firstIndex { $0.action == "list.filter" } ?? bindings.endIndex)
+    return KeyMap(name, bindings)
+  }
+
+  /// The keys of a screen and of its subject, then the global ones.
+  func effective(_ name: String, subject kind: Kind? = nil) -> KeyMap {
     if name == "global" || name == "move" { return self[name] }
-    let defaults = (shadowed[name] ?? []).filter { self["global"].action(for: $0).map(changed.contains) == false }
-    return self[name].followed(by: defaults.reduce(self["global"]) { $0.without($1) })
+    let claimed = (shadowed[name] ?? []) + (ObjectActions.keyMap(of: kind).flatMap { shadowed[$0.name] } ?? [])
+    let defaults = claimed.filter { self["global"].action(for: $0).map(changed.contains) == false }
+    return own(name, subject: kind).followed(by: defaults.reduce(self["global"]) { $0.without($1) })
   }
 
   /// The standard form of a movement key.

@@ -1,4 +1,5 @@
 internal import EaselModel
+internal import EaselSiteAPI
 internal import EaselTerminal
 
 extension Shortcut {
@@ -56,13 +57,15 @@ extension Shortcut {
     Shortcut(
       "site.fleet-join", nil, tr("Join a fleet"), on: "settings",
       "fleet join URL --name NAME --id ID --invitation FILE --stick DIR"),
-    Shortcut("site.fleet", nil, tr("Show the fleet's order"), on: "settings", as: .viewer, "fleet status"),
+    Shortcut("site.fleet", nil, tr("Show the fleet's order"), on: "settings", sends: GetSnapshot.self, "fleet status"),
     Shortcut(
-      "site.fleet-sync", nil, tr("Sync with the fleet"), on: "settings", as: .operator, "fleet sync --stick DIR"),
+      "site.fleet-sync", nil, tr("Sync with the fleet"), on: "settings", sends: SyncFleet.self, "fleet sync --stick DIR"
+    ),
     Shortcut(
       "site.fleet-mode", nil, tr("Follow, approve or hold the fleet's orders"), on: "settings", "fleet mode MODE"),
     Shortcut(
-      "site.fleet-approve", nil, tr("Approve the fleet's order"), on: "settings", as: .operator, "fleet approve"),
+      "site.fleet-approve", nil, tr("Approve the fleet's order"), on: "settings", sends: ApproveOrder.self,
+      "fleet approve"),
     Shortcut(
       "site.fleet-resolve", nil, tr("Decide about differences from the fleet's order"), on: "settings",
       "fleet resolve --keep SIDE"),

@@ -14,8 +14,7 @@ enum AddOnProfileField {
   {
     let candidates = profiles.filter { profile in
       chosen.contains(profile.reference)
-        || profile.stack != base && !profile.spec.addOns.isEmpty
-          && !profile.spec.layers.contains { $0.kind == .os || $0.kind == .network }
+        || profile.stack != base && profile.canBeAddOn
     }
     guard !candidates.isEmpty else { return nil }
     let options = candidates.sorted(by: ProfileRow.precedes).map { profile in
@@ -45,4 +44,9 @@ enum AddOnProfileField {
   static func errors(_ spec: Cluster.Spec, _ profiles: Objects<Profile>) -> [EaselErrorText] {
     profiles.compositionProblems(of: spec).map { EaselErrorText(path: path, text: $0.message) }
   }
+}
+
+extension Profile {
+  /// Whether a cluster can have it beside its own profile.
+  var canBeAddOn: Bool { !spec.addOns.isEmpty && !spec.layers.contains { $0.kind == .os || $0.kind == .network } }
 }

@@ -82,6 +82,7 @@ extension ListScreen {
 
   func actsOnRow(_ action: ActionID) -> Bool {
     if action.rawValue.hasPrefix("list.") { return action == "list.mark" }
-    return keyMap.bindings.contains { $0.action == action } && !offers(action, nil)
+    return ObjectActions.all.contains(action)
+      || keyMap.bindings.contains { $0.action == action } && !offers(action, nil)
   }
 }

@@ -21,7 +21,7 @@ extension PlainConsole {
       "open", "list.mark", "list.unmark", "leave", "help", "quit",
     ])
     if !app.environment.hasTerminal { hidden.formUnion(Self.ofPrograms) }
-    let own = Set(app.book[app.top.keyMap.name].bindings.map(\.action))
+    let own = Set(app.ownKeys.bindings.map(\.action))
     return app.keys.bindings.filter { binding in
       let action = binding.action
       // One without a key is in the menu.
@@ -46,10 +46,16 @@ extension PlainConsole {
     if word.count == 1, let key = word.first {
       return bindings.first { $0.keys.contains(.character(key)) }
     }
-    let own = Set(user.app.book[user.app.top.keyMap.name].bindings.map(\.action) + ["actions"])
+    let own = Set(user.app.ownKeys.bindings.map(\.action) + ["actions"])
     return bindings.first { binding in
       guard own.contains(binding.action), !binding.keys.isEmpty else { return false }
       return Self.word(of: binding.action) == word.lowercased()
+    }
+  }
+
+  private func isObjectAction(_ word: String) -> Bool {
+    ObjectActions.keyMaps.flatMap { user.app.book[$0.name].bindings }.contains { binding in
+      binding.keys.contains { $0.label == word } || Self.word(of: binding.action) == word
     }
   }
 
@@ -91,6 +97,11 @@ extension PlainConsole {
     let isBare = numbers.isEmpty
     guard isBare || numbers.allSatisfy(\.isDigits) else { return nil }
     if words[0] == "enter", isBare { return await enter() }
+    // Where rows are objects of several kinds, the row decides what a key means.
+    if !isBare, user.app.top.plainList == nil, isObjectAction(words[0]) {
+      guard let row = row(numbers[0]) else { return .said }
+      await select(row)
+    }
     guard let binding = binding(words[0]) else {
       guard isBare, words[0].count == 1, let key = words[0].first else { return nil }
       if user.app.book.movement(.character(key)) != nil { return isOfScreens(words[0]) }

@@ -148,6 +148,7 @@ extension PlainConsole {
     say("")
     say(tr("MENU: \(menu.title)"))
     for (number, item) in menu.items.enumerated() {
+      if !item.group.isEmpty, number == 0 || menu.items[number - 1].group != item.group { say("  \(item.group):") }
       let name = item.action == menu.current ? item.label + ", " + tr("chosen") : item.label
       let label = item.disabledReason.map { tr("\(name) (not now: \($0))") } ?? name
       say("  \(number + 1). \(label)")

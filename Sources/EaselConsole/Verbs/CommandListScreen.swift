@@ -12,7 +12,7 @@ struct CommandListScreen: ListScreen {
       ListColumn(Column("command", tr("COMMAND"), min: 20, ideal: 22)) { TableCell($0.name) },
       ListColumn(Column("summary", tr("WHAT IT DOES"), min: 16, ideal: 60, flex: 1)) { TableCell($0.summary) },
     ], empty: tr("There are no commands here."), identity: \.name)
-  let subject: Subject?
+  private let object: Subject?
 
   static let keys = KeyMap(
     "verbs",
@@ -20,7 +20,8 @@ struct CommandListScreen: ListScreen {
       + ObjectList<Command>.bindings)
 
   init(about subject: Subject?, on tab: RootTab, _ surroundings: Surroundings) {
-    (self.subject, self.tab) = (subject, tab)
+    object = subject
+    self.tab = tab
     let all = surroundings.environment.commandLine?.commands ?? []
     let own = all.filter { command in
       subject.map { command.parameters.first?.objects == $0.kind } == true || tab.rawValue.hasPrefix(command.path[0])
@@ -35,7 +36,7 @@ struct CommandListScreen: ListScreen {
 
   func open(_ command: Command, _ surroundings: Surroundings) -> [Request] {
     var call = CommandCall(command)
-    if let subject, let first = command.parameters.first, first.objects == subject.kind {
+    if let subject = object, let first = command.parameters.first, first.objects == subject.kind {
       call.values[first.name] = [subject.name]
     }
     return [.replace(CommandScreen(call, surroundings.site))]

@@ -1,31 +1,31 @@
 internal import EaselModel
+internal import EaselSiteAPI
 internal import EaselTerminal
-
-/// The object that a screen shows, or has selected.
-struct Subject: Sendable {
-  let kind: Kind
-  let name: String
-}
 
 /// An action that is a command with some of its values filled in. Verbs without one are under All commands.
 struct Shortcut: Sendable {
   let binding: Binding
-  /// The names of the key maps that have it.
+  /// The names of the key maps that have it; none for an action of a cluster or a host, which follows its object.
   let screens: [String]
-  let role: UserRole
+  /// The request whose role it needs; nil for a change that only an administrator may make.
+  let request: (any SiteRequest.Type)?
   /// The words after `easel`. `{name}` is the subject, `{path}` comes from the picker, a word in capitals is asked for, and `>` saves the output.
   let line: String
   /// What the picker is for; `{name}` and `{date}` are replaced in a proposed name.
   let path: PathUse?
 
   init(
-    _ action: ActionID, _ key: Character? = nil, _ label: String, hint: String = "", on screens: String,
-    as role: UserRole = .administrator,
+    _ action: ActionID, _ key: Character? = nil, _ label: String, hint: String = "", on screens: String = "",
+    sends request: (any SiteRequest.Type)? = nil,
     _ line: String, path: PathUse? = nil
   ) {
     binding = Binding(
-      action, key.map { [.character($0)] } ?? [], label, hint: hint, group: tr("More"), changes: role > .viewer)
-    (self.screens, self.role, self.line, self.path) = (screens.split(separator: " ").map(String.init), role, line, path)
+      action, key.map { [.character($0)] } ?? [], label, hint: hint, group: tr("More"),
+      changes: request?.role != .viewer)
+    self.screens = screens.split(separator: " ").map(String.init)
+    self.request = request
+    self.line = line
+    self.path = path
   }
 
   static let all = site + fleet
@@ -34,24 +34,23 @@ struct Shortcut: Sendable {
   private static let site = [
     Shortcut(
       "cluster.save-kubeconfig", "K", tr("Save the administrator's kubeconfig"), hint: tr("kubeconfig"),
-      on: "overview clusters cluster operation",
       "kubeconfig {name} --file {path}", path: .newFile("{name}.kubeconfig")),
     Shortcut(
-      "cluster.bundle", nil, tr("Save a support bundle"), on: "overview clusters cluster diagnosis", as: .viewer,
+      "cluster.bundle", nil, tr("Save a support bundle"), sends: CollectSupportFiles.self,
       "diagnose cluster/{name} --bundle {path}", path: .newFile("{name}-support-{date}.tar.gz")),
     Shortcut(
-      "cluster.label", nil, tr("Replace its labels"), on: "clusters cluster", "set cluster {name} --label LABELS"),
+      "cluster.label", nil, tr("Replace its labels"), "set cluster {name} --label LABELS"),
     Shortcut(
-      "cluster.manage", nil, tr("Manage it, if it is only watched"), on: "overview clusters cluster",
+      "cluster.manage", nil, tr("Manage it"),
       "adopt cluster {name} --manage"),
     Shortcut(
-      "cluster.rediscover", nil, tr("Read its nodes again, if it is only watched"), on: "clusters cluster",
+      "cluster.rediscover", nil, tr("Read its nodes again"),
       "adopt cluster {name} --user USER"),
     Shortcut(
-      "cluster.check-pods", nil, tr("Turn the check's pods on or off"), on: "clusters cluster",
+      "cluster.check-pods", nil, tr("Turn the check's pods on or off"),
       "set cluster {name} --check-pods ON"),
     Shortcut(
-      "cluster.forget", nil, tr("Forget it, and leave it running"), on: "clusters cluster",
+      "cluster.forget", nil, tr("Forget it, and leave it running"),
       "forget cluster {name}"),
     Shortcut(
       "site.automation", nil, tr("Choose what the site does automatically"), on: "overview settings",
@@ -59,26 +58,28 @@ struct Shortcut: Sendable {
     ),
     Shortcut(
       "site.copies", nil, tr("Choose where copies of the site go"), on: "overview settings",
-      "site set --backup-to TARGET --backup-key KEY"),
+      "site set --backup-to TARGET --backup-key KEY --backup-volumes ON"),
     Shortcut(
       "site.notify", nil, tr("Choose who is notified"), on: "overview settings",
       "site set --notify RECEIVER --heartbeat RECEIVER --metrics-file FILE"),
-    Shortcut("site.test-notify", nil, tr("Send a test notice"), on: "settings", as: .operator, "site test-notify"),
-    Shortcut("site.alerts", nil, tr("List the alerts"), on: "overview settings", as: .viewer, "get alerts"),
+    Shortcut(
+      "site.test-notify", nil, tr("Send a test notice"), on: "settings", sends: TestNotifications.self,
+      "site test-notify"),
+    Shortcut("site.alerts", nil, tr("List the alerts"), on: "overview settings", sends: GetSnapshot.self, "get alerts"),
     Shortcut(
       "site.backup", nil, tr("Back up the site"), on: "overview settings", "site backup {path}",
       path: .newFile("site-{date}.backup")),
     Shortcut(
-      "site.backup-every", nil, tr("Change the schedule of backups"), on: "cluster settings",
+      "site.backup-every", nil, tr("Change the schedule of backups"), on: "settings",
       "site set --backup-every HOURS"),
     Shortcut(
-      "site.verify-backups", nil, tr("Verify the newest backups"), on: "cluster settings", as: .operator,
+      "site.verify-backups", nil, tr("Verify the newest backups"), on: "settings", sends: VerifyBackups.self,
       "backup verify"),
     Shortcut(
       "site.history", nil, tr("Change how long operations are kept"), on: "operations settings",
       "site set --keep-operations N --keep-days D"),
     Shortcut("site.upgrade", nil, tr("Upgrade Easel"), on: "settings content", "upgrade site --version VERSION"),
-    Shortcut("site.doctor", "C", tr("Check the site and its machine"), on: "settings", as: .viewer, "doctor"),
+    Shortcut("site.doctor", "C", tr("Check the site and its machine"), on: "settings", sends: CheckSite.self, "doctor"),
     Shortcut(
       "site.adopt-cluster", nil, tr("Adopt a cluster of kubeadm, or of another site"), on: "overview clusters",
       adoption),
@@ -89,26 +90,28 @@ struct Shortcut: Sendable {
       "site.management", nil, tr("Add a management cluster"), on: "clusters accounts",
       "management init NAME --environment NAME --host HOST --kubeconfig FILE"),
     Shortcut(
-      "host.trust", nil, tr("Confirm its new key after a reinstallation"), on: "hosts host", "host trust {name}"),
-    Shortcut("host.install-key", nil, tr("Install the site's key on it"), on: "hosts host", "host key install {name}"),
+      "host.trust", nil, tr("Confirm its new key after a reinstallation"), "host trust {name}"),
+    Shortcut("host.install-key", nil, tr("Install the site's key on it"), "host key install {name}"),
     Shortcut(
-      "host.factory-reset", nil, tr("Reset a box to its factory state"), on: "hosts host", "host reset {name} --factory"
+      "host.factory-reset", nil, tr("Reset a box to its factory state"), "host reset {name} --factory"
     ),
     Shortcut(
-      "host.bundle", nil, tr("Save a support bundle"), on: "hosts host diagnosis", as: .viewer,
+      "host.bundle", nil, tr("Save a support bundle"), sends: CollectSupportFiles.self,
       "diagnose host/{name} --bundle {path}",
       path: .newFile("{name}-support-{date}.tar.gz")),
     Shortcut("site.host-reject", nil, tr("Refuse a host that has registered itself"), on: "hosts", "host reject NAME"),
     Shortcut("site.host-revoke", nil, tr("End an invitation"), on: "invite", "host revoke INVITATION"),
     Shortcut(
-      "audit.verify", "C", tr("Verify that no record was changed"), hint: tr("verify"), on: "audit", as: .viewer,
+      "audit.verify", "C", tr("Verify that no record was changed"), hint: tr("verify"), on: "audit",
+      sends: VerifyAudit.self,
       "audit verify"),
     Shortcut(
-      "audit.export", ">", tr("Export all records"), hint: tr("export"), on: "audit", as: .viewer, "audit export >",
+      "audit.export", ">", tr("Export all records"), hint: tr("export"), on: "audit", sends: ListAuditRecords.self,
+      "audit export >",
       path: .newFile("audit-{date}.jsonl")),
     Shortcut(
       "content.wanted", ">", tr("Save what the site lacks, for a connected machine"), hint: tr("wanted"), on: "content",
-      as: .viewer,
+      sends: GetWantedContent.self,
       "content wanted --version VERSION --profile NAME >", path: .newFile("wanted.json")),
     Shortcut(
       "site.content-remove", "D", tr("Remove a Kubernetes version or a system image"), on: "content",
@@ -127,6 +130,9 @@ struct Shortcut: Sendable {
 
   static func named(_ action: ActionID) -> Shortcut? { byAction[action] }
 
+  /// The shortcuts of a kind of object.
+  static func bindings(of kind: Kind) -> [Binding] { site.map(\.binding).filter { $0.action.kind == kind } }
+
   static func adding(to map: KeyMap) -> KeyMap {
     map.followed(by: KeyMap(map.name, all.filter { $0.screens.contains(map.name) }.map(\.binding)))
   }
@@ -140,9 +146,7 @@ struct Shortcut: Sendable {
     guard applies(to: subject) else {
       return [
         .say(
-          binding.action.rawValue.hasPrefix("host.")
-            ? tr("no host is selected")
-            : screens.contains("fleet") ? tr("no site is selected") : tr("no cluster is selected"),
+          tr("no site is selected"),
           isProblem: false)
       ]
     }

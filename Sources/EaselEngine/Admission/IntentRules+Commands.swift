@@ -16,8 +16,7 @@ extension IntentRules {
     let machine = volume == nil ? try machineName.map { try self.machine($0, of: known) } : nil
     let flags = Set(command.flags.map(\.name).filter { arguments[$0] == "true" })
     if let machine { try requireOwned(machine) }
-    let superseded = command.supersedes ? supersede(on: known) : []
-    if superseded.isEmpty { try requireIdle(ObjectReference(known)) }
+    let superseded = try requireTurn(of: verb, on: known)
     if let machine, command.subject == .node, machine.status.joinedAt == nil {
       throw EaselError(
         .refused, .notJoined, "machine \(machine.name) has not joined cluster \(name), so it has no node")

@@ -49,6 +49,9 @@ package struct KeyMap: Sendable {
   /// The keys of an action; empty when it is off or unknown.
   package func keys(for action: ActionID) -> [Key] { bindings.first { $0.action == action }?.keys ?? [] }
 
+  /// Whether it has an action, with or without a key.
+  package func has(_ action: ActionID) -> Bool { bindings.contains { $0.action == action } }
+
   /// Combines two maps; the first takes precedence.
   package func followed(by other: KeyMap) -> KeyMap { KeyMap(name, bindings + other.bindings) }
 

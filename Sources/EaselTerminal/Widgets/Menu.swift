@@ -1,4 +1,4 @@
-/// A menu over the screen; a letter runs its action immediately.
+/// A menu over the screen; a letter runs its action immediately. In a palette, letters filter the items instead.
 package struct Menu: Sendable {
   /// A menu item. Unavailable items are shown with the reason.
   package struct Item: Sendable {
@@ -6,6 +6,9 @@ package struct Menu: Sendable {
     package var label: String
     package var key: Key?
     package var disabledReason: String?
+    /// Its heading in a palette. The items of a group follow each other.
+    package var group = ""
+    package var isDestructive = false
 
     package init(_ action: ActionID, _ label: String, key: Key? = nil, disabledReason: String? = nil) {
       self.action = action
@@ -20,6 +23,8 @@ package struct Menu: Sendable {
   /// The current value, if the menu chooses among values: it is marked and selected first.
   package var current: ActionID?
   package var scroll = Scroll()
+  /// Nil unless it is a palette. `items` then has only those that match.
+  package internal(set) var search: Search?
 
   package init(_ title: String, _ items: [Item], current: ActionID? = nil) {
     self.title = title
@@ -37,6 +42,7 @@ package struct Menu: Sendable {
   /// A letter or Enter chooses; Escape, Left and `q` leave.
   package mutating func handle(_ key: Key) -> Outcome {
     if key == .escape || key == .interrupt || key == .left { return .cancelled }
+    if search != nil, edit(key) { return .open }
     let direct = items.firstIndex { $0.key == key }
     if direct == nil {
       if key == .character("q") { return .cancelled }
@@ -53,6 +59,7 @@ package struct Menu: Sendable {
 
   /// Draws itself in the middle.
   package mutating func draw(on canvas: Canvas) {
+    if let search { return drawPalette(search, on: canvas) }
     let keys = (items.map { CellText.width(of: $0.key?.label ?? "") }.max() ?? 0) + 1
     let text = items.map { CellText.width(of: $0.label) + ($0.disabledReason.map { CellText.width(of: $0) + 2 } ?? 0) }
     let mark = current == nil ? 0 : 4

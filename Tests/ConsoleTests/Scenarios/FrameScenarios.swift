@@ -270,7 +270,7 @@ struct FrameScenarios {
       guard let player = await GoldenTests.player(in: name), !player.open.isTyping, player.user.app.question == nil,
         player.user.app.menu == nil, !player.user.app.prompt.isOpen
       else { continue }
-      let (title, map) = (player.open.title, player.user.app.book[player.open.keyMap.name])
+      let (title, map) = (player.open.title, player.user.app.ownKeys)
       await player.act("help")
       let text = player.open.lineTexts(player).joined(separator: "\n")
       for binding in map.bindings where !binding.keys.isEmpty { #expect(text.contains(binding.help), "\(name)") }

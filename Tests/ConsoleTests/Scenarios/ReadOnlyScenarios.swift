@@ -62,7 +62,7 @@ struct ReadOnlyScenarios {
     for (name, go) in GoldenTests.places {
       let player = await player(FrozenSite(Fixture.site))
       await go(player)
-      let changing = player.user.app.book[player.open.keyMap.name].bindings.filter(\.changes)
+      let changing = player.user.app.ownKeys.bindings.filter(\.changes)
       let hints = player.user.app.keys.hints.map(\.text)
       for binding in changing where !binding.hint.isEmpty { #expect(!hints.contains(binding.hint), "\(name)") }
     }
@@ -76,7 +76,7 @@ struct ReadOnlyScenarios {
   @Test func `every bound key that changes something says why it does not`() async {
     let player = await player(FrozenSite(Fixture.site))
     await player.tab("Clusters")
-    for binding in player.user.app.book["clusters"].bindings where binding.changes {
+    for binding in player.user.app.ownKeys.bindings where binding.changes {
       for key in binding.keys {
         await player.press(key)
         #expect(player.shows("read-only"), "\(binding.action.rawValue)")

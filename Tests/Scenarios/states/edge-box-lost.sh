@@ -8,8 +8,8 @@ build() {
   mformat -i "$STICK" -F -v EASEL ::
   vm_plug box1 "$STICK" writable
   open_site
-  press box1 8 a
-  choose box1 'Choose where copies of the site go'
+  press box1 8
+  run_action box1 'Choose where copies of the site go'
   see box1 backup-to
   type_in box1 stick:EASEL
   press box1 C-n

@@ -31,13 +31,12 @@ build() {
   can_be_pulled
   press box1 2
   see box1 "> $CLUSTER "
-  press box1 a
-  choose box1 'Save a support bundle'
+  run_action box1 'Save a support bundle'
   to_stick
   can_be_pulled
   pods_shown box1
-  press box1 1 a
-  choose box1 'Back up the site'
+  press box1 1
+  run_action box1 'Back up the site'
   to_stick
   see box1 Passphrase
   answer box1 "$PASSPHRASE"

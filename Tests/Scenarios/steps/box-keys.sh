@@ -35,6 +35,9 @@ choose() {
   fail "$1 has no row '$2'"
 }
 
+# run_action BOX LABEL: finds an action in the palette, and runs it.
+run_action() { press "$1" a && see "$1" 'type to filter' && answer "$1" "$2"; }
+
 log_out() { press "$1" Q && see "$1" 'Enter menu' && answer "$1" "" && see "$1" 'Log out' && press "$1" l; }
 open_site() { log_in box1 && press box1 s && see box1 '2 ?Clusters' 120; }
 open_clusters() { open_site && press box1 2 && see box1 "> $CLUSTER " 120; }

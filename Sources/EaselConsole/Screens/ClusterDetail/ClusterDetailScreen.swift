@@ -7,7 +7,6 @@ struct ClusterDetailScreen: ListTabsScreen {
   let name: String
   private var open: Tab
   private var cluster: Cluster?
-  private var isHeld = false
   private var lines: [[Span]] = []
   private var pager = PagerState(wraps: true)
   private var nodes = NodeRow.list
@@ -38,7 +37,10 @@ struct ClusterDetailScreen: ListTabsScreen {
     default: nil
     }
   }
-  var subject: Subject? { Subject(kind: .cluster, name: name) }
+  var subject: Subject? {
+    guard open == .nodes, let node = nodes.selected else { return Subject(kind: .cluster, name: name) }
+    return Subject(kind: .machine, name: node.machine.name)
+  }
   func detail(_ surroundings: Surroundings) -> (title: String, lines: [[Span]])? {
     open == .workloads ? workloads.detail : open == .events ? events.detail : nil
   }
@@ -76,80 +78,30 @@ struct ClusterDetailScreen: ListTabsScreen {
 
   private static let bindingGroups: [[Binding]] = [
     [
-      Binding("open", [.enter], tr("Open the selected one"), hint: tr("open"), group: tr("Cluster")),
-      // These come first so that they are hinted on their tab.
-      Binding(
-        "node.cordon", [.character("x")], tr("Cordon the selected or marked nodes"), hint: tr("cordon"),
-        group: tr("Node"), changes: true),
-      Binding(
-        "node.uncordon", [.character("X")], tr("Uncordon the selected or marked nodes"), hint: tr("uncordon"),
-        group: tr("Node"), changes: true),
-      Binding(
-        "node.drain", [.character("d")], tr("Drain the selected or marked nodes"), hint: tr("drain"),
-        group: tr("Node"), changes: true),
-      Binding(
-        "node.remove", [.character("-")], tr("Remove the selected machine; in controller mode, replace it"),
-        hint: tr("remove"), group: tr("Node"), changes: true),
-      Binding(
-        "node.replace", [.character("R")], tr("Replace the selected machine by a new one"), hint: tr("replace"),
-        group: tr("Node"), changes: true),
+      Binding("open", [.enter], tr("Open the selected one"), hint: tr("open"), group: tr("Cluster"))
+    ], NodeActions.bindings,
+    [
       Binding(
         "list.mark", [.space], tr("Mark, to act on several at once"), hint: tr("mark"), group: tr("Node")),
       Binding(
         "addon.logs", [.character("L")], tr("Log of the selected pod, or of an add-on"), hint: tr("logs"),
         group: tr("Cluster")),
-    ], WorkloadsTab.bindings, [ClusterActions.diagnose, ClusterActions.workloads], ClusterActions.changes,
-    WorkflowActions.all.map(\.binding),
+    ], WorkloadsTab.bindings, [ClusterActions.workloads, ClusterActions.restoreVolume],
     [
-      Binding(
-        "cluster.export", [], tr("Export a backup for etcd's own tools"), group: tr("Cluster"),
-        changes: true),
-      Binding(
-        "cluster.pause", [], tr("Pause or resume Cluster API's work on its machines"),
-        group: tr("Cluster"), changes: true),
-      Binding(
-        "cluster.kubeconfig", [], tr("Import a new kubeconfig for the site"), group: tr("Cluster"),
-        changes: true),
-      Binding(
-        "cluster.personal-kubeconfig", [.character("H")], tr("Save a personal kubeconfig"), group: tr("Cluster")),
-      Binding("cluster.objects", [.character("O")], tr("Its Cluster API objects"), group: tr("Cluster")),
-      Binding(
-        "cluster.operation", [.character("o")], tr("Its latest operation"), hint: tr("operation"),
-        group: tr("Cluster")),
-
-      Binding(
-        "operation.retry", [.character("r")], tr("Retry the operation that stopped"), group: tr("Cluster"),
-        changes: true),
-      Binding(
-        "operation.abort", [.character("A")], tr("Abort the running operation"), group: tr("Cluster"), changes: true),
-      Binding(
-        "operation.engine", [.character("E")], tr("Start an engine if none is running"), hint: tr("start engine"),
-        group: tr("Cluster"), changes: true),
-      Binding(
-        "cluster.edit", [.character("e")], tr("Edit its definition in $EDITOR"), group: tr("Cluster"), changes: true),
-      Binding("cluster.compare", [.character("=")], tr("Compare with the previous definition"), group: tr("Cluster")),
-      Binding("page.pager", [.character("p")], tr("Open the page in $PAGER"), group: tr("Cluster")),
+      Binding("page.pager", [.character("p")], tr("Open the page in $PAGER"), group: tr("Cluster"))
     ], ObjectList<NodeRow>.markBindings.filter { $0.action != "list.mark" },
   ]
 
   func offers(_ action: ActionID) -> Bool {
-    if action == "node.replace", replaces { return false }
-    if action == "cluster.diagnose", open == .progress { return false }
     if action.rawValue.hasPrefix("workloads.") { return open == .workloads }
     if action == "cluster.workloads" { return open != .workloads && open != .progress }
     if open == .workloads, action == "addon.logs" || action == "open" { return workloads.pod != nil }
-    if action == "node.cordon" || action == "node.uncordon", undoesCordon != (action == "node.uncordon") {
-      return false
-    }
     if action.rawValue.hasPrefix("node.") || action == "list.mark" { return open == .nodes && nodes.selected != nil }
     if action == "addon.logs" { return open == .profile && !addOns.isEmpty }
     if action == "open" {
       return list.map { $0.counts.shown > 0 } ?? (open == .progress && progress?.offers(action) == true)
     }
-    if action.rawValue.hasPrefix("list.") { return list != nil }
-    if action == "operation.engine" { return open == .progress && progress?.offers(action) == true }
-    if action.rawValue.hasPrefix("operation.") { return cluster?.status.operation != nil }
-    return !action.rawValue.hasPrefix("cluster.") || ClusterActions.offers(action, cluster, isHeld: isHeld)
+    return !action.rawValue.hasPrefix("list.") || list != nil
   }
 
   private var addOns: [String] { cluster?.status.observed?.addOns?.map(\.name) ?? [] }
@@ -158,13 +110,9 @@ struct ClusterDetailScreen: ListTabsScreen {
     switch action {
     case "open" where open == .backups || open == .volumes: tr("restore")
     case "cluster.backup" where open == .backups || open == .volumes: tr("back up")
-    case "node.remove" where replaces: tr("replace")
     default: nil
     }
   }
-
-  /// All selected nodes are cordoned.
-  private var undoesCordon: Bool { nodes.chosen.allSatisfy { $0.node?.cordoned == true } }
 
   func actsOnRow(_ action: ActionID) -> Bool {
     open == .nodes && (action == "list.mark" || action.rawValue.hasPrefix("node."))
@@ -201,7 +149,6 @@ struct ClusterDetailScreen: ListTabsScreen {
     guard let site = surroundings.site else { return }
     cluster = site.cluster(name).map(site.snapshot.current)
     guard let cluster else { return }
-    isHeld = ClusterActions.isHeld(cluster, site)
     switch open {
     case .overview: lines = ClusterPages.overview(cluster, site)
     case .etcd: lines = ClusterPages.etcd(cluster, site)
@@ -264,12 +211,7 @@ struct ClusterDetailScreen: ListTabsScreen {
     case "page.pager":
       return External.show(
         self.lines(surroundings).map(\.text).joined(separator: "\n"), named: "\(name).txt", surroundings)
-    case "operation.retry", "operation.abort", "operation.engine":
-      guard let operation = cluster?.status.operation.flatMap({ surroundings.site?.operation($0) }) else {
-        return [.say(tr("no operation is changing \(name)"), isProblem: false)]
-      }
-      return OperationActions.requests(action, operation: operation, line: nil, surroundings)
-
+    case "cluster.restore-volume" where open == .volumes: return perform("open", surroundings)
     case "addon.logs":
       let addOns = addOns
       if addOns.isEmpty { return [.say(tr("\(name) has reported no add-ons yet"), isProblem: false)] }
@@ -292,52 +234,12 @@ struct ClusterDetailScreen: ListTabsScreen {
   }
 
   private func node(_ action: ActionID, _ surroundings: Surroundings) -> [Request] {
-    guard open == .nodes, let row = nodes.selected else {
+    guard open == .nodes, nodes.selected != nil else {
       let place =
         surroundings.environment.isLinear ? tr("go to nodes first") : tr("open the Nodes tab with Tab, and select one")
       return [.say(place, isProblem: false)]
     }
-    guard let cluster, let site = surroundings.site else { return [] }
-    if action == "node.remove" || action == "node.replace" {
-      if nodes.chosen.count > 1 {
-        return [.say(tr("machines are removed one at a time; for several, scale the cluster"), isProblem: true)]
-      }
-      let machine = nodes.chosen[0].machine
-      return replaces || action == "node.replace"
-        ? ReplaceMachinePage.open(machine, of: cluster, site) : [.open(RemoveMachinePage.page(machine, of: name))]
-    }
-    if let missing = missing(.drainMachine) { return [.say(missing, isProblem: true)] }
-    if !cluster.spec.has(.hosts) { return ownNode(action, cluster, site) }
-    let hosts = nodes.chosen.compactMap(\.host)
-    if hosts.isEmpty {
-      return [.say(tr("the host of \(row.machine.name) is no longer part of this site"), isProblem: true)]
-    }
-    return HostActions.requests(
-      action == "node.drain" ? "host.drain" : action == "node.uncordon" ? "host.uncordon" : "host.cordon", hosts: hosts,
-      surroundings)
-  }
-
-  /// The same for a machine that is none of the site's hosts.
-  private func ownNode(_ action: ActionID, _ cluster: Cluster, _ site: SiteView) -> [Request] {
-    guard nodes.chosen.count == 1, let machine = nodes.chosen.first?.machine.name else {
-      return [.say(tr("in controller mode, nodes are cordoned and drained one at a time"), isProblem: true)]
-    }
-    let verb: Operation.Verb =
-      action == "node.drain" ? .drainMachine : action == "node.uncordon" ? .uncordonMachine : .cordonMachine
-    return WorkflowActions.open(verb, on: cluster, machine: machine, site)
-  }
-
-  /// Cluster API creates another machine for each that is deleted.
-  private var replaces: Bool { cluster?.spec.has(.clusterAPI) ?? false }
-
-  /// Why the cluster cannot do something; nil if it can.
-  private func missing(_ verb: Operation.Verb) -> String? {
-    guard let cluster, !WorkflowIndex.has(verb, for: cluster) else { return nil }
-    return WorkflowActions.limit(of: cluster)
-  }
-
-  func obstacle(to action: ActionID, _ surroundings: Surroundings) -> String? {
-    WorkflowActions.verb(of: action).flatMap(missing) ?? ClusterActions.obstacle(to: action, cluster, isHeld: isHeld)
+    return NodeActions.requests(action, machines: nodes.chosen.map(\.machine), surroundings)
   }
 
   private func schedule(_ surroundings: Surroundings) -> String {

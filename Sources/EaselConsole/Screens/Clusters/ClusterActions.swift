@@ -2,7 +2,7 @@ internal import EaselEngine
 internal import EaselModel
 internal import EaselTerminal
 
-/// The actions on a cluster, shared by the list, the detail page and the command line.
+/// The actions on a cluster.
 enum ClusterActions {
   static let diagnose = Binding(
     "cluster.diagnose", [.character("i")], tr("Diagnose it: causes, evidence and remedies"), hint: tr("diagnose"),
@@ -30,75 +30,74 @@ enum ClusterActions {
       changes: true),
   ]
 
-  /// Whether an action has an effect on a cluster in its current state.
-  static func offers(_ action: ActionID, _ cluster: Cluster?, isHeld: Bool) -> Bool {
-    if action == "cluster.create" || action == "cluster.apply" { return true }
-    guard let cluster, !needsManagement(action, cluster) else { return false }
-    if isHeld, worksWhileHeld(action, cluster) { return true }
+  static let restoreVolume = Binding(
+    "cluster.restore-volume", [], tr("Restore a volume from its backup"), changes: true)
+
+  private static let others = [
+    Binding("cluster.windows", [], tr("Set its maintenance windows"), changes: true), restoreVolume,
+    Binding(
+      "cluster.export", [], tr("Export a backup for etcd's own tools"),
+      changes: true),
+    Binding(
+      "cluster.pause", [], tr("Pause or resume Cluster API's work on its machines"), changes: true),
+    Binding(
+      "cluster.kubeconfig", [], tr("Import a new kubeconfig for the site"),
+      changes: true),
+    Binding(
+      "cluster.personal-kubeconfig", [.character("H")], tr("Save a personal kubeconfig")),
+    Binding("cluster.objects", [.character("O")], tr("Its Cluster API objects")),
+    Binding(
+      "cluster.operation", [.character("o")], tr("Its latest operation"), hint: tr("operation")),
+    Binding(
+      "cluster.edit", [.character("e")], tr("Edit its definition in $EDITOR"), changes: true),
+    Binding("cluster.compare", [.character("=")], tr("Compare with the previous definition")),
+  ]
+
+  /// With those that control its current operation.
+  static let bindings = Array(
+    [
+      OperationActions.bindings.filter { $0.changes && $0.action != "operation.skip" }, [diagnose], changes,
+      [workloads],
+      others,
+      WorkflowActions.all.map(\.binding), Shortcut.bindings(of: .cluster),
+      ObjectActions.shortcuts("site.backup-every", "site.verify-backups"),
+    ].joined())
+
+  /// Whether an action has a meaning for this kind of cluster.
+  static func applies(_ action: ActionID, to cluster: Cluster) -> Bool {
     switch action {
-    case "cluster.objects", "cluster.kubeconfig": return cluster.spec.has(.clusterAPI)
-    case "cluster.pause": return cluster.spec.has(.clusterAPI) && cluster.status.operation == nil
-    case "cluster.scale", "cluster.upgrade", "cluster.change-profile", "cluster.edit", "cluster.settings",
-      "cluster.delete":
-      return cluster.status.operation == nil
-    default:
-      return cluster.status.operation == nil || WorkflowActions.verb(of: action).map(WorkflowActions.supersedes) ?? true
+    case "cluster.objects", "cluster.kubeconfig", "cluster.pause": cluster.spec.has(.clusterAPI)
+    case "cluster.manage", "cluster.rediscover": cluster.isWatched
+    case "cluster.restore-volume": !cluster.volumes.isEmpty
+    default: true
     }
-  }
-
-  /// Whether an action would change a cluster that Easel only watches.
-  private static func needsManagement(_ action: ActionID, _ cluster: Cluster) -> Bool {
-    guard cluster.isWatched else { return false }
-    if let verb = WorkflowActions.verb(of: action) { return !WorkflowIndex.has(verb, for: cluster) }
-    return action == "cluster.edit" || changes.contains { $0.action == action }
-  }
-
-  /// Whether the cluster's operation waits between nodes, which can last for weeks.
-  static func isHeld(_ cluster: Cluster, _ site: SiteView) -> Bool {
-    cluster.status.operation.flatMap(site.operation)?.heldAt != nil
-  }
-
-  /// The settings include the windows.
-  private static func worksWhileHeld(_ action: ActionID, _ cluster: Cluster) -> Bool {
-    action == "cluster.settings" || cluster.spec.has(.hosts) && WorkflowActions.verb(of: action)?.canInterrupt == true
-  }
-
-  /// That the cluster is only watched, or the operation that an action has to wait for.
-  static func obstacle(to action: ActionID, _ cluster: Cluster?, isHeld: Bool) -> String? {
-    if let cluster, needsManagement(action, cluster) { return WorkflowActions.limit(of: cluster) }
-    guard var idle = cluster, let operation = idle.status.operation.take(), !offers(action, cluster, isHeld: isHeld),
-      offers(action, idle, isHeld: false)
-    else { return nil }
-    return tr("\(operation) is running")
   }
 
   static func requests(_ action: ActionID, cluster: Cluster?, _ surroundings: Surroundings) -> [Request] {
     guard let site = surroundings.site else { return [] }
     if action == "cluster.create" { return [.open(CreateWizardScreen(surroundings))] }
     if action == "cluster.apply" { return [.open(ApplyScreen())] }
-    guard var cluster else { return [.say(tr("no cluster is selected"), isProblem: false)] }
-    if needsManagement(action, cluster) {
-      return [.say(tr("Easel only watches \(cluster.name): choose Manage it in the actions (a)"), isProblem: true)]
-    }
-    if isHeld(cluster, site), worksWhileHeld(action, cluster) { cluster.status.operation = nil }
+    guard let cluster else { return [.say(tr("no cluster is selected"), isProblem: false)] }
+    let subject = Subject(kind: .cluster, name: cluster.name)
+    if let refusal = ActionRefusal(action, on: subject, site) { return refusal.requests }
     switch action {
-    case "cluster.scale": return whenIdle(cluster, site) { [.open(ScaleScreen(cluster))] }
+    case "cluster.scale": return [.open(ScaleScreen(cluster))]
     case "cluster.upgrade" where cluster.spec.has(.images):
-      return whenIdle(cluster, site) { [.open(UpgradeImageScreen(cluster, surroundings))] }
-    case "cluster.upgrade": return whenIdle(cluster, site) { [.open(UpgradeScreen(cluster, surroundings))] }
+      return [.open(UpgradeImageScreen(cluster, surroundings))]
+    case "cluster.upgrade": return [.open(UpgradeScreen(cluster, surroundings))]
     case "cluster.change-profile":
-      return whenIdle(cluster, site) {
-        guard let screen = UpgradeProfileScreen(cluster, site) else {
-          let name = cluster.spec.profile.name
-          return [
-            .say(tr("there is no other version of \(name) here: add one on the Profiles tab"), isProblem: false)
-          ]
-        }
-        return [.open(screen)]
+      guard let screen = UpgradeProfileScreen(cluster, site) else {
+        let name = cluster.spec.profile.name
+        return [
+          .say(tr("there is no other version of \(name) here: add one on the Profiles tab"), isProblem: false)
+        ]
       }
+      return [.open(screen)]
+    case "cluster.windows": return [.open(ClusterSectionScreen(ClusterSection(kind: .maintenance), of: cluster))]
+    case "cluster.restore-volume": return [.open(ClusterDetailScreen(cluster.name, tab: "volumes"))]
     case "cluster.workloads": return [.open(ClusterDetailScreen(cluster.name, tab: "workloads"))]
-    case "cluster.settings": return whenIdle(cluster, site) { [.open(ClusterSectionsScreen(cluster))] }
-    case "cluster.edit": return whenIdle(cluster, site) { [.open(EditScreen(cluster.name))] }
+    case "cluster.settings": return [.open(ClusterSectionsScreen(cluster))]
+    case "cluster.edit": return [.open(EditScreen(cluster.name))]
     case "cluster.compare":
       if SpecHistory.versions(of: cluster, site: site).count < 2 {
         return [.say(tr("\(cluster.name) has only had one definition"), isProblem: false)]
@@ -121,8 +120,8 @@ enum ClusterActions {
       }
       return [.open(RequestScreen.importKubeconfig(for: cluster.name))]
     case "cluster.personal-kubeconfig": return [.open(RequestScreen.personalKubeconfig(for: cluster.name))]
-    case "cluster.pause": return whenIdle(cluster, site) { pause(cluster) }
-    case "cluster.delete": return whenIdle(cluster, site) { [.open(DeleteScreen.page(cluster))] }
+    case "cluster.pause": return pause(cluster)
+    case "cluster.delete": return [.open(DeleteScreen.page(cluster))]
     case "cluster.operation":
       guard let name = cluster.status.operation ?? site.operations(on: cluster.uid).first?.name else {
         return [.say(tr("\(cluster.name) has no operations yet"), isProblem: false)]
@@ -130,10 +129,9 @@ enum ClusterActions {
       return [.open(OperationDetailScreen(name))]
     default:
       guard let verb = WorkflowActions.verb(of: action) else {
-        return Shortcut.named(action)?.requests(for: Subject(kind: .cluster, name: cluster.name), surroundings) ?? []
+        return Shortcut.named(action)?.requests(for: subject, surroundings) ?? []
       }
-      if WorkflowActions.supersedes(verb) { return WorkflowActions.open(verb, on: cluster, site) }
-      return whenIdle(cluster, site) { WorkflowActions.open(verb, on: cluster, site) }
+      return WorkflowActions.open(verb, on: cluster, site)
     }
   }
 
@@ -151,18 +149,5 @@ enum ClusterActions {
       ? tr("Cluster API will create, replace and delete machines again.")
       : tr("The cluster keeps running, but no machine is created, replaced or deleted until you resume it.")
     return [.open(PlanScreen(intent, title: title, confirm: confirm, tab: .clusters, preface: [[Span(meaning)], []]))]
-  }
-
-  /// A cluster has at most one operation at a time.
-  private static func whenIdle(_ cluster: Cluster, _ site: SiteView, _ requests: () -> [Request]) -> [Request] {
-    guard let operation = cluster.status.operation else { return requests() }
-    let hasStopped = site.operation(operation)?.status.phase == .stopped
-    return [
-      .say(
-        hasStopped
-          ? tr("\(operation) has stopped: open it with o, then retry with r or abort with A")
-          : tr("\(operation) is changing \(cluster.name): wait for it, or open it with o and abort it with A"),
-        isProblem: true)
-    ]
   }
 }

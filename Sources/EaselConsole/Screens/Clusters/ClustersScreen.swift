@@ -8,7 +8,6 @@ struct ClustersScreen: ListScreen {
     var operation: OperationProgress?
     var now: Timestamp
     var seen: Timestamp?
-    var isHeld = false
   }
 
   var title: String { tr("Clusters") }
@@ -43,12 +42,6 @@ struct ClustersScreen: ListScreen {
       Binding(
         "cluster.create", [.character("c")], tr("Create a cluster"), hint: tr("create"), group: tr("Cluster"),
         changes: true),
-    ] + ClusterActions.changes + [
-      ClusterActions.diagnose, ClusterActions.workloads,
-      Binding("cluster.operation", [.character("o")], tr("Its latest operation"), group: tr("Cluster")),
-      Binding(
-        "cluster.edit", [.character("e")], tr("Edit its definition in $EDITOR"), group: tr("Cluster"), changes: true),
-      Binding("cluster.compare", [.character("=")], tr("Compare with the previous definition"), group: tr("Cluster")),
       Binding(
         "cluster.apply", [.character("<")], tr("Create or change from a file"), group: tr("Cluster"), changes: true),
     ] + ObjectList<Row>.bindings)
@@ -103,20 +96,14 @@ struct ClustersScreen: ListScreen {
       let operation = cluster.status.operation.flatMap(site.operation).map { OperationProgress($0, site: site) }
       return Row(
         cluster: site.snapshot.current(cluster), operation: operation, now: site.now,
-        seen: site.snapshot.observedAt(cluster), isHeld: ClusterActions.isHeld(cluster, site))
+        seen: site.snapshot.observedAt(cluster))
     }
   }
 
   func open(_ row: Row, _ surroundings: Surroundings) -> [Request] { [.open(ClusterDetailScreen(row.cluster.name))] }
 
-  func offers(_ action: ActionID, _ row: Row?) -> Bool {
-    ClusterActions.offers(action, row?.cluster, isHeld: row?.isHeld == true)
-  }
-
   var subject: Subject? { list.selected.map { Subject(kind: .cluster, name: $0.cluster.name) } }
-  func obstacle(to action: ActionID, _ surroundings: Surroundings) -> String? {
-    ClusterActions.obstacle(to: action, list.selected?.cluster, isHeld: list.selected?.isHeld == true)
-  }
+
   func detail(of row: Row, _ site: SiteView) -> (title: String, lines: [[Span]])? {
     (row.cluster.name, ClusterPages.overview(row.cluster, site))
   }

@@ -1,3 +1,4 @@
+internal import EaselModel
 internal import EaselTerminal
 
 /// The actions of the previous screen, generated from the key maps.
@@ -17,7 +18,7 @@ struct HelpScreen: ConsoleScreen {
   private var isSimulated = false
 
   init(about screen: any ConsoleScreen, keys: KeyBook, hasTabs: Bool) {
-    own = FormKeys.of(keys[screen.keyMap.name], screen)
+    own = FormKeys.of(keys.own(screen.keyMap.name, subject: screen.subject?.kind), screen)
     form = screen.isTyping ? screen.plainForm : nil
     (of, self.keys, self.hasTabs) = (screen.title, keys, hasTabs)
   }

@@ -84,39 +84,12 @@ struct HostDetailScreen: ListTabsScreen {
   var wantsTicks: Bool { open == .overview && host != nil || open == .units || open == .logs || open == .network }
   var subject: Subject? { Subject(kind: .host, name: name) }
 
-  static let keys = KeyMap("host", hostBindings + HostActions.repairs + ObjectList<TaskRow>.bindings)
-
-  /// The actions on the host, available on all tabs.
-  private static let hostBindings = [
-    Binding(
-      "host.maintenance", [.character("m")], tr("Maintenance on or off"), group: tr("Host"),
-      changes: true),
-    Binding("host.cordon", [.character("x")], tr("Cordon its node"), group: tr("Host"), changes: true),
-    Binding("host.uncordon", [.character("X")], tr("Uncordon its node"), group: tr("Host"), changes: true),
-    Binding(
-      "host.drain", [.character("d")], tr("Drain its node"), hint: tr("drain"), group: tr("Host"), changes: true),
-    Binding("host.reboot", [.character("b")], tr("Reboot it"), hint: tr("reboot"), group: tr("Host"), changes: true),
-    Binding(
-      "host.shutdown", [.character("P")], tr("Shut it down, or power on a simulated host"), hint: tr("power"),
-      group: tr("Host"), changes: true),
-    Binding(
-      "host.reset", [.character("Z")], tr("Reset it: remove what a cluster left on a free host"), group: tr("Host"),
-      changes: true),
-    Binding(
-      "host.upgrade-agent", [.character("u")], tr("Upgrade the agent to this build"), group: tr("Host"), changes: true),
-    Binding("host.install-packages", [], tr("Install the packages that it lacks"), group: tr("Host"), changes: true),
-    Binding(
-      "host.remove", [.character("D")], tr("Remove it from the site, when it is free"), group: tr("Host"), changes: true
-    ),
-    Binding(
-      "host.cluster", [.character("t")], tr("Go to its cluster"), hint: tr("cluster"), group: tr("Host")),
-    Binding("host.logs", [.character("L")], tr("Live logs of its units"), hint: tr("logs"), group: tr("Host")),
-  ]
+  static let keys = KeyMap("host", [HostActions.logs, HostActions.check] + ObjectList<TaskRow>.bindings)
 
   static let logKeys = KeyMap(
     "unit-log",
     [Binding("unit.choose", [.character("L")], tr("Choose another unit"), hint: tr("unit"), group: tr("Log"))]
-      + UnitLog.bindings + hostBindings.filter { $0.action != "host.logs" })
+      + UnitLog.bindings + [HostActions.check])
 
   static let taskColumns: [ListColumn<TaskRow>] = [
     ListColumn(Column("step", tr("STEP"), min: 20, ideal: 32, flex: 2)) { TableCell($0.task.title) },
@@ -146,11 +119,18 @@ struct HostDetailScreen: ListTabsScreen {
   func offers(_ action: ActionID) -> Bool {
     if action.rawValue.hasPrefix("log.") { return log != nil }
     if action.rawValue.hasPrefix("list.") { return list != nil }
-    if action == "unit.choose" { return !units.units.isEmpty }
-    return !action.rawValue.hasPrefix("host.") || HostActions.offers(action, host)
+    return action != "unit.choose" || !units.units.isEmpty
   }
 
-  func hint(_ action: ActionID) -> String? { HostActions.hint(action, host) }
+  /// The page has room for more hints than the list.
+  func hint(_ action: ActionID) -> String? {
+    switch action {
+    case "host.drain": tr("drain")
+    case "host.shutdown": HostActions.hint(action, host) ?? tr("power")
+    case "host.cluster": tr("cluster")
+    default: nil
+    }
+  }
 
   mutating func openTab(_ index: Int, _ surroundings: Surroundings) {
     guard Tab.allCases.indices.contains(index) else { return }
@@ -282,7 +262,7 @@ struct HostDetailScreen: ListTabsScreen {
       guard let unit = units.units.first(where: { $0.name == wanted }) else { return [] }
       return read(unit, surroundings)
     case _ where action.rawValue.hasPrefix("log."): return performOnLog(action, surroundings)
-    default: return HostActions.requests(action, hosts: host.map { [$0] } ?? [], surroundings)
+    default: return []
     }
   }
 

@@ -4,13 +4,41 @@ internal import EaselTerminal
 
 /// The actions on hosts, shared by the list, marked hosts and the detail page.
 enum HostActions {
-  static let repairs = [
-    Binding("host.diagnose", [.character("i")], tr("Diagnose it: causes, evidence and remedies"), group: tr("Host")),
-    Binding("host.check", [.character("C")], tr("Check its network"), group: tr("Host")),
+  static let logs = Binding(
+    "host.logs", [.character("L")], tr("Live logs of its units"), hint: tr("logs"), group: tr("Inspect"))
+  static let check = Binding("host.check", [.character("C")], tr("Check its network"), group: tr("Inspect"))
+  static let bindings = own + Shortcut.bindings(of: .host)
+
+  private static let own = [
+    logs,
     Binding(
-      "host.set-address", [.character("I")], tr("Set the address that it has now"), group: tr("Host"), changes: true),
+      "host.maintenance", [.character("m")], tr("Maintenance on or off"),
+      changes: true),
+    Binding("host.cordon", [.character("x")], tr("Cordon its node"), changes: true),
+    Binding("host.uncordon", [.character("X")], tr("Uncordon its node"), changes: true),
     Binding(
-      "host.power-off", [.character("!")], tr("Cause a failure: cut the power of a simulated host"), group: tr("Host"),
+      "host.drain", [.character("d")], tr("Drain its node"), changes: true),
+    Binding("host.reboot", [.character("b")], tr("Reboot it"), hint: tr("reboot"), changes: true),
+    Binding(
+      "host.shutdown", [.character("P")], tr("Shut it down, or power on a simulated host"), changes: true),
+    Binding(
+      "host.reset", [.character("Z")], tr("Reset it: remove what a cluster left on a free host"),
+      changes: true),
+    Binding(
+      "host.upgrade-agent", [.character("u")], tr("Upgrade the agent to this build"), changes: true),
+    Binding("host.install-packages", [], tr("Install the packages that it lacks"), changes: true),
+    Binding(
+      "host.remove", [.character("D")], tr("Remove it from the site, when it is free"), changes: true
+    ),
+    Binding(
+      "host.cluster", [.character("t")], tr("Go to its cluster")),
+    Binding("host.diagnose", [.character("i")], tr("Diagnose it: causes, evidence and remedies")),
+    check,
+    Binding("host.operation", [.character("o")], tr("Its latest operation, or the running one of its cluster")),
+    Binding(
+      "host.set-address", [.character("I")], tr("Set the address that it has now"), changes: true),
+    Binding(
+      "host.power-off", [.character("!")], tr("Cause a failure: cut the power of a simulated host"),
       changes: true),
   ]
 
@@ -52,6 +80,12 @@ enum HostActions {
           PlanScreen(changes, title: tr("Install packages on \(names(hosts))"), confirm: tr("Install"), tab: .hosts))
       ]
     case "host.diagnose": return [.open(DiagnosisScreen(.host(first.name)))]
+    case "host.operation":
+      let running = first.status.cluster.flatMap { surroundings.site?.cluster($0)?.status.operation }
+      guard let name = running ?? surroundings.site?.operations(on: first.uid).first?.name else {
+        return [.say(tr("\(first.name) has no operations yet"), isProblem: false)]
+      }
+      return [.open(OperationDetailScreen(name))]
     case "host.set-address": return [.open(AddressScreen(first))]
     case "host.power-off":
       let changes = ChangeSet(hosts.map { .host(.powerOff, names: [$0.name]) })

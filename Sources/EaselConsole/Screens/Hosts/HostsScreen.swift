@@ -27,30 +27,7 @@ struct HostsScreen: ListScreen {
       Binding(
         "host.invite", [.character("J")], tr("Invite a box or another host, and accept it"), hint: tr("invite"),
         group: tr("Host"), changes: true),
-      Binding(
-        "host.maintenance", [.character("m")], tr("Maintenance on or off"), group: tr("Host"),
-        changes: true),
-      Binding("host.cordon", [.character("x")], tr("Cordon the nodes"), group: tr("Host"), changes: true),
-      Binding("host.uncordon", [.character("X")], tr("Uncordon the nodes"), group: tr("Host"), changes: true),
-      Binding("host.drain", [.character("d")], tr("Drain the nodes"), group: tr("Host"), changes: true),
-      Binding(
-        "host.reboot", [.character("b")], tr("Reboot, one after another"), hint: tr("reboot"), group: tr("Host"),
-        changes: true),
-      Binding(
-        "host.shutdown", [.character("P")], tr("Shut down, or power a simulated one on"), group: tr("Host"),
-        changes: true),
-      Binding(
-        "host.reset", [.character("Z")], tr("Reset a free host: remove what a cluster left on it"), group: tr("Host"),
-        changes: true),
-      Binding(
-        "host.upgrade-agent", [.character("u")], tr("Upgrade the agent to this build"), group: tr("Host"), changes: true
-      ),
-      Binding("host.install-packages", [], tr("Install the packages that it lacks"), group: tr("Host"), changes: true),
-      Binding("host.logs", [.character("L")], tr("Live logs of its units"), hint: tr("logs"), group: tr("Host")),
-      Binding(
-        "host.remove", [.character("D")], tr("Remove a free host from the site"), group: tr("Host"), changes: true),
-      Binding("host.cluster", [.character("t")], tr("Go to its cluster"), group: tr("Host")),
-    ] + HostActions.repairs + ObjectList<Row>.markBindings)
+    ] + ObjectList<Row>.markBindings)
 
   static let columns: [ListColumn<Row>] = [
     ListColumn(Column("name", tr("NAME"), min: 8, ideal: 14, flex: 1, truncate: .middle)) { TableCell($0.host.name) },
@@ -110,11 +87,7 @@ struct HostsScreen: ListScreen {
     )
   }
 
-  func hint(_ action: ActionID) -> String? { HostActions.hint(action, list.selected?.host) }
-
-  func offers(_ action: ActionID, _ row: Row?) -> Bool { HostActions.offers(action, row?.host) }
-
   mutating func act(_ action: ActionID, _ surroundings: Surroundings) -> [Request] {
-    HostActions.requests(action, hosts: list.chosen.map(\.host), surroundings)
+    HostActions.requests(action, hosts: [], surroundings)
   }
 }

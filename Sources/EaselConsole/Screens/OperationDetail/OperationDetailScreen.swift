@@ -50,48 +50,19 @@ struct OperationDetailScreen: ConsoleScreen {
 
   static let keys = KeyMap(
     "operation",
-    [
-      Binding(
-        "operation.approve", [.character("&")], tr("Approve it, so that it continues now"), hint: tr("approve"),
-        group: tr("Operation"), changes: true),
-      Binding(
-        "operation.retry", [.character("r")], tr("Retry the stopped steps"), hint: tr("retry"), group: tr("Operation"),
-        changes: true),
-      Binding(
-        "operation.skip", [.character("z")], tr("Skip the step for the selected host"), hint: tr("skip"),
-        group: tr("Operation"),
-        changes: true),
-      Binding(
-        "operation.abort", [.character("A")], tr("Abort after the running step"), hint: tr("abort"),
-        group: tr("Operation"),
-        changes: true),
+    OperationActions.bindings + [
       Binding(
         "operation.log", [.character("L")], tr("Log of the selected host's step"), hint: tr("log"),
         group: tr("Operation")),
-      Binding(
-        "operation.target", [.character("t")], tr("Go to the cluster or host that it changes"), hint: tr("target"),
-        group: tr("Operation")
-      ),
-      Binding(
-        "operation.engine", [.character("E")], tr("Start an engine if none is running"), hint: tr("start engine"),
-        group: tr("Operation"), changes: true),
-      Binding(
-        "operation.compare", [.character("=")], tr("Compare the definition before and after"), group: tr("Operation")),
       Binding("operation.follow", [.character("f")], tr("Follow the running step"), group: tr("Operation")),
     ])
 
-  var subject: Subject? { operation.map { Subject(kind: $0.spec.target.kind, name: $0.spec.target.name) } }
-
-  func hint(_ action: ActionID) -> String? {
-    action != "operation.target" ? nil : subject?.kind == .host ? tr("host") : tr("cluster")
-  }
+  var subject: Subject? { Subject(kind: .operation, name: name) }
 
   func offers(_ action: ActionID) -> Bool {
-    if action == "cluster.save-kubeconfig" { return operation?.hasCreatedCluster == true }
-    if action == "operation.engine" { return standstill != nil }
     if action == "operation.follow" { return operation?.status.phase.isFinal == false }
     if action == "operation.log" { return line?.item.map { item in task(of: item) != nil } ?? false }
-    return OperationActions.offers(action, operation)
+    return true
   }
 
   /// The task of the selected item.

@@ -26,21 +26,7 @@ struct OperationsScreen: ListScreen {
   static let keys = KeyMap(
     "operations",
     [
-      Binding("open", [.enter], tr("Open the selected one"), hint: tr("open"), group: tr("Operation")),
-      Binding(
-        "operation.approve", [.character("&")], tr("Approve it, so that it continues now"), hint: tr("approve"),
-        group: tr("Operation"), changes: true),
-      Binding(
-        "operation.retry", [.character("r")], tr("Retry the stopped steps"), hint: tr("retry"), group: tr("Operation"),
-        changes: true),
-      Binding(
-        "operation.abort", [.character("A")], tr("Abort after the running step"), hint: tr("abort"),
-        group: tr("Operation"),
-        changes: true),
-      Binding(
-        "operation.target", [.character("t")], tr("Go to the cluster or host that it changes"), group: tr("Operation")),
-      Binding(
-        "operation.compare", [.character("=")], tr("Compare the definition before and after"), group: tr("Operation")),
+      Binding("open", [.enter], tr("Open the selected one"), hint: tr("open"), group: tr("Operation"))
     ] + ObjectList<Row>.markBindings)
 
   static let columns: [ListColumn<Row>] = [
@@ -105,9 +91,5 @@ struct OperationsScreen: ListScreen {
     for (row, line) in lines.enumerated() { inside.spans(line, x: 1, y: row) }
   }
 
-  func offers(_ action: ActionID, _ row: Row?) -> Bool { OperationActions.offers(action, row?.operation) }
-
-  mutating func act(_ action: ActionID, _ surroundings: Surroundings) -> [Request] {
-    OperationActions.requests(action, operations: list.chosen.map(\.operation), surroundings)
-  }
+  var subject: Subject? { list.selected.map { Subject(kind: .operation, name: $0.operation.name) } }
 }

@@ -5,12 +5,22 @@ internal import EaselTerminal
 enum ProfileActions {
   static let bindings = [
     Binding(
-      "profile.version", [.character("e")], tr("Edit its values as a new version"), hint: tr("edit"),
-      group: tr("Profile"), changes: true),
+      "profile.version", [.character("e")], tr("Edit its values as a new version"), hint: tr("edit"), changes: true),
     Binding(
-      "profile.rollout", [.character("u")], tr("Roll this version out to the profile's clusters"), hint: tr("roll out"),
-      group: tr("Profile"), changes: true),
+      "profile.rollout", [.character("u")], tr("Roll this version out, or give it to a cluster"), hint: tr("roll out"),
+      changes: true),
+    Binding(
+      "profile.clusters", [.character("t")], tr("Clusters that use it"), hint: tr("clusters")),
+    Binding(
+      "profile.previous", [.character("=")], tr("Compare with the version before it"), hint: tr("compare")),
+    Binding(
+      "profile.delete", [.character("D")], tr("Delete this version"), hint: tr("delete"),
+      changes: true),
   ]
+
+  static func version(before profile: Profile, _ site: SiteView) -> Profile? {
+    site.snapshot.profiles.versions(of: profile.stack).prefix { $0.name != profile.name }.last
+  }
 
   static func requests(_ action: ActionID, _ profile: Profile, _ surroundings: Surroundings) -> [Request] {
     guard let site = surroundings.site else { return [] }
@@ -22,6 +32,22 @@ enum ProfileActions {
       return [
         RolloutScreen(profile, site).map { .open($0) }
           ?? .say(tr("no cluster has another version of \(profile.stack)"), isProblem: false)
+      ]
+    case "profile.clusters":
+      let users = site.snapshot.clusters.filter { $0.spec.profiles.contains(profile.reference) }.map(\.name)
+      if users.count == 1 { return [.open(ClusterDetailScreen(users[0]))] }
+      return [.open(ClustersScreen(filter: "profile:\(profile.stack)"))]
+    case "profile.previous":
+      guard let older = version(before: profile, site) else {
+        return [.say(tr("there is no older version of \(profile.stack)"), isProblem: false)]
+      }
+      return [.open(CompareScreen(older, profile))]
+    case "profile.delete":
+      return [
+        .open(
+          PlanScreen(
+            .deleteProfile(name: profile.name), title: tr("Delete the profile \(profile.name)"), confirm: tr("Delete"),
+            tab: .profiles))
       ]
     default: return []
     }

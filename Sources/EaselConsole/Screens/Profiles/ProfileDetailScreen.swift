@@ -17,18 +17,13 @@ struct ProfileDetailScreen: ConsoleScreen {
   var title: String { profile.map { "\($0.stack) \($0.spec.version)" } ?? name }
   var tab: RootTab { .profiles }
   var keyMap: KeyMap { Self.keys }
+  var subject: Subject? { Subject(kind: .profile, name: name) }
   var tabs: (titles: [String], selected: Int)? { ([tr("Layers"), tr("YAML")], open == .layers ? 0 : 1) }
 
   static let keys = KeyMap(
     "profile",
-    ProfileActions.bindings + [
-      Binding(
-        "profile.previous", [.character("=")], tr("Compare with the version before it"), hint: tr("compare"),
-        group: tr("Profile")),
-      Binding(
-        "profile.delete", [.character("D")], tr("Delete this version"), hint: tr("delete"), group: tr("Profile"),
-        changes: true),
-      Binding("page.pager", [.character("p")], tr("Open the page in $PAGER"), group: tr("Profile")),
+    [
+      Binding("page.pager", [.character("p")], tr("Open the page in $PAGER"), group: tr("Profile"))
     ])
 
   mutating func openTab(_ index: Int, _ surroundings: Surroundings) {
@@ -55,24 +50,8 @@ struct ProfileDetailScreen: ConsoleScreen {
   mutating func handle(_ mouse: Mouse, _ surroundings: Surroundings) -> [Request] { scroll(mouse, surroundings) }
 
   mutating func perform(_ action: ActionID, _ surroundings: Surroundings) -> [Request] {
-    guard let profile, let site = surroundings.site else { return [] }
-    switch action {
-    case "profile.previous":
-      let versions = site.snapshot.profiles.versions(of: profile.stack)
-      guard let place = versions.firstIndex(where: { $0.name == name }), place > 0 else {
-        return [.say(tr("there is no older version of \(profile.stack)"), isProblem: false)]
-      }
-      return [.open(CompareScreen(versions[place - 1], profile))]
-    case "profile.delete":
-      return [
-        .open(
-          PlanScreen(
-            .deleteProfile(name: name), title: tr("Delete the profile \(name)"), confirm: tr("Delete"), tab: .profiles))
-      ]
-    case "page.pager":
-      return External.show(lines.map(\.plainText).joined(separator: "\n"), named: "\(name).txt", surroundings)
-    default: return ProfileActions.requests(action, profile, surroundings)
-    }
+    guard action == "page.pager" else { return [] }
+    return External.show(lines.map(\.plainText).joined(separator: "\n"), named: "\(name).txt", surroundings)
   }
 
   mutating func draw(on canvas: Canvas, _ surroundings: Surroundings) {

@@ -47,12 +47,9 @@ struct ProfilesScreen: ListScreen {
         "profile.import", [.character("<")], tr("Import a folder, or an export of Palette"), hint: tr("import"),
         group: tr("Profile"),
         changes: true),
-    ] + ProfileActions.bindings + [
       Binding(
         "profile.compare", [.character("=")], tr("Compare the two marked profiles"), hint: tr("compare"),
         group: tr("Profile")),
-      Binding(
-        "profile.clusters", [.character("t")], tr("Clusters that use it"), hint: tr("clusters"), group: tr("Profile")),
     ]
       + ObjectList<Row>.markBindings)
 
@@ -77,14 +74,17 @@ struct ProfilesScreen: ListScreen {
 
   func open(_ row: Row, _ surroundings: Surroundings) -> [Request] { [.open(ProfileDetailScreen(row.profile.name))] }
 
+  var subject: Subject? { list.selected.map { Subject(kind: .profile, name: $0.profile.name) } }
+
   mutating func act(_ action: ActionID, _ surroundings: Surroundings) -> [Request] {
     switch action {
-    case "profile.clusters":
-      guard let row = list.selected else { return [] }
-      if row.clusters.count == 1 { return [.open(ClusterDetailScreen(row.clusters[0]))] }
-      return [.open(ClustersScreen(filter: "profile:\(row.profile.stack)"))]
     case "profile.compare":
       let chosen = list.chosen
+      if chosen.count == 1, let site = surroundings.site,
+        let older = ProfileActions.version(before: chosen[0].profile, site)
+      {
+        return [.open(CompareScreen(older, chosen[0].profile))]
+      }
       guard chosen.count == 2 else {
         let how =
           surroundings.environment.isLinear
@@ -95,7 +95,7 @@ struct ProfilesScreen: ListScreen {
       return [.open(CompareScreen(chosen[0].profile, chosen[1].profile))]
     case "profile.create": return [.open(NewProfileScreen(surroundings))]
     case "profile.import": return [.open(ApplyScreen(importsProfile: true))]
-    default: return list.selected.map { ProfileActions.requests(action, $0.profile, surroundings) } ?? []
+    default: return []
     }
   }
 }

@@ -1,19 +1,25 @@
 internal import EaselModel
 internal import EaselTerminal
 
-/// Asks for the cluster with which a rollout starts, then shows the plans of all.
+/// Asks for the cluster with which a rollout starts, then shows the plans of all. A cluster that lacks the profile can be
+/// chosen too, and then gets it alone.
 struct RolloutScreen: FormScreen {
   private let profile: Cluster.ProfileReference
+  /// The clusters with another version of it.
+  private let users: Set<String>
   var form: Form
 
   var title: String { tr("Roll out \(profile.name) \(profile.version)") }
   var tab: RootTab { .profiles }
   var steps: FormSteps { .only(tr("plan")) }
   var plainIntro: String? {
-    tr("Each cluster starts when the add-ons of those before it are healthy. One that cannot be reached is deferred.")
+    !users.contains(form.text(of: "first"))
+      ? tr("The chosen cluster gets the profile \(profile.name). No other cluster changes.")
+      : tr(
+        "Each cluster starts when the add-ons of those before it are healthy. One that cannot be reached is deferred.")
   }
 
-  /// Nil if no cluster has another version.
+  /// Nil if no cluster can get this version.
   init?(_ profile: Profile, _ site: SiteView) {
     self.profile = profile.reference
     let options = site.snapshot.clusters.compactMap { cluster in
@@ -21,10 +27,19 @@ struct RolloutScreen: FormScreen {
         Option(cluster.name, cluster.name, detail: tr("has \($0.version)"))
       }
     }
-    guard let first = options.first else { return nil }
+    users = Set(options.map(\.id))
+    let lacking = site.snapshot.clusters.filter { cluster in
+      !cluster.isWatched && !cluster.spec.profiles.contains { $0.name == profile.stack }
+    }.map { Option($0.name, $0.name, detail: tr("does not have this profile yet")) }
+    guard let first = options.first ?? lacking.first else { return nil }
+    let choice = Choice(options + lacking, chosen: [first.id])
+    guard !users.isEmpty else {
+      form = Form([Field("first", tr("Give it to"), .choice(choice), help: tr("The plan shows what is installed."))])
+      return
+    }
     form = Form([
       Field(
-        "first", tr("Start with"), .choice(Choice(options, chosen: [first.id])),
+        "first", tr("Start with"), .choice(choice),
         help: tr("Choose the cluster where a failure matters least. The others follow by name.")),
       Field(
         "waves", tr("Or in waves"), .text(TextField(limit: 4096)),
@@ -38,6 +53,7 @@ struct RolloutScreen: FormScreen {
 
   mutating func perform(_ action: ActionID, _ surroundings: Surroundings) -> [Request] {
     guard action == "form.next", let site = surroundings.site else { return [] }
+    if case let name = form.text(of: "first"), !users.contains(name) { return give(to: name, site, surroundings) }
     guard let failures = UInt16(form.text(of: "failures")) else {
       return [.say(tr("enter a number of failures"), isProblem: true)]
     }
@@ -51,6 +67,19 @@ struct RolloutScreen: FormScreen {
       return [.back, .say(tr("no cluster has another version of \(profile.name)"), isProblem: false)]
     }
     return [.open(PlanScreen(ChangeSet(intents), title: title, confirm: tr("Roll out"), tab: .operations))]
+  }
+
+  /// Opens the plan, or first the form if the profile has variables.
+  private func give(to name: String, _ site: SiteView, _ surroundings: Surroundings) -> [Request] {
+    if let refusal = ActionRefusal("cluster.change-profile", on: Subject(kind: .cluster, name: name), site) {
+      return [.say("\(name): \(refusal.reason)", isProblem: true)]
+    }
+    guard let cluster = site.cluster(name), let added = site.profile(profile),
+      var screen = UpgradeProfileScreen(cluster, adding: added, site)
+    else { return [.say(tr("the cluster or the profile no longer exists"), isProblem: true)] }
+    screen.validate()
+    let needsInput = !added.spec.variables.isEmpty || screen.form.fields.contains { $0.error != nil }
+    return needsInput ? [.open(screen)] : screen.perform("form.next", surroundings)
   }
 
   mutating func draw(on canvas: Canvas, _ surroundings: Surroundings) {

@@ -18,16 +18,20 @@ struct UpgradeProfileScreen: FormScreen {
   var steps: FormSteps { .only(tr("plan")) }
 
   /// Nil if the site has no other version, and no add-on profile.
-  init?(_ cluster: Cluster, _ site: SiteView) {
-    let reference = cluster.spec.profile
+  ///
+  /// - Parameter added: a profile that the cluster lacks. It replaces the cluster's own if it cannot be an add-on profile.
+  init?(_ cluster: Cluster, adding added: Profile? = nil, _ site: SiteView) {
+    let reference = added.flatMap { $0.canBeAddOn ? nil : $0.reference } ?? cluster.spec.profile
     (self.cluster, spec, profiles) = (
       cluster, cluster.spec, (cluster.spec.has(.hosts) ? site.offeringEdge : site.snapshot).profiles
     )
     current = site.profile(of: cluster.spec)
     let hasAddOns = AddOnProfileField.field(profiles, chosen: spec.addOnProfiles, besides: reference.name) != nil
-    versions = profiles.versions(of: reference.name).map(\.reference).filter { hasAddOns || $0 != reference }.reversed()
+    versions = profiles.versions(of: reference.name).map(\.reference).filter { hasAddOns || $0 != cluster.spec.profile }
+      .reversed()
     guard let newest = versions.first else { return nil }
-    spec.profile = newest
+    spec.profile = added == nil ? newest : reference
+    if let added, added.canBeAddOn { spec.addOnProfiles.include(added.reference) }
     show()
   }
 

@@ -20,9 +20,6 @@ enum WorkflowActions {
         id, action.key.map { [.character($0)] } ?? [], translated(action.label), group: tr("Cluster"), changes: true))
   }
 
-  /// Whether a workflow may start although an operation has not ended; its plan says what becomes of that.
-  static func supersedes(_ verb: Operation.Verb) -> Bool { WorkflowCommand.of(verb)?.supersedes == true }
-
   static func verb(of action: ActionID) -> Operation.Verb? { all.first { $0.binding.action == action }?.verb }
 
   /// Why a cluster lacks a workflow.

@@ -1,5 +1,5 @@
-import EaselEngine
-import EaselModel
+internal import EaselEngine
+package import EaselModel
 
 extension Intent {
   /// The least role that may submit it. An operator keeps clusters running with what an administrator has stored. Whatever chooses code,
@@ -38,31 +38,12 @@ extension Intent {
 
 extension Operation {
   /// Who may start it, and so approve, retry, skip or abort it.
-  fileprivate var role: UserRole { spec.role ?? (isForcedRepair ? .administrator : spec.verb.role) }
-}
-
-extension Admitted {
-  /// Gives a new operation the role that its intent needed. Once it is accepted, its version counts as stored.
-  mutating func recordRole(of intent: Intent, in site: SiteSnapshot) {
-    let role = intent.role(in: site, stored: writes.of(Cluster.self).map(\.spec.kubernetesVersion))
-    writes = writes.map { record in
-      guard var operation = record.as(Operation.self), role > operation.role,
-        site.operations.first(operation.uid) == nil
-      else { return record }
-      operation.spec.role = role
-      return Record(operation)
-    }
-  }
-
-  /// The open operations that it changes or ends, each as the intent whose role that needs.
-  func takenOver(in site: SiteSnapshot) -> [Intent] {
-    writes.of(Operation.self).filter { new in site.operations.first(new.uid).map { $0.object != new.object } == true }
-      .map { .abort(operation: $0.name) }
-  }
+  package var role: UserRole { spec.role ?? (isForcedRepair ? .administrator : spec.verb.role) }
 }
 
 extension Operation.Verb {
-  fileprivate var role: UserRole {
+  /// Who may start an operation of this kind.
+  package var role: UserRole {
     let operators: [Self] = [
       .scalePool, .scaleControlPlane, .removeMachine, .upgradeCluster, .changeProfile, .upgradeHost, .rebootHost,
       .rebootMachines,

@@ -1,0 +1,136 @@
+internal import EaselModel
+internal import EaselTerminal
+
+/// The actions of the current screen and of its subject: keys, hints and the palette.
+extension ConsoleApp {
+  /// The keys of the current screen and of its subject.
+  var ownKeys: KeyMap { book.own(top.keyMap.name, subject: top.subject?.kind) }
+
+  /// The enabled keys, with the global ones.
+  var keys: KeyMap {
+    let map = book.effective(top.keyMap.name, subject: top.subject?.kind)
+    return environment.isReadOnly ? map.readOnly : map
+  }
+
+  /// The hints of the keys with an effect in the current state. Global keys are always included.
+  var offeredHints: [KeyHint] {
+    let top = top
+    let subject = top.subject
+    let site = feed?.view
+    let hinted = keys.hinted { action in
+      guard let subject, let site else { return top.hint(action) }
+      return top.hint(action) ?? ObjectActions.hint(action, for: subject, site)
+    }
+    return hinted.hints.filter { hint in hint.action.map { offers($0, on: subject) } ?? true }
+  }
+
+  /// Whether an action of the current screen has an effect now.
+  func offers(_ action: ActionID) -> Bool { offers(action, on: top.subject) }
+
+  private func offers(_ action: ActionID, on subject: Subject?) -> Bool {
+    if isOfScreen(action), !top.offers(action) { return false }
+    guard let subject, isOfObject(action, subject), let site = feed?.view else {
+      return Shortcut.named(action)?.applies(to: subject) ?? true
+    }
+    return ObjectActions.applies(action, to: subject, site) && ActionRefusal(action, on: subject, site) == nil
+  }
+
+  private func isOfScreen(_ action: ActionID) -> Bool { book[top.keyMap.name].has(action) }
+
+  private func isOfObject(_ action: ActionID, _ subject: Subject?) -> Bool {
+    ObjectActions.keyMap(of: subject?.kind)?.has(action) == true
+  }
+
+  /// Says so if the user's role does not allow an action.
+  mutating func refuses(_ action: ActionID, on subject: Subject?) -> Bool {
+    var surroundings = surroundings
+    surroundings.subject = subject
+    guard let refusal = surroundings.refusal(of: action) else { return false }
+    note = (refusal, true)
+    return true
+  }
+
+  /// Runs an action of a key or of a menu.
+  mutating func perform(_ action: ActionID) -> [ConsoleEffect] {
+    let number = stack[stack.count - 1].number
+    let surroundings = surroundings
+    if let subject = top.subject, isOfObject(action, subject), !isOfScreen(action) {
+      return run(ObjectActions.requests(action, on: subject, marked: marks, surroundings), from: number)
+    }
+    if let shortcut = Shortcut.named(action) {
+      return run(shortcut.requests(for: top.subject, surroundings), from: number)
+    }
+    if action == "form.browse" {
+      guard let field = top.plainForm?.focused, let use = field.path else { return [] }
+      return open(FilePicker(use, title: field.label) { [.fill($0)] })
+    }
+    if !isOfScreen(action), let effects = global(action) { return effects }
+    return run(top.perform(action, surroundings), from: number)
+  }
+
+  private var marks: Set<String> { top.plainList?.table.marked ?? [] }
+
+  /// All actions in their groups, also those without a key.
+  var palette: Menu {
+    let surroundings = surroundings
+    let keys = book.effective(top.keyMap.name, subject: top.subject?.kind)
+    let entries = (objectEntries + pageEntries).sorted { a, b in
+      (a.group, a.group.rank(of: a.binding.action)) < (b.group, b.group.rank(of: b.binding.action))
+    }
+    let items = entries.map { entry in
+      let action = entry.binding.action
+      let readOnly = entry.binding.changes && environment.isReadOnly ? tr("read-only") : nil
+      var item = Menu.Item(
+        action, entry.binding.help, key: keys.keys(for: action).first,
+        disabledReason: surroundings.missingRole(for: action) ?? readOnly ?? entry.refusal?.reason)
+      item.group = entry.group.title
+      item.isDestructive = entry.group == .destructive
+      return item
+    }
+    return .palette(paletteTitle, items, placeholder: tr("type to filter"), noMatch: tr("no action matches"))
+  }
+
+  private struct PaletteEntry {
+    let binding: Binding
+    let group: ActionGroup
+    var refusal: ActionRefusal?
+  }
+
+  private var objectEntries: [PaletteEntry] {
+    guard let subject = top.subject, let site = feed?.view, let map = ObjectActions.keyMap(of: subject.kind) else {
+      return []
+    }
+    return map.bindings.filter { ObjectActions.applies($0.action, to: subject, site) }.map {
+      PaletteEntry(binding: $0, group: ActionGroup(of: $0), refusal: ActionRefusal($0.action, on: subject, site))
+    }
+  }
+
+  private var pageEntries: [PaletteEntry] {
+    let subject = top.subject
+    var bindings = FormKeys.of(book[top.keyMap.name], top).bindings.filter { binding in
+      !["open", "tab.", "list."].contains(where: binding.action.rawValue.hasPrefix)
+        && !isOfObject(binding.action, subject) && offers(binding.action)
+    }
+    if environment.commandLine != nil, !environment.isStartPage, !top.isFlow {
+      bindings.append(Binding("verbs", [], tr("All commands ...")))
+    }
+    bindings.append(Binding("help", [], tr("Help")))
+    return bindings.map { binding in
+      // The sites of a fleet are not objects of this site, so their screens list their actions.
+      let group = ActionGroup(of: binding)
+      return PaletteEntry(
+        binding: binding, group: group == .destructive || binding.action.kind == .membership ? group : .page)
+    }
+  }
+
+  private var paletteTitle: String {
+    guard let subject = top.subject else { return tr("Actions") }
+    let name =
+      marks.isEmpty || subject.kind == .profile
+      ? subject.name : abridged(marks.sorted(by: NaturalOrder.precedes), limit: 3)
+    guard subject.kind == .machine, let site = feed?.view, let cluster = subject.cluster(in: site) else {
+      return tr("Actions on \(name)")
+    }
+    return tr("Actions on \(name) and the cluster \(cluster.name)")
+  }
+}
