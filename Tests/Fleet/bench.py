@@ -162,8 +162,7 @@ def measure(fleet: Fleet, count: int) -> None:
     def sync_in_console(press: Callable[[bytes, bytes], None]) -> None:
         change_reports(20)
         for _ in range(RUNS):
-            press(b"r", b"Done")
-            press(b"q", b"shop-")
+            press(b"r", b"Synced")
             time.sleep(1)
 
     row("peak memory of the console, five syncs", console(fleet, sync_in_console)[1], "MiB", 150)

@@ -2,13 +2,18 @@ internal import EaselFleet
 internal import EaselModel
 internal import EaselTerminal
 
-/// The first page of `easel --fleet`: the sites, their findings by cause, and the rollout. Its changes are verbs of the command line.
+/// The tabs of `easel --fleet`: the overview, the sites, their findings by cause, and the rollout. Its changes are verbs of the command line.
 struct FleetScreen: ListTabsScreen {
+  private enum Page: Int { case overview, sites, findings, rollout }
+
   private static let fetchSeconds = 60.0
 
   private let fleet: Fleet
   private(set) var feed: FleetFeed
-  private var selectedTab = 0
+  private var page = Page.overview
+  /// The label by which the user has grouped the cells.
+  private var grouping: String?
+  private var urgent = FleetLists.sites(without: ["easel", "link"])
   private var sites = FleetLists.sites()
   private var findings = FleetLists.findings()
   private var rollout = FleetLists.rollout()
@@ -17,17 +22,21 @@ struct FleetScreen: ListTabsScreen {
   /// The selected site's report, for a wide terminal.
   private var report: (site: String, page: ReportPage)?
   private var isReading = false
+  private var isSyncing = false
   private var fetchedAt: Timestamp?
+  /// Where the list was last drawn, for the mouse.
+  private var listArea = Rect(width: 0, height: 0)
 
   init(_ fleet: Fleet, _ feed: FleetFeed) {
-    (self.fleet, self.feed) = (fleet, feed)
+    self.fleet = fleet
+    self.feed = feed
     updateLists()
   }
 
-  var title: String { titles[selectedTab] }
+  var title: String { titles[page.rawValue] }
   var tab: RootTab { .overview }
-  private var titles: [String] { [tr("Sites"), tr("Findings"), tr("Rollout")] }
-  var tabs: (titles: [String], selected: Int)? { (titles, selectedTab) }
+  private var titles: [String] { [tr("Overview"), tr("Sites"), tr("Findings"), tr("Rollout")] }
+  var tabs: (titles: [String], selected: Int)? { (titles, page.rawValue) }
   var keyMap: KeyMap { Self.keys }
   var isTyping: Bool { isFiltering }
   var wantsTicks: Bool { true }
@@ -40,29 +49,46 @@ struct FleetScreen: ListTabsScreen {
         "open", [.enter], tr("Open the site's live console, or else its last report"), hint: tr("open"),
         group: tr("Fleet")),
       Binding("membership.diagnose", [.character("i")], tr("Show its last report"), group: tr("Fleet")),
+      Binding(
+        "fleet.sync", [.character("r")], tr("Sync with the git host"), hint: tr("sync"), group: tr("Fleet"),
+        changes: true),
+      Binding("fleet.group", [], tr("Group the cells by the next label"), group: tr("Fleet")),
     ] + ObjectList<FindingGroup>.bindings)
 
   var list: (any FilterableList)? {
-    get { ([sites, findings, rollout] as [any FilterableList])[selectedTab] }
+    get { ([urgent, sites, findings, rollout] as [any FilterableList])[page.rawValue] }
     set {
-      sites = newValue as? ObjectList<FleetLists.SiteRow> ?? sites
-      findings = newValue as? ObjectList<FindingGroup> ?? findings
-      rollout = newValue as? ObjectList<RolloutStatus.Entry> ?? rollout
+      switch page {
+      case .overview: urgent = newValue as? ObjectList<FleetLists.SiteRow> ?? urgent
+      case .sites: sites = newValue as? ObjectList<FleetLists.SiteRow> ?? sites
+      case .findings: findings = newValue as? ObjectList<FleetLists.FindingRow> ?? findings
+      case .rollout: rollout = newValue as? ObjectList<FleetLists.RolloutRow> ?? rollout
+      }
     }
   }
 
   private var selected: SiteStatus? {
-    guard selectedTab == 2, let name = rollout.selected?.site else {
-      return selectedTab == 0 ? sites.selected?.site : nil
+    switch page {
+    case .overview: urgent.selected?.site
+    case .sites: sites.selected?.site
+    case .findings: nil
+    case .rollout: rollout.selected?.site
     }
-    return feed.sites.first { $0.name == name }
   }
 
-  var footnote: String? { selected.flatMap { $0.causes.isEmpty ? nil : "\($0.name): \($0.causeText)" } }
+  private var mapIndex: Int { feed.maps.firstIndex { $0.label == grouping } ?? 0 }
+  private var overview: FleetOverview { FleetOverview(feed: feed, map: feed.maps[mapIndex]) }
+
+  var footnote: String? {
+    let text = page == .rollout ? rollout.selected.map(FleetLists.note) : selected?.causeText
+    guard let selected, let text, !text.isEmpty else { return nil }
+    return "\(selected.name): \(text)"
+  }
 
   func offers(_ action: ActionID) -> Bool {
     switch action {
     case "fleet.abort", "fleet.budget": feed.view.rollout?.isOpen == true
+    case "fleet.group": page == .overview && feed.maps.count > 1
     case "membership.diagnose": selected != nil
     default: SiteReportScreen.offers(action, for: selected)
     }
@@ -71,24 +97,22 @@ struct FleetScreen: ListTabsScreen {
   func actsOnRow(_ action: ActionID) -> Bool { action == "open" || action.rawValue.hasPrefix("membership.") }
 
   private mutating func updateLists() {
-    let (now, byResult) = (feed.now, Dictionary(grouping: feed.rollout?.sites ?? [], by: \.result))
+    let now = feed.now
+    urgent.updateKeepingTop(feed.sites.lazy.map { (site: $0, now: now) })
     sites.update(
       (cause.map { cause in feed.sites.filter { $0.causes.contains(cause) } } ?? feed.sites).lazy.map {
         (site: $0, now: now)
       })
     findings.update(feed.findings)
-    // What has failed or is awaited comes first, and a selection at the top stays there.
-    let isAtTop = rollout.table.scroll.selected == 0
-    defer { if isAtTop { rollout.table.scroll.selected = 0 } }
-    rollout.update(RolloutStatus.Result.allCases.flatMap { byResult[$0] ?? [] })
+    rollout.updateKeepingTop(feed.rolloutRows)
   }
 
-  mutating func openTab(_ index: Int, _ surroundings: Surroundings) { selectedTab = index }
+  mutating func openTab(_ index: Int, _ surroundings: Surroundings) { page = Page(rawValue: index) ?? page }
 
   mutating func unwind() -> Bool {
     if list?.clearFilter() == true { return true }
-    guard selectedTab == 0, cause.take() != nil else { return false }
-    selectedTab = 1
+    guard page == .sites, cause.take() != nil else { return false }
+    page = .findings
     updateLists()
     return true
   }
@@ -126,6 +150,13 @@ struct FleetScreen: ListTabsScreen {
     case .fleet(.failure(let error)):
       isReading = false
       return [.say(error.description, isProblem: true)]
+    case .done(let result, _):
+      isSyncing = false
+      switch result {
+      case .success(let text): return [.say(text, isProblem: false)] + begin(surroundings)
+      case .failure(let error):
+        return [.say(error.addressed(to: surroundings.environment.program).description, isProblem: true)]
+      }
     case .report(let site, let page): report = page.map { (site, $0) }
     case .ran(let status) where status != 0:
       return perform("membership.diagnose", surroundings) + [
@@ -138,15 +169,17 @@ struct FleetScreen: ListTabsScreen {
 
   mutating func handle(_ key: Key, _ surroundings: Surroundings) -> [Request]? {
     if !isTyping, let number = key.typed?.wholeNumberValue, titles.indices.contains(number - 1) {
-      selectedTab = number - 1
+      openTab(number - 1, surroundings)
       return readReport()
     }
     return list?.handle(key) == true ? readReport() : nil
   }
 
   mutating func handle(_ mouse: Mouse, _ surroundings: Surroundings) -> [Request] {
+    guard listArea.contains(mouse.position) else { return [] }
     var moved = mouse
-    moved.position.y -= headHeight
+    moved.position.x -= listArea.x
+    moved.position.y -= listArea.y
     return list?.click(moved) == true ? perform("open", surroundings) : []
   }
 
@@ -154,8 +187,14 @@ struct FleetScreen: ListTabsScreen {
 
   mutating func perform(_ action: ActionID, _ surroundings: Surroundings) -> [Request] {
     if list?.perform(action) == true { return [] }
-    if action == "open", selectedTab == 1, let group = findings.selected {
-      (cause, selectedTab) = (group.cause, 0)
+    if action == "fleet.sync" { return sync() }
+    if action == "fleet.group" {
+      grouping = feed.maps[(mapIndex + 1) % feed.maps.count].label
+      return []
+    }
+    if action == "open", page == .findings, let group = findings.selected?.group {
+      cause = group.cause
+      page = .sites
       sites = FleetLists.sites()
       updateLists()
       return []
@@ -170,45 +209,61 @@ struct FleetScreen: ListTabsScreen {
     return [.open(SiteReportScreen(site, of: fleet, feed.view))]
   }
 
+  /// The page stays, and shows the result.
+  private mutating func sync() -> [Request] {
+    guard !isSyncing else { return [.say(tr("the last sync has not ended yet"), isProblem: false)] }
+    isSyncing = true
+    let work: @Sendable (ConsoleEnvironment) throws -> String = { [fleet] _ in
+      let session = try FleetSession(fleet)
+      try session.sync()
+      if let problem = EaselError.all(session.problems) { throw problem }
+      let count = session.newReports
+      let reports = tr(count, one: "Synced: \(count) new report", other: "Synced: \(count) new reports")
+      return ([reports] + session.headlines).joined(separator: "; ")
+    }
+    return [.run(work) { .done($0, command: "easel fleet sync") }]
+  }
+
   func detail(_ surroundings: Surroundings) -> (title: String, lines: [[Span]])? {
-    selected.map { site in (tr("Last report"), report.flatMap { $0.site == site.name ? $0.page.lines : nil } ?? []) }
+    if page == .findings, let group = findings.selected?.group {
+      return (group.text, [[Span(abridged(group.sites, limit: 300))]])
+    }
+    return selected.map { site in
+      (tr("Last report"), report.flatMap { $0.site == site.name ? $0.page.lines : nil } ?? [])
+    }
   }
 
   /// The lines above the list.
   private var head: [[Span]] {
     var lines = [
       [Span(siteCount(feed.sites.count), .heading)]
-        + feed.counts.map { Span("  \($1) \($0.rawValue.lowercased())", $0.style) }
+        + feed.counts.marks.map { Span("  \(feed.counts[$0]) \($0.word)", $0.style) }
     ]
-    if let cause, selectedTab == 0 {
+    if let cause, page == .sites {
       lines.append([Span(tr("Only those with: \(FindingGroup.words(cause)). Esc goes back."), .accent)])
-    } else if selectedTab == 0, !feed.findings.isEmpty {
-      lines.append([Span(feed.findings.prefix(3).map(\.text).joined(separator: "   "), .warning)])
+    } else if page == .sites, !feed.findings.isEmpty {
+      lines.append(feed.findings.prefix(3).map { Span($0.text + "   ", $0.mark.style) })
     }
-    if let status = feed.rollout, status.state != .done || selectedTab == 2 {
-      let keys =
-        status.state == .stopped ? tr("a: allow more failures, or end it") : status.state == .ready ? tr("press r") : ""
-      lines.append([
-        Span(tr("Rollout of \(status.summary)") + keys.prefixed("; "), status.state == .stopped ? .critical : .info)
-      ])
-    }
+    if let state = feed.rolloutState, feed.rollout?.state != .done || page == .rollout { lines.append([state]) }
     return lines + feed.view.problems.prefix(2).map { [Span($0, .critical)] }
   }
 
-  private var headHeight = 0
-
   mutating func draw(on canvas: Canvas, _ surroundings: Surroundings) {
-    let rows = head.flatMap { line in
-      line.count > 1 ? [line] : CellText.wrap(line.plainText, width: canvas.width - 2).map { [Span($0, line[0].style)] }
+    if page == .overview, canvas.height >= 12 {
+      listArea = overview.draw(on: canvas, report: detail(surroundings)?.lines ?? [])
+    } else {
+      let rows = head.flatMap { CellText.wrap($0, width: canvas.width - 2, hang: 0) }
+      let height = min(rows.count + 1, canvas.height / 2)
+      for (y, row) in rows.prefix(height).enumerated() { canvas.spans(row, x: 1, y: y) }
+      listArea = Rect(y: height, width: canvas.width, height: canvas.height - height)
     }
-    headHeight = min(rows.count + 1, canvas.height / 2)
-    for (y, row) in rows.prefix(headHeight).enumerated() { canvas.spans(row, x: 1, y: y) }
-    let body = canvas.part(Rect(y: headHeight, width: canvas.width, height: canvas.height - headHeight))
+    let body = canvas.part(listArea)
     list?.draw(on: body)
   }
 
   mutating func lines(_ surroundings: Surroundings) -> [PlainLine] {
-    head.map { PlainLine($0.plainText) } + (list?.lines() ?? [])
+    let facts = [feed.verdict.text.trimmed] + head.map(\.plainText) + (page == .overview ? overview.lines : [])
+    return facts.map { PlainLine($0) } + (list?.lines() ?? [])
   }
 
   /// The console's first line.
@@ -218,8 +273,21 @@ struct FleetScreen: ListTabsScreen {
       (view.settings.simulated == true ? [Span("  " + tr("SIMULATED"), .accent)] : [])
       + (isReadOnly ? [Span("  " + tr("READ-ONLY"), .warning)] : [])
     let synced = view.syncedAt.map { tr("synced \(feed.now.seconds(since: $0).asDuration) ago") } ?? tr("never synced")
+    let name = [Span(" " + tr("fleet \(view.settings.name)"), .heading)]
+    let title = [Span(" Easel ", .title)]
+    let verdict = [Span("  "), feed.verdict]
+    let fitting = [name + marks, marks].first { (title + $0 + verdict).cellWidth <= canvas.width } ?? []
     canvas.statusLine(
-      left: [Span(" Easel ", .title), Span(" " + tr("fleet \(view.settings.name)"), .heading)] + marks,
-      right: [Span(synced + " ", .muted)])
+      left: title + fitting + verdict,
+      right: [isSyncing ? Span(tr("syncing ...") + " ", .info) : Span(synced + " ", .muted)])
+  }
+}
+
+extension ObjectList {
+  /// For rows in the order of urgency: a selection at the top stays there.
+  fileprivate mutating func updateKeepingTop(_ rows: some RandomAccessCollection<Row>) {
+    let isAtTop = table.scroll.selected == 0
+    update(rows)
+    if isAtTop { table.scroll.selected = 0 }
   }
 }

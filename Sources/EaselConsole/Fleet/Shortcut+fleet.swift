@@ -11,7 +11,6 @@ extension Shortcut {
     Shortcut(
       "membership.resolve", "=", tr("Decide about its local changes"), hint: tr("decide"), on: "fleet report",
       "fleet resolve {name} --keep SIDE"),
-    Shortcut("fleet.sync", "r", tr("Sync with the git host"), hint: tr("sync"), on: "fleet", "fleet sync"),
     Shortcut("fleet.stick", nil, tr("Sync with a stick"), on: "fleet", "fleet sync --stick DIR --selector LABELS"),
     Shortcut(
       "fleet.rollout", "u", tr("Roll out a version, an image or a profile"), hint: tr("roll out"), on: "fleet",

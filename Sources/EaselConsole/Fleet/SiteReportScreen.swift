@@ -57,6 +57,8 @@ struct SiteReportScreen: ConsoleScreen {
 
 extension ReportPage {
   var lines: [[Span]] {
-    facts.reduce(into: PageText(labelWidth: 12)) { $0.fact($1.label, $1.text, $1.isProblem ? .warning : .plain) }.lines
+    facts.reduce(into: PageText(labelWidth: 12)) { page, fact in
+      page.fact(fact.label, fact.text, fact.severity.map { SiteMark($0).style } ?? .plain)
+    }.lines
   }
 }

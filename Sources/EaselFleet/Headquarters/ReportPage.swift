@@ -5,26 +5,29 @@ package struct ReportPage: Sendable {
   package struct Fact: Sendable {
     package let label: String
     package let text: String
-    package let isProblem: Bool
+    /// Nil for a fact that is neither good nor bad.
+    package let severity: SiteStatus.Health?
   }
 
   package private(set) var facts: [Fact] = []
 
-  private mutating func add(_ label: String, _ texts: [String?], isProblem: Bool = false) {
+  private mutating func add(_ label: String, _ texts: [String?], severity: SiteStatus.Health? = nil) {
     for (index, text) in texts.compactMap(\.self).filter({ !$0.isEmpty }).prefix(1000).enumerated() {
-      facts.append(Fact(label: index == 0 ? label : "", text: text.oneLine(1000), isProblem: isProblem))
+      facts.append(Fact(label: index == 0 ? label : "", text: text.oneLine(1000), severity: severity))
     }
   }
 
   private mutating func add(_ order: Membership.Order, _ problem: Membership.Problem?, mode: Membership.Mode) {
     add(
       "Order", [order.state.words + (order.message.isEmpty ? "" : ": \(order.message)")],
-      isProblem: order.state.needsPerson)
+      severity: order.state.severity)
     add("Differences", order.differences)
-    add("Unused", order.unused ?? [], isProblem: true)
-    add("Actions", (order.actions ?? []).map(\.message), isProblem: order.actions?.contains(where: \.hasFailed) == true)
+    add("Unused", order.unused ?? [], severity: .warning)
+    add(
+      "Actions", (order.actions ?? []).map(\.message),
+      severity: order.actions?.contains(where: \.hasFailed) == true ? .critical : nil)
     add("Lacks", [abridged(order.wantedContent)])
-    add("Last sync", [problem?.message], isProblem: true)
+    add("Last sync", [problem?.message], severity: .warning)
     add("Commit", [order.commit.map { "\($0.prefix(10)), signed by \(order.signer ?? "")" }])
     add("Mode", [mode.rawValue])
   }
@@ -40,7 +43,7 @@ package struct ReportPage: Sendable {
     add(status.order, status.problem, mode: spec.mode)
     add(
       "Duplicate", [status.duplicateAt.map { "a copy of this site has reported with the same key at \($0)" }],
-      isProblem: true)
+      severity: .warning)
     add("Fingerprint", [Member.fingerprint(of: spec.publicKey)])
     if spec.url != nil, status.problem != nil { add("SSH key", ["ssh-ed25519 \(spec.publicKey)"]) }
   }
@@ -49,11 +52,11 @@ package struct ReportPage: Sendable {
   package init(_ site: FleetSite, _ report: SiteReport?, _ settings: FleetSettings, now: Timestamp) {
     let status = SiteStatus(site, settings, now: now)
     add("Site", [site.name + (report?.simulated == true ? " (simulated)" : "")])
-    add("Health", [status.health.rawValue], isProblem: [.critical, .silent, .warning].contains(status.health))
+    add("Health", [status.health.rawValue], severity: status.health)
     add(
       "Reported",
       [status.reportedAt == nil ? "never" : "\(status.age(at: now)) ago" + (status.byStick ? ", by stick" : "")])
-    add("Ignored", [site.rejection.map { "a forged report: \($0)" }, site.defect], isProblem: true)
+    add("Ignored", [site.rejection.map { "a forged report: \($0)" }, site.defect], severity: .warning)
     add("Labels", [status.labelText])
     guard let report else { return }
     let explanations = [
@@ -63,7 +66,10 @@ package struct ReportPage: Sendable {
       "NewerRelease": "it runs a later release, whose report is only partly understood: upgrade Easel here",
     ]
     let own = status.causes.filter { cause in !report.findings.contains { $0.cause == cause } }
-    add("Findings", report.findings.map(\.summary) + own.map { explanations[$0] }, isProblem: true)
+    let critical = report.findings.filter { $0.severity == "critical" }.map(\.summary)
+    let others = report.findings.filter { $0.severity != "critical" }.map(\.summary)
+    add("Findings", critical, severity: .critical)
+    add(critical.isEmpty ? "Findings" : "", others + own.map { explanations[$0] }, severity: .warning)
     if site.digest != report.order.digest {
       add("New order", [site.isUnpublished == true ? "it is not published yet" : "the site has not reported on it yet"])
     }
@@ -93,5 +99,12 @@ package struct ReportPage: Sendable {
 
   package var text: String {
     facts.map { $0.label + String(repeating: " ", count: 13 - $0.label.count) + $0.text }.joined(separator: "\n")
+  }
+}
+
+extension Membership.Order.State {
+  /// Nil unless it needs a person.
+  package var severity: SiteStatus.Health? {
+    self == .failed || self == .refused ? .critical : needsPerson ? .warning : nil
   }
 }

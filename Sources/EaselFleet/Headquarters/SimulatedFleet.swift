@@ -86,6 +86,11 @@ package enum SimulatedFleet {
           .diverged, "cluster/shop was changed at the site", "simulated"
         )
         report.order.differences = ["cluster/shop controlPlane.replicas: 3 at the site, 1 in the fleet"]
+        // Like a real site, it applies nothing until someone has decided.
+        if let last = session.index.report(of: order.site) {
+          report.clusters = last.clusters
+          report.build = last.build
+        }
       }
       reports.append(try SignedReport(report, key: key))
     }

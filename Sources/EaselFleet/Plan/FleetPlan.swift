@@ -100,21 +100,29 @@ package struct FleetPlan: Encodable, Sendable {
     return fields
   }
 
+  package func lines(limit: Int) -> [String] { page(limit: limit).textLines }
+
   /// - Parameter limit: of the groups of sites, of the lines of each, and of the warnings.
-  package func lines(limit: Int) -> [String] {
+  package func page(limit: Int) -> PlanPage {
     func rest(_ count: Int, _ what: String) -> [String] { count > limit ? ["and \(count - limit) more \(what)"] : [] }
     let verbs: [Result: String] = [
       .refuses: "will refuse", .diverged: "must first be resolved", .changes: "will change",
     ]
     let shown = outcomes.filter { $0.result != .unchanged }
-    var lines = shown.prefix(limit).flatMap { outcome in
-      ["\(siteCount(outcome.sites.count)) \(verbs[outcome.result] ?? "") (\(abridged(outcome.sites, limit: 3))):"]
-        + (outcome.details.prefix(limit) + rest(outcome.details.count, "lines")).map { "  " + $0 }
+    let severities: [Result: SiteStatus.Health] = [.refuses: .critical, .diverged: .warning]
+    var page = PlanPage()
+    page.sections = shown.prefix(limit).map { outcome in
+      let details = outcome.details.prefix(limit) + rest(outcome.details.count, "lines")
+      return PlanPage.Section(
+        title:
+          "\(siteCount(outcome.sites.count)) \(verbs[outcome.result] ?? "") (\(abridged(outcome.sites, limit: 3)))",
+        lines: details.map { PlanPage.Line(text: $0, severity: severities[outcome.result]) })
     }
-    lines += rest(shown.count, "groups of sites")
-    lines += warnings.prefix(limit).map { warning in
+    page.add(nil, rest(shown.count, "groups of sites"))
+    let texts = warnings.prefix(limit).map { warning in
       "warning: " + (warning.sites.isEmpty ? "" : "at \(abridged(warning.sites, limit: 3)): ") + warning.message
     }
-    return lines + rest(warnings.count, "warnings")
+    page.add(nil, texts + rest(warnings.count, "warnings"), severity: .warning)
+    return page
   }
 }

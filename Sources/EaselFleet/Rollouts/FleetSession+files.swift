@@ -45,10 +45,10 @@ extension FleetSession {
       rollout: try Rollout(
         to: target, for: sites, last: Set(last), idle: idle == names ? [] : idle, options, view.settings,
         now: .wallClock()))
-    plan.effects = effects.lines(limit: 8)
+    plan.changes = effects
     let tried = Set(plan.rollout.waves[0].flatMap { fields[$0] ?? [] })
     if case let untried = Set(fields.values.joined()).subtracting(tried), !untried.isEmpty {
-      plan.effects.append("warning: no site of the first wave tries \(abridged(untried.sorted(), limit: 3))")
+      plan.warnings.append("no site of the first wave tries \(abridged(untried.sorted(), limit: 3))")
     }
     return plan
   }

@@ -38,8 +38,8 @@ extension FleetSession {
     if view.settings.contentURL == nil, view.settings.simulated != true,
       sites.contains(where: { $0.report?.byStick == false })
     {
-      plan.effects = [
-        "warning: fleet.yaml has no contentURL, so connected sites wait for a stick or for easel content add"
+      plan.warnings = [
+        "fleet.yaml has no contentURL, so connected sites wait for a stick or for easel content add"
       ]
     }
     return plan

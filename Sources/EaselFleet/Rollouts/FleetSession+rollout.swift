@@ -5,20 +5,6 @@ import EaselModel
 import EaselProcess
 import EaselYAML
 
-/// A rollout before it is confirmed.
-package struct RolloutPlan {
-  package let rollout: Rollout
-  /// The selected sites that have nothing to change.
-  package var unchanged: [String] = []
-  /// Those that cannot upgrade Easel by an order.
-  package var unable: [String] = []
-  /// What the fleet's content lacks, with the minors on the way.
-  package var downloads: [String] = []
-  package var architectures: [String] = []
-  /// What else to know before it starts, such as the plan of a change of files.
-  package var effects: [String] = []
-}
-
 extension FleetSession {
   /// As it is in the folder: a rollout commits it.
   var content: ContentDirectory? { try? ContentDirectory(path: fleet.contentFolder) }

@@ -56,7 +56,7 @@ package struct Rollout: Codable, Sendable, Equatable {
   /// How long the sites of a wave must have been healthy; nil for one report.
   package var soakSeconds: Int?
   /// The labels of its sites, and of the later ones that get its target once it has succeeded; nil for all.
-  var selector: LabelSelector?
+  package internal(set) var selector: LabelSelector?
   /// How many waves have their orders.
   package var released = 0
   package var waves: [[String]]

@@ -22,6 +22,8 @@ package struct RolloutStatus: Encodable, Sendable {
     /// From 1.
     package let wave: Int
     package let result: Result
+    /// Whether its last report shows the change, whatever its health.
+    package let applied: Bool
   }
 
   package let target: String
@@ -39,7 +41,9 @@ package struct RolloutStatus: Encodable, Sendable {
           result: index < rollout.released
             ? Self.result(
               of: $0, in: rollout, soaks: rollout.isOpen && index + 1 == rollout.released, view.settings, now)
-            : .planned)
+            : .planned,
+          applied: index < rollout.released && Self.runsTarget($0, of: rollout)
+            && (rollout.target.change == nil || $0.report?.state == .applied))
       }
     }
     let (failed, healthy) = (
@@ -84,6 +88,16 @@ package struct RolloutStatus: Encodable, Sendable {
       && results.count { $0 == .failed } <= rollout.maxFailures
   }
 
+  private static func runsTarget(_ site: FleetSite, of rollout: Rollout) -> Bool {
+    guard let report = site.report else { return false }
+    if rollout.target.change != nil {
+      return report.digest == site.digest
+        && Set(report.keptValues ?? []).isSubset(of: rollout.keptValues?[site.name] ?? [])
+    }
+    guard let release = rollout.target.easel else { return report.runs.contains("\(rollout.target)") }
+    return report.release.map { $0 >= release } ?? false
+  }
+
   private static func result(
     of site: FleetSite, in rollout: Rollout, soaks: Bool, _ settings: FleetSettings, _ now: Timestamp
   )
@@ -91,12 +105,8 @@ package struct RolloutStatus: Encodable, Sendable {
   {
     guard let report = site.report else { return .silent }
     let health = SiteStatus(site, settings, now: now).health
-    let (target, isCurrent) = (rollout.target, report.digest == site.digest)
-    let hasOverridden = !Set(report.keptValues ?? []).isSubset(of: rollout.keptValues?[site.name] ?? [])
-    let runs =
-      target.change != nil
-      ? isCurrent && !hasOverridden
-      : target.easel.map { report.release ?? $0 >= $0 && report.release != nil } ?? report.runs.contains("\(target)")
+    let isCurrent = report.digest == site.digest
+    let runs = runsTarget(site, of: rollout)
     let known = rollout.knownCauses[site.name] ?? []
     let hasEnded = [.failed, .refused].contains(report.state) || runs && ![.applying, .waiting].contains(report.state)
     if hasEnded, !site.faults.allSatisfy(known.contains) { return .failed }

@@ -81,7 +81,7 @@ extension Invocation {
   }
 
   fileprivate func start(_ plan: RolloutPlan, in session: FleetSession) throws {
-    Terminal.out(lines(of: plan).joined(separator: "\n"))
+    plan.page(in: session.view, now: .wallClock()).textLines.forEach(Terminal.out)
     if has("dry-run") { return }
     try confirmChange("Sign and start it?")
     if !plan.downloads.isEmpty {
@@ -116,23 +116,4 @@ extension Invocation {
       Terminal.out(done)
     }
   }
-}
-
-private func lines(of plan: RolloutPlan) -> [String] {
-  let rollout = plan.rollout
-  var lines = plan.effects + ["Roll \(rollout.target) out to \(siteCount(rollout.waves.joined().count)):"]
-  lines += rollout.waves.enumerated().map { "  wave \($0 + 1), \(siteCount($1.count)): \(abridged($1, limit: 4))" }
-  if !plan.unchanged.isEmpty { lines.append("  nothing to change at \(abridged(plan.unchanged, limit: 4))") }
-  if !plan.unable.isEmpty {
-    lines.append("  left out, as they are boxes or cannot upgrade themselves yet: \(abridged(plan.unable, limit: 4))")
-  }
-  if !plan.downloads.isEmpty {
-    lines.append("First \(abridged(plan.downloads)) is downloaded into the fleet's content.")
-  }
-  return lines + [
-    "A wave starts when the one before has reported healthy\(rollout.soakSeconds.map { " for \(Double($0).asDuration)" } ?? "").",
-    rollout.maxFailures == 0
-      ? "It stops at the first site that fails."
-      : "It stops when the failures exceed \(siteCount(rollout.maxFailures)).",
-  ]
 }
