@@ -17,7 +17,7 @@ struct CycleTests {
     let player = Player(site)
     await player.user.settle()
     await player.press(.c("c"))
-    #expect(player.shows("Where should it run?"))
+    #expect(player.shows("Name and place"))
     await player.press(.enter)
     #expect(player.shows("Step 2 of 5"))
     await player.type("edge")

@@ -319,7 +319,7 @@ struct FormTests {
     #expect(player.user.app.prompt.isOpen)
     await player.press(.escape)
     let chosen = player.open.plainForm?.text(of: "version")
-    await player.press(.c("j"))
+    await player.press(.c("j"), .space)
     #expect(player.open.plainForm?.text(of: "version") != chosen, "letters move where nothing is typed")
     await player.press(.c("x"))
     #expect(player.shows("x does nothing here"))

@@ -45,12 +45,19 @@ struct StartPageTests {
     await player.type("12")
     await player.press(.enter, .enter)
     #expect(player.shows("12 hosts, in memory") && player.shows("The state is stored in /var/lib/easel."))
-    await player.press(.enter)
-    #expect(asked.none, "Cancel has the focus")
-    await player.press(.enter, .tab, .enter)
+    await player.press(.escape)
+    #expect(asked.none)
+    await player.press(.enter, .enter)
     #expect(asked.choices.withLock { $0 } == [.simulated(hosts: 12, withSample: true)])
     #expect(player.shows("SIMULATED"))
     #expect(player.shows("6 ready, 6 free") && !player.shows("Creating the site"))
+  }
+
+  @Test func `Enter alone creates the simulated site, and no line of the first page is cut`() async {
+    let (player, asked) = start()
+    #expect(!player.shows("…"), "\(player.screen)")
+    await player.press(.enter, .enter, .enter, .enter)
+    #expect(asked.choices.withLock { $0 } == [.simulated(hosts: 12, withSample: true)])
   }
 
   @Test func `this machine becomes a host only after a question`() async {

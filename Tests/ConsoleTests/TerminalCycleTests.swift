@@ -65,10 +65,10 @@ struct TerminalCycleTests {
   }
 
   private func create(_ terminal: TmuxTerminal) throws {
-    try terminal.press("c", "Enter")
-    try expect(terminal, "Step 2 of 5")
+    try terminal.press("c")
+    try expect(terminal, "Step 1 of 5")
     try terminal.type("edge")
-    try terminal.press("C-n", "C-n", "C-n", "C-n")
+    try terminal.press("C-n", "C-n", "C-n", "C-n", "C-n")
     try expect(terminal, "Effect on each host")
     try terminal.press("Tab", "Enter")
     try expect(terminal, "create cluster edge")
@@ -116,8 +116,8 @@ struct TerminalCycleTests {
   @Test func `in lines a cluster is created with words and numbers`() throws {
     try open("plain", height: 60, command: { $0 + " --plain" }, first: "Try it: a simulated site") { terminal in
       for (line, answer) in [
-        ("1", "1. Hosts: 8"), ("next", "yes: Create it"), ("yes", "CrashLoopBackOff"),
-        ("create cluster", "1. It runs on"),
+        ("1", "1. Hosts: 12"), ("next", "yes: Create it"), ("yes", "CrashLoopBackOff"),
+        ("create cluster", "2. It runs on"),
         ("next", "1. Name"),
         ("1", "are derived from it."), ("edge", "(permanent): edge"),
         ("next", "Pod network"), ("next", "1. Machines: 1"), ("next", "1. Pool: workers"), ("next", "yes to confirm"),

@@ -196,13 +196,13 @@ import Testing
           Version      ( ) v1.31
                        ( ) v1.32  newest
 
+          Letters and digits.
 
 
 
-        Letters and digits.
         """)
     #expect(!form.isValid)
-    for key in [Key.tab, .space, .down, .down] { _ = form.handle(key) }
+    for key in [Key.tab, .space, .down, .down, .space] { _ = form.handle(key) }
     #expect(form.text(of: "ha") == "yes" && form.text(of: "v") == "2")
     if case .submitted = form.handle(.enter) {} else { Issue.record("Enter on the last field submits") }
   }

@@ -41,8 +41,8 @@ func openConsole(_ invocation: Invocation, isOnBox: Bool = false) throws {
     try client.send(Ping())
   }
   (environment.statePath, environment.newSiteContent) = (statePath, try contentOption(invocation))
-  environment.pager = words(variables["PAGER"] ?? "less")
-  environment.editor = words(variables["VISUAL"] ?? variables["EDITOR"] ?? "vi")
+  environment.pager = programWords(variables["PAGER"] ?? "less")
+  environment.editor = programWords(variables["VISUAL"] ?? variables["EDITOR"] ?? "vi")
   let keys = KeyFile(environment: variables)
   (environment.keys, environment.keyProblems) = (keys.keys, keys.problems)
   environment.settings = preferences.settings(problems: &environment.keyProblems)
@@ -106,4 +106,10 @@ private func draftFolder(_ connection: SiteConnection, _ variables: [String: Str
     + String((connection.client.remoteName ?? "").map { $0.isLetter || $0.isNumber ? $0 : "_" })
 }
 
-private func words(_ command: String) -> [String] { command.split(separator: " ").map(String.init) }
+/// The program and arguments for `$EDITOR` or `$PAGER`. As in git, a value with the syntax of a shell runs through one.
+func programWords(_ command: String) -> [String] {
+  guard command.contains(where: "|&;<>()$`\\\"'\t\n*?[#~=%".contains) else {
+    return command.split(separator: " ").map(String.init)
+  }
+  return ["/bin/sh", "-c", command + " \"$@\"", command]
+}

@@ -13,6 +13,12 @@ enum External {
     ]
   }
 
+  /// The program that a command runs, also if it does so through the shell.
+  static func program(of command: [String]) -> String? {
+    command.count > 2 && command[1] == "-c" && command[0] == "/bin/sh"
+      ? CommandCall.split(command[2]).first : command.first
+  }
+
   /// The message if a program cannot run.
   static func needsTerminal(_ program: String) -> String { tr("\(program) needs a terminal") }
 
@@ -31,7 +37,8 @@ enum External {
       return [
         .effect(
           .runProgram(environment.pager + [path]) { status in
-            status == 0 ? nil : .note(tr("\(environment.pager[0]) exited with status \(status)"), isProblem: true)
+            status == 0
+              ? nil : .note(tr("\(program(of: environment.pager) ?? "") exited with status \(status)"), isProblem: true)
           })
       ]
     }

@@ -45,7 +45,8 @@ extension BoxForm {
         field(
           "proxy", tr("Proxy"), settings.proxy,
           tr("For downloads and image pulls, such as http://192.0.2.2:3128. Empty: none.")),
-      ]))
+      ])
+    ).showingOldValues(of: proposal == nil ? nil : network(status))
   }
 
   static func links(_ status: BoxStatus) -> BoxForm {
@@ -70,7 +71,8 @@ extension BoxForm {
         field(
           "routes", tr("Routes"), settings.routes?.joined(separator: ", "),
           tr("Such as 10.0.0.0/8 via 192.0.2.1, with commas between. Empty: none.")),
-      ]))
+      ])
+    ).showingOldValues()
   }
 
   private func text(_ id: String) -> String? { fields.text(of: id).trimmed.isEmpty ? nil : fields.text(of: id).trimmed }

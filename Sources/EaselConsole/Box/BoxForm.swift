@@ -16,6 +16,16 @@ struct BoxForm {
   let title: String
   var fields: Form
 
+  /// The same form, which shows the values in effect below those that differ.
+  func showingOldValues(of old: BoxForm? = nil) -> BoxForm {
+    var form = self
+    for field in (old ?? self).fields.fields {
+      if case .text(let text) = field.value, text.isSecret { continue }
+      form.fields[field.id]?.oldText = field.text
+    }
+    return form
+  }
+
   private static func secret(_ id: String, _ label: String, help: String = "") -> Field {
     Field(id, label, .text(TextField(limit: 200, isSecret: true)), help: help)
   }
@@ -40,7 +50,7 @@ struct BoxForm {
       user == nil
       ? tr("At least 8 characters. Empty: the user logs in only with an SSH key.")
       : tr("At least 8 characters. Empty: it stays.")
-    return BoxForm(
+    let form = BoxForm(
       kind: .user(user, taken: status.users.map(\.name)),
       title: user.map { tr("Change \($0.name)") } ?? tr("Add a user"),
       fields: Form(
@@ -49,6 +59,7 @@ struct BoxForm {
             Field("role", tr("Role"), .choice(Choice(roles, chosen: [(user?.role ?? .viewer).rawValue]))),
             secret("password", tr("Password"), help: help), secret("again", tr("Repeat it"), help: help),
           ]))
+    return user == nil ? form : form.showingOldValues()
   }
 
   static func key(of user: BoxUser) -> BoxForm {
@@ -121,7 +132,7 @@ struct BoxForm {
       fields: Form([
         Field(
           "mount", tr("Mount it at"), .text(TextField(limit: 80)),
-          help: tr("/var/mnt/NAME, or an empty folder /var/lib/NAME such as /var/lib/longhorn."),
+          help: tr("A folder in /var/mnt, or an empty one in /var/lib such as /var/lib/longhorn."),
           standard: "/var/mnt/data"),
         Field(
           "erase", tr("Type erase"), .text(TextField(limit: 20)),

@@ -51,6 +51,10 @@ enum FormKeys {
     let group = tr("This field")
     var bindings: [Binding] = []
     switch form.focused?.value {
+    case .choice(let choice) where choice.isInline:
+      bindings = [
+        Binding("field.choose", [.space, .left, .right], tr("The next or the previous choice"), group: group)
+      ]
     case .choice(let choice):
       bindings = [
         Binding("field.up", up, tr("Previous entry; on the first, the previous field"), group: group),
@@ -71,7 +75,7 @@ enum FormKeys {
     }
     if form.focused?.suggestions.options.isEmpty == false {
       bindings.append(
-        Binding("field.take", [.up, .down], tr("Take a value of the list; at its ends, leave the field"), group: group))
+        Binding("field.take", [.up, .down], tr("Move in the list, where Space takes a value"), group: group))
     }
     if form.focused?.completes == true {
       bindings.append(
@@ -101,7 +105,7 @@ enum FormKeys {
   static let note =
     tr(
       """
-      Tab and the arrows move between fields; in a list, the arrows choose. Enter continues, Esc leaves. Your input for a new \
+      Tab and the arrows move and change nothing; Space chooses. Enter continues, Esc leaves. Your input for a new \
       cluster, a new host or scaling is kept. \
       A dimmed value is the default of an empty field; End fills it in so that you can edit it.
       """)

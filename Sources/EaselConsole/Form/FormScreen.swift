@@ -67,7 +67,8 @@ extension FormScreen {
   /// Enter does not leave an invalid text field, because the next input would go to another field. Returns the error;
   /// nil if there is none, or for other keys.
   mutating func staying(_ key: Key) -> [Request]? {
-    guard key == .enter, form.takesText, let focused = form.focused?.id else { return nil }
+    guard key == .enter, form.takesText, form.focused?.suggestions.hasFocus != true, let focused = form.focused?.id
+    else { return nil }
     touch(focused)
     validate()
     return form[focused]?.error.map { [.say($0, isProblem: true)] }

@@ -163,7 +163,7 @@ package final class PlainConsole {
 
   /// The message before a program uses the whole screen: its name and how to exit it.
   private static func announcement(of program: [String]) -> String {
-    let name = program.first.map { $0.split(separator: "/").last.map(String.init) ?? $0 } ?? ""
+    let name = External.program(of: program).map { $0.split(separator: "/").last.map(String.init) ?? $0 } ?? ""
     let leaving: [String: String] = [
       "vi": tr("Escape, then :wq and Enter saves, :q! and Enter leaves it unchanged"),
       "nano": tr("Ctrl-X leaves it"), "emacs": tr("Ctrl-X Ctrl-C leaves it"), "less": tr("q leaves it"),

@@ -23,6 +23,10 @@ package struct Choice: Sendable {
   package var chosen: Set<String>
   /// Any number may be chosen; otherwise one.
   package var allowsSeveral: Bool
+  /// Whether it takes one line, in which Left, Right and Space choose.
+  package var isInline = false
+  /// Whether the selection was moved since the list got the focus.
+  private var hasMoved = false
 
   package init(_ options: [Option], chosen: Set<String> = [], allowsSeveral: Bool = false) {
     self.options = options
@@ -34,21 +38,36 @@ package struct Choice: Sendable {
   /// The entry under the selection; nil when there is none.
   package var selected: Option? { options.indices.contains(scroll.selected) ? options[scroll.selected] : nil }
 
-  /// Moves and chooses: for a single choice the selection is the choice, otherwise Space toggles. Returns whether the
-  /// key was used.
+  /// The arrows move, and Space or a digit chooses. Returns whether the key was used.
   package mutating func handle(_ key: Key) -> Bool {
     if let digit = key.typed?.wholeNumberValue, let index = index(of: digit) {
       scroll.selected = index
-      choose(toggle: true)
+      choose()
       return true
     }
-    if key == .space {
-      choose(toggle: true)
+    if isInline {
+      guard key == .space || key == .left || key == .right, !options.isEmpty else { return false }
+      scroll.selected = (scroll.selected + (key == .left ? options.count - 1 : 1)) % options.count
+    } else if key != .space {
+      guard scroll.handle(key, count: options.count) else { return false }
+      hasMoved = true
       return true
     }
-    guard scroll.handle(key, count: options.count) else { return false }
-    if !allowsSeveral { choose(toggle: false) }
+    choose()
     return true
+  }
+
+  /// Chooses the entry that the user has moved to, if only one can be chosen. Returns whether the value has changed.
+  mutating func accept() -> Bool {
+    let before = chosen
+    if hasMoved, !allowsSeveral { choose() }
+    return chosen != before
+  }
+
+  /// Puts the selection back on the chosen entry.
+  mutating func loseFocus() {
+    hasMoved = false
+    if !allowsSeveral { scroll.selected = options.firstIndex { chosen.contains($0.id) } ?? 0 }
   }
 
   /// Among numbers a digit means itself, else a position.
@@ -57,19 +76,25 @@ package struct Choice: Sendable {
     return options.indices.contains(digit - 1) ? digit - 1 : nil
   }
 
-  private mutating func choose(toggle: Bool) {
+  /// Chooses the selected entry; among several, toggles it.
+  package mutating func choose() {
     guard let option = selected else { return }
     // An entry that is no longer available can still be deselected.
     guard option.disabledReason == nil || allowsSeveral && chosen.contains(option.id) else { return }
     if !allowsSeveral {
       chosen = [option.id]
-    } else if toggle, chosen.remove(option.id) == nil {
+    } else if chosen.remove(option.id) == nil {
       chosen.insert(option.id)
     }
   }
 
   /// Draws as many entries as there are rows.
   package mutating func draw(hasFocus: Bool, on canvas: Canvas) {
+    if isInline {
+      let end = canvas.text("< \(selected?.label ?? "") >", x: 2, hasFocus ? .selection : .plain)
+      if hasFocus { canvas.text(tr("\(scroll.selected + 1) of \(options.count)"), x: end + 2, .muted) }
+      return
+    }
     scroll.fit(count: options.count, height: canvas.height)
     let visible = scroll.visible(count: options.count)
     // Descriptions have their own column, unless a long name would hide it.

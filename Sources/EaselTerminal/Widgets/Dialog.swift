@@ -17,6 +17,8 @@ package struct Dialog: Sendable {
   private var focus = 1
   /// Enter was pressed with a wrong name.
   private var isOtherName = false
+  /// Whether its only button is the one that confirms.
+  private var isHarmless = false
   private var scroll = PagerState(wraps: true)
 
   package init(
@@ -28,6 +30,14 @@ package struct Dialog: Sendable {
     self.cancel = cancel
     self.typedName = typedName
     if typedName != nil { focus = 0 }
+  }
+
+  /// For a step that can harm nothing: Enter confirms, and Escape cancels.
+  package func harmless() -> Dialog {
+    var dialog = self
+    dialog.isHarmless = true
+    dialog.focus = 2
+    return dialog
   }
 
   /// Shows why it no longer applies. It stays open, so that the next key does not reach the screen below.
@@ -48,6 +58,7 @@ package struct Dialog: Sendable {
   /// Tab and arrows move between the buttons, Enter presses, Escape and `q` (outside the text) cancel.
   package mutating func handle(_ key: Key) -> Outcome {
     if key == .escape || key == .interrupt { return .cancelled }
+    if isHarmless, [.tab, .backTab, .left, .right].contains(key) { return .open }
     if focus == 0, typedName != nil {
       isOtherName = key == .enter && !field.text.isEmpty && !mayConfirm
       switch key {
@@ -102,6 +113,10 @@ package struct Dialog: Sendable {
       field.draw(x: end, y: y, hasFocus: focus == 0, on: inner)
     }
     let y = inner.height - feet
+    if isHarmless, obstacle == nil {
+      _ = button(confirm, x: 0, y: y, style: .selection, focused: true, on: inner)
+      return
+    }
     let end = button(cancel, x: 0, y: y, style: focus == 1 ? .selection : .plain, focused: focus == 1, on: inner)
     if obstacle != nil { return }
     let style: Style = !mayConfirm ? .disabled : focus == 2 ? .selection : .plain

@@ -1,80 +1,3 @@
-/// The value of a form field.
-package enum FieldValue: Sendable {
-  case text(TextField)
-  case flag(Bool)
-  case choice(Choice)
-}
-
-/// One field of a form.
-package struct Field: Sendable {
-  package var id: String
-  package var label: String
-  package var value: FieldValue
-  /// The help text, shown while the field has the focus.
-  package var help: String
-  /// The keys for it, shown after its help on a screen.
-  package var keys: String
-  package var placeholder: String
-  /// The default value, displayed in an empty field without becoming part of its text.
-  package var standard: String
-  /// Whether it cannot be changed later; marked in the form.
-  package var isPermanent: Bool
-  /// Whether its page completes the text with Tab.
-  package var completes: Bool
-  /// Set if its text is a path, which can be chosen from a list.
-  package var path: PathUse?
-  /// What is known to be possible for its text, listed below it while it has the focus.
-  package var suggestions = Suggestions()
-  /// The error in the value, if any.
-  package var error: String?
-
-  package init(
-    _ id: String, _ label: String, _ value: FieldValue, help: String = "", keys: String = "", placeholder: String = "",
-    standard: String = "", isPermanent: Bool = false, completes: Bool = false, path: PathUse? = nil
-  ) {
-    self.id = id
-    self.label = label
-    self.value = value
-    if case .text(var field) = value, !standard.isEmpty, field.text == standard {
-      field.set("")
-      self.value = .text(field)
-    }
-    self.help = help
-    self.keys = keys
-    self.placeholder = placeholder
-    self.standard = standard
-    self.isPermanent = isPermanent
-    self.completes = completes
-    self.path = path
-  }
-
-  /// The value; the default if nothing was typed.
-  package var text: String {
-    switch value {
-    case .text(let field): field.text.isEmpty ? standard : field.text
-    case .flag(let on): on ? "yes" : "no"
-    case .choice(let choice): choice.options.filter { choice.chosen.contains($0.id) }.map(\.id).joined(separator: ",")
-    }
-  }
-
-  /// The typed text, without the default.
-  package var typed: String { if case .text(let field) = value { field.text } else { text } }
-
-  /// The text displayed in an empty field.
-  fileprivate var hint: String {
-    !standard.isEmpty ? standard : placeholder.isEmpty ? "" : tr("for example \(placeholder)")
-  }
-
-  /// Whether it accepts characters.
-  fileprivate var takesText: Bool { if case .text = value { true } else { false } }
-
-  /// The rows needed to show the whole value.
-  fileprivate func rows(hasFocus: Bool) -> Int {
-    if case .choice(let choice) = value { return max(1, choice.options.count) }
-    return hasFocus ? 1 + suggestions.rows : 1
-  }
-}
-
 /// A form: a list of fields, one of which has the focus.
 package struct Form: Sendable {
   /// In tab order.
@@ -135,6 +58,7 @@ package struct Form: Sendable {
         // A single choice must keep a value.
         if known.isEmpty, !choice.allowsSeveral { continue }
         choice.chosen = known
+        choice.loseFocus()
         fields[index].value = .choice(choice)
       }
     }
@@ -176,19 +100,28 @@ package struct Form: Sendable {
   package mutating func focus(on id: String) { focus = fields.firstIndex { $0.id == id } ?? focus }
 
   /// Tab and Shift-Tab cycle, Up and Down move (unless the field uses them), Enter continues and submits at the end.
+  /// Moving changes no value. Enter on an entry of a list that the user has moved to chooses it, and never submits it unseen.
   package mutating func handle(_ key: Key) -> Outcome {
     guard fields.indices.contains(focus) else { return key == .enter ? .submitted : .unused }
     switch key {
     case .tab: return move(focus == fields.count - 1 ? -focus : 1)
     case .backTab: return move(focus == 0 ? fields.count - 1 : -1)
-    case .enter: return focus == fields.count - 1 ? .submitted : move(1)
+    case .enter:
+      if fields[focus].accept() {
+        _ = move(1)
+        return .changed
+      }
+      return focus == fields.count - 1 ? .submitted : move(1)
     default: break
     }
     switch fields[focus].value {
     case .text(var field):
       if key == .up || key == .down {
-        guard let taken = fields[focus].suggestions.take(key) else { return move(key == .up ? -1 : 1) }
-        field.set(taken)
+        let step = key == .up ? -1 : 1
+        return fields[focus].suggestions.move(step) ? .moved : move(step)
+      }
+      if key == .space, fields[focus].suggestions.hasFocus {
+        field.set(fields[focus].suggestions.take(into: field.text, toggles: true))
         fields[focus].value = .text(field)
         return .changed
       }
@@ -210,8 +143,8 @@ package struct Form: Sendable {
       return .changed
     case .choice(var choice):
       let before = choice.scroll.selected
-      if key == .up, before == 0 { return move(-1) }
-      if key == .down, before == choice.options.count - 1 { return move(1) }
+      if key == .up, choice.isInline || before == 0 { return move(-1) }
+      if key == .down, choice.isInline || before >= choice.options.count - 1 { return move(1) }
       guard choice.handle(key) else { return .unused }
       fields[focus].value = .choice(choice)
       return .changed
@@ -221,7 +154,7 @@ package struct Form: Sendable {
   /// Pastes text into the focused text field.
   package mutating func paste(_ text: String) -> Outcome {
     guard fields.indices.contains(focus), case .text(var field) = fields[focus].value else { return .unused }
-    field.insert(text)
+    field.paste(text)
     fields[focus].suggestions.narrow(to: field.text)
     fields[focus].value = .text(field)
     return .changed
@@ -230,15 +163,17 @@ package struct Form: Sendable {
   private mutating func move(_ step: Int) -> Outcome {
     let next = focus + step
     guard fields.indices.contains(next) else { return .moved }
+    fields[focus].loseFocus()
     focus = next
     return .moved
   }
 
-  /// Draws the fields with labels on the left (above if it is narrow), errors below the values, and the help of the
-  /// focused field in the last rows.
+  /// Draws the fields with labels on the left (above if it is narrow), remarks below the values, and the help of the
+  /// focused field below the fields.
   package mutating func draw(on canvas: Canvas) {
-    let help = focused.map { $0.keys.isEmpty ? $0.help : "\($0.help) \($0.keys)" } ?? ""
-    let helpLines = CellText.wrap(help, width: max(1, canvas.width)).prefix(canvas.height > 8 ? 3 : 0)
+    let help = focused.map { [$0.help, $0.keyHelp].filter { !$0.isEmpty }.joined(separator: " ") } ?? ""
+    let helpLines = CellText.wrap(help, width: max(1, min(canvas.width - 2, 100))).prefix(
+      canvas.height > 8 ? canvas.height / 6 + 2 : 0)
     let body = canvas.part(Rect(width: canvas.width, height: canvas.height - helpLines.count))
     // The mark of a choice needs room beside its label.
     let choices = fields.filter { if case .choice = $0.value { true } else { false } }
@@ -246,16 +181,14 @@ package struct Form: Sendable {
     let labels = min(widest + 3, canvas.width / 2)
     let narrow = canvas.width < 50
     let indent = narrow ? 4 : labels + 1
-    let errors = fields.map { field in
-      field.error.map { CellText.wrap($0, width: canvas.width - indent) } ?? []
-    }
+    let remarks = fields.map { $0.remarks(width: canvas.width - indent) }
     let label = narrow ? 1 : 0
-    let rows = rows(in: body.height - label, besides: errors.reduce(label * (fields.count - 1)) { $0 + $1.count })
+    let rows = rows(in: body.height - label, besides: remarks.reduce(label * (fields.count - 1)) { $0 + $1.count })
     var starts: [Int] = []
     var row = 0
     for index in fields.indices {
       starts.append(row)
-      row += rows[index] + label + errors[index].count
+      row += rows[index] + label + remarks[index].count
     }
     starts.append(row)
     if fields.indices.contains(focus) {
@@ -267,14 +200,14 @@ package struct Form: Sendable {
     for index in fields.indices {
       let height = starts[index + 1] - starts[index]
       drawField(
-        index, rows: rows[index], labels: narrow ? 0 : labels, errors: errors[index],
+        index, rows: rows[index], labels: narrow ? 0 : labels, remarks: remarks[index],
         on: body.part(Rect(y: starts[index] - top, width: canvas.width - (isLong ? 2 : 0), height: height)))
     }
     body.scrollBar(first: top, visible: body.height, count: row, y: 0, height: body.height)
     if isLong, top + body.height < row { body.put(.down, x: canvas.width - 1, y: body.height - 1, .accent) }
     if isLong, top > 0 { body.put(.up, x: canvas.width - 1, y: 0, .accent) }
     for (index, line) in helpLines.enumerated() {
-      canvas.text(line, y: canvas.height - helpLines.count + index, .muted)
+      canvas.text(line, x: 2, y: min(row + 1, body.height) + index, .muted)
     }
   }
 
@@ -291,7 +224,7 @@ package struct Form: Sendable {
     return rows
   }
 
-  private mutating func drawField(_ index: Int, rows: Int, labels: Int, errors: [String], on canvas: Canvas) {
+  private mutating func drawField(_ index: Int, rows: Int, labels: Int, remarks: [Span], on canvas: Canvas) {
     let field = fields[index]
     let hasFocus = index == focus
     if hasFocus { canvas.put(.selected, x: 0, y: 0, .selection) }
@@ -314,6 +247,6 @@ package struct Form: Sendable {
       fields[index].value = .choice(choice)
     }
     if note > 0 { canvas.text(tr("permanent"), x: x + min(width, 60) + 2, y: y, .warning) }
-    for (line, error) in errors.enumerated() { canvas.text(error, x: x, y: y + rows + line, .critical) }
+    for (line, remark) in remarks.enumerated() { canvas.spans([remark], x: x, y: y + rows + line) }
   }
 }

@@ -7,6 +7,8 @@ package struct TextField: Sendable, Hashable {
   package var limit: Int
   /// Shown as dots: for passwords.
   package var isSecret: Bool
+  /// Whether the next input replaces the text. Any editing key keeps it instead.
+  package var isSelected = false
 
   package init(_ text: String = "", limit: Int = 4096, isSecret: Bool = false) {
     self.text = text
@@ -19,10 +21,12 @@ package struct TextField: Sendable, Hashable {
   package mutating func set(_ text: String) {
     self.text = String(text.prefix(limit))
     cursor = self.text.count
+    isSelected = false
   }
 
   /// Inserts text at the cursor: line ends become blanks, other control characters are removed.
   package mutating func insert(_ more: String) {
+    if isSelected { set("") }
     let clean = CellText.cells(of: more).filter { $0.base != CellText.replacement }.text
     let room = max(0, limit - text.count)
     let added = clean.prefix(room)
@@ -30,6 +34,14 @@ package struct TextField: Sendable, Hashable {
     text.insert(contentsOf: added, at: text.index(text.startIndex, offsetBy: cursor))
     // Counted afterwards: a combining mark joins the character before it.
     cursor = min(text.count, cursor + max(0, text.count - before))
+  }
+
+  /// Inserts text without the white space around it. A secret loses only line ends, as blanks can be a part of it.
+  package mutating func paste(_ pasted: String) {
+    func isPadding(_ character: Character) -> Bool { isSecret ? character.isNewline : character.isWhitespace }
+    var inner = pasted.drop(while: isPadding)
+    while inner.last.map(isPadding) == true { inner.removeLast() }
+    insert(String(inner))
   }
 
   /// Handles editing keys; Enter, Tab, Escape, Up and Down are left to the caller. Returns whether the key was used.
@@ -58,6 +70,7 @@ package struct TextField: Sendable, Hashable {
       guard let character = key.typed else { return false }
       insert(String(character))
     }
+    isSelected = false
     return true
   }
 
@@ -85,7 +98,9 @@ package struct TextField: Sendable, Hashable {
     var column = 0
     for cell in cells {
       let next = column + Int(cell.width)
-      if column >= skip, next - skip <= room { canvas.put(cell, x: x + column - skip, y: y, style) }
+      if column >= skip, next - skip <= room {
+        canvas.put(cell, x: x + column - skip, y: y, hasFocus && isSelected ? .selection : style)
+      }
       column = next
     }
     if hasFocus { canvas.setCursor(x: x + min(room - 1, before - skip), y: y) }

@@ -20,14 +20,14 @@ struct ChoiceScenarios {
     return player
   }
 
-  @Test func `a simulated site offers examples; typing narrows them, and the arrows take one`() async throws {
+  @Test func `a simulated site offers examples; typing narrows them, and Space takes one`() async throws {
     let site = PlaySite(hosts: 1)
     try site.elsewhere(.addAccount(name: "demo", spec: Account.Spec(environment: "aws")))
     let player = await page(site)
     try Golden.compare(player.user.grid, with: "create-machines.80x24")
     await player.type("eu-")
     #expect(player.shows("( ) eu-north-1") && !player.shows("us-east-1"), "\(player.screen)")
-    await player.press(.down, .down)
+    await player.press(.down, .down, .space)
     #expect(player.open.plainForm?.text(of: "environment.region") == "eu-north-1", "\(player.screen)")
     #expect(player.shows("(*) eu-north-1"), "\(player.screen)")
     await player.press(.down)

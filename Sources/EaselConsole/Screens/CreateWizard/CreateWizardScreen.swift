@@ -72,7 +72,10 @@ struct CreateWizardScreen: VersionForm {
     var fresh = WizardDraft()
     if surroundings.site?.canInstallEdge == true { fresh.profile = Profile.edge.name }
     fresh.version = fresh.proposedVersion(offer.catalog, site)?.description ?? ""
-    fresh.pools[0].machines = String(ClusterDefaults.suggestedWorkers(freeHosts: site?.freeHosts.count ?? 0))
+    // Beside the sample, two simulated hosts stay free for trying to scale and to replace.
+    let reserve = surroundings.site?.isSimulated == true && site?.clusters.first(named: "sample") != nil ? 2 : 0
+    fresh.pools[0].machines = String(
+      ClusterDefaults.suggestedWorkers(freeHosts: (site?.freeHosts.count ?? 0) - reserve))
     let kept = WizardDraft(text: surroundings.files.draft(named: WizardDraft.key))
     (isRestored, untouched, choices) = (kept != nil, fresh, kept ?? fresh)
     if let site { choices.keepHosts(of: site) }
@@ -107,12 +110,15 @@ struct CreateWizardScreen: VersionForm {
 
   mutating func handle(_ key: Key, _ surroundings: Surroundings) -> [Request]? {
     let focused = form.focused?.id
-    if let wrong = staying(key) { return wrong }
+    // The name can wait for the second step.
+if key == .enter, choices.step == 0, focused == "name", choices.name.isEmpty { return next(surroundings) }
+if let wrong = staying(key) { return wrong }
     switch form.handle(key) {
     case .unused: return nil
     case .changed:
       if let focused { touch(focused) }
       takeInput()
+      if form.focused?.id != focused { return answers.show(on: &form, choices.environment, surroundings) }
     case .moved:
       if let focused { touch(focused) }
       validate()
@@ -169,6 +175,7 @@ struct CreateWizardScreen: VersionForm {
     }
     dropEmptyPool()
     if choices.step < titles.count - 1 {
+      if choices.step == 0 { touched.remove("name") }
       show(step: choices.step + 1)
       return answers.show(on: &form, choices.environment, surroundings)
     }

@@ -10,6 +10,8 @@ struct WizardDraft: Codable, Sendable, Hashable {
 
   var step = 0
   var name = ""
+  /// Set if the first step got the name. Otherwise the second step asks for it.
+  var isNamedFirst: Bool?
   var profile = Profile.builtInName
   /// Nil for none.
   var addOnProfiles: [Cluster.ProfileReference]?

@@ -9,7 +9,7 @@ enum WizardForms {
   static let firstPool = 4
 
   static func titles(_ draft: WizardDraft, _ site: SiteSnapshot?) -> [String] {
-    [tr("Where should it run?"), tr("Basics"), tr("Network"), tr("Control plane"), tr("Workers")]
+    [tr("Name and place"), tr("Basics"), tr("Network"), tr("Control plane"), tr("Workers")]
       + draft.pools.indices.dropFirst().map { tr("Pool \($0 + 1)") }
       + (variables(draft, site).isEmpty ? [] : [tr("Variables")])
       + (draft.environment.isUsed ? [tr("Machines")] : [])
@@ -56,6 +56,7 @@ enum WizardForms {
 
   /// The page that contains a path.
   static func step(of path: String, _ draft: WizardDraft, _ site: SiteSnapshot?) -> Int {
+    if path.hasPrefix("metadata.name"), draft.isNamedFirst == true { return 0 }
     if path.hasPrefix("spec.infrastructure") { return environment(draft, site) }
     if path.hasPrefix("spec.variables") { return firstPool + draft.pools.count }
     if path.hasPrefix("spec.network") || path.hasPrefix("spec.controlPlane.endpoint") { return 2 }
@@ -68,7 +69,7 @@ enum WizardForms {
 
   static func form(_ draft: WizardDraft, _ offer: VersionOffer, site: SiteSnapshot?) -> Form {
     switch draft.step {
-    case 0: Form([draft.environment.place(site)])
+    case 0: Form([nameField(draft), draft.environment.place(site)])
     case basics: basicsForm(draft, offer, site)
     case 2: network(draft)
     case 3: controlPlane(draft, site)
@@ -77,6 +78,13 @@ enum WizardForms {
       Form(VariableFields.fields(variables(draft, site), values: draft.variables, secrets: draft.secrets.values))
     default: workers(draft, min(draft.step - firstPool, draft.pools.count - 1), site)
     }
+  }
+
+  private static func nameField(_ draft: WizardDraft) -> Field {
+    Field(
+      "name", tr("Name"), .text(TextField(draft.name, limit: 60)),
+      help: tr("The cluster's name. Machine names and the endpoint are derived from it."),
+      placeholder: "edge-1", isPermanent: true)
   }
 
   private static func basicsForm(_ draft: WizardDraft, _ offer: VersionOffer, _ site: SiteSnapshot?) -> Form {
@@ -102,10 +110,7 @@ enum WizardForms {
       }
     let chosen = draft.stored(site)?.name ?? draft.profile
     let fields = [
-      Field(
-        "name", tr("Name"), .text(TextField(draft.name, limit: 60)),
-        help: tr("The cluster's name. Machine names and the endpoint are derived from it."),
-        placeholder: "edge-1", isPermanent: true),
+
       Field(
         "profile", tr("Profile"), .choice(Choice(profiles, chosen: [chosen])),
         help: tr("The stack of layers on top of Kubernetes, and the Kubernetes versions that it supports.")),
@@ -120,7 +125,8 @@ enum WizardForms {
       "clusterLabels", tr("Labels"), .text(TextField(draft.labels ?? "", limit: 400)),
       help: tr("Optional. Labels of the cluster itself, such as site=plant-7. Separate them with commas."),
       isPermanent: true)
-    return Form(fields + [addOns, labels].compactMap(\.self))
+    let name = draft.isNamedFirst == true ? [] : [nameField(draft)]
+    return Form(name + fields + [addOns, labels].compactMap(\.self))
   }
 
   /// A list of the known versions; a text field if there are none.
@@ -271,6 +277,10 @@ enum WizardForms {
 
   /// Copies the fields of a page into the draft.
   static func take(_ form: inout Form, into draft: inout WizardDraft, _ site: SiteSnapshot?) {
+    if draft.step == 0 {
+      draft.name = form.text(of: "name")
+      draft.isNamedFirst = draft.name.isEmpty ? nil : true
+    }
     if draft.step == 0 || draft.step >= environment(draft, site) {
       for field in form.fields { draft.environment.take(field) }
       if draft.environment.isUsed, draft.stored(site)?.stack == Profile.edge.name {
@@ -297,7 +307,7 @@ enum WizardForms {
       let list = text.split(separator: ",").map(String.init)
       switch field.id {
       case "name": draft.name = text
-      case "version": draft.version = text
+      case "version": draft.version = text.first?.isNumber == true ? "v" + text : text
       case "clusterLabels": draft.labels = text.isEmpty ? nil : text
       case "podCIDR": draft.podCIDR = text
       case "serviceCIDR": draft.serviceCIDR = text

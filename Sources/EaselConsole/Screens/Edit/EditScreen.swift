@@ -62,7 +62,7 @@ struct EditScreen: ConsoleScreen {
   private mutating func edit(_ surroundings: Surroundings) -> [Request] {
     let environment = surroundings.environment
     guard environment.hasTerminal else {
-      state = .failed(External.needsTerminal(environment.editor.first ?? "$EDITOR") + "; " + otherwise)
+      state = .failed(External.needsTerminal(External.program(of: environment.editor) ?? "$EDITOR") + "; " + otherwise)
       return []
     }
     guard !environment.editor.isEmpty else {
@@ -99,7 +99,7 @@ struct EditScreen: ConsoleScreen {
 
   /// Editors that support `+LINE`.
   private static func takesLine(_ command: [String]) -> Bool {
-    let program = command.first.map { $0.split(separator: "/").last.map(String.init) ?? $0 } ?? ""
+    let program = External.program(of: command).map { $0.split(separator: "/").last.map(String.init) ?? $0 } ?? ""
     return ["vi", "vim", "nvim", "view", "nano", "emacs", "joe", "mcedit", "micro", "kak", "ne"].contains(program)
   }
 
@@ -120,7 +120,10 @@ struct EditScreen: ConsoleScreen {
     switch reply {
     case .ran(let status):
       guard status == 0 else {
-        state = .failed(tr("\(surroundings.environment.editor[0]) exited with status \(status); nothing was changed"))
+        state = .failed(
+          tr(
+            "\(External.program(of: surroundings.environment.editor) ?? "") exited with status \(status); nothing was changed"
+          ))
         return []
       }
 

@@ -45,7 +45,11 @@ struct ProfileFolderScreen: ConsoleScreen {
 
   mutating func receive(_ reply: Reply, _ surroundings: Surroundings) -> [Request] {
     guard case .ran(let status) = reply, status != 0 else { return [] }
-    return [.say(tr("\(surroundings.environment.editor[0]) exited with status \(status)"), isProblem: true)]
+    return [
+      .say(
+        tr("\(External.program(of: surroundings.environment.editor) ?? "") exited with status \(status)"),
+        isProblem: true)
+    ]
   }
 
   func left(_ surroundings: Surroundings) -> [Request] {

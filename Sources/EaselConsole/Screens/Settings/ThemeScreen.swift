@@ -26,7 +26,8 @@ struct ThemeScreen: ConsoleScreen {
     "theme", [Binding("open", [.enter], tr("Use the selected theme"), hint: tr("keep"), group: tr("Theme"))])
 
   mutating func handle(_ key: Key, _ surroundings: Surroundings) -> [Request]? {
-    guard key != .left, choice.handle(key), let name = choice.chosen.first else { return nil }
+    guard key != .left, choice.handle(key), let name = choice.selected?.id else { return nil }
+    choice.choose()
     return preview(name, surroundings)
   }
 

@@ -8,7 +8,7 @@ struct SimulatedSiteScreen: FormScreen {
   var form = Form([
     Field(
       "hosts", tr("Hosts"), .text(TextField("", limit: 3)),
-      help: tr("How many simulated hosts, 1 to \(most). More can be added later."), standard: "8"),
+      help: tr("How many simulated hosts, 1 to \(most). More can be added later."), standard: "12"),
     Field(
       "sample", tr("Sample"), .flag(true),
       help: tr("Yes also creates a cluster with workloads, if there are enough hosts."), keys: tr("Space toggles it.")),
@@ -28,7 +28,7 @@ struct SimulatedSiteScreen: FormScreen {
     guard action == "form.next" else { return [] }
     validate()
     guard let count else { return [.say(tr("fix the marked field first"), isProblem: true)] }
-    return SiteMaking.requests(
+    return making.requests(
       .simulated(hosts: count, withSample: form.text(of: "sample") == "yes"), surroundings.environment)
   }
 

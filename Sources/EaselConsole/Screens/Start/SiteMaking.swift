@@ -1,16 +1,24 @@
 internal import EaselModel
 internal import EaselSiteAPI
 internal import EaselTerminal
+internal import Synchronization
 
 /// The kinds of site on the start page.
 enum SiteChoice: Sendable, Hashable { case simulated(hosts: Int, withSample: Bool), thisMachine, overSSH, toWatch }
 
 /// Creates the first site after a confirmation.
 struct SiteMaking {
+  private final class Progress: Sendable {
+    let isRunning = Atomic(false)
+  }
+
   private(set) var problem: EaselError?
+  private let progress = Progress()
 
   /// The question, and the work after it.
-  static func requests(_ site: SiteChoice, _ environment: ConsoleEnvironment) -> [Request] {
+  func requests(_ site: SiteChoice, _ environment: ConsoleEnvironment) -> [Request] {
+    let note = Request.say(tr("Creating the site ..."), isProblem: false)
+    if progress.isRunning.load(ordering: .relaxed) { return [note] }
     var body: [[Span]] =
       switch site {
       case .simulated(let hosts, _):
@@ -31,14 +39,14 @@ struct SiteMaking {
       case .overSSH: [[Span(tr("An empty site. You add its first host on the next page."))]]
       }
     if !environment.statePath.isEmpty { body.append([Span(tr("The state is stored in \(environment.statePath)."))]) }
-    return [
-      .ask(
-        Dialog(tr("Create this site?"), body: body + [[]], confirm: tr("Create it")),
-        [
-          .say(tr("Creating the site ..."), isProblem: false),
-          .run({ try create(site, $0) }, then: Reply.site),
-        ])
-    ]
+    var dialog = Dialog(tr("Create this site?"), body: body + [[]], confirm: tr("Create it"))
+    if site != .thisMachine { dialog = dialog.harmless() }
+    let work = Request.run(
+      { [progress] environment in
+        progress.isRunning.store(true, ordering: .relaxed)
+        return try Self.create(site, environment)
+      }, then: Reply.site)
+    return [.ask(dialog, [note, work])]
   }
 
   private static func create(_ choice: SiteChoice, _ environment: ConsoleEnvironment) throws -> String {
@@ -61,6 +69,7 @@ struct SiteMaking {
     switch result {
     case .failure(let error):
       problem = error
+      progress.isRunning.store(false, ordering: .relaxed)
       return [.say(tr("no site was created"), isProblem: true)]
     case .success: return [.connect(then: screens)]
     }

@@ -6,11 +6,11 @@ struct StartScreen: ConsoleScreen {
   private var choice = Choice(
     [
       Option(
-        "simulated", tr("Try it: a simulated site"), detail: tr("hosts in memory; no real host is touched")),
-      Option("local", tr("This machine"), detail: tr("a cluster on the machine that you are on")),
+        "simulated", tr("Try it: a simulated site"), detail: tr("no real host is touched")),
+      Option("local", tr("This machine"), detail: tr("a cluster where you are now")),
       Option("ssh", tr("Hosts over SSH"), detail: tr("machines you reach with ssh")),
-      Option("restore", tr("Restore a site"), detail: tr("from a site backup on a stick or in a folder")),
-      Option("watch", tr("Watch a kubeadm cluster"), detail: tr("one that you have; nothing in it changes")),
+      Option("restore", tr("Restore a site"), detail: tr("from a backup or a copy")),
+      Option("watch", tr("Watch a kubeadm cluster"), detail: tr("nothing in it changes")),
     ], chosen: ["simulated"])
   private var making = SiteMaking()
 
@@ -25,6 +25,7 @@ struct StartScreen: ConsoleScreen {
   mutating func handle(_ key: Key, _ surroundings: Surroundings) -> [Request]? {
     if key == .left || key == .right { return [.say(tr("press Enter to continue"), isProblem: false)] }
     guard choice.handle(key) else { return nil }
+    choice.choose()
     let label = choice.selected?.label ?? ""
     return key.typed?.isNumber == true ? [.say(tr("Enter continues with: \(label)"), isProblem: false)] : []
   }
@@ -43,9 +44,9 @@ struct StartScreen: ConsoleScreen {
         return [.open(page)]
       }
       return [.open(FilePicker(.input, title: tr("Choose the site backup"), then: restore))]
-    case "watch": return SiteMaking.requests(.toWatch, surroundings.environment)
-    case "local": return SiteMaking.requests(.thisMachine, surroundings.environment)
-    default: return SiteMaking.requests(.overSSH, surroundings.environment)
+    case "watch": return making.requests(.toWatch, surroundings.environment)
+    case "local": return making.requests(.thisMachine, surroundings.environment)
+    default: return making.requests(.overSSH, surroundings.environment)
     }
   }
 
