@@ -6,7 +6,7 @@ import Testing
   .serialized,
   .enabled(if: TmuxTerminal.tmux != nil, "tmux is missing: install it to test on a real terminal"))
 struct TerminalCycleTests {
-  private func open(
+  func open(
     _ name: String, height: Int = 24, command: (String) -> String = { $0 }, first: String = "Welcome to Easel",
     _ body: (TmuxTerminal) throws -> Void
   ) throws {
@@ -23,7 +23,7 @@ struct TerminalCycleTests {
     try body(terminal)
   }
 
-  private func expect(
+  func expect(
     _ terminal: TmuxTerminal, _ text: String, seconds: Double = 60, at place: SourceLocation = #_sourceLocation
   ) throws {
     let seen = try terminal.wait(for: text, seconds: seconds)
@@ -51,6 +51,7 @@ struct TerminalCycleTests {
       try terminal.press("e")
       try answer(terminal, "Esc returns to the list", file)
       try answer(terminal, "Passphrase", "open sesame")
+      try expect(terminal, "passphrase is weak")
       try answer(terminal, "Repeat it", "open sesame")
       try expect(terminal, "Done.")
     }
@@ -59,7 +60,8 @@ struct TerminalCycleTests {
       try expect(terminal, "Load from where?")
       try terminal.press("e")
       try answer(terminal, "Esc returns to the list", file)
-      try answer(terminal, "Passphrase", "open sesame")
+      try answer(terminal, "Passphrase", "open barley")
+      try answer(terminal, "wrong", "open sesame")
       try expect(terminal, "CrashLoopBackOff")
     }
   }

@@ -37,6 +37,12 @@ import Testing
         found[Entry(one: literal.text), default: []].append(String(file.dropFirst("Sources/".count)))
       }
     }
+    for file in Checkout.files(below: "Sources/EaselCLI", ending: ".swift") {
+      for literal in SwiftTexts(try Checkout.text(file)).literals
+      where literal.call == "FormField" && !["example", "emptyValue", "standard"].contains(literal.label) {
+        found[Entry(one: literal.text), default: []].append(String(file.dropFirst("Sources/".count)))
+      }
+    }
     return found
   }
 

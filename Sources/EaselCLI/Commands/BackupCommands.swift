@@ -94,17 +94,29 @@ private func passphrase(_ invocation: Invocation, isNew: Bool) throws -> SentSec
     }
     text = String(decoding: data, as: UTF8.self).split(omittingEmptySubsequences: false, whereSeparator: \.isNewline)
       .first.map(String.init)
+    if isNew { warnIfWeak(text) }
   } else {
     guard Terminal.canAsk else {
       throw EaselError(
         .usage, .noPassphrase, "there is no terminal to ask for the passphrase",
         advice: "give --passphrase-file FILE")
     }
+    if !isNew, Terminal.embedded != nil { Terminal.err("For a copy of a site, the passphrase is its recovery key.") }
     text = Terminal.askSecret("Passphrase: ")
+    if isNew { warnIfWeak(text) }
     if isNew, let first = text, !first.isEmpty, Terminal.askSecret("Repeat it: ") != first {
       throw EaselError(.usage, .passphrasesDiffer, "the passphrases do not match; nothing was written")
     }
   }
   guard let text, !text.isEmpty else { throw EaselError(.usage, .noPassphrase, "the passphrase is empty") }
   return SentSecret(Secret(text))
+}
+
+private func warnIfWeak(_ passphrase: String?) {
+  guard let passphrase, !passphrase.isEmpty,
+    passphrase.count < 12 || Set(passphrase).count < 6 || passphrase.allSatisfy(\.isNumber)
+  else { return }
+  Terminal.err(
+    "warning: this passphrase is weak, and the backup has the keys of all clusters. Four unrelated words are much harder to guess."
+  )
 }

@@ -163,7 +163,7 @@ func confirm(_ question: String, typing names: [String] = []) throws {
   try requireTerminal(advice: "give --yes")
   let isConfirmed =
     names.isEmpty
-    ? isYes(Terminal.ask("\n\(question) [y/N] "))
+    ? isYes(Terminal.embedded.map { $0.ask(.confirmation(question)) } ?? Terminal.ask("\n\(question) [y/N] "))
     : names.allSatisfy { Terminal.ask("\nType \($0) to confirm: ") == $0 }
   if !isConfirmed { throw EaselError(.interrupted, .notConfirmed, "not confirmed; nothing was changed") }
 }

@@ -181,7 +181,7 @@ private func list(_ invocation: Invocation) throws {
   let others = index.items.filter { item in
     !listed.contains(item.sha256) && !images.contains { $0.reference == item.osImage }
   }
-  if !table.rows.isEmpty { Terminal.out(table.text()) }
+  if !table.rows.isEmpty { Terminal.out(table: table) }
   for image in images {
     let size = (index.files(of: image.reference) ?? []).reduce(0) { $0 + $1.size }
     Terminal.out("\(image.reference)  system image with Kubernetes \(image.kubernetesVersion), \(megabytes(size))")

@@ -182,7 +182,7 @@ private func listUnits(_ invocation: Invocation) throws {
   for unit in units {
     table.rows.append([unit.shortName, unit.state, unit.detail, unit.since?.description ?? "-", unit.title])
   }
-  Terminal.out(table.text())
+  Terminal.out(table: table)
 }
 
 private func addHosts(_ invocation: Invocation) throws {

@@ -35,7 +35,7 @@ func printPacks(_ invocation: Invocation, named names: [String]) throws {
     let more: [String] = [cell(pack.ports ?? []), cell(needs), library.files[pack.name] ?? "built in"]
     return isWide ? usual + more : usual
   }
-  Terminal.out(table.text())
+  Terminal.out(table: table)
 }
 
 let createProfileCommand = CommandDefinition(

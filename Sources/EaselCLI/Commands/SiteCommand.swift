@@ -9,22 +9,37 @@ let siteCommand = CommandDefinition(
       discussion:
         "On a simulated site all of Easel works, on hosts that exist only in memory; every screen says that it is simulated.",
       options: [
-        .value("simulated", "N", "With N simulated hosts, 1 to 10000"),
-        .flag("appliance", "The simulated hosts are boxes with the image demo-os@1; the site also has demo-os@2"),
-        .flag("sample", "Also a running cluster named sample, with workloads, load and a backup"),
-        .value("name", "NAME", "The site's name (default: site)"),
-        .value("content", "DIR", "The folder with content.json", completes: .files),
-        .value("seed", "SEED", "Seed of the simulated world"),
-        .value("fault-rate", "RATE", "Chance of a fault per simulated task, 0 to 1 (default 0)"),
+        .value(
+          "simulated", "N", "With N simulated hosts, 1 to 10000",
+          field: FormField(
+            "Simulated hosts", example: "8", help: "For a simulated site: how many hosts it has, 1 to 10000")),
+        .flag(
+          "appliance", "The simulated hosts are boxes with the image demo-os@1; the site also has demo-os@2",
+          field: FormField("The hosts are boxes")),
+        .flag(
+          "sample", "Also a running cluster named sample, with workloads, load and a backup",
+          field: FormField("With a sample cluster")),
+        .value("name", "NAME", "The site's name (default: site)", field: FormField("Name", example: "plant-7")),
+        .value(
+          "content", "DIR", "The folder with content.json", completes: .files,
+          field: FormField("Content folder", example: "/srv/content")),
+        .value("seed", "SEED", "Seed of the simulated world", field: FormField("Seed", example: "42")),
+        .value(
+          "fault-rate", "RATE", "Chance of a fault per simulated task, 0 to 1 (default 0)",
+          field: FormField("Chance of a fault", example: "0.1")),
       ], formats: OutputFormat.structures, run: initialiseSite),
     CommandDefinition(
       name: "load", summary: "Create a simulated site with running clusters",
       options: [
-        .flag("simulated", "Required: only simulated sites can be loaded"),
-        .value("clusters", "N", "How many clusters (default 10)"),
-        .value("machines", "N", "Machines in each: three control planes from five machines on, else one (default 10)"),
-        .value("version", "VERSION", "Their Kubernetes version (default v1.31.4)", completes: .versions),
-        .value("name", "NAME", "The site's name (default: site)"),
+        .flag("simulated", "Required: only simulated sites can be loaded", field: FormField("Simulated")),
+        .value("clusters", "N", "How many clusters (default 10)", field: FormField("Clusters", example: "100")),
+        .value(
+          "machines", "N", "Machines in each: three control planes from five machines on, else one (default 10)",
+          field: FormField("Machines in each", example: "5")),
+        .value(
+          "version", "VERSION", "Their Kubernetes version (default v1.31.4)", completes: .versions,
+          field: FormField("Kubernetes", example: "v1.35.6")),
+        .value("name", "NAME", "The site's name (default: site)", field: FormField("Name", example: "plant-7")),
       ], run: loadSite),
     siteSetCommand,
     CommandDefinition(name: "show", summary: "Show the site", formats: OutputFormat.all) { invocation in

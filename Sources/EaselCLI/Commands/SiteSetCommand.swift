@@ -1,3 +1,4 @@
+import EaselConsole
 import EaselModel
 import EaselSiteAPI
 
@@ -48,9 +49,15 @@ let siteSetCommand = CommandDefinition(
   guard !intents.isEmpty else {
     throw invocation.usage("easel site set needs --content DIR, --backup-to TARGET or another option")
   }
-  for submission in try invocation.site.send(SubmitChanges(Changes(intents))) { Terminal.out(submission.message) }
+  let console = Terminal.embedded
+  if let console, let key = unattended?.recoveryKey, console.ask(.recoveryKey(key)) == nil {
+    throw EaselError(.interrupted, .notConfirmed, "the recovery key was not kept; nothing was changed")
+  }
+  let submissions = try invocation.site.send(SubmitChanges(Changes(intents)))
+  // The console shows the new values in the words of its form.
+  for submission in submissions where console == nil { Terminal.out(submission.message) }
   if unattended?.needsEngine == true { Terminal.err("note: \(Site.Spec.engineAdvice)") }
-  guard let key = unattended?.recoveryKey else { return }
+  guard console == nil, let key = unattended?.recoveryKey else { return }
   Terminal.out(
     "\nThe recovery key is: \(key.text)\n\nKeep it away from this site. It is shown only now, and no copy can be restored without it."
   )

@@ -26,11 +26,14 @@ struct EmbeddedCommandLine: CommandLineRunner {
   private static let omittedOnBox: Set = ["appliance", "image", "move", "fleet init"]
   private static let optionOmittedOnBox = "ssh-config"
 
+  private static let allCommands = commands(isOnBox: false)
+  private static let boxCommands = commands(isOnBox: true)
+
   let site: SiteSession
   var isOnBox = false
 
   var commands: [Command] {
-    Self.commands(isOnBox: isOnBox).filter { site.fleet == nil || $0.path[0] == fleetCommand.name }
+    (isOnBox ? Self.boxCommands : Self.allCommands).filter { site.fleet == nil || $0.path[0] == fleetCommand.name }
   }
 
   static func commands(isOnBox: Bool) -> [Command] {
@@ -44,32 +47,13 @@ struct EmbeddedCommandLine: CommandLineRunner {
   }
 
   private static func command(_ definition: CommandDefinition, _ path: [String], isOnBox: Bool) -> Command {
-    func parameter(
-      _ name: String, _ kind: Command.Parameter.Form, _ placeholder: String, _ help: String, _ completes: Completes
-    ) -> Command.Parameter {
-      var parameter = Command.Parameter(name, kind, placeholder: placeholder, help: help)
-      parameter.objects = Kind(completes)
-      if case .choices(let words) = completes { parameter.choices = words }
-      if completes.isPath {
-        parameter.path =
-          completes == .files ? .input : placeholder == "DIR" ? .outputFolder : .newFile(path.joined(separator: "-"))
-      }
-      return parameter
-    }
-    let arguments = definition.arguments.map { argument in
-      var result = parameter(argument.name, .argument, argument.name, argument.help, argument.completes)
-      (result.isRequired, result.repeats) = (argument.required, argument.repeats)
-      return result
-    }
-    let options = definition.options.filter {
-      Self.omittedOptions[$0.name] == nil && !(isOnBox && $0.name == Self.optionOmittedOnBox)
-    }.map { option in
-      var result = parameter(
-        option.name, option.value == nil ? .flag : .option, option.value ?? "", option.help, option.completes)
-      (result.repeats, result.choices) = (option.repeats, option.choices)
-      return result
-    }
-    return Command(path: path, summary: definition.summary, parameters: arguments + options)
+    var offered = definition
+    offered.options.removeAll { omittedOptions[$0.name] != nil || isOnBox && $0.name == optionOmittedOnBox }
+    return Command(offered, path: path)
+  }
+
+  func wait(for session: CommandSession) {
+    for _ in 0..<500 where !session.needsUser && !session.isCancelled { pause(milliseconds: 10) }
   }
 
   func run(_ words: [String], in session: CommandSession) {

@@ -37,7 +37,7 @@ func printObjects(
       Terminal.err(isPart ? "No \(type.plural) match." : "There are no \(type.plural).")
       return
     }
-    Terminal.out(table(of: type, objects, in: snapshot, wide: format == .wide).text())
+    Terminal.out(table: table(of: type, objects, in: snapshot, wide: format == .wide))
   }
 }
 

@@ -29,16 +29,23 @@ enum Terminal {
   static func out(_ text: String) { write(text + "\n", to: 1) }
   static func err(_ text: String) { write(text + "\n", to: 2) }
 
+  /// The console shows a table as a list of its own.
+  static func out(table: Table) {
+    let text = table.text()
+    embedded?.noteTable(headings: table.headings, rows: table.rows, text: text)
+    out(text)
+  }
+
   /// Asks a question on the terminal and reads one line; nil at the end of input.
   static func ask(_ question: String) -> String? {
-    if let embedded { return embedded.ask(question, isSecret: false) { pause(milliseconds: 20) } }
+    if let embedded { return embedded.ask(prompt: question, isSecret: false) }
     write(question, to: 2)
     return readLine(strippingNewline: true)
   }
 
   /// Reads a line that is not shown while it is typed.
   static func askSecret(_ question: String) -> String? {
-    if let embedded { return embedded.ask(question, isSecret: true) { pause(milliseconds: 20) } }
+    if let embedded { return embedded.ask(prompt: question, isSecret: true) }
     guard inputIsTerminal else { return nil }
     // Ctrl-C must not leave a terminal that shows nothing.
     let before = signal(SIGINT) { _ in

@@ -74,6 +74,12 @@ package enum Reply: Sendable {
   case account(Result<AccountAnswer, EaselError>)
   /// The sentence with which a request has ended, and the command that does the same.
   case done(Result<String, EaselError>, command: String)
+  /// What was looked up for the form of a command with this first argument.
+  case knownValues(KnownValues, subject: String?)
+  /// A command may have asked or ended.
+  case commandProgressed
+  /// A sentence that says where it is.
+  case recoveryKeySaved(Result<String, EaselError>)
   /// The index of a content folder.
   case content(Result<SiteContent, EaselError>)
   case contentSettings(Result<ContentSettings, EaselError>)

@@ -85,11 +85,9 @@ extension PlainConsole {
   func lines(of form: Form) -> [String] {
     var said: [String] = []
     for (number, field) in form.fields.enumerated() {
-      let value =
-        field.text.isEmpty
-        ? field.placeholder.isEmpty
-          ? isChoice(field) ? tr("none selected") : tr("empty") : tr("empty, for example \(field.placeholder)")
-        : words(of: field)
+      let empty = isChoice(field) ? tr("none selected") : field.emptyText.isEmpty ? tr("empty") : field.emptyText
+      let hint = field.placeholder.isEmpty ? empty : tr("\(empty), for example \(field.placeholder)")
+      let value = words(of: field).isEmpty ? hint : words(of: field)
       let label = label(field)
       said.append(
         "  \(number + 1). " + (field.isPermanent ? tr("\(label) (permanent): \(value)") : "\(label): \(value)")
@@ -103,7 +101,7 @@ extension PlainConsole {
 
   /// The value as shown on a screen.
   private func words(of field: Field) -> String {
-    if isSecret(field) { return tr("hidden") }
+    if isSecret(field), !field.text.isEmpty { return tr("hidden") }
     guard case .choice(let choice) = field.value else { return field.text }
     return choice.options.filter { choice.chosen.contains($0.id) }.map(\.label).joined(separator: ", ")
   }
@@ -202,6 +200,8 @@ extension PlainConsole {
     for place in known {
       if let reason = options[place].disabledReason {
         say("  " + tr("not possible: \(reason)"))
+      } else if choice.isInline {
+        await press(Array(repeating: .right, count: (place + options.count - choice.scroll.selected) % options.count))
       } else {
         await press([.home] + Array(repeating: .down, count: place) + [.space])
       }

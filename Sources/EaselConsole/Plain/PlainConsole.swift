@@ -201,6 +201,7 @@ package final class PlainConsole {
     default: break
     }
     if let plan = app.top as? PlanScreen { return await confirm(plan, words) }
+    if let review = (app.top as? CommandScreen)?.review { return await confirm(review, words) }
     if let form = app.top.plainForm { return await answer(form, words) }
     if words.isDigits { return await open(words) }
     if let outcome = await act(words.split(separator: " ").map(String.init)) { return outcome }

@@ -9,30 +9,89 @@ package struct Command: Sendable {
     /// Of an option without its dashes; of an argument its placeholder.
     package let name: String
     package let form: Form
-    package let placeholder: String
-    package let help: String
+    package let label: String
+    package var help = ""
+    package var example = ""
+    /// What an empty field means, and the value that removes the setting.
+    package var emptyText = ""
+    package var emptyValue: String?
+    /// The choice that applies if none is given.
+    package var standard: String?
+    /// Whether its values are merged into the present ones, so that `key=` removes one.
+    package var mergesPairs = false
+    /// A value as it is shown: a time with its unit, a version with its v.
+    package var normalize: @Sendable (String) -> String = { $0 }
+    /// Throws for values that the command would refuse.
+    package var check: @Sendable ([String]) throws -> Void = { _ in }
     package var isRequired = false
     package var repeats = false
     package var choices: [String] = []
+    /// The choices in words.
+    package var names: [String: String] = [:]
     /// The kind of the objects that it names.
     package var objects: Kind?
     package var path: PathUse?
 
-    package init(_ name: String, _ form: Form, placeholder: String, help: String) {
-      (self.name, self.form, self.placeholder, self.help) = (name, form, placeholder, help)
+    /// How the command line calls it.
+    var spelling: String { form == .argument ? name : "--" + name }
+
+    package init(_ name: String, _ form: Form, label: String) {
+      self.name = name
+      self.form = form
+      self.label = label
     }
   }
 
+  /// What the console shows between the form and the result.
+  package enum Effect: Sendable {
+    /// Nothing, as it changes nothing.
+    case reads
+    /// The command's own plan or question.
+    case plans
+    /// The old and new values.
+    case changes
+  }
+
+  package var effect = Effect.changes
   /// What follows `easel`.
   package let path: [String]
   package let summary: String
-  package let parameters: [Parameter]
+  package var parameters: [Parameter]
 
   package init(path: [String], summary: String, parameters: [Parameter]) {
     (self.path, self.summary, self.parameters) = (path, summary, parameters)
   }
 
-  var name: String { path.joined(separator: " ") }
+  package var name: String { path.joined(separator: " ") }
+
+  /// A text of the command line in the words of the form: an option and its placeholder become the field's label.
+  package func inFormWords(_ text: String) -> String {
+    var words: [String] = []
+    var followsOption = false
+    for word in text.split(separator: " ", omittingEmptySubsequences: false) {
+      let stem = word.prefix { !",;:.)".contains($0) }
+      let punctuation = word.dropFirst(stem.count)
+      let parameter = parameters.first { $0.spelling == stem }
+      if followsOption, stem.first?.isUppercase == true, !stem.contains(where: \.isLowercase) {
+        words[words.count - 1] += punctuation
+      } else {
+        words.append(parameter.map { "\"\($0.label)\"" + punctuation } ?? String(word))
+      }
+      followsOption = parameter?.form == .option && punctuation.isEmpty
+    }
+    return words.joined(separator: " ")
+  }
+}
+
+/// What is known about the parameters of a command, by their names.
+package struct KnownValues: Sendable {
+  /// The values in effect.
+  package var current: [String: [String]] = [:]
+  /// Values for settings about which nobody has decided yet.
+  package var proposed: [String: [String]] = [:]
+  package var suggestions: [String: [Option]] = [:]
+
+  package init() {}
 }
 
 /// Runs the verbs of the command line for the console.
@@ -40,6 +99,12 @@ package protocol CommandLineRunner: Sendable {
   var commands: [Command] { get }
   /// Blocks until the command has ended, which it reports to the session.
   func run(_ words: [String], in session: CommandSession)
+  /// Blocks until the command asks or ends, but only for a few seconds.
+  func wait(for session: CommandSession)
+  /// What a snapshot says about a command's parameters. `subject` is its first argument.
+  func knownValues(of command: Command, subject: String?, in site: SiteSnapshot) -> KnownValues
+  /// The same for what must be read from elsewhere; it blocks. What cannot be read is left out.
+  func lookUpValues(of command: Command, subject: String?) -> KnownValues
 }
 
 /// A command with the values of its parameters.

@@ -1,72 +1,49 @@
 internal import EaselModel
 internal import EaselTerminal
-internal import Synchronization
 
-/// Any verb of the command line: its form, then its questions and its output. A change goes on to the console's own plan.
+/// Any verb of the command line: its form, then its plan or its old and new values, its questions, and its result.
 struct CommandScreen: ConsoleScreen {
+  enum Page {
+    case form
+    /// Before the command runs, or as one of its questions.
+    case review(ReviewPage)
+    case running
+    case question(Form)
+    case recoveryKey(RecoveryKeyPage)
+  }
+
   let title: String
-  var tab: RootTab { .settings }
-  private var call: CommandCall
-  private var form: Form
-  private let outputPath: String?
-  /// What follows a success, in the place of the output.
+  let heading: String
+  let outputPath: String?
+  var input: CommandForm
+  /// With the values of the form, once that is complete.
+  var call: CommandCall
+  var page = Page.form
+  /// False if the user has already chosen the file that it writes or restores, and it does nothing else.
+  var needsReview: Bool
+  /// What follows a success, in the place of the result.
   var onSuccess: [Request] = []
-  /// Nil while the form is shown.
-  private var session: CommandSession?
-  private var state = CommandSession.State()
-  private var answer = Form([])
-  private var problem: EaselError?
-  private var pager = PagerState(wraps: true)
-  private var page: [[Span]] = []
+  /// Nil unless the command runs.
+  var session: CommandSession?
+  var state = CommandSession.State()
+  /// The bytes of the transcript that the user has confirmed, and that are not shown again.
+  var confirmedLength = 0
+  var problem: String?
+  /// The first argument for which the form has the known values; nil before it has any.
+  private var knownSubject: String?
+  private var pager = PagerState(follows: true, wraps: true)
 
-  /// - Parameter asked: the parameters of the form; without any, the command starts at once. Nil for all.
+  /// - Parameter asked: the parameters of the form; without any, there is no form. Nil for all.
   init(
-    _ call: CommandCall, title: String? = nil, asked: Set<String>? = nil, outputPath: String? = nil, _ site: SiteView?
+    _ call: CommandCall, title: String? = nil, asked: Set<String>? = nil, outputPath: String? = nil, _: SiteView? = nil
   ) {
-    (self.call, self.outputPath, self.title) = (call, outputPath, title ?? "easel \(call.command.name)")
-    form = Form(
-      call.command.parameters.filter { asked?.contains($0.name) ?? true }.map {
-        Self.field($0, call.values[$0.name] ?? [], site)
-      })
+    self.call = call
+    self.outputPath = outputPath
+    self.title = title ?? call.command.name.withCapital
+    heading = title ?? call.command.summary
+    input = CommandForm(call, asking: asked)
+    needsReview = call.command.effect == .changes
   }
-
-  private static func field(_ parameter: Command.Parameter, _ values: [String], _ site: SiteView?) -> Field {
-    let (name, help) = (
-      parameter.name, parameter.help + "." + (parameter.repeats ? " " + tr("Separate several with blanks.") : "")
-    )
-    if parameter.form == .flag {
-      return Field(name, name, .flag(!values.isEmpty), help: help, keys: tr("Space toggles it."))
-    }
-    if !parameter.choices.isEmpty {
-      let options =
-        (parameter.isRequired || parameter.repeats ? [] : [Option("", tr("not set"))])
-        + parameter.choices.map { Option($0, $0) }
-      let chosen = values.isEmpty && !parameter.repeats ? [options[0].id] : values
-      return Field(
-        name, name, .choice(Choice(options, chosen: Set(chosen), allowsSeveral: parameter.repeats)),
-        help: parameter.help + ".")
-    }
-    let text = (parameter.repeats ? values.map(\.shellWord) : values).joined(separator: " ")
-    var field = Field(
-      name, name, .text(TextField(text, limit: 4096)), help: help, placeholder: parameter.placeholder,
-      path: parameter.path)
-    if let kind = parameter.objects, let site {
-      field.suggestions = Suggestions(
-        site.snapshot.objects.objects(of: kind).prefix(200).map { Option($0.name, $0.name) }, for: text)
-    }
-    return field
-  }
-
-  private var hasForm: Bool { session == nil && !form.fields.isEmpty }
-  private var isAsking: Bool { state.question != nil }
-  var keyMap: KeyMap { isTyping ? FormKeys.keys : Self.keys }
-  var isTyping: Bool { hasForm || isAsking }
-  var plainForm: Form? { hasForm ? form : isAsking ? answer : nil }
-  var plainIntro: String? { hasForm ? problem?.description ?? call.command.summary : isAsking ? state.transcript : nil }
-  var flowStep: String? { state.question.map { tr("question \($0.number + 1)") } }
-  var steps: FormSteps { .only(tr("continue")) }
-  var isFlow: Bool { state.end == nil }
-  var wantsTicks: Bool { session != nil && state.end == nil }
 
   static let keys = KeyMap(
     "output",
@@ -75,142 +52,211 @@ struct CommandScreen: ConsoleScreen {
         "output.save", [.character(">")], tr("Save the output to a folder or a stick"), hint: tr("save"),
         group: tr("Output")),
       Binding("page.pager", [.character("p")], tr("Open the output in $PAGER"), group: tr("Output")),
-    ])
+    ] + ObjectList<[String]>.bindings)
 
-  func offers(_ action: ActionID) -> Bool { action != "output.save" || !state.output.isEmpty && outputPath == nil }
+  var tab: RootTab {
+    let tabs: [Kind: RootTab] = [
+      .cluster: .clusters, .machine: .clusters, .volume: .clusters, .host: .hosts, .operation: .operations,
+    ]
+    return call.command.parameters.first?.objects.flatMap { tabs[$0] } ?? .settings
+  }
+
+  var hasForm: Bool { !input.form.fields.isEmpty }
+  var review: ReviewPage? { if case .review(let review) = page { review } else { nil } }
+  var showsRecoveryKey: Bool { if case .recoveryKey = page { true } else { false } }
+  var keyMap: KeyMap { isTyping ? FormKeys.keys : review != nil ? PlanScreen.keys : Self.keys }
+  var isTyping: Bool { plainForm != nil }
+  var isFlow: Bool { true }
+  var wantsTicks: Bool { if case .running = page { true } else { false } }
+
+  var plainForm: Form? {
+    get {
+      switch page {
+      case .form: input.form
+      case .question(let form): form
+      case .recoveryKey(let key): key.form
+      case .review, .running: nil
+      }
+    }
+    set {
+      guard let newValue else { return }
+      switch page {
+      case .form: input.form = newValue
+      case .question: page = .question(newValue)
+      case .recoveryKey(let old): page = .recoveryKey(RecoveryKeyPage(key: old.key, form: newValue))
+      case .review, .running: break
+      }
+    }
+  }
+
+  var plainIntro: String? {
+    switch page {
+    case .form: problem ?? heading
+    case .question: body.map(\.plainText).joined(separator: "\n  ")
+    case .recoveryKey(let key): key.plainText
+    case .review, .running: nil
+    }
+  }
+
+  var flowStep: String? {
+    switch page {
+    case .form: nil
+    case .review: tr("review")
+    case .running: tr("running")
+    case .question, .recoveryKey: tr("question \(state.answers.count + 1)")
+    }
+  }
+
+  var steps: FormSteps {
+    guard case .form = page else { return .only(tr("continue")) }
+    return .only(needsReview ? tr("review the changes") : call.command.effect == .plans ? tr("plan") : tr("continue"))
+  }
+
+  func offers(_ action: ActionID) -> Bool {
+    isTyping || review != nil && ["open", "tab.next", "tab.previous"].contains(action)
+  }
 
   mutating func begin(_ surroundings: Surroundings) -> [Request] {
-    guard let session else { return form.fields.isEmpty ? start(surroundings) : [] }
-    guard state.end == nil else { return [] }
-    let before = state.question
-    state = session.state.withLock { $0 }
-    if let question = state.question, question != before {
-      answer = Form([
-        Field("answer", tr("Answer"), .text(TextField(limit: 4096, isSecret: question.isSecret)), help: question.text)
-      ])
-      if question.isSecret { answer.fields[0].label = String(question.text.trimmingSuffix(":")) }
-    }
-    compose(surroundings)
-    return state.end.map { end($0, surroundings) } ?? []
-  }
-
-  private mutating func start(_ surroundings: Surroundings) -> [Request] {
-    guard let runner = surroundings.environment.commandLine else { return [] }
-    let (session, words) = (CommandSession(outputPath: outputPath, isReadOnly: surroundings.isReadOnly), call.words)
-    (self.session, state, problem) = (session, CommandSession.State(), nil)
-    compose(surroundings)
-    // It may wait for an answer, so the console must not wait for it.
-    surroundings.environment.blocking { runner.run(words, in: session) }
-    return [.effect(.startTimer("tick", after: .milliseconds(100)))]
-  }
-
-  private var text: String {
-    (["easel"] + call.words.map(\.shellWord) + (outputPath.map { [">", $0.shellWord] } ?? [])).joined(separator: " ")
-  }
-
-  private mutating func end(_ end: CommandSession.End, _ surroundings: Surroundings) -> [Request] {
-    let text = text
-    switch end {
-    case .finished: return [.perform { _ in .done(.success(tr("done")), command: text) }] + onSuccess
-    case .foundProblems: return []
-    case .failed(let error):
-      if !form.fields.isEmpty {
-        (session, state, problem) = (nil, CommandSession.State(), error.addressed(to: surroundings.environment.program))
-      }
-      return []
-    case .proposed(let proposal):
-      let preface = state.transcript.split(separator: "\n", omittingEmptySubsequences: false).drop(while: \.isEmpty).map
-      { [Span(String($0))] }
-      let plan = PlanScreen(
-        proposal.changes, title: tr("Plan"), confirm: tr("Continue"), tab: tab, typedName: proposal.typedName,
-        preface: preface)
-      (session, state) = (nil, CommandSession.State())
-      return [form.fields.isEmpty ? .replace(plan) : .open(plan)]
-    }
-  }
-
-  private mutating func compose(_ surroundings: Surroundings) {
-    page =
-      [[Span("$ " + text, .muted)]]
-      + state.transcript.split(separator: "\n").suffix(UnitLog.lineLimit).map { [Span(String($0))] }
-    switch state.end {
-    case nil where !isAsking:
-      page += [[], [Span(state.progress.isEmpty ? tr("Running; Esc stops it.") : state.progress, .info)]]
-    case .finished(let note)?: page += [[], [Span(tr("Done.") + note.prefixed(" "), .ok)]]
-    case .foundProblems?: page += [[], [Span(tr("It found problems."), .critical)]]
-    case .failed(let error)?:
-      page += [[], [Span(error.addressed(to: surroundings.environment.program).description, .critical)]]
-    default: break
-    }
-    pager.follows = true
-  }
-
-  func left(_ surroundings: Surroundings) -> [Request] {
-    session?.state.withLock { $0.isCancelled = true }
-    return []
-  }
-
-  mutating func handle(_ key: Key, _ surroundings: Surroundings) -> [Request]? {
-    guard isTyping else { return key != .left && pager.handle(key) ? [] : nil }
-    if isAsking, key == .pageUp || key == .pageDown { return pager.handle(key) ? [] : nil }
-    switch hasForm ? form.handle(key) : answer.handle(key) {
-    case .unused: return nil
-    case .submitted: return perform("form.next", surroundings)
-    case .changed, .moved:
-      for field in form.fields { form.setError(nil, for: field.id) }
-      return []
-    }
-  }
-
-  mutating func paste(_ text: String) { _ = hasForm ? form.paste(text) : answer.paste(text) }
-
-  mutating func perform(_ action: ActionID, _ surroundings: Surroundings) -> [Request] {
-    switch action {
-    case "output.save": return External.save(state.output, named: call.command.path.joined(separator: "-") + ".txt")
-    case "page.pager": return External.show(state.transcript, named: "output.txt", surroundings)
-    case "form.next" where isAsking:
-      let text = answer.fields[0].typed
-      session?.state.withLock { ($0.question, $0.answers) = (nil, $0.answers + [text]) }
-      state.question = nil
-      return [.effect(.startTimer("tick", after: .milliseconds(100)))]
-    case "form.next" where hasForm:
-      for parameter in call.command.parameters {
-        guard let field = form[parameter.name] else { continue }
-        switch field.value {
-        case .flag(let isOn): call.values[parameter.name] = isOn ? [""] : []
-        case .choice(let choice): call.values[parameter.name] = parameter.choices.filter(choice.chosen.contains)
-        case .text:
-          call.values[parameter.name] =
-            parameter.repeats ? CommandCall.split(field.text) : [field.text.trimmed].filter { !$0.isEmpty }
-        }
-        guard parameter.isRequired, call.values[parameter.name] == [] else { continue }
-        form.setError(tr("required"), for: parameter.name)
-        form.focus(on: parameter.name)
-        return []
-      }
-      return start(surroundings)
+    switch page {
+    case .form:
+      let lookUp = loadKnownValues(surroundings)
+      return hasForm ? lookUp : submit(surroundings)
+    case .running: return poll(surroundings)
     default: return []
     }
   }
 
-  mutating func draw(on canvas: Canvas, _ surroundings: Surroundings) {
-    if hasForm {
-      let head = canvas.part(Rect(x: 1, width: canvas.width - 2, height: 2)).paragraph(call.command.summary, .heading)
-      return form.draw(
-        below: min(2, head) + 1, saying: problem?.description ?? "", isProblem: true, most: 4, on: canvas)
-    }
-    let height = max(0, canvas.height - (isAsking ? 5 : 0))
-    Pager(page).draw(&pager, on: canvas.part(Rect(x: 1, width: canvas.width - 1, height: height)))
-    guard let question = state.question else { return }
-    if !question.isSecret { canvas.text(question.text, x: 1, y: height, .heading) }
-    answer.draw(below: height + 1, saying: "", isProblem: false, most: 0, on: canvas)
+  private mutating func loadKnownValues(_ surroundings: Surroundings) -> [Request] {
+    let subject = input.subject
+    guard let runner = surroundings.environment.commandLine, knownSubject != subject ?? "" else { return [] }
+    knownSubject = subject ?? ""
+    let command = call.command
+    let known = surroundings.site.map { runner.knownValues(of: command, subject: subject, in: $0.snapshot) }
+    input.take(known ?? KnownValues(), adding: false)
+    return [.perform { _ in .knownValues(runner.lookUpValues(of: command, subject: subject), subject: subject) }]
   }
 
-  mutating func lines(_ surroundings: Surroundings) -> [PlainLine] { page.map { PlainLine($0.plainText) } }
-}
+  mutating func receive(_ reply: Reply, _ surroundings: Surroundings) -> [Request] {
+    switch reply {
+    case .knownValues(let values, let subject) where subject ?? "" == knownSubject: input.take(values, adding: true)
+    // Only the screen on top gets the tick, and may replace itself.
+    case .commandProgressed: return [.effect(.startTimer("tick", after: .zero))]
+    case .recoveryKeySaved(.success(let sentence)) where showsRecoveryKey:
+      session?.write(sentence + "\n", isOutput: false)
+      return answer("yes")
+    case .recoveryKeySaved(.failure(let error)) where showsRecoveryKey:
+      plainForm?.setError(error.description, for: "file")
+    default: break
+    }
+    return []
+  }
 
-extension String {
-  fileprivate func trimmingSuffix(_ suffix: String) -> Substring {
-    hasSuffix(suffix) ? dropLast(suffix.count) : self[...]
+  func left(_ surroundings: Surroundings) -> [Request] {
+    // The console returns to a recovery key, and asks.
+    if !showsRecoveryKey { session?.cancel() }
+    return []
+  }
+
+  mutating func handle(_ key: Key, _ surroundings: Surroundings) -> [Request]? {
+    if var review {
+      guard review.pager.handle(key) else { return nil }
+      page = .review(review)
+      return []
+    }
+    guard var form = plainForm else { return key != .left && pager.handle(key) ? [] : nil }
+    if case .question = page, key == .pageUp || key == .pageDown { return pager.handle(key) ? [] : nil }
+    if showsRecoveryKey, key == .enter, form.focused?.text != "" { return perform("form.next", surroundings) }
+    if surroundings.keys["form"].action(for: key) == "form.browse" { return browseForList() }
+    let focused = form.focused?.id ?? ""
+    let outcome = form.handle(key)
+    if outcome == .changed { form.setError(nil, for: focused) }
+    plainForm = form
+    if outcome == .unused { return nil }
+    if outcome == .submitted { return perform("form.next", surroundings) }
+    return form.focused?.id == focused ? [] : loadKnownValues(surroundings)
+  }
+
+  /// Adds a path to a field with several values; nil for any other field.
+  private func browseForList() -> [Request]? {
+    guard case .form = page, let field = input.form.focused, let use = field.path,
+      call.command.parameters.contains(where: { $0.name == field.id && $0.repeats })
+    else { return nil }
+    let start = field.text.hasSuffix("=") ? field.text : field.text + " "
+    return [.open(FilePicker(use, title: field.label) { [.fill(start + $0.shellWord)] })]
+  }
+
+  mutating func paste(_ text: String) { _ = plainForm?.paste(text) }
+
+  /// Escape returns from a review to the form.
+  mutating func unwind() -> Bool {
+    guard review != nil, hasForm else { return false }
+    session.take()?.cancel()
+    page = .form
+    return true
+  }
+
+  mutating func perform(_ action: ActionID, _ surroundings: Surroundings) -> [Request] {
+    switch (page, action) {
+    case (.form, "form.next"): return loadKnownValues(surroundings) + submit(surroundings)
+    case (.question(let form), "form.next"): return answer(form.fields[0].typed)
+    case (.recoveryKey(var key), "form.next"):
+      if key.isConfirmed, key.form.text(of: "file").isEmpty { return answer("yes") }
+      defer { page = .recoveryKey(key) }
+      return key.save()
+    case (.review(var review), "tab.next"), (.review(var review), "tab.previous"):
+      review.isConfirmFocused.toggle()
+      page = .review(review)
+      return []
+    case (.review(let review), "open"):
+      problem = nil
+      guard session != nil else { return review.isConfirmFocused ? start(surroundings) : unwind() ? [] : [.back] }
+      confirmedLength = state.transcript.utf8.count
+      return answer(review.isConfirmFocused ? "yes" : "no")
+    default: return []
+    }
+  }
+
+  /// The heading, and the values that the form does not ask for.
+  var head: [[Span]] {
+    [[Span(heading, .heading)], []] + (input.fixed.isEmpty ? [] : input.fixed.lines() + [[]])
+  }
+
+  /// What the command has printed since the last confirmation.
+  var printed: [[Span]] {
+    CommandOutput.lines(String(decoding: state.transcript.utf8.dropFirst(confirmedLength), as: UTF8.self))
+  }
+
+  private var body: [[Span]] {
+    let progress = [[Span(state.progress.isEmpty ? tr("Running; Esc stops it.") : state.progress, .info)]]
+    return head + printed + (wantsTicks ? progress : problem.map { [[Span($0, .critical)]] } ?? [])
+  }
+
+  mutating func draw(on canvas: Canvas, _ surroundings: Surroundings) {
+    switch page {
+    case .form:
+      let used = draw(head + (problem.map { [[Span($0, .critical)], []] } ?? []), most: canvas.height / 2, on: canvas)
+      input.form.draw(below: used, saying: "", isProblem: false, most: 0, on: canvas)
+    case .review(var review):
+      review.draw(on: canvas)
+      page = .review(review)
+    case .running: _ = draw(body, most: canvas.height, on: canvas)
+    case .question(var form):
+      let used = draw(body + (body.last?.isEmpty == true ? [] : [[]]), most: canvas.height - 3, on: canvas)
+      form.draw(below: used, saying: "", isProblem: false, most: 0, on: canvas)
+    case .recoveryKey(var key): key.draw(on: canvas)
+    }
+  }
+
+  /// Draws lines at the top, and returns the number of rows that they take.
+  private mutating func draw(_ lines: [[Span]], most: Int, on canvas: Canvas) -> Int {
+    let width = max(1, canvas.width - 2)
+    let rows = lines.suffix(max(0, most)).reduce(0) { $0 + max(1, CellText.wrap($1, width: width, hang: 0).count) }
+    let height = max(0, min(rows, most))
+    Pager(lines).draw(&pager, on: canvas.part(Rect(x: 1, width: width, height: height)))
+    return height
+  }
+
+  mutating func lines(_ surroundings: Surroundings) -> [PlainLine] {
+    (review?.lines ?? body).map { PlainLine($0.plainText) }
   }
 }

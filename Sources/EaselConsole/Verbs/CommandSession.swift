@@ -24,10 +24,10 @@ package final class CommandSession: Sendable {
     case proposed(Proposal)
   }
 
-  struct Question: Equatable {
-    let number: Int
-    let text: String
-    let isSecret: Bool
+  package enum Question: Sendable {
+    case text(String, isSecret: Bool)
+    /// The answer to these is `yes` or `no`. Declining a confirmation ends the command.
+    case yesOrNo(String), confirmation(String), recoveryKey(Secret)
   }
 
   struct State {
@@ -35,6 +35,8 @@ package final class CommandSession: Sendable {
     var transcript = ""
     var output = ""
     var progress = ""
+    /// The headings and rows of the last table in the output, and its text there.
+    var table: (headings: [String], rows: [[String]], text: String)?
     var question: Question?
     var answers: [String] = []
     var isCancelled = false
@@ -58,15 +60,29 @@ package final class CommandSession: Sendable {
     }
   }
 
+  /// Whether it has ended, or waits for an answer.
+  package var needsUser: Bool { state.withLock { $0.question != nil || $0.end != nil } }
+
+  func cancel() { state.withLock { $0.isCancelled = true } }
+
+  func answer(_ text: String) {
+    state.withLock { state in
+      state.question = nil
+      state.answers.append(text)
+    }
+  }
+
+  package func noteTable(headings: [String], rows: [[String]], text: String) {
+    state.withLock { $0.table = (headings, rows, text) }
+  }
+
   package func show(progress: String) { state.withLock { $0.progress = progress } }
   package func end(_ end: End) { state.withLock { $0.end = end } }
 
   /// Blocks until the user has answered; nil if they have left.
-  package func ask(_ text: String, isSecret: Bool, pause: () -> Void) -> String? {
-    let lines = text.split(separator: "\n").map(\.trimmed)
+  package func ask(_ question: Question, pause: () -> Void) -> String? {
     let number = state.withLock { state in
-      state.transcript += lines.dropLast().map { $0 + "\n" }.joined()
-      state.question = Question(number: state.answers.count, text: lines.last ?? "", isSecret: isSecret)
+      state.question = question
       return state.answers.count
     }
     while state.withLock({ $0.question != nil && !$0.isCancelled }) { pause() }

@@ -176,12 +176,8 @@ struct Shortcut: Sendable {
     for (name, values) in call.values {
       call.values[name] = asked.contains(name) ? [] : values.map { $0 == "{path}" ? path ?? "" : $0 }
     }
-    if call.command.path == ["site", "set"], var spec = surroundings.site?.snapshot.site.spec {
-      spec.automation = spec.givenAutomation ?? .standard
-      for setting in SiteSetting.all where asked.contains(setting.name) {
-        call.values[setting.name] = setting.get(spec).filter { $0 != "none" }
-      }
-    }
-    return CommandScreen(call, title: title, asked: Set(asked), outputPath: savesOutput ? path : nil, surroundings.site)
+    var screen = CommandScreen(call, title: title, asked: Set(asked), outputPath: savesOutput ? path : nil)
+    if path != nil { screen.needsReview = false }
+    return screen
   }
 }

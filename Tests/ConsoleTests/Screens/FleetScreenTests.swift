@@ -29,7 +29,7 @@ struct FleetScreenTests {
     await player.press(.enter)
     #expect(player.shows("controlPlane.replicas: 3 at the site"), "\(player.screen)")
     await player.press(.c("="))
-    #expect(player.shows("keep"), "\(player.screen)")
+    #expect(player.shows("What the site has"), "\(player.screen)")
     for size in [Size(width: 200, height: 60), Size(width: 40, height: 10), Size(width: 20, height: 4)] {
       let other = Player(nil, size: size) { $0 = opened }
       await other.press(.tab, .tab, .tab)

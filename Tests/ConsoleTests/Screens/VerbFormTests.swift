@@ -17,7 +17,7 @@ struct VerbFormTests {
     var (missing, options) = (Set<String>(), Set<String>())
     func walk(_ definition: CommandDefinition, _ path: [String]) {
       if let command = commands.first(where: { $0.path == path }) {
-        let fields = CommandScreen(CommandCall(command), nil).plainForm?.fields.map(\.id) ?? []
+        let fields = CommandScreen(CommandCall(command)).plainForm?.fields.map(\.id) ?? []
         options.formUnion(Set(definition.options.map(\.name) + definition.arguments.map(\.name)).subtracting(fields))
       } else if definition.run != nil, !path.isEmpty {
         missing.insert(path.joined(separator: " "))

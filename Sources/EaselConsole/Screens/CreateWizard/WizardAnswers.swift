@@ -45,6 +45,6 @@ struct WizardAnswers {
 extension Form {
   fileprivate mutating func suggest(_ options: [Option], for field: EaselTerminal.Field) {
     if field.suggestions.options != options { self[field.id]?.suggestions = Suggestions(options, for: field.text) }
-    self[field.id]?.keys = options.isEmpty ? "" : tr("Type a value, or take one with the arrows.")
+
   }
 }

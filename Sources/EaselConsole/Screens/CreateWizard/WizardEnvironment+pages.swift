@@ -57,7 +57,8 @@ extension WizardEnvironment {
     for key in needed.file.canBeTyped ? needed.keys : [] {
       fields.append(
         EaselTerminal.Field(
-          "credential.\(key)", key, .text(TextField(credentials.values[key] ?? "", isSecret: true)),
+          "credential.\(key)", FieldLabel.text(for: key),
+          .text(TextField(credentials.values[key] ?? "", isSecret: true)),
           help: tr("It is stored encrypted and never shown.")))
     }
     return fields
@@ -74,7 +75,8 @@ extension WizardEnvironment {
       value = .text(TextField(values[field.name] ?? "", limit: 1000))
     }
     return EaselTerminal.Field(
-      "environment.\(field.name)", field.name, value, help: "\(field.help).", placeholder: field.example,
+      "environment.\(field.name)", FieldLabel.text(for: field.name), value, help: "\(field.help).",
+      placeholder: field.example,
       standard: field.standard ?? "", isPermanent: field.isPermanent)
   }
 
