@@ -147,7 +147,11 @@ let scaleCommand = CommandDefinition(
           field: FormField("Pools", example: "gpu=2")),
         .value(
           "set", "NAME=VALUE", "In controller mode: a field of the environment, or POOL.FIELD for one pool",
-          repeats: true, field: FormField("Values", example: "region=eu-central-1")),
+          repeats: true,
+          field: FormField(
+            "Values", example: "region=eu-central-1",
+            help:
+              "In controller mode: a field of the environment. For one pool, put its name and a dot before the field")),
       ] + hostOptions + clusterChangeOptions, formats: OutputFormat.all
     ) { invocation in
       let snapshot = try invocation.snapshot

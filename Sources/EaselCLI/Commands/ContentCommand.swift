@@ -68,7 +68,8 @@ let contentCommand = CommandDefinition(
       ], formats: OutputFormat.structures, run: pullContent),
     contentPushCommand,
     CommandDefinition(
-      name: "wanted", summary: "List what this site needs and has, for: easel content pull --for",
+      name: "wanted", summary: "List what this site needs and has, for a machine with a network",
+      discussion: "Save it to a file, and give that file to: easel content pull --for",
       options: [
         .value(
           "version", "VERSION", "v1.36, or v1.36.1; can be repeated", repeats: true,
@@ -91,7 +92,7 @@ let contentCommand = CommandDefinition(
       options: [
         .value(
           "to", "DIR", "The folder to copy to (default: the site's)", completes: .newFiles,
-          field: FormField("Folder", example: "/media/stick/content"))
+          field: FormField("Copy it to", example: "/srv/content"))
       ],
       formats: OutputFormat.structures, run: add),
     CommandDefinition(

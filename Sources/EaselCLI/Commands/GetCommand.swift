@@ -6,7 +6,10 @@ let getCommand = CommandDefinition(
   arguments: [
     ArgumentDefinition(
       name: "TYPE", help: (Kind.plurals + ["packs"] + WorkloadType.allCases.map(\.rawValue)).joined(separator: ", "),
-      completes: .types, field: FormField("Kind of object", example: "clusters")),
+      completes: .types,
+      field: FormField(
+        "Kind of object", example: "clusters", help: "Besides the site's own objects: packs, pods, claims and warnings")
+    ),
     ArgumentDefinition(
       name: "NAME", help: "Only the objects with these names", required: false, repeats: true, completes: .named,
       field: FormField("Names", example: "edge", empty: "all")),

@@ -41,7 +41,7 @@ extension SiteSetting {
         "A folder on the site's machine, a stick such as stick:copies, a server such as ssh://easel@nas/copies, or a cloud such as rclone:s3:copies"
     ),
     "backup-key": FormField(
-      "Encrypt them to", example: "new", empty: "a new key",
+      "Key for the copies", example: "new", empty: "automatic",
       help:
         "Usually you leave this as it is: the first target gets a key, and you get its recovery key. Type new to replace the key, or paste the public key of another site"
     ),

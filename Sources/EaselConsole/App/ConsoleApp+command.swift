@@ -17,7 +17,7 @@ extension ConsoleApp {
       .operation(let action, let name, _) where refuses(action, on: Subject(kind: .operation, name: name)):
       return []
     case .open(let screen): return open(screen())
-    case .command(let call): return open(CommandScreen(call, surroundings.site))
+    case .command(let call): return open(CommandScreen(call))
     case .root(let tab): return root(tab)
     case .cluster(let action, let name):
       return run(

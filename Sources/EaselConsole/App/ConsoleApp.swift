@@ -91,11 +91,12 @@ package struct ConsoleApp: Application {
       self.size = size
       return []
     case .resumed: return look() + idleTimer
-    case .key(let key): return handle(key) + idleTimer
+    case .key(let key): return guardingRecoveryKey { $0.handle(key) } + idleTimer
     case .paste(let text):
-      paste(text)
+      // A form trims for itself, as it knows which fields are secret.
+      paste(top.plainForm != nil && question == nil && !prompt.isOpen ? text : text.trimmed)
       return []
-    case .mouse(let mouse): return handle(mouse)
+    case .mouse(let mouse): return guardingRecoveryKey { $0.handle(mouse) }
     case .timer(let name): return timer(name)
     case .message(let message): return handle(message)
     case .ending:

@@ -133,7 +133,8 @@ struct KeyBook: Sendable {
     CommandLogScreen.keys,
     SettingsScreen.keys, ThemeScreen.keys, ContentScreen.keys, ContentFilesScreen.keys, CompareScreen.keys,
     CompareScreen.changeKeys, EditScreen.keys, ApplyScreen.keys, PlanStepsScreen.keys, TextScreen.keys,
-    CommandScreen.keys, CommandListScreen.keys, FilePicker.keys, PodLogScreen.keys, ClusterSectionsScreen.keys,
+    CommandScreen.keys, ReviewPage.keys, CommandListScreen.keys, FilePicker.keys, PodLogScreen.keys,
+    ClusterSectionsScreen.keys,
     PodScreen.keys, FleetScreen.keys, SiteReportScreen.keys,
   ].map(Shortcut.adding)
 

@@ -90,7 +90,7 @@ extension PlainConsole {
       for text in notes + changed + ["  " + rest] { sayLines(text) }
       return
     }
-    let intro = isNextStep ? nil : app.top.plainIntro.map { "  " + $0 }
+    let intro = isNextStep && !(app.top is CommandScreen) ? nil : app.top.plainIntro.map { "  " + $0 }
     for text in notes + [intro].compactMap({ $0 }) + page.body { sayLines(text) }
     say("  " + tr("actions: \(actions(app))"))
   }
@@ -214,6 +214,7 @@ extension PlainConsole {
       let remedies = page.count == 0 ? [] : [tr("a number opens")]
       return (ahead + remedies + planWords(app) + ["back"]).joined(separator: ", ")
     }
+    if (app.top as? CommandScreen)?.review != nil { return tr("yes to confirm") + ", back" }
     guard app.top.plainForm == nil else {
       let words =
         (app.top.steps.hasPrevious ? ["previous"] : [])

@@ -112,7 +112,9 @@ struct CommandForm {
   mutating func mark(_ error: EaselError) -> Bool {
     let named = error.message.split { " ,;:".contains($0) }
     guard let parameter = named.compactMap({ word in asked.first { $0.spelling == word } }).first else { return false }
-    form.setError(words(for: error), for: parameter.name)
+    // Such as "needs --via HOST".
+    let isMissing = named.suffix(3).starts(with: ["needs", parameter.spelling[...]])
+    form.setError(isMissing ? tr("required") : words(for: error), for: parameter.name)
     form.focus(on: parameter.name)
     return true
   }

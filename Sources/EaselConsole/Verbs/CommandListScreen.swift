@@ -39,6 +39,6 @@ struct CommandListScreen: ListScreen {
     if let subject = object, let first = command.parameters.first, first.objects == subject.kind {
       call.values[first.name] = [subject.name]
     }
-    return [.replace(CommandScreen(call, surroundings.site))]
+    return [.replace(CommandScreen(call))]
   }
 }

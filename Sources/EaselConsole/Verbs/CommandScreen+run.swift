@@ -16,8 +16,8 @@ extension CommandScreen {
     let changes = input.changes(in: call)
     guard needsReview, !changes.isEmpty else { return start(surroundings) }
     let intro = changes.settings.isEmpty ? tr("With these values:") : tr("This will change:")
-    let top = [[Span(heading, .heading)], [Span(tr("Nothing has changed yet."), .muted)], [], [Span(intro)]]
-    page = .review(ReviewPage(lines: top + changes.lines(), confirm: tr("Apply")))
+    let outro = [[], [Span(tr("Nothing has changed yet."), .muted)]]
+    page = .review(ReviewPage(lines: top + [[Span(intro, .heading)]] + changes.lines() + outro, confirm: tr("Apply")))
     return []
   }
 
@@ -52,7 +52,8 @@ extension CommandScreen {
     guard let session else { return [] }
     state = session.state.withLock { $0 }
     func lines(asking text: String) -> [[Span]] {
-      [[[Span(heading, .heading)]], input.changes(in: call).lines(), printed, [[Span(text, .warning)]]]
+      top
+        + [input.changes(in: call).lines(), printed, [[Span(text, .warning)]]]
         .filter { !$0.isEmpty }.flatMap { $0 + [[]] }
     }
     switch state.question {
@@ -119,7 +120,7 @@ extension CommandScreen {
   }
 
   private func result(_ verdict: [[Span]]) -> any ConsoleScreen {
-    ResultScreen(title: title, tab: tab, page: [[Span(heading, .heading)], []] + verdict + printed, output: output)
+    ResultScreen(title: title, tab: tab, page: top + verdict + printed, output: output)
   }
 
   /// Nil unless a table is all that the command has printed.

@@ -24,7 +24,8 @@ struct CommandScreen: ConsoleScreen {
   /// What follows a success, in the place of the result.
   var onSuccess: [Request] = []
   /// Nil unless the command runs.
-  var session: CommandSession?
+  var session: CommandSession? { didSet { owner = session.map(SessionOwner.init) } }
+  private var owner: SessionOwner?
   var state = CommandSession.State()
   /// The bytes of the transcript that the user has confirmed, and that are not shown again.
   var confirmedLength = 0
@@ -35,7 +36,7 @@ struct CommandScreen: ConsoleScreen {
 
   /// - Parameter asked: the parameters of the form; without any, there is no form. Nil for all.
   init(
-    _ call: CommandCall, title: String? = nil, asked: Set<String>? = nil, outputPath: String? = nil, _: SiteView? = nil
+    _ call: CommandCall, title: String? = nil, asked: Set<String>? = nil, outputPath: String? = nil
   ) {
     self.call = call
     self.outputPath = outputPath
@@ -64,7 +65,7 @@ struct CommandScreen: ConsoleScreen {
   var hasForm: Bool { !input.form.fields.isEmpty }
   var review: ReviewPage? { if case .review(let review) = page { review } else { nil } }
   var showsRecoveryKey: Bool { if case .recoveryKey = page { true } else { false } }
-  var keyMap: KeyMap { isTyping ? FormKeys.keys : review != nil ? PlanScreen.keys : Self.keys }
+  var keyMap: KeyMap { isTyping ? FormKeys.keys : review != nil ? ReviewPage.keys : Self.keys }
   var isTyping: Bool { plainForm != nil }
   var isFlow: Bool { true }
   var wantsTicks: Bool { if case .running = page { true } else { false } }
@@ -113,7 +114,7 @@ struct CommandScreen: ConsoleScreen {
   }
 
   func offers(_ action: ActionID) -> Bool {
-    isTyping || review != nil && ["open", "tab.next", "tab.previous"].contains(action)
+    isTyping || review != nil
   }
 
   mutating func begin(_ surroundings: Surroundings) -> [Request] {
@@ -216,9 +217,12 @@ struct CommandScreen: ConsoleScreen {
     }
   }
 
+  /// The heading, unless the title above the page says the same.
+  var top: [[Span]] { (heading == title ? [] : [[Span(heading, .heading)]]) + [[]] }
+
   /// The heading, and the values that the form does not ask for.
   var head: [[Span]] {
-    [[Span(heading, .heading)], []] + (input.fixed.isEmpty ? [] : input.fixed.lines() + [[]])
+    top + (input.fixed.isEmpty ? [] : input.fixed.lines() + [[]])
   }
 
   /// What the command has printed since the last confirmation.
@@ -259,4 +263,12 @@ struct CommandScreen: ConsoleScreen {
   mutating func lines(_ surroundings: Surroundings) -> [PlainLine] {
     (review?.lines ?? body).map { PlainLine($0.plainText) }
   }
+}
+
+/// Ends a command whose page is gone, however that was closed. The command would otherwise wait for an answer for ever.
+private final class SessionOwner {
+  private let session: CommandSession
+
+  init(_ session: CommandSession) { self.session = session }
+  deinit { session.cancel() }
 }

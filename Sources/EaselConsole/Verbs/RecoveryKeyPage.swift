@@ -69,16 +69,16 @@ struct RecoveryKeyPage {
 }
 
 extension ConsoleApp {
-  /// Handles a key. If that would close the page of a recovery key, or quit, it asks first.
-  mutating func handleGuardingRecoveryKey(_ key: Key) -> [ConsoleEffect] {
+  /// Handles a key or a click. If that would close the page of a recovery key, or quit, it asks first.
+  mutating func guardingRecoveryKey(_ handle: (inout ConsoleApp) -> [ConsoleEffect]) -> [ConsoleEffect] {
     guard question == nil,
       let index = stack.firstIndex(where: {
         $0.screen.isFlow && ($0.screen as? CommandScreen)?.showsRecoveryKey == true
       }),
       let session = (stack[index].screen as? CommandScreen)?.session
-    else { return handle(key) }
+    else { return handle(&self) }
     let before = Array(stack[...index])
-    let effects = handle(key)
+    let effects = handle(&self)
     let quit = effects.first { if case .quit = $0 { true } else { false } }
     guard quit != nil || !stack.contains(where: { $0.number == before[index].number }) else { return effects }
     stack = before

@@ -8,6 +8,9 @@ struct ReviewPage {
   var isConfirmFocused = false
   var pager = PagerState(wraps: true)
 
+  static let keys = KeyMap(
+    "review", PlanScreen.keys.filtered { ["open", "tab.next", "tab.previous"].contains($0) }.bindings)
+
   mutating func draw(on canvas: Canvas) {
     let height = max(0, canvas.height - 2)
     Pager(lines).draw(&pager, on: canvas.part(Rect(x: 1, width: canvas.width - 1, height: height)))

@@ -31,7 +31,7 @@ struct AllFormsTests {
     }
     let wrong = texts.filter { text in
       text.contains("--") || text == "not set"
-        || text.split { !$0.isLetter && $0 != "-" }.contains(where: Self.placeholders.contains)
+        || text.split { !$0.isLetter && !$0.isNumber && $0 != "-" }.contains(where: Self.placeholders.contains)
     }
     #expect(wrong == [], "\(place)")
     var moved = form

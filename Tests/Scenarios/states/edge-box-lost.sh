@@ -10,11 +10,15 @@ build() {
   open_site
   press box1 8
   run_action box1 'Choose where copies of the site go'
-  see box1 backup-to
+  see box1 'Send copies to'
   type_in box1 stick:EASEL
   press box1 C-n
-  see box1 'The recovery key is' 300
+  see box1 'This will change'
+  press box1 Tab Enter
+  see box1 'Your recovery key' 300
   screen_of box1 | grep -oE '([0-9A-Z]{4}-){7}[0-9A-Z]{4}' >"$WORK/recovery-key"
+  answer box1 "$(cut -d- -f8 "$WORK/recovery-key")"
+  see box1 'From now on' 300
 
   remember_sales
   press box1 2

@@ -137,7 +137,7 @@ enum RegistryLogin {
   static func field(_ text: String) -> Field {
     Field(
       id, tr("Login"), .text(TextField(text, limit: 8192, isSecret: true)),
-      help: tr("USER:PASSWORD for the registry or proxy. It is stored encrypted and never shown."))
+      help: tr("The user and the password, such as alice:secret. It is stored encrypted and never shown."))
   }
 
   /// - Returns: the secret by its name; nothing for an empty text.

@@ -38,7 +38,8 @@ struct NewProfileScreen: FormScreen {
       Field(
         "order", tr("Order"), .text(TextField("", limit: 1000)),
         help: tr(
-          "Edit it to reorder the packs; NAME@VERSION takes another version. The pod network always comes first.")),
+          "Edit it to reorder the packs; an @ and a version after a name choose that version. The pod network always comes first."
+        )),
       Self.folderField,
     ])
   }
