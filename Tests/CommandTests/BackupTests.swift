@@ -49,7 +49,7 @@ import Testing
     try #require(restored.status == 0, "\(restored.errors)")
     #expect(try await copy.easel("audit", "verify").status == 0)
     let audit = try await copy.easel("audit", "list").output
-    #expect(audit.contains("backup site") && audit.contains("restore site"), "\(audit)")
+    #expect(audit.contains("back up site") && audit.contains("restore site"), "\(audit)")
     let original = try JSON(try await site.easel("get", "tasks", "-o", "json").output)["items"]?.array ?? []
     let copied = try JSON(try await copy.easel("get", "tasks", "-o", "json").output)["items"]?.array ?? []
     let open = copied.filter { $0["status.state"] != .string("Succeeded") }

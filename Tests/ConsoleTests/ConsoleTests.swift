@@ -147,6 +147,7 @@ struct ConsoleTests {
     for (name, phase) in [("run-1", EaselModel.Operation.Phase.running), ("run-2", .running), ("wait-1", .blocked)] {
       var other = snapshot.operations[1]
       (other.metadata.name, other.metadata.uid, other.status.phase) = (name, UID(name), phase)
+      other.status.message = "no host is free"
       snapshot.operations.append(other)
     }
     func said(engine: Bool) async -> String? {
@@ -158,7 +159,7 @@ struct ConsoleTests {
       return player.user.farewell
     }
     let rest =
-      "operation wait-1 is blocked; operation upgrade-lab-2 has stopped and needs you to act; "
+      "operation wait-1 is blocked: no host is free; operation upgrade-lab-2 has stopped and needs you to act; "
       + "see them with: easel get operations"
     #expect(await said(engine: true) == "operations run-1, run-2 continue; \(rest)")
     #expect(await said(engine: false) == "operations run-1, run-2 are waiting: no engine is running; \(rest)")

@@ -70,13 +70,14 @@ struct TimelineTests {
     let site = try await Player.withCluster().1.snapshot()
     let intents: [Intent] =
       WorkflowCommand.all.map { .run($0.verb, cluster: "edge") }
-      + HostAction.allCases.flatMap { action in ["host2", "host6"].map { Intent.host(action, names: [$0]) } }
+      + HostAction.allCases.flatMap { action in ["sim-2", "sim-6"].map { Intent.host(action, names: [$0]) } }
     let plans = intents.compactMap { try? Preview.of($0, as: Actor(name: "alice"), in: site) }
     #expect(plans.count > 10)
     for plan in plans {
       let lines = PlanLines.lines(plan, learnt: nil).map(\.plainText)
-      #expect(!plan.summary.contains("host host") && !plan.summary.contains("backup cluster") || plan.operation == nil)
-      #expect(!lines.contains { $0.contains("  none") || $0.hasPrefix("Effect") && $0.contains("about") })
+      #expect(!plan.summary.contains("backup cluster"))
+      #expect(
+        !lines.contains { $0.split(separator: " ").contains("none") || $0.hasPrefix("Effect") && $0.contains("about") })
       for host in plan.hosts { #expect(lines.contains { $0.hasPrefix("  \(host) ") }, "\(lines)") }
     }
     #expect(TaskVerb.takeOver.impact.words == "joins this site")

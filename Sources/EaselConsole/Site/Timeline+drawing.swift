@@ -97,7 +97,7 @@ extension Timeline {
       for seconds in stride(from: 0, through: Int(timeline.end), by: tick) {
         let text =
           timeline.end < 3600 ? "\(seconds / 60):\(two(seconds % 60))" : "\(seconds / 3600)h\(two(seconds / 60 % 60))"
-        write(text, at: column(Double(seconds)), in: &cells) { _ in .muted }
+        write(text, .muted, at: column(Double(seconds)), in: &cells)
       }
       return indent + cells.joiningRuns
     }
@@ -113,7 +113,7 @@ extension Timeline {
         let labels = block.segment.labels
         let isNamed = paint(range, solidUntil: block.solidEnd, block.segment.role, labels, in: &cells)
         guard !isNamed, let label = labels.last, block.start >= captionEnd else { continue }
-        write(label, at: block.start, in: &captions) { _ in block.segment.state == .doing ? .accent : .muted }
+        write(label, Style(block.segment.role), at: block.start, in: &captions)
         captionEnd = block.start + label.count + 1
       }
       for (number, wait) in timeline.waits.enumerated() where index == 0 {
@@ -168,20 +168,26 @@ extension Timeline {
       } else if range.count > 1 {
         cells[last] = Span(" ")
       }
-      // Only a solid bar shows its length behind a label.
-      let room = range.count - (last < solidEnd && !isDense ? 1 : 3)
-      let padded = labels.map { " \($0) " } + labels.suffix(1)
-      guard let label = padded.first(where: { CellText.width(of: $0) <= room }) else { return false }
-      let start = range.lowerBound + (range.count - CellText.width(of: label) - 1) / 2
-      write(label, at: start, in: &cells) { Style(role, $0 < solidEnd && !isDense ? .reverse : []) }
-      return true
+      // A label stays on one side of the present, and leaves some of the shade visible.
+      let border = min(max(solidEnd, range.lowerBound), last)
+      let sides = [
+        (start: range.lowerBound, room: border - range.lowerBound, style: Style(role, isDense ? [] : .reverse)),
+        (start: border + 1, room: last - border - 2, style: Style(role)),
+      ]
+      for side in sides {
+        let padded = labels.map { " \($0) " } + labels.suffix(1)
+        guard let label = padded.first(where: { CellText.width(of: $0) <= side.room }) else { continue }
+        write(label, side.style, at: side.start + (side.room - CellText.width(of: label) + 1) / 2, in: &cells)
+        return true
+      }
+      return false
     }
 
     /// Leaves out a text that does not fit.
-    private func write(_ text: String, at start: Int, in cells: inout [Span], style: (Int) -> Style) {
+    private func write(_ text: String, _ style: Style, at start: Int, in cells: inout [Span]) {
       let letters = CellText.cells(of: text).flatMap { $0.width == 2 ? [$0.text, ""] : [$0.text] }
       guard start + letters.count <= columns else { return }
-      for (column, letter) in zip(start..., letters) { cells[column] = Span(letter, style(column)) }
+      for (column, letter) in zip(start..., letters) { cells[column] = Span(letter, style) }
     }
   }
 }

@@ -44,7 +44,9 @@ struct Timeline {
     let members = Set(plan.machines.values).union(plan.hosts)
     let parts = plan.timing.filter { !Self.targetSteps.contains($0.step) }.flatMap { $0.parts ?? [] }
     let target = parts.first { !members.contains($0.name) }?.name ?? tr("this site")
+    _ = index(of: target)
     add(OperationForecast(plan.timing), started: [:], target: target)
+    if lanes[0].segments.isEmpty { lanes.removeFirst() }
   }
 
   init(_ operation: Operation, _ site: SiteView) {

@@ -140,7 +140,7 @@ struct OperationScenarios {
     #expect(player.shows("there is nothing to follow"), "\(player.screen)")
   }
 
-  @Test func `why it stopped is said once in full`() async throws {
+  @Test func `why it stopped is said once in full, and in the log`() async throws {
     let site = PlaySite(hosts: 3)
     site.fillDisk("sim-1", true)
     let player = Player(site, size: Size(width: 200, height: 60))
@@ -149,7 +149,8 @@ struct OperationScenarios {
     await player.confirmPlan()
     site.finish()
     await player.look()
-    #expect(player.screen.split(separator: "no space left").count == 2, "\(player.screen)")
+    #expect(player.screen.split(separator: "no space left").count == 3, "\(player.screen)")
+    #expect(player.shows("failed: DiskFull: no space left"), "\(player.screen)")
     #expect(player.shows("disk full"), "\(player.screen)")
   }
 

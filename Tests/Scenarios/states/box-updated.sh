@@ -11,7 +11,7 @@ build() {
   open_clusters
   press box1 u
   see box1 'shop-os@2 Kubernetes'
-  answer box1 ""
+  press box1 C-n
   see box1 'cannot go back' 180
   confirm_plan Upgrade
   see box1 "upgrade cluster $CLUSTER Running" 120

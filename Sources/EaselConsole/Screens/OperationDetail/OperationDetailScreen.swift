@@ -24,6 +24,7 @@ struct OperationDetailScreen: ConsoleScreen {
     self.closesWhenDone = closesWhenDone
   }
 
+  var drawsPanes: Bool { true }
   var wantsTicks: Bool { closesWhenDone || !log.isComplete }
 
   mutating func begin(_ surroundings: Surroundings) -> [Request] {

@@ -46,7 +46,7 @@ struct OperationLog {
       }
     }
     let tasks = Dictionary(
-      grouping: site.snapshot.tasks.lazy.filter { $0.spec.operation?.uid == operation.uid }, by: \.spec.item)
+      grouping: site.snapshot.tasks.of(operation.uid), by: \.spec.item)
     sections = parts.suffix(Self.maxSections).map { step, item in
       let earlier = (tasks[item.name] ?? []).filter { task in
         task.name != item.task && WorkflowIndex.stages(of: step.name).contains(task.spec.step)

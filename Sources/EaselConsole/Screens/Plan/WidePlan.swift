@@ -21,10 +21,10 @@ struct WidePlan {
 
   /// - Returns: the number of lines below the longer column.
   mutating func draw(_ pager: inout PagerState, on canvas: Canvas) -> Int {
-    let room = min(canvas.height / 2, max(canvas.height / 4, canvas.height - steps.count - 2))
+    let room = min(canvas.height / 2, max(canvas.height / 4, canvas.height - max(steps.count, effects.count) - 2))
     let lanes = timeline.lines(width: canvas.width - 5, room: room, glyphs: canvas.glyphs)
     let height = canvas.height - (lanes.isEmpty ? 0 : lanes.count + 2)
-    let left = canvas.width * 2 / 5
+    let left = canvas.width / 2 - 3
     Pager(effects).draw(&pager, on: canvas.part(Rect(width: left, height: height)))
     Pager(steps).draw(&stepPager, on: canvas.part(Rect(x: left + 3, width: canvas.width - left - 3, height: height)))
     let chart = canvas.part(Rect(y: height, width: canvas.width - 1, height: canvas.height - height)).pane([
