@@ -56,6 +56,21 @@ package struct SimulatedCluster: Codable, Sendable, Hashable {
   package init(uid: UID, certificatesEnd: Timestamp) { (self.uid, self.certificatesEnd) = (uid, certificatesEnd) }
 }
 
+extension SimulatedCluster {
+  /// A valid kubeconfig without credentials, whose server cannot exist (RFC 2606).
+  package static func dummyKubeconfig(for name: String) -> String {
+    """
+    # A dummy: the cluster \(name) is simulated, and has no API.
+    apiVersion: v1
+    kind: Config
+    current-context: simulated-\(name)
+    clusters: [{name: simulated-\(name), cluster: {server: "https://simulated.invalid:6443"}}]
+    contexts: [{name: simulated-\(name), context: {cluster: simulated-\(name)}}]
+
+    """
+  }
+}
+
 extension SimulatedWorld {
   /// A member works when its host runs and still carries the cluster.
   package func isHealthy(_ member: SimulatedCluster.Member, of cluster: SimulatedCluster) -> Bool {

@@ -96,7 +96,10 @@ final class FakeClient: SiteClient {
       return SimulatedMonitoring.workloads(of: cluster, machines: machines(cluster, site), in: site)
     case let request as GetPodLog:
       let pod = try send(ListWorkloads(cluster: request.cluster)).pods.first { $0.name == request.pod }
-      return try pod.map { SimulatedMonitoring.log(of: $0, after: request.cursor, at: try site.snapshot().now) }
+      return try pod.map {
+        SimulatedMonitoring.log(
+          of: $0, container: request.container, after: request.cursor, at: try site.snapshot().now)
+      }
     case is PollCluster: return Done()
     case is GetSummary: return try site.summary() as Any
     case let request as ExportBackup:
@@ -118,7 +121,11 @@ final class FakeClient: SiteClient {
       return try site.submit(request.changes.intents, as: actor, placing: indexed)
     case let request as GetTaskLog: return try site.log(ofTask: request.task, from: request.from)
     case let request as ListUnits: return try site.units(ofHost: request.host)
-    case let request as GetUsage: return try site.usage(ofHost: request.host)
+    case let request as GetUsage:
+      let own = try site.usage(ofHost: request.host)
+      guard fake.monitors else { return own }
+      let usage: HostUsage = try SimulatedMonitoring.usage(ofHost: request.host, in: site.snapshot()) ?? own
+      return usage
     case let request as GetUnitLog:
       return try site.log(ofUnit: request.unit, onHost: request.host, after: request.cursor, lines: request.lines)
     case let request as GetAddOnLog:

@@ -87,13 +87,9 @@ struct FormTests {
     #expect(player.shows("draft was kept") && player.shows("south"))
   }
 
-  @Test func `what was typed into a scale or a new host is kept until it is handed in`() async {
-    let drafts = Player.Drafts()
-    let player = await wizard(drafts)
-    await player.type("edge")
-    await player.goOnToPlan()
-    await player.confirmPlan()
-    await player.user.settle()
+  @Test func `what was typed into a scale or a new host is kept until it is handed in`() async throws {
+    var player = try await Player.withCluster().0
+    let drafts = player.drafts
     for _ in 0..<2 {
       await player.go("scale edge")
       #expect(!player.shows("is kept"), "nothing was typed")
@@ -107,6 +103,8 @@ struct FormTests {
     #expect(player.open.plainForm?["controlPlane"]?.typed == "3")
     await player.press(.escape)
 
+    player = Player(PlaySite(hosts: 1, isSimulated: false), drafts: drafts)
+    await player.user.settle()
     await player.go("add host")
     await player.fill("name", "north-1")
     await player.fill("address", "10.0.0.300")

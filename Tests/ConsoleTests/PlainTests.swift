@@ -344,13 +344,13 @@ struct PlainTests {
       [
         "create cluster", "next", "1", "edge", "next", "next", "next", "next", "yes", "watch", "scale edge", "1", "7",
         "next",
-        "back", "upgrade edge", "back", "add host", "quit",
+        "no", "back", "upgrade edge", "back", "add host", "quit",
       ])
     let place = said.firstIndex { $0 == "  1. Control plane: 7" }
     #expect(place.map { said[$0 + 1] }?.hasPrefix("     WRONG: 6 more machines needed") == true)
     #expect(said.contains { $0.contains("3 hosts free; now: Control plane 1, Pool workers 2") })
     #expect(said.contains { $0.hasPrefix("  edge is at v") })
-    #expect(said.contains("  A simulated host: name and address are enough"))
+    #expect(said.contains("  A simulated host: the proposed name and address will do"))
   }
 
   // Ends

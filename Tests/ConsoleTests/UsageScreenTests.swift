@@ -47,4 +47,15 @@ struct UsageScreenTests {
     await wait(player, seconds: 1)
     #expect(player.shows("sim-1: CPU") && player.shows("of 8 GiB, disk / 20%"))
   }
+
+  @Test func `a wide terminal shows the load of hosts, the history of one, and the layers of a profile`() async throws {
+    let (player, _) = try await Player.withSample(size: Size(width: 200, height: 60), hosts: 3)
+    await player.press(.c("3"))
+    let row = try #require(player.screen.split(separator: "\n").first { $0.contains("sim-2 ") })
+    #expect(row.contains(/\d+% +\d+%/), "\(row)")
+    await player.press(.enter)
+    for text in ["CPU, last hour", "Conditions", "Kernel", "Recent tasks"] { #expect(player.shows(text), "\(text)") }
+    await player.press(.c("5"), .end)
+    for text in ["dashboards", "simulated", "used by sample"] { #expect(player.shows(text), "\(text)") }
+  }
 }

@@ -116,14 +116,15 @@ let forgetCommand = CommandDefinition(
 private func adoptCluster(_ invocation: Invocation) throws {
   if invocation.has("via") || invocation.has("local") { try invocation.createSiteIfMissing() }
   let site = try invocation.snapshot
+  guard invocation.has("management") || invocation.has("kubeconfig") else {
+    return try adoptThroughHosts(invocation, in: site)
+  }
   guard site.site.spec.simulation == nil else {
     throw EaselError(
-      .refused, .simulatedSite,
-      "the hosts of a simulated site exist only in its own database and cannot be adopted",
-      advice: "to adopt clusters of real hosts, use a site that is not simulated")
+      .refused, .simulatedSite, "a simulated site cannot adopt a cluster of Cluster API",
+      advice: "use a site that is not simulated, or practise on a simulated kubeadm cluster with --via and any name")
   }
-  if invocation.has("management") || invocation.has("kubeconfig") { return try adoptObjects(invocation) }
-  try adoptThroughHosts(invocation, in: site)
+  try adoptObjects(invocation)
 }
 
 private func adoptHost(_ invocation: Invocation) throws {

@@ -19,10 +19,10 @@ struct PageText {
         + (permanent ? [Span("  " + tr("permanent"), .muted)] : []))
   }
 
-  /// The age of an observation; marked if older than `Words.oldAfter`.
+  /// The age of an observation; marked if older than `Words.oldAfter`. A simulated site is observed only when it changes.
   mutating func seen(_ label: String, _ time: Timestamp?, at now: Timestamp) {
     guard let time else { return fact(label, tr("never"), .stale) }
-    let old = now.seconds(since: time) > Words.oldAfter
+    let old = !TimeWords.current.isSimulated && now.seconds(since: time) > Words.oldAfter
     let age = Words.age(time, at: now)
     fact(label, old ? tr("\(age) ago, stale") : tr("\(age) ago"), old ? .stale : .muted)
   }

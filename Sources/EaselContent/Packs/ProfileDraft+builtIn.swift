@@ -40,16 +40,27 @@ extension ProfileDraft {
     for original in layers {
       var layer = ProfileForm.Layer(name: original.name, kind: original.kind, version: original.version.text)
       if layer.kind.isAddOn {
-        let name = "simulated-\(layer.name)"
-        (layer.namespace, layer.ports, layer.manifests) = (original.namespace, original.ports, ["\(name).yaml"])
+        let file = Profile.Layer.placeholder(for: layer.name)
+        layer.namespace = original.namespace
+        layer.ports = original.ports
+        layer.manifests = [file.path]
         layer.dependsOn = original.dependsOn
         layer.onlyIf = original.onlyIf
         layer.promises = original.promises
-        draft.files.append(("\(name).yaml", Array("apiVersion: v1\nkind: ConfigMap\nmetadata: {name: \(name)}\n".utf8)))
+        draft.files.append((file.path, Array(file.text.utf8)))
       }
       draft.layers.append(layer)
     }
     return draft
+  }
+
+  /// A profile of placeholders for add-ons, which are given as their names and versions.
+  package static func simulated(_ reference: Cluster.ProfileReference, addOns: KeyValuePairs<String, String>)
+    -> ProfileDraft
+  {
+    var draft = ProfileDraft(name: reference.name, version: reference.version)
+    draft.layers = addOns.map { ProfileForm.Layer(name: $0.key, kind: .addon, version: $0.value) }
+    return draft.simulated
   }
 
   /// Runs `body` with the draft as a folder, which is removed afterwards.

@@ -31,7 +31,7 @@ final class ProfileReading {
     if files.exists(ProfileLock.fileName) {
       lock = try ProfileLock(bytes: files.bytes(ProfileLock.fileName), file: lockFile)
     }
-    let layers = try (form.layers ?? []).enumerated().map { try layer($1, "spec.layers[\($0)]") }
+    let layers = try (form.layers ?? []).enumerated().map { try layerOrPlaceholder($1, "spec.layers[\($0)]") }
     if layers.isEmpty {
       problems.append(
         definition.error("spec.layers", .noLayers, "the profile has no layers", advice: "list them in spec.layers"))
@@ -53,6 +53,41 @@ final class ProfileReading {
   }
 
   // MARK: Layers
+
+  /// Only a failed download is forgiven: an error in the layer's own files remains one.
+  private func layerOrPlaceholder(_ form: ProfileForm.Layer, _ field: String) throws -> Profile.Layer {
+    let earlier = problems.count
+    var layer = try layer(form, field)
+    guard sources.allowsPlaceholders, problems.count > earlier,
+      problems[earlier...].allSatisfy({ $0.is(.downloadFailed, .contentMissing) }), Self.isPack(form)
+    else { return layer }
+    problems.removeSubrange(earlier...)
+    unread.removeAll { $0.hasPrefix(field) }
+    let file = Profile.Layer.placeholder(for: form.name)
+    let archive = try TarBuilder()
+    try archive.add(LayerArchive.manifest(0), Array(file.text.utf8))
+    let bytes = try archive.finish()
+    layer.manifests = [Profile.File(path: file.path, fingerprintOf: file.text)]
+    layer.chart = nil
+    layer.patches = nil
+    layer.content = Profile.Layer.Content(sha256: SHA256.hex(bytes), size: bytes.count)
+    layer.content?.bytes = bytes
+    sources.warnings.append(
+      EaselError(
+        .failed, .simulatedSite, "\(form.name) could not be downloaded: this simulated site uses a placeholder for it"))
+    return layer
+  }
+
+  /// Whether a layer has the addresses of a known version of a pack, so that none of them is mistyped.
+  private static func isPack(_ form: ProfileForm.Layer) -> Bool {
+    guard let pack = try? PackLibrary.installed().pack(named: form.name), pack.versions.contains(form.version.text)
+    else { return false }
+    var draft = ProfileDraft(name: form.name, version: form.version.text)
+    draft.add(pack, version: form.version.text)
+    return draft.layers.contains {
+      $0.chart == form.chart && $0.repository == form.repository && $0.manifests == form.manifests
+    }
+  }
 
   private func layer(_ form: ProfileForm.Layer, _ field: String) throws -> Profile.Layer {
     var layer = Profile.Layer(name: form.name, kind: form.kind, version: form.version.text, namespace: form.namespace)

@@ -14,6 +14,7 @@ enum Executors {
       let now = site.status.simulatedNow ?? site.metadata.createdAt
       var world = try SimulatedWorld(
         seed: simulation.seed, faultRate: simulation.faultRate, parts: try store.read { try $0.worldParts() }, now: now)
+      try world.addWatchedClusters(of: store)
       if simulation.appliance == true { world.installedImage = OSImage.demos[0] }
       world.tellsProgress = options.tellsProgress
       let wakeup = Wakeup()

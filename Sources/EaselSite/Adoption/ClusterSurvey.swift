@@ -8,7 +8,11 @@ import EaselSiteAPI
 
 extension SurveyCluster: HandledRequest {
   func handle(_ call: Call) throws -> ClusterSurvey {
-    try Surveyor(request: self, site: call.snapshot, call: call).run()
+    let site = try call.snapshot
+    guard site.site.spec.simulation == nil else {
+      return try KubeadmSurvey(request: self, site: site, call: call).simulate()
+    }
+    return try Surveyor(request: self, site: site, call: call).run()
   }
 }
 

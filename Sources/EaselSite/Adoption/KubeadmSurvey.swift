@@ -15,6 +15,7 @@ struct KubeadmSurvey {
   let site: SiteSnapshot
   let call: Call
 
+  private var isSimulated: Bool { site.site.spec.simulation != nil }
   private var fence: Fence { Fence(site: site.site.uid.text, epoch: site.lease.epoch) }
 
   func run(via: Host) throws -> ClusterSurvey {
@@ -32,6 +33,14 @@ struct KubeadmSurvey {
         advice: "name another control plane with --via, or first run: \(easel: "host add \(via.name)")")
     }
     let (hosts, reasons) = try NodeAccess(request: request, site: site, call: call, via: via, found: found).hosts()
+    return try propose(found, on: hosts, leftOut: reasons)
+  }
+
+  /// The hosts, and the reasons why others are left out, are by the names of their nodes.
+  func propose(_ found: FoundCluster, on hosts: [String: Host], leftOut reasons: [String: String]) throws
+    -> ClusterSurvey
+  {
+    let known = site.clusters.first(UID(found.uid))
     let watch = try WatchProposal(found, reaching: Set(hosts.keys))
     guard watch.nodes.contains(where: \.isControlPlane) else {
       throw EaselError(
@@ -97,7 +106,7 @@ struct KubeadmSurvey {
 
   /// Nil for a host without an agent.
   private func owner(of host: Host, in cluster: PublishedCluster) throws -> HostOwner? {
-    guard let ownership = try? call.ownership(of: host) else { return nil }
+    guard !isSimulated, let ownership = try? call.ownership(of: host) else { return nil }
     guard [nil, cluster.uid].contains(ownership.member) else {
       throw EaselError(
         .refused, .notAMember, "\(host.name) has the address of a node, but is a member of another cluster",
@@ -112,7 +121,7 @@ struct KubeadmSurvey {
     for host in hosts.values.sorted(by: { NaturalOrder.precedes($0.name, $1.name) }) {
       if host.status.cluster == nil || host.status.inventory == nil || host.belongsToAnotherSite {
         problems.append("\(host.name) is not watched yet: run easel adopt cluster \(request.cluster) --wait")
-      } else if host.status.agentCapabilities?.contains(AgentCapability.adoption.rawValue) != true {
+      } else if !isSimulated, host.status.agentCapabilities?.contains(AgentCapability.adoption.rawValue) != true {
         problems.append("the agent on \(host.name) is too old: run easel host upgrade \(host.name)")
       }
     }
@@ -135,6 +144,7 @@ struct KubeadmSurvey {
   }
 
   private func discoverHosts(_ hosts: [String: Host]) throws -> [(String, Result<FoundHost, EaselError>)] {
+    if isSimulated { return hosts.keys.map { ($0, .success(.simulated)) } }
     let (fence, patches) = (fence, [request.patchDirectory].compactMap(\.self))
     return try call.withHosts { access in
       await withTaskGroup(of: (String, Result<FoundHost, EaselError>).self) { group in

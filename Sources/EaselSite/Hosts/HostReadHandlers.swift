@@ -13,7 +13,12 @@ extension ListUnits: HandledRequest {
 
 extension GetUsage: HandledRequest {
   func handle(_ call: Call) throws -> HostUsage {
-    try call.read(host, simulated: { try $0.usage(at: .wallClock()) }) { try await $0.usage() }
+    func usage(of simulated: SimulatedHost) throws -> HostUsage {
+      // This fails for a host that is off.
+      let own = try simulated.usage(at: .wallClock())
+      return SimulatedMonitoring.usage(ofHost: host, in: try call.snapshot) ?? own
+    }
+    return try call.read(host, simulated: usage) { try await $0.usage() }
   }
 }
 

@@ -38,7 +38,7 @@ extension GetPodLog: HandledRequest {
       guard
         let pod = try ListWorkloads(cluster: cluster).handle(call).pods.first(where: { $0.id == "\(namespace)/\(pod)" })
       else { throw missing }
-      return SimulatedMonitoring.log(of: pod, after: cursor, at: site.now)
+      return SimulatedMonitoring.log(of: pod, container: container, after: cursor, at: site.now)
     }
     let state = try call.handler.monitor().listed(site.require(Cluster.self, cluster), in: site)
     guard let client = state.client, state.pods?["\(namespace)/\(pod)"] != nil else { throw missing }

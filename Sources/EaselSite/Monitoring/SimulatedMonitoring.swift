@@ -4,26 +4,6 @@ import EaselSiteAPI
 
 /// Pods and load for a simulated site, as functions of its snapshot.
 package enum SimulatedMonitoring {
-  /// A cluster with this label runs a small shop, one of whose pods crashes.
-  package static let sampleLabel = "easel.dev/sample"
-
-  package static let sampleName = "sample"
-
-  /// Creates that cluster, and leaves hosts free if there are enough.
-  package static func sample(in site: SiteSnapshot) -> Intent {
-    let (hosts, profile) = (
-      site.hosts.count, site.profiles.first(meaning: Profile.builtInName) ?? .builtIn(at: site.now)
-    )
-    // One minor behind, so that there is an upgrade to try.
-    let version =
-      VersionCatalog.simulatedVersions.filter { $0.minor == 33 }.max() ?? VersionCatalog.simulatedPatch(of: 33)
-    var request = ClusterRequest(profile: profile.reference, version: version)
-    request.controlPlaneReplicas = hosts >= 8 ? 3 : 1
-    request.pools = hosts > 1 ? [Cluster.Pool(name: ClusterDefaults.poolName, replicas: min(2, hosts - 1))] : []
-    request.image = site.hasOnlyBoxes(among: []) ? site.installedImage(on: []) : nil
-    return .createCluster(name: sampleName, spec: request.spec, labels: [sampleLabel: "true"])
-  }
-
   package static func of(_ clusters: [(cluster: Cluster, machines: [Machine])], in site: SiteSnapshot) -> Monitoring {
     var monitoring = Monitoring()
     for (cluster, machines) in clusters {
@@ -38,6 +18,12 @@ package enum SimulatedMonitoring {
       monitoring.nodes[machine.name] = load(of: machine, in: site)
     }
     return monitoring
+  }
+
+  /// What the node on a host uses now; nil for a free host.
+  package static func usage(ofHost name: String, in site: SiteSnapshot) -> HostUsage? {
+    let machine = site.hosts.first(named: name)?.status.machine.flatMap { site.machines.first(named: $0) }
+    return machine.flatMap { load(of: $0, in: site).usage }
   }
 
   /// Slow waves that differ by machine, and end when its host stopped responding.
@@ -71,14 +57,16 @@ package enum SimulatedMonitoring {
     let workers = up.contains { !$0.isControlPlane } ? up.filter { !$0.isControlPlane } : up
     var pods: [Pod] = []
     func add(
-      _ namespace: String, _ container: String, _ suffix: String, on machine: Machine?,
+      _ namespace: String, _ container: String, _ suffix: String, on machine: Machine?, sidecars: [String] = [],
       _ edit: (inout Pod) -> Void = { _ in }
     ) {
       guard let machine = machine ?? workers.dropFirst(pods.count % max(1, workers.count)).first else { return }
       var pod = Pod(namespace: namespace, name: "\(container)-\(suffix)")
-      (pod.node, pod.status, pod.containers, pod.containerCount, pod.readyContainers) = (
-        machine.spec.nodeName, "Running", [container], 1, 1
-      )
+      pod.node = machine.spec.nodeName
+      pod.status = "Running"
+      pod.containers = [container] + sidecars
+      pod.containerCount = pod.containers.count
+      pod.readyContainers = pod.containers.count
       pod.createdAt = machine.status.joinedAt ?? site.now
       if unready.contains(pod.node) { (pod.readyContainers, pod.unreadySince) = (0, site.now) }
       edit(&pod)
@@ -92,9 +80,12 @@ package enum SimulatedMonitoring {
     for suffix in ["5d78c-k4wzn", "5d78c-tq7hx"] { add("kube-system", "coredns", suffix, on: nil) }
     for addOn in cluster.status.observed?.addOns ?? [] { add(addOn.name, addOn.name, "0", on: nil) }
     var (claims, warnings) = ([Workloads.Claim](), [Workloads.Warning]())
-    if cluster.metadata.labels[sampleLabel] != nil {
-      for suffix in ["6b9f4-8rk2p", "6b9f4-m5vxd", "6b9f4-zw9cs"] { add("shop", "web", suffix, on: nil) }
-      add("shop", "db", "0", on: nil) { $0.claims = ["data-db-0"] }
+    if SampleSite.runsShop(cluster) {
+      for suffix in ["6b9f4-8rk2p", "6b9f4-m5vxd", "6b9f4-zw9cs"] {
+        add("shop", "web", suffix, on: nil, sidecars: ["proxy"])
+      }
+      let volumeNode = nodes.first { $0.spec.nodeName == cluster.volumes.first?.node }
+      add("shop", "db", "0", on: volumeNode, sidecars: ["metrics", "archiver"]) { $0.claims = ["data-db-0"] }
       add("shop", "cart", "7d9c8-x2lqj", on: nil) { pod in
         (pod.status, pod.readyContainers, pod.restarts, pod.reason) = (
           "CrashLoopBackOff", 0, 14, "cart exited with status 1 (Error)"
@@ -116,10 +107,11 @@ package enum SimulatedMonitoring {
     return Workloads(version: pods.hashValue, pods: pods, claims: claims, warnings: warnings, at: site.now)
   }
 
-  package static func log(of pod: Pod, after cursor: String?, at now: Timestamp) -> HostLogPage {
+  package static func log(of pod: Pod, container: String, after cursor: String?, at now: Timestamp) -> HostLogPage {
+    let container = pod.containers.contains(container) ? container : pod.containers[0]
     let lines =
-      ["this pod is simulated", "starting"]
+      ["this pod is simulated", "starting \(container)"]
       + (pod.restarts > 0 ? ["connecting to cache.shop.svc:6379", "error: no such host; exiting"] : ["ready"])
-    return HostLogPage(lines: cursor == nil ? lines.map { "\(now) \(pod.containers[0]) \($0)" } : [], cursor: "end")
+    return HostLogPage(lines: cursor == nil ? lines.map { "\(now) \(container) \($0)" } : [], cursor: "end")
   }
 }

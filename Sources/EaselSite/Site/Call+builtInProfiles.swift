@@ -44,6 +44,20 @@ extension Call {
   }
 }
 
+extension LocalSite {
+  /// A real cluster would report a placeholder as a healthy add-on.
+  func refusePlaceholders(in intents: [Intent]) throws {
+    for case .importProfile(let name, let spec) in intents {
+      guard let layer = spec.layers.first(where: \.isPlaceholder), try snapshot().site.spec.simulation == nil else {
+        continue
+      }
+      throw EaselError(
+        .refused, .simulatedSite, "the layer \(layer.name) of profile \(name) is a placeholder from a simulated site",
+        advice: "create the profile from its packs again, or remove that layer")
+    }
+  }
+}
+
 extension Intent {
   fileprivate var profiles: [Cluster.ProfileReference] {
     switch unscheduled {

@@ -14,6 +14,7 @@ extension PlanChanges: HandledRequest {
   func handle(_ call: Call) throws -> PlannedChanges {
     try call.prepare(changes, resumes: !isDryRun, isPlan: true) { intents in
       let (snapshot, directory) = (try call.snapshot, call.directory)
+      try call.site.refusePlaceholders(in: intents)
       let verified = try intents.map {
         try directory.verifyBackup(of: $0, in: snapshot, store: call.store, isDryRun: isDryRun)
       }

@@ -127,6 +127,7 @@ package final class LocalSite: Sendable {
       let epoch = try store.read { try $0.lease() }.epoch
       started.withLock { $0 = (.wallClock(), epoch) }
     }
+    try refusePlaceholders(in: intents)
     for case .importProfile(_, let profile) in intents { try directory.layers.add(profile) }
     var intents = intents
     if intents.count == 1, case .run = intents[0] {

@@ -27,8 +27,9 @@ extension CreateSite: HandledRequest {
     }
     try run(hosts.map { .addHost(name: $0.name, spec: $0.spec, labels: [:]) })
     if withSample == true, simulation != nil {
-      try run([SimulatedMonitoring.sample(in: site.snapshot())])
-      try run([.run(.backupCluster, cluster: SimulatedMonitoring.sampleName)])
+      try run(SampleSite.intents(in: site.snapshot()))
+      try SampleSite.addVolume(to: store, in: site.snapshot())
+      try run([.run(.backupCluster, cluster: SampleSite.clusterName)])
     }
     return directory.path
   }

@@ -17,10 +17,15 @@ extension Player {
     size: Size = Size(width: 80, height: 24), hosts: Int = 8, change: (inout ConsoleEnvironment) -> Void = { _ in }
   ) async throws -> (Player, PlaySite) {
     let site = PlaySite(hosts: hosts)
-    for intent in [SimulatedMonitoring.sample(in: try site.snapshot()), .run(.backupCluster, cluster: "sample")] {
-      try site.elsewhere(intent)
-      site.finish()
-    }
+    var spec = try site.snapshot().site.spec
+    spec.includesVolumes = true
+    try site.elsewhere(.configureSite(spec: spec, expecting: nil))
+    for intent in try SampleSite.intents(in: site.snapshot()) { try site.elsewhere(intent) }
+    site.finish()
+    let created = try site.snapshot()
+    site.strike(cluster: "sample") { world, _ in SampleSite.addVolume(to: &world, in: created) }
+    try site.elsewhere(.run(.backupCluster, cluster: "sample"))
+    site.finish()
     let player = Player(site, size: size) { environment in
       environment.fake.monitors = true
       change(&environment)
@@ -37,7 +42,7 @@ struct DashboardScenarios {
   {
     let (player, _) = try await Player.withSample(size: size)
     try Golden.compare(player.user.grid, with: "dashboard.\(size.width)x\(size.height)")
-    let facts = ["CrashLoopBackOff", "pods 23/24", "backup 0s ago", "CPU, last hour", "Cores allocated"]
+    let facts = ["CrashLoopBackOff", "pods 25/26", "backup 10s ago", "CPU, last hour", "Cores allocated"]
     #expect(size.width < 80 || facts.filter { !player.shows($0) } == [])
     await player.act("pod.logs")
     #expect(player.shows("no such host"))
@@ -49,7 +54,7 @@ struct DashboardScenarios {
     #expect(player.shows("> shop") && player.shows("cart exited with status 1") && player.shows("kube-system"))
     await player.act("workloads.namespace")
     await player.press(.end, .enter)
-    #expect(!player.shows("kube-system") && player.shows("5 of 24"))
+    #expect(!player.shows("kube-system") && player.shows("5 of 26"))
     await player.act("open")
     #expect(player.shows("Warnings") && player.shows("BackOff"))
     await player.act("back", "workloads.view")
@@ -67,6 +72,7 @@ struct DashboardScenarios {
     let backup = try #require(try site.snapshot().objects[Backup.self].first)
     #expect(player.shows("every 24 hours") && player.shows(backup.name))
     await player.act("open")
+    await player.goOnToPlan()
     #expect(player.plan?.changes.only == .run(.restoreCluster, cluster: "sample", arguments: ["from": backup.name]))
   }
 

@@ -62,7 +62,15 @@ struct AddHostScreen: FormScreen {
   }
 
   mutating func refresh(_ surroundings: Surroundings) {
-    isSimulated = surroundings.site?.isSimulated ?? false
+    if !isSimulated, let site = surroundings.site, site.isSimulated, let new = site.snapshot.newSimulatedHosts(1).first
+    {
+      isSimulated = true
+      form = Form(Array(form.fields.prefix(2)))
+      form.fields[0].standard = new.name
+      form.fields[0].help = tr("Its name in this site.")
+      form.fields[1].standard = new.spec.address
+      form.fields[1].help = tr("Any unused address will do: nothing connects to it.")
+    }
     names = Set(surroundings.site?.snapshot.hosts.names ?? [])
   }
 
@@ -72,19 +80,17 @@ struct AddHostScreen: FormScreen {
       form.setError(tr("\(user) is not root: choose sudo"), for: "privilege")
     }
     if names.contains(form.text(of: "name")) { form.setError(tr("a host with this name already exists"), for: "name") }
-    if !(1...65535).contains(Int(form.text(of: "port")) ?? 0) {
+    if !isSimulated, !(1...65535).contains(Int(form.text(of: "port")) ?? 0) {
       form.setError(tr("enter a port from 1 to 65535"), for: "port")
     }
     let paths = FieldPaths(fields: [
       ("metadata.name", "name"), ("spec.address", "address"), ("spec.user", "user"), ("spec.port", "port"),
     ])
     let errors = HostValidation.check(name: form.text(of: "name"), spec: spec(hostKey: nil)).filter {
-      isSimulated || $0.field != "spec.address" || !form.text(of: "address").isEmpty
+      $0.field != "spec.address" || !form.text(of: "address").isEmpty
     }
     _ = paths.show(errors.map { EaselErrorText(path: $0.field ?? "", text: $0.message) }, on: &form)
-    for id in isSimulated ? ["name", "address"] : ["name"] where form.text(of: id).isEmpty {
-      form.setError(touched.contains(id) ? tr("required") : nil, for: id)
-    }
+    if form.text(of: "name").isEmpty { form.setError(touched.contains("name") ? tr("required") : nil, for: "name") }
   }
 
   mutating func touch(_ field: String) { touched.insert(field) }
@@ -155,7 +161,8 @@ struct AddHostScreen: FormScreen {
   }
 
   private var head: String {
-    isSimulated ? tr("A simulated host: name and address are enough") : tr("A machine that you can log in to with ssh")
+    isSimulated
+      ? tr("A simulated host: the proposed name and address will do") : tr("A machine that you can log in to with ssh")
   }
 
   var plainIntro: String? { head }

@@ -1,5 +1,6 @@
 internal import EaselEngine
 internal import EaselModel
+internal import EaselSimulation
 internal import EaselTerminal
 
 /// The actions on a cluster.
@@ -119,6 +120,15 @@ enum ClusterActions {
         return [.say(tr("only clusters in controller mode take a kubeconfig"), isProblem: false)]
       }
       return [.open(RequestScreen.importKubeconfig(for: cluster.name))]
+    case "cluster.save-kubeconfig" where site.isSimulated, "cluster.personal-kubeconfig" where site.isSimulated:
+      let dummy = SimulatedCluster.dummyKubeconfig(for: cluster.name)
+      let picker = FilePicker(.newFile("\(cluster.name).kubeconfig"), title: tr("Save a dummy kubeconfig")) {
+        [.write(dummy, to: $0)]
+      }
+      return [
+        .open(picker),
+        .say(tr("\(cluster.name) is simulated and has no API, so its kubeconfig is a dummy"), isProblem: false),
+      ]
     case "cluster.personal-kubeconfig": return [.open(RequestScreen.personalKubeconfig(for: cluster.name))]
     case "cluster.pause": return pause(cluster)
     case "cluster.delete": return [.open(DeleteScreen.page(cluster))]

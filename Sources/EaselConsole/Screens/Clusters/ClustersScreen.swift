@@ -8,6 +8,7 @@ struct ClustersScreen: ListScreen {
     var operation: OperationProgress?
     var now: Timestamp
     var seen: Timestamp?
+    var isStale = false
   }
 
   var title: String { tr("Clusters") }
@@ -74,7 +75,7 @@ struct ClustersScreen: ListScreen {
       key: { .number(-Double($0.seen?.milliseconds ?? 0)) }
     ) { row in
       guard let seen = row.seen else { return TableCell(tr("never"), .stale) }
-      let old = row.now.seconds(since: seen) > Words.oldAfter
+      let old = row.isStale
       return TableCell(
         old ? tr("\(Words.age(seen, at: row.now)) old") : Words.age(seen, at: row.now), old ? .stale : .muted)
     },
@@ -96,7 +97,7 @@ struct ClustersScreen: ListScreen {
       let operation = cluster.status.operation.flatMap(site.operation).map { OperationProgress($0, site: site) }
       return Row(
         cluster: site.snapshot.current(cluster), operation: operation, now: site.now,
-        seen: site.snapshot.observedAt(cluster))
+        seen: site.snapshot.observedAt(cluster), isStale: site.snapshot.isStale(site.snapshot.observedAt(cluster)))
     }
   }
 

@@ -25,6 +25,7 @@ struct HostDetailScreen: ListTabsScreen {
   private var host: Host?
   private var lines: [[Span]] = []
   private var pager = PagerState(wraps: true)
+  private var panes: HostPanes?
   private var units = UnitList()
   private var log: UnitLog?
   /// Whether the log was opened from the list of units, to return there.
@@ -49,6 +50,7 @@ struct HostDetailScreen: ListTabsScreen {
 
   var title: String { name }
   var tab: RootTab { .hosts }
+  var drawsPanes: Bool { open == .overview }
   var keyMap: KeyMap { open == .logs ? Self.logKeys : Self.keys }
   var tabs: (titles: [String], selected: Int)? {
     (
@@ -146,18 +148,16 @@ struct HostDetailScreen: ListTabsScreen {
     now = site.now
     guard let host else { return }
     switch open {
-    case .overview: lines = HostPages.overview(host, site, usage: usage.results[name])
+    case .overview:
+      lines = HostPages.overview(host, site, usage: usage.results[name])
+      panes = HostPanes(host, site)
     case .network: lines = NetworkPage.lines(network, host: name)
     case .hardware: lines = HostPages.hardware(host, site)
     case .events: events.update(site.events(about: name, kind: .host))
     case .yaml: lines = Pager(text: surroundings.files.manifest(of: Record(host))).lines
     case .units: units.refresh(at: now)
     case .logs: break
-    case .tasks:
-      let own = site.snapshot.tasks.filter { $0.spec.target.host?.uid == host.uid }
-      tasks.update(
-        own.sorted { ($1.metadata.createdAt, $1.name) < ($0.metadata.createdAt, $0.name) }
-          .map { TaskRow(task: $0, now: site.now) })
+    case .tasks: tasks.update(site.tasks(on: host).map { TaskRow(task: $0, now: site.now) })
     }
   }
 
@@ -300,7 +300,9 @@ struct HostDetailScreen: ListTabsScreen {
     case .logs:
       if log == nil { return units.draw(on: canvas, host: name, at: now) }
       log?.draw(on: canvas, host: name, at: now)
-    default: Pager(lines).draw(&pager, on: canvas.part(Rect(x: 1, width: canvas.width - 1, height: canvas.height)))
+    default:
+      let area = open == .overview ? panes?.draw(on: canvas, around: lines.count) ?? canvas : canvas
+      Pager(lines).draw(&pager, on: area.part(Rect(x: 1, width: area.width - 1, height: area.height)))
     }
   }
 

@@ -10,6 +10,8 @@ struct HostsScreen: ListScreen {
     var isCordoned: Bool
     var now: Timestamp
     var seen: Timestamp?
+    /// Nil unless the site monitors its node.
+    var usage: HostUsage?
   }
 
   var title: String { tr("Hosts") }
@@ -39,6 +41,7 @@ struct HostsScreen: ListScreen {
       row.host.status.cluster.map { TableCell($0) } ?? TableCell(tr("free"), .muted)
     },
     ListColumn(Column("role", tr("ROLE"), min: 13, ideal: 13, flex: 1, drop: 5)) { TableCell($0.role) },
+    loadColumn("load", tr("CPU")) { $0.cpu }, loadColumn("used", tr("MEM")) { $0.memory?.fraction },
     ListColumn(
       Column("cpu", tr("CORES"), min: 5, ideal: 5, align: .right, drop: 3),
       key: { .number(Double($0.host.status.inventory?.cpuCount ?? -1)) }
@@ -66,11 +69,21 @@ struct HostsScreen: ListScreen {
     ) { TableCell(Words.age($0.seen, at: $0.now), .muted) },
   ]
 
+  private static func loadColumn(_ id: String, _ title: String, _ fraction: @escaping @Sendable (HostUsage) -> Double?)
+    -> ListColumn<Row>
+  {
+    ListColumn(
+      Column(id, title, min: 4, ideal: 4, align: .right, drop: 3), key: { .number($0.usage.flatMap(fraction) ?? -1) }
+    ) {
+      UsageText.cell($0.usage.flatMap(fraction))
+    }
+  }
+
   static func rows(_ site: SiteView) -> some RandomAccessCollection<Row> {
     site.snapshot.hosts.lazy.map {
       Row(
         host: site.snapshot.current($0), role: site.role(of: $0), isCordoned: site.isCordoned($0), now: site.now,
-        seen: site.snapshot.lastSeen($0))
+        seen: site.snapshot.lastSeen($0), usage: site.load(of: $0)?.usage)
     }
   }
 
@@ -79,10 +92,9 @@ struct HostsScreen: ListScreen {
   var subject: Subject? { list.selected.map { Subject(kind: .host, name: $0.host.name) } }
 
   func detail(of row: Row, _ site: SiteView) -> (title: String, lines: [[Span]])? {
-    let usage = row.host.status.machine.flatMap { site.details.monitoring.nodes[$0]?.usage }
     return (
       row.host.name,
-      HostPages.overview(row.host, site, usage: usage.map { .success($0) }, isPreview: true) + [[]]
+      HostPages.overview(row.host, site, usage: row.usage.map { .success($0) }, isPreview: true) + [[]]
         + HostPages.hardware(row.host, site)
     )
   }

@@ -1,4 +1,5 @@
 internal import EaselClusterAPI
+internal import EaselContent
 internal import EaselModel
 internal import EaselTerminal
 
@@ -22,7 +23,9 @@ enum ProfilePage {
     let name = CellText.widest(of: profile.spec.layers.map(\.name), least: 14)
     let version = CellText.widest(of: profile.spec.layers.map(\.version), least: 7)
     for layer in profile.spec.layers.reversed() {
-      let contents = (layer.chart.map { [tr("chart \($0.path)")] } ?? []) + layer.manifests.map(\.path)
+      let contents =
+        layer.isPlaceholder
+        ? [tr("simulated")] : (layer.chart.map { [tr("chart \($0.path)")] } ?? []) + layer.manifests.map(\.path)
       page.spans([
         .padded(layer.name, name, .accent), Span(" "), .padded(layer.version, version), Span("  "),
         .padded(Words.word(layer.kind), 10, .muted), Span(" "), Span(contents.joined(separator: ", "), .muted),

@@ -76,6 +76,10 @@ struct ProfilesScreen: ListScreen {
 
   var subject: Subject? { list.selected.map { Subject(kind: .profile, name: $0.profile.name) } }
 
+  func detail(of row: Row, _ site: SiteView) -> (title: String, lines: [[Span]])? {
+    ("\(row.profile.stack) \(row.profile.spec.version)", ProfilePage.lines(row.profile, site))
+  }
+
   mutating func act(_ action: ActionID, _ surroundings: Surroundings) -> [Request] {
     switch action {
     case "profile.compare":

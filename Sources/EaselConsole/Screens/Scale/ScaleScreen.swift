@@ -5,6 +5,9 @@ internal import EaselTerminal
 
 /// Scales a cluster by role and pool. Unsafe numbers are refused immediately.
 struct ScaleScreen: FormScreen {
+  /// A larger shortage is probably a typing error.
+  private static let maxOfferedHosts = 20
+
   private let cluster: Cluster
   var form: Form
   private var free = 0
@@ -53,6 +56,8 @@ struct ScaleScreen: FormScreen {
 
   mutating func refresh(_ surroundings: Surroundings) {
     guard let site = surroundings.site else { return }
+    let hadShortage = shortage > 0
+    defer { if hadShortage { validate() } }
     free = site.capacity.free
     self.site = site.snapshot
     profile = site.profile(of: cluster.spec)
@@ -86,7 +91,7 @@ struct ScaleScreen: FormScreen {
     validate()
     if let wrong = form.fields.first(where: { $0.error != nil }) {
       form.focus(on: wrong.id)
-      return [.say("\(wrong.label): \(wrong.error ?? "")", isProblem: true)]
+      return [.say("\(wrong.label): \(wrong.error ?? "")", isProblem: true)] + offerHosts(surroundings)
     }
     guard let spec else { return [] }
     guard spec != cluster.spec else { return [.say(tr("nothing has changed"), isProblem: false)] }
@@ -95,10 +100,45 @@ struct ScaleScreen: FormScreen {
     return [.open(PlanScreen(intent, title: title, confirm: tr("Scale"), tab: .clusters))]
   }
 
+  /// The number of hosts that the site lacks for these sizes.
+  private var shortage: Int { usesHosts ? max(0, (spec?.machinesMore(than: cluster.spec) ?? 0) - free) : 0 }
+
+  /// Asks whether to add hosts, if only they are missing. Simulated ones are added without leaving the form.
+  private func offerHosts(_ surroundings: Surroundings) -> [Request] {
+    let count = shortage
+    guard (1...Self.maxOfferedHosts).contains(count), let site, let spec,
+      surroundings.missingRole(for: "host.add") == nil,
+      ClusterValidation.check(name: cluster.name, spec: spec, insteadOf: cluster.spec, profile: profile).isEmpty
+    else { return [] }
+    let title = tr(count, one: "\(count) more host is needed", other: "\(count) more hosts are needed")
+    guard site.site.spec.simulation != nil else {
+      let body = [[Span(tr("Add a host, then scale \(cluster.name) again."))], []]
+      return [.ask(Dialog(title, body: body, confirm: tr("Add a host")), [.replace(AddHostScreen())])]
+    }
+    let hosts = site.newSimulatedHosts(count)
+    let names = abridged(hosts.map(\.name))
+    let command = "easel host add " + hosts.map(\.name).joined(separator: " ")
+    let changes = Changes(hosts.map { .addHost(name: $0.name, spec: $0.spec, labels: [:]) })
+    let add = Request.send(SubmitChanges(changes)) { result in
+      .done(result.map { _ in tr("adding \(names); continue when enough hosts are free") }, command: command)
+    }
+    let body = [[Span(tr("Add \(names) to the simulated site, and return to this form."))], []]
+    return [.ask(Dialog(title, body: body, confirm: tr("Add")), [add])]
+  }
+
+  mutating func receive(_ reply: Reply, _ surroundings: Surroundings) -> [Request] {
+    switch reply {
+    case .done(.success(let message), _): [.say(message, isProblem: false)]
+    case .done(.failure(let error), _): [.say(error.message, isProblem: true)]
+    default: []
+    }
+  }
+
   private var usesHosts: Bool { cluster.spec.has(.hosts) }
 
   private var head: [Span] {
     let question = Span(tr("How many machines should \(cluster.name) have? "), .heading)
+    if usesHosts, free == 0 { return [question, Span(tr("0 hosts free; more can be added next"), .muted)] }
     return usesHosts
       ? [question, Span(tr(free, one: "\(free) host free", other: "\(free) hosts free"), .muted)] : [question]
   }

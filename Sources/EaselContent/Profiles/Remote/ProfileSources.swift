@@ -27,6 +27,8 @@ package final class ProfileSources {
   package private(set) var fetched: [Fetched] = []
   /// False on a simulated site, where no pod runs.
   package var needsImages = true
+  /// True on a simulated site, where a pack that cannot be downloaded becomes a placeholder.
+  private(set) var allowsPlaceholders = false
   package internal(set) var warnings: [EaselError] = [] {
     didSet { if !needsImages { warnings.removeAll { $0.is(.helmMissing) } } }
   }
@@ -41,6 +43,7 @@ package final class ProfileSources {
   package convenience init(of site: Site, folder: String, trust: TrustList, stores: Bool) throws {
     self.init()
     (contentFolders, locks, needsImages) = ([folder], stores, site.spec.simulation == nil)
+    allowsPlaceholders = site.spec.simulation != nil
     guard site.spec.downloads != .forbid else { return }
     (upstream, self.trust) = (try Sources(file: nil, environment: environment), trust)
     if site.spec.simulation == nil { helmFolder = stores ? folder : cacheFolder + "/content" }
