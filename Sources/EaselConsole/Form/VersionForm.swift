@@ -71,3 +71,8 @@ extension VersionForm {
     return offer.take(answer)
   }
 }
+
+extension String {
+  /// A typed Kubernetes version, which may lack its v.
+  var asVersion: String { first?.isNumber == true ? "v" + self : self }
+}

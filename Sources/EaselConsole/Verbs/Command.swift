@@ -112,6 +112,8 @@ struct CommandCall: Sendable {
   let command: Command
   /// By the names of the parameters; a flag has one empty value.
   var values: [String: [String]] = [:]
+  /// The names of the options in the order in which they were given.
+  private(set) var order: [String] = []
 
   init(_ command: Command) { self.command = command }
 
@@ -133,6 +135,7 @@ struct CommandCall: Sendable {
         guard let option = command.parameters.first(where: { $0.form != .argument && $0.name == parts[0] }) else {
           continue
         }
+        order.append(option.name)
         values[option.name, default: []].append(
           option.form == .flag ? "" : parts.dropFirst().first ?? rest.popFirst() ?? "")
       } else if let argument = arguments.first {

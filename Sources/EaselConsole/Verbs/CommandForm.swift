@@ -16,7 +16,10 @@ struct CommandForm {
   /// - Parameter names: the parameters that get a field; nil for all.
   init(_ call: CommandCall, asking names: Set<String>?) {
     given = call
-    asked = call.command.parameters.filter { names?.contains($0.name) ?? true }
+    // A shortcut names its most important option first.
+    func position(_ parameter: Command.Parameter) -> Int { call.order.firstIndex(of: parameter.name) ?? -1 }
+    let all = call.command.parameters
+    asked = names.map { names in all.filter { names.contains($0.name) }.sorted { position($0) < position($1) } } ?? all
     takesProposals = names != nil
     form = Form(asked.map(field))
     for field in form.fields { initial[field.id] = field.text }
@@ -74,7 +77,8 @@ struct CommandForm {
         if !values.isEmpty { try parameter.check(values) }
         form.setError(values.isEmpty && parameter.isRequired ? tr("required") : nil, for: field.id)
       } catch {
-        form.setError(words(for: EaselError(wrapping: error)), for: field.id)
+        let text = words(for: EaselError(wrapping: error)).trimmingPrefix("\"\(field.label)\": ")
+        form.setError(String(text), for: field.id)
       }
     }
     guard let wrong = form.fields.first(where: { $0.error != nil }) else { return call }

@@ -6,7 +6,7 @@ enum CommandOutput {
   /// Other first words may be names, whose case must stay.
   private static let sentenceStarts: Set<Substring> = [
     "the", "this", "these", "no", "nothing", "created", "written", "wrote", "removed", "changed", "accepted", "invited",
-    "added", "warning:", "note:",
+    "added", "backed", "published", "warning:", "note:",
   ]
 
   static func lines(_ text: some StringProtocol) -> [[Span]] {

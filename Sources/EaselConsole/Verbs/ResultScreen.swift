@@ -52,7 +52,7 @@ struct ResultListScreen: ListScreen {
   }
 
   var keyMap: KeyMap { CommandScreen.keys }
-  var footnote: String? { list.selected?.max { $0.count < $1.count }.map(Words.prose) }
+  var footnote: String? { list.selected?.last { $0.count > 30 }.map(Words.prose) }
   static func rows(_ site: SiteView) -> [Row] { [] }
   mutating func refresh(_ surroundings: Surroundings) {}
 

@@ -73,6 +73,8 @@ struct AllFormsTests {
       _ = screen.begin(surroundings)
       check(screen.input.form, shortcut.line, heading: screen.head.map(\.plainText).joined(separator: " "))
       #expect(screen.heading == shortcut.binding.help)
+      let positions = screen.input.form.fields.compactMap { words.firstIndex(of: "--" + $0.id) }
+      #expect(positions == positions.sorted(), "\(shortcut.line)")
       guard screen.call.command.effect == .changes else { continue }
       for field in screen.input.form.fields {
         if screen.takesText { screen.paste(field.placeholder) } else { _ = screen.handle(.space, surroundings) }

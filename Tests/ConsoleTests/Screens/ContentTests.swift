@@ -90,11 +90,11 @@ struct ContentTests {
     await player.press(.c("9"))
     try Golden.compare(player.user.grid, with: "content-none.80x24")
     await player.press(.c("c"))
-    await player.type("1.36")
+    await player.type("next")
     await player.press(.enter)
-    #expect(player.shows("1.36 is no version"))
-    for _ in "1.36" { await player.press(.backspace) }
-    await player.type("v1.36")
+    #expect(player.shows("next is no version"))
+    for _ in "next" { await player.press(.backspace) }
+    await player.type("1.36")
     await player.press(.enter)
     #expect(player.shows("about 430 MB from dl.k8s.io"))
     await player.press(.tab, .enter)

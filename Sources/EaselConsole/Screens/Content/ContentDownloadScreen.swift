@@ -23,7 +23,7 @@ struct ContentDownloadScreen: FormScreen {
 
   mutating func perform(_ action: ActionID, _ surroundings: Surroundings) -> [Request] {
     guard action == "form.next", !isAsking else { return [] }
-    let version = form.text(of: "version")
+    let version = form.text(of: "version").asVersion
     if version.isEmpty { form.setError(tr("enter a version such as v1.35"), for: "version") }
     guard !version.isEmpty else { return [] }
     (isAsking, problem) = (true, nil)

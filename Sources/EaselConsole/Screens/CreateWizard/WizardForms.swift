@@ -307,7 +307,7 @@ enum WizardForms {
       let list = text.split(separator: ",").map(String.init)
       switch field.id {
       case "name": draft.name = text
-      case "version": draft.version = text.first?.isNumber == true ? "v" + text : text
+      case "version": draft.version = text.asVersion
       case "clusterLabels": draft.labels = text.isEmpty ? nil : text
       case "podCIDR": draft.podCIDR = text
       case "serviceCIDR": draft.serviceCIDR = text

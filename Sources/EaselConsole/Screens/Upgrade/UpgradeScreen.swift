@@ -73,7 +73,7 @@ struct UpgradeScreen: VersionForm {
   /// The chosen version; nil if it is invalid.
   private mutating func wanted() -> Cluster.Spec? {
     form.setError(nil, for: "version")
-    guard let version = KubernetesVersion(form.text(of: "version")) else {
+    guard let version = KubernetesVersion(form.text(of: "version").asVersion) else {
       if !form.text(of: "version").isEmpty { form.setError(tr("enter a version such as v1.31.4"), for: "version") }
       return nil
     }
