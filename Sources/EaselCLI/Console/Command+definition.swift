@@ -17,6 +17,7 @@ extension Command {
   static let planningVerbs: Set = [
     "set cluster", "upgrade site", "host key install", "host key revoke", "fleet resolve", "fleet approve",
     "fleet leave", "fleet remove", "fleet delete-cluster", "fleet skip", "fleet abort", "fleet cancel", "fleet repair",
+    "fleet rollout",
   ]
 
   init(_ definition: CommandDefinition, path: [String]) {

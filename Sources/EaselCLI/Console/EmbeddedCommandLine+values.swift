@@ -79,7 +79,8 @@ extension EmbeddedCommandLine {
   func lookUpValues(of command: Command, subject: String?) -> KnownValues {
     var known = KnownValues()
     let fleet = site.fleet.flatMap { try? Fleet($0) }
-    let sites = (try? fleet?.view().sites) ?? []
+    let view = try? fleet?.view()
+    let sites = view?.sites ?? []
     for definition in rootCommand.command(at: command.path)?.valueDefinitions ?? [] {
       switch definition.source {
       case .fleetSites?: known.suggestions[definition.name] = options(sites.map(\.name))
@@ -90,6 +91,13 @@ extension EmbeddedCommandLine {
     }
     if command.name == "fleet notify", let fleet {
       known.current = ["to": FleetNotifier(fleet).receivers.map(\.description)]
+    } else if command.name == "fleet rollout", let fleet, let view {
+      known.suggestions["version"] = fleet.upgradeVersions(in: view).map {
+        Option(
+          $0.version, $0.version, detail: $0.isStored ? tr("in the fleet's content") : tr("its newest patch release"))
+      }
+      known.suggestions["profile"] = try? options(fleet.profiles(in: view))
+      known.suggestions["easel"] = options(fleet.easelReleases)
     } else if command.name == "fleet set", let member = sites.first(where: { $0.name == subject }) {
       known.current = ["label": labelTexts([member.labels]), "ssh": list(member.ssh)]
     }

@@ -106,6 +106,6 @@ extension SiteStatus {
   fileprivate var healthCell: TableCell { TableCell(health.rawValue, SiteMark(health).style) }
   fileprivate var versionCell: TableCell { TableCell(versions.joined(separator: ",")) }
   fileprivate var orderCell: TableCell {
-    TableCell(order.inWords, Membership.Order.State(rawValue: order)?.severity.map { SiteMark($0).style } ?? .plain)
+    TableCell(order.inWords, Membership.Order.State(rawValue: order)?.severity.style ?? .plain)
   }
 }

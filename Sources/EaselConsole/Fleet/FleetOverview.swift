@@ -4,8 +4,8 @@ internal import EaselTerminal
 
 /// The panes of a fleet's first page, around its list of the most urgent sites.
 struct FleetOverview {
-  /// A frame, the headings and three sites.
-  private static let minListHeight = 6
+  /// A frame, the headings and two sites.
+  private static let minListHeight = 5
 
   let feed: FleetFeed
   let map: SiteMap

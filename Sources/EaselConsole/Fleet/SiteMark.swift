@@ -104,3 +104,7 @@ extension RolloutStatus.Result {
 
   var style: Style { mark?.style ?? .muted }
 }
+
+extension SiteStatus.Health? {
+  var style: Style { map { SiteMark($0).style } ?? .plain }
+}

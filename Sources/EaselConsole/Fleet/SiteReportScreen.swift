@@ -58,7 +58,7 @@ struct SiteReportScreen: ConsoleScreen {
 extension ReportPage {
   var lines: [[Span]] {
     facts.reduce(into: PageText(labelWidth: 12)) { page, fact in
-      page.fact(fact.label, fact.text, fact.severity.map { SiteMark($0).style } ?? .plain)
+      page.fact(fact.label, fact.text, fact.severity.style)
     }.lines
   }
 }

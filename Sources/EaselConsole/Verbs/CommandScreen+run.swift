@@ -4,7 +4,7 @@ internal import Synchronization
 
 /// The way from a complete form to the result.
 extension CommandScreen {
-  private var commandText: String {
+  var commandText: String {
     (["easel"] + call.words.map(\.shellWord) + (outputPath.map { [">", $0.shellWord] } ?? [])).joined(separator: " ")
   }
 
@@ -77,6 +77,9 @@ extension CommandScreen {
     case .finished(let note):
       let log = Request.perform { [commandText] _ in .done(.success(tr("done")), command: commandText) }
       guard onSuccess.isEmpty else { return [log] + onSuccess }
+      if surroundings.environment.fleet != nil, call.command.path == ["fleet", "rollout"] {
+        return [log, .back, .effect(.perform { .openTab(0) }), .say("$ " + commandText, isProblem: false)]
+      }
       let hasWritten =
         outputPath != nil
         || call.command.parameters.contains { $0.path != nil && call.values[$0.name]?.isEmpty == false }

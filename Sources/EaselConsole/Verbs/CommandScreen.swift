@@ -208,6 +208,10 @@ struct CommandScreen: ConsoleScreen {
       review.isConfirmFocused.toggle()
       page = .review(review)
       return []
+    case (.review(let review), "plan.pager"):
+      return External.show(review.lines.map(\.plainText).joined(separator: "\n"), named: "plan.txt", surroundings)
+    case (.review(let review), "plan.copy"): return External.copy(review.lines.map(\.plainText).joined(separator: "\n"))
+    case (.review, "plan.command"): return [.say("$ " + commandText, isProblem: false)]
     case (.review(let review), "open"):
       problem = nil
       guard session != nil else { return review.isConfirmFocused ? start(surroundings) : unwind() ? [] : [.back] }
@@ -227,7 +231,16 @@ struct CommandScreen: ConsoleScreen {
 
   /// What the command has printed since the last confirmation.
   var printed: [[Span]] {
-    CommandOutput.lines(String(decoding: state.transcript.utf8.dropFirst(confirmedLength), as: UTF8.self))
+    let bytes = state.transcript.utf8
+    func plain(from start: Int, to end: Int) -> [[Span]] {
+      CommandOutput.lines(String(decoding: bytes.prefix(end).dropFirst(start), as: UTF8.self))
+    }
+    guard let styled = state.styled, styled.range.lowerBound >= confirmedLength else {
+      return plain(from: confirmedLength, to: bytes.count)
+    }
+    let before = plain(from: confirmedLength, to: styled.range.lowerBound)
+    let after = plain(from: styled.range.upperBound, to: bytes.count)
+    return before + styled.lines + after
   }
 
   private var body: [[Span]] {

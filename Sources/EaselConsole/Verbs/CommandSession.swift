@@ -1,4 +1,5 @@
 package import EaselModel
+internal import EaselTerminal
 internal import Synchronization
 
 /// The changes that a command would submit. The console shows their plan instead.
@@ -37,6 +38,8 @@ package final class CommandSession: Sendable {
     var progress = ""
     /// The headings and rows of the last table in the output, and its text there.
     var table: (headings: [String], rows: [[String]], text: String)?
+    /// The last part of the transcript that has styles of its own, by its bytes.
+    var styled: (range: Range<Int>, lines: [[Span]])?
     var question: Question?
     var answers: [String] = []
     var isCancelled = false
@@ -58,6 +61,12 @@ package final class CommandSession: Sendable {
       if isOutput { state.output += text }
       if !isOutput || outputPath == nil { state.transcript += text }
     }
+  }
+
+  func write(_ text: String, shownAs lines: [[Span]]) {
+    let start = state.withLock { $0.transcript.utf8.count }
+    write(text.escapingControls + "\n", isOutput: true)
+    state.withLock { $0.styled = (start..<$0.transcript.utf8.count, lines) }
   }
 
   /// Whether it has ended, or waits for an answer.

@@ -9,7 +9,10 @@ struct ReviewPage {
   var pager = PagerState(wraps: true)
 
   static let keys = KeyMap(
-    "review", PlanScreen.keys.filtered { ["open", "tab.next", "tab.previous"].contains($0) }.bindings)
+    "review",
+    PlanScreen.keys.filtered {
+      ["open", "tab.next", "tab.previous", "plan.pager", "plan.copy", "plan.command"].contains($0)
+    }.bindings)
 
   mutating func draw(on canvas: Canvas) {
     let height = max(0, canvas.height - 2)

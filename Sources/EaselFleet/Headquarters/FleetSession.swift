@@ -13,9 +13,10 @@ package final class FleetSession {
   package private(set) var view: FleetView
   /// What was done, for people.
   package internal(set) var notes: [String] = []
-  /// The notes without the changed fields of each group of sites.
+  /// The notes without the changed fields of each group of sites, the warnings first.
   package var headlines: [String] {
-    notes.filter { !$0.hasPrefix(" ") }.map { $0.hasSuffix(":") ? String($0.dropLast()) : $0 }
+    let lines = notes.filter { !$0.hasPrefix(" ") }.map { $0.hasSuffix(":") ? String($0.dropLast()) : $0 }
+    return lines.filter { $0.hasPrefix("warning") } + lines.filter { !$0.hasPrefix("warning") }
   }
   package internal(set) var problems: [EaselError] = []
   package private(set) var newReports = 0

@@ -20,7 +20,7 @@ let fleetPlanCommand = CommandDefinition(
   warn(session.problems.map { $0.addressed(to: invocation.site.program) })
   try invocation.print(plan) {
     let unchanged = plan.outcomes.filter { $0.result == .unchanged }.flatMap(\.sites).count
-    plan.lines(limit: invocation.has("all") ? .max : 20).forEach(Terminal.out)
+    Terminal.print(plan.page(limit: invocation.has("all") ? .max : 20))
     if plan.outcomes.allSatisfy({ $0.result == .unchanged }) {
       Terminal.out("No site will change.")
     } else if unchanged > 0 {

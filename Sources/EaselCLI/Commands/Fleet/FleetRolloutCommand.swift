@@ -9,7 +9,7 @@ let waveOptions: [OptionDefinition] = [
     field: FormField("Waves", example: "1,10%,100%")),
   .value(
     "soak", "TIME", "How long a wave must stay healthy before the next one, such as 2h",
-    field: FormField("Wait between waves", example: "2h")),
+    field: FormField("Wait between waves", example: "2h", empty: "no wait")),
   .value(
     "max-failures", "N", "How many sites may fail before it stops (default 0)",
     field: FormField("Failures allowed", example: "2")),
@@ -23,10 +23,10 @@ let fleetRolloutCommand = CommandDefinition(
   options: [
     .value(
       "version", "VERSION", "v1.36.1, or v1.36 for the newest in the fleet's content, otherwise upstream",
-      field: FormField("Kubernetes", example: "v1.35", source: .versions)),
+      field: FormField("Kubernetes", example: "v1.36", source: .versions)),
     .value(
       "image", "NAME@NUMBER", "For boxes: an image in the fleet's content",
-      field: FormField("System image", example: "shop-os@2")),
+      field: FormField("System image", example: "shop-os@2", source: .images)),
     .value(
       "profile", "NAME@VERSION", "A profile in the fleet's repository",
       field: FormField("Profile", example: "shop@1.1.0")),
@@ -36,7 +36,7 @@ let fleetRolloutCommand = CommandDefinition(
     .flag(
       "changes", "The commits in this clone that are not published yet; they become one commit",
       field: FormField("Unpublished commits")),
-    selectorOption("Only the sites with these labels, such as region=south"),
+    selectorOption("Only the sites with these labels, such as region=south (default: all sites)"),
   ] + waveOptions + [
     .flag("abort", "End the rollout; sites that have the order keep it", field: FormField("End the rollout")),
     yesOption, dryRunOption,
@@ -62,6 +62,8 @@ let fleetRolloutCommand = CommandDefinition(
     if invocation.has("dry-run") { throw invocation.usage("--dry-run needs something to roll out") }
     if invocation.has("abort") {
       try invocation.confirmChange("End the rollout? Sites that have the order keep it.")
+    } else if Terminal.embedded != nil, let old = session.view.rollout?.maxFailures, let budget {
+      try invocation.confirmChange("Allow \(budget) failures instead of \(old)? That can release the next wave.")
     }
     try session.changeRollout(maxFailures: invocation.has("abort") ? nil : budget)
     Terminal.out(
@@ -81,7 +83,7 @@ extension Invocation {
   }
 
   fileprivate func start(_ plan: RolloutPlan, in session: FleetSession) throws {
-    plan.page(in: session.view, now: .wallClock()).textLines.forEach(Terminal.out)
+    Terminal.print(plan.page(in: session.view, now: .wallClock()))
     if has("dry-run") { return }
     try confirmChange("Sign and start it?")
     if !plan.downloads.isEmpty {
@@ -108,7 +110,7 @@ extension Invocation {
         } else if confirms, case let plan = try session.plan(),
           plan.outcomes.contains(where: { $0.result != .unchanged })
         {
-          plan.lines(limit: 8).forEach(Terminal.out)
+          Terminal.print(plan.page(limit: 8))
           try confirmChange("Order that?")
         }
         return done

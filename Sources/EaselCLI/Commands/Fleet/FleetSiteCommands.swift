@@ -122,7 +122,8 @@ extension Invocation {
     if format.isStructured {
       try printObject(membership, format: format)
     } else {
-      Terminal.out(ReportPage(membership, now: .wallClock()).text + (next.map { "\n\nNext: \(site.text($0))" } ?? ""))
+      Terminal.print(ReportPage(membership, now: .wallClock()))
+      if let next { Terminal.out("\nNext: \(site.text(next))") }
     }
     if fails, status.problem != nil { throw Ending(status: 1) }
   }

@@ -35,7 +35,7 @@ let fleetStatusCommand = CommandDefinition(
   let (view, now, selector) = (try fleet.view(), Timestamp.wallClock(), try invocation.selector)
   if let site = try invocation.argument(0).map(view.site) {
     let report = fleet.report(of: site)
-    return try invocation.print(report) { Terminal.out(ReportPage(site, report, view.settings, now: now).text) }
+    return try invocation.print(report) { Terminal.print(ReportPage(site, report, view.settings, now: now)) }
   }
   let sites = view.statuses(at: now).filter { selector?.matches($0.labels) ?? true }
   let status = FleetStatus(
