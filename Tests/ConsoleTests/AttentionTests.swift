@@ -48,7 +48,7 @@ import Testing
     let (cluster, site) = try broken(mode, by: cause)
     let findings = Diagnosis(of: cluster, in: site).findings
     #expect(findings.map(\.cause) == [cause])
-    #expect(Attention.list(site) { _ in Array(site.machines) }.map(\.text) == findings.map(\.summary))
+    #expect(Attention.list(site).map(\.text) == findings.map(\.summary))
   }
 
   @Test(arguments: [Cluster.Mode.agent, .controller])
@@ -64,7 +64,7 @@ import Testing
     cluster.status.conditions.set("MembersConsistent", .no, reason: "StrayMember", at: site.now)
     site.clusters.put(cluster)
     #expect(Diagnosis(of: cluster, in: site).findings.map(\.cause) == [.clockSkew, .condition])
-    #expect(Attention.list(site) { _ in Array(site.machines) }.contains { $0.text.hasPrefix("MembersConsistent") })
+    #expect(Attention.list(site).contains { $0.text.hasPrefix("MembersConsistent") })
   }
 
   @Test(arguments: [Finding.Cause.agentDown, .providerDown])
@@ -73,10 +73,10 @@ import Testing
     let finding = try #require(Diagnosis(of: cluster, in: site).findings.first)
     #expect(finding.remedies.map { $0.intent != nil } == [true, false])
     let option = try #require(finding.remedies.first { $0.intent == nil })
-    #expect(RemedyPage.label(of: option) == "Shows why its pod does not run")
+    #expect(option.advice == "shows why its pod does not run")
     let surroundings = Surroundings(
       environment: ConsoleEnvironment(site: play, actor: Actor(name: "test")), keys: KeyBook())
-    let requests = RemedyPage.requests(option, for: finding, cluster: "shop", surroundings)
+    let requests = RemedyPage.requests(option, for: finding, surroundings)
     let screen: ClusterDetailScreen? =
       if case .open(let any)? = requests.first { any as? ClusterDetailScreen } else { nil }
     let namespace = try #require(

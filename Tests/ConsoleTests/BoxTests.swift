@@ -292,7 +292,7 @@ struct BoxTests {
     host.status.inventory?.appliance = ApplianceStatus(OSImage.demos[0])
     host.status.inventory?.appliance?.missingDisks = ["/var/mnt/data"]
     site.hosts.put(host)
-    #expect(Attention.list(site) { _ in [] }.map(\.text) == ["the data disk of /var/mnt/data is missing"])
+    #expect(Attention.list(site).map(\.text) == ["sim-1: the data disk of /var/mnt/data is missing"])
   }
 
   @Test(arguments: [nil, BoxStatus.Recovery.sealed, .unsealed])
@@ -333,7 +333,7 @@ struct BoxTests {
       host.status.inventory?.appliance = ApplianceStatus(image)
       site.hosts.put(host)
     }
-    #expect(Attention.list(site) { _ in Array(site.machines) }.map(\.text) == ["sim-1 runs demo-os@1, not demo-os@2"])
+    #expect(Attention.list(site).map(\.text) == ["sim-1 runs demo-os@1, not demo-os@2"])
   }
 
   @Test func `a pending host is shown with its fingerprint, and accepted through a plan`() async {

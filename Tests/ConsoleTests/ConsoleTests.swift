@@ -98,9 +98,8 @@ struct ConsoleTests {
     snapshot.hosts[2].status.absence = Host.Absence(
       reason: "ShutDown", actor: "alice", since: Fixture.ago(70), bootID: "a", until: nil)
     let found = SiteView(snapshot).attention
-    #expect(found.contains { $0.subject == "edge" && $0.urgency == .warning && $0.text.contains(said) }, "\(found)")
-    let off = found.filter { $0.subject == "sim-3" }
-    #expect(off.map(\.urgency) == [.notice] && off.first?.key == "P power on", "\(found)")
+    let off = found.filter { $0.text.hasPrefix("sim-3 is shut down") }
+    #expect(off.map(\.text) == ["sim-3 is shut down, and one more failure loses the quorum"])
     #expect(!found.contains { $0.text.contains("is down") }, "\(found)")
     // With a member to spare it is only something to know.
     edge.status.observed?.etcd.append(
@@ -108,7 +107,7 @@ struct ConsoleTests {
     edge.status.observed?.etcd.append(
       .init(name: "sim-8", id: "8", voting: true, healthy: true, leader: false, databaseBytes: 1))
     snapshot.clusters[0] = edge
-    #expect(SiteView(snapshot).attention.first { $0.subject == "edge" && $0.text.contains(said) }?.urgency == .notice)
+    #expect(SiteView(snapshot).attention.contains { $0.text == "sim-3 is shut down" })
   }
 
   @Test func `what is wrong with the key file leads to help by its own key`() async {

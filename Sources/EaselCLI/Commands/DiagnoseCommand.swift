@@ -6,16 +6,18 @@ import EaselModel
 import EaselSiteAPI
 
 let diagnoseCommand = CommandDefinition(
-  name: "diagnose", summary: "Name what is wrong with a cluster or a host, and the command that repairs it",
+  name: "diagnose", summary: "Name what is wrong with a cluster, a host or the site, and what repairs it",
   discussion:
     "It observes the cluster now, also while its API is down, runs the test pods of `check cluster`, and repairs nothing.\n"
     + "For that it starts the site's engine, unless that would continue an interrupted operation.\n"
     + "The exit status is 0 whatever it finds; with -o json, read the field healthy. See docs/recovery.md.",
   arguments: [
     ArgumentDefinition(
-      name: "NAME", help: "A cluster, a host or a machine; also cluster/NAME or host/NAME", repeats: true,
-      completes: .clusters, field: FormField("Cluster or host", example: "edge", help: "A cluster, a host or a machine")
-    )
+      name: "NAME",
+      help:
+        "A cluster, a host or a machine; also cluster/NAME or host/NAME. Without it, the whole site as last observed",
+      required: false, repeats: true, completes: .clusters,
+      field: FormField("Cluster or host", example: "edge", help: "A cluster, a host or a machine"))
   ],
   options: [
     .value(
@@ -39,11 +41,13 @@ private func diagnose(_ invocation: Invocation) throws {
   var diagnosis: Diagnosis
   if let current, host == nil {
     diagnosis = Diagnosis(of: current, in: site)
+  } else if host == nil {
+    diagnosis = Diagnosis(of: site)
   } else {
     let known = try site.require(Host.self, host ?? "")
     diagnosis = Diagnosis(of: current == nil ? try invocation.site.send(ProbeHost(host: known.name)) : known, in: site)
   }
-  if let writeError { diagnosis.noteUnwritableSite(writeError) }
+  if let writeError { diagnosis.noteUnwritableSite(writeError, in: site) }
   let (format, text) = (invocation.format, diagnosis.text(at: site.now, program: invocation.site.program))
   if format.isStructured { try printValue(diagnosis, format: format) } else { Terminal.out(text) }
   guard let file = invocation.value("bundle").map(OperatorFile.absolute) else { return }
@@ -60,6 +64,7 @@ private func diagnose(_ invocation: Invocation) throws {
 /// A cluster comes before a host of the same name. For a member, both are returned.
 private func subject(_ invocation: Invocation, in site: SiteSnapshot) throws -> (cluster: String?, host: String?) {
   let words = invocation.arguments.flatMap { $0.split(separator: "/", maxSplits: 1).map(String.init) }
+  if invocation.arguments.isEmpty { return (nil, nil) }
   guard let name = words.last, words.count <= 2 else { throw invocation.usage("give one cluster or host") }
   let kinds: [Kind] = words.count == 2 ? [try Kind(word: words[0])] : [.cluster, .host, .machine]
   if kinds.contains(.cluster), site.clusters.first(named: name) != nil { return (name, nil) }
@@ -76,16 +81,20 @@ private func subject(_ invocation: Invocation, in site: SiteSnapshot) throws -> 
 
 extension Diagnosis {
   fileprivate func text(at now: Timestamp, program: String) -> String {
-    let subject = host.map { "host \($0)" + (cluster.map { " of cluster \($0)" } ?? "") } ?? "cluster \(cluster ?? "")"
+    let subject =
+      host.map { "host \($0)" + (cluster.map { " of cluster \($0)" } ?? "") } ?? cluster.map { "cluster \($0)" }
+      ?? "site"
     let count = findings.count
     let state = healthy ? "no problem found" : count == 1 ? "1 finding" : "\(count) findings"
     let event =
-      cluster == nil && findings.contains { [.hostDown, .noAccess].contains($0.cause) } ? "last response" : "observed"
+      cluster == nil && host != nil && findings.contains { [.hostDown, .noAccess].contains($0.cause) }
+      ? "last response" : "observed"
     let age = observedAt.map { "\(event) \(max(0, now.seconds(since: $0)).asDuration) ago" } ?? "never observed"
     var lines = ["\(subject): \(state) (\(age)\(simulated ? ", simulated" : ""))"]
     if let operation { lines.append("operation \(operation) has not ended") }
-    for finding in findings {
-      lines += ["", "\(finding.severity.rawValue): \(finding.summary) [\(finding.cause.rawValue)]"]
+    for finding in entries {
+      let place = cluster == nil ? finding.cluster.map { "\($0): " } ?? "" : ""
+      lines += ["", "\(finding.severity.rawValue): \(place)\(finding.summary) [\(finding.cause.rawValue)]"]
       lines += finding.evidence.map { $0.hasPrefix(" ") ? "    \($0)" : "  - \($0)" }
       for (index, remedy) in finding.remedies.enumerated() {
         lines += [

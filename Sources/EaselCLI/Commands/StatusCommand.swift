@@ -1,4 +1,5 @@
 import EaselConsole
+import EaselEngine
 import EaselModel
 import EaselProcess
 import EaselSiteAPI
@@ -17,7 +18,7 @@ let statusCommand = CommandDefinition(
 ) { invocation in
   let monitoring = try invocation.site.send(GetMonitoring(cluster: invocation.value("cluster")))
   let update = try invocation.site.send(GetSnapshot(feed: FeedPosition()))
-  try invocation.print(SiteStatus(update.snapshot, monitoring)) {
+  try invocation.print(SiteStatus(update, monitoring)) {
     let isUnicode =
       ["LC_ALL", "LC_CTYPE", "LANG"].lazy.compactMap { ProcessEnvironment.current()[$0] }.first { !$0.isEmpty }?
       .uppercased().contains("UTF") == true
@@ -48,8 +49,15 @@ private struct SiteStatus: Encodable {
   let kind = "Status"
   let simulated: Bool
   let clusters: [ClusterStatus]
+  let findings: [Diagnosis.Entry]
+  let reminders: [Diagnosis.Entry]?
 
-  init(_ site: SiteSnapshot, _ monitoring: Monitoring) {
+  init(_ update: SiteUpdate, _ monitoring: Monitoring) {
+    let site = update.snapshot
+    var diagnosis = Diagnosis(of: site)
+    if let error = update.writeError { diagnosis.noteUnwritableSite(error, in: site) }
+    findings = diagnosis.findings
+    reminders = diagnosis.reminders
     let machines = Dictionary(grouping: site.machines, by: \.spec.cluster.uid)
     simulated = site.site.spec.simulation != nil
     clusters = site.clusters.map(site.current).map { cluster in

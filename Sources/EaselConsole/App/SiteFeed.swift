@@ -71,11 +71,11 @@ extension SiteFeed {
 }
 
 extension SiteSnapshot {
-  /// Whether only the time differs: same store version, engine state and hour (for the remaining days of certificates).
+  /// Whether only the time differs: same store version, engine state and minute, as findings also begin with time alone.
   fileprivate func isSame(as other: SiteSnapshot) -> Bool {
     version == other.version && engineRuns == other.engineRuns && engineEnd == other.engineEnd
       && lacksEngine == other.lacksEngine
       && lease.epoch == other.lease.epoch
-      && now.milliseconds / 3_600_000 == other.now.milliseconds / 3_600_000
+      && now.milliseconds / 60_000 == other.now.milliseconds / 60_000
   }
 }

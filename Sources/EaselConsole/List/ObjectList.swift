@@ -318,8 +318,12 @@ struct ObjectList<Row>: FilterableList {
 
   mutating func click(_ mouse: Mouse) -> Bool { handle(mouse) != nil }
 
-  /// Returns the row that was clicked.
+  /// Returns the row that was clicked. A click on a title sorts by its column.
   mutating func handle(_ mouse: Mouse) -> Row? {
+    if mouse.action == .press, mouse.position.y == 0, let column = table.column(at: mouse.position.x) {
+      _ = sort(by: column, ascending: column != table.sortColumn || !table.ascending)
+      return nil
+    }
     let before = table.scroll.selected
     guard let place = table.handle(mouse, count: shown.count, top: 0), place == before else { return nil }
     return selected

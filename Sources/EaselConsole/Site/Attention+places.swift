@@ -22,23 +22,23 @@ extension Attention.Place {
 
   var subject: Subject? {
     switch self {
-    case .finding(_, let name), .cluster(let name, _), .pod(_, let name): Subject(kind: .cluster, name: name)
+    case .finding(_, let target): target.subject
+    case .cluster(let name, _), .pod(_, let name): Subject(kind: .cluster, name: name)
     case .host(let name): Subject(kind: .host, name: name)
-    case .operation, .engine, .settings, .shortcut: nil
+    case .operation(let name): Subject(kind: .operation, name: name)
+    case .settings: nil
     }
   }
 
   /// The requests that open it.
   func requests(_ surroundings: Surroundings) -> [Request] {
     switch self {
-    case .finding(let summary, let cluster): RemedyPage.open(summary, of: cluster, surroundings)
+    case .finding(let summary, let target): RemedyPage.open(summary, of: target, surroundings)
     case .cluster(let name, let tab): [.open(ClusterDetailScreen(name, tab: tab))]
     case .host(let name): [.open(HostDetailScreen(name))]
     case .operation(let name): [.open(OperationDetailScreen(name))]
     case .pod(let pod, let cluster): [.open(PodScreen(pod, of: cluster))]
-    case .engine: [.startEngine]
     case .settings: [.root(.settings)]
-    case .shortcut(let action): Shortcut.named(action)?.requests(for: nil, surroundings) ?? []
     }
   }
 }

@@ -1,3 +1,4 @@
+internal import EaselEngine
 internal import EaselModel
 internal import EaselPlans
 internal import EaselSimulation
@@ -17,21 +18,17 @@ struct SiteView: Sendable {
   }
 
   private(set) var snapshot: SiteSnapshot
-  var details = Details()
+  var details = Details() {
+    didSet { attention = (findings + Attention.list(details, siteName: siteName)).sorted { $0.severity < $1.severity } }
+  }
   /// Newest first; at most `SiteFeed.keptEvents`.
   let events: [EaselModel.Event]
   /// Newest first.
   let audit: [AuditRecord]
   /// The problems, most urgent first.
-  var attention: [Attention] {
-    guard !details.monitoring.pods.isEmpty else { return problems }
-    var all = problems
-    all.insert(
-      contentsOf: Attention.pods(details.monitoring), at: all.firstIndex { $0.urgency == .notice } ?? all.endIndex)
-    return all
-  }
-  /// Those of the site's own objects.
-  private let problems: [Attention]
+  private(set) var attention: [Attention]
+  /// Those of the engine.
+  private let findings: [Attention]
   /// The capacity of the hosts, and how much of it is in clusters.
   let capacity: HostCapacity
   private let busyHosts: Set<UID>
@@ -86,8 +83,8 @@ struct SiteView: Sendable {
       let verbs = Set(snapshot.operations.lazy.filter { !$0.status.phase.isFinal }.map(\.spec.verb))
       learnt = Dictionary(uniqueKeysWithValues: verbs.map { ($0, LearntTimes($0, in: snapshot.operations)) })
     }
-    let (members, all) = (machinesByCluster, snapshot.machines)
-    problems = Attention.list(snapshot) { (members[$0.uid] ?? []).map { all[$0] } }
+    findings = Attention.list(snapshot)
+    attention = findings
   }
 
   private static func cordoned(_ snapshot: SiteSnapshot, _ machines: [UID: [Int]]) -> Set<UID> {

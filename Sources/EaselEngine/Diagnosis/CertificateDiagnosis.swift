@@ -14,7 +14,7 @@ struct CertificateDiagnosis {
   /// - Parameter hosts: gives the names of the hosts of some nodes.
   func expired(hosts: (Set<String>) -> [String]) -> Finding? {
     let expired = cluster.status.observed?.certificates.filter { $0.expiresAt <= now } ?? []
-    guard let first = certificates.first, !expired.isEmpty else { return nil }
+    guard !expired.isEmpty, let first = certificates.first else { return nil }
     let byNode = Dictionary(grouping: expired, by: \.node).sorted { $0.key < $1.key }
     return Finding(
       cause: .certificatesExpired, severity: .critical,
@@ -43,7 +43,7 @@ struct CertificateDiagnosis {
   }
 
   private func newCluster(_ reason: String) -> Remedy {
-    Remedy("easel create cluster NAME", "\(reason): move the workloads to a new cluster")
+    Remedy(easel: "create cluster NAME", "\(reason): move the workloads to a new cluster")
   }
 
   /// `kubeadm certs renew` leaves out kubelet.conf.
@@ -51,13 +51,13 @@ struct CertificateDiagnosis {
     guard cluster.isWatched else { return [Remedy(.renewCertificates, on: cluster.name, effect)] }
     let listed = due.first { $0.name != "kubelet.conf" }.map { certificate in
       Remedy(
-        "ssh \(certificate.node) sudo kubeadm certs renew all",
+        shell: "ssh \(certificate.node) sudo kubeadm certs renew all",
         "Easel only watches this cluster: do that on each control plane, restart its static pods, then run: \(easel: "adopt cluster \(cluster.name)")"
       )
     }
     let ofKubelet = due.first { $0.name == "kubelet.conf" }.map { certificate in
       Remedy(
-        "sudo kubeadm kubeconfig user --org system:nodes --client-name system:node:\(certificate.node)",
+        shell: "sudo kubeadm kubeconfig user --org system:nodes --client-name system:node:\(certificate.node)",
         "Easel only watches this cluster: run that on a control plane, save its output as /etc/kubernetes/kubelet.conf on \(certificate.node), and restart that kubelet"
       )
     }
@@ -73,7 +73,7 @@ extension DefectDiagnosis {
       cause: .certificatesExpiring, summary: "\(defect.subject) on \(host) still uses its old certificate",
       evidence: [defect.text, "it stops working when the old one expires"], hosts: [host],
       remedies: [
-        Remedy("ssh \(host) sudo pkill -f '^\(defect.subject)'", "the kubelet then starts it again"),
+        Remedy(shell: "ssh \(host) sudo pkill -f '^\(defect.subject)'", "the kubelet then starts it again"),
         Remedy(.renewCertificates, on: cluster.name, "issues new ones, and restarts the control planes in turn"),
       ])
   }

@@ -7,9 +7,9 @@ extension ClusterDiagnosis {
     guard let first = nodes.first else { return [] }
     let remedy =
       cluster.isWatched
-      ? Remedy("easel adopt cluster \(name)", "reads the nodes again, and installs the agent on those that it reaches")
+      ? Remedy(easel: "adopt cluster \(name)", "reads the nodes again, and installs the agent on those that it reaches")
       : Remedy(
-        "easel forget cluster \(name)",
+        easel: "forget cluster \(name)",
         "Easel would not upgrade that node; to include it, forget the cluster, then adopt it again with --manage")
     return [
       Finding(
@@ -32,7 +32,7 @@ extension DefectDiagnosis {
         "kubectl fails there, and so does a kubelet that has to connect again"
       ],
       remedies: [
-        Remedy("easel diagnose \(cluster.name)", "correct your load balancer, your DNS or /etc/hosts, then check again")
+        Remedy(diagnose: cluster.name, "correct your load balancer, your DNS or /etc/hosts, then check again")
       ])
   }
 }
@@ -41,25 +41,34 @@ extension Finding {
   /// What its people can do in a cluster that Easel does not change.
   func remedyByHand(in cluster: Cluster) -> Remedy {
     let (host, again) = (hosts.first ?? "HOST", "adopt cluster \(cluster.name)")
-    let (command, advice): (String, Advice) =
+    var remedy: Remedy =
       switch cause {
       case .kubeletStopped:
-        ("ssh \(host) sudo systemctl restart kubelet", "if the node was reset on purpose, run: \(easel: again)")
-      case .runtimeStopped: ("ssh \(host) systemctl --failed", "start that service with systemctl")
+        Remedy(
+          shell: "ssh \(host) sudo systemctl restart kubelet", "if the node was reset on purpose, run: \(easel: again)")
+      case .runtimeStopped: Remedy(shell: "ssh \(host) systemctl --failed", "start that service with systemctl")
       case .nodeNotReady:
-        ("easel logs \(host)/kubelet", "if the node was removed on purpose, run: \(easel: again)")
-      case .apiServerDown: ("easel logs \(host)/kube-apiserver", "this shows why it does not respond")
+        Remedy(easel: "logs \(host)/kubelet", "if the node was removed on purpose, run: \(easel: again)")
+      case .apiServerDown: Remedy(easel: "logs \(host)/kube-apiserver", "this shows why it does not respond")
       case .componentDown:
-        ("ssh \(host) ls /etc/kubernetes/manifests", "put a missing manifest back, or else read the component's log")
+        Remedy(
+          shell: "ssh \(host) ls /etc/kubernetes/manifests",
+          "put a missing manifest back, or else read the component's log")
       case .memberDamaged:
-        ("easel logs \(host)/kube-apiserver", "start its etcd; if the node has a new role, run: \(easel: again)")
+        Remedy(easel: "logs \(host)/kube-apiserver", "start its etcd; if the node has a new role, run: \(easel: again)")
       case .quorumLost, .dataLost, .etcdCorrupt:
-        ("easel backup export NAME --to DIR", "etcdutl restores the snapshot that this writes")
+        Remedy(easel: "backup export NAME --to DIR", "etcdutl restores the snapshot that this writes")
       case .strayManifest:
-        ("ssh \(host) ls /etc/kubernetes/manifests", "move the copy out of that folder, as the kubelet may run either")
-      case .dnsOnOneNode: ("kubectl -n kube-system get pods -l k8s-app=kube-dns", "delete one of these pods")
-      default: ("easel diagnose \(cluster.name)", "repair the cause by hand, then check again")
+        Remedy(
+          shell: "ssh \(host) ls /etc/kubernetes/manifests",
+          "move the copy out of that folder, as the kubelet may run either")
+      case .dnsOnOneNode:
+        Remedy(
+          .readPods(namespace: "kube-system"), "kubectl -n kube-system get pods -l k8s-app=kube-dns",
+          "delete one of these pods")
+      default: Remedy(diagnose: cluster.name, "repair the cause by hand, then check again")
       }
-    return Remedy(command, "Easel only watches this cluster: \(advice)")
+    remedy.advice = "Easel only watches this cluster: \(remedy.advice)"
+    return remedy
   }
 }

@@ -9,7 +9,7 @@ extension ClusterDiagnosis {
       evidence: [problem, "nothing repairs add-ons or applies changes of the EaselCluster"],
       remedies: [
         Remedy(.upgradeAgent, on: name, "installs it again"),
-        Remedy(kubectl("-n \(ClusterResource.namespace) describe pods"), "shows why its pod does not run"),
+        readPods(in: ClusterResource.namespace, "shows why its pod does not run"),
       ])
   }
 }

@@ -17,7 +17,7 @@ extension ClusterDiagnosis {
         ],
         remedies: [
           Remedy(
-            EtcdInspector.memberCommand(["remove", member.id], on: host.status.inventory),
+            shell: EtcdInspector.memberCommand(["remove", member.id], on: host.status.inventory),
             "removes it; run this on \(host.name), unless someone is adding that member on purpose")
         ])
     }
@@ -35,7 +35,8 @@ extension ClusterDiagnosis {
       evidence: ["the other members connect to \(listed), but it listens on \(expected)"], hosts: [member.host.name],
       remedies: [
         Remedy(
-          EtcdInspector.memberCommand(["update", id, "--peer-urls=\(expected)"], on: member.host.status.inventory),
+          shell: EtcdInspector.memberCommand(
+            ["update", id, "--peer-urls=\(expected)"], on: member.host.status.inventory),
           "corrects it; run this on \(member.host.name)")
       ])
   }

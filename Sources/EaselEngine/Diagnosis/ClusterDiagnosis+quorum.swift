@@ -48,7 +48,7 @@ extension ClusterDiagnosis {
       let advice: Advice =
         "shows why; enough members are intact, so check the network between them, port 2380. Only if that cannot help: \(easel: "recover cluster \(name)")"
       let first = leaderless.first ?? planes.map(\.host.name).first { !names.contains($0) } ?? ""
-      finding.remedies = down.prefix(1).map(Remedy.powerOn) + [Remedy("easel logs \(first)/etcd", advice)]
+      finding.remedies = down.prefix(1).map(Remedy.powerOn) + [Remedy(easel: "logs \(first)/etcd", advice)]
       return finding
     }
     if hasData {
@@ -73,10 +73,10 @@ extension ClusterDiagnosis {
     }
     let last =
       hasBackup
-      ? Remedy("easel host add NAME", "adds a host, on which easel restore cluster \(name) can then restore").givingUp(
+      ? Remedy.addHost("adds a host, on which the cluster can then be restored", cost: .dataLoss).givingUp(
         down)
       : Remedy(
-        "easel diagnose \(name)",
+        diagnose: name,
         "the site has no backup to restore: bring \(lost) back with the data, then check again")
     return [Remedy(.restoreCluster, on: name, "restores the newest good backup").givingUp(down)]
       + down.prefix(1).map(Remedy.powerOn) + [last]
@@ -110,4 +110,30 @@ extension ClusterDiagnosis {
       cause: .dataLost, severity: .critical, summary: "the data of etcd is gone", evidence: evidence, hosts: hosts,
       remedies: restoration(givingUp: [], lost: hosts.joined(separator: ", ")))
   }
+}
+
+extension [Finding] {
+  /// Marks the findings about failed etcd members if the cluster can spare no further one.
+  func notingQuorumRisk(in cluster: Cluster, machines: [Machine]) -> [Finding] {
+    guard !isEmpty, let observed = cluster.status.observed, observed.hasQuorum == true else { return self }
+    let voters = observed.etcd.filter(\.voting)
+    let failedNodes = voters.filter { !$0.healthy }.map(\.name)
+    guard voters.count - failedNodes.count == voters.count / 2 + 1 else { return self }
+    let failedHosts = machines.filter { failedNodes.contains($0.spec.nodeName) }.compactMap(\.host?.name)
+    return map { finding in
+      let isLasting = finding.cause == .hostShutDown || finding.explainsSymptoms && finding.cause != .hostStarting
+      guard isLasting, finding.severity != .critical, finding.hosts.contains(where: failedHosts.contains) else {
+        return finding
+      }
+      var risk = finding
+      risk.risksQuorum = true
+      risk.summary += ", and one more failure loses the quorum"
+      // A host that is off on request raises no alert.
+      if finding.severity == .warning { risk.severity = .critical }
+      return risk
+    }
+  }
+
+  /// The most severe first, and otherwise in the same order.
+  var bySeverity: [Finding] { sorted { $0.severity < $1.severity } }
 }

@@ -19,7 +19,7 @@ struct ClusterDiagnosis {
         Finding(
           cause: .notObserved, summary: "its current state is unknown",
           evidence: [time.map { "it was last observed at \($0)" } ?? "it was never observed"],
-          since: time, remedies: [Remedy("easel engine --until-idle", "observes it")])
+          since: time, remedies: [.startEngine("observes it")])
       ]
     }
     guard cluster.spec.has(.hosts) else {
@@ -112,7 +112,7 @@ struct ClusterDiagnosis {
         hosts: members.map(\.own.host.name),
         remedies: [
           Remedy(
-            "sudo date -s '\(seconds > 0 ? "+" : "")\(seconds) seconds'",
+            shell: "sudo date -s '\(seconds > 0 ? "+" : "")\(seconds) seconds'",
             "sets it to theirs; then turn on time synchronisation here")
         ])
     ]
@@ -147,7 +147,7 @@ struct ClusterDiagnosis {
       hosts: hosts(of: [pull.node]),
       remedies: [
         Remedy(
-          "easel content pull --image \(pull.image.shellWord)",
+          easel: "content pull --image \(pull.image.shellWord)",
           "if the name is right: fetches it; then list it in spec.settings.images, and the nodes get it with: \(easel: "apply -f FILE")"
         )
       ])
@@ -166,7 +166,7 @@ struct ClusterDiagnosis {
       Finding(
         cause: .condition, summary: "\($0.type) is \($0.status.rawValue)",
         evidence: [$0.message.isEmpty ? $0.reason : $0.message], since: $0.since,
-        remedies: [Remedy("easel describe cluster \(name)\(objects)", "shows the details")])
+        remedies: [Remedy(easel: "describe cluster \(name)\(objects)", "shows the details")])
     }
   }
 

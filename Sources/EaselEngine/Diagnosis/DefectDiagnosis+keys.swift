@@ -19,7 +19,7 @@ extension DefectDiagnosis {
         evidence: ["all Secrets can be read, but not all are stored with \(key)"],
         remedies: [
           Remedy(.renewKeys, on: cluster.name, "stores all of them with a new key"),
-          Remedy("easel diagnose \(cluster.name)", "a renewal needs healthy control planes: repair them first"),
+          Remedy(diagnose: cluster.name, "a renewal needs healthy control planes: repair them first"),
         ])
     }
   }
@@ -31,7 +31,7 @@ extension DefectDiagnosis {
       evidence: [defect.text, "what one of them encrypts or signs, another may be unable to read"],
       remedies: (defect.subject == NodeSettings.encryptionFile ? [renewal] : []) + [
         Remedy(
-          "easel diagnose \(cluster.name)",
+          diagnose: cluster.name,
           "first give each control plane all keys that are in use, and restart its API server; then check again")
       ])
   }

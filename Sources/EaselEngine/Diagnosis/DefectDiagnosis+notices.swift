@@ -13,7 +13,7 @@ extension DefectDiagnosis {
       return Finding(
         cause: .notObserved, severity: .notice, summary: "it is unknown whether \(host) would start again",
         evidence: [gap], hosts: [host],
-        remedies: [Remedy("easel diagnose \(cluster.name)", "tries again; check the host's load and its name servers")])
+        remedies: [Remedy(diagnose: cluster.name, "tries again; check the host's load and its name servers")])
     }
   }
 
@@ -26,7 +26,7 @@ extension DefectDiagnosis {
         evidence: [defect.text, "it is unknown whether that service would start again"], hosts: [host],
         remedies: [
           Remedy(
-            "easel diagnose \(cluster.name)", "restart that service on \(host) while you can watch it, then check again"
+            diagnose: cluster.name, "restart that service on \(host) while you can watch it, then check again"
           )
         ])
     }
@@ -41,7 +41,7 @@ extension DefectDiagnosis {
       evidence: [working.message, "it is unknown whether pods, Services and DNS work"], since: working.since,
       remedies: [
         Remedy(
-          "easel check cluster \(cluster.name)",
+          check: cluster.name,
           "run it again when the policy exempts the pods in kube-system that have the label easel.internal/check")
       ])
   }
@@ -64,7 +64,7 @@ extension DefectDiagnosis {
         hosts: [machine?.host?.name].compactMap(\.self),
         remedies: [
           Remedy(
-            "kubectl get apiservices,validatingwebhookconfigurations,mutatingwebhookconfigurations",
+            kubectl: "get apiservices,validatingwebhookconfigurations,mutatingwebhookconfigurations",
             "start its server again, or delete it")
         ])
       if defect.kind == .foreignManifest {
@@ -99,9 +99,9 @@ extension DefectDiagnosis {
         ], hosts: old.map(\.name),
         remedies: [
           first.appliance == nil
-            ? Remedy("easel host upgrade --all", "upgrades the agents; nothing else restarts")
+            ? Remedy(easel: "host upgrade --all", "upgrades the agents; nothing else restarts")
             : Remedy(
-              "easel upgrade cluster \(cluster.name) --image IMAGE",
+              easel: "upgrade cluster \(cluster.name) --image IMAGE",
               "an image that this Easel has built contains the newer agent")
         ]))
     return found

@@ -40,7 +40,7 @@ struct DefectDiagnosis {
       found.append(
         Finding(
           cause: .notObserved, summary: "its objects, pods and leases were not observed", evidence: [error],
-          remedies: [Remedy("easel diagnose \(cluster.name)", "check again in a minute")]))
+          remedies: [Remedy(diagnose: cluster.name, "check again in a minute")]))
     }
     return found + notices
   }
@@ -64,7 +64,7 @@ struct DefectDiagnosis {
       var finding = Finding(
         cause: cause, summary: summary, evidence: defects.evidence, hosts: [host], remedies: [remedy])
       if defects.first?.kind == .lost {
-        finding.remedies.append(Remedy("easel host add NAME", "adds a host, so that this machine can be replaced"))
+        finding.remedies.append(.addHost("adds a host, so that this machine can be replaced", cost: .change))
       }
       if let fix { (finding.fixes, finding.defects) = ([(fix, [machine.name])], defects) }
       return finding
@@ -111,14 +111,13 @@ struct DefectDiagnosis {
       finding(
         .readOnlyFilesystem, "a file system of \(host) is read-only", defects(.readOnly),
         Remedy(
-          "easel host reboot \(host)",
+          easel: "host reboot \(host)",
           "mounts it again; the kernel does this after disk errors, so first read: \(easel: "logs \(host)/kubelet"), and dmesg on the host",
           intent: .host(.reboot, names: [host]))),
       restore,
       finding(
         .wouldNotStart, unusable.summary(on: host), unusable,
-        Remedy(
-          "easel diagnose \(cluster.name)", "correct that on \(host) before anything restarts there, then check again")),
+        Remedy(diagnose: cluster.name, "correct that on \(host) before anything restarts there, then check again")),
       isDamaged
         ? nil : finding(.memberDamaged, "\(host) has lost files that cannot be restored", defects(.lost), replace),
       isDamaged
@@ -169,7 +168,7 @@ struct DefectDiagnosis {
       : "correct it before its pods restart, then check again"
     return Finding(
       cause: .wouldNotStart, summary: [defect].summary(on: nil), evidence: [defect.text],
-      remedies: [Remedy("easel diagnose \(cluster.name)", advice)])
+      remedies: [Remedy(diagnose: cluster.name, advice)])
   }
 
   private func webhook(_ defect: Defect) -> Finding {
@@ -178,7 +177,7 @@ struct DefectDiagnosis {
       cause: .deadWebhook, summary: "webhook \(words.last ?? "") has no server", evidence: [defect.text],
       remedies: [
         Remedy(
-          "kubectl describe \((words.first ?? "").lowercased().shellWord) \(String(words.last ?? "").shellWord)",
+          kubectl: "describe \((words.first ?? "").lowercased().shellWord) \(String(words.last ?? "").shellWord)",
           "shows which requests it refuses; start its server again, or, if that is gone for good, delete this object with kubectl"
         )
       ])
@@ -195,7 +194,7 @@ struct DefectDiagnosis {
           cause: .writesFail, severity: .critical, summary: "the API refuses writes", evidence: [defect.text],
           remedies: [
             Remedy(
-              "kubectl get validatingwebhookconfigurations,mutatingwebhookconfigurations",
+              kubectl: "get validatingwebhookconfigurations,mutatingwebhookconfigurations",
               "lists the webhooks, which are the usual cause")
           ]))
     }
@@ -245,7 +244,7 @@ struct DefectDiagnosis {
       evidence: evidence + ["it is unknown whether new pods start"],
       remedies: [
         Remedy(
-          "easel logs \(host)/etcd",
+          easel: "logs \(host)/etcd",
           "\"took too long\" there means that the disk or the processors of a control plane are overloaded: move workloads away from it. Otherwise look for a slow webhook in: \(easel: "logs \(host)/kube-apiserver")"
         )
       ])
@@ -263,14 +262,14 @@ struct DefectDiagnosis {
     }
     var finding = Finding(
       cause: .checkFailed, summary: "", evidence: check.failures.map(\.message), since: check.checkedAt, remedies: [])
-    let again = "easel check cluster \(cluster.name)"
     switch part {
     case .pods:
       (finding.summary, finding.fixes) = (
         "test pods do not run", named.isEmpty ? [] : [(.restoreHost, named.map(\.name))]
       )
       finding.remedies = [
-        repair("restarts the services of these nodes"), Remedy(again, "run it again when the cause above is corrected"),
+        repair("restarts the services of these nodes"),
+        Remedy(check: cluster.name, "run it again when the cause above is corrected"),
       ]
     case .network:
       (finding.summary, finding.fixes) = ("pods cannot reach pods on other nodes", [(.restoreHost, named.map(\.name))])
@@ -283,7 +282,8 @@ struct DefectDiagnosis {
       finding.summary = "full-size packets are lost between nodes"
       finding.remedies = [
         Remedy(
-          again, "run it again when the MTU of the hosts' interfaces is no larger than that of the network between them"
+          check: cluster.name,
+          "run it again when the MTU of the hosts' interfaces is no larger than that of the network between them"
         )
       ]
     case .service:

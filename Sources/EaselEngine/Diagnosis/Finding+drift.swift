@@ -37,24 +37,25 @@ extension Finding {
       version > cluster.spec.kubernetesVersion
     {
       remedies.insert(
-        Remedy("easel upgrade cluster \(name) --version \(version)", "brings the whole cluster to that version"), at: 0)
+        Remedy(easel: "upgrade cluster \(name) --version \(version)", "brings the whole cluster to that version"), at: 0
+      )
     }
     if drift[0].subject == Defect.revisionSubject {
       remedies.append(
-        Remedy("easel get backups", "shows whether a backup has the newer data, which you can then restore"))
+        Remedy(easel: "get backups", "shows whether a backup has the newer data, which you can then restore"))
     }
     for defect in risky where defect.obstacleToRepair != nil {
       let words = defect.item.split(separator: "/").map { $0.lowercased().shellWord }
       guard words.count == 3, ["deployment", "daemonset"].contains(words[0]) else { continue }
       remedies.append(
         Remedy(
-          "kubectl -n \(words[1]) rollout undo \(words[0])/\(words[2])", "takes it back, if it was a mistake",
-          losesData: true))
+          kubectl: "-n \(words[1]) rollout undo \(words[0])/\(words[2])", "takes it back, if it was a mistake",
+          cost: .dataLoss))
     }
     if remedies.isEmpty, risky.allSatisfy({ $0.obstacleToRepair != nil }),
       let reason = risky[0].obstacleToAcceptance(in: cluster)
     {
-      return [Remedy("easel diagnose \(name)", "correct it on the host, then check again: \(reason)")]
+      return [Remedy(diagnose: name, "correct it on the host, then check again: \(reason)")]
     }
     let reversible = risky.filter { $0.obstacleToRepair == nil }
     guard let loss = reversible.first?.mismatch?.loss else { return remedies }

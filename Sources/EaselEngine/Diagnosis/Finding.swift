@@ -79,6 +79,9 @@ package struct Finding: Sendable {
     case duplicateSite = "DuplicateSite"
     case fleetSyncFailed = "FleetSyncFailed"
     case orderBlocked = "OrderBlocked"
+    case noEngine = "NoEngine"
+    /// Nothing is wrong yet; see `Reminders`.
+    case reminder = "Reminder"
     /// A condition of the cluster that no other cause explains.
     case condition = "Condition"
   }
@@ -107,6 +110,10 @@ package struct Finding: Sendable {
   var defects: [ClusterObservation.Defect] = []
   /// The findings that it explains.
   var effects: [Finding] = []
+  /// The operation that it is about.
+  package var operation: String?
+  /// Whether the failure of one more etcd member would stop the cluster.
+  package var risksQuorum = false
 
   /// Whether it can be the cause of other failures, which then need no finding of their own.
   package var explainsSymptoms: Bool {
@@ -117,82 +124,5 @@ package struct Finding: Sendable {
         .renewalUnfinished, .wrongPeerURL, .unknownNode, .endpointDown, .volumeNotSaved, .volumeLost,
       ]
       .contains(cause)
-  }
-}
-
-/// What repairs a finding.
-package struct Remedy: Sendable {
-  package var command: String
-  /// What the command does, or when to use it.
-  package var advice: Advice
-  /// Nil if the command is not a change of Easel's.
-  package var intent: Intent?
-  /// Cheaper remedies, which make this one needless if they apply.
-  var alternatives: [Remedy] = []
-  /// The advice without the mention of those; nil if it has none.
-  var brief: String?
-  /// For a command without an intent, whose effect Easel cannot derive.
-  private let losesData: Bool
-
-  /// From 0 for what changes nothing to 3 for what loses data.
-  var cost: Int {
-    switch intent {
-    case nil where losesData: 3
-    case nil where command.hasPrefix("easel kubeconfig"): 2  // It needs a shell and kubectl.
-    case nil: command.hasPrefix("easel diagnose") ? 0 : 1
-    case .host(.powerOn, _)?, .changeAddresses?: 0
-    case .run(_, _, _, let arguments)? where ItemChoice(arguments).isForced: 3
-    case .run(let verb, _, _, _)?: WorkflowCommand.of(verb)?.confirmation == .typedName ? 3 : 2
-    case .removeMachine?, .removeHost?: 3
-    default: 2
-    }
-  }
-
-  init(_ command: String, _ advice: Advice, intent: Intent? = nil, losesData: Bool = false) {
-    (self.command, self.advice, self.intent, self.losesData) = (command, advice, intent, losesData)
-  }
-
-  init(_ verb: Operation.Verb, on cluster: String, machine: String? = nil, _ advice: Advice) {
-    let path = WorkflowCommand.of(verb)?.path.joined(separator: " ") ?? verb.words
-    self.init("easel \(path) \(machine ?? cluster)", advice, intent: .run(verb, cluster: cluster, machine: machine))
-  }
-
-  init(_ verb: Operation.Verb, on cluster: String, choosing choice: ItemChoice, _ advice: Advice) {
-    self.init(verb, on: cluster, advice)
-    command += choice.options
-    intent = .run(verb, cluster: cluster, arguments: choice.arguments)
-  }
-
-  /// The same remedy, with what to try first for hosts that do not respond.
-  func unlessAlive(_ hosts: [String]) -> Remedy {
-    guard let first = hosts.first else { return self }
-    let names = hosts.joined(separator: ", ")
-    var remedy = self
-    remedy.brief = advice.text
-    remedy.alternatives += hosts.prefix(3).map {
-      Remedy("easel host set \($0) --address IP", "if \($0) has a new address: lets the site and its cluster use it")
-    }
-    remedy.alternatives.append(
-      Remedy(
-        "easel diagnose \(first)",
-        "switch \(names) on, or restore the network to \(hosts.count == 1 ? "it" : "them"), then check again"))
-    remedy.advice =
-      "\(remedy.advice); not needed if \(names) can be switched on, or \(hosts.count == 1 ? "has" : "have") only moved: \(easel: "host set \(first) --address IP")"
-    return remedy
-  }
-
-  /// The same remedy, which gives up the members on hosts that do not respond.
-  func givingUp(_ hosts: [String]) -> Remedy {
-    guard !hosts.isEmpty else { return self }
-    var remedy = unlessAlive(hosts)
-    let caveat =
-      "Easel cannot tell a dead host from one that is cut off: \(hosts.joined(separator: ", ")) may still be running the cluster, so check that first"
-    (remedy.advice, remedy.brief) = ("\(remedy.advice). \(caveat)", "\(advice.text). \(caveat)")
-    return remedy
-  }
-
-  /// Only for a simulated host; admission refuses it for others.
-  static func powerOn(_ host: String) -> Remedy {
-    Remedy("easel host power-on \(host)", "powers the simulated host on", intent: .host(.powerOn, names: [host]))
   }
 }

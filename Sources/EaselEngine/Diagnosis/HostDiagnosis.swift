@@ -11,26 +11,36 @@ struct HostDiagnosis {
   /// Whether the site has other hosts, and reaches none of them either.
   var isSiteCutOff = false
 
-  static func hasProblem(_ host: Host) -> Bool {
-    let diagnosis = HostDiagnosis(host: host, now: .zero)
-    return diagnosis.skew != nil || diagnosis.lacksAddress
+  /// All that is wrong with the host itself. The failures of a member are among the findings of its cluster.
+  var findings: [Finding] {
+    let ofBox = (host.appliance?.problems ?? []).map { condition("\(host.name): \($0)") }
+    return host.status.cluster == nil ? ofBox + freeHostFindings : ofBox
   }
 
-  var freeHostFindings: [Finding] {
+  private func condition(_ summary: String, evidence: [String] = []) -> Finding {
+    Finding(
+      cause: .condition, summary: summary, evidence: evidence, hosts: [host.name],
+      remedies: [Remedy(easel: "describe host \(host.name)", "shows the details")])
+  }
+
+  private var freeHostFindings: [Finding] {
     if host.status.phase == .unknown {
       return [
         Finding(
           cause: .notObserved, summary: "\(host.name) has not been observed", evidence: [], hosts: [host.name],
-          remedies: [Remedy("easel engine --until-idle", "observes all hosts")])
+          remedies: [.startEngine("observes all hosts")])
       ]
     }
     if let away { return [away] }
+    if let owned = host.status.conditions[Host.owned], owned.status == .no {
+      return [condition("\(host.name) belongs to another site", evidence: [owned.message])]
+    }
     if host.status.phase == .notReady {
       let remove = Remedy(
-        "easel host remove \(host.name) --force", "removes it from the site",
+        easel: "host remove \(host.name) --force", "removes it from the site",
         intent: .removeHost(name: host.name, force: true)
       ).unlessAlive([host.name])
-      let wait = Remedy("easel diagnose \(host.name)", "check the network of this machine first, then check again")
+      let wait = Remedy(diagnose: host.name, "check the network of this machine first, then check again")
       return [silence(remedies: [.powerOn(host.name), isSiteCutOff || host.lacksRoute ? wait : remove])]
     }
     let disks = (host.status.inventory?.disks ?? []).filter { $0.mountPoint == "/" || $0.mountPoint.hasPrefix("/var") }
@@ -49,7 +59,7 @@ struct HostDiagnosis {
   var away: Finding? {
     guard let absence = host.status.absence, absence.covers(now) else { return nil }
     let wait = Remedy(
-      "easel diagnose \(host.name)", absence.isOff ? "switch the host on, then check again" : "check again in a minute")
+      diagnose: host.name, absence.isOff ? "switch the host on, then check again" : "check again in a minute")
     return Finding(
       cause: absence.isOff ? .hostShutDown : .hostStarting, severity: .notice,
       summary: absence.isOff ? "\(host.name) is shut down" : "\(host.name) is restarting", evidence: [absence.message],
@@ -68,13 +78,13 @@ struct HostDiagnosis {
     let access: Remedy
     switch reachable?.reason ?? "" {
     case "HostKeyChanged", "HostKeyUnknown":
-      access = Remedy("easel host trust \(host.name)", "if it was reinstalled: confirms its new key")
-    case "AgentMissing": access = Remedy("easel adopt host \(host.name)", "installs the agent again")
+      access = Remedy(easel: "host trust \(host.name)", "if it was reinstalled: confirms its new key")
+    case "AgentMissing": access = Remedy(easel: "adopt host \(host.name)", "installs the agent again")
     case "RunnerNotRunning":
       access = onHost("systemctl restart easel-agent", "starts the agent", onBox: "choose \"Reboot\"")
     case let reason where DurableTask.Failure.credentialCodes.contains(reason):
       access = Remedy(
-        "easel host key install \(host.name)",
+        easel: "host key install \(host.name)",
         "from a session that can log in there: lets the site log in with its own key")
     default: return finding
     }
@@ -105,7 +115,7 @@ struct HostDiagnosis {
       ], hosts: [host.name],
       remedies: [
         Remedy(
-          "easel host set \(host.name) --address \(address)", "configures it for that address",
+          easel: "host set \(host.name) --address \(address)", "configures it for that address",
           intent: .changeAddresses([host.name: spec]))
       ])
   }
@@ -142,18 +152,21 @@ struct HostDiagnosis {
   }
 
   private var formerMember: Finding? {
-    guard host.status.leftover != nil else { return nil }
+    guard let owner = host.status.leftover else { return nil }
     if let second = Finding.secondCluster(among: [host]) { return second }
     let fence = host.status.fence.map {
       $0.stoppedAt.map { "Easel has stopped it at \($0)" } ?? "Easel has not stopped it yet"
     }
     return Finding(
-      cause: .formerMember, severity: .notice, summary: "\(host.name) has the data of an old member",
+      cause: .formerMember, severity: .notice,
+      summary: fence == nil
+        ? "\(host.name) has the data of an old member, or belongs to cluster \(owner) of another site"
+        : "\(host.name) has the data of an old member",
       evidence: [host.status.conditions["Clean"]?.message, fence].compactMap(\.self), hosts: [host.name],
       since: host.status.conditions["Clean"]?.since,
       remedies: [
         Remedy(
-          "easel host reset \(host.name)", "deletes that data, so that the host can be used",
+          easel: "host reset \(host.name)", "deletes that data, so that the host can be used",
           intent: .host(.reset, names: [host.name]))
       ])
   }
@@ -161,9 +174,9 @@ struct HostDiagnosis {
   /// A box has a menu instead of a shell.
   private func onHost(_ command: String, _ advice: Advice, onBox choice: String) -> Remedy {
     guard host.appliance == nil else {
-      return Remedy("easel diagnose \(host.name)", "on the console of \(host.name), \(choice); then check again")
+      return Remedy(diagnose: host.name, "on the console of \(host.name), \(choice); then check again")
     }
-    return Remedy(asRoot(command), advice)
+    return Remedy(shell: asRoot(command), advice)
   }
 
   /// A command as root on the host, as it is typed on this machine.

@@ -56,11 +56,11 @@ extension MemberDiagnosis {
         "shows why; check the network between the members, port 2380. Only if the log shows damage: \(easel: "replace machine \(machine.name)")"
       return finding(
         .memberIsolated, "etcd on \(host.name) is out of the quorum", evidence,
-        [Remedy("easel logs \(host.name)/etcd", advice)])
+        [Remedy(easel: "logs \(host.name)/etcd", advice)])
     }
     let advice: Advice =
       "repair the network or firewall between \(host.name) and \(unreachablePeers.joined(separator: ", ")), then check again; the member catches up automatically"
     return finding(
-      .memberIsolated, "etcd on \(host.name) cannot reach \(peer)", evidence, [Remedy(again.command, advice)])
+      .memberIsolated, "etcd on \(host.name) cannot reach \(peer)", evidence, [Remedy(diagnose: cluster.name, advice)])
   }
 }

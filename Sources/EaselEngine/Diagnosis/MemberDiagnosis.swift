@@ -78,32 +78,34 @@ struct MemberDiagnosis {
       [hasFailed ? "it has fallen back from \(target.reference)" : "a rollout has ended without it"],
       [
         Remedy(
-          "easel upgrade cluster \(cluster.name) --image \(target.reference)",
+          easel: "upgrade cluster \(cluster.name) --image \(target.reference)",
           hasFailed ? "writes and tries that image again; if it fails again, build a higher version" : "updates it",
           intent: .changeCluster(name: cluster.name, spec: spec, expecting: nil))
       ])
   }
 
-  var again: Remedy { Remedy("easel diagnose \(cluster.name)", "check again in a minute") }
+  var again: Remedy { Remedy(diagnose: cluster.name, "check again in a minute") }
 
   var replacements: [Remedy] {
     [
       Remedy(
         .replaceMachine, on: cluster.name, machine: machine.name, "a new machine takes the place of \(machine.name)"),
       Remedy(
-        "easel remove machine \(machine.name)", "the cluster continues without this machine",
+        easel: "remove machine \(machine.name)", "the cluster continues without this machine",
         intent: .removeMachine(cluster: cluster.name, machine: machine.name)),
     ]
   }
 
   private var silence: Finding {
     let remedies = observed.apiHealthy ? replacements.map { $0.unlessAlive([host.name]) } : []
-    let wait = Remedy(again.command, "switch \(host.name) on, or restore the network to it, then check again")
+    let wait = Remedy(diagnose: cluster.name, "switch \(host.name) on, or restore the network to it, then check again")
     var finding = own.silence(remedies: remedies + [.powerOn(host.name), wait])
     if finding.cause == .hostDown, isKnownToRun {
       finding.summary = "\(host.name) runs, but the site cannot reach it"
       finding.remedies = [
-        Remedy(again.command, "its cluster still reaches it: check the network from this machine to it, and its sshd")
+        Remedy(
+          diagnose: cluster.name,
+          "its cluster still reaches it: check the network from this machine to it, and its sshd")
       ]
     } else if finding.cause == .hostDown {
       finding.summary += " (\(machine.isControlPlane ? "control plane" : "worker"))"

@@ -12,37 +12,44 @@ struct OperationDiagnosis {
 
   var finding: Finding? {
     let steps = operation.abortedAt == nil ? operation.ownSteps : operation.abortSteps
-    let items = steps.flatMap { step in
+    var items = steps.flatMap { step in
       step.items.filter { [.doing, .blocked, .stopped].contains($0.state) }.map { (step: step, item: $0) }
     }
+    items.sort { $0.item.state == .stopped && $1.item.state != .stopped }
     let tasks = site.tasks.of(operation.uid)
     let times = tasks.map { $0.status.finishedAt ?? $0.metadata.createdAt } + items.compactMap(\.item.startedAt)
     let since = times.max() ?? operation.spec.requestedAt
     var evidence = items.prefix(5).map { "\($0.step.title), \($0.item.name): \($0.item.message)" }
     if evidence.isEmpty, !operation.status.message.isEmpty { evidence = [operation.status.message] }
-    func finding(_ cause: Finding.Cause, _ state: String, _ command: String, _ advice: Advice, intent: Intent? = nil)
-      -> Finding
-    {
-      Finding(
-        cause: cause, summary: "operation \(name) \(state)", evidence: evidence, since: since,
-        remedies: [Remedy(command, advice, intent: intent), Remedy("easel logs \(name)", advice)])
+    func finding(_ cause: Finding.Cause, _ state: String, _ remedy: Remedy) -> Finding {
+      var finding = Finding(
+        cause: cause, summary: "operation \(name) \(state)", evidence: evidence, since: since, remedies: [remedy])
+      finding.operation = name
+      if remedy.action != .runEasel {
+        finding.remedies.append(Remedy(easel: "logs \(name)", "shows its steps with their output"))
+      }
+      return finding
     }
     let abort: Advice = operation.abortedAt == nil ? "; or abort it with: \(easel: "abort \(name)")" : ""
     switch operation.status.phase {
     case .stopped:
       return finding(
-        .operationStopped, "has stopped", "easel retry \(name)", "remove the cause first; \(operation.stoppedAdvice)",
-        intent: .retry(operation: name, step: nil, item: nil))
+        .operationStopped, "has stopped",
+        Remedy(
+          easel: "retry \(name)", "remove the cause first; \(operation.stoppedAdvice)",
+          intent: .retry(operation: name, step: nil, item: nil)))
     case .blocked where !operation.isWaitingAsPlanned:
       return finding(
-        .operationBlocked, "is blocked", "easel logs \(name) -f", "it continues when the cause is removed\(abort)")
+        .operationBlocked, "is blocked",
+        Remedy(easel: "logs \(name) -f", "it continues when the cause is removed\(abort)"))
     case let phase where phase.isMoving && site.now.seconds(since: since) > Self.stallSeconds:
       evidence.insert("no task has started or ended for \(site.now.seconds(since: since).asDuration)", at: 0)
       evidence += tasks.filter { !$0.status.state.isFinal }.compactMap(\.status.progress?.line).filter { !$0.isEmpty }
         .prefix(3).map { "its last output: \($0)" }
       return site.lacksEngine
-        ? finding(.operationStalled, "waits for an engine", "easel engine --until-idle", "continues it\(abort)")
-        : finding(.operationStalled, "does not advance", "easel logs \(name) -f", "shows what it waits for\(abort)")
+        ? finding(.operationStalled, "waits for an engine", .startEngine("continues it\(abort)"))
+        : finding(
+          .operationStalled, "does not advance", Remedy(easel: "logs \(name) -f", "shows what it waits for\(abort)"))
     default: return nil
     }
   }

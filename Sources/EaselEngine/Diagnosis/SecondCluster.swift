@@ -18,8 +18,8 @@ extension Finding {
         "the two clusters have different data; Easel has not stopped it",
       ], hosts: names, since: fence.since,
       remedies: [
-        Remedy("easel host reset \(first.name)", advice, intent: .host(.reset, names: [first.name])),
-        Remedy("easel diagnose \(first.name)", "check again when the host responds"),
+        Remedy(easel: "host reset \(first.name)", advice, intent: .host(.reset, names: [first.name])),
+        Remedy(diagnose: first.name, "check again when the host responds"),
       ])
   }
 }

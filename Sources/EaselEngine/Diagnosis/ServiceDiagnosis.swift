@@ -18,7 +18,6 @@ struct ServiceDiagnosis {
 
   private var promises: [Finding] {
     guard let promises = cluster.status.check?.promises else { return [] }
-    let again = "easel check cluster \(cluster.name)"
     guard promises.failures.isEmpty else {
       return [
         Finding(
@@ -26,7 +25,7 @@ struct ServiceDiagnosis {
           since: promises.checkedAt,
           remedies: [
             Remedy(
-              again,
+              check: cluster.name,
               "run it again when the cause is corrected; \(easel: "logs \(cluster.name)/LAYER") shows an add-on's log")
           ])
       ]
@@ -39,7 +38,9 @@ struct ServiceDiagnosis {
           "it serves the nodes, but the site's machine gets no page from \(unreached.joined(separator: ", "))"
         ],
         remedies: [
-          Remedy(again, "run it again when no firewall blocks port 80; a site behind a jump host can ignore this")
+          Remedy(
+            check: cluster.name,
+            "run it again when no firewall blocks port 80; a site behind a jump host can ignore this")
         ])
     ]
   }
@@ -48,7 +49,7 @@ struct ServiceDiagnosis {
   private func finding(_ objects: [ClusterServices.Unserved]) -> Finding? {
     guard let first = objects.first else { return nil }
     let word = first.kind == .claim ? "claim" : first.kind.rawValue
-    let services = Remedy("kubectl get services -A", "lists the Services and their ports, which an Ingress can name")
+    let services = Remedy(kubectl: "get services -A", "lists the Services and their ports, which an Ingress can name")
     return Finding(
       cause: .unserved, severity: .notice,
       summary: "nothing serves the \(word) \(abridged(objects.map(\.name), limit: 1))",
@@ -63,21 +64,23 @@ struct ServiceDiagnosis {
       case .ingress: ("traefik-on-nodes", "an ingress controller", "ingressclasses")
       case .loadBalancer, .nodePort: ("metallb --pack metallb-addresses", "a load balancer", "services -A")
       }
-    let upgrade = "easel upgrade cluster \(cluster.name)"
+    let upgrade = "upgrade cluster \(cluster.name)"
     let range = kind == .loadBalancer ? " --set addresses=FIRST-LAST" : ""
     guard !cluster.spec.profiles.contains(where: { $0.name == Profile.edge.name }) else {
       return [
         kind == .loadBalancer
-          ? Remedy(upgrade + range, "gives the cluster a range of free addresses of the hosts' subnet, or a larger one")
-          : Remedy("kubectl get \(classes)", "lists the classes that exist: name one of those, or none for the default")
+          ? Remedy(
+            easel: upgrade + range, "gives the cluster a range of free addresses of the hosts' subnet, or a larger one")
+          : Remedy(
+            kubectl: "get \(classes)", "lists the classes that exist: name one of those, or none for the default")
       ]
     }
     return [
       Remedy(
-        "\(upgrade) --profile edge\(range)",
+        easel: "\(upgrade) --profile edge\(range)",
         "adds storage, ingress and metrics\(range.isEmpty ? "" : ", and a load balancer")"),
       Remedy(
-        "easel create profile NAME --pack \(pack) --to NAME",
+        easel: "create profile NAME --pack \(pack) --to NAME",
         "writes a profile with only \(thing); apply it, and add it with --addon-profile"),
     ]
   }

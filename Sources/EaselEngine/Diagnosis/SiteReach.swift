@@ -4,6 +4,8 @@ internal import EaselModel
 extension SiteSnapshot {
   /// The site's own machine is reached without a network.
   var reachesNoHost: Bool { hosts.allSatisfy { $0.status.phase != .ready || $0.spec.transport == .local } }
+  /// One silent host says nothing about the site's own network.
+  var isCutOff: Bool { hosts.count > 1 && reachesNoHost }
 }
 
 extension Host {
@@ -28,6 +30,6 @@ extension ClusterDiagnosis {
       evidence: down.prefix(7).map { "\($0.0.host.name): \($0.1.evidence.first ?? "no response")" }
         + ["the state of the cluster is unknown"], hosts: down.map(\.0.host.name),
       since: down.compactMap(\.1.since).max(),
-      remedies: [.powerOn(first.name), Remedy("easel diagnose \(name)", advice)])
+      remedies: [.powerOn(first.name), Remedy(diagnose: name, advice)])
   }
 }

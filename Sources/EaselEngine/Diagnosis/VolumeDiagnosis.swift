@@ -16,7 +16,7 @@ struct VolumeDiagnosis {
       return lost + [
         notice(
           "backups leave out the volumes", included,
-          Remedy("easel site set --backup-volumes on", "includes them from now on; off ends this notice"))
+          Remedy(easel: "site set --backup-volumes on", "includes them from now on; off ends this notice"))
       ]
     }
     var found = lost + included.compactMap(unsaved)
@@ -25,7 +25,7 @@ struct VolumeDiagnosis {
       found.append(
         notice(
           "the backups of volumes stay on the site's disk", included,
-          Remedy("easel site set --backup-to TARGET", "stores them elsewhere, such as on stick:LABEL")))
+          Remedy(easel: "site set --backup-to TARGET", "stores them elsewhere, such as on stick:LABEL")))
     }
     let changing = included.filter { $0.isModeChosen != true && attempt($0)?.wasChanging == true }
     if let first = changing.first?.claim?.split(separator: "/"), first.count == 2 {
@@ -33,7 +33,7 @@ struct VolumeDiagnosis {
         notice(
           "a volume was written during its backup", changing,
           Remedy(
-            "kubectl annotate -n \(first[0]) pvc \(first[1]) \(Volume.Annotation.mode)=stopped",
+            kubectl: "annotate -n \(first[0]) pvc \(first[1]) \(Volume.Annotation.mode)=stopped",
             "a database may not start from such a copy: this stops it for each backup; the value running ends this notice"
           )))
     }
@@ -82,8 +82,8 @@ struct VolumeDiagnosis {
         Remedy(
           .restoreVolume, on: cluster.name, machine: "\(cluster.name)/\(volume.title)", "restores its newest backup"),
         Remedy(
-          "kubectl delete pvc -n \(volume.title.replacing("/", with: " "))",
-          "gives the volume up, so that a new claim gets an empty one", losesData: true),
+          kubectl: "delete pvc -n \(volume.title.replacing("/", with: " "))",
+          "gives the volume up, so that a new claim gets an empty one", cost: .dataLoss),
       ])
   }
 
@@ -96,7 +96,7 @@ struct VolumeDiagnosis {
     return Finding(
       cause: .unserved, severity: .notice, summary: "no pod can start with the volumes of the cordoned node \(node)",
       evidence: volumes.prefix(7).map(\.title),
-      remedies: [Remedy("easel uncordon \(machine.name)", "lets their pods start")])
+      remedies: [Remedy(easel: "uncordon \(machine.name)", "lets their pods start")])
   }
 
   /// Its newest backup went to other targets than the site has now.

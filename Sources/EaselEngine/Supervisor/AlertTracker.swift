@@ -57,7 +57,7 @@ struct AlertTracker {
         hasPassed(
           (presentSince[entry.fingerprint] ?? site.now).adding(seconds: Self.pendingSeconds(entry.finding.cause)))
       else { continue }
-      var spec = Alert.Spec(entry, during: entry.cluster.flatMap { findings.operations[$0.uid] }, in: site)
+      var spec = Alert.Spec(entry, in: site)
       spec.automation = entry.cluster.flatMap {
         RepairSchedule($0, machines: findings.machines[$0.uid] ?? [], in: site).forecast(of: entry.finding).nilIfEmpty
       }
@@ -90,9 +90,9 @@ struct AlertTracker {
 }
 
 extension Alert.Spec {
-  fileprivate init(_ entry: SiteFindings.Entry, during operation: Operation?, in site: SiteSnapshot) {
+  fileprivate init(_ entry: SiteFindings.Entry, in site: SiteSnapshot) {
     let finding = entry.finding
-    let options = Diagnosis.options(Diagnosis.remedies(for: finding, of: entry.cluster, in: site, during: operation))
+    let options = entry.remedies(in: site)
     self.init()
     (fingerprint, cause, severity, cluster) = (
       entry.fingerprint, finding.cause.rawValue, finding.severity.rawValue, entry.cluster?.name

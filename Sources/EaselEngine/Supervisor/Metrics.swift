@@ -34,7 +34,7 @@ package enum Metrics {
       [([:], site.objects[Alert.self].count { !$0.isDelivered })])
     gauge(
       "findings", "Current findings.",
-      SiteFindings(site, freeBytes: site.freeBytes).entries.map {
+      SiteFindings(site).entries.map {
         (
           [
             "cluster": $0.cluster?.name ?? "", "cause": $0.finding.cause.rawValue,

@@ -23,7 +23,7 @@ extension Finding {
   fileprivate func mayHide(_ other: Cause, on otherHosts: [String]) -> Bool {
     guard cause.isOfPoll else { return false }
     // Without the API, only the hosts are observed.
-    if severity == .critical { return true }
+    if severity == .critical, !risksQuorum { return true }
     let isSamePlace = otherHosts.isEmpty ? hosts.isEmpty : otherHosts.allSatisfy(hosts.contains)
     if isSamePlace, explainsSymptoms || cause == .mismatch { return true }
     let symptoms: [Cause] = [

@@ -20,6 +20,8 @@ package struct SiteReport: Codable, Sendable, Equatable {
     package var cause: String
     package var severity: String
     package var summary: String
+    /// Commands for the site, cheapest first. Only the first findings of a report have them.
+    package var remedies: [String]?
   }
 
   /// One that has not ended.
@@ -88,7 +90,10 @@ package struct SiteReport: Codable, Sendable, Equatable {
     (copy.serial, copy.at, copy.auditHead) = (0, .zero, "")
     copy.healthySince = nil
     copy.model = model.map { [$0.ledger, $0.snapshot.site.spec] }
-    for index in findings.indices { copy.findings[index].summary = "" }
+    for index in findings.indices {
+      copy.findings[index].summary = ""
+      copy.findings[index].remedies = nil
+    }
     return shortDigest([(try? JSON(encoding: copy).text) ?? ""])
   }
 }
@@ -112,15 +117,16 @@ extension SiteReport {
     orderFormat = 2
     restoredAt = site.site.restoredAt
     operations = site.operations.filter { !$0.status.phase.isFinal }.prefix(100).map { OperationState($0, in: site) }
-    let found = SiteFindings(site, freeBytes: site.freeBytes)
+    let found = SiteFindings(site)
     isChanging = !found.undecided.isEmpty
     findings = found.entries.filter { ![.fleetSyncFailed, .orderBlocked].contains($0.finding.cause) }.sorted {
       $0.finding.severity < $1.finding.severity
     }
-    .prefix(100).map {
-      let summary = ($0.cluster.map { "\($0.name): " } ?? "") + redact($0.finding.summary)
+    .prefix(100).enumerated().map { index, entry in
+      let summary = (entry.cluster.map { "\($0.name): " } ?? "") + redact(entry.finding.summary)
       return Finding(
-        cause: $0.finding.cause.rawValue, severity: $0.finding.severity.rawValue, summary: summary.oneLine())
+        cause: entry.finding.cause.rawValue, severity: entry.finding.severity.rawValue, summary: summary.oneLine(),
+        remedies: index < 10 ? entry.remedies(in: site).map { redact($0.command).oneLine() } : nil)
     }
     for cluster in site.clusters where !ordered.contains(cluster.name) {
       definitions[cluster.name] = try JSON(encoding: cluster.spec)

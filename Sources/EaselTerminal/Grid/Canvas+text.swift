@@ -27,20 +27,19 @@ extension Canvas {
 
   /// A fast path for ASCII text that fits; nil for other text.
   private func plainText(_ text: String, x: Int, y: Int, _ style: Style, room: Int, align: Alignment) -> Int? {
-    let count = text.utf8.count
-    guard count <= room, text.utf8.allSatisfy({ $0 >= 0x20 && $0 < 0x7F }) else { return nil }
-    var column = x
-    switch align {
-    case .left: break
-    case .right: column += room - count
+    var text = text
+    return text.withUTF8 { bytes in
+      guard bytes.count <= room, bytes.allSatisfy({ $0 >= 0x20 && $0 < 0x7F }) else { return nil }
+      let column = align == .right ? x + room - bytes.count : x
+      let row = frame.y + y
+      let first = frame.x + column
+      if row >= visible.y, row < visible.bottom {
+        let hidden = max(0, visible.x - first)
+        let shown = bytes.dropFirst(hidden).prefix(max(0, visible.right - first - hidden))
+        grid.put(ascii: shown, style, x: first + hidden, y: row)
+      }
+      return column + bytes.count
     }
-    let (row, first) = (frame.y + y, frame.x + column)
-    if row >= visible.y, row < visible.bottom {
-      let hidden = max(0, visible.x - first)
-      let seen = text.utf8.dropFirst(hidden).prefix(max(0, visible.right - first - hidden))
-      grid.put(ascii: seen, style, x: first + hidden, y: row)
-    }
-    return column + count
   }
 
   /// Draws runs of text one after the other, cut at the right edge or at `width` columns; returns the column after them.

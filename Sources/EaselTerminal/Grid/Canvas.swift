@@ -73,6 +73,15 @@ package struct Canvas {
     for y in seen.y..<seen.bottom { grid.put(glyph, count: seen.width, style, x: seen.x, y: y) }
   }
 
+  /// Turns a drawn row into the bar of the selection.
+  ///
+  /// - Parameter width: of the bar; by default that of the row.
+  package func highlight(row y: Int, width: Int? = nil) {
+    let styles = (0..<self.width).lazy.map { grid[frame.x + $0, frame.y + y].style }
+    put(.selected, x: 0, y: y)
+    restyle(Rect(y: y, width: width ?? self.width, height: 1), .selection(over: styles))
+  }
+
   /// Changes the style of existing cells.
   package func restyle(_ rect: Rect? = nil, _ style: Style) {
     let area = rect ?? bounds

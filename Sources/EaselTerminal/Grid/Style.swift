@@ -62,6 +62,13 @@ package struct Style: Hashable, Sendable {
   package static let banner = Style(.banner)
   package static let alert = Style(.alert)
   package static let stale = Style(.stale)
+
+  /// The bar of a selected row, which keeps the severity of what the row says.
+  package static func selection(over styles: some Sequence<Style>) -> Style {
+    let roles = styles.map(\.role)
+    if roles.contains(.critical) { return .alert }
+    return roles.contains(.warning) ? Style(.warning, .reverse) : .selection
+  }
 }
 
 /// A run of text in one style.

@@ -145,12 +145,9 @@ package enum CellText {
 
   /// Columns that a text takes after sanitising.
   package static func width(of text: String) -> Int {
-    var ascii = 0
-    for byte in text.utf8 {
-      guard byte >= 0x20, byte < 0x7F else { return cells(of: text).reduce(0) { $0 + Int($1.width) } }
-      ascii += 1
-    }
-    return ascii
+    var text = text
+    let ascii = text.withUTF8 { bytes in bytes.allSatisfy { $0 >= 0x20 && $0 < 0x7F } ? bytes.count : nil }
+    return ascii ?? cells(of: text).cellWidth
   }
 
   /// The text without anything that could control a terminal.

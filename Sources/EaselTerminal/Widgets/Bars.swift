@@ -32,7 +32,7 @@ package struct TabBar {
   package var titles: [String]
   /// The index of the open one.
   package var selected: Int
-  /// The blanks between two titles: 2, or 1, which a bracket then replaces.
+  /// The blanks between two titles: 2, of which a bracket replaces one, or 1.
   private let gap: Int
 
   package init(_ titles: [String], selected: Int, isTight: Bool = false) {
@@ -40,13 +40,19 @@ package struct TabBar {
   }
 
   /// The columns that all titles need.
-  package var width: Int { titles.reduce(2 - gap) { $0 + CellText.width(of: $1) + gap } }
+  package var width: Int { widths.reduce(2 - gap, +) }
+
+  /// Each title with its gap. In a tight bar, the brackets have columns of their own.
+  private var widths: [Int] {
+    titles.indices.map { CellText.width(of: titles[$0]) + gap + (gap == 1 && $0 == selected ? 2 : 0) }
+  }
 
   /// The position of each title: `[title]` for the current one, blanks around the others. If they do not all fit, the
   /// first ones are hidden until the current one is visible.
   package func layout(width: Int) -> [(index: Int, x: Int, width: Int)] {
     guard titles.indices.contains(selected) else { return [] }
-    let (widths, room) = (titles.map { CellText.width(of: $0) + gap }, width - 2 + gap)
+    let widths = widths
+    let room = width - 2 + gap
     var first = 0
     while first < selected, widths[first...selected].reduce(0, +) > room { first += 1 }
     var last = selected
@@ -54,7 +60,8 @@ package struct TabBar {
     var x = 0
     return (first...last).map { index in
       defer { x += widths[index] }
-      return (index, x, min(widths[index] + 2 - gap, width - x))
+      let start = gap == 1 && index == selected ? x + 1 : x
+      return (index, start, min(CellText.width(of: titles[index]) + 2, width - start))
     }
   }
 
@@ -85,7 +92,11 @@ extension Canvas {
   /// Draws complete key hints (`Enter open  / filter`) as far as they fit, most important first.
   ///
   /// - Parameter kept: the key whose hint is always shown, instead of those before it.
-  package func hints(_ hints: [KeyHint], keeping kept: String? = nil, y: Int = 0) {
+  /// - Returns: the hints that were drawn, with their columns.
+  @discardableResult
+  package func hints(_ hints: [KeyHint], keeping kept: String? = nil, y: Int = 0) -> [(
+    hint: KeyHint, columns: Range<Int>
+  )] {
     func width(_ hint: KeyHint) -> Int { CellText.width(of: hint.key) + 1 + CellText.width(of: hint.text) }
     var hints = hints
     if let place = hints.firstIndex(where: { $0.key == kept }) {
@@ -96,12 +107,15 @@ extension Canvas {
       }
     }
     var x = 0
+    var drawn: [(hint: KeyHint, columns: Range<Int>)] = []
     for hint in hints {
       guard x + width(hint) <= self.width else { break }
       let end = text(hint.key, x: x, y: y, hint.isDimmed ? .disabled : .key)
       text(hint.text, x: end + 1, y: y, hint.isDimmed ? .disabled : .muted)
+      drawn.append((hint, x..<x + width(hint)))
       x += width(hint) + 2
     }
+    return drawn
   }
 
   /// Draws a line with text at both ends over a filled background; the right text is shortened first.

@@ -148,8 +148,13 @@ package struct TableState: Sendable {
   package fileprivate(set) var shownColumns: [String]?
   /// The width of the widest text of each column since the rows changed, so that columns stay in place while scrolling.
   fileprivate var texts: [Int] = []
+  /// Where each of `shownColumns` ends.
+  fileprivate var columnEnds: [Int] = []
 
   package init() {}
+
+  /// The column at a position of the last drawing.
+  package func column(at x: Int) -> String? { columnEnds.firstIndex { x <= $0 }.flatMap { shownColumns?[$0] } }
 
   /// The rows have changed: measure the texts again.
   package mutating func forgetTexts() { texts = [] }
@@ -215,9 +220,10 @@ package struct Table {
     let visible = state.scroll.visible(count: count)
     let rows = body > 0 ? visible.map(row) : []
     measure(rows, &state, glyphs: canvas.glyphs)
-    let fitted = fit(state, width: canvas.width - 2 - bar, canvas.glyphs)
-    state.shownColumns = fitted.map { columns[$0.column].id }
-    drawHeader(fitted, state, on: canvas)
+    let places = places(state, width: canvas.width - bar, canvas.glyphs)
+    state.shownColumns = places.map { columns[$0.column].id }
+    state.columnEnds = places.map(\.end)
+    drawHeader(places, state, on: canvas)
     guard body > 0 else { return }
     if count == 0 {
       _ = canvas.part(Rect(x: 2, y: 2, width: canvas.width - 4, height: body - 1)).paragraph(empty, .muted)
@@ -227,20 +233,45 @@ package struct Table {
       let y = 1 + index - visible.lowerBound
       let selected = index == state.scroll.selected
       let marked = !state.marked.isEmpty && state.marked.contains(identity(index))
-      if selected, hasFocus { canvas.fill(Rect(y: y, width: canvas.width - bar, height: 1), .selection) }
-      if selected { canvas.put(.selected, x: 0, y: y, hasFocus ? .selection : .muted) }
-      if marked { canvas.put(.marked, x: 1, y: y, selected && hasFocus ? .selection : Style(.mark)) }
-      var x = 2
-      for (column, width) in fitted where column < cells.count {
-        let cell = cells[column]
-        let style = selected && hasFocus ? .selection : cell.style
-        let text = cell.short.map { CellText.width(of: cell.text) > width ? $0 : cell.text } ?? cell.text
+      if selected { canvas.put(.selected, x: 0, y: y, .muted) }
+      if marked { canvas.put(.marked, x: 1, y: y, Style(.mark)) }
+      for place in places where place.column < cells.count {
+        let cell = cells[place.column]
+        let text = cell.short.map { CellText.width(of: cell.text) > place.width ? $0 : cell.text } ?? cell.text
         canvas.text(
-          text, x: x, y: y, style, width: width, align: columns[column].align, truncate: columns[column].truncate)
-        x += width + 1
+          text, x: place.x, y: y, cell.style, width: place.width, align: columns[place.column].align,
+          truncate: columns[place.column].truncate)
       }
+      guard selected, hasFocus else { continue }
+      // On a wide terminal, a bar across the whole row would double the bytes of each move.
+      let leading = canvas.grid.size.width >= 140 ? places.first { $0.end >= 28 }?.end : nil
+      canvas.highlight(row: y, width: leading ?? canvas.width - bar)
     }
     canvas.scrollBar(first: visible.lowerBound, visible: visible.count, count: count, y: 1, height: body)
+  }
+
+  private struct Place {
+    let column: Int
+    let x: Int
+    let width: Int
+
+    var end: Int { x + width }
+  }
+
+  /// Columns are two blanks apart, unless that would cut or hide one on a narrow terminal.
+  private func places(_ state: TableState, width: Int, _ glyphs: GlyphSet) -> [Place] {
+    let gutter = 2
+    let tight = fit(state, width: width - gutter, glyphs)
+    let roomy = fit(state, width: width - gutter - max(0, tight.count - 1), glyphs)
+    let isUncut = zip(tight, roomy).allSatisfy { old, new in
+      new.width >= (columns[old.column].flex > 0 ? min(old.width, state.texts[old.column]) : old.width)
+    }
+    let gap = width >= 100 || roomy.count == tight.count && isUncut ? 2 : 1
+    var x = gutter
+    return (gap == 2 ? roomy : tight).map { column, width in
+      defer { x += width + gap }
+      return Place(column: column, x: x, width: width)
+    }
   }
 
   /// Measured only for columns that grow with their texts.
@@ -277,17 +308,16 @@ package struct Table {
     return (state.ascending ? Glyph.ascending : .descending).text(in: glyphs)
   }
 
-  private func drawHeader(_ fitted: [(column: Int, width: Int)], _ state: TableState, on canvas: Canvas) {
-    var x = 2
-    for (index, width) in fitted {
-      let column = columns[index]
+  private func drawHeader(_ places: [Place], _ state: TableState, on canvas: Canvas) {
+    for place in places {
+      let column = columns[place.column]
+      let width = place.width
       let title = column.short.map { width < column.minimum ? $0.title : column.title } ?? column.title
       let arrow = arrow(column, state, canvas.glyphs)
       // Without space, the arrow replaces the blank after the column.
       let hasRoom = CellText.width(of: title + arrow) <= width
-      canvas.text(hasRoom ? title + arrow : title, x: x, y: 0, .heading, width: width, align: column.align)
-      if !hasRoom { canvas.text(arrow, x: x + width, y: 0, .heading) }
-      x += width + 1
+      canvas.text(hasRoom ? title + arrow : title, x: place.x, y: 0, .heading, width: width, align: column.align)
+      if !hasRoom { canvas.text(arrow, x: place.end, y: 0, .heading) }
     }
   }
 }

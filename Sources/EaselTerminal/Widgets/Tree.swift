@@ -107,7 +107,7 @@ package struct Tree {
       let right = min(edge, canvas.width - bar) - trailing
       canvas.spans(item.spans, x: x + 2, y: y, width: max(0, right - x - (trailing > 0 ? 3 : 2)))
       canvas.spans(item.trailing, x: right, y: y, width: trailing)
-      if selected, hasFocus { canvas.restyle(Rect(y: y, width: canvas.width - bar, height: 1), .selection) }
+      if selected, hasFocus { canvas.highlight(row: y, width: canvas.width - bar) }
     }
     canvas.scrollBar(
       first: visible.lowerBound, visible: visible.count, count: shown.count, y: 0, height: canvas.height)

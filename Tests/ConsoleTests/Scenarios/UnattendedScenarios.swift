@@ -46,8 +46,8 @@ struct UnattendedScenarios {
   @Test func `only a site that has never chosen is offered automation`() throws {
     var site = Fixture.site.snapshot
     site.site.spec = Site.Spec()
-    #expect(Attention.unattended(site).map(\.place) == [.shortcut("site.automation")])
+    #expect(Attention.list(site).contains { $0.text.hasSuffix("turn that on") })
     site.site.spec.automation.repair = .off
-    #expect(Attention.unattended(site).isEmpty)
+    #expect(!Attention.list(site).contains { $0.text.hasSuffix("turn that on") })
   }
 }

@@ -2,11 +2,32 @@ internal import EaselEngine
 internal import EaselModel
 internal import EaselTerminal
 
-/// What is wrong with a cluster or a host: each cause with its evidence and its remedy.
+/// What is wrong with a cluster, a host or the site itself: each cause with its evidence and its remedy.
 struct DiagnosisScreen: ConsoleScreen {
   enum Target: Sendable, Hashable {
     case cluster(String)
     case host(String)
+    case site
+
+    var subject: Subject? {
+      switch self {
+      case .cluster(let name): Subject(kind: .cluster, name: name)
+      case .host(let name): Subject(kind: .host, name: name)
+      case .site: nil
+      }
+    }
+
+    /// Nil if the object no longer exists.
+    func diagnosis(in site: SiteView) -> Diagnosis? {
+      var diagnosis: Diagnosis? =
+        switch self {
+        case .cluster(let name): site.cluster(name).map { Diagnosis(of: $0, in: site.snapshot) }
+        case .host(let name): site.host(name).map { Diagnosis(of: $0, in: site.snapshot) }
+        case .site: Diagnosis(of: site.snapshot, where: \.isOfSite)
+        }
+      if let error = site.details.writeError { diagnosis?.noteUnwritableSite(error, in: site.snapshot) }
+      return diagnosis
+    }
   }
 
   private let target: Target
@@ -22,17 +43,9 @@ struct DiagnosisScreen: ConsoleScreen {
 
   init(_ target: Target, selecting summary: String? = nil) { (self.target, selection) = (target, summary) }
 
-  var subject: Subject? {
-    switch target {
-    case .cluster(let name): Subject(kind: .cluster, name: name)
-    case .host(let name): Subject(kind: .host, name: name)
-    }
-  }
-
-  var title: String {
-    tr("Diagnosis of \(subject?.name ?? "")")
-  }
-  var tab: RootTab { if case .cluster = target { .clusters } else { .hosts } }
+  var subject: Subject? { target.subject }
+  var title: String { subject.map { tr("Diagnosis of \($0.name)") } ?? tr("Diagnosis of the site") }
+  var tab: RootTab { subject.map { $0.kind == .cluster ? .clusters : .hosts } ?? .overview }
   var keyMap: KeyMap { Self.keys }
 
   static let keys = KeyMap(
@@ -45,7 +58,7 @@ struct DiagnosisScreen: ConsoleScreen {
         "diagnosis.copy", [.character("y")], tr("Copy the command"), hint: tr("copy command"), group: tr("Diagnosis")),
     ])
 
-  private var findings: [Diagnosis.Entry] { diagnosis?.findings ?? [] }
+  private var findings: [Diagnosis.Entry] { diagnosis?.entries ?? [] }
   private var index: Int { findings.firstIndex { $0.summary == selection } ?? 0 }
   private var selected: Diagnosis.Entry? { findings.dropFirst(index).first }
 
@@ -66,10 +79,7 @@ struct DiagnosisScreen: ConsoleScreen {
     now = site.now
     guard serial != surroundings.serial || isOld else { return }
     serial = surroundings.serial
-    switch target {
-    case .cluster(let name): diagnosis = site.cluster(name).map { Diagnosis(of: $0, in: site.snapshot) }
-    case .host(let name): diagnosis = site.host(name).map { Diagnosis(of: $0, in: site.snapshot) }
-    }
+    diagnosis = target.diagnosis(in: site)
   }
 
   mutating func handle(_ key: Key, _ surroundings: Surroundings) -> [Request]? {
@@ -95,7 +105,7 @@ struct DiagnosisScreen: ConsoleScreen {
     guard let selected, let option else { return [.say(tr("there is nothing to repair"), isProblem: false)] }
     return action == "diagnosis.copy"
       ? External.copy(option.command)
-      : RemedyPage.requests(option, for: selected, cluster: diagnosis?.cluster, surroundings)
+      : RemedyPage.requests(option, for: selected, surroundings)
   }
 
   mutating func receive(_ reply: Reply, _ surroundings: Surroundings) -> [Request] {
@@ -105,7 +115,7 @@ struct DiagnosisScreen: ConsoleScreen {
 
   private var heading: [Span] {
     guard let diagnosis else { return [Span(tr("It no longer exists."), .muted)] }
-    let count = findings.count
+    let count = diagnosis.findings.count
     let age = diagnosis.observedAt.map { tr("observed \(Words.age($0, at: now)) ago") } ?? tr("never observed")
     return [
       count == 0
@@ -127,7 +137,7 @@ struct DiagnosisScreen: ConsoleScreen {
   }
 
   private func evidence(of finding: Diagnosis.Entry) -> [[Span]] {
-    var lines = [[Span(tr("Evidence"), .heading)]]
+    var lines = finding.evidence.isEmpty ? [] : [[Span(tr("Evidence"), .heading)]]
     lines += finding.evidence.map { [Span("  "), Span(difference: $0) ?? Span(Words.prose($0))] }
     guard let sentences = finding.automation else { return lines }
     return lines + [[], [Span(tr("Automation"), .heading)]] + sentences.map { [Span("  "), Span($0)] }
@@ -141,11 +151,14 @@ struct DiagnosisScreen: ConsoleScreen {
     }
     var (rows, chosen) = ([OverviewLine](), 0)
     for finding in findings {
-      let (mark, style) = Attention.Urgency(finding.severity).mark
-      rows.append(OverviewLine(spans: [Span(mark, style), Span(Words.prose(finding.summary), style)]))
-      for (number, other) in finding.remedies.enumerated() {
+      let mark = finding.severity.mark
+      rows.append(OverviewLine(spans: [mark, Span(Words.prose(finding.summary), mark.style)]))
+      let titles = finding.remedies.map { RemedyPage.title(of: $0, surroundings) }
+      let width = CellText.widest(of: titles, most: canvas.width / 2)
+      for (title, other) in zip(titles, finding.remedies) {
         if finding.summary == selected.summary, other.command == option.command { chosen = rows.count }
-        rows.append(OverviewLine(spans: [Span("   \(number + 1). ", .muted), Span(RemedyPage.label(of: other))]))
+        rows.append(
+          OverviewLine(spans: [Span("   "), .padded(title, width), Span("  " + Words.prose(other.advice), .muted)]))
       }
     }
     let height = max(1, min(rows.count, canvas.height / 2 - 1))
@@ -165,7 +178,8 @@ struct DiagnosisScreen: ConsoleScreen {
           + finding.remedies.map { option in
             number += 1
             return PlainLine(
-              "\(RemedyPage.label(of: option)) (\(option.command))", choice: number,
+              "\(RemedyPage.title(of: option, surroundings)): \(Words.prose(option.advice)) (\(option.command))",
+              choice: number,
               identity: finding.summary + option.command)
           }
       }

@@ -8,16 +8,14 @@ extension OverviewPanes {
   func selected(_ line: OverviewLine?, width: Int) -> OverviewPane {
     var (title, page) = ("", [[Span]]())
     switch line?.place {
-    case .finding(let summary, let name)?:
-      let finding = site.cluster(name).flatMap {
-        Diagnosis(of: $0, in: site.snapshot).findings.first { $0.summary == summary }
-      }
+    case .finding(let summary, let target)?:
+      let finding = target.diagnosis(in: site)?.entries.first { $0.summary == summary }
       title = summary
       page =
         (finding?.evidence ?? []).prefix(2).map { [Span(Words.prose($0), .muted)] } + [
           [Span(tr("Remedies, cheapest first; Enter opens them"), .heading)]
         ]
-        + (finding?.remedies ?? []).enumerated().map { [Span("  \($0 + 1) ", .key), Span(RemedyPage.label(of: $1))] }
+        + (finding?.remedies ?? []).map { [Span("  " + RemedyPage.title(of: $0, nil))] }
     case .pod(let pod, _)?: (title, page) = (pod.id, pod.facts(at: site.now).lines)
     case .cluster(let name, _)? where line?.full == nil:
       (title, page) = (

@@ -1,3 +1,4 @@
+internal import EaselEngine
 internal import EaselModel
 internal import EaselSiteAPI
 internal import EaselTerminal
@@ -19,21 +20,22 @@ struct OverviewPanes {
 
   func attention(width: Int) -> OverviewPane {
     guard !site.snapshot.isGlance else { return OverviewPane(.attention, tr("Reading the hosts ...")) }
-    let all = site.attention + (site.otherBuild.map { [Attention.engine($0)] } ?? [])
+    let all = site.attention
     guard let worst = all.first else { return OverviewPane(.attention, tr("Nothing needs your attention"), style: .ok) }
     let nameWidth = CellText.widest(of: all.prefix(50).map(\.subject), least: 4, most: max(10, width - 62))
     let lines = all.prefix(50).map { item in
-      let (mark, style) = item.urgency.mark
+      let style = item.severity.mark.style
       return OverviewLine(
-        spans: [Span(mark, style), .padded(item.subject, nameWidth), Span("  "), Span(Words.prose(item.text), style)],
+        spans: [item.severity.mark, .padded(item.subject, nameWidth), Span("  "), Span(Words.prose(item.text), style)],
         trailing: [
           Span("  " + (item.since.map { Words.age($0, at: site.now) } ?? ""), .muted), Span("  \(item.key)", .key),
         ],
-        place: item.place, full: Words.prose(item.text), powersOn: item.powersOn,
+        place: item.place, full: Words.prose(item.text),
+        powersOn: item.entry?.finding.hosts.first { site.host($0)?.canBePoweredOn == true },
         identity: "attention \(item.subject) \(item.place.identity)")
     }
     return OverviewPane(
-      .attention, tr("Needs attention"), "\(all.count)", style: Style(worst.urgency.mark.style.role, .bold),
+      .attention, tr("Needs attention"), "\(all.count)", style: Style(worst.severity.mark.style.role, .bold),
       lines + Self.more(all.count - 50))
   }
 

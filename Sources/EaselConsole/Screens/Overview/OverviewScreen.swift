@@ -107,8 +107,8 @@ struct OverviewScreen: ConsoleScreen {
     case ("open", nil): return [.say(tr("nothing is selected: there is nothing to open yet"), isProblem: false)]
     case ("pod.logs", .pod(let pod, let cluster)?): return [.open(PodLogScreen(pod, of: cluster))]
     case ("pod.logs", _): return [.say(tr("select a pod that fails; W lists all pods of a cluster"), isProblem: false)]
-    case ("overview.diagnose", .finding(let summary, let cluster)?):
-      return [.open(DiagnosisScreen(.cluster(cluster), selecting: summary))]
+    case ("overview.diagnose", .finding(let summary, let target)?):
+      return [.open(DiagnosisScreen(target, selecting: summary))]
     case ("overview.diagnose", _):
       guard let subject else { return [.say(tr("select a cluster or a host"), isProblem: false)] }
       return [.open(DiagnosisScreen(subject.kind == .host ? .host(subject.name) : .cluster(subject.name)))]
@@ -183,8 +183,7 @@ struct OverviewScreen: ConsoleScreen {
       canvas.spans(line.spans, x: indent, y: y, width: right - indent)
       canvas.spans(line.trailing, x: right, y: y, width: room)
       guard top + y == selected else { continue }
-      canvas.put(.selected, x: 0, y: y)
-      canvas.restyle(Rect(y: y, width: canvas.width, height: 1), .selection)
+      canvas.highlight(row: y)
     }
   }
 

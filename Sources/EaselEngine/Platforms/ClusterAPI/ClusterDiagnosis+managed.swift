@@ -15,8 +15,15 @@ extension ClusterDiagnosis {
     return (failures + controllers.map(outdated)).compactMap(\.self)
   }
 
-  func kubectl(_ arguments: String) -> String {
-    "easel kubeconfig \(name) --file kubeconfig && kubectl --kubeconfig kubeconfig \(arguments)"
+  func kubectl(_ arguments: String, _ advice: Advice, cost: Remedy.Cost = .change) -> Remedy {
+    let command = "easel kubeconfig \(name) --file kubeconfig && kubectl --kubeconfig kubeconfig \(arguments)"
+    return Remedy(.runKubectl, command, advice, cost: cost)
+  }
+
+  func readPods(in namespace: String, with verb: String = "describe pods", _ advice: Advice) -> Remedy {
+    var remedy = kubectl("-n \(namespace.shellWord) \(verb)", advice)
+    remedy.action = .readPods(namespace: namespace)
+    return remedy
   }
 
   private func lostAPI(_ observed: ClusterObservation) -> Finding? {
@@ -26,7 +33,7 @@ extension ClusterDiagnosis {
       since: cluster.status.conditions["APIServing"]?.since,
       remedies: [
         Remedy(
-          "easel diagnose \(name)",
+          diagnose: name,
           "check the network to \(observed.endpoint ?? "it") and switch its control planes on, then check again"),
         Remedy(
           .restoreCluster, on: name,
@@ -43,7 +50,7 @@ extension ClusterDiagnosis {
       evidence: [problem, "no machine can be created or deleted with them"],
       remedies: [
         Remedy(
-          "easel account add \(infrastructure.account) --environment \(infrastructure.environment)",
+          easel: "account add \(infrastructure.account) --environment \(infrastructure.environment)",
           "takes new credentials, and gives them to all clusters of the account")
       ])
   }
@@ -58,11 +65,11 @@ extension ClusterDiagnosis {
     let next = reachable.last { $0.minor == version.minor } ?? reachable.last
     let upgrade = next.map {
       Remedy(
-        "easel upgrade cluster \(name) --version \($0)",
+        easel: "upgrade cluster \(name) --version \($0)",
         "replaces all machines with those of a version that has an image")
     }
     let own = Remedy(
-      "easel upgrade cluster \(name) --version \(version) --set \(field)=IMAGE",
+      easel: "upgrade cluster \(name) --version \(version) --set \(field)=IMAGE",
       "replaces all machines with those of your own image")
     return Finding(
       cause: .imageWithdrawn, summary: "the provider has withdrawn its image",
@@ -77,7 +84,7 @@ extension ClusterDiagnosis {
       evidence: [problem, "failed machines are not replaced"],
       remedies: [
         Remedy(.upgradeProviders, on: name, "installs it again"),
-        Remedy(kubectl("-n \(controller.namespace.shellWord) describe pods"), "shows why its pod does not run"),
+        readPods(in: controller.namespace, "shows why its pod does not run"),
       ])
   }
 
@@ -87,7 +94,7 @@ extension ClusterDiagnosis {
         cause: .providerOutdated, severity: .notice, summary: "its Cluster API has a known fault", evidence: [fault],
         remedies: [
           Remedy(.upgradeProviders, on: name, "installs a release without it; no machine is replaced"),
-          Remedy("clusterctl upgrade plan", "shows the releases that it can be upgraded to"),
+          Remedy(shell: "clusterctl upgrade plan", "shows the releases that it can be upgraded to"),
         ])
     }
   }
@@ -113,7 +120,7 @@ extension ClusterDiagnosis {
       since: since,
       remedies: [
         Remedy(.replaceMachine, on: name, machine: machine.name, "first \(advice); this then tries another machine"),
-        Remedy("easel describe cluster \(name) --objects", "shows its conditions; \(advice)"),
+        Remedy(easel: "describe cluster \(name) --objects", "shows its conditions; \(advice)"),
       ])
   }
 
@@ -121,16 +128,16 @@ extension ClusterDiagnosis {
     guard cluster.isDrainOverdue(machine, at: site.now) else { return nil }
     let namespace = cluster.status.adopted?.namespace ?? Blueprint.namespace
     let force = "-n \(namespace) annotate machine \(machine.name) machine.cluster.x-k8s.io/exclude-node-draining="
+    let loss: Advice = "deletes the machine with the pods that are still on it"
     return Finding(
       cause: .drainStuck, summary: "the drain of \(machine.name) is stuck",
       evidence: [machine.waiting].compactMap(\.self), since: machine.waitingSince,
       remedies: [
-        Remedy(
-          kubectl("get poddisruptionbudgets -A"),
+        kubectl(
+          "get poddisruptionbudgets -A",
           "shows the budgets: give the workload another replica, or relax its budget"),
-        Remedy(
-          cluster.status.pivotedAt == nil ? "kubectl \(force)" : kubectl(force),
-          "deletes the machine with the pods that are still on it", losesData: true),
+        cluster.status.pivotedAt == nil
+          ? Remedy(kubectl: force, loss, cost: .dataLoss) : kubectl(force, loss, cost: .dataLoss),
       ])
   }
 
@@ -141,8 +148,8 @@ extension ClusterDiagnosis {
       cause: .dnsDown, summary: "cluster DNS is down", evidence: [problem],
       since: cluster.status.conditions["DNSReady"]?.since,
       remedies: [
-        Remedy(
-          kubectl("-n kube-system logs -l k8s-app=kube-dns"),
+        readPods(
+          in: "kube-system", with: "logs -l k8s-app=kube-dns",
           "shows the log of CoreDNS; it exits on machines that have no name server")
       ])
   }
