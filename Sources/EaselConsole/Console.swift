@@ -27,17 +27,20 @@ package enum Console {
   }
 
   /// The overview as text, for `easel status`.
-  package static func overview(of update: SiteUpdate, _ monitoring: Monitoring, width: Int, isUnicode: Bool) -> String {
+  package static func overview(
+    of update: SiteUpdate, _ monitoring: Monitoring, width: Int, isUnicode: Bool, program: String
+  ) -> String {
     var site = SiteView(update.snapshot, events: update.events.reversed())
     site.details.monitoring = monitoring
-    let lines = OverviewLayout.joined(OverviewPanes(site: site).column(width: width)).map { line in
-      // Without the keys of the console.
-      OverviewLine(spans: line.spans, trailing: line.trailing.filter { $0.style != .key })
-    }
+    var panes = OverviewPanes(site: site)
+    panes.program = program
+    let lines = OverviewLayout.column(panes, width: width)
+    // Findings and their commands are never cut.
+    let findings = lines.prefix { !$0.spans.isEmpty }.map { CellText.sanitised(($0.spans + $0.trailing).plainText) }
     let grid = Grid(size: Size(width: width, height: lines.count), glyphs: isUnicode ? .unicode : .ascii)
-    OverviewScreen.draw(lines, on: grid.canvas)
-    return grid.text.split(separator: "\n", omittingEmptySubsequences: false).map { $0.dropFirst() }.joined(
-      separator: "\n")
+    lines.draw(on: grid.canvas)
+    let rest = grid.text.split(separator: "\n", omittingEmptySubsequences: false).dropFirst(findings.count)
+    return (findings + rest.map { String($0.dropFirst()) }).joined(separator: "\n")
   }
 
   /// Runs the console of a box; see `BoxApp.init`.

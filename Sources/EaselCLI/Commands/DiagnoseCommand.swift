@@ -98,7 +98,7 @@ extension Diagnosis {
       lines += finding.evidence.map { $0.hasPrefix(" ") ? "    \($0)" : "  - \($0)" }
       for (index, remedy) in finding.remedies.enumerated() {
         lines += [
-          "  \(index == 0 ? "run:" : "or: ") \(commandLine(remedy.command, program))",
+          "  \(index == 0 ? "run:" : "or: ") \(remedy.command(for: program))",
           "       \(Advice(remedy.advice, commands: finding.commands).addressed(to: program))",
         ]
       }
@@ -110,10 +110,4 @@ extension Diagnosis {
     if let limits { lines += ["", "not covered:"] + limits.map { "  - \($0)" } }
     return lines.joined(separator: "\n")
   }
-}
-
-/// With `--state`, if it was given.
-private func commandLine(_ command: String, _ program: String) -> String {
-  command.split(separator: " && ").map { $0.hasPrefix("easel ") ? program + $0.dropFirst("easel".count) : String($0) }
-    .joined(separator: " && ")
 }

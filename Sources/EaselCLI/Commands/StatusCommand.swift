@@ -24,7 +24,8 @@ let statusCommand = CommandDefinition(
       .uppercased().contains("UTF") == true
     Terminal.out(
       Console.overview(
-        of: update, monitoring, width: Terminal.outputIsTerminal ? Terminal.width : 110, isUnicode: isUnicode))
+        of: update, monitoring, width: Terminal.outputIsTerminal ? Terminal.width : 110, isUnicode: isUnicode,
+        program: invocation.site.program))
   }
 }
 

@@ -6,6 +6,8 @@ extension ConsoleApp {
   struct Regions {
     var body = Rect(width: 0, height: 0)
     var tabBars: [(tabs: TabBar, area: Rect, isMain: Bool)] = []
+    /// In the last row.
+    var hints: [(hint: KeyHint, columns: Range<Int>)] = []
   }
 
   private static let framedSize = Size(width: 140, height: 16)
@@ -31,7 +33,7 @@ extension ConsoleApp {
       let roomy = TabBar(tabs.titles, selected: tabs.selected)
       return roomy.width <= canvas.width - 2 ? roomy : TabBar(tabs.titles, selected: tabs.selected, isTight: true)
     }
-    if canvas.width >= Self.framedSize.width, canvas.height >= Self.framedSize.height, !(top is OverviewScreen) {
+    if canvas.width >= Self.framedSize.width, canvas.height >= Self.framedSize.height, !top.drawsPanes {
       if let detail = top.detail(surroundings) {
         let width = min(80, area.width * 2 / 5)
         area.width -= width

@@ -9,6 +9,7 @@ extension ConsoleApp {
   }
 
   private mutating func drawFrame(on canvas: Canvas) {
+    regions.hints = []
     guard canvas.height > 3, canvas.width > 19 else { return drawSmall(on: canvas) }
     drawTop(on: canvas.part(Rect(width: canvas.width, height: 1)))
     let messages = messageLines(width: canvas.width)
@@ -71,59 +72,6 @@ extension ConsoleApp {
     if canvas.height > 1 { canvas.text(tr("window too small; Q quits"), y: 1, .muted) }
   }
 
-  private func drawTop(on canvas: Canvas) {
-    canvas.fill(nil, Style(.bar))
-    canvas.fill(nil, .plain)
-    if let fleet = stack[0].screen as? FleetScreen {
-      return fleet.drawTop(on: canvas, isReadOnly: environment.isReadOnly)
-    }
-    guard let site = (feed ?? glance)?.view else {
-      canvas.statusLine(left: [Span(" Easel", .title)])
-      return
-    }
-    var left = [Span(" Easel ", .title), Span(" \(site.siteName)", .heading)]
-    if site.isSimulated { left.append(Span("  " + tr("SIMULATED"), .accent)) }
-    if environment.isReadOnly { left.append(Span("  " + tr("READ-ONLY"), .warning)) }
-    let engine = engineState(site)
-    let clock = Span(Words.clockAndZone(site.now), stale == nil ? .plain : .stale)
-    let old = stale == nil ? [] : [Span(tr("STALE") + " ", .stale)]
-    // The simulated clock stops while the engine is idle, so it must be marked.
-    let kind = site.isSimulated ? [Span(tr("sim") + " ", .muted)] : []
-    let short = Span(Words.clock(site.now), clock.style)
-    let end = Span(" ")
-    let forms: [[Span]] = [
-      [Span(tr("engine") + " ", .muted), engine, Span("  ")] + old + kind + [clock, end],
-      [Span(tr("engine") + " ", .muted), engine, Span("  ")] + old + kind + [short, end],
-      [engine, Span("  ")] + old + kind + [short, end], [engine, Span("  ")] + old + [short, end], old + [engine, end],
-    ]
-    if let user = site.details.user.map({ Span("  " + $0.title, $0.role == .administrator ? .muted : .accent) }),
-      (left + [user]).cellWidth + forms[site.details.user?.role == .administrator ? 0 : 3].cellWidth < canvas.width
-    {
-      left.append(user)
-    }
-    let fitting = forms.first { left.cellWidth + $0.cellWidth < canvas.width }
-    canvas.statusLine(left: left, right: fitting ?? old + kind + [short, end])
-  }
-
-  private func engineState(_ site: SiteView) -> Span {
-    if stale != nil { return Span(tr("unknown"), .warning) }
-    let phases = Set(site.unfinished.filter { !$0.isWaitingAsPlanned }.map(\.status.phase))
-    if !site.snapshot.engineRuns {
-      if phases.isEmpty { return Span(tr("idle"), .muted) }
-      if phases.contains(where: \.isMoving) {
-        return site.snapshot.lacksEngine ? Span(tr("NONE"), .critical) : Span(tr("starting"), .ok)
-      }
-      // Another change is needed first, and that change starts an engine.
-      return waiting(phases)
-    }
-    if phases.isEmpty { return Span(tr("leading"), .ok) }
-    return phases.contains(where: \.isMoving) ? Span(tr("working"), .ok) : waiting(phases)
-  }
-
-  private func waiting(_ phases: Set<Operation.Phase>) -> Span {
-    phases.contains(.stopped) ? Span(tr("needs attention"), .critical) : Span(tr("blocked"), .warning)
-  }
-
   private enum MessageLine {
     case stale(String), note(String), problem(String, isFirst: Bool), footnote(String)
   }
@@ -166,7 +114,7 @@ extension ConsoleApp {
     }
   }
 
-  private func drawHints(on canvas: Canvas) {
+  private mutating func drawHints(on canvas: Canvas) {
     var hints = offeredHints
     if prompt.isOpen {
       hints = [
@@ -215,6 +163,6 @@ extension ConsoleApp {
     // The help key is more important than one more other key.
     let help =
       prompt.isOpen ? nil : (top.takesText ? book["global"].untyped : book["global"]).keys(for: "help").first?.label
-    canvas.part(Rect(x: 1, width: canvas.width - 1, height: 1)).hints(hints, keeping: help)
+    regions.hints = canvas.part(Rect(x: 1, width: canvas.width - 1, height: 1)).hints(hints, keeping: help)
   }
 }

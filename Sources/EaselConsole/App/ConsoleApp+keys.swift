@@ -242,6 +242,11 @@ extension ConsoleApp {
   }
 
   mutating func handle(_ mouse: Mouse) -> [ConsoleEffect] {
+    if mouse.action == .press, mouse.position.y == size.height - 1,
+      let label = regions.hints.first(where: { $0.columns.contains(mouse.position.x - 1) })?.hint.key
+    {
+      return Key(name: label.count == 1 ? label : label.lowercased()).map { handle($0) } ?? []
+    }
     guard question == nil, menu == nil, !prompt.isOpen else { return [] }
     if mouse.action == .press, let bar = regions.tabBars.first(where: { $0.area.contains(mouse.position) }) {
       guard let hit = bar.tabs.hit(x: mouse.position.x - bar.area.x, width: bar.area.width) else { return [] }

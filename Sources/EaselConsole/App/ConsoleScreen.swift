@@ -95,6 +95,8 @@ protocol ConsoleScreen {
   var tabs: (titles: [String], selected: Int)? { get }
   /// The screen's keys, which take precedence over the global ones.
   var keyMap: KeyMap { get }
+  /// Whether it has frames of its own, so that a large terminal draws none around it.
+  var drawsPanes: Bool { get }
   /// Whether keys are typed as text first.
   var isTyping: Bool { get }
   /// Whether characters are typed as text now; false if the focused field is a choice.
@@ -168,6 +170,7 @@ protocol ConsoleScreen {
 
 extension ConsoleScreen {
   var tabs: (titles: [String], selected: Int)? { nil }
+  var drawsPanes: Bool { false }
   var isTyping: Bool { false }
   var takesText: Bool { isTyping && plainForm?.takesText ?? true }
   var isFiltering: Bool { false }

@@ -26,7 +26,16 @@ extension Attention.Place {
     case .cluster(let name, _), .pod(_, let name): Subject(kind: .cluster, name: name)
     case .host(let name): Subject(kind: .host, name: name)
     case .operation(let name): Subject(kind: .operation, name: name)
-    case .settings: nil
+    case .settings, .action: nil
+    }
+  }
+
+  /// The page with its log, if it has one.
+  var log: (any ConsoleScreen)? {
+    switch self {
+    case .pod(let pod, let cluster): PodLogScreen(pod, of: cluster)
+    case .host(let name): HostDetailScreen(name, tab: .logs)
+    default: nil
     }
   }
 
@@ -39,6 +48,15 @@ extension Attention.Place {
     case .operation(let name): [.open(OperationDetailScreen(name))]
     case .pod(let pod, let cluster): [.open(PodScreen(pod, of: cluster))]
     case .settings: [.root(.settings)]
+    case .action(let action, let subject):
+      if let refusal = surroundings.refusal(of: action) {
+        [.say(refusal, isProblem: true)]
+      } else if let subject {
+        ObjectActions.requests(action, on: subject, surroundings)
+      } else {
+        Shortcut.named(action)?.requests(for: nil, surroundings)
+          ?? ClusterActions.requests(action, cluster: nil, surroundings)
+      }
     }
   }
 }

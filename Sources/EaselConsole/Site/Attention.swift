@@ -7,7 +7,7 @@ internal import EaselTerminal
 /// A row of what needs attention. The engine's `SiteFindings` decide what is wrong; a console adds only the pods that it watches.
 struct Attention: Sendable {
   /// The page that Enter opens.
-  enum Place: Sendable, Hashable {
+  enum Place: Sendable, Equatable {
     case cluster(String, tab: String)
     case host(String)
     /// The remedies of the finding with that summary.
@@ -15,6 +15,8 @@ struct Attention: Sendable {
     case operation(String)
     case pod(Pod, cluster: String)
     case settings
+    /// What a key would do.
+    case action(ActionID, on: Subject?)
   }
 
   var severity: Finding.Severity

@@ -1,3 +1,4 @@
+internal import EaselEngine
 internal import EaselModel
 internal import EaselTerminal
 
@@ -60,6 +61,10 @@ struct EtcdHealth: Sendable {
   /// How many more voters may fail; below 0 if quorum is lost.
   var margin: Int { healthy - needed }
 
+  var style: Style {
+    !isKnown ? .stale : unhealthy.isEmpty ? .ok : healthy < voters && margin <= 0 ? .critical : .warning
+  }
+
   var sentence: String {
     switch margin {
     case _ where !isKnown: tr("unknown: no member could be asked")
@@ -72,6 +77,8 @@ struct EtcdHealth: Sendable {
 }
 
 extension ClusterObservation.EtcdMember {
+  var roleWord: String { leader ? tr("leader") : voting ? tr("voter") : tr("learner") }
+
   /// A member that the latest poll could not ask is not known to be down.
   var healthPhrase: (text: String, style: Style) {
     if observedAt != nil { return (tr("unknown"), .stale) }
@@ -110,7 +117,9 @@ extension Cluster {
       if status.observed?.hasQuorum == false { return (tr("Quorum lost"), .critical) }
       if status.observed?.alarms.isEmpty == false { return (tr("etcd alarm"), .critical) }
       if let observed = status.observed, !observed.apiHealthy { return (tr("API down"), .critical) }
-      if EtcdHealth(status.observed).unhealthy.isEmpty == false { return (tr("etcd degraded"), .warning) }
+      if EtcdHealth(status.observed).unhealthy.isEmpty == false {
+        return (tr("etcd degraded"), EtcdHealth(status.observed).margin > 0 ? .warning : .critical)
+      }
       if !bad.isEmpty || status.phase == .failed { return (tr("Degraded"), .warning) }
       return isPaused ? (tr("Paused"), .info) : (tr("Running"), .ok)
     default: return (Words.word(status.phase), .info)
@@ -121,6 +130,8 @@ extension Cluster {
   func ready(_ role: Machine.Role) -> (text: String, style: Style) {
     let (is_, wanted) =
       role == .worker ? (status.workersReady, workersWanted) : (status.controlPlaneReady, spec.controlPlane.replicas)
+    // Without the API, nobody knows which nodes are ready.
+    if status.observed?.apiHealthy == false, wanted > 0 { return ("?/\(wanted)", .stale) }
     return ("\(is_)/\(wanted)", is_ == wanted ? .ok : status.operation == nil ? .warning : .info)
   }
 }
@@ -138,7 +149,7 @@ extension Host {
     switch status.phase {
     case .ready where !isCordoned && status.inventory?.rebootRequired == true: return (tr("Reboot required"), .info)
     case .ready: return isCordoned ? (tr("Ready, cordoned"), .info) : (tr("Ready"), .ok)
-    case .notReady: return (tr("Not ready"), .warning)
+    case .notReady: return (tr("Not ready"), status.cluster == nil ? .warning : .critical)
     case .unknown: return (tr("Unknown"), .muted)
     }
   }
@@ -192,6 +203,13 @@ extension Operation.StepState {
 }
 
 extension SiteView {
+  /// The state of a cluster. A critical finding is not hidden behind the phase of an operation.
+  func status(of cluster: Cluster) -> Span {
+    let phrase = cluster.statusPhrase
+    let isCritical = attention.prefix { $0.severity == .critical }.contains { $0.entry?.cluster?.uid == cluster.uid }
+    return Span(phrase.text, isCritical ? .critical : phrase.style)
+  }
+
   func statusPhrase(of host: Host) -> (text: String, style: Style) {
     snapshot.current(host).statusPhrase(isCordoned: isCordoned(host))
   }

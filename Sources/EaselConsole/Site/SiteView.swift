@@ -36,6 +36,8 @@ struct SiteView: Sendable {
   private let cordonedHosts: Set<UID>
   /// The clusters with the certificates that expire first, each with its first; at most five.
   let certificates: [(cluster: String, certificate: ClusterObservation.Certificate)]
+  /// The unfinished operations, oldest first.
+  let unfinished: [Operation]
   /// The durations of earlier operations of the same kinds as the unfinished ones.
   let learnt: [Operation.Verb: LearntTimes]
   /// The expected durations of operations confirmed here, and their progress; see `ConsoleApp`.
@@ -79,8 +81,12 @@ struct SiteView: Sendable {
     }
     if let last, last.snapshot.operations.isSame(as: snapshot.operations) {
       learnt = last.learnt
+      unfinished = last.unfinished
     } else {
-      let verbs = Set(snapshot.operations.lazy.filter { !$0.status.phase.isFinal }.map(\.spec.verb))
+      unfinished = snapshot.operations.filter { !$0.status.phase.isFinal }.sorted {
+        $0.spec.requestedAt < $1.spec.requestedAt
+      }
+      let verbs = Set(unfinished.map(\.spec.verb))
       learnt = Dictionary(uniqueKeysWithValues: verbs.map { ($0, LearntTimes($0, in: snapshot.operations)) })
     }
     findings = Attention.list(snapshot)
@@ -164,11 +170,6 @@ struct SiteView: Sendable {
     }
     let spec = machine.spec
     return spec.pool ?? Words.word(spec.role)
-  }
-
-  /// The unfinished operations, oldest first.
-  var unfinished: [Operation] {
-    snapshot.operations.filter { !$0.status.phase.isFinal }.sorted { $0.spec.requestedAt < $1.spec.requestedAt }
   }
 
   /// The operations on a cluster or host, newest first.

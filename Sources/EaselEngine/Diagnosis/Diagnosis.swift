@@ -38,6 +38,13 @@ package struct Diagnosis: Encodable, Sendable {
     /// What the command submits; nil if it is not a single change of Easel's.
     package var intent: Intent? { action.intent }
 
+    /// The command for a user who reaches the site as `program`, such as `easel --state DIR`.
+    package func command(for program: String) -> String {
+      command.split(separator: " && ").map {
+        $0.hasPrefix("easel ") ? program + $0.dropFirst("easel".count) : String($0)
+      }.joined(separator: " && ")
+    }
+
     private enum CodingKeys: CodingKey { case command, advice }
   }
 

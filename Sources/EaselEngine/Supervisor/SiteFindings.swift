@@ -32,9 +32,10 @@ package struct SiteFindings {
 
   /// The most severe first, and then the oldest.
   package var all: [Entry] {
-    (entries + quiet).sorted {
-      ($0.finding.severity, $0.finding.since ?? .zero) < ($1.finding.severity, $1.finding.since ?? .zero)
+    func rank(_ finding: Finding) -> (Finding.Severity, Int, Timestamp) {
+      (finding.severity, finding.cause == .quorumLost ? 0 : 1, finding.since ?? .zero)
     }
+    return (entries + quiet).sorted { rank($0.finding) < rank($1.finding) }
   }
 
   /// - Parameter freeBytes: on the disk of the state directory, if the snapshot does not say.

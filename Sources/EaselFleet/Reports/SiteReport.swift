@@ -119,17 +119,22 @@ extension SiteReport {
     operations = site.operations.filter { !$0.status.phase.isFinal }.prefix(100).map { OperationState($0, in: site) }
     let found = SiteFindings(site)
     isChanging = !found.undecided.isEmpty
-    findings = found.entries.filter { ![.fleetSyncFailed, .orderBlocked].contains($0.finding.cause) }.sorted {
-      $0.finding.severity < $1.finding.severity
-    }
-    .prefix(100).enumerated().map { index, entry in
-      let summary = (entry.cluster.map { "\($0.name): " } ?? "") + redact(entry.finding.summary)
-      return Finding(
-        cause: entry.finding.cause.rawValue, severity: entry.finding.severity.rawValue, summary: summary.oneLine(),
-        remedies: index < 10 ? entry.remedies(in: site).map { redact($0.command).oneLine() } : nil)
-    }
+    findings = Finding.all(found, in: site, redact: redact)
     for cluster in site.clusters where !ordered.contains(cluster.name) {
       definitions[cluster.name] = try JSON(encoding: cluster.spec)
+    }
+  }
+}
+
+extension SiteReport.Finding {
+  /// The most severe first. Those about the fleet itself have other fields of the report.
+  package static func all(_ found: SiteFindings, in site: SiteSnapshot, redact: (String) -> String) -> [Self] {
+    let entries = found.entries.filter { ![.fleetSyncFailed, .orderBlocked].contains($0.finding.cause) }
+    return entries.sorted { $0.finding.severity < $1.finding.severity }.prefix(100).enumerated().map { index, entry in
+      let summary = (entry.cluster.map { "\($0.name): " } ?? "") + redact(entry.finding.summary)
+      return Self(
+        cause: entry.finding.cause.rawValue, severity: entry.finding.severity.rawValue, summary: summary.oneLine(),
+        remedies: index < 10 ? entry.remedies(in: site).map { redact($0.command).oneLine() } : nil)
     }
   }
 }

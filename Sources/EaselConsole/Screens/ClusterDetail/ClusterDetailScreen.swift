@@ -18,18 +18,22 @@ struct ClusterDetailScreen: ListTabsScreen {
   private var backups = BackupRow.list
   private var volumes = VolumeRow.list
   private var workloads: WorkloadsTab
+  private var dashboard: Dashboard
 
   init(_ name: String, tab: String = "overview") {
     self.name = name
     open = Tab(rawValue: tab) ?? .overview
     workloads = WorkloadsTab(name)
+    dashboard = Dashboard(cluster: name)
   }
 
   var title: String { name }
   var tab: RootTab { .clusters }
   var keyMap: KeyMap { Self.keys }
+  var drawsPanes: Bool { open == .overview }
   var footnote: String? {
     switch open {
+    case .overview: dashboard.footnote
     case .events: EventsScreen.footnote(events)
     case .nodes: nodes.selected?.usageSummary
     case .workloads: workloads.footnote
@@ -38,6 +42,7 @@ struct ClusterDetailScreen: ListTabsScreen {
     }
   }
   var subject: Subject? {
+    if open == .overview, case .host(let host)? = dashboard.selected?.place { return Subject(kind: .host, name: host) }
     guard open == .nodes, let node = nodes.selected else { return Subject(kind: .cluster, name: name) }
     return Subject(kind: .machine, name: node.machine.name)
   }
@@ -97,6 +102,7 @@ struct ClusterDetailScreen: ListTabsScreen {
     if action == "cluster.workloads" { return open != .workloads && open != .progress }
     if open == .workloads, action == "addon.logs" || action == "open" { return workloads.pod != nil }
     if action.rawValue.hasPrefix("node.") || action == "list.mark" { return open == .nodes && nodes.selected != nil }
+    if open == .overview, action == "open" { return dashboard.selected != nil }
     if action == "addon.logs" { return open == .profile && !addOns.isEmpty }
     if action == "open" {
       return list.map { $0.counts.shown > 0 } ?? (open == .progress && progress?.offers(action) == true)
@@ -150,7 +156,7 @@ struct ClusterDetailScreen: ListTabsScreen {
     cluster = site.cluster(name).map(site.snapshot.current)
     guard let cluster else { return }
     switch open {
-    case .overview: lines = ClusterPages.overview(cluster, site)
+    case .overview: dashboard.refresh(surroundings)
     case .etcd: lines = ClusterPages.etcd(cluster, site)
     case .profile: lines = ClusterPages.profile(cluster, site)
     case .events: events.update(site.events(about: name, kind: .cluster))
@@ -170,6 +176,7 @@ struct ClusterDetailScreen: ListTabsScreen {
   mutating func handle(_ key: Key, _ surroundings: Surroundings) -> [Request]? {
     if let isUsed = list?.handle(key) { return isUsed ? [] : nil }
     switch open {
+    case .overview: return dashboard.handle(key, surroundings) ? [] : nil
     case .progress: return progress?.handle(key, surroundings)
     default:
       if key == .left, pager.left == 0 { return nil }
@@ -186,9 +193,12 @@ struct ClusterDetailScreen: ListTabsScreen {
     case "cluster.workloads" where open == .workloads: return []
     case _ where action == "cluster.workloads" || action.rawValue.hasPrefix("workloads."):
       if open == .nodes, let node = nodes.selected { workloads.show(node: node.machine.spec.nodeName) }
-      open = .workloads
-      refresh(surroundings)
-      return begin(surroundings) + [.effect(.startTimer("tick", after: .milliseconds(500)))]
+      return show(.workloads, surroundings)
+    case "open" where open == .overview:
+      guard case .cluster(name, let tab)? = dashboard.selected?.place, let tab = Tab(rawValue: tab) else {
+        return dashboard.selected?.place?.requests(surroundings) ?? []
+      }
+      return show(tab, surroundings)
     case "open":
       if open == .backups || open == .volumes, let cluster, let site = surroundings.site {
         if surroundings.isReadOnly { return [.say(tr("read-only"), isProblem: true)] }
@@ -213,6 +223,7 @@ struct ClusterDetailScreen: ListTabsScreen {
         self.lines(surroundings).map(\.text).joined(separator: "\n"), named: "\(name).txt", surroundings)
     case "cluster.restore-volume" where open == .volumes: return perform("open", surroundings)
     case "addon.logs":
+      if open == .overview, let log = dashboard.selected?.place?.log { return [.open(log)] }
       let addOns = addOns
       if addOns.isEmpty { return [.say(tr("\(name) has reported no add-ons yet"), isProblem: false)] }
       if addOns.count == 1 { return [.open(AddOnLogScreen(addOns[0], of: name))] }
@@ -226,6 +237,12 @@ struct ClusterDetailScreen: ListTabsScreen {
     case "node.cordon", "node.uncordon", "node.drain", "node.remove", "node.replace": return node(action, surroundings)
     default: return ClusterActions.requests(action, cluster: cluster, surroundings)
     }
+  }
+
+  private mutating func show(_ tab: Tab, _ surroundings: Surroundings) -> [Request] {
+    open = tab
+    refresh(surroundings)
+    return begin(surroundings) + [.effect(.startTimer("tick", after: .milliseconds(500)))]
   }
 
   private func hosts(of node: String, _ surroundings: Surroundings) -> [String] {
@@ -249,7 +266,9 @@ struct ClusterDetailScreen: ListTabsScreen {
   mutating func paste(_ text: String) { list?.filter.paste(text) }
 
   mutating func handle(_ mouse: Mouse, _ surroundings: Surroundings) -> [Request] {
-    if let isOpened = list?.click(mouse) { return isOpened ? perform("open", surroundings) : [] }
+    if let isOpened = open == .overview ? dashboard.click(mouse, surroundings) : list?.click(mouse) {
+      return isOpened ? perform("open", surroundings) : []
+    }
     return scroll(mouse, surroundings)
   }
 
@@ -260,6 +279,7 @@ struct ClusterDetailScreen: ListTabsScreen {
     }
     switch open {
     case .nodes, .events, .certificates, .volumes: list?.draw(on: canvas)
+    case .overview: dashboard.draw(on: canvas, surroundings)
     case .workloads: workloads.draw(on: canvas)
     case .backups:
       canvas.text(schedule(surroundings), x: 1, .muted)
@@ -276,6 +296,7 @@ struct ClusterDetailScreen: ListTabsScreen {
   mutating func lines(_ surroundings: Surroundings) -> [PlainLine] {
     switch open {
     case .nodes, .events, .certificates, .volumes: return list?.lines() ?? []
+    case .overview: return dashboard.lines(surroundings)
     case .workloads: return workloads.lines
     case .backups: return [PlainLine(schedule(surroundings))] + backups.lines()
     case .progress: return progress?.lines(surroundings) ?? [PlainLine(tr("Nothing has been changed here yet."))]

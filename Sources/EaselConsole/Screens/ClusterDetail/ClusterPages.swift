@@ -5,10 +5,28 @@ internal import EaselTerminal
 
 /// The text tabs of a cluster, from the snapshot only.
 enum ClusterPages {
+  /// For the pane beside the list of clusters.
   static func overview(_ cluster: Cluster, _ site: SiteView) -> [[Span]] {
-    var page = PageText()
-    page.heading(tr("State"))
-    page.fact(tr("Status"), cluster.statusPhrase.text, cluster.statusPhrase.style)
+    let panes = OverviewPanes(site: site, clusterName: cluster.name)
+    let findings = site.attention.filter { $0.subject == cluster.name }.prefix(5).map {
+      [$0.severity.mark, Span(Words.prose($0.text), $0.severity.mark.style)]
+    }
+    let sections = [
+      panes.state(of: cluster, width: 1000), panes.maintenance(of: cluster, width: 1000),
+      panes.etcd(of: cluster, width: 1000),
+      panes.addOns(of: cluster, width: 1000), panes.definition(of: cluster, width: 1000),
+    ]
+    let lines = sections.compactMap(\.self).flatMap { pane in
+      [[], pane.title] + pane.lines.map { [Span("  ")] + $0.spans }
+    }
+    return findings + lines.dropFirst(findings.isEmpty ? 1 : 0)
+  }
+
+  static func state(_ cluster: Cluster, _ site: SiteView) -> [[Span]] {
+    var page = PageText(labelWidth: 17)
+    let status = site.status(of: cluster)
+    page.fact(tr("Status"), status.text, status.style)
+    if cluster.isWatched { page.fact(tr("Only watched"), tr("Easel changes nothing in this cluster"), .info) }
     if let operation = cluster.status.operation { page.fact(tr("Operation"), tr("\(operation)  (o opens it)"), .info) }
     let nodes = NodeRow.rows(cluster, site)
     func members(
@@ -28,42 +46,32 @@ enum ClusterPages {
       let wanted = cluster.replicas(of: pool)
       let style: Style = ready == wanted ? .ok : cluster.status.operation == nil ? .warning : .info
       members(
-        tr("Pool \(pool.name)"), own, ("\(ready)/\(wanted)", style), in: pool.maxReplicas == nil ? nil : pool.size)
+        tr("Pool \(pool.name)"), own,
+        cluster.status.observed?.apiHealthy == false ? ("?/\(wanted)", .stale) : ("\(ready)/\(wanted)", style),
+        in: pool.maxReplicas == nil ? nil : pool.size)
     }
     if let observed = cluster.status.observed {
-      let etcd = EtcdHealth(observed)
       let failure = observed.isBlind ? tr("unknown: \(observed.message)") : tr("does not respond: \(observed.message)")
       page.fact(
         tr("API"), observed.apiHealthy ? tr("responds") : failure,
         observed.apiHealthy ? .ok : .critical)
-      page.fact(
-        "etcd", etcd.isKnown ? tr("\(etcd.healthy) of \(etcd.voters) healthy; \(etcd.sentence)") : etcd.sentence,
-        etcd.unhealthy.isEmpty ? .ok : .warning)
-      if let addOns = observed.addOns, !addOns.isEmpty {
-        let healthy = addOns.count { $0.phase == .healthy }
-        page.fact(
-          tr("Add-ons"), tr("\(healthy) of \(addOns.count) healthy"), healthy == addOns.count ? .ok : .warning)
-      }
       page.seen(tr("Last seen"), site.snapshot.observedAt(cluster), at: site.now)
     } else {
       page.fact(tr("API"), tr("not seen yet"), .muted)
     }
-    if let pods = site.details.monitoring.pods[cluster.name]?.total {
-      page.fact(tr("Pods"), tr("\(pods.pods), \(pods.failing) failing"), pods.failing == 0 ? .ok : .warning)
-    }
-    let backup = BackupRow.latest(of: cluster, site)
-    page.fact(tr("Last good backup"), backup.text, backup.style)
-    if case let addresses = site.snapshot.addresses(of: cluster), !addresses.isEmpty {
-      page.heading(tr("Applications"))
-      for (name, places) in addresses { page.fact(name, places.joined(separator: ", ")) }
-    }
-    if let watch = cluster.status.watch {
-      page.heading(tr("Only watched"), tr("Easel changes nothing in this cluster"))
-      for limit in watch.limits { page.text(limit, .muted) }
-    }
-    page.heading(tr("Conditions"))
-    page.conditions(cluster.status.conditions, at: site.now)
-    page.heading(tr("Definition"))
+    let open = cluster.status.conditions.filter { $0.style != .ok }
+    let met = cluster.status.conditions.count - open.count
+    page.fact(
+      tr("Conditions"), tr("\(met) of \(cluster.status.conditions.count) are met"),
+      open.isEmpty && met > 0 ? .ok : .plain)
+    for condition in open { page.fact(condition.type, "\(condition.word): \(condition.said)", condition.style) }
+    for (name, places) in site.snapshot.addresses(of: cluster) { page.fact(name, places.joined(separator: ", ")) }
+    for limit in cluster.status.watch?.limits ?? [] { page.text(limit, .muted) }
+    return page.lines
+  }
+
+  static func definition(_ cluster: Cluster) -> [[Span]] {
+    var page = PageText(labelWidth: 17)
     page.fact(tr("Mode"), mode(cluster.spec), permanent: true)
     if cluster.spec.origin != nil { page.fact(tr("Origin"), tr("created with kubeadm, and adopted"), permanent: true) }
     if let place = cluster.spec.infrastructure {
@@ -72,8 +80,6 @@ enum ClusterPages {
         ?? tr("\(place.environment), account \(place.account)")
       page.fact(tr("Environment"), words, permanent: true)
     }
-    page.fact(tr("Profile"), "\(cluster.spec.profile.name) \(cluster.spec.profile.version)")
-    page.fact(tr("Kubernetes"), version(cluster))
     if let image = cluster.spec.image { page.fact(tr("Image"), image.description) }
     page.fact(tr("Endpoint"), cluster.endpointOrDefault, permanent: true)
     if let address = cluster.spec.controlPlane.virtualIP { page.fact(tr("Virtual IP"), address) }
@@ -89,7 +95,7 @@ enum ClusterPages {
     return spec.has(.hosts) ? tr("\(Words.word(spec.mode)): Easel's agent on each host") : Words.word(spec.mode)
   }
 
-  private static func version(_ cluster: Cluster) -> String {
+  static func version(_ cluster: Cluster) -> String {
     let wanted = cluster.spec.kubernetesVersion
     guard let standing = cluster.status.kubernetesVersion, standing != wanted else { return wanted.description }
     // Without an operation there is no upgrade: an abort or a skip has left some nodes behind.
@@ -108,7 +114,7 @@ enum ClusterPages {
     page.fact(tr("Voters"), tr("\(health.voters), of which \(health.healthy) healthy; \(health.needed) are needed"))
     page.fact(
       tr("Margin"), health.sentence,
-      health.margin < 0 ? .critical : health.margin == 0 && health.voters > 1 ? .warning : .ok)
+      health.style == .ok && health.margin == 0 && health.voters > 1 ? .warning : health.style)
     page.seen(tr("Seen"), site.snapshot.observedAt(cluster), at: site.now)
     if !health.unhealthy.isEmpty || !observed.alarms.isEmpty {
       page.fact(tr("Remedy"), tr("i diagnoses the cluster"), .info)
@@ -123,7 +129,7 @@ enum ClusterPages {
       page.spans([
         .padded(member.name, width), Span(" "),
         .padded(member.healthPhrase.text, 9, member.healthPhrase.style),
-        .padded(member.leader ? tr("leader") : member.voting ? tr("voter") : tr("learner"), 10),
+        .padded(member.roleWord, 10),
         .padded(Words.bytes(member.databaseBytes), 11),
         Span(member.observedAt.map { tr("as of \(Words.age($0, at: site.now)) ago") } ?? member.id, .muted),
       ])
@@ -162,15 +168,18 @@ enum ClusterPages {
     ])
     for addOn in addOns {
       page.spans([
-        .padded(addOn.name, name), Span(" "), .padded(Words.word(addOn.status.phase), 11, style(addOn.status.phase)),
+        .padded(addOn.name, name), Span(" "), .padded(Words.word(addOn.status.phase), 11, addOn.status.phase.style),
         .padded(addOn.status.version.isEmpty ? "-" : addOn.status.version, 10),
         Span(addOn.status.message.isEmpty ? "-" : addOn.status.message, addOn.status.message.isEmpty ? .muted : .plain),
       ])
     }
   }
 
-  private static func style(_ phase: AddOn.Phase) -> Style {
-    switch phase {
+}
+
+extension AddOn.Phase {
+  var style: Style {
+    switch self {
     case .healthy: .ok
     case .installing, .removing: .info
     case .pending: .muted

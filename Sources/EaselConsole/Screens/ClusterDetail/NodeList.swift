@@ -73,7 +73,7 @@ struct NodeRow {
       guard let etcd = row.etcd else { return TableCell(row.machine.isControlPlane ? "-" : "", .muted) }
       if etcd.observedAt != nil { return TableCell(tr("unknown"), .stale) }
       if !etcd.healthy { return TableCell(tr("down"), .critical) }
-      return TableCell(etcd.leader ? tr("leader") : etcd.voting ? tr("voter") : tr("learner"))
+      return TableCell(etcd.roleWord)
     },
     ListColumn(Column("version", tr("KUBELET"), min: 9, ideal: 9, drop: 3)) {
       TableCell($0.node?.kubeletVersion ?? $0.machine.status.kubeletVersion?.description ?? "-")

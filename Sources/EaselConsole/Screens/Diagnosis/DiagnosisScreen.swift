@@ -162,8 +162,8 @@ struct DiagnosisScreen: ConsoleScreen {
       }
     }
     let height = max(1, min(rows.count, canvas.height / 2 - 1))
-    OverviewScreen.draw(
-      rows, from: max(0, chosen - height + 1), selected: chosen, indent: 2,
+    rows.draw(
+      from: max(0, chosen - height + 1), selected: chosen, indent: 2,
       on: canvas.part(Rect(y: 1, width: canvas.width, height: height)))
     let rest = Rect(x: 1, y: height + 2, width: canvas.width - 1, height: max(0, canvas.height - height - 2))
     Pager([[Span(tr("Remedy"), .heading)]] + details(of: option) + [[]] + evidence(of: selected)).draw(

@@ -21,7 +21,7 @@ enum RemedyPage {
   }
 
   /// A few words, which the advice explains.
-  static func title(of option: Diagnosis.Option, _ surroundings: Surroundings?) -> String {
+  static func title(of option: Diagnosis.Option, _ surroundings: Surroundings) -> String {
     switch option.action {
     case .submit(.host(.powerOn, let names)): tr("Power \(names.joined(separator: ", ")) on")
     case .submit(.removeMachine(_, let name)), .submit(.removeHost(let name, _)): tr("Remove \(name)")
@@ -33,7 +33,8 @@ enum RemedyPage {
     case .readPods(let namespace): tr("Show the pods in \(namespace)")
     case .runKubectl: tr("Use kubectl")
     case .runInShell: tr("Use a shell")
-    case .submit, .runEasel: words(of: option)?.title ?? option.command
+    case .submit, .runEasel:
+      words(of: option)?.title ?? CommandPage(line: option.command, surroundings)?.title ?? option.command
     }
   }
 
@@ -52,7 +53,7 @@ enum RemedyPage {
     case .runKubectl: return byHand(tr("K on the cluster saves a kubeconfig for kubectl"))
     case .runInShell: return byHand(tr("it is for the host's own shell; on a box, set the clock in its menu"))
     case .runEasel:
-      return Shortcut.open(Array(CommandCall.split(option.command).dropFirst()), surroundings).map { [.open($0)] } ?? []
+      return CommandPage(line: option.command, surroundings)?.requests ?? byHand(tr("it is for the command line"))
     case _ where surroundings.isReadOnly: return [.say(tr("read-only"), isProblem: true)]
     case .startEngine: return [.startEngine]
     case .addHost: return HostActions.requests("host.add", hosts: [], surroundings)

@@ -2,7 +2,8 @@ internal import EaselModel
 internal import EaselSiteAPI
 internal import EaselTerminal
 
-/// Where the panes of the overview are on a page.
+/// Where the panes of a dashboard are on a page. They get their room by importance: findings, a line for each cluster, operations,
+/// nodes, and then the rest.
 struct OverviewLayout {
   struct Placed {
     var pane: OverviewPane
@@ -10,76 +11,129 @@ struct OverviewLayout {
     var area: Rect
   }
 
-  private static let framedSize = Size(width: 120, height: 26)
+  /// Panes side by side.
+  private struct Band {
+    var panes: [OverviewPane]
+    /// With the frame; 0 leaves the band out.
+    var height = 0
+
+    init(_ panes: OverviewPane?...) { self.panes = panes.compactMap(\.self) }
+
+    var lineCount: Int { panes.map(\.lines.count).max() ?? 0 }
+
+    /// Takes rows from those that are left until it shows so many lines. It takes none unless it can show `least` lines.
+    mutating func grow(to lines: Int, least: Int = 1, from left: inout Int) {
+      guard !panes.isEmpty, height + left >= min(least, lines) + 2 else { return }
+      let taken = max(0, min(left, lines + 2 - height))
+      height += taken
+      left -= taken
+    }
+  }
+
+  private static let framedSize = Size(width: 110, height: 26)
   let isFramed: Bool
   /// In the order of the selection. A small page has one, with the titles among its lines.
   var panes: [Placed] = []
 
   init(_ source: OverviewPanes, size: Size) {
-    isFramed = size.width >= Self.framedSize.width && size.height >= Self.framedSize.height
+    isFramed = size.width >= Self.framedSize.width && size.height >= Self.framedSize.height && !source.isLinear
     guard isFramed else {
-      panes = [
-        Placed(
-          pane: OverviewPane(.clusters, "", "", Self.joined(source.column(width: size.width))),
-          area: Rect(width: size.width, height: size.height))
-      ]
+      let lines = Self.column(source, width: size.width, height: source.isLinear ? nil : size.height - 1)
+      // The last row says how much follows.
+      let height = lines.count > size.height && size.height > 8 ? size.height - 1 : size.height
+      panes = [Placed(pane: OverviewPane(.clusters, "", "", lines), area: Rect(width: size.width, height: height))]
       return
     }
-    let (whole, half) = (size.width - 3, size.width / 2 - 3)
-    let operations = source.operations(width: half)
-    let hasLoad = !source.site.details.monitoring.nodes.isEmpty
-    var rows: [[OverviewPane]] = [
-      [source.attention(width: operations == nil ? whole : half), operations], [source.clusters(width: whole)], [],
-      [OverviewPane(.selected, ""), source.namespaces()],
-      [source.hosts(width: half), source.events(size.height, width: half)],
-    ].map { $0.compactMap(\.self) }
-    // Without pods, what is selected stands beside the hosts, and events get the width.
-    if rows[3].count == 1, rows[4].count == 2 { rows[3].append(rows[4].removeFirst()) }
-    let needed = rows.map { row in
-      row.isEmpty
-        ? 0
-        : 2
-          + (row.map {
-            $0.kind == .events
-              ? min(5, $0.lines.count) : $0.kind == .selected ? 7 : $0.kind == .namespaces ? 0 : $0.lines.count
-          }.max() ?? 0)
-    }
-    var heights = Self.shares(of: size.height, needed)
-    let spare = size.height - heights.reduce(0, +)
-    if hasLoad, spare >= 5 { heights[2] = min(spare, max(8, spare * 3 / 5)) }
-    if heights[2] > 0 {
-      rows[2] = [.cpu, .memory].map { source.chart($0, size: Size(width: half, height: heights[2] - 2)) }
-    }
-    heights[rows[4].isEmpty ? 3 : 4] += spare - heights[2]
     var y = 0
-    for (row, height) in zip(rows, heights) {
-      for (index, pane) in row.enumerated() {
-        let (left, right) = (size.width * index / row.count, size.width * (index + 1) / row.count)
-        panes.append(Placed(pane: pane, area: Rect(x: left + 1, y: y + 1, width: right - left - 2, height: height - 2)))
+    for band in Self.bands(source, size: size) where band.height > 0 {
+      for (index, pane) in band.panes.enumerated() {
+        let left = size.width * index / band.panes.count
+        let right = size.width * (index + 1) / band.panes.count
+        panes.append(
+          Placed(pane: pane, area: Rect(x: left + 1, y: y + 1, width: right - left - 2, height: band.height - 2)))
       }
-      y += height
+      y += band.height
     }
+  }
+
+  private static func bands(_ source: OverviewPanes, size: Size) -> [Band] {
+    let whole = size.width - 3
+    let half = size.width / 2 - 3
+    let third = size.width / 3 - 3
+    let table = ClusterTable(source, width: whole - 2)
+    var attention = Band(source.attention(width: whole))
+    var operations = Band(source.operations(width: whole, hasLanes: false))
+    var clusters = Band(OverviewPane(.clusters, ""))
+    var events = Band(source.events(size.height, width: whole))
+    var facts: Band
+    var details: Band
+    if let cluster = source.cluster {
+      facts = Band(source.state(of: cluster, width: half), source.maintenance(of: cluster, width: half))
+      details = Band(
+        source.etcd(of: cluster, width: third), source.addOns(of: cluster, width: third),
+        source.namespaces(width: third))
+      events = Band(source.definition(of: cluster, width: half), source.events(size.height, width: half))
+    } else {
+      facts = Band(source.suggestions() ?? source.namespaces(width: half), source.hosts(width: half))
+      details = Band(
+        OverviewPane(.selected, ""), facts.panes.first?.kind == .namespaces ? nil : source.namespaces(width: half))
+    }
+    var charts = source.loads.isEmpty ? Band() : Band(OverviewPane(.cpu, ""))
+
+    var left = size.height
+    attention.grow(to: min(attention.lineCount, size.height / 4), from: &left)
+    operations.grow(to: min(operations.lineCount, 3), from: &left)
+    clusters.grow(to: table.essentialLineCount, from: &left)
+    attention.grow(to: min(attention.lineCount, size.height / 2), from: &left)
+    clusters.grow(to: table.lineCount(within: clusters.height - 2 + max(0, left - 8)), from: &left)
+    if let lanes = source.operations(width: whole, hasLanes: true), lanes.lines.count + 2 <= operations.height + left {
+      operations.panes = [lanes]
+    }
+    operations.grow(to: operations.lineCount, from: &left)
+    facts.grow(to: min(facts.lineCount, 8), least: 4, from: &left)
+    if source.cluster != nil { details.grow(to: min(details.lineCount, 7), least: 3, from: &left) }
+    events.grow(to: min(events.lineCount, 4), least: 2, from: &left)
+    charts.grow(to: 5, least: 3, from: &left)
+    if source.cluster == nil { details.grow(to: 7, least: 5, from: &left) }
+    facts.grow(to: facts.lineCount, least: 4, from: &left)
+    events.grow(to: min(events.lineCount, 9), least: 2, from: &left)
+    charts.grow(to: 9, least: 3, from: &left)
+    events.grow(to: size.height, least: 2, from: &left)
+    clusters.grow(to: size.height, from: &left)
+
+    clusters.panes = [table.pane(height: clusters.height - 2)]
+    if charts.height > 0 {
+      charts.panes = [.cpu, .memory].map { source.chart($0, size: Size(width: half, height: charts.height - 2)) }
+    }
+    return [attention, operations, clusters, charts, facts, details, events]
   }
 
   /// One pane below the other.
-  static func joined(_ panes: [OverviewPane]) -> [OverviewLine] {
-    panes.flatMap { pane in
-      [OverviewLine(spans: pane.title)]
-        + pane.lines.map { line in
-          var line = line
-          line.spans.insert(Span(" "), at: 0)
-          return line
-        } + [OverviewLine(spans: [])]
-    }.dropLast()
-  }
-
-  /// Each gets what it needs, or an equal part of what the smaller ones leave.
-  private static func shares(of total: Int, _ needed: [Int]) -> [Int] {
-    var (shares, rest) = (needed, total)
-    for (rank, index) in needed.indices.sorted(by: { needed[$0] < needed[$1] }).enumerated() {
-      shares[index] = min(needed[index], rest / (needed.count - rank))
-      rest -= shares[index]
+  ///
+  /// - Parameter height: the rows in which all clusters should be visible; nil for text without a page.
+  static func column(_ source: OverviewPanes, width: Int, height: Int? = nil) -> [OverviewLine] {
+    let table = ClusterTable(source, width: width - 2)
+    var panes = [source.attention(width: width), source.operations(width: width, hasLanes: height == nil)]
+    let used = panes.compactMap(\.self).reduce(1) { $0 + $1.lines.count + 2 }
+    let room = source.cluster == nil ? height.map { max($0 - used, table.essentialLineCount) } : nil
+    panes.append(table.pane(height: room ?? Monitoring.nodeLimit + table.essentialLineCount))
+    if let cluster = source.cluster {
+      let text = source.isLinear ? 10_000 : width
+      panes += [
+        source.state(of: cluster, width: text), source.maintenance(of: cluster, width: text),
+        source.etcd(of: cluster, width: text),
+        source.addOns(of: cluster, width: text), source.definition(of: cluster, width: text),
+      ]
+    } else {
+      panes += [source.suggestions(), source.hosts(width: width), source.events(8, width: width)]
     }
-    return shares
+    return panes.compactMap(\.self).flatMap { pane in
+      let indented = pane.lines.map { line in
+        var line = line
+        line.spans.insert(Span(" "), at: 0)
+        return line
+      }
+      return [OverviewLine(spans: pane.title)] + indented + [OverviewLine(spans: [])]
+    }.dropLast()
   }
 }

@@ -13,11 +13,16 @@ struct OverviewLine {
   var powersOn: String?
   /// Identifies the line after an update.
   var identity = ""
+  /// The cluster whose nodes are shown first while it is selected.
+  var cluster: String?
 }
 
 /// Lines under a title: framed on a large terminal, and one below the other on a small one.
 struct OverviewPane {
-  enum Kind { case attention, operations, clusters, cpu, memory, selected, namespaces, hosts, events }
+  enum Kind {
+    case attention, operations, clusters, suggestions, cpu, memory, selected, namespaces, hosts, events
+    case state, etcd, addOns, maintenance, definition
+  }
 
   let kind: Kind
   let title: [Span]
@@ -27,6 +32,33 @@ struct OverviewPane {
     (self.kind, self.title, self.lines) = (
       kind, [Span(title, style)] + (note.isEmpty ? [] : [Span("  \(note)", .muted)]), lines
     )
+  }
+}
+
+extension [OverviewLine] {
+  func draw(from top: Int = 0, selected: Int? = nil, indent: Int = 1, on canvas: Canvas) {
+    for (y, line) in dropFirst(top).prefix(Swift.max(0, canvas.height)).enumerated() {
+      let room = Swift.min(line.trailing.cellWidth, canvas.width / 3)
+      let right = canvas.width - (indent - 1) - room
+      canvas.spans(line.spans, x: indent, y: y, width: right - indent)
+      canvas.spans(line.trailing, x: right, y: y, width: room)
+      if top + y == selected { canvas.highlight(row: y) }
+    }
+  }
+}
+
+extension OverviewPane {
+  /// A page of facts, wrapped. Its first line opens the place.
+  init(_ kind: Kind, _ title: String, _ note: String = "", page: [[Span]], width: Int, place: Attention.Place? = nil) {
+    let rows = page.flatMap { line in
+      let facts = Array(line.drop { $0.text == "  " })
+      let labelWidth = facts.count > 2 ? CellText.width(of: facts[0].text) + 1 : 0
+      return CellText.wrap(facts, width: max(1, width - 2), hang: min(labelWidth, width / 2))
+    }
+    self.init(kind, title, note, rows.map { OverviewLine(spans: $0) })
+    guard !lines.isEmpty else { return }
+    lines[0].place = place
+    lines[0].identity = title
   }
 }
 

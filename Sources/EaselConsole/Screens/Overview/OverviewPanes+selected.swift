@@ -6,28 +6,23 @@ internal import EaselTerminal
 extension OverviewPanes {
   /// More about the selected line.
   func selected(_ line: OverviewLine?, width: Int) -> OverviewPane {
-    var (title, page) = ("", [[Span]]())
-    switch line?.place {
-    case .finding(let summary, let target)?:
-      let finding = target.diagnosis(in: site)?.entries.first { $0.summary == summary }
-      title = summary
-      page =
-        (finding?.evidence ?? []).prefix(2).map { [Span(Words.prose($0), .muted)] } + [
-          [Span(tr("Remedies, cheapest first; Enter opens them"), .heading)]
-        ]
-        + (finding?.remedies ?? []).map { [Span("  " + RemedyPage.title(of: $0, nil))] }
-    case .pod(let pod, _)?: (title, page) = (pod.id, pod.facts(at: site.now).lines)
-    case .cluster(let name, _)? where line?.full == nil:
-      (title, page) = (
-        name, site.cluster(name).map { Array(ClusterPages.overview(site.snapshot.current($0), site).dropFirst()) } ?? []
-      )
-    case .host(let name)? where line?.full == nil:
-      (title, page) = (
-        name, site.host(name).map { Array(HostPages.overview($0, site, usage: nil, isPreview: true).dropFirst()) } ?? []
-      )
-    default: page = [[Span(line?.full ?? "")]]
+    func pane(_ title: String, _ page: [[Span]]?) -> OverviewPane {
+      OverviewPane(.selected, tr("Selected"), title, page: page ?? [], width: width)
     }
-    let lines = page.flatMap { CellText.wrap($0, width: max(1, width - 3), hang: 4) }.map { OverviewLine(spans: $0) }
-    return OverviewPane(.selected, tr("Selected"), title, lines)
+    if let finding = site.attention.first(where: { $0.place == line?.place })?.entry?.finding {
+      return pane(
+        "",
+        [[Span(Words.prose(finding.summary), finding.severity.mark.style)]]
+          + finding.evidence.map { [Span(Words.prose($0))] })
+    }
+    switch line?.place {
+    case .pod(let pod, _)?: return pane(pod.id, pod.facts(at: site.now).lines)
+    case .cluster(let name, _)? where line?.full == nil:
+      return pane(name, site.cluster(name).map { ClusterPages.state(site.snapshot.current($0), site) })
+    case .host(let name)? where line?.full == nil:
+      return pane(
+        name, site.host(name).map { Array(HostPages.overview($0, site, usage: nil, isPreview: true).dropFirst()) })
+    default: return pane("", [[Span(line?.full ?? "")]])
+    }
   }
 }

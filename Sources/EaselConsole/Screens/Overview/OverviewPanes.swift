@@ -6,37 +6,65 @@ internal import EaselTerminal
 /// The panes of the overview, from the snapshot only. A pane with nothing to say is nil.
 struct OverviewPanes {
   let site: SiteView
-  var mayChange = false
-  /// Whether charts are drawn; linear mode has their numbers only.
-  var hasCharts = true
+  /// Nil for the text of `easel status`.
+  let surroundings: Surroundings?
+  /// The one cluster that the panes are about; nil for the site.
+  let cluster: Cluster?
+  /// The line that the user has moved to.
+  let selection: OverviewLine?
+  /// Linear mode has the numbers of charts, and no columns.
+  var isLinear: Bool
+  /// How the reader of `easel status` reaches the site.
+  var program = "easel"
 
-  /// For a page that scrolls.
-  func column(width: Int) -> [OverviewPane] {
-    [
-      attention(width: width), operations(width: width), clusters(width: width), hosts(width: width),
-      events(8, width: width),
-    ].compactMap(\.self)
+  init(site: SiteView, surroundings: Surroundings? = nil, clusterName: String? = nil, selection: OverviewLine? = nil) {
+    self.site = site
+    self.surroundings = surroundings
+    self.selection = selection
+    cluster = clusterName.flatMap(site.cluster).map(site.snapshot.current)
+    isLinear = surroundings?.environment.isLinear == true
   }
 
-  func attention(width: Int) -> OverviewPane {
+  var mayChange: Bool { surroundings?.isReadOnly == false }
+
+  func attention(width: Int) -> OverviewPane? {
     guard !site.snapshot.isGlance else { return OverviewPane(.attention, tr("Reading the hosts ...")) }
-    let all = site.attention
-    guard let worst = all.first else { return OverviewPane(.attention, tr("Nothing needs your attention"), style: .ok) }
-    let nameWidth = CellText.widest(of: all.prefix(50).map(\.subject), least: 4, most: max(10, width - 62))
-    let lines = all.prefix(50).map { item in
-      let style = item.severity.mark.style
-      return OverviewLine(
-        spans: [item.severity.mark, .padded(item.subject, nameWidth), Span("  "), Span(Words.prose(item.text), style)],
-        trailing: [
-          Span("  " + (item.since.map { Words.age($0, at: site.now) } ?? ""), .muted), Span("  \(item.key)", .key),
-        ],
-        place: item.place, full: Words.prose(item.text),
+    let all = cluster.map { cluster in site.attention.filter { $0.subject == cluster.name } } ?? site.attention
+    guard let worst = all.first else {
+      return cluster == nil ? OverviewPane(.attention, tr("Nothing needs your attention"), style: .ok) : nil
+    }
+    let shown = all.prefix(50)
+    let nameWidth = CellText.widest(of: shown.map(\.subject), least: 4, most: max(10, width - 62))
+    let findings = shown.filter { $0.entry != nil }
+    let explained = findings.first { $0.place == selection?.place } ?? findings.first
+    let lines = shown.flatMap { item in
+      let mark = item.severity.mark
+      let text = Words.prose(item.text)
+      let reason = Words.prose(item.reason).prefixed(": ")
+      let age = item.since.map { Words.age($0, at: site.now) } ?? ""
+      let line = OverviewLine(
+        spans: [mark, .padded(item.subject, nameWidth), Span("  "), Span(text, mark.style), Span(reason)],
+        trailing: [Span(age.prefixed("  "), .muted), Span(surroundings == nil ? "" : "  \(item.key)", .key)],
+        place: item.place, full: text + reason,
         powersOn: item.entry?.finding.hosts.first { site.host($0)?.canBePoweredOn == true },
-        identity: "attention \(item.subject) \(item.place.identity)")
+        identity: "attention \(item.subject) \(item.place.identity)", cluster: item.subject)
+      return [line] + (surroundings == nil || item.place == explained?.place && !isLinear ? remedies(of: item) : [])
     }
     return OverviewPane(
       .attention, tr("Needs attention"), "\(all.count)", style: Style(worst.severity.mark.style.role, .bold),
-      lines + Self.more(all.count - 50))
+      lines + Self.more(all.count - shown.count))
+  }
+
+  /// Their titles in one line, or for `easel status` their commands.
+  private func remedies(of item: Attention) -> [OverviewLine] {
+    guard let options = item.entry?.remedies(in: site.snapshot) else { return [] }
+    guard let surroundings else {
+      return options.enumerated().map {
+        OverviewLine(spans: [Span($0 == 0 ? "     run: " : "     or:  "), Span($1.command(for: program))])
+      }
+    }
+    let titles = options.flatMap { [Span("  |  ", .muted), Span(RemedyPage.title(of: $0, surroundings))] }
+    return [OverviewLine(spans: [Span("   " + tr("remedies:") + " ", .muted)] + titles.dropFirst())]
   }
 
   static func more(_ count: Int) -> [OverviewLine] {
@@ -44,8 +72,8 @@ struct OverviewPanes {
   }
 
   /// The unfinished operations; while there are few, each with its timeline.
-  func operations(width: Int) -> OverviewPane? {
-    let all = site.unfinished
+  func operations(width: Int, hasLanes: Bool) -> OverviewPane? {
+    let all = site.unfinished.filter { cluster == nil || $0.spec.target.uid == cluster?.uid }
     guard !all.isEmpty else { return nil }
     let nameWidth = CellText.widest(of: all.prefix(50).map(\.name), least: 10, most: max(10, width - 56))
     let lines = all.prefix(50).flatMap { operation in
@@ -54,50 +82,44 @@ struct OverviewPanes {
       if let left = OperationProgress.remaining(operation, site: site), left > 0 {
         time = tr("\(time), about \(Words.duration(left)) left")
       }
-      let isHalted = [.stopped, .blocked].contains(operation.status.phase) && !progress.step.isEmpty
-      let step =
-        progress.step.isEmpty ? operation.phaseWord : (isHalted ? operation.phaseWord + ": " : "") + progress.step
       let line = OverviewLine(
         spans: [
-          .padded(operation.name, nameWidth), Span(" "),
-          .padded("\(Int(progress.fraction * 100))%", 4, operation.phaseStyle), Span(" "),
-          Span(step, isHalted ? operation.phaseStyle : .plain), Span(progress.detail.prefixed("  "), .muted),
-        ], trailing: [Span(" " + time, .muted)], place: .operation(operation.name),
-        full: step + progress.detail.prefixed("  "), identity: "operation \(operation.name)")
-      let lanes = hasCharts && all.count <= 2 ? Timeline.lanes(operation, site, width: width - 4) : []
+          .padded(operation.name, nameWidth), Span("  "), progress.summary,
+          Span(progress.detail.prefixed("  "), .muted),
+        ],
+        trailing: operation.isWaitingAsPlanned ? [] : [Span(" " + time, .muted)], place: .operation(operation.name),
+        full: progress.summary.text + progress.detail.prefixed("  "), identity: "operation \(operation.name)",
+        cluster: operation.spec.target.name)
+      let showsLanes = hasLanes && !isLinear && all.count <= 2 && !operation.isWaitingAsPlanned
+      let lanes = showsLanes ? Timeline.lanes(operation, site, width: width - 4) : []
       return [line] + lanes.prefix(8).map { OverviewLine(spans: [Span("  ")] + $0) } + Self.more(lanes.count - 8)
     }
-    let titles = Set(
-      all.map {
-        $0.status.phase == .stopped ? tr("Stopped") : $0.status.phase == .blocked ? tr("Blocked") : tr("Running")
-      })
-    return OverviewPane(
-      .operations, titles.sorted().joined(separator: ", "), "\(all.count)",
-      lines + Self.more(all.count - 50))
+    return OverviewPane(.operations, tr("Operations"), "\(all.count)", lines + Self.more(all.count - 50))
   }
 
   /// The pods of the monitored clusters; failing ones first.
-  func namespaces() -> OverviewPane? {
-    let all = site.details.monitoring.pods.flatMap { cluster, summary in
+  func namespaces(width: Int) -> OverviewPane? {
+    let all = site.details.monitoring.pods.filter { cluster == nil || $0.key == cluster?.name }.flatMap {
+      cluster, summary in
       summary.byNamespace.map { (cluster: cluster, name: $0, count: $1) }
     }
     .sorted {
       ($1.count.failing, $1.count.pods, $0.cluster, $0.name) < ($0.count.failing, $0.count.pods, $1.cluster, $1.name)
     }.prefix(50)
     guard let most = all.map(\.count.pods).max() else { return nil }
-    let nameWidth = CellText.widest(of: all.map { "\($0.cluster)/\($0.name)" }, least: 10, most: 32)
+    func title(_ owner: String, _ name: String) -> String { cluster == nil ? "\(owner)/\(name)" : name }
+    let nameWidth = CellText.widest(of: all.map { title($0.cluster, $0.name) }, least: 10, most: 32)
+    let barWidth = max(0, min(most, 20, width - nameWidth - 27))
     let lines = all.map { cluster, name, count in
-      let (good, bad) = (
-        ((count.pods - count.failing) * min(most, 20) + most - 1) / most,
-        min(20, (count.failing * min(most, 20) + most - 1) / most)
-      )
+      let bad = (count.failing * barWidth + most - 1) / most
+      let good = min(barWidth - bad, ((count.pods - count.failing) * barWidth + most - 1) / most)
       let cells = [
         Span(String(repeating: "▆", count: bad), .warning),
-        .padded(String(repeating: "▆", count: min(good, min(most, 20) - bad)), min(most, 20) - bad, .ok),
+        .padded(String(repeating: "▆", count: good), barWidth - bad, .ok),
       ]
       return OverviewLine(
-        spans: [.padded("\(cluster)/\(name)", nameWidth), Span("  ")] + cells + [
-          .padded("  \(count.pods - count.failing)/\(count.pods)", 11, count.failing > 0 ? .warning : .plain),
+        spans: [.padded(title(cluster, name), nameWidth), Span("  ")] + cells + [
+          .padded("  \(count.pods - count.failing)/\(count.pods)", 10, count.failing > 0 ? .warning : .plain),
           Span(
             count.restarts == 0
               ? "" : tr(count.restarts, one: "\(count.restarts) restart", other: "\(count.restarts) restarts"), .muted),
@@ -123,7 +145,7 @@ struct OverviewPanes {
     let others = groups.dropLast().filter { $0.count > 0 }.flatMap { [Span(", ", .muted), Span($0.text, $0.style)] }
       .dropFirst()
     var lines = others.isEmpty ? [] : [OverviewLine(spans: Array(others))]
-    if case let columns = max(1, (width - 3) / 2), hasCharts, capacity.hosts <= 4 * columns {
+    if case let columns = max(1, (width - 3) / 2), !isLinear, capacity.hosts <= 4 * columns {
       let cells = groups.flatMap { [Span](repeating: Span($0.cell + " ", $0.style), count: $0.count) }
       lines += stride(from: 0, to: cells.count, by: columns).map {
         OverviewLine(spans: Array(cells.dropFirst($0).prefix(columns)).joiningRuns)
@@ -134,7 +156,7 @@ struct OverviewPanes {
       let share = Double(used) / Double(all)
       lines.append(
         OverviewLine(
-          spans: [.padded(label, 17, .muted)] + meter(share, width: min(30, width - 46), Style(.bar)) + [
+          spans: [.padded(label, 17, .muted)] + meter(share, width: min(30, width - 48), Style(.bar)) + [
             Span("  " + note, .muted)
           ]))
     }
@@ -151,7 +173,7 @@ struct OverviewPanes {
 
   /// A bar with its percentage.
   func meter(_ share: Double, width: Int, _ style: Style) -> [Span] {
-    let columns = hasCharts ? max(0, width) : 0
+    let columns = isLinear ? 0 : max(0, width)
     let filled = Int((Double(columns) * min(1, max(0, share))).rounded())
     return [
       Span(String(repeating: "▆", count: filled), style),
@@ -166,30 +188,28 @@ struct OverviewPanes {
   }
 
   private var certificates: [OverviewLine] {
-    guard !site.certificates.isEmpty else { return [] }
-    let nameWidth = CellText.widest(of: site.certificates.map(\.cluster), least: 16, most: 30)
-    return [
-      OverviewLine(spans: []),
-      OverviewLine(spans: [Span(tr("Certificates"), .heading), Span("  " + tr("by days left"), .muted)]),
-    ]
-      + site.certificates.map { name, certificate in
-        let life = CertificateLife(certificate, at: site.now)
-        return OverviewLine(
-          spans: [
-            .padded(name, nameWidth), Span(" "), .padded(life.words, 10, life.style), Span(" "),
-            Span(tr("\(certificate.name) on \(certificate.node)"), .muted),
-          ],
-          place: .cluster(name, tab: "certificates"), identity: "certificate \(name)")
-      }
+    site.certificates.enumerated().map { index, entry in
+      let life = CertificateLife(entry.certificate, at: site.now)
+      return OverviewLine(
+        spans: [
+          .padded(index == 0 ? tr("Certificates") : "", 17, .muted), .padded(life.words, 10, life.style),
+          Span(entry.cluster),
+          Span("  " + tr("\(entry.certificate.name) on \(entry.certificate.node)"), .muted),
+        ],
+        place: .cluster(entry.cluster, tab: "certificates"), identity: "certificate \(entry.cluster)")
+    }
   }
 
   /// Of routine events that differ only in numbers, the newest stands for all.
   func events(_ count: Int, width: Int) -> OverviewPane? {
     var (shown, places) = ([(event: EaselModel.Event, others: Int)](), [String: Int]())
-    for event in site.events.prefix(300) {
+    let events = cluster.map { site.events(about: $0.name, kind: .cluster) } ?? site.events
+    for event in events.prefix(300) {
       let group =
         event.severity == .warning
-        ? "\(event.sequence)" : String(event.message.filter { !$0.isNumber })
+        ? "\(event.sequence)"
+        : String(
+          decoding: event.message.utf8.filter { !(UInt8(ascii: "0")...UInt8(ascii: "9")).contains($0) }, as: UTF8.self)
       if let place = places[group] {
         shown[place].others += 1
       } else if shown.count < count {

@@ -1,0 +1,82 @@
+import EaselFleet
+import EaselModel
+import EaselSimulation
+import EaselSiteAPI
+import Testing
+
+@testable import EaselConsole
+@testable import EaselEngine
+
+/// Walks the failures that the simulation knows.
+struct OneAccountTests {
+  private func expectOneAccount(of play: PlaySite) throws {
+    play.wait(seconds: 60)
+    var site = try play.snapshot()
+    site.freeBytes = 1 << 20
+    let all = Diagnosis(of: site).entries
+    #expect(all.contains { $0.cluster == "sample" && $0.severity != .notice })
+    #expect(all.contains { $0.summary == "the site's disk is almost full" })
+
+    let rows = SiteView(site).attention
+    #expect(rows.map(\.text) == all.map(\.summary) && rows.map(\.severity) == all.map(\.severity))
+    let ofCluster = Diagnosis(of: try site.require(Cluster.self, "sample"), in: site).entries
+    #expect(Set(ofCluster.map(\.summary)) == Set(all.filter { $0.cluster != nil }.map(\.summary)))
+
+    var tracker = AlertTracker()
+    _ = tracker.update(SiteFindings(site), in: site) { _ in }
+    var later = site
+    later.now = site.now.adding(seconds: 600)
+    let alerts = tracker.update(SiteFindings(site), in: later) { _ in }.map(\.spec)
+    let status = Console.overview(of: SiteUpdate(site), Monitoring(), width: 80, isUnicode: false, program: "easel")
+    let metrics = Metrics.text(of: site, now: site.now)
+    let report = SiteReport.Finding.all(SiteFindings(site), in: site) { $0 }
+    for finding in all where finding.severity != .notice {
+      let severity = finding.severity.rawValue
+      let commands = finding.remedies.map(\.command)
+      #expect(
+        status.contains(finding.summary) && status.contains("run: " + commands.joined(separator: "\n      or:  ")))
+      #expect(alerts.contains { $0.summary == finding.summary && $0.severity == severity && $0.command == commands[0] })
+      #expect(metrics.contains("cause=\"\(finding.cause.rawValue)\",severity=\"\(severity)\""))
+      #expect(
+        report.contains { $0.summary.hasSuffix(finding.summary) && $0.severity == severity && $0.remedies == commands })
+    }
+  }
+
+  @Test func `every front end tells of each defect alike`() async throws {
+    for defect in SimulatedHost.Defect.allCases {
+      let (_, site) = try await Player.withSample()
+      site.strike("sim-2") { $0.setDefect(defect, on: $1) }
+      try expectOneAccount(of: site)
+    }
+  }
+
+  @Test func `and of each dead host, down to the last control plane`() async throws {
+    let (_, site) = try await Player.withSample()
+    for host in ["sim-5", "sim-8", "sim-2", "sim-3", "sim-1"] {
+      site.strike(host) { $0.kill($1) }
+      try expectOneAccount(of: site)
+    }
+  }
+
+  @Test func `a lost quorum is recovered before a host is added for a restore`() async throws {
+    let (player, site) = try await Player.withSample()
+    for host in ["sim-2", "sim-3"] { await player.kill(host, on: site) }
+    let actions = Diagnosis(of: try site.snapshot()).findings[0].remedies.map(\.action)
+    #expect(
+      actions.suffix(3) == [
+        .submit(.run(.recoverCluster, cluster: "sample")), .submit(.run(.restoreCluster, cluster: "sample")), .addHost,
+      ])
+  }
+
+  @Test func `a reminder is shown, but leaves the cluster healthy and raises no alert`() async throws {
+    let (player, play) = try await Player.withSample(size: Player.laptop)
+    try play.elsewhere(.run(.cordonMachine, cluster: "sample", machine: "sample-cp-1"))
+    play.finish()
+    play.wait(seconds: 60)
+    await player.look()
+    let site = try play.snapshot()
+    let diagnosis = Diagnosis(of: try site.require(Cluster.self, "sample"), in: site)
+    #expect(diagnosis.healthy && SiteFindings(site).entries.isEmpty)
+    #expect(player.shows(try #require(diagnosis.reminders?.first).summary))
+  }
+}
