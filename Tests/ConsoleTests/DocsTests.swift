@@ -116,24 +116,18 @@ struct DocsTests {
     try compare(lines.joined(separator: "\n") + "\n", with: "docs/screens.md")
   }
 
-  /// The sample cluster with its crashing pod, while a second cluster is being created.
-  private func dashboard(theme: String) async throws -> String {
+  @Test func `the picture of the dashboard is what the console draws`() async throws {
     let (player, site) = try await Player.withSample(size: Size(width: 160, height: 52), hosts: 10)
     await player.planCluster("north")
     await player.confirmPlan()
-    for _ in 0..<400
-    where !player.screen.contains("write the kubeadm configuration") || !player.screen.contains("Join workers  0/2") {
-      site.advance()
-      await player.look()
-    }
+    site.wait(seconds: 60)
+    await player.look()
     await player.go("overview")
-    await player.press(.down, .home)
-    return Picture.svg(of: player.user.grid, theme: try ThemeLibrary(directories: []).load(theme))
+    try compare(try Picture(theme: "light").svg(of: player.user.grid), with: "docs/dashboard-light.svg")
   }
 
-  @Test(arguments: ["dark", "light"])
-  func `the picture of the dashboard is what the console draws`(theme: String) async throws {
-    try compare(try await dashboard(theme: theme), with: "docs/dashboard-\(theme).svg")
+  @Test func `the animation is what the console draws`() async throws {
+    try compare(try Picture(theme: "dark").animation(of: try await Tour().frames), with: "docs/tour.svg")
   }
 
   @Test func `the reference of a cluster's fields is what the forms say`() throws {

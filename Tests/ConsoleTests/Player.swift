@@ -28,6 +28,12 @@ final class Player {
     user = ScriptedUser(ConsoleApp(environment), size: size, glyphs: glyphs, mailbox: mailbox)
   }
 
+  /// Continues from where another player is, who stays there.
+  init(copying other: Player, size: Size? = nil) {
+    drafts = other.drafts
+    user = ScriptedUser(other.user.app, size: size ?? other.user.size)
+  }
+
   var screen: String { user.screen }
   func shows(_ text: String) -> Bool { screen.contains(text) }
 

@@ -115,7 +115,7 @@ package struct ConsoleApp: Application {
     site?.reached = reached
     return Surroundings(
       site: site, environment: environment, staleSince: stale.map { $0.since ?? .zero }, commands: commands,
-      keys: book, serial: feed?.serial ?? 0,
+      keys: book, serial: feed?.serial ?? 0, width: size.width,
       subject: site?.details.user?.role == .administrator ? nil : stack.last?.screen.subject)
   }
 

@@ -16,6 +16,8 @@ struct Surroundings {
   var keys: KeyBook
   /// Changes when more than the time may have changed on the site.
   var serial = 0
+  /// The columns of the terminal.
+  var width = 80
   /// The object whose actions the role of the user is checked for; nil for an administrator, who may run all.
   var subject: Subject?
 

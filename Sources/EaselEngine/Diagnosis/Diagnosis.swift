@@ -128,7 +128,7 @@ package struct Diagnosis: Encodable, Sendable {
     // One check is as good as another.
     var listed: Set<String> = []
     return all.map(\.element).filter {
-      listed.insert($0.action == .checkAgain ? "" : $0.command).inserted
+      listed.insert($0.action.isCheck ? "" : $0.command).inserted
     }
     .map { Option(command: $0.command, advice: $0.brief ?? $0.advice.text, action: $0.action) }
   }

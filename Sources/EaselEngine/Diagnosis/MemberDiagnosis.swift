@@ -98,7 +98,7 @@ struct MemberDiagnosis {
 
   private var silence: Finding {
     let remedies = observed.apiHealthy ? replacements.map { $0.unlessAlive([host.name]) } : []
-    let wait = Remedy(diagnose: cluster.name, "switch \(host.name) on, or restore the network to it, then check again")
+    let wait = Remedy.switchOn([host.name], thenDiagnose: cluster.name)
     var finding = own.silence(remedies: remedies + [.powerOn(host.name), wait])
     if finding.cause == .hostDown, isKnownToRun {
       finding.summary = "\(host.name) runs, but the site cannot reach it"

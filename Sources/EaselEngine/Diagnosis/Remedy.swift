@@ -7,6 +7,8 @@ package struct Remedy: Sendable {
     case submit(Intent)
     /// A person removes the cause, and the site observes again.
     case checkAgain
+    /// The same for hosts that are off or cut off.
+    case switchOn(hosts: [String])
     case setAddress(host: String)
     /// Makes a restore or a replacement possible.
     case addHost
@@ -72,6 +74,13 @@ package struct Remedy: Sendable {
       intent: .run(verb, cluster: cluster, arguments: choice.arguments))
   }
 
+  static func switchOn(_ hosts: [String], thenDiagnose name: String) -> Remedy {
+    Remedy(
+      .switchOn(hosts: hosts), "easel diagnose \(name)",
+      "switch \(hosts.joined(separator: ", ")) on, or restore the network to \(hosts.count == 1 ? "it" : "them"), then check again"
+    )
+  }
+
   static func startEngine(_ advice: Advice) -> Remedy { Remedy(.startEngine, "easel engine --until-idle", advice) }
 
   /// - Parameter cost: that of the change for which the host is needed.
@@ -91,9 +100,7 @@ package struct Remedy: Sendable {
         "if \($0) has a new address: lets the site and its cluster use it")
     }
     remedy.alternatives.append(
-      Remedy(
-        diagnose: first,
-        "switch \(names) on, or restore the network to \(hosts.count == 1 ? "it" : "them"), then check again"))
+      .switchOn(hosts, thenDiagnose: first))
     remedy.advice =
       "\(remedy.advice); not needed if \(names) can be switched on, or \(hosts.count == 1 ? "has" : "have") only moved: \(easel: "host set \(first) --address IP")"
     return remedy
@@ -118,9 +125,11 @@ package struct Remedy: Sendable {
 extension Remedy.Action {
   var intent: Intent? { if case .submit(let intent) = self { intent } else { nil } }
 
+  var isCheck: Bool { if case .switchOn = self { true } else { self == .checkAgain } }
+
   fileprivate var cost: Remedy.Cost {
     switch self {
-    case .checkAgain, .submit(.host(.powerOn, _)), .submit(.changeAddresses): .nothing
+    case .checkAgain, .switchOn, .submit(.host(.powerOn, _)), .submit(.changeAddresses): .nothing
     case .setAddress, .startEngine, .readPods, .runEasel, .runKubectl, .runInShell: .inspection
     case .submit(.run(_, _, _, let arguments)) where ItemChoice(arguments).isForced: .dataLoss
     case .submit(.run(let verb, _, _, _)) where WorkflowCommand.of(verb)?.confirmation == .typedName: .dataLoss

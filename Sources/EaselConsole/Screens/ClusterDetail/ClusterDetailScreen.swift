@@ -114,6 +114,7 @@ struct ClusterDetailScreen: ListTabsScreen {
 
   func hint(_ action: ActionID) -> String? {
     switch action {
+    case "cluster.delete": tr("delete cluster")
     case "open" where open == .backups || open == .volumes: tr("restore")
     case "cluster.backup" where open == .backups || open == .volumes: tr("back up")
     default: nil

@@ -64,7 +64,11 @@ enum ClusterPages {
     page.fact(
       tr("Conditions"), tr("\(met) of \(cluster.status.conditions.count) are met"),
       open.isEmpty && met > 0 ? .ok : .plain)
-    for condition in open { page.fact(condition.type, "\(condition.word): \(condition.said)", condition.style) }
+    // "Ready" only sums up the others.
+    for condition in open where condition.type != "Ready" || open.count == 1 {
+      page.fact(condition.type, "\(condition.word): \(condition.said)", condition.style)
+    }
+    page.fact(tr("Endpoint"), cluster.endpointOrDefault)
     for (name, places) in site.snapshot.addresses(of: cluster) { page.fact(name, places.joined(separator: ", ")) }
     for limit in cluster.status.watch?.limits ?? [] { page.text(limit, .muted) }
     return page.lines
@@ -81,7 +85,6 @@ enum ClusterPages {
       page.fact(tr("Environment"), words, permanent: true)
     }
     if let image = cluster.spec.image { page.fact(tr("Image"), image.description) }
-    page.fact(tr("Endpoint"), cluster.endpointOrDefault, permanent: true)
     if let address = cluster.spec.controlPlane.virtualIP { page.fact(tr("Virtual IP"), address) }
     let pods = cluster.spec.network.podCIDR
     page.fact(tr("Pod network"), pods.isEmpty ? tr("not in kubeadm's configuration") : pods, permanent: true)

@@ -26,6 +26,7 @@ enum RemedyPage {
     case .submit(.host(.powerOn, let names)): tr("Power \(names.joined(separator: ", ")) on")
     case .submit(.removeMachine(_, let name)), .submit(.removeHost(let name, _)): tr("Remove \(name)")
     case .checkAgain: tr("Check again")
+    case .switchOn(let hosts): tr("Switch \(abridged(hosts, limit: 2)) on, then check")
     case .setAddress(let host): tr("Set the new address of \(host) ...")
     case .addHost: tr("Add a host ...")
     case .startEngine: tr("Start an engine")
@@ -45,7 +46,7 @@ enum RemedyPage {
       [.say(tr("Easel does not run this; y copies it: \(place)"), isProblem: false)]
     }
     switch option.action {
-    case .checkAgain: return check(finding.cluster)
+    case .checkAgain, .switchOn: return check(finding.cluster)
     case .readPods(let namespace):
       var screen = ClusterDetailScreen(finding.cluster ?? "", tab: "workloads")
       screen.list?.narrow(namespace.prefixed("namespace:="))

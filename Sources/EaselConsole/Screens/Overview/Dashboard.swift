@@ -44,6 +44,7 @@ struct Dashboard {
 
   mutating func refresh(_ surroundings: Surroundings) {
     guard let source = source(surroundings) else { return }
+    if layout == nil { page.width = surroundings.width }
     let layout = OverviewLayout(source, size: page)
     self.layout = layout
     detail = nil

@@ -26,7 +26,7 @@ extension OverviewPanes {
       let running = site.machines(of: cluster).compactMap(\.host?.name).filter { site.host($0)?.status.phase == .ready }
       if let victim = running.prefix(2).last {
         suggest(
-          tr("Break it: cut the power of \(victim)"), isDone: hasRun(.powerOffHost),
+          tr("Break it: cut the power of a control plane"), isDone: hasRun(.powerOffHost),
           .action("host.power-off", on: Subject(kind: .host, name: victim)))
       }
       let failure = site.attention.first { $0.entry != nil && $0.severity != .notice }

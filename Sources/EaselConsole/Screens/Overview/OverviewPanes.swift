@@ -63,7 +63,9 @@ struct OverviewPanes {
         OverviewLine(spans: [Span($0 == 0 ? "     run: " : "     or:  "), Span($1.command(for: program))])
       }
     }
-    let titles = options.flatMap { [Span("  |  ", .muted), Span(RemedyPage.title(of: $0, surroundings))] }
+    // A simulated host has no switch of its own.
+    let listed = options.filter { if case .switchOn = $0.action { !site.isSimulated } else { true } }
+    let titles = listed.flatMap { [Span(" | ", .muted), Span(RemedyPage.title(of: $0, surroundings))] }
     return [OverviewLine(spans: [Span("   " + tr("remedies:") + " ", .muted)] + titles.dropFirst())]
   }
 

@@ -43,6 +43,9 @@ struct OverviewScreen: ConsoleScreen {
     }
   }
 
+  /// The selected line may name a pod or a host of the cluster.
+  func hint(_ action: ActionID) -> String? { action == "cluster.delete" ? tr("delete cluster") : nil }
+
   func actsOnRow(_ action: ActionID) -> Bool {
     ["overview.diagnose", "pod.logs"].contains(action) || ObjectActions.all.contains(action)
   }
