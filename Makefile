@@ -190,6 +190,12 @@ docs: packages tested ## Write the pages and pictures in docs/ that are made fro
 	@swift build --build-tests $(SWIFTPM)
 	@EASEL_UPDATE_DOCS=1 swift test --skip-build $(SWIFTPM) --filter DocsTests >/dev/null && ls docs
 
+.PHONY: pictures
+pictures: test-build ## Draw every page of the console into .build/pictures, in three sizes, dark and light, healthy and broken
+	@rm -rf $(SCRATCH)/pictures
+	@EASEL_PICTURES=$(abspath $(SCRATCH))/pictures $(call tested,pictures,--filter PictureTests)
+	@ls $(SCRATCH)/pictures/*/index.html
+
 clean: ## Remove what was built here
 	@rm -rf .build bin
 

@@ -7,7 +7,7 @@ import Testing
 @testable import EaselConsole
 
 /// A box in memory.
-private final class FakeBox: BoxService {
+final class FakeBox: BoxService {
   let state = Mutex((status: BoxStatus(), password: "", actions: [BoxAction]()))
 
   init(_ change: (inout BoxStatus) -> Void = { _ in }) {
@@ -50,7 +50,7 @@ private final class FakeBox: BoxService {
 }
 
 struct BoxTests {
-  private func open(_ box: FakeBox) async -> ScriptedUser<BoxApp> {
+  func open(_ box: FakeBox) async -> ScriptedUser<BoxApp> {
     let mailbox = Mailbox<BoxApp.Message>()
     let app = BoxApp(service: box, siteConsole: ["site"], remoteUser: nil, blocking: { $0() }) { mailbox.post($0) }
     let user = ScriptedUser(app, mailbox: mailbox)
@@ -59,7 +59,7 @@ struct BoxTests {
   }
 
   /// Types each text, followed by Enter.
-  private func answer(_ user: ScriptedUser<BoxApp>, _ texts: String...) async {
+  func answer(_ user: ScriptedUser<BoxApp>, _ texts: String...) async {
     for text in texts {
       user.type(text)
       user.press(.enter)

@@ -66,7 +66,7 @@ struct ConsoleTests {
     snapshot.engineRuns = false
     snapshot.operations[1].status.phase = .running
     let started = Flag()
-    let player = Player(FrozenSite(SiteView(snapshot))) { $0.fake.startEngine = { started.set() } }
+    let player = Player(FrozenSite(SiteView(snapshot)), size: Player.laptop) { $0.fake.startEngine = { started.set() } }
     await player.user.settle()
     #expect(player.shows("engine NONE"))
     #expect(player.screen.split(separator: "\n")[3].contains("no engine is running; 1 operation is waiting"))
@@ -79,35 +79,24 @@ struct ConsoleTests {
     snapshot.engineRuns = false
     snapshot.operations[1].status.phase = .blocked
     snapshot.operations[1].status.message = "2 hosts are needed and 1 is free"
-    let player = Player(FrozenSite(SiteView(snapshot))) { $0.fake.startEngine = {} }
+    let player = Player(FrozenSite(SiteView(snapshot)), size: Player.laptop) { $0.fake.startEngine = {} }
     await player.user.settle()
     #expect(player.shows("engine blocked") && !player.shows("NONE") && !player.shows("no engine is running"))
     #expect(player.shows("upgrade-lab-2 is blocked: 2 hosts"))
   }
 
-  @Test func `a cluster that can lose no further member is named although its host is off by request`() async {
-    var snapshot = Fixture.site.snapshot
-    var edge = snapshot.clusters[0]
-    let said = "2 of 3 ready: edge-cp-3 (host was shut down on request); no more may fail"
-    edge.status.conditions = [
-      Condition(
-        type: "ControlPlaneReady", status: .no, reason: Condition.awayOnRequest, message: said, since: Fixture.ago(60))
-    ]
-    snapshot.clusters[0] = edge
-    snapshot.hosts[2].status.phase = .notReady
-    snapshot.hosts[2].status.absence = Host.Absence(
-      reason: "ShutDown", actor: "alice", since: Fixture.ago(70), bootID: "a", until: nil)
-    let found = SiteView(snapshot).attention
-    let off = found.filter { $0.text.hasPrefix("sim-3 is shut down") }
-    #expect(off.map(\.text) == ["sim-3 is shut down, and one more failure loses the quorum"])
-    #expect(!found.contains { $0.text.contains("is down") }, "\(found)")
-    // With a member to spare it is only something to know.
-    edge.status.observed?.etcd.append(
-      .init(name: "sim-7", id: "7", voting: true, healthy: true, leader: false, databaseBytes: 1))
-    edge.status.observed?.etcd.append(
-      .init(name: "sim-8", id: "8", voting: true, healthy: true, leader: false, databaseBytes: 1))
-    snapshot.clusters[0] = edge
-    #expect(SiteView(snapshot).attention.contains { $0.text == "sim-3 is shut down" })
+  @Test(arguments: [3, 5])
+  func `a cluster that can lose no further member is named although its host is off by request`(planes: Int)
+    async throws
+  {
+    let (player, site) = try await Player.withCluster(controlPlane: planes, workers: 0)
+    try site.elsewhere(.host(.shutDown, names: ["sim-3"]))
+    site.finish()
+    site.wait(seconds: 40)
+    await player.look()
+    await player.go("overview")
+    #expect(player.shows("i  edge  sim-3 is shut down") && player.shows("P power on"), "\(player.screen)")
+    #expect(player.shows("ONE MORE FAILURE LOSES QUORUM") == (planes == 3))
   }
 
   @Test func `what is wrong with the key file leads to help by its own key`() async {
@@ -178,7 +167,7 @@ struct ConsoleTests {
   @Test func `the command line goes to a thing by its name alone`() async {
     let (player, _) = await player()
     await player.go("edge")
-    #expect(player.shows("api.edge.easel.internal"))
+    #expect((player.open as? ClusterDetailScreen)?.name == "edge")
     await player.go("sim-3")
     #expect(player.shows("Hardware"))
     await player.go("no-such-thing")

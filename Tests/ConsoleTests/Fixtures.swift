@@ -20,6 +20,7 @@ enum Fixture {
     host.status.cluster = cluster
     host.status.machine = machine
     host.status.agentVersion = "0.1.0"
+    host.status.bootID = "sim-\(number)-boot-1"
     host.status.lastSeen = phase == .unknown ? ago(130) : ago(4)
     host.status.conditions = [
       Condition(
@@ -83,7 +84,8 @@ enum Fixture {
     edge.spec.pools = []
     edge.status.conditions = [
       Condition(
-        type: "Ready", status: .no, reason: "MemberDown", message: "1 of 3 control planes is down", since: ago(125)),
+        type: "ControlPlaneReady", status: .no, reason: "MemberDown", message: "1 of 3 control planes is down",
+        since: ago(125)),
       Condition(type: "APIAvailable", status: .yes, reason: "Answers", message: "the API answers", since: ago(80_000)),
     ]
     edge.status.controlPlaneReady = 2

@@ -84,7 +84,7 @@ struct FollowingTests {
   private let clock = Clock(Fixture.site.snapshot.now)
 
   private func player(_ site: any FakeSite, _ change: (inout ConsoleEnvironment) -> Void = { _ in }) -> Player {
-    Player(site) { [clock] environment in
+    Player(site, size: Size(width: 120, height: 24)) { [clock] environment in
       environment.clock = { clock.now.withLock { $0 } }
       change(&environment)
     }

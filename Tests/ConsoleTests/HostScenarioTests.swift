@@ -107,7 +107,8 @@ struct HostScenarioTests {
     await player.press(try key("host.reboot"))
     #expect(player.shows("sim-3 is shut down: it starts when it is powered on"))
     await player.go("cluster edge")
-    #expect(player.shows("Degraded") && player.shows("1/2 ready") && player.shows("no      for"), "\(player.screen)")
+    let page = Player(copying: player, size: Player.laptop)
+    #expect(page.shows("Degraded") && page.shows("1/2 ready") && page.shows("WorkersReady      no: "), "\(page.screen)")
     await player.go("cluster edge nodes")
     let node = try #require(player.screen.split(separator: "\n").first { $0.contains("edge-workers-2") })
     #expect(node.contains("Shut down") && node.contains("not ready") && !node.contains("Running"))
@@ -115,7 +116,9 @@ struct HostScenarioTests {
     #expect(player.shows("edge-workers-2, Shut down") && !player.shows("Running"))
     #expect(player.shows("it was shut down by alice; power it on to use it again"))
     await player.go("overview")
-    #expect(player.shows("host is shut down (member of edge)") && player.shows("1 shut down"), "\(player.screen)")
+    #expect(
+      player.shows("edge  sim-3 is shut down") && Player(copying: player, size: Player.laptop).shows("1 shut down"),
+      "\(player.screen)")
     await player.press(try key("host.shutdown", in: KeyBook().own("overview", subject: .host)))
     #expect(player.shows("Power on sim-3"), "on a simulated site the same key presses the power button")
     await player.press(.tab, .enter)

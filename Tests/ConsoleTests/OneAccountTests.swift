@@ -43,7 +43,8 @@ struct OneAccountTests {
   }
 
   @Test func `every front end tells of each defect alike`() async throws {
-    for defect in SimulatedHost.Defect.allCases {
+    // Simulated polls do not see missing keys; only a join does.
+    for defect in SimulatedHost.Defect.allCases where defect != .keysMissing {
       let (_, site) = try await Player.withSample()
       site.strike("sim-2") { $0.setDefect(defect, on: $1) }
       try expectOneAccount(of: site)

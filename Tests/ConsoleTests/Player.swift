@@ -29,9 +29,11 @@ final class Player {
   }
 
   /// Continues from where another player is, who stays there.
-  init(copying other: Player, size: Size? = nil) {
+  init(copying other: Player, size: Size? = nil, opening screen: (any ConsoleScreen)? = nil) {
     drafts = other.drafts
-    user = ScriptedUser(other.user.app, size: size ?? other.user.size)
+    var app = other.user.app
+    if let screen { _ = app.open(screen) }
+    user = ScriptedUser(app, size: size ?? other.user.size)
   }
 
   var screen: String { user.screen }

@@ -93,7 +93,7 @@ struct StateTests {
   @Test func `a stopped operation stands apart from those that run, and is as old as its stop`() async {
     let player = await player()
     let lines = player.screen.split(separator: "\n").map { $0.split(separator: " ").joined(separator: " ") }
-    #expect(lines.contains("Stopped 1") && !lines.contains { $0.hasPrefix("Running ") }, "\(player.screen)")
+    #expect(lines.contains { $0.hasPrefix("upgrade-lab-2 Stopped: ") }, "\(player.screen)")
     let site = Fixture.site
     let since = site.attention.first { $0.place == .operation("upgrade-lab-2") }?.since
     #expect(since == site.task("op-2/lab-workers-1/upgrade/5")?.status.finishedAt)
@@ -139,16 +139,18 @@ struct StateTests {
 
   @Test(arguments: [
     (Operation.Phase.stopped, "engine needs attention"), (.running, "engine working"), (.pending, "engine working"),
-    (.blocked, "engine blocked "), (.succeeded, "engine leading"),
+    (.blocked, "engine blocked "), (.succeeded, "engine running"),
   ])
   func `the top line says whether anything goes on`(phase: Operation.Phase, said: String) async {
     let player = await player { $0.operations[1].status.phase = phase }
+    player.user.resize(Player.laptop)
     #expect(player.shows(said), "\(player.screen)")
     if phase == .blocked { #expect(!player.shows("needs attention")) }
   }
 
   @Test func `what waits for its operator needs no engine first`() async {
-    #expect(await player { $0.engineRuns = false }.shows("engine needs attention"))
+    #expect(
+      await Player(copying: player { $0.engineRuns = false }, size: Player.laptop).shows("engine needs attention"))
   }
 
   @Test func `an aborted operation shows how far it came, not a bar`() async {

@@ -41,7 +41,7 @@ struct WatchOverTests {
     snapshot.engineRuns = false
     for (expected, word) in [(nil, "engine NONE"), (Timestamp.wallClock().adding(seconds: 60), "engine starting")] {
       snapshot.engineExpectedUntil = expected
-      let player = Player(FrozenSite(SiteView(snapshot)))
+      let player = Player(FrozenSite(SiteView(snapshot)), size: Player.laptop)
       await player.user.settle()
       #expect(player.shows(word), "\(player.screen)")
       #expect(player.shows("no engine is running") == (expected == nil), "\(player.screen)")

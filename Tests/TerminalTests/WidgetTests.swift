@@ -23,10 +23,10 @@ import Testing
     table(3).draw(&state, on: grid.canvas)
     #expect(
       grid.text == """
-          NAME         STATE    AGE↓
-          host-0       Ready      0s
-        > host-1       Ready      1s
-         *host-2       Ready      2s
+          NAME          STATE     AGE↓
+          host-0        Ready       0s
+        > host-1        Ready       1s
+         *host-2        Ready       2s
 
         """)
     #expect(grid.roles.split(separator: "\n")[2] == String(repeating: "s", count: 34))
@@ -333,7 +333,7 @@ import Testing
   @Test func theOrderOfANarrowColumnIsSeen() {
     let list = [Column("done", "DONE", min: 4, ideal: 4, align: .right), Column("x", "X", min: 3, ideal: 3)]
     // Without room of its own the arrow stands between the columns.
-    for (width, expected) in [(20, "  DONE↑ X\n"), (10, "  DONE↑X\n")] {
+    for (width, expected) in [(20, "  DONE↑  X\n"), (10, "  DONE↑X\n")] {
       let grid = Grid(size: Size(width: width, height: 2))
       var state = TableState()
       state.sortColumn = "done"

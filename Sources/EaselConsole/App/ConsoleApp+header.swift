@@ -31,7 +31,9 @@ extension ConsoleApp {
         left.append(name)
       }
     }
-    let right = [engine + timeAndZone, engine + time, time].first { fits($0, beside: verdictWidth) } ?? []
+    let right =
+      [engine + timeAndZone, engine + time, time].first { fits($0, beside: verdictWidth) }
+      ?? (verdict.style != .alert && fits(time, beside: 20) ? time : [])
     canvas.statusLine(left: left, right: right)
 
     // On a tiny terminal, the verdict covers the end of the names.

@@ -37,6 +37,7 @@ struct FleetScreen: ListTabsScreen {
   var tab: RootTab { .overview }
   private var titles: [String] { [tr("Overview"), tr("Sites"), tr("Findings"), tr("Rollout")] }
   var tabs: (titles: [String], selected: Int)? { (titles, page.rawValue) }
+  var drawsPanes: Bool { tabs?.selected == 0 }
   var keyMap: KeyMap { Self.keys }
   var isTyping: Bool { isFiltering }
   var wantsTicks: Bool { true }

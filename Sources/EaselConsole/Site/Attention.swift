@@ -34,9 +34,11 @@ struct Attention: Sendable {
     return tr("Enter")
   }
 
-  /// The first evidence of a finding whose summary does not name the reason.
+  /// The first evidence of a finding whose summary names neither its reason nor its risk.
   var reason: String {
-    guard let entry, entry.isOfSite || entry.finding.operation != nil || entry.finding.cause == .condition,
+    guard let entry,
+      entry.isOfSite || entry.finding.risksQuorum || entry.finding.operation != nil
+        || entry.finding.cause == .condition,
       entry.finding.cause != .noEngine
     else { return "" }
     return entry.finding.evidence.first ?? ""

@@ -127,7 +127,7 @@ extension [Finding] {
       }
       var risk = finding
       risk.risksQuorum = true
-      risk.summary += ", and one more failure loses the quorum"
+      risk.evidence.insert("one more failure loses the quorum", at: 0)
       // A host that is off on request raises no alert.
       if finding.severity == .warning { risk.severity = .critical }
       return risk

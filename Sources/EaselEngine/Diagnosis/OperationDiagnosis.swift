@@ -20,7 +20,11 @@ struct OperationDiagnosis {
     let times = tasks.map { $0.status.finishedAt ?? $0.metadata.createdAt } + items.compactMap(\.item.startedAt)
     let since = times.max() ?? operation.spec.requestedAt
     var evidence = items.prefix(5).map { "\($0.step.title), \($0.item.name): \($0.item.message)" }
-    if evidence.isEmpty, !operation.status.message.isEmpty { evidence = [operation.status.message] }
+    if case let message = operation.status.message, !message.isEmpty,
+      evidence.isEmpty || operation.status.phase == .blocked && !items.contains(where: { $0.item.state == .blocked })
+    {
+      evidence.insert(message, at: 0)
+    }
     func finding(_ cause: Finding.Cause, _ state: String, _ remedy: Remedy) -> Finding {
       var finding = Finding(
         cause: cause, summary: "operation \(name) \(state)", evidence: evidence, since: since, remedies: [remedy])

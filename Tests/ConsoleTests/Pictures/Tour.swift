@@ -44,7 +44,7 @@ struct Tour {
   private mutating func confirm() async throws {
     try #require(player.plan != nil, "\(player.screen)")
     record(3)
-    await player.confirmPlan()
+    await player.confirmPlan(name: player.plan?.changes.namesToType(for: []).first)
     for _ in 0..<40 where try site.snapshot().isMoving {
       site.wait(seconds: 10)
       await player.look()

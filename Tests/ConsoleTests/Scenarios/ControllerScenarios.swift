@@ -7,7 +7,7 @@ import Testing
 
 /// A cluster whose machines Cluster API creates: they are on none of the site's hosts.
 struct ControllerScenarios {
-  private func site() throws -> PlaySite {
+  func site() throws -> PlaySite {
     let site = PlaySite(hosts: 2)
     try site.elsewhere(.addAccount(name: "demo", spec: Account.Spec(environment: "aws")))
     var spec = Cluster.Spec(
@@ -34,7 +34,7 @@ struct ControllerScenarios {
     site.finish()
     await player.look()
     await player.go("cluster cloud")
-    for text in ["aws, account demo", "Pool workers         2/2 ready"] {
+    for text in ["aws, account demo", "Pool workers      2/2 ready"] {
       #expect(player.shows(text), "\(player.screen)")
     }
     for _ in player.user.app.tabs?.titles ?? [] {

@@ -42,7 +42,9 @@ struct DashboardScenarios {
   {
     let (player, _) = try await Player.withSample(size: size)
     try Golden.compare(player.user.grid, with: "dashboard.\(size.width)x\(size.height)")
-    let facts = ["CrashLoopBackOff", "pods 25/26", "backup 10s ago", "CPU, last hour", "Cores allocated"]
+    let facts =
+      ["CrashLoopBackOff", "25/26", "10s ago", "MEMORY"]
+      + (size.width < 120 ? [] : ["CPU, last hour", "Cores allocated"])
     #expect(size.width < 80 || facts.filter { !player.shows($0) } == [])
     await player.act("pod.logs")
     #expect(player.shows("no such host"))

@@ -339,9 +339,7 @@ struct OperationScenarios {
       await player.move("move.down")
     }
     await player.act("open")
-    let tabs = player.user.app.tabs
-    #expect(tabs.map { $0.titles[$0.selected] } == "Certs", "\(player.screen)")
-    #expect(player.shows("12 days"), "\(player.screen)")
+    #expect(player.open is DiagnosisScreen && player.shows("apiserver on sim-1 expires at"), "\(player.screen)")
   }
 }
 

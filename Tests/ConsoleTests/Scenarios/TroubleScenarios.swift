@@ -84,7 +84,7 @@ struct TroubleScenarios {
     snapshot.engineRuns = false
     let quiet = Player(FrozenSite(SiteView(snapshot)))
     await quiet.user.settle()
-    #expect(quiet.shows("idle") && !quiet.shows("NONE"))
+    #expect(quiet.shows("idle") && !quiet.shows("no engine is running"))
     snapshot = Fixture.site.snapshot
     snapshot.engineRuns = false
     snapshot.operations[1].status.phase = .running

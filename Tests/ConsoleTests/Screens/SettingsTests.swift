@@ -9,6 +9,7 @@ struct SettingsTests {
   @Test func `the time is chosen once and said everywhere`() async {
     let desk = Desk()
     let player = await Player.atDesk(FrozenSite(Fixture.site), desk)
+    player.user.resize(Player.laptop)
     #expect(player.shows("14:21:07 UTC"))
     await player.press(.c("8"))
     await player.act("settings.time")

@@ -14,13 +14,13 @@ pod() {
 pods_deleted() { kubectl delete pods -l dashboard=yes >/dev/null; }
 
 crash_on_screen() { pod crashing '.spec.containers[0].command = ["sh", "-c", "echo no database; exit 3"]' && see "pod default/crashing"; }
-shows_pods_and_load() { screen capture-pane -p | tr -d '\n' | has 'pods [0-9]+/[0-9]+.* [0-9]+% '; }
+shows_pods_and_load() { screen capture-pane -p | tr -d '\n' | has '[0-9]+/[0-9]+ +[0-9]+/[0-9]+ .* [0-9]+% '; }
 # Until its second restart, the pod does not count as failing in the moments in which it runs.
 crashes_steadily() { (($(kubectl get pod crashing -o 'jsonpath={.status.containerStatuses[0].restartCount}') > 1)); }
 # Pods of Kubernetes that have crashed on a busy machine can stand above it.
 crash_selected() {
   local above
-  above=$(screen capture-pane -p | sed -n '/Needs attention/,/pod default\/crashing/p' | tail -n +3 | wc -l) && screen send-keys Home || return 1
+  above=$(screen capture-pane -p | sed -n '/Needs attention/,/pod default\/crashing/p' | sed '/remedies:/d' | tail -n +3 | wc -l) && screen send-keys Home || return 1
   for (( ; above > 0; above--)); do screen send-keys Down; done
   eventually 5 "the selection" shows '^>.*pod default/crashing'
 }

@@ -114,6 +114,8 @@ struct ClusterDetailScreen: ListTabsScreen {
 
   func hint(_ action: ActionID) -> String? {
     switch action {
+    // The rows of findings name their own keys.
+    case "open" where open == .overview: ""
     case "cluster.delete": tr("delete cluster")
     case "open" where open == .backups || open == .volumes: tr("restore")
     case "cluster.backup" where open == .backups || open == .volumes: tr("back up")

@@ -45,7 +45,7 @@ struct ClusterTable {
       .pods: 9, .cpu: 7, .memory: 8, .backup: 11,
     ]
     if width >= 100 || source.isLinear { widths[.disk] = 7 }
-    if width >= 150 || source.isLinear { widths.merge([.etcd: 7, .addOns: 9, .backup: 18]) { $1 } }
+    if width >= 150 || source.isLinear { widths.merge([.etcd: 8, .addOns: 9, .backup: 18]) { $1 } }
     if clusters.contains(where: { !next(for: $0).text.isEmpty }), width >= 100 || source.isLinear {
       widths[.next] = width >= 150 ? 36 : 24
     }
@@ -180,7 +180,9 @@ struct ClusterTable {
       case .etcd:
         let etcd = EtcdHealth(status.observed)
         return [
-          etcd.isKnown && etcd.voters > 0 ? Span("\(etcd.healthy)/\(etcd.voters)", etcd.style) : Span("-", .muted)
+          etcd.isKnown && etcd.voters > 0
+            ? Span("\(etcd.healthy)/\(etcd.voters)" + (etcd.style == .critical ? " !!" : ""), etcd.style)
+            : Span("-", .muted)
         ]
       case .addOns:
         let addOns = status.observed?.addOns ?? []

@@ -37,6 +37,11 @@ extension OverviewPanes {
         )
       }
     }
+    suggest(
+      tr("Choose who gets alerts"), isDone: !snapshot.site.spec.receivers.isEmpty, .action("site.notify", on: nil))
+    suggest(
+      tr("Adopt a cluster that kubeadm has made"), isDone: hasRun(.adoptCluster), .action("site.adopt-cluster", on: nil)
+    )
     return OverviewPane(.suggestions, tr("Try next"), tr("select one, and press Enter"), lines)
   }
 }
