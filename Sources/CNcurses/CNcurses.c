@@ -183,7 +183,7 @@ int cn_pair(int pair, int foreground, int background) {
   return init_extended_pair(pair, foreground, background) == OK ? 0 : -1;
 }
 
-void cn_row(int row, const cn_cell *cells, int count) {
+void cn_row(int row, int column, const cn_cell *cells, int count) {
   if (row >= LINES) return;
   if (count > row_capacity) {
     cchar_t *bigger = realloc(row_buffer, (size_t)count * sizeof *bigger);
@@ -203,7 +203,7 @@ void cn_row(int row, const cn_cell *cells, int count) {
     int pair = cell->pair;
     setcchar(&row_buffer[i], text, attributes, 0, &pair);
   }
-  mvwadd_wchnstr(stdscr, row, 0, row_buffer, count);
+  mvwadd_wchnstr(stdscr, row, column, row_buffer, count);
 }
 
 void cn_cursor(int row, int column, int visible) {

@@ -110,7 +110,7 @@ enum ConsoleBench {
     return path
   }
 
-  private static func make(_ state: String, _ arguments: [String], _ easel: String) throws {
+  static func make(_ state: String, _ arguments: [String], _ easel: String) throws {
     let status = try runProgram([easel, "--state", state] + arguments, output: "/dev/null")
     guard status == 0 else { throw BenchError("easel \(arguments.joined(separator: " ")) ended with status \(status)") }
   }

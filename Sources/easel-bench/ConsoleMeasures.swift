@@ -50,7 +50,7 @@ struct ConsoleMeasures {
     program.drain(quietMilliseconds: 2000, atMost: 6)
     if !subject.prelude.isEmpty { program.press(subject.prelude) }
     program.drain(quietMilliseconds: 500, atMost: 3)
-    let moves = try Self.keys(program, (0..<Self.presses).map { $0 % 20 < 10 ? Self.down : Self.up })
+    let moves = try Self.moves(program)
     (keyMedian, key99, cursorBytes) = (median(moves.times), percentile99(moves.times), median(moves.bytes))
     pageBytes = median(try Self.keys(program, (0..<20).map { $0 % 4 < 2 ? Self.pageDown : Self.pageUp }).bytes)
     if let repaint = subject.repaint {
@@ -81,6 +81,11 @@ struct ConsoleMeasures {
     idleProcessor = (after.processor - before.processor) / Self.idleSeconds * 100
   }
 
+  /// Moves the cursor down and up by ten rows, again and again.
+  static func moves(_ program: TerminalProcess) throws -> (times: [Double], bytes: [Double]) {
+    try keys(program, (0..<presses).map { $0 % 20 < 10 ? down : up })
+  }
+
   /// Presses keys one by one and waits for what each brings, at most so long that a program that draws all the time is not
   /// charged for more than a few of its own pictures.
   static func keys(_ program: TerminalProcess, _ keys: [String]) throws -> (times: [Double], bytes: [Double]) {
@@ -99,14 +104,14 @@ struct ConsoleMeasures {
     ("cold start to first paint, median of \(starts)", ["": "50 ms"], { seconds($0.coldStart) }),
     ("key to first byte, median of \(presses)", ["": "1 ms"], { seconds($0.keyMedian) }),
     ("key to first byte, 99th percentile", ["": "5 ms"], { seconds($0.key99) }),
-    ("bytes a cursor move, median", ["80x24": "220", "200x50": "460"], { short($0.cursorBytes) }),
+    ("bytes a cursor move, median", ["80x24": "220", "200x50": "300"], { short($0.cursorBytes) }),
     ("bytes a page, median", ["200x50": "4500"], { short($0.pageBytes) }),
     ("bytes a full paint, median", ["80x24": "3000", "200x50": "9000"], { short($0.paintBytes) }),
     ("write(2) calls a picture", ["": "1"], { $0.writesPerPicture.map { short($0) } ?? "unknown" }),
     ("idle: bytes a minute", ["": "0"], { short($0.idleBytes) }),
     ("idle: wake-ups a minute", [:], { short($0.idleWakeups) }),
     ("idle: processor", ["": "0.1 %"], { short($0.idleProcessor, "%") }),
-    ("resident memory", ["": "64 MiB"], { mebibytes($0.resident) }),
+    ("resident memory", ["": "56 MiB"], { mebibytes($0.resident) }),
     ("  of it not shared with the program's file", [:], { mebibytes($0.ownMemory) }),
   ]
 }

@@ -9,14 +9,15 @@ struct EaselBench {
     ("growth", { try GrowthBench.run() }),
     ("store", { try StoreBench.run() }),
     ("console", { try ConsoleBench.run() }),
+    ("cursor", { try CursorBench.run() }),
     ("remote", { try RemoteBench.run() }),
     ("cluster", { try ClusterBench.run() }),
     ("content", { try ContentBench.run() }),
     ("moves", { try MoveBench.run() }),
     ("looks", { try LookBench.run() }), ("pods", { try PodBench.run() }),
   ]
-  /// They need API servers or hosts, so they run only when they are asked for.
-  private static let special = ["cluster", "content", "moves", "looks", "pods"]
+  /// They need API servers, hosts or another build, so they run only when they are asked for.
+  private static let special = ["cluster", "content", "moves", "looks", "pods", "cursor"]
 
   static func main() {
     let asked = CommandLine.arguments.dropFirst()

@@ -42,8 +42,8 @@ void cn_close(void);
 void cn_resize(int rows, int columns);
 /// Defines a colour pair; returns 0, or -1 when this terminal cannot.
 int cn_pair(int pair, int foreground, int background);
-/// Puts `count` cells in row `row` from column 0.
-void cn_row(int row, const cn_cell *_Nonnull cells, int count);
+/// Puts `count` cells in row `row` from `column` on.
+void cn_row(int row, int column, const cn_cell *_Nonnull cells, int count);
 /// Where the cursor is after the next flush; `visible` 0 hides it.
 void cn_cursor(int row, int column, int visible);
 /// Adds raw bytes to the next frame.

@@ -1,5 +1,6 @@
 internal import EaselModel
 internal import EaselTerminal
+internal import Synchronization
 
 /// The global keys, the movement keys, and all key maps with the user's changes.
 struct KeyBook: Sendable {
@@ -140,8 +141,25 @@ struct KeyBook: Sendable {
 
   subscript(_ name: String) -> KeyMap { maps[name] ?? KeyMap(name, []) }
 
-  /// The keys of a screen and of its subject. A key that both have is the screen's, unless the user has chosen it.
+  /// The keys of a screen and of its subject. Each key press and each repaint asks for them.
   func own(_ name: String, subject kind: Kind?) -> KeyMap {
+    guard let kind else { return self[name] }
+    return merged.maps.withLock { maps in
+      if let known = maps[kind]?[name] { return known }
+      let map = merging(name, subject: kind)
+      maps[kind, default: [:]][name] = map
+      return map
+    }
+  }
+
+  private final class MergedMaps: Sendable {
+    let maps = Mutex<[Kind: [String: KeyMap]]>([:])
+  }
+
+  private let merged = MergedMaps()
+
+  /// A key that both have is the screen's, unless the user has chosen it.
+  private func merging(_ name: String, subject kind: Kind) -> KeyMap {
     guard let object = ObjectActions.keyMap(of: kind)?.name else { return self[name] }
     func yielding(_ bindings: [Binding], to taken: [Key]) -> [Binding] {
       bindings.map { binding in

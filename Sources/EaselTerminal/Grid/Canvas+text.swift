@@ -36,7 +36,7 @@ extension Canvas {
       if row >= visible.y, row < visible.bottom {
         let hidden = max(0, visible.x - first)
         let shown = bytes.dropFirst(hidden).prefix(max(0, visible.right - first - hidden))
-        grid.put(ascii: shown, style, x: first + hidden, y: row)
+        grid.put(ascii: UnsafeBufferPointer(rebasing: shown), style, x: first + hidden, y: row)
       }
       return column + bytes.count
     }

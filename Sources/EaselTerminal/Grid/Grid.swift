@@ -36,6 +36,23 @@ package final class Grid {
 
   func row(_ y: Int) -> ArraySlice<Cell> { cells[y * size.width..<(y + 1) * size.width] }
 
+  /// The columns of a row from its first to its last difference from a grid of the same size, in whole characters.
+  func changedColumns(inRow y: Int, since old: Grid) -> Range<Int> {
+    cells.withUnsafeBufferPointer { new in
+      old.cells.withUnsafeBufferPointer { old in
+        let offset = y * size.width
+        var start = 0
+        var end = size.width
+        while start < end, new[offset + start] == old[offset + start] { start += 1 }
+        while start < end, new[offset + end - 1] == old[offset + end - 1] { end -= 1 }
+        guard start < end else { return 0..<0 }
+        if start > 0, new[offset + start].glyph.width == 0 { start -= 1 }
+        if end < size.width, new[offset + end].glyph.width == 0 { end += 1 }
+        return start..<end
+      }
+    }
+  }
+
   /// Sets a character; the caller has clipped it. Halves of wide characters that it covers become blanks.
   func put(_ glyph: TextCell, _ style: Style, x: Int, y: Int) {
     let index = y * size.width + x
@@ -48,7 +65,7 @@ package final class Grid {
   }
 
   /// Sets ASCII characters side by side; the caller has clipped them.
-  func put(ascii bytes: some BidirectionalCollection<UInt8>, _ style: Style, x: Int, y: Int) {
+  func put(ascii bytes: UnsafeBufferPointer<UInt8>, _ style: Style, x: Int, y: Int) {
     let count = bytes.count
     guard count > 0 else { return }
     var index = y * size.width + x

@@ -171,7 +171,13 @@ final class Screen {
   /// Shows a grid of the screen's size: sends the differences to the last one, in one write if the terminal accepts it;
   /// `sendRest` sends the rest.
   func show(_ grid: Grid) {
-    for y in 0..<grid.size.height where shown == nil || shown?.row(y) != grid.row(y) { put(grid.row(y), y) }
+    if shown?.size != grid.size { shown = nil }
+    for y in 0..<grid.size.height {
+      let columns = shown.map { grid.changedColumns(inRow: y, since: $0) } ?? 0..<grid.size.width
+      if !columns.isEmpty {
+        put(grid.row(y).prefix(columns.upperBound).dropFirst(columns.lowerBound), x: columns.lowerBound, y: y)
+      }
+    }
     if let cursor = grid.cursor {
       cn_cursor(Int32(cursor.y), Int32(cursor.x), 1)
     } else {
@@ -206,7 +212,7 @@ final class Screen {
     statistics.slowestFrame = max(statistics.slowestFrame, duration)
   }
 
-  private func put(_ row: ArraySlice<Cell>, _ y: Int) {
+  private func put(_ row: ArraySlice<Cell>, x: Int, y: Int) {
     buffer.removeAll(keepingCapacity: true)
     for cell in row where cell.glyph.base != 0 {
       let look = looks[Int(cell.style.role.rawValue)]
@@ -215,6 +221,6 @@ final class Screen {
           base: cell.glyph.base, mark1: cell.glyph.mark1, mark2: cell.glyph.mark2, pair: look.pair,
           attributes: UInt16(look.attributes.union(cell.style.attributes).rawValue)))
     }
-    cn_row(Int32(y), buffer, Int32(buffer.count))
+    cn_row(Int32(y), Int32(x), buffer, Int32(buffer.count))
   }
 }
