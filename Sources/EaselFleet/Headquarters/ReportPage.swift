@@ -66,10 +66,13 @@ package struct ReportPage: Sendable {
       "NewerRelease": "it runs a later release, whose report is only partly understood: upgrade Easel here",
     ]
     let own = status.causes.filter { cause in !report.findings.contains { $0.cause == cause } }
-    let critical = report.findings.filter { $0.severity == "critical" }.map(\.summary)
-    let others = report.findings.filter { $0.severity != "critical" }.map(\.summary)
-    add("Findings", critical, severity: .critical)
-    add(critical.isEmpty ? "Findings" : "", others + own.map { explanations[$0] }, severity: .warning)
+    for (index, finding) in report.findings.prefix(1000).enumerated() {
+      add(
+        index == 0 ? "Findings" : "", [finding.summary], severity: finding.severity == "critical" ? .critical : .warning
+      )
+      add("", (finding.remedies ?? []).prefix(10).enumerated().map { ($0 == 0 ? "at the site, run: " : "or: ") + $1 })
+    }
+    add(report.findings.isEmpty ? "Findings" : "", own.map { explanations[$0] }, severity: .warning)
     if site.digest != report.order.digest {
       add("New order", [site.isUnpublished == true ? "it is not published yet" : "the site has not reported on it yet"])
     }

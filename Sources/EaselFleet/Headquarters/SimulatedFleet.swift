@@ -76,10 +76,15 @@ package enum SimulatedFleet {
       report.content = (0..<40).map { String(shortDigest(["\($0)"]).prefix(12)) }
       if number % 17 == 0 {
         report.findings.append(
-          .init(cause: "DiskFull", severity: "warning", summary: "shop: the disk of host1 is full"))
+          .init(
+            cause: "DiskFull", severity: "warning", summary: "shop: the disk of host1 is full",
+            remedies: ["easel repair cluster shop"]))
       }
       if number % 61 == 0 {
-        report.findings.append(.init(cause: "HostDown", severity: "critical", summary: "shop: host1 does not respond"))
+        report.findings.append(
+          .init(
+            cause: "HostDown", severity: "critical", summary: "shop: host1 does not respond",
+            remedies: ["easel diagnose host1", "easel host set host1 --address IP"]))
       }
       if number % 89 == 0, order.member.decision == nil {
         (report.order.state, report.order.message, report.order.differencesDigest) = (
