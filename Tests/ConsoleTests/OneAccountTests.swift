@@ -70,7 +70,9 @@ struct OneAccountTests {
   }
 
   @Test func `a reminder is shown, but leaves the cluster healthy and raises no alert`() async throws {
-    let (player, play) = try await Player.withSample(size: Player.laptop)
+    let (player, play) = try await Player.withCluster("sample")
+    player.user.resize(Player.laptop)
+    await player.go("overview")
     try play.elsewhere(.run(.cordonMachine, cluster: "sample", machine: "sample-cp-1"))
     play.finish()
     play.wait(seconds: 60)

@@ -30,12 +30,15 @@ extension IntentRules {
     if cluster.status.observedGeneration == cluster.metadata.generation { cluster.status.observedGeneration += 1 }
     cluster.metadata.generation += 1
     let command = spec.maintenance.patchCommand
-    var admitted = nothing(
-      ObjectReference(cluster), "change",
-      (spec.runsCheckPods == known.spec.runsCheckPods
-        ? "" : "the check's pods are \(spec.runsCheckPods ? "on" : "off"); ")
-        + "the windows of cluster \(cluster.name) are: \(spec.maintenance.windowsText)"
-        + (command == known.spec.maintenance.patchCommand ? "" : "; its patch command is: \(command ?? "none")"))
+    var sentence = "the windows of cluster \(cluster.name) are: \(spec.maintenance.windowsText)"
+    if spec.runsCheckPods != known.spec.runsCheckPods {
+      let keepsWindows = spec.maintenance.windowsText == known.spec.maintenance.windowsText
+      sentence =
+        "the check's pods are \(spec.runsCheckPods ? "on" : "off")"
+        + (keepsWindows ? " in cluster \(cluster.name)" : "; \(sentence)")
+    }
+    if command != known.spec.maintenance.patchCommand { sentence += "; its patch command is: \(command ?? "none")" }
+    var admitted = nothing(ObjectReference(cluster), "change", sentence)
     admitted.writes = [Record(cluster)]
     // An abort returns to the spec from before.
     for var operation in site.operations where operation.scope == cluster.uid && !operation.status.phase.isFinal {

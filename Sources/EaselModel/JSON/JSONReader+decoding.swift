@@ -22,9 +22,12 @@ struct JSONNode: Decoder, SingleValueDecodingContainer {
       return unsafeBitCast(uid, to: T.self)
     }
     if type == [String: String].self, token.kind == .object {
-      return unsafeBitCast(try reader.dictionary(self), to: T.self)
+      return try reader.shared(self) { try T(from: self) }
     }
     if type == JSON.self { return unsafeBitCast(try json(), to: T.self) }
+    if token.kind == .array, let list = type as? any DecodableList.Type {
+      return try reader.shared(self) { try list.decode(self, as: type) }
+    }
     return try T(from: self)
   }
 
@@ -246,4 +249,20 @@ private struct Elements: UnkeyedDecodingContainer {
 
   mutating func nestedUnkeyedContainer() throws -> any UnkeyedDecodingContainer { try take().unkeyedContainer() }
   mutating func superDecoder() throws -> any Decoder { try take() }
+}
+
+private protocol DecodableList {
+  /// - Parameter type: the list's own.
+  static func decode<T>(_ node: JSONNode, as type: T.Type) throws -> T
+}
+
+extension Array: DecodableList where Element: Decodable {
+  /// The standard decoder doubles the capacity as it goes, which leaves up to half of it unused.
+  fileprivate static func decode<T>(_ node: JSONNode, as type: T.Type) throws -> T {
+    var elements = Elements(array: node)
+    var list: [Element] = []
+    list.reserveCapacity(elements.count ?? 0)
+    while !elements.isAtEnd { list.append(try elements.decode(Element.self)) }
+    return unsafeBitCast(list, to: type)
+  }
 }

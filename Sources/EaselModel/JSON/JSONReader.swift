@@ -24,7 +24,12 @@ package final class JSONReader {
   private(set) var bytes = UnsafeRawBufferPointer(start: nil, count: 0)
   private(set) var tokens: [Token] = []
   private var texts: [String]
-  private var labels: [String: [String: String]] = [:]
+  private var collections: [CollectionKey: Any] = [:]
+
+  private struct CollectionKey: Hashable {
+    let type: ObjectIdentifier
+    let text: String
+  }
 
   /// - Parameter texts: how many long texts are remembered; a power of two.
   package init(texts: Int) { self.texts = [String](repeating: "", count: texts) }
@@ -152,16 +157,20 @@ package final class JSONReader {
     return text
   }
 
-  /// For labels and similar values, which the objects of a cluster share.
-  func dictionary(_ node: JSONNode) throws -> [String: String] {
-    guard node.token.next > Int32(node.index) + 1 else { return [:] }
+  /// Keeps a list or a map once for all objects that have the same one, such as labels, images and capabilities.
+  func shared<Value>(_ node: JSONNode, decode: () throws -> Value) throws -> Value {
+    guard node.token.next > Int32(node.index) + 1 else { return try decode() }
+    // Only closing brackets follow the last token.
     let last = tokens[Int(node.token.next) - 1]
-    let place = Int(node.token.start)..<Int(last.start + last.count)
-    let text = String(decoding: bytes[place], as: UTF8.self)
-    if let known = labels[text] { return known }
-    let value = try [String: String](from: node)
-    if labels.count == 256 { labels = [:] }
-    labels[text] = value
+    let place = Int(node.token.start)...Int(last.start + last.count)
+    guard place.count <= 2048 else { return try decode() }
+    let key = CollectionKey(type: ObjectIdentifier(Value.self), text: String(decoding: bytes[place], as: UTF8.self))
+    // Strings also compare equal if they only look the same.
+    guard key.text.utf8.allSatisfy({ $0 < 0x80 }) else { return try decode() }
+    if let known = collections[key] as? Value { return known }
+    let value = try decode()
+    if collections.count >= 256 { collections.removeAll(keepingCapacity: true) }
+    collections[key] = value
     return value
   }
 

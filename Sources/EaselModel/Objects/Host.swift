@@ -107,16 +107,27 @@ package struct Host: Resource {
     /// Changes at every boot of the host.
     package var bootID: String?
     /// Set while the host is offline on request, so that this is not reported as a failure.
-    package var absence: Absence?
+    package var absence: Absence? {
+      get { boxedAbsence?.value }
+      set { boxedAbsence = newValue.map { Boxed($0) } }
+    }
+    private var boxedAbsence: Boxed<Absence>?
     /// On a free host: the cluster that the host reports as its own, although this site has no machine on it.
     package var leftover: UID?
     /// Set on a host that left a cluster without a reset, until it is clean.
-    package var fence: Fence?
+    package var fence: Fence? {
+      get { boxedFence?.value }
+      set { boxedFence = newValue.map { Boxed($0) } }
+    }
+    private var boxedFence: Boxed<Fence>?
 
     private enum CodingKeys: String, CodingKey {
       case phase, conditions, cluster, machine
       case boxedInventory = "inventory"
-      case agentVersion, agentCapabilities, lastSeen, seenBy, bootID, absence, leftover, fence
+      case agentVersion, agentCapabilities, lastSeen, seenBy, bootID
+      case boxedAbsence = "absence"
+      case leftover
+      case boxedFence = "fence"
     }
 
     package init() { self.init(phase: .unknown) }

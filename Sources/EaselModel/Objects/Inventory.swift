@@ -43,7 +43,11 @@ package struct Inventory: Codable, Sendable, Hashable {
   /// The directory below which programs are installed; nil if the agent reports none.
   package var installPrefix: String?
   /// Nil unless the host is a box.
-  package var appliance: ApplianceStatus?
+  package var appliance: ApplianceStatus? {
+    get { boxedAppliance?.value }
+    set { boxedAppliance = newValue.map { Boxed($0) } }
+  }
+  private var boxedAppliance: Boxed<ApplianceStatus>?
   /// The programs and kernel modules that a node may need and the host lacks; nil for none, on a member, and from an older agent.
   package var missing: [String]?
   /// `apt-get`, `dnf`, `yum` or `zypper`; nil for none of them.
@@ -56,6 +60,13 @@ package struct Inventory: Codable, Sendable, Hashable {
   package var rebootRequired: Bool?
   /// The IPv4 addresses with a limited lifetime, as DHCP clients set them; nil for none.
   package var leasedAddresses: [String]?
+
+  private enum CodingKeys: String, CodingKey {
+    case hostname, architecture, operatingSystem, kernel, cpuCount, memoryBytes, cgroupMode, canSetOOMScore, swapBytes
+    case hasKernelModules, machineID, productUUID, disks, interfaces, clockSkewSeconds, installPrefix
+    case boxedAppliance = "appliance"
+    case missing, packageManager, securityModule, traits, rebootRequired, leasedAddresses
+  }
 
   /// Without prefix lengths, and without those of the loopback interface and the pod network.
   package var addresses: [String] {

@@ -1,3 +1,4 @@
+import CSys
 import EaselModel
 
 /// A site in memory, brought up to date by the store's change feed: a reader that polls pays for what changed only.
@@ -17,6 +18,8 @@ package struct SiteCache {
         objects.pruneTasks()
       } else {
         try load(from: reader)
+        // Sorting and indexing a large site leave holes in the heap.
+        if objects[Host.self].count > 1000 { csys_trim_memory() }
       }
     }
     version = latest

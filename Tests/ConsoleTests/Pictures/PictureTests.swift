@@ -31,7 +31,8 @@ struct PictureTests {
       try gallery.writeIndex()
       drawn.formUnion(gallery.screenTypes)
     }
-    #expect(try declaredScreens().subtracting(drawn).sorted() == [])
+    let missing = try declaredScreens().subtracting(drawn).sorted()
+    #expect(missing == [])
   }
 
   private func declaredScreens() throws -> Set<String> {
