@@ -33,7 +33,8 @@ enum Fixture {
       cpuCount: 4, memoryBytes: 8_589_934_592, cgroupMode: "v2", canSetOOMScore: true, swapBytes: 0,
       hasKernelModules: true, machineID: "m\(number)", productUUID: "p\(number)",
       disks: [
-        Inventory.Disk(mountPoint: "/", totalBytes: 107_374_182_400, freeBytes: Int64(10 + number * 12) * 1_073_741_824)
+        Inventory.Disk(
+          mountPoint: "/", totalBytes: 107_374_182_400, freeBytes: Int64(22 + (number - 1) % 7 * 12) * 1_073_741_824)
       ],
       interfaces: [
         Inventory.Interface(

@@ -2,6 +2,7 @@ import EaselFleet
 import EaselModel
 import EaselSimulation
 import EaselSiteAPI
+import EaselTerminal
 import Testing
 
 @testable import EaselConsole

@@ -32,7 +32,7 @@ final class Player {
   init(copying other: Player, size: Size? = nil, opening screen: (any ConsoleScreen)? = nil) {
     drafts = other.drafts
     var app = other.user.app
-    if let screen { _ = app.open(screen) }
+    if let screen { app.stack.append(ConsoleApp.Entry(number: -1, screen: screen)) }
     user = ScriptedUser(app, size: size ?? other.user.size)
   }
 

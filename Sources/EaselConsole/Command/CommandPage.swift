@@ -87,30 +87,31 @@ struct CommandPage {
         return [.open(screen)]
       }
     }
-    switch (arguments.prefix(2).joined(separator: " "), options.first) {
-    case ("host add", _):
+    switch (Array(arguments.prefix(2)), options.first) {
+    case (["host", "add"], _):
       return CommandPage(tr("Add a host ...")) { HostActions.requests("host.add", hosts: [], surroundings) }
-    case ("host invite", _):
+    case (["host", "invite"], _):
       return CommandPage(tr("Invite a host ...")) { HostActions.requests("host.invite", hosts: [], surroundings) }
-    case ("host set", "--address"): return onHost(tr("Set the new address of \(name) ..."), "host.set-address")
-    case ("host reset", nil): return onHost(tr("Reset \(name)"), "host.reset")
-    case ("host power-on", nil):
+    case (["host", "set"], "--address"): return onHost(tr("Set the new address of \(name) ..."), "host.set-address")
+    case (["host", "reset"], nil): return onHost(tr("Reset \(name)"), "host.reset")
+    case (["host", "power-on"], nil):
       return site.host(name).map { host in
         CommandPage(tr("Power \(name) on")) { [.open(HostPlanPages.powerOn([host]))] }
       }
-    case ("create cluster", _):
+    case (["create", "cluster"], _):
       return CommandPage(tr("Create a cluster ...")) {
         ClusterActions.requests("cluster.create", cluster: nil, surroundings)
       }
-    case ("apply", _) where options.count <= 2:
+    case (["apply"], _) where options.count <= 2:
       return CommandPage(tr("Apply a file or a folder ...")) { [.open(ApplyScreen())] }
-    case ("upgrade cluster", _): return onCluster(tr("Upgrade \(name) ..."), "cluster.upgrade")
-    case ("scale cluster", _): return onCluster(tr("Scale \(name) ..."), "cluster.scale")
-    case ("delete cluster", nil): return onCluster(tr("Delete \(name)"), "cluster.delete")
-    case ("resume cluster", nil) where site.cluster(name)?.isPaused == true:
+    case (["upgrade", "cluster"], _): return onCluster(tr("Upgrade \(name) ..."), "cluster.upgrade")
+    case (["scale", "cluster"], _): return onCluster(tr("Scale \(name) ..."), "cluster.scale")
+    case (["delete", "cluster"], nil): return onCluster(tr("Delete \(name)"), "cluster.delete")
+    case (["resume", "cluster"], nil) where site.cluster(name)?.isPaused == true:
       return onCluster(tr("Resume \(name)"), "cluster.pause")
-    case ("set cluster", "--window"): return maintenance(tr("Set a window for \(name) ..."), at: "maintenance.windows")
-    case ("set cluster", "--patch-command"):
+    case (["set", "cluster"], "--window"):
+      return maintenance(tr("Set a window for \(name) ..."), at: "maintenance.windows")
+    case (["set", "cluster"], "--patch-command"):
       return maintenance(tr("Set the patch command of \(name) ..."), at: "maintenance.patchCommand")
     default: return workflow(Array(arguments.dropLast()), on: name, site)
     }
@@ -146,8 +147,15 @@ struct CommandPage {
     guard let command = CommandCall(words, among: surroundings.environment.commandLine?.commands ?? [])?.command
     else { return nil }
     let objects = words.dropFirst(command.path.count).prefix { !$0.hasPrefix("-") && !isPlaceholder($0) }
+    // A shortcut with the same options has a more precise name than the verb.
+    let options = words.filter { $0.hasPrefix("--") }
+    let shortcut = Shortcut.all.first { shortcut in
+      let own = CommandCall.split(shortcut.line)
+      return objects.isEmpty && !options.isEmpty && own.starts(with: command.path) && options.allSatisfy(own.contains)
+    }
     let title =
-      String(command.summary.prefix { $0 != ":" && $0 != ";" }) + objects.joined(separator: " ").prefixed(": ")
+      shortcut?.binding.help ?? String(command.summary.prefix { $0 != ":" && $0 != ";" })
+      + objects.joined(separator: " ").prefixed(": ")
     return CommandPage(title + (words.contains("VALUE") ? " ..." : "")) {
       Shortcut.open(words, title: title, surroundings).map { [.open($0)] } ?? []
     }

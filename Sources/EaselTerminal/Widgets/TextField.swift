@@ -89,7 +89,7 @@ package struct TextField: Sendable, Hashable {
     let style = hasFocus ? Style.input : Style(.input, .dim)
     canvas.fill(Rect(x: x, y: y, width: room, height: 1), style)
     if text.isEmpty, !hasFocus || room > 1 {
-      canvas.text(placeholder, x: x, y: y, Style(.muted), width: room)
+      canvas.text(placeholder, x: x, y: y, Style(.input, .dim), width: room)
     }
     let shown = isSecret ? String(repeating: "*", count: text.count) : text
     let cells = CellText.cells(of: shown)

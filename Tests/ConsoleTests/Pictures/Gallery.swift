@@ -78,8 +78,7 @@ final class Gallery {
 
   private func actions(of player: Player) -> [ActionID] {
     let screen = player.open
-    if screen is CommandScreen || screen is FilePicker { return [] }
-    if screen is PlanScreen { return [player.user.app.keys.action(for: .c("*"))].compactMap(\.self) }
+    if screen is CommandScreen || screen is FilePicker || screen is PlanScreen { return [] }
     if screen.plainForm != nil { return ["form.next"] }
     let app = player.user.app
     let listed = app.palette.items.filter { $0.disabledReason == nil }.map(\.action)

@@ -65,7 +65,10 @@ struct Picture {
 
   private func colours(_ style: Style) -> (text: String, ground: String, isBold: Bool) {
     let look = theme.look(style, .true)
-    let pair = [look.foreground, look.background].map { "#" + String(0x100_0000 + max(0, $0), radix: 16).dropFirst() }
+    let halfway = (look.foreground & 0xFEFEFE) / 2 + (look.background & 0xFEFEFE) / 2
+    let pair = [look.attributes.contains(.dim) ? halfway : look.foreground, look.background].map {
+      "#" + String(0x100_0000 + max(0, $0), radix: 16).dropFirst()
+    }
     let isBold = look.attributes.contains(.bold)
     return look.attributes.contains(.reverse) ? (pair[1], pair[0], isBold) : (pair[0], pair[1], isBold)
   }

@@ -1,9 +1,9 @@
+import EaselAgentProtocol
 import EaselAppliance
 import EaselClusterAPI
 import EaselEngine
 import EaselFiles
 import EaselModel
-import EaselPlans
 import EaselSimulation
 import EaselSiteAPI
 import EaselTerminal
@@ -49,6 +49,9 @@ struct PictureTests {
     let drafts = try TemporaryFolder()
     defer { withExtendedLifetime(drafts) {} }
     let (player, site) = try await Player.withSample(size: Player.laptop, hosts: 12) { environment in
+      environment.fake.reply = { request in
+        request is CheckNetwork ? ["gateway", "DNS", "time"].map { NetworkCheck($0, .ok, "simulated") } : nil
+      }
       environment.files = LocalFiles(site: environment.client, draftFolder: drafts.path)
       environment.commandLine = EmbeddedCommandLine(site: SiteSession(FakeBackend(client: environment.client)))
       environment.blocking = { work in Thread.detachNewThread(work) }
@@ -72,7 +75,7 @@ struct PictureTests {
     for screen in try rareScreens(player.user.app.surroundings) {
       let next = Player(copying: player, opening: screen)
       await next.user.settle()
-      try gallery.add(next)
+      try await gallery.explore(next)
     }
 
     await player.act("cluster.create")
@@ -83,6 +86,11 @@ struct PictureTests {
       await player.act("form.next")
     }
     try gallery.add(player)
+    let steps = Player(copying: player)
+    for key in [Key.c("*"), .enter] {
+      await steps.press(key)
+      try gallery.add(steps)
+    }
     await player.confirmPlan()
     site.wait(seconds: 45)
     if isBroken { await player.kill("sim-7", on: site) } else { await player.look() }
@@ -91,7 +99,7 @@ struct PictureTests {
     try gallery.add(player, as: "overview during provisioning")
   }
 
-  /// They need a box's image, a change by hand, a file or a refusal.
+  /// They need a box's image, a change by hand, a file or a command.
   private func rareScreens(_ surroundings: Surroundings) throws -> [any ConsoleScreen] {
     var cluster = try #require(surroundings.site?.cluster("sample"))
     cluster.status.observed?.defects = ["etcd", "kube-apiserver"].map {
@@ -102,13 +110,12 @@ struct PictureTests {
     cluster.spec.use(OSImage.demos[0])
     let folder = CreatedProfileFolder(
       path: "/home/alice/shop", files: ["profile.yaml", "values/cilium.yaml"], notes: [])
-    let error = EaselError(
-      .refused, reported: "NoHost", "no host is free", advice: "add one: \(easel: "host add NAME")")
+    let list = try #require(Shortcut.open(["get", "hosts"], surroundings))
     return [
-      RefusalScreen(refusal: Refusal(error, surroundings), tab: .clusters), differences,
+      list, differences,
       UpgradeImageScreen(cluster, surroundings), ProfileFolderScreen(folder),
       AddOnLogScreen("logs", of: "sample"),
-      ContentFilesScreen(SiteContent(path: "/var/lib/easel/content", index: ContentIndex())),
+
     ]
   }
 
@@ -138,7 +145,7 @@ struct PictureTests {
     try gallery.add(user.app, as: "box")
     await BoxTests().answer(user, "", "long enough")
     try gallery.add(user.app, as: "box menu")
-    for key in "nNLdfKpkCZ" {
+    for key in "FCnNdKpUkbPZ" {
       let next = await BoxTests().open(box)
       await BoxTests().answer(next, "", "long enough")
       next.press(.c(key))

@@ -47,7 +47,10 @@ struct ClusterDetailScreen: ListTabsScreen {
     return Subject(kind: .machine, name: node.machine.name)
   }
   func detail(_ surroundings: Surroundings) -> (title: String, lines: [[Span]])? {
-    open == .workloads ? workloads.detail : open == .events ? events.detail : nil
+    if open == .nodes, let node = nodes.selected, let host = node.host, let site = surroundings.site {
+      return (host.name, HostPages.preview(host, site, usage: node.usage))
+    }
+    return open == .workloads ? workloads.detail : open == .events ? events.detail : nil
   }
   var isTyping: Bool { isFiltering }
 
@@ -135,10 +138,14 @@ struct ClusterDetailScreen: ListTabsScreen {
     progress = nil
   }
 
-  var wantsTicks: Bool { open == .workloads || open == .nodes && cluster?.spec.has(.hosts) == true }
+  var wantsTicks: Bool {
+    open == .workloads || open == .progress && progress?.wantsTicks == true
+      || open == .nodes && cluster?.spec.has(.hosts) == true
+  }
 
   mutating func begin(_ surroundings: Surroundings) -> [Request] {
     if open == .workloads { return workloads.begin(surroundings) }
+    if open == .progress { return progress?.begin(surroundings) ?? [] }
     guard wantsTicks else { return [] }
     let shown = usage.results.count
     let requests = usage.requests(for: nodes.sampledHosts, surroundings.environment)
@@ -147,6 +154,7 @@ struct ClusterDetailScreen: ListTabsScreen {
   }
 
   mutating func receive(_ reply: Reply, _ surroundings: Surroundings) -> [Request] {
+    if case .logs = reply { return progress?.receive(reply, surroundings) ?? [] }
     if case .workloads(let result) = reply { workloads.take(result) }
     guard case .usage(let result, let host) = reply else { return [] }
     usage.take(result, of: host, at: surroundings.environment.clock())

@@ -49,7 +49,7 @@ struct NodeRow {
   }
 
   static let columns: [ListColumn<NodeRow>] = [
-    ListColumn(Column("machine", tr("MACHINE"), min: 14, ideal: 14, flex: 2, truncate: .middle)) {
+    ListColumn(Column("machine", tr("MACHINE"), min: 16, ideal: 16, flex: 2, truncate: .middle)) {
       TableCell($0.machine.name)
     },
     ListColumn(Column("name", tr("NODE"), min: 8, ideal: 10, flex: 2, truncate: .middle)) {

@@ -123,8 +123,7 @@ enum WizardForms {
     }
     let labels = Field(
       "clusterLabels", tr("Labels"), .text(TextField(draft.labels ?? "", limit: 400)),
-      help: tr("Optional. Labels of the cluster itself, such as site=plant-7. Separate them with commas."),
-      isPermanent: true)
+      help: tr("Optional. Labels of the cluster itself, such as site=plant-7. Separate them with commas."))
     let name = draft.isNamedFirst == true ? [] : [nameField(draft)]
     return Form(name + fields + [addOns, labels].compactMap(\.self))
   }

@@ -1,5 +1,6 @@
 internal import EaselEngine
 internal import EaselModel
+internal import EaselSiteAPI
 internal import EaselTerminal
 
 /// What is wrong with a cluster, a host or the site itself: each cause with its evidence and its remedy.
@@ -38,6 +39,7 @@ struct DiagnosisScreen: ConsoleScreen {
   private var remedy = 0
   private var pager = PagerState(wraps: true)
   private var now = Timestamp.zero
+  private var failingPods = 0
   /// Of the data that was diagnosed; time alone does not change the remedies.
   private var serial: Int?
 
@@ -70,6 +72,7 @@ struct DiagnosisScreen: ConsoleScreen {
     findings.indices.flatMap { finding in findings[finding].remedies.indices.map { (finding, $0) } }
   }
 
+  func hint(_ action: ActionID) -> String? { ObjectActions.all.contains(action) ? "" : nil }
   func offers(_ action: ActionID) -> Bool { selected != nil || action.rawValue.hasSuffix(".bundle") }
   func actsOnRow(_ action: ActionID) -> Bool { !action.rawValue.hasSuffix(".bundle") }
 
@@ -77,6 +80,7 @@ struct DiagnosisScreen: ConsoleScreen {
     guard let site = surroundings.site else { return }
     let isOld = site.snapshot.isStale(diagnosis?.observedAt)
     now = site.now
+    if case .cluster(let name) = target { failingPods = site.details.monitoring.pods[name]?.total.failing ?? 0 }
     guard serial != surroundings.serial || isOld else { return }
     serial = surroundings.serial
     diagnosis = target.diagnosis(in: site)
@@ -116,12 +120,15 @@ struct DiagnosisScreen: ConsoleScreen {
   private var heading: [Span] {
     guard let diagnosis else { return [Span(tr("It no longer exists."), .muted)] }
     let count = diagnosis.findings.count
+    let pods = tr(
+      failingPods, one: "\(failingPods) pod fails: W shows it", other: "\(failingPods) pods fail: W shows them")
     let age = diagnosis.observedAt.map { tr("observed \(Words.age($0, at: now)) ago") } ?? tr("never observed")
     return [
       count == 0
         ? Span(tr("No problem found"), .ok)
         : Span(tr(count, one: "\(count) finding", other: "\(count) findings"), .heading),
       Span("  " + age + (diagnosis.operation.map { tr("; \($0) has not ended") } ?? ""), .muted),
+      Span(failingPods == 0 ? "" : "  " + pods, .warning),
     ]
   }
 

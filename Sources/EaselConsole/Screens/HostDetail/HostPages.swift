@@ -4,6 +4,11 @@ internal import EaselTerminal
 
 /// The text tabs of a host.
 enum HostPages {
+  /// For the pane beside a list.
+  static func preview(_ host: Host, _ site: SiteView, usage: HostUsage?) -> [[Span]] {
+    overview(host, site, usage: usage.map { .success($0) }, isPreview: true) + [[]] + hardware(host, site)
+  }
+
   static func overview(_ host: Host, _ site: SiteView, usage: Result<HostUsage, EaselError>?, isPreview: Bool = false)
     -> [[Span]]
   {

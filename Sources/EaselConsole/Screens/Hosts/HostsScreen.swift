@@ -92,11 +92,7 @@ struct HostsScreen: ListScreen {
   var subject: Subject? { list.selected.map { Subject(kind: .host, name: $0.host.name) } }
 
   func detail(of row: Row, _ site: SiteView) -> (title: String, lines: [[Span]])? {
-    return (
-      row.host.name,
-      HostPages.overview(row.host, site, usage: row.usage.map { .success($0) }, isPreview: true) + [[]]
-        + HostPages.hardware(row.host, site)
-    )
+    (row.host.name, HostPages.preview(row.host, site, usage: row.usage))
   }
 
   mutating func act(_ action: ActionID, _ surroundings: Surroundings) -> [Request] {

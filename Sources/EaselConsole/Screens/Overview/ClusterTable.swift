@@ -132,9 +132,7 @@ struct ClusterTable {
   }
 
   private func name(_ text: String, _ style: Style) -> [Span] {
-    guard !source.isLinear else { return [Span(text)] }
-    let cells = CellText.cells(of: text).truncated(to: (widths[.name] ?? 0) - 2, .middle, ellipsis: 0x7E)
-    return [Span(cells.text, style)]
+    [source.isLinear ? Span(text) : .padded(text, (widths[.name] ?? 0) - 2, style, cutting: .middle)]
   }
 
   private func load(_ field: Field, _ loads: [NodeLoad]) -> [Span] {

@@ -59,7 +59,6 @@ struct OverviewLayout {
   private static func bands(_ source: OverviewPanes, size: Size) -> [Band] {
     let whole = size.width - 3
     let half = size.width / 2 - 3
-    let third = size.width / 3 - 3
     let table = ClusterTable(source, width: whole - 2)
     var attention = Band(source.attention(width: whole))
     var operations = Band(source.operations(width: whole, hasLanes: false))
@@ -69,9 +68,12 @@ struct OverviewLayout {
     var details: Band
     if let cluster = source.cluster {
       facts = Band(source.state(of: cluster, width: half), source.maintenance(of: cluster, width: half))
-      details = Band(
-        source.etcd(of: cluster, width: third), source.addOns(of: cluster, width: third),
-        source.namespaces(width: third))
+      func parts(width: Int) -> Band {
+        Band(
+          source.etcd(of: cluster, width: width), source.addOns(of: cluster, width: width),
+          source.namespaces(width: width))
+      }
+      details = parts(width: size.width / max(1, parts(width: whole).panes.count) - 3)
       events = Band(source.definition(of: cluster, width: half), source.events(size.height, width: half))
     } else {
       facts = Band(source.suggestions() ?? source.namespaces(width: half), source.hosts(width: half))

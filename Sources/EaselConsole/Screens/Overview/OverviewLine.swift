@@ -64,11 +64,11 @@ extension OverviewPane {
 
 extension Span {
   /// Truncates or pads a text to a width.
-  static func padded(_ text: String, _ width: Int, _ style: Style = .plain) -> Span {
+  static func padded(_ text: String, _ width: Int, _ style: Style = .plain, cutting side: Truncation = .end) -> Span {
     if case let count = text.utf8.count, count <= width, text.utf8.allSatisfy({ $0 >= 0x20 && $0 < 0x7F }) {
       return Span(text + String(repeating: " ", count: width - count), style)
     }
-    let cells = CellText.cells(of: text).truncated(to: width, ellipsis: 0x7E)
+    let cells = CellText.cells(of: text).truncated(to: width, side, ellipsis: 0x7E)
     return Span(cells.text + String(repeating: " ", count: max(0, width - cells.cellWidth)), style)
   }
 }

@@ -19,10 +19,11 @@ extension OverviewPanes {
   func etcd(of cluster: Cluster, width: Int) -> OverviewPane? {
     let health = EtcdHealth(cluster.status.observed)
     guard !health.members.isEmpty else { return nil }
-    let nameWidth = CellText.widest(of: health.members.map(\.name), most: width / 3) + 2
+    let nameWidth = CellText.widest(of: health.members.map(\.name), most: width - 29)
     let members = health.members.sorted { NaturalOrder.precedes($0.name, $1.name) }.map { member -> [Span] in
       [
-        .padded(member.name, nameWidth), .padded(member.healthPhrase.text, 9, member.healthPhrase.style),
+        .padded(member.name, nameWidth, cutting: .start), Span("  "),
+        .padded(member.healthPhrase.text, 9, member.healthPhrase.style),
         .padded(member.roleWord, 8),
         Span(Words.bytes(member.databaseBytes), .muted),
       ]

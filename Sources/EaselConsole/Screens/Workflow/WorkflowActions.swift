@@ -70,14 +70,14 @@ enum WorkflowActions {
     let options = [Option(WorkflowScreen.unset, tr("automatic"))] + names.map { Option($0, $0) }
     return Field(
       argument.name, translated(argument.label), .choice(Choice(options, chosen: [WorkflowScreen.unset])),
-      help: translated(argument.help))
+      help: translated(argument.help) + ".")
   }
 
   private static func field(_ flag: WorkflowFlag) -> Field {
     let options = [Option(WorkflowScreen.unset, tr("no")), Option("true", tr("yes"))]
     return Field(
       flag.name, translated(flag.label), .choice(Choice(options, chosen: [WorkflowScreen.unset])),
-      help: translated(flag.help))
+      help: translated(flag.help) + ".")
   }
 
   private static func translated(_ text: String) -> String { tr(Phrase(stringLiteral: text)) }
