@@ -54,7 +54,7 @@ package func runCommand(_ words: [String], backend: any Backend) -> Int32 {
     if invocation.has("help") {
       Terminal.out(helpText(invocation.command, path: invocation.path))
     } else {
-      try invocation.command.run?(invocation)
+      try invocation.run()
     }
   } catch let end as Ending {
     status = end.status

@@ -3,6 +3,7 @@ import EaselSimulation
 import EaselTerminal
 import Testing
 
+@testable import EaselCLI
 @testable import EaselConsole
 
 extension Player {
@@ -96,6 +97,19 @@ struct OverviewTests {
     #expect(facts.filter { !player.shows($0) } == [], "\(player.screen)")
     for _ in 0..<2 { try await player.mouse(.press, on: "Last good backup") }
     #expect(player.shows("[Backups]"))
+  }
+
+  @Test func `the palette finds the site's actions by the words of the tour`() async throws {
+    let (player, _) = try await Player.withSample { $0.commandLine = EmbeddedCommandLine(site: SiteSession()) }
+    let searches: [(Character, String, ActionID)] = [
+      ("1", "power", "overview.power-off"), ("3", "alerts", "site.notify"), ("5", "copies", "site.copies"),
+    ]
+    for (tab, word, action) in searches {
+      await player.press(.c(tab), .c("a"))
+      await player.type(word)
+      #expect(player.user.app.menu?.items.first?.action == action)
+      await player.press(.escape)
+    }
   }
 
   @Test func `the tour of a simulated site breaks the sample and repairs it`() async throws {

@@ -107,7 +107,10 @@ extension Diagnosis {
     if !verified.isEmpty, findings.allSatisfy({ $0.severity == .notice }) {
       lines += ["", "shown to work:"] + verified.map { "  - \($0)" }
     }
-    if let limits { lines += ["", "not covered:"] + limits.map { "  - \($0)" } }
+    let pods = host == nil ? ["the pods of applications; those that fail are in: \(program) status"] : []
+    if case let limits = (limits ?? []) + pods, !limits.isEmpty {
+      lines += ["", "not covered:"] + limits.map { "  - \($0)" }
+    }
     return lines.joined(separator: "\n")
   }
 }

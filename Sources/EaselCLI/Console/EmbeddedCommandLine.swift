@@ -71,7 +71,7 @@ struct EmbeddedCommandLine: CommandLineRunner {
       var invocation = try ArgumentParser(root: rootCommand).parse(words)
       invocation.site = site
       let (read, written) = (
-        paths(of: invocation, .files), paths(of: invocation, .newFiles) + (session.outputPath.map { [$0] } ?? [])
+        invocation.paths(.files), invocation.paths(.newFiles) + (session.outputPath.map { [$0] } ?? [])
       )
       if isOnBox,
         let path = (read + written).first(where: {
@@ -83,7 +83,7 @@ struct EmbeddedCommandLine: CommandLineRunner {
           .refused, .fileUnreadable, "\(path) is on no stick", advice: "on a box, commands use only files on sticks")
       }
       let note = try Sticks.using(read + written, writes: !written.isEmpty) {
-        try invocation.command.run?(invocation)
+        try invocation.run()
         guard let path = session.outputPath else { return }
         try OperatorFile.write(session.output, to: path, mode: 0o600)
         Terminal.err("written to \(path)")
@@ -98,16 +98,5 @@ struct EmbeddedCommandLine: CommandLineRunner {
     }
     Terminal.session.withLock { $0 = nil }
     session.end(end)
-  }
-
-  private func paths(of invocation: Invocation, _ use: Completes) -> [String] {
-    let definition = invocation.command
-    let arguments = zip(definition.arguments, invocation.arguments).filter { $0.0.completes == use }.map(\.1)
-    let values = definition.options.filter { $0.completes == use }.flatMap { option in
-      invocation.all(option.name).map {
-        option.value?.contains("=") == true ? String($0.drop { $0 != "=" }.dropFirst()) : $0
-      }
-    }
-    return (arguments + values).map(OperatorFile.absolute)
   }
 }

@@ -33,6 +33,9 @@ func printObjects(
       trimmed(format == .yaml ? try ManifestWriter.yaml(list: records) : try ManifestWriter.json(list: records)))
   case .name: for object in objects { Terminal.out("\(type.singular)/\(object.name)") }
   case .table, .wide:
+    if type == .alert, objects.isEmpty, !snapshot.engineRuns {
+      Terminal.err("No engine runs, so no alert is raised. The Overview and easel status show what is wrong now.")
+    }
     guard !objects.isEmpty else {
       Terminal.err(isPart ? "No \(type.plural) match." : "There are no \(type.plural).")
       return

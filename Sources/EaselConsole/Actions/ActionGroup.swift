@@ -3,7 +3,7 @@ internal import EaselTerminal
 
 /// The groups of the palette, in their order.
 enum ActionGroup: CaseIterable, Comparable {
-  case node, watched, operation, inspect, change, upgrade, backups, repair, access, page, destructive
+  case node, watched, operation, inspect, change, upgrade, backups, repair, access, page, site, destructive
 
   var title: String {
     switch self {
@@ -17,6 +17,7 @@ enum ActionGroup: CaseIterable, Comparable {
     case .repair: tr("Repair")
     case .access: tr("Access")
     case .page: tr("This page")
+    case .site: tr("Site")
     case .destructive: tr("Destructive")
     }
   }
@@ -35,7 +36,7 @@ enum ActionGroup: CaseIterable, Comparable {
         "abort", "restore", "recover", "replace", "shutdown", "power-off", "reset", "factory-reset", "forget", "remove",
         "content-remove", "delete",
       ]
-    case .node, .operation, .change, .page: []
+    case .node, .operation, .change, .page, .site: []
     }
   }
 

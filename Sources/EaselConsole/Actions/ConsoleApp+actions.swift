@@ -112,6 +112,9 @@ extension ConsoleApp {
         && !isOfObject(binding.action, subject) && offers(binding.action)
     }
     if environment.commandLine != nil, !environment.isStartPage, !top.isFlow {
+      // Nobody should have to know on which page an action of the whole site is.
+      let ofSite = environment.hasSite ? Shortcut.all.filter { $0.screens.contains("overview") }.map(\.binding) : []
+      bindings += ofSite.filter { !isOfScreen($0.action) }
       bindings.append(Binding("verbs", [], tr("All commands ...")))
     }
     bindings.append(Binding("help", [], tr("Help")))
@@ -119,7 +122,9 @@ extension ConsoleApp {
       // The sites of a fleet are not objects of this site, so their screens list their actions.
       let group = ActionGroup(of: binding)
       return PaletteEntry(
-        binding: binding, group: group == .destructive || binding.action.kind == .membership ? group : .page)
+        binding: binding,
+        group: group == .destructive || binding.action.kind == .membership
+          ? group : binding.action.rawValue.hasPrefix("site.") ? .site : .page)
     }
   }
 

@@ -60,7 +60,7 @@ struct Shortcut: Sendable {
       "site.copies", nil, tr("Choose where copies of the site go"), on: "overview settings",
       "site set --backup-to TARGET --backup-key KEY --backup-volumes ON"),
     Shortcut(
-      "site.notify", nil, tr("Choose who is notified"), on: "overview settings",
+      "site.notify", nil, tr("Choose who is notified of alerts"), on: "overview settings",
       "site set --notify RECEIVER --heartbeat RECEIVER --metrics-file FILE"),
     Shortcut(
       "site.test-notify", nil, tr("Send a test notice"), on: "settings", sends: TestNotifications.self,

@@ -7,7 +7,7 @@ import Glibc
 import Synchronization
 
 extension ListVersions: HandledRequest {
-  func handle(_ call: Call) throws -> StoredVersions { call.storedVersions(of: try call.snapshot.site) }
+  func handle(_ call: Call) throws -> StoredVersions { call.storedVersions(of: try call.snapshot) }
 }
 
 extension ListPublishedVersions: HandledRequest {
@@ -25,7 +25,7 @@ extension ResolveVersion: HandledRequest {
   func handle(_ call: Call) throws -> KubernetesVersion {
     let (requested, site) = (try requested.map(VersionWish.init), try call.snapshot)
     if let exact = requested?.exact { return exact }
-    let catalog = VersionCatalog(local: call.storedVersions(of: site.site).kubernetes, site: site.site.spec)
+    let catalog = VersionCatalog(local: call.storedVersions(of: site).kubernetes, site: site.site.spec)
     let selection =
       requested.map { catalog.newestPatch(of: $0.minor) }
       ?? catalog.proposal(allowed: site.profiles.minors(allowedBy: profiles, within: limit))
@@ -50,11 +50,15 @@ extension EstimateDownload: HandledRequest {
 
 extension Call {
   /// A console asks at each refresh, so the index is read again only when it has changed.
-  func storedVersions(of site: Site) -> StoredVersions {
+  func storedVersions(of snapshot: SiteSnapshot) -> StoredVersions {
+    let site = snapshot.site
     let folder = directory.contentFolder(of: site)
     if let simulation = site.spec.simulation {
+      // The other versions need a simulated download.
+      let present = site.spec.downloads == .forbid ? snapshot.simulatedContent.kubernetesVersions : nil
       var stored = StoredVersions(
-        folder: folder, kubernetes: VersionCatalog.simulatedVersions,
+        folder: folder,
+        kubernetes: present?.compactMap { KubernetesVersion($0) }.sorted() ?? VersionCatalog.simulatedVersions,
         images: simulation.appliance == true ? OSImage.demos : [])
       stored.hasEdge = true
       return stored

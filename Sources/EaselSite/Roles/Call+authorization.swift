@@ -19,7 +19,7 @@ extension Call {
   }
 
   func role(of intent: Intent, in site: SiteSnapshot) -> UserRole {
-    intent.role(in: site, stored: storedVersions(of: site.site).kubernetes)
+    intent.role(in: site, stored: storedVersions(of: site).kubernetes)
   }
 
   func authorize(_ intent: Intent, in site: SiteSnapshot) throws {

@@ -47,6 +47,7 @@ extension LoadSite: HandledRequest {
 
 extension BackUpSite: HandledRequest {
   func handle(_ call: Call) throws -> String {
+    try SiteFiles.protect(from: file)
     call.markAudited()
     try SiteBackup.make(
       of: call.directory, in: file, passphrase: passphrase.secret, as: call.actor, pulse: call.checkInterruption)

@@ -24,7 +24,7 @@ extension GetSnapshot: HandledRequest {
     update.events = try ListEvents(after: feed.event, tail: SiteUpdate.feedLimit).handle(call)
     update.audit = try ListAuditRecords(after: feed.audit, tail: SiteUpdate.feedLimit).handle(call)
     update.leader = update.snapshot.engineRuns ? update.snapshot.lease.leader : nil
-    update.content = call.storedVersions(of: update.snapshot.site)
+    update.content = call.storedVersions(of: update.snapshot)
     let monitoring = try call.handler.monitor().current(in: whole)
     update.monitoringVersion = monitoring.hashValue
     if feed.monitoring != update.monitoringVersion { update.monitoring = monitoring }

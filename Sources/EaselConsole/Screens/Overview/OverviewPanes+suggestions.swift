@@ -6,7 +6,7 @@ extension OverviewPanes {
   /// A tour of a small simulated site. Each line opens its page, and the site's operations show what has been done.
   func suggestions() -> OverviewPane? {
     let snapshot = site.snapshot
-    guard site.isSimulated, mayChange, (1...100).contains(snapshot.hosts.count) else { return nil }
+    guard site.hasTour, mayChange else { return nil }
     let done = snapshot.operations.filter { $0.status.phase == .succeeded }
     func hasRun(_ verbs: Operation.Verb...) -> Bool { done.contains { verbs.contains($0.spec.verb) } }
     var lines: [OverviewLine] = []
@@ -17,17 +17,16 @@ extension OverviewPanes {
           place: place,
           full: text, identity: "suggestion \(lines.count)"))
     }
-    let clusters = snapshot.clusters.filter { $0.status.initializedAt != nil && $0.spec.has(.hosts) && !$0.isWatched }
     suggest(
-      tr("Create a cluster"), isDone: clusters.contains { $0.name != "sample" }, .action("cluster.create", on: nil))
-    if let cluster = clusters.max(by: { $0.spec.controlPlane.replicas < $1.spec.controlPlane.replicas }) {
+      tr("Create a cluster"), isDone: done.contains { $0.hasCreatedCluster && $0.spec.target.name != "sample" },
+      .action("cluster.create", on: nil))
+    if let cluster = site.tourCluster {
       let subject = Subject(kind: .cluster, name: cluster.name)
       suggest(tr("Upgrade \(cluster.name)"), isDone: hasRun(.upgradeCluster), .action("cluster.upgrade", on: subject))
-      let running = site.machines(of: cluster).compactMap(\.host?.name).filter { site.host($0)?.status.phase == .ready }
-      if let victim = running.prefix(2).last {
+      if let victim = site.tourVictim {
         suggest(
           tr("Break it: cut the power of a control plane"), isDone: hasRun(.powerOffHost),
-          .action("host.power-off", on: Subject(kind: .host, name: victim)))
+          .action("host.power-off", on: victim))
       }
       let failure = site.attention.first { $0.entry != nil && $0.severity != .notice }
       suggest(tr("Repair it with one of the remedies"), isDone: hasRun(.powerOffHost) && failure == nil, failure?.place)
@@ -42,6 +41,23 @@ extension OverviewPanes {
     suggest(
       tr("Adopt a cluster that kubeadm has made"), isDone: hasRun(.adoptCluster), .action("site.adopt-cluster", on: nil)
     )
-    return OverviewPane(.suggestions, tr("Try next"), tr("select one, and press Enter"), lines)
+    return OverviewPane(.suggestions, tr("Try next"), tr("move here with Down, and press Enter"), lines)
+  }
+}
+
+extension SiteView {
+  fileprivate var hasTour: Bool { isSimulated && (1...100).contains(snapshot.hosts.count) }
+
+  /// The one that survives the most failures.
+  fileprivate var tourCluster: Cluster? {
+    snapshot.clusters.filter { $0.status.initializedAt != nil && $0.spec.has(.hosts) && !$0.isWatched }
+      .max { $0.spec.controlPlane.replicas < $1.spec.controlPlane.replicas }
+  }
+
+  /// The host of a running control plane.
+  var tourVictim: Subject? {
+    guard hasTour, let tourCluster else { return nil }
+    let hosts = machines(of: tourCluster).filter(\.isControlPlane).compactMap(\.host?.name)
+    return hosts.last { host($0)?.status.phase == .ready }.map { Subject(kind: .host, name: $0) }
   }
 }

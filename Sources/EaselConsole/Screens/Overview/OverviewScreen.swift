@@ -9,6 +9,8 @@ struct OverviewScreen: ConsoleScreen {
   var drawsPanes: Bool { true }
 
   private var dashboard = Dashboard()
+  /// What the tour of a simulated site would break.
+  private var victim: Subject?
 
   static let keys = KeyMap(
     "overview",
@@ -24,6 +26,9 @@ struct OverviewScreen: ConsoleScreen {
       Binding(
         "cluster.create", [.character("c")], tr("Create a cluster"), hint: tr("create cluster"), group: tr("Overview"),
         changes: true),
+      Binding(
+        "overview.power-off", [], tr("Cause a failure: cut the power of a simulated control plane"),
+        group: tr("Overview"), changes: true),
       Binding("overview.clusters", [], tr("All clusters"), group: tr("Overview")),
       Binding("overview.hosts", [], tr("All hosts"), group: tr("Overview")),
       Binding("overview.operations", [], tr("All operations"), group: tr("Overview")),
@@ -39,6 +44,7 @@ struct OverviewScreen: ConsoleScreen {
     case ("pod.logs", _), ("open", nil): false
     case ("host.shutdown", _): dashboard.selected?.powersOn != nil
     case ("overview.diagnose", _): subject != nil
+    case ("overview.power-off", _): victim != nil && subject?.kind != .host
     default: true
     }
   }
@@ -50,7 +56,10 @@ struct OverviewScreen: ConsoleScreen {
     ["overview.diagnose", "pod.logs"].contains(action) || ObjectActions.all.contains(action)
   }
 
-  mutating func refresh(_ surroundings: Surroundings) { dashboard.refresh(surroundings) }
+  mutating func refresh(_ surroundings: Surroundings) {
+    dashboard.refresh(surroundings)
+    victim = surroundings.site?.tourVictim
+  }
 
   mutating func handle(_ key: Key, _ surroundings: Surroundings) -> [Request]? {
     dashboard.handle(key, surroundings) ? [] : nil
@@ -78,6 +87,8 @@ struct OverviewScreen: ConsoleScreen {
         return [.say(tr("select a host that is shut down and can be powered on from here"), isProblem: false)]
       }
       return ObjectActions.requests(action, on: Subject(kind: .host, name: host), surroundings)
+    case ("overview.power-off", _):
+      return victim.map { ObjectActions.requests("host.power-off", on: $0, surroundings) } ?? []
     case ("overview.clusters", _): return [.root(.clusters)]
     case ("overview.hosts", _): return [.root(.hosts)]
     case ("overview.operations", _): return [.root(.operations)]

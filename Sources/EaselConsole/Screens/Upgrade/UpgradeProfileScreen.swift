@@ -139,7 +139,9 @@ struct UpgradeProfileScreen: FormScreen {
   }
 
   private var head: String {
-    tr("\(cluster.name) has \(cluster.spec.profile.name) \(cluster.spec.profile.version). Upgrade to")
+    tr(
+      "\(cluster.name) has the profile \(cluster.spec.profile.name) \(cluster.spec.profile.version). Choose its version and the add-on profiles."
+    )
   }
   var plainIntro: String? { head }
 

@@ -1,0 +1,41 @@
+import FoundationEssentials
+import Testing
+
+struct GuardTests {
+  @Test func `read-only also holds before a verb`() async throws {
+    let site = try await TestSite.simulated(hosts: 1)
+    try await site.output(of: "create cluster edge --workers 0 --yes --wait")
+    for line in ["delete cluster edge --yes --wait", "cordon edge-cp-1 --yes", "site set --repair off"] {
+      let run = try await site.easel(["--read-only"] + line.split(separator: " ").map(String.init))
+      #expect(run.status == 3 && run.errors.contains("without --read-only"), "\(line)")
+    }
+    try await site.output(of: "--read-only delete cluster edge --dry-run")
+    #expect(try await site.output(of: "--read-only get clusters").contains("Running"))
+  }
+
+  @Test func `no output replaces a file of the site`() async throws {
+    let site = try await TestSite.simulated(hosts: 1)
+    try await site.output(of: "engine --until-idle")
+    let link = site.parent + "/link"
+    try FileManager.default.createSymbolicLink(atPath: link, withDestinationPath: site.path)
+    // The others come and go with an engine.
+    let names = try FileManager.default.contentsOfDirectory(atPath: link + "/").filter {
+      $0.contains(".") && ![".log", ".end", ".new", "-wal", "-shm"].contains(where: $0.hasSuffix)
+    }
+    #expect(names.contains("state.db") && names.contains("seal.key"))
+    for name in names {
+      for verb in [["site", "backup"], ["diagnose", "host1", "--bundle"]] {
+        let run = try await site.easel(verb + ["\(link)/\(name)"])
+        #expect(run.status == 3 && run.errors.contains("is a file of the site"), "\(verb) \(name)")
+      }
+    }
+    for _ in 0..<2 { try await site.output(of: "diagnose host1 --bundle \(link)/support.tar.gz") }
+  }
+
+  @Test func `a simulated site without downloads proposes a version that it has`() async throws {
+    let site = try await TestSite.simulated(hosts: 2)
+    try await site.output(of: "create cluster edge --workers 0 --version 1.33.4 --yes --wait")
+    try await site.output(of: "site set --downloads forbid")
+    #expect(try await site.output(of: "create cluster shop --workers 0 --dry-run").contains("v1.33."))
+  }
+}
