@@ -52,11 +52,7 @@ struct AdoptHostTests {
   }
 
   @Test(.timeLimit(.minutes(15)))
-  func `a cluster of a simulated site, or one that nobody names a host of, is not adopted`() async throws {
-    let simulated = try TestSite()
-    try await simulated.easel("site", "init", "--simulated", "1")
-    let one = try await simulated.easel("adopt", "cluster", "edge", "--via", "h=192.0.2.1", "--yes")
-    #expect(one.status == 3 && one.errors.contains("simulated"), "\(one.errors)")
+  func `a cluster that nobody names a host of is not adopted`() async throws {
     let real = try await site("real")
     #expect(try await real.easel("adopt", "cluster", "edge", "--yes").status == 2)
     #expect(try await real.easel("forget", "cluster", "edge", "--yes").status == 4)

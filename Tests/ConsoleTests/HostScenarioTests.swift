@@ -162,7 +162,8 @@ struct HostScenarioTests {
       await player.go("hosts")
       #expect(player.screen.split(separator: "\n").count { $0.contains("ordoned") } == count, "\(player.screen)")
       await player.go("overview")
-      #expect(player.shows("\(count) cordoned") == (count > 0), "\(player.screen)")
+      #expect(
+        Player(copying: player, size: Player.laptop).shows("\(count) cordoned") == (count > 0), "\(player.screen)")
       #expect(player.shows("2 nodes are cordoned, no new pods are scheduled on them: sim-2, sim-3") == (count > 0))
       await player.go("cluster edge")
       #expect(player.shows("2/2 ready, 2 cordoned") == (count > 0), "\(player.screen)")

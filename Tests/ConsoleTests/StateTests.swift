@@ -302,7 +302,7 @@ struct WayOutTests {
     await player.user.settle()
     await player.go("host sim-6")
     #expect(player.shows("P power") && !player.shows("b reboot"), "\(player.screen)")
-    await player.go("host sim-5")
+    await player.go("host sim-1")
     #expect(player.shows("P power") && player.shows("b reboot"))
   }
 

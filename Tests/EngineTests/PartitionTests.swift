@@ -24,7 +24,11 @@ import Testing
     let scene = try Scene.running(3, free: 1)
     try scene.damage("h3", .etcdIsolated)
     let finding = try harmlessFinding(scene)
-    #expect(finding.cause == .memberIsolated && finding.evidence.first == "h3 cannot connect to port 2380 of h1, h2")
+    #expect(
+      finding.cause == .memberIsolated
+        && finding.evidence.prefix(2) == [
+          "one more failure loses the quorum", "h3 cannot connect to port 2380 of h1, h2",
+        ])
     #expect(scene.refusal(.run(.repairCluster, cluster: "edge")) == "NothingToRepair")
   }
 

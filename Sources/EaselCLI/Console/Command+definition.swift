@@ -61,6 +61,7 @@ extension Command.Parameter {
       (field.help.map(translated)
         ?? definition.help.replacing("; can be repeated", with: "").replacing("; - is standard input", with: "")) + "."
     if let unit = field.unit { help += " A number alone means \(unit.rawValue)." }
+    takesReceivers = placeholder == "RECEIVER"
     example = field.example
     emptyText = field.empty.map(translated) ?? definition.shortDefault ?? ""
     emptyValue = field.emptyValue

@@ -58,6 +58,7 @@ struct ActionRefusal {
   /// A few words for the palette.
   var reason: String {
     guard case .busy(let operation) = blocker else { return WorkflowActions.limit(of: cluster) }
+    if operation.isWaitingAsPlanned { return tr("\(operation.name) waits") }
     return operation.status.phase == .stopped ? tr("\(operation.name) has stopped") : tr("\(operation.name) is running")
   }
 
@@ -69,6 +70,8 @@ struct ActionRefusal {
       case .onlyWatched: tr("Easel only watches \(cluster.name): choose Manage it in the cluster's actions (a)")
       case .busy(let operation) where operation.status.phase == .stopped:
         tr("\(operation.name) has stopped: open it with o, then retry with r or abort with A")
+      case .busy(let operation) where operation.isWaitingAsPlanned:
+        tr("\(operation.name) waits, and holds \(cluster.name): let it run now with &, or abort it with A")
       case .busy(let operation):
         tr("\(operation.name) is changing \(cluster.name): wait for it, or open it with o and abort it with A")
       }

@@ -7,7 +7,7 @@ internal import EaselTerminal
 extension ConsoleApp {
   func drawTop(on canvas: Canvas) {
     if let fleet = stack[0].screen as? FleetScreen {
-      return fleet.drawTop(on: canvas, isReadOnly: environment.isReadOnly)
+      return fleet.drawTop(on: canvas, isReadOnly: environment.isReadOnly, now: environment.clock())
     }
     guard let site = (feed ?? glance)?.view else { return canvas.statusLine(left: [Span(" Easel", .title)]) }
     var left = [Span(" Easel ", .title), Span(" \(site.siteName)", .heading)]
@@ -33,7 +33,7 @@ extension ConsoleApp {
     }
     let right =
       [engine + timeAndZone, engine + time, time].first { fits($0, beside: verdictWidth) }
-      ?? (verdict.style != .alert && fits(time, beside: 20) ? time : [])
+      ?? (verdict.style != .alert && fits(time, beside: 16) ? time : [])
     canvas.statusLine(left: left, right: right)
 
     // On a tiny terminal, the verdict covers the end of the names.

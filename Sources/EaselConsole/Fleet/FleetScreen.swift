@@ -268,12 +268,13 @@ struct FleetScreen: ListTabsScreen {
   }
 
   /// The console's first line.
-  func drawTop(on canvas: Canvas, isReadOnly: Bool) {
+  func drawTop(on canvas: Canvas, isReadOnly: Bool, now: Timestamp) {
     let view = feed.view
     let marks =
       (view.settings.simulated == true ? [Span("  " + tr("SIMULATED"), .accent)] : [])
       + (isReadOnly ? [Span("  " + tr("READ-ONLY"), .warning)] : [])
-    let synced = view.syncedAt.map { tr("synced \(feed.now.seconds(since: $0).asDuration) ago") } ?? tr("never synced")
+    let synced =
+      view.syncedAt.map { tr("synced \(max(0, now.seconds(since: $0)).asDuration) ago") } ?? tr("never synced")
     let name = [Span(" " + tr("fleet \(view.settings.name)"), .heading)]
     let title = [Span(" Easel ", .title)]
     let verdict = [Span("  "), feed.verdict]

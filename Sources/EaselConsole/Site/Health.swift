@@ -108,7 +108,6 @@ extension Cluster {
   var statusPhrase: (text: String, style: Style) {
     let bad = status.conditions.filter(\.isBad)
     switch status.phase {
-    case .failed where status.operation != nil: return (tr("Stopped"), .critical)
     case .unknown where status.conditions["APIServing"]?.reason == "NotObserved":
       return (tr("No response"), .critical)
     case .unknown: return (tr("Unknown"), .stale)
@@ -205,6 +204,8 @@ extension Operation.StepState {
 extension SiteView {
   /// The state of a cluster. A critical finding is not hidden behind the phase of an operation.
   func status(of cluster: Cluster) -> Span {
+    let hasStopped = cluster.status.operation.flatMap(operation)?.status.phase == .stopped
+    if cluster.status.phase == .failed, hasStopped { return Span(tr("Stopped"), .critical) }
     let phrase = cluster.statusPhrase
     let isCritical = attention.prefix { $0.severity == .critical }.contains { $0.entry?.cluster?.uid == cluster.uid }
     return Span(phrase.text, isCritical ? .critical : phrase.style)

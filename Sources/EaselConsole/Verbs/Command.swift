@@ -24,6 +24,8 @@ package struct Command: Sendable {
     /// Throws for values that the command would refuse.
     package var check: @Sendable ([String]) throws -> Void = { _ in }
     package var isRequired = false
+    /// Whether it takes the addresses of webhooks, whose paths can be tokens.
+    package var takesReceivers = false
     package var repeats = false
     package var choices: [String] = []
     /// The choices in words.

@@ -5,7 +5,12 @@ internal import Synchronization
 /// The way from a complete form to the result.
 extension CommandScreen {
   var commandText: String {
-    (["easel"] + call.words.map(\.shellWord) + (outputPath.map { [">", $0.shellWord] } ?? [])).joined(separator: " ")
+    var shown = call
+    for parameter in call.command.parameters {
+      shown.values[parameter.name] = call.values[parameter.name]?.map(parameter.hidingSecrets)
+    }
+    return (["easel"] + shown.words.map(\.shellWord) + (outputPath.map { [">", $0.shellWord] } ?? [])).joined(
+      separator: " ")
   }
 
   mutating func submit(_ surroundings: Surroundings) -> [Request] {

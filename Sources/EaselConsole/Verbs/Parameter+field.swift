@@ -15,7 +15,13 @@ extension Command.Parameter {
     if form == .flag { return values.isEmpty ? tr("no") : tr("yes") }
     guard !values.isEmpty else { return emptyText.isEmpty ? tr("none") : emptyText }
     if let switchWords { return values == [switchWords.on] ? tr("yes") : tr("no") }
-    return values.map { names[$0] ?? $0 }.joined(separator: ", ")
+    return values.map { names[$0] ?? hidingSecrets(in: $0) }.joined(separator: ", ")
+  }
+
+  /// A value as it may stay on the screen after it was typed.
+  func hidingSecrets(in value: String) -> String {
+    if takesReceivers, let receiver = Receiver(value) { return receiver.description }
+    return value.contains("://") ? SecretFilter(values: []).filter(value) : value
   }
 
   func field(with given: [String], current: [String]?) -> Field {

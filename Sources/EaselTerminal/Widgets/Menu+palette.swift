@@ -53,6 +53,7 @@ extension Menu {
     }
     let best =
       items.firstIndex(where: hasKey) ?? items.firstIndex { $0.label.lowercased().hasPrefix(text.lowercased()) }
+      ?? items.firstIndex { $0.disabledReason == nil }
     scroll = Scroll(selected: best ?? 0)
   }
 

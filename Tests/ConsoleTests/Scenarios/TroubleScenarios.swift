@@ -94,7 +94,7 @@ struct TroubleScenarios {
       }
     }
     await player.user.settle()
-    #expect(player.shows("NONE"))
+    #expect(player.shows("no engine is running"))
     await player.move("move.top")
     await player.act("open")
     #expect(player.shows("the state directory is read-only"))

@@ -150,6 +150,22 @@ struct AllFormsTests {
     #expect(input.changes(in: changed).map { [$0.old, $0.new] } == [["2h", "10m"], ["/var/easel.prom", "no file"]])
   }
 
+  @Test func `no review or command shows the password or the token in an address`() {
+    for command in Self.runner.commands {
+      for parameter in command.parameters where parameter.form != .flag {
+        var call = CommandCall(command)
+        call.values[parameter.name] = [
+          "https://alice:hunter2@example.com/" + (parameter.takesReceivers ? "hunter2" : "")
+        ]
+        let screen = CommandScreen(call)
+        let shown = screen.input.changes(in: call).map(\.new) + [screen.commandText]
+        #expect(!shown.joined().contains("hunter2"), "\(shown)")
+      }
+    }
+    #expect(
+      Self.runner.commands.flatMap(\.parameters).filter(\.takesReceivers).map(\.name) == ["notify", "heartbeat", "to"])
+  }
+
   @Test func `a box shows the old value beside a changed one`() {
     var status = BoxStatus()
     status.hostname = "box1"

@@ -123,7 +123,8 @@ struct CommandLineTests {
   @Test func `a value that nobody has seen for long looks and reads old`() async {
     var snapshot = Fixture.site.snapshot
     snapshot.clusters[0].status.observedAt = Fixture.ago(900)
-    let player = Player(FrozenSite(SiteView(snapshot)))
+    snapshot.site.spec.simulation = nil
+    let player = Player(FrozenSite(SiteView(snapshot)), size: Player.laptop)
     await player.user.settle()
     await player.go("cluster edge")
     #expect(player.shows("15m ago, stale"))

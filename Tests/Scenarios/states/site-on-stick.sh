@@ -62,7 +62,7 @@ resume() {
 
 to_stick() { see box1 '> (EASEL) stick' 120 && press box1 Enter && see box1 '> Save here' 120 && press box1 Enter; }
 can_be_pulled() { see box1 '(Done.) You can pull the stick now' "$BOOT_LIMIT"; }
-pods_shown() { press "$1" 1 && see "$1" "$CLUSTER Running .* pods [0-9]+/[0-9]+" "$BOOT_LIMIT"; }
+pods_shown() { press "$1" 1 && see "$1" "$CLUSTER Running .* [0-9]+/[0-9]+ [0-9]+/[0-9]+" "$BOOT_LIMIT"; }
 is_the_site() {
   see box2 'This box is the site now' $((2 * BOOT_LIMIT)) && answer box2 "" && menu_of box2 && press box2 s && see box2 '2 ?Clusters' 120
 }

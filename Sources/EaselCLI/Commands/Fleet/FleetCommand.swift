@@ -89,7 +89,11 @@ extension Invocation {
   func atHeadquarters(publishes: Bool = true, _ work: (FleetSession) throws -> Void) throws {
     let fleet = try headquarters
     try Terminal.requireWritable()
-    let session = try FleetSession(fleet)
+    let session: FleetSession
+    do { session = try FleetSession(fleet, waits: false) } catch let error as EaselError where error.is(.fleetBusy) {
+      Terminal.err("waiting up to two minutes for another sync, or for a plan that is open in another window")
+      session = try FleetSession(fleet)
+    }
     session.allowsPlainURLs = has("allow-plain-urls")
     defer {
       session.notes.forEach(say)

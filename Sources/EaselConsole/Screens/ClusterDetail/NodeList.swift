@@ -49,7 +49,7 @@ struct NodeRow {
   }
 
   static let columns: [ListColumn<NodeRow>] = [
-    ListColumn(Column("machine", tr("MACHINE"), min: 16, ideal: 16, flex: 2, truncate: .middle)) {
+    ListColumn(Column("machine", tr("MACHINE"), min: 14, ideal: 16, flex: 2, truncate: .middle)) {
       TableCell($0.machine.name)
     },
     ListColumn(Column("name", tr("NODE"), min: 8, ideal: 10, flex: 2, truncate: .middle)) {
@@ -79,7 +79,7 @@ struct NodeRow {
       TableCell($0.node?.kubeletVersion ?? $0.machine.status.kubeletVersion?.description ?? "-")
     },
 
-    ListColumn(Column("address", tr("ADDRESS"), min: 15, ideal: 15, drop: 8)) {
+    ListColumn(Column("address", tr("ADDRESS"), min: 17, ideal: 17, drop: 8)) {
       TableCell($0.machine.address, .muted)
     },
   ]

@@ -71,7 +71,9 @@ enum FieldSyntax: CaseIterable {
     case .windows:
       let windows = text.split(separator: ";").map { String($0).trimmed }
       for window in windows {
-        _ = try require(MaintenanceWindow(window), tr("\(window) is no window of at least 30 minutes"))
+        _ = try require(
+          MaintenanceWindow(window), tr("\(window) is no window of at least 30 minutes, with times from 00:00 to 24:00")
+        )
       }
       return .array(windows.map(JSON.string))
     case .number: return .int(try require(Int(text), tr("enter a number")))

@@ -5,6 +5,7 @@ internal import EaselTerminal
 struct ClustersScreen: ListScreen {
   struct Row {
     var cluster: Cluster
+    var status: Span
     var operation: OperationProgress?
     var now: Timestamp
     var seen: Timestamp?
@@ -50,7 +51,7 @@ struct ClustersScreen: ListScreen {
   static let columns: [ListColumn<Row>] = [
     ListColumn(Column("name", tr("NAME"), min: 8, ideal: 16, flex: 1)) { TableCell($0.cluster.name) },
     ListColumn(Column("status", tr("STATUS"), min: 13, ideal: 13)) {
-      TableCell($0.cluster.statusPhrase.text, $0.cluster.statusPhrase.style)
+      TableCell($0.status.text, $0.status.style)
     },
     ListColumn(Column("version", tr("VERSION"), min: 9, ideal: 9, drop: 2)) {
       TableCell(($0.cluster.status.kubernetesVersion ?? $0.cluster.spec.kubernetesVersion).description)
@@ -96,7 +97,8 @@ struct ClustersScreen: ListScreen {
     site.snapshot.clusters.lazy.map { cluster in
       let operation = cluster.status.operation.flatMap(site.operation).map { OperationProgress($0, site: site) }
       return Row(
-        cluster: site.snapshot.current(cluster), operation: operation, now: site.now,
+        cluster: site.snapshot.current(cluster), status: site.status(of: site.snapshot.current(cluster)),
+        operation: operation, now: site.now,
         seen: site.snapshot.observedAt(cluster), isStale: site.snapshot.isStale(site.snapshot.observedAt(cluster)))
     }
   }

@@ -30,7 +30,8 @@ enum RemedyPage {
     case .setAddress(let host): tr("Set the new address of \(host) ...")
     case .addHost: tr("Add a host ...")
     case .startEngine: tr("Start an engine")
-    case .abort(let operation): tr("Abort \(operation) first")
+    case .abort(let operation):
+      tr("Abort \(operation), to then \(option.command.split(separator: "&& easel ").last ?? "")")
     case .readPods(let namespace): tr("Show the pods in \(namespace)")
     case .runKubectl: tr("Use kubectl")
     case .runInShell: tr("Use a shell")

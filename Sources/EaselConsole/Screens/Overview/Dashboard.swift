@@ -85,7 +85,13 @@ struct Dashboard {
     var scroll = Scroll(selected: index)
     scroll.fit(count: choices.count, height: 10)
     guard scroll.handle(key, count: choices.count) else { return false }
+    if key == .down, scroll.selected == index { return true }
     select(scroll.selected, surroundings)
+    if key == .end || key == .pageDown, index == choices.count - 1, let position,
+      let pane = layout?.panes[position.pane].pane
+    {
+      self.scroll(pane.kind, by: pane.lines.count)
+    }
     return true
   }
 

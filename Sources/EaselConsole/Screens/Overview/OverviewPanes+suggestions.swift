@@ -28,7 +28,7 @@ extension OverviewPanes {
           tr("Break it: cut the power of a control plane"), isDone: hasRun(.powerOffHost),
           .action("host.power-off", on: victim))
       }
-      let failure = site.attention.first { $0.entry != nil && $0.severity != .notice }
+      let failure = site.attention.first { $0.entry?.cluster != nil && $0.severity != .notice }
       suggest(tr("Repair it with one of the remedies"), isDone: hasRun(.powerOffHost) && failure == nil, failure?.place)
       if !cluster.volumes.isEmpty {
         suggest(

@@ -240,7 +240,7 @@ struct PlanScreen: ConsoleScreen {
     if refusal?.handle(key) == true { return [] }
     if focus == .name {
       switch key {
-      case .enter where mayConfirm, .down where mayConfirm: focus = .confirm
+      case .enter where mayConfirm, .down where mayConfirm, .tab where mayConfirm: focus = .confirm
       case .enter where !isLastName && name.text == typed:
         namesTyped += 1
         name = TextField()
