@@ -60,6 +60,22 @@ struct OneAccountTests {
     }
   }
 
+  @Test func `nothing of a cluster without hosts reads as healthy`() async throws {
+    let (player, play) = try await Player.withSample(size: Size(width: 200, height: 60))
+    for number in 1...5 { await player.kill("sim-\(number)", on: play) }
+    let site = try play.snapshot()
+    #expect(site.addOns.map(\.status.phase) == [.unknown, .unknown])
+    #expect(site.machines.allSatisfy { $0.phaseWords(in: site) == "NotReady" })
+    // These two do not depend on the hosts.
+    let met = site.clusters[0].status.conditions.filter { $0.status == .yes }.map(\.type)
+    #expect(Set(met).subtracting(["BackedUp", "CertificatesValid"]) == [])
+    for page in ["clusters"] + ["nodes", "workloads", "etcd", "profile"].map({ "cluster sample \($0)" }) {
+      await player.go(page)
+      let claims = player.screen.matches(of: /Healthy|Running|\d good|  (ready|healthy)/).map(\.output.0)
+      #expect(claims == [], "\(player.screen)")
+    }
+  }
+
   @Test func `a lost quorum is recovered before a host is added for a restore`() async throws {
     let (player, site) = try await Player.withSample()
     for host in ["sim-2", "sim-3"] { await player.kill(host, on: site) }

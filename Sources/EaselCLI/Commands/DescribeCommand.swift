@@ -63,9 +63,9 @@ private func description(of object: any Resource, type: Kind, in snapshot: SiteS
     lines += ["", "Machines:"]
     for machine in snapshot.machines where machine.scope == cluster.uid {
       let version = machine.status.kubeletVersion?.description ?? "-"
-      lines.append("  \(machine.name)  \(machine.spec.role.words)  \(machine.status.phase.words)  \(version)")
+      lines.append("  \(machine.name)  \(machine.spec.role.words)  \(machine.phaseWords(in: snapshot))  \(version)")
     }
-    let addOns = AddOn.of(cluster, profile: snapshot.profiles.composed(for: cluster.spec))
+    let addOns = snapshot.addOns(of: cluster)
     if !addOns.isEmpty {
       lines += section("Add-ons", table(of: .addOn, addOns, in: snapshot, wide: false, without: ["CLUSTER"]))
     }

@@ -87,7 +87,9 @@ extension ConsoleApp {
       item.isDestructive = entry.group == .destructive
       return item
     }
-    return .palette(paletteTitle, items, placeholder: tr("type to filter"), noMatch: tr("no action matches"))
+    let hasOtherActions = environment.hasSite && ![.cluster, .machine].contains(top.subject?.kind)
+    let noMatch = hasOtherActions ? tr("no action matches; a selected cluster has more") : tr("no action matches")
+    return .palette(paletteTitle, items, placeholder: tr("type to filter"), noMatch: noMatch)
   }
 
   private struct PaletteEntry {

@@ -87,8 +87,10 @@ extension SiteView {
       case let finding? where finding.risksQuorum: tr("ONE MORE FAILURE LOSES QUORUM")
       default: if case .pod = worst.place { tr("a pod fails") } else { Words.prose(worst.text) }
       }
+    let subject =
+      headline.prefix { !" :".contains($0) } == worst.subject && worst.entry != nil ? "" : worst.subject + ": "
     let mark = worst.severity.mark
     let style = worst.severity == .critical ? .alert : Style(mark.style.role, .reverse)
-    return Span(" \(mark.text.trimmed) \(worst.subject): \(headline) ", style)
+    return Span(" \(mark.text.trimmed) \(subject)\(headline) ", style)
   }
 }

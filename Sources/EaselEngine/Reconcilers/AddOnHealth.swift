@@ -4,7 +4,10 @@ internal import EaselModel
 extension ClusterHealth {
   func addOns(_ conditions: inout [Condition], _ seen: ClusterObservation?) {
     guard let cluster = state.cluster, cluster.status.agent != nil, let seen else { return }
-    if let addOns = seen.addOns {
+    if !seen.apiHealthy, seen.addOns?.allSatisfy({ $0.phase == .healthy }) == true {
+      // The observation keeps what the agent reported last.
+      conditions.set("AddOnsReady", .unknown, reason: "APINotServing", at: state.now)
+    } else if let addOns = seen.addOns {
       let wrong = addOns.filter { $0.phase != .healthy }
       let words = wrong.map { "\($0.name) is \($0.phase.words)\($0.message.isEmpty ? "" : ": \($0.message)")" }
       conditions.set(

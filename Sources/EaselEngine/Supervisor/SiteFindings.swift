@@ -30,12 +30,15 @@ package struct SiteFindings {
   private let siteUID: UID
   private var fingerprints: Set<String> = []
 
-  /// The most severe first, and then the oldest.
+  /// The most severe first. Among those, a lost quorum leads and free hosts follow the rest, each with the oldest first.
   package var all: [Entry] {
-    func rank(_ finding: Finding) -> (Finding.Severity, Int, Timestamp) {
-      (finding.severity, finding.cause == .quorumLost ? 0 : 1, finding.since ?? .zero)
+    func rank(_ entry: Entry) -> (Finding.Severity, Int, Timestamp) {
+      let isOfHost = entry.cluster == nil && !entry.isOfSite
+      return (
+        entry.finding.severity, entry.finding.cause == .quorumLost ? 0 : isOfHost ? 2 : 1, entry.finding.since ?? .zero
+      )
     }
-    return (entries + quiet).sorted { rank($0.finding) < rank($1.finding) }
+    return (entries + quiet).sorted { rank($0) < rank($1) }
   }
 
   /// - Parameter freeBytes: on the disk of the state directory, if the snapshot does not say.

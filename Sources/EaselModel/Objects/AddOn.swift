@@ -25,6 +25,8 @@ package struct AddOn: Resource {
     case degraded = "Degraded"
     case failed = "Failed"
     case removing = "Removing"
+    /// Only shown, and never stored: the cluster's API does not respond, or was not asked for too long.
+    case unknown = "Unknown"
   }
 
   package struct Status: ObjectStatus {
@@ -68,8 +70,20 @@ extension AddOn {
 
 extension SiteSnapshot {
   /// The add-ons of all clusters.
-  package var addOns: [AddOn] {
-    clusters.flatMap { AddOn.of($0, profile: profiles.composed(for: $0.spec)) }
+  package var addOns: [AddOn] { clusters.flatMap(addOns(of:)) }
+
+  /// As they are shown: an earlier state is not passed off as the present one.
+  package func addOns(of cluster: Cluster) -> [AddOn] {
+    let reported = AddOn.of(cluster, profile: profiles.composed(for: cluster.spec))
+    guard let observed = current(cluster).status.observed, observed.addOns != nil, !observed.apiHealthy else {
+      return reported
+    }
+    return reported.map { addOn in
+      var addOn = addOn
+      addOn.status.message = "it was \(addOn.status.phase.words) when the API last responded"
+      addOn.status.phase = .unknown
+      return addOn
+    }
   }
 }
 

@@ -2,8 +2,9 @@ extension Cluster {
   package static let columns: [PrintedColumn<Cluster>] = [
     .name,
     // A cluster whose operation has stopped is not failed yet.
-    PrintedColumn("PHASE") { cluster, _ in
-      if cluster.status.phase == .failed, cluster.status.operation != nil { return "Stopped" }
+    PrintedColumn("PHASE") { cluster, site in
+      let operation = cluster.status.operation.flatMap { site.operations.first(named: $0) }
+      if cluster.status.phase == .failed, operation?.status.phase == .stopped { return "Stopped" }
       if cluster.isWatched, cluster.status.phase == .running { return "Watched" }
       return cluster.isPaused && cluster.status.operation == nil ? "Paused" : cluster.status.phase.words
     },

@@ -142,13 +142,7 @@ extension Machine {
     .name, PrintedColumn("CLUSTER") { machine, _ in machine.spec.cluster.name },
     PrintedColumn("ROLE") { machine, _ in machine.spec.role.words },
     // The stored phase only tells how far the machine is in its life.
-    PrintedColumn("PHASE") { machine, site in
-      let nodes = site.clusters.first(machine.spec.cluster.uid)?.status.observed?.nodes ?? []
-      let isDown =
-        machine.host.flatMap { site.hosts.first($0.uid) }?.status.phase == .notReady
-        || nodes.contains { $0.name == machine.spec.nodeName && !$0.ready }
-      return isDown && machine.status.phase == .running ? "NotReady" : machine.status.phase.words
-    },
+    PrintedColumn("PHASE") { $0.phaseWords(in: $1) },
     PrintedColumn("VERSION") { machine, _ in machine.status.kubeletVersion?.description ?? "-" },
     PrintedColumn("HOST") { machine, _ in machine.host?.name ?? "-" }, .age,
     PrintedColumn("POOL", wide: true) { machine, _ in machine.spec.pool ?? "-" },
@@ -191,4 +185,15 @@ extension Machine.Spec {
 
 extension Kind {
   package static let machine = Kind("Machine")
+}
+
+extension Machine {
+  /// Its phase, which reads Running only while its host and its node are.
+  package func phaseWords(in site: SiteSnapshot) -> String {
+    let nodes = site.clusters.first(spec.cluster.uid)?.status.observed?.nodes ?? []
+    let isDown =
+      host.flatMap { site.hosts.first($0.uid) }?.status.phase == .notReady
+      || nodes.contains { $0.name == spec.nodeName && !$0.ready }
+    return isDown && status.phase == .running ? "NotReady" : status.phase.words
+  }
 }

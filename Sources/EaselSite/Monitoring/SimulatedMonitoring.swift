@@ -68,7 +68,13 @@ package enum SimulatedMonitoring {
       pod.containerCount = pod.containers.count
       pod.readyContainers = pod.containers.count
       pod.createdAt = machine.status.joinedAt ?? site.now
-      if unready.contains(pod.node) { (pod.readyContainers, pod.unreadySince) = (0, site.now) }
+      if unready.contains(pod.node) {
+        pod.readyContainers = 0
+        pod.unreadySince =
+          machine.host.flatMap { site.hosts.first($0.uid)?.status.conditions["Reachable"] }.flatMap {
+            $0.status == .no ? $0.since : nil
+          } ?? site.now
+      }
       edit(&pod)
       pods.append(pod)
     }

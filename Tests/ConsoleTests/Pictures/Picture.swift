@@ -45,9 +45,16 @@ struct Picture {
       keyframes += String(format: "%.2f%%", 100 * time / total) + "{transform:translateX(-\(x)px)}"
       time += frame.seconds
     }
+    // For viewers that do not animate.
+    let stillOffset = frames.count / 4 * size.width * Self.cellWidth
     let style = "<style>#strip{animation:play \(Int(total))s step-end infinite}@keyframes play{\(keyframes)}</style>"
     return document(
-      size: size, Array([[style, "<defs>"], definitions, ["</defs>", "<g id=\"strip\">"], strip, ["</g>"]].joined()))
+      size: size,
+      Array(
+        [
+          [style, "<defs>"], definitions, ["</defs>", "<g id=\"strip\" transform=\"translate(-\(stillOffset))\">"],
+          strip, ["</g>"],
+        ].joined()))
   }
 
   private func document(size: Size, _ parts: [String]) -> String {

@@ -87,10 +87,8 @@ struct PictureTests {
     }
     try gallery.add(player)
     let steps = Player(copying: player)
-    for key in [Key.c("*"), .enter] {
-      await steps.press(key)
-      try gallery.add(steps)
-    }
+    await steps.press(.c("*"))
+    try gallery.add(steps)
     await player.confirmPlan()
     site.wait(seconds: 45)
     if isBroken { await player.kill("sim-7", on: site) } else { await player.look() }
@@ -111,8 +109,9 @@ struct PictureTests {
     let folder = CreatedProfileFolder(
       path: "/home/alice/shop", files: ["profile.yaml", "values/cilium.yaml"], notes: [])
     let list = try #require(Shortcut.open(["get", "hosts"], surroundings))
+    let command = TextScreen(surroundings.files.definition(of: cluster), title: "A text", tab: .clusters)
     return [
-      list, differences,
+      command, list, differences,
       UpgradeImageScreen(cluster, surroundings), ProfileFolderScreen(folder),
       AddOnLogScreen("logs", of: "sample"),
 

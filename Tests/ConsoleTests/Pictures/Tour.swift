@@ -25,7 +25,7 @@ struct Tour {
     try await confirm()
     await showOverview(with: "all well")
 
-    await player.kill("sim-2", on: site)
+    try await change(.host(.powerOff, names: ["sim-2"]))
     await showOverview(with: "ONE MORE FAILURE LOSES QUORUM")
     await player.act("open")
     for _ in 0..<5 where !player.shows("easel replace machine") {
@@ -35,7 +35,15 @@ struct Tour {
     record(2)
     await player.act("open")
     try await confirm()
-    await showOverview(with: "5/5")
+    try await change(.removeHost(name: "sim-2", force: true))
+    await showOverview(with: "all well")
+  }
+
+  private func change(_ intent: Intent) async throws {
+    try site.submit(intent, as: Actor(name: "alice"))
+    site.finish()
+    site.wait(seconds: 30)
+    await player.look()
   }
 
   private mutating func record(_ seconds: Double) { frames.append((player.user.grid, seconds)) }

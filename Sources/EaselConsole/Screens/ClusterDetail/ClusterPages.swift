@@ -157,7 +157,7 @@ enum ClusterPages {
       tr("Also used by"), others.isEmpty ? tr("no other cluster") : others.map(\.name).joined(separator: ", "), .muted)
     for (name, value) in cluster.spec.variables.sorted(by: { $0.key < $1.key }) { page.fact(name, value) }
     page.heading(tr("Add-ons"))
-    addOns(AddOn.of(cluster, profile: profile), &page)
+    addOns(site.snapshot.addOns(of: cluster), &page)
     return page.lines
   }
 
@@ -186,6 +186,7 @@ extension AddOn.Phase {
     case .healthy: .ok
     case .installing, .removing: .info
     case .pending: .muted
+    case .unknown: .stale
     case .degraded: .warning
     case .failed: .critical
     }

@@ -64,6 +64,8 @@ struct ClustersScreen: ListScreen {
     },
     ListColumn(Column("conditions", tr("CONDITIONS"), min: 18, ideal: 24, flex: 1, drop: 7)) { row in
       let bad = row.cluster.status.conditions.filter(\.isBad).map(\.type).sorted()
+      let unknown = row.cluster.status.conditions.count { $0.status == .unknown }
+      if bad.isEmpty, unknown > 0 { return TableCell(tr("\(unknown) unknown"), .stale) }
       if bad.isEmpty {
         let count = row.cluster.status.conditions.count
         return TableCell(count == 0 ? tr("none reported") : tr("\(count) good"), .muted)

@@ -34,17 +34,17 @@ extension OverviewPanes {
   }
 
   func addOns(of cluster: Cluster, width: Int) -> OverviewPane? {
-    guard let observed = cluster.status.observed, let addOns = observed.addOns, !addOns.isEmpty else { return nil }
+    guard case let addOns = site.snapshot.addOns(of: cluster), !addOns.isEmpty else { return nil }
     let nameWidth = CellText.widest(of: addOns.map(\.name), most: width / 2) + 2
-    let lines = addOns.sorted { $0.phase != .healthy && $1.phase == .healthy }.map { addOn -> [Span] in
+    let lines = addOns.sorted { $0.status.phase != .healthy && $1.status.phase == .healthy }.map { addOn -> [Span] in
       [
         .padded(addOn.name, nameWidth),
-        observed.apiHealthy ? Span(Words.word(addOn.phase), addOn.phase.style) : Span(tr("unknown"), .stale),
+        Span(Words.word(addOn.status.phase), addOn.status.phase.style),
       ]
     }
-    let healthy = addOns.count { $0.phase == .healthy }
+    let healthy = addOns.count { $0.status.phase == .healthy }
     return OverviewPane(
-      .addOns, tr("Add-ons"), observed.apiHealthy ? tr("\(healthy) of \(addOns.count) healthy") : "", page: lines,
+      .addOns, tr("Add-ons"), healthy > 0 ? tr("\(healthy) of \(addOns.count) healthy") : "", page: lines,
       width: width, place: .cluster(cluster.name, tab: "profile"))
   }
 

@@ -41,7 +41,7 @@ extension OverviewPanes {
     suggest(
       tr("Adopt a cluster that kubeadm has made"), isDone: hasRun(.adoptCluster), .action("site.adopt-cluster", on: nil)
     )
-    return OverviewPane(.suggestions, tr("Try next"), tr("move here with Down, and press Enter"), lines)
+    return OverviewPane(.suggestions, tr("Try next"), isLinear ? "" : tr("move here with Down, and press Enter"), lines)
   }
 }
 

@@ -206,7 +206,7 @@ struct PlanScreen: ConsoleScreen {
       let why = tr("This plan is stale: \(stale.words).")
       let next =
         stale.isFinal
-        ? tr("There is nothing left to plan.") : tr("It no longer applies. Refresh the plan.")
+        ? tr("There is nothing left to plan.") : tr("It no longer applies. Refresh the plan with r.")
       lines = [[Span(why, .warning)], [Span("  " + next)], []] + lines
     }
     if let refusal { lines = refusal.lines + (lines.isEmpty ? [] : [[]]) + lines }
