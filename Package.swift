@@ -10,6 +10,8 @@ let settings: [SwiftSetting] = [
   // In Swift 6.3, LLVM takes the exits of an async function for unreachable, and drops a store that only one branch overwrites
   // (swiftlang/swift#91911). At this cost it removes dead stores only within a block. OptimizerTests fails without it.
   .unsafeFlags(["-Xllvm", "-dse-memoryssa-otherbb-cost=1000"]),
+  // The linker drops only whole sections. Without this, unused and repeated functions stay in the program, and in its memory.
+  .unsafeFlags(["-Xfrontend", "-function-sections"], .when(configuration: .release)),
 ]
 
 /// For targets that wait for people, hosts and disks: a release of them is made small instead of fast. What is not in the program

@@ -16,12 +16,15 @@ extension ConsoleApp {
   var offeredHints: [KeyHint] {
     let top = top
     let subject = top.subject
-    let site = feed?.view
-    let hinted = keys.hinted { action in
-      guard let subject, let site else { return top.hint(action) }
-      return top.hint(action) ?? ObjectActions.hint(action, for: subject, site)
+    guard let subject, let site = feed?.view else {
+      return keys.hints(top.hint) { offers($0, on: subject) }
     }
-    return hinted.hints.filter { hint in hint.action.map { offers($0, on: subject) } ?? true }
+    let screenKeys = book[top.keyMap.name]
+    return keys.hints { action in
+      top.hint(action) ?? ObjectActions.hint(action, for: subject, site)
+    } where: { action in
+      (!screenKeys.has(action) || top.offers(action)) && applies(action, to: subject, site)
+    }
   }
 
   /// Whether an action of the current screen has an effect now.
@@ -29,9 +32,12 @@ extension ConsoleApp {
 
   private func offers(_ action: ActionID, on subject: Subject?) -> Bool {
     if isOfScreen(action), !top.offers(action) { return false }
-    guard let subject, isOfObject(action, subject), let site = feed?.view else {
-      return Shortcut.named(action)?.applies(to: subject) ?? true
-    }
+    guard let subject, let site = feed?.view else { return Shortcut.named(action)?.applies(to: subject) ?? true }
+    return applies(action, to: subject, site)
+  }
+
+  private func applies(_ action: ActionID, to subject: Subject, _ site: SiteView) -> Bool {
+    guard isOfObject(action, subject) else { return Shortcut.named(action)?.applies(to: subject) ?? true }
     return ObjectActions.applies(action, to: subject, site) && ActionRefusal(action, on: subject, site) == nil
   }
 

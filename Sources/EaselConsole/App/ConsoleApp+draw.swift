@@ -139,8 +139,8 @@ extension ConsoleApp {
     } else if top.isTyping {
       // Characters are typed into the field if it accepts text.
       let top = top
-      let map = FormKeys.of(book[top.keyMap.name], top).filtered { top.offers($0) }.hinted { top.hint($0) }
-      let own = (top.takesText ? map.untyped : map).hints
+      let map = FormKeys.of(book[top.keyMap.name], top)
+      let own = (top.takesText ? map.untyped : map).hints(top.hint, where: top.offers)
       let completes = top.plainForm?.focused?.completes == true
       let keeps = own.isEmpty && !(top is any FormScreen)
       let enter =
@@ -151,10 +151,14 @@ extension ConsoleApp {
     } else if stack.count > 1 {
       hints.insert(KeyHint(key: book["global"].keys(for: "back").first?.label ?? "", text: tr("back")), at: 0)
     }
-    let surroundings = surroundings
-    for index in hints.indices { hints[index].isDimmed = hints[index].action.flatMap(surroundings.missingRole) != nil }
-    // What the user may do comes first, where the line is too short for all.
-    hints = hints.filter { !$0.isDimmed } + hints.filter(\.isDimmed)
+    if feed?.view.details.user?.role != .administrator {
+      let surroundings = surroundings
+      for index in hints.indices {
+        hints[index].isDimmed = hints[index].action.flatMap(surroundings.missingRole) != nil
+      }
+      // What the user may do comes first, where the line is too short for all.
+      hints = hints.filter { !$0.isDimmed } + hints.filter(\.isDimmed)
+    }
     // The menu has all the keys that do not fit.
     if let index = hints.firstIndex(where: { $0.action == "actions" }) {
       let hint = hints.remove(at: index)

@@ -121,7 +121,7 @@ package struct ConsoleApp: Application {
 
   var top: any ConsoleScreen {
     get { stack[stack.count - 1].screen }
-    set { stack[stack.count - 1].screen = newValue }
+    _modify { yield &stack[stack.count - 1].screen }
   }
 
   private var silence: String {

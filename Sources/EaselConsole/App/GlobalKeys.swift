@@ -141,19 +141,27 @@ struct KeyBook: Sendable {
 
   subscript(_ name: String) -> KeyMap { maps[name] ?? KeyMap(name, []) }
 
-  /// The keys of a screen and of its subject. Each key press and each repaint asks for them.
-  func own(_ name: String, subject kind: Kind?) -> KeyMap {
-    guard let kind else { return self[name] }
-    return merged.maps.withLock { maps in
+  /// The keys of a screen and of its subject.
+  func own(_ name: String, subject kind: Kind?) -> KeyMap { screenMaps(name, subject: kind).own }
+
+  /// The keys of a screen and of its subject, then the global ones.
+  func effective(_ name: String, subject kind: Kind? = nil) -> KeyMap { screenMaps(name, subject: kind).effective }
+
+  private typealias ScreenMaps = (own: KeyMap, effective: KeyMap)
+
+  /// They are kept, because each key press and each repaint asks for them.
+  private func screenMaps(_ name: String, subject kind: Kind?) -> ScreenMaps {
+    merged.maps.withLock { maps in
       if let known = maps[kind]?[name] { return known }
-      let map = merging(name, subject: kind)
-      maps[kind, default: [:]][name] = map
-      return map
+      let own = kind.map { merging(name, subject: $0) } ?? self[name]
+      let made: ScreenMaps = (own, addingGlobals(to: own, name, subject: kind))
+      maps[kind, default: [:]][name] = made
+      return made
     }
   }
 
   private final class MergedMaps: Sendable {
-    let maps = Mutex<[Kind: [String: KeyMap]]>([:])
+    let maps = Mutex<[Kind?: [String: ScreenMaps]]>([:])
   }
 
   private let merged = MergedMaps()
@@ -178,12 +186,11 @@ struct KeyBook: Sendable {
     return KeyMap(name, bindings)
   }
 
-  /// The keys of a screen and of its subject, then the global ones.
-  func effective(_ name: String, subject kind: Kind? = nil) -> KeyMap {
+  private func addingGlobals(to own: KeyMap, _ name: String, subject kind: Kind?) -> KeyMap {
     if name == "global" || name == "move" { return self[name] }
     let claimed = (shadowed[name] ?? []) + (ObjectActions.keyMap(of: kind).flatMap { shadowed[$0.name] } ?? [])
     let defaults = claimed.filter { self["global"].action(for: $0).map(changed.contains) == false }
-    return own(name, subject: kind).followed(by: defaults.reduce(self["global"]) { $0.without($1) })
+    return own.followed(by: defaults.reduce(self["global"]) { $0.without($1) })
   }
 
   /// The standard form of a movement key.

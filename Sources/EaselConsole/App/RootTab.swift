@@ -7,24 +7,26 @@ enum RootTab: String, CaseIterable, Sendable {
 
   /// The visible main tabs. Accounts is there while the site has any, or while it is open.
   static func shown(_ site: SiteView?, open: RootTab? = nil) -> [RootTab] {
-    let hasAccounts = site.map { !$0.snapshot.accounts.isEmpty || !$0.snapshot.managements.isEmpty } ?? false
+    let hasAccounts = site?.snapshot.accounts.isEmpty == false || site?.snapshot.managements.isEmpty == false
     return allCases.filter { $0 != .accounts || hasAccounts || open == .accounts }
   }
 
   /// The bar with the longest titles that all fit.
   static func bar(_ tabs: [RootTab], open: RootTab, width: Int) -> TabBar {
+    let roomy = TabBar(
+      tabs.enumerated().map { String(($0 + 1) % 10) + " " + $1.title }, selected: tabs.firstIndex(of: open) ?? 0)
+    if roomy.width <= width { return roomy }
     let short: [RootTab: String] = [.operations: tr("Ops"), .accounts: tr("Acct"), .profiles: tr("Prof")]
-    func bar(_ gap: String, isTight: Bool, shortening: [RootTab] = []) -> TabBar {
+    func bar(_ gap: String, shortening: [RootTab] = []) -> TabBar {
       let titles = tabs.enumerated().map {
         "\(($0 + 1) % 10)\(gap)\(shortening.contains($1) ? short[$1] ?? "" : $1.title)"
       }
-      return TabBar(titles, selected: tabs.firstIndex(of: open) ?? 0, isTight: isTight)
+      return TabBar(titles, selected: tabs.firstIndex(of: open) ?? 0, isTight: true)
     }
     return [
-      bar(" ", isTight: false), bar(" ", isTight: true), bar("", isTight: true),
-      bar("", isTight: true, shortening: [.operations]),
+      bar(" "), bar(""), bar("", shortening: [.operations]),
     ].first { $0.width <= width }
-      ?? bar("", isTight: true, shortening: Array(short.keys))
+      ?? bar("", shortening: Array(short.keys))
   }
 
   var title: String {

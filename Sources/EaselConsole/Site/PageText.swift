@@ -14,9 +14,11 @@ struct PageText {
   }
 
   mutating func fact(_ label: String, _ value: String, _ style: Style = .plain, permanent: Bool = false) {
-    lines.append(
-      [Span("  "), .padded(label, labelWidth, .muted), Span(" "), Span(value.isEmpty ? "-" : value, style)]
-        + (permanent ? [Span("  " + tr("permanent"), .muted)] : []))
+    var line: [Span] = [
+      Span("  "), .padded(label, labelWidth, .muted), Span(" "), Span(value.isEmpty ? "-" : value, style),
+    ]
+    if permanent { line.append(Span("  " + tr("permanent"), .muted)) }
+    lines.append(line)
   }
 
   /// The age of an observation; marked if older than `Words.oldAfter`. A simulated site is observed only when it changes.

@@ -34,7 +34,10 @@ protocol Platform: Sendable {
 
 extension Platform {
   var pollsByItself: Bool { false }
-  func workflow(_ verb: Operation.Verb) -> Workflow? { workflows.first { $0.verb == verb } }
+  func workflow(_ verb: Operation.Verb) -> Workflow? {
+    let workflows = workflows
+    return workflows.indices.first { workflows[$0].verb == verb }.map { workflows[$0] }
+  }
 }
 
 struct MachineStanding: Sendable {

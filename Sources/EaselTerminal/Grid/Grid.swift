@@ -1,3 +1,5 @@
+import Glibc
+
 /// One cell of a grid. The right half of a wide character has base 0.
 package struct Cell: Hashable, Sendable {
   package var glyph: TextCell
@@ -17,7 +19,8 @@ package final class Grid {
   package let glyphs: GlyphSet
   /// The position of the cursor; nil hides it.
   package var cursor: Point?
-  private(set) var cells: [Cell]
+  /// No access overlaps another, and a check for each character would slow every frame.
+  @exclusivity(unchecked) private(set) var cells: [Cell]
 
   package init(size: Size, glyphs: GlyphSet = .unicode) {
     self.size = size
@@ -41,7 +44,14 @@ package final class Grid {
     cells.withUnsafeBufferPointer { new in
       old.cells.withUnsafeBufferPointer { old in
         let offset = y * size.width
+        // Equal bytes are equal cells, and most rows do not change.
+        if let a = new.baseAddress, let b = old.baseAddress,
+          (offset..<offset + size.width).allSatisfy({ memcmp(a + $0, b + $0, MemoryLayout<Cell>.size) == 0 })
+        {
+          return 0..<0
+        }
         var start = 0
+
         var end = size.width
         while start < end, new[offset + start] == old[offset + start] { start += 1 }
         while start < end, new[offset + end - 1] == old[offset + end - 1] { end -= 1 }
@@ -91,6 +101,7 @@ package final class Grid {
   }
 
   private func clearHalves(_ index: Int, _ x: Int) {
+    guard cells[index].glyph.width != 1 else { return }
     if cells[index].glyph.width == 0, x > 0 { cells[index - 1].glyph = CellText.blank }
     if cells[index].glyph.width == 2, x + 1 < size.width { cells[index + 1].glyph = CellText.blank }
   }

@@ -60,18 +60,6 @@ package struct KeyMap: Sendable {
     KeyMap(name, bindings.filter { isKept($0.action) })
   }
 
-  /// With other hints for some actions. Of several bindings of an action, the first gets the hint.
-  package func hinted(_ words: (ActionID) -> String?) -> KeyMap {
-    var seen: Set<ActionID> = []
-    return KeyMap(
-      name,
-      bindings.map { binding in
-        var binding = binding
-        if seen.insert(binding.action).inserted { binding.hint = words(binding.action) ?? binding.hint }
-        return binding
-      })
-  }
-
   /// Without keys that type a character, and without actions that have only those.
   package var untyped: KeyMap {
     KeyMap(
@@ -167,11 +155,20 @@ extension KeyMap {
   }
 
   /// The key hints, most important first.
-  package var hints: [KeyHint] {
-    bindings.compactMap { binding in
-      guard !binding.hint.isEmpty, let key = binding.keys.first else { return nil }
-      return KeyHint(key: key.label, text: binding.hint, action: binding.action)
+  package var hints: [KeyHint] { hints({ _ in nil }, where: { _ in true }) }
+
+  /// The hints of some actions, some of them in other words. Of several bindings of an action, the first gets the words.
+  package func hints(_ words: (ActionID) -> String?, where isOffered: (ActionID) -> Bool) -> [KeyHint] {
+    var hints: [KeyHint] = []
+    hints.reserveCapacity(bindings.count)
+    for index in bindings.indices {
+      guard let key = bindings[index].keys.first else { continue }
+      let action = bindings[index].action
+      var text = bindings[index].hint
+      if let other = words(action), !bindings[..<index].contains(where: { $0.action == action }) { text = other }
+      if !text.isEmpty, isOffered(action) { hints.append(KeyHint(key: key.label, text: text, action: action)) }
     }
+    return hints
   }
 }
 

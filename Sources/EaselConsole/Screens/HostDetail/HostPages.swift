@@ -14,7 +14,8 @@ enum HostPages {
   {
     var page = PageText()
     page.heading(tr("State"))
-    page.fact(tr("Status"), site.statusPhrase(of: host).text, site.statusPhrase(of: host).style)
+    let status = site.statusPhrase(of: host)
+    page.fact(tr("Status"), status.text, status.style)
     page.fact(tr("Cluster"), host.status.cluster ?? tr("free"))
     if let machine = host.status.machine.flatMap(site.machine) {
       page.fact(tr("Role"), machine.spec.pool.map { tr("worker in pool \($0)") } ?? Words.word(machine.spec.role))
