@@ -111,8 +111,8 @@ struct CreateWizardScreen: VersionForm {
   mutating func handle(_ key: Key, _ surroundings: Surroundings) -> [Request]? {
     let focused = form.focused?.id
     // The name can wait for the second step.
-if key == .enter, choices.step == 0, focused == "name", choices.name.isEmpty { return next(surroundings) }
-if let wrong = staying(key) { return wrong }
+    if key == .enter, choices.step == 0, focused == "name", choices.name.isEmpty { return next(surroundings) }
+    if let wrong = staying(key) { return wrong }
     switch form.handle(key) {
     case .unused: return nil
     case .changed:
