@@ -59,6 +59,17 @@ import Testing
     #expect(try Set(copies(scene).map(\.spec.backup)).count == 2)
   }
 
+  @Test func `a volume is restored while an upgrade waits, which then still succeeds`() throws {
+    let scene = try shop()
+    _ = try succeed(backup, scene)
+    let next = try #require(KubernetesVersion("v1.32.1"))
+    let held = try scene.run(scene.change { $0.kubernetesVersion = next }.at(.approval))
+    _ = try succeed(.run(.restoreVolume, cluster: "edge", machine: "edge/shop/db"), scene)
+    #expect(try scene.cluster().status.kubernetesVersion?.minor == 31)
+    _ = try succeed(.approve(operation: held.name), scene)
+    #expect(try scene.cluster().status.kubernetesVersion == next)
+  }
+
   @Test func `a volume that is not saved fails the backup, until the next one saves it`() throws {
     let scene = try shop()
     try edit(scene) { $0.targetError = "it is full" }

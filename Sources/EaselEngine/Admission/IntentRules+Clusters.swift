@@ -76,6 +76,9 @@ extension IntentRules {
       ClusterValidation.check(name: name, spec: spec, insteadOf: old, profile: profile, masked: masked)
         + site.profiles.compositionProblems(of: spec))
     try platform.checkChange(to: spec, of: cluster, self)
+    if spec.kubernetesVersion != old.kubernetesVersion {
+      try requireNoDowngrade(of: cluster, to: spec.kubernetesVersion)
+    }
     try requireSameNetwork(old.profile, profile)
     try checkReleased(released, from: old, to: profile)
     let reference = ObjectReference(cluster)
@@ -107,6 +110,7 @@ extension IntentRules {
       guard !behind.isEmpty, running(on: cluster.uid) == nil else {
         return nothing(reference, "change", "cluster \(name) is unchanged")
       }
+      try requireNoDowngrade(of: cluster, to: spec.kubernetesVersion)
       return try finish(cluster, behind, operationUID: operationUID)
     }
     if let operation = running(on: cluster.uid) {

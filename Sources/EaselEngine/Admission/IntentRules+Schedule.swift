@@ -8,7 +8,7 @@ extension Operation.Verb {
 
   /// Whether it is admitted while another operation of a cluster on hosts is held between nodes.
   package var canInterrupt: Bool {
-    [.repairCluster, .renewCertificates, .backupCluster, .checkCluster, .acceptChanges].contains(self)
+    [.repairCluster, .renewCertificates, .backupCluster, .checkCluster, .acceptChanges, .restoreVolume].contains(self)
   }
 }
 

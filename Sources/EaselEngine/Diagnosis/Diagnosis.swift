@@ -137,7 +137,7 @@ package struct Diagnosis: Encodable, Sendable {
   static func account(of cluster: Cluster, machines: [Machine], in site: SiteSnapshot) -> [Finding] {
     var found = findings(of: cluster, machines: machines, in: site).notingQuorumRisk(in: cluster, machines: machines)
     found += CertificateDiagnosis(cluster: cluster, now: site.now).expiring
-    return found.bySeverity + Reminders.of(cluster, beside: found, in: site)
+    return found.bySeverity + Reminders.of(cluster, machines: machines, beside: found, in: site)
   }
 
   /// What fails now, and what a repair starts from. The most severe first.

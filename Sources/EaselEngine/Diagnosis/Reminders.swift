@@ -5,7 +5,7 @@ enum Reminders {
   private static let certificateDays = 60
 
   /// - Parameter found: its findings, which a reminder does not repeat.
-  static func of(_ cluster: Cluster, beside found: [Finding], in site: SiteSnapshot) -> [Finding] {
+  static func of(_ cluster: Cluster, machines: [Machine], beside found: [Finding], in site: SiteSnapshot) -> [Finding] {
     let name = cluster.name
     var reminders: [Finding] = []
     if let certificate = cluster.status.observed?.certificates.min(by: { $0.expiresAt < $1.expiresAt }),
@@ -25,7 +25,8 @@ enum Reminders {
     if found.isEmpty, let ready = cluster.status.conditions["Ready"], ready.status == .no {
       reminders.append(reminder("it is not ready: \(ready.message.isEmpty ? ready.reason : ready.message)", describe))
     }
-    let desired = cluster.spec.kubernetesVersion
+    let defined = cluster.spec.kubernetesVersion
+    let desired = machines.compactMap { $0.version(above: defined) }.max() ?? defined
     if let lowest = cluster.status.kubernetesVersion, lowest < desired {
       let upgrade = Remedy(easel: "upgrade cluster \(name) --version \(desired)", "upgrades the remaining nodes")
       reminders.append(reminder("some nodes run \(lowest): upgrade to \(desired) again to complete them", upgrade))

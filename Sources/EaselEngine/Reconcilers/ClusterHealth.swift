@@ -186,7 +186,11 @@ struct ClusterHealth {
   private func phase(_ cluster: Cluster, _ conditions: [Condition]) -> Cluster.Phase {
     if let operation = state.operation, !operation.status.phase.isFinal, !operation.isWaitingAsPlanned {
       if operation.status.phase == .stopped { return .failed }
-      if let phase = state.platform.workflow(operation.spec.verb)?.phase(state) { return phase }
+      if let phase = state.platform.workflow(operation.spec.verb)?.phase(state),
+        phase != .running || explainsAllTrouble(operation, of: cluster)
+      {
+        return phase
+      }
     }
     guard cluster.status.initializedAt != nil else { return .pending }
     let wanted = [
@@ -202,6 +206,12 @@ struct ClusterHealth {
     if conditions[Self.working]?.reason == Self.slow { return .unknown }
     return wanted.contains { conditions[$0]?.reason == "NotObserved" && $0 != "EtcdWritable" && $0 != "PodRoutes" }
       ? .unknown : .running
+  }
+
+  /// The restarts of an operation do not degrade a cluster. What was wrong before, or a host that went silent unasked, does.
+  private func explainsAllTrouble(_ operation: Operation, of cluster: Cluster) -> Bool {
+    operation.status.phase.isMoving && ![.failed, .unknown].contains(cluster.status.phase)
+      && standings.values.allSatisfy { $0.isReachable || $0.isAway }
   }
 
   /// As people are told: who fails is degraded, or stands because its operation has stopped.

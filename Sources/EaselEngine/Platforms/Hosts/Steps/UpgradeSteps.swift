@@ -183,10 +183,11 @@ extension DecisionState {
   /// A worker that was left out at staging is left out of the rest.
   func isStaged(_ machine: Machine) -> Bool { machine.status.preparedVersion == version || isUpgraded(machine) }
 
-  /// Joined machines that do not run the spec's version yet.
+  /// Joined machines that do not run the spec's version yet. One that an aborted upgrade took further keeps its version.
   var outdated: [Machine] {
     joinedMachines.filter {
       $0.status.phase != .deleting && (!isUpgraded($0) || $0.status.componentVersion != version)
+        && version.flatMap($0.version(above:)) == nil
     }
   }
 
