@@ -93,7 +93,7 @@ final class FakeClient: SiteClient {
       return update
     case let request as ListWorkloads:
       let (site, cluster) = (try site.snapshot(), try site.snapshot().require(Cluster.self, request.cluster))
-      return SimulatedMonitoring.workloads(of: cluster, machines: machines(cluster, site), in: site)
+      return try SimulatedMonitoring.listing(of: cluster, machines: machines(cluster, site), in: site)
     case let request as GetPodLog:
       let pod = try send(ListWorkloads(cluster: request.cluster)).pods.first { $0.name == request.pod }
       return try pod.map {

@@ -22,7 +22,7 @@ extension ClusterHealth {
     if let unobserved {
       conditions.set(Self.observed, .unknown, reason: "NotObserved", message: unobserved, at: state.now)
     } else {
-      conditions.report(Self.observed, problem: nil, isObserved: true, at: state.now)
+      conditions.report(Self.observed, problem: nil, isObserved: !observed.isBlind, at: state.now)
     }
     let isComplete = !observed.isBlind && unobserved == nil
     let obstacles = observed.obstaclesToRestart.filter { $0.kind == .unusable || $0.isEssential }

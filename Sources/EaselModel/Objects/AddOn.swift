@@ -80,7 +80,7 @@ extension SiteSnapshot {
     }
     return reported.map { addOn in
       var addOn = addOn
-      addOn.status.message = "it was \(addOn.status.phase.words) when the API last responded"
+      addOn.status.message = "it was \(addOn.status.phase.words.lowercased()) when the API last responded"
       addOn.status.phase = .unknown
       return addOn
     }

@@ -19,7 +19,7 @@ extension ListWorkloads: HandledRequest {
     let cluster = try site.require(Cluster.self, cluster)
     guard site.site.spec.simulation == nil else {
       monitor.request(cluster.name)
-      return SimulatedMonitoring.workloads(
+      return try SimulatedMonitoring.listing(
         of: cluster, machines: site.machines.filter { $0.spec.cluster.uid == cluster.uid }, in: site)
     }
     let state = try monitor.listed(cluster, in: site)

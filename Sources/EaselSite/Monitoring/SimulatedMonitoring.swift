@@ -7,11 +7,11 @@ package enum SimulatedMonitoring {
   package static func of(_ clusters: [(cluster: Cluster, machines: [Machine])], in site: SiteSnapshot) -> Monitoring {
     var monitoring = Monitoring()
     for (cluster, machines) in clusters {
-      let workloads = workloads(of: cluster, machines: machines, in: site)
-      if cluster.status.observed?.apiHealthy == false {
-        monitoring.problems[cluster.name] = "the API does not respond"
-      } else {
+      do {
+        let workloads = try listing(of: cluster, machines: machines, in: site)
         monitoring.pods[cluster.name] = PodSummary(of: workloads.pods, version: workloads.version, at: site.now)
+      } catch {
+        monitoring.problems[cluster.name] = error.message
       }
     }
     for machine in clusters.flatMap(\.machines).prefix(Monitoring.nodeLimit) {
@@ -48,6 +48,16 @@ package enum SimulatedMonitoring {
     load.record(usage, history: (minute - Int64(LoadSample.limit)..<minute).map(sample), at: end)
     if isDown { load.record(nil, at: site.now) }
     return load
+  }
+
+  /// The workloads as the cluster's API lists them.
+  package static func listing(of cluster: Cluster, machines: [Machine], in site: SiteSnapshot) throws(EaselError)
+    -> Workloads
+  {
+    guard cluster.status.observed?.apiHealthy != false else {
+      throw EaselError(.failed, .unreachable, "the API does not respond")
+    }
+    return workloads(of: cluster, machines: machines, in: site)
   }
 
   package static func workloads(of cluster: Cluster, machines: [Machine], in site: SiteSnapshot) -> Workloads {
