@@ -25,6 +25,7 @@ struct CommandPageTests {
     for command in commands.sorted() {
       let page = CommandPage(line: "easel \(command)", player.user.app.surroundings)
       #expect(page?.requests.isEmpty == false && page?.title.contains(/--|easel |VALUE/) == false, "\(command)")
+      #expect(page?.title.contains(/one object|another version of/) == false, "\(command)")
     }
     #expect(CommandPage(line: "kubectl get pods", player.user.app.surroundings) == nil)
   }

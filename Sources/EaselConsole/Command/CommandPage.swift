@@ -20,7 +20,7 @@ struct CommandPage {
     let all = CommandCall.split(line).prefix { $0 != "&&" }
     guard all.first == "easel", all.count > 1, let site = surroundings.site else { return nil }
     let words = Array(all.dropFirst())
-    if let page = Self.reading(words, site) {
+    if let page = Self.reading(words, site, surroundings) {
       self = page
     } else if let page = Self.changing(words, site, surroundings) {
       self = surroundings.isReadOnly ? CommandPage(page.title) { [.say(tr("read-only"), isProblem: true)] } : page
@@ -38,7 +38,7 @@ struct CommandPage {
       && value.allSatisfy { $0.isUppercase || "-@".contains($0) }
   }
 
-  private static func reading(_ words: [String], _ site: SiteView) -> CommandPage? {
+  private static func reading(_ words: [String], _ site: SiteView, _ surroundings: Surroundings) -> CommandPage? {
     let names = words.dropFirst().prefix { !$0.hasPrefix("-") }.flatMap { $0.split(separator: "/") }.map(String.init)
     let name = names.last ?? ""
     switch (words[0], names.first) {
@@ -48,6 +48,9 @@ struct CommandPage {
       return CommandPage(tr("Diagnose \(name)")) { [.open(DiagnosisScreen(.cluster(name)))] }
     case ("describe", "cluster") where site.cluster(name) != nil:
       return CommandPage(tr("Open \(name)")) { [.open(ClusterDetailScreen(name))] }
+    case ("describe", let type?):
+      guard let screen = Shortcut.open(words, title: tr("Details of \(name)"), surroundings) else { return nil }
+      return CommandPage(type == "site" ? tr("Show the site's details") : screen.title) { [.open(screen)] }
     case ("logs", let host?) where names.count == 2 && site.host(host) != nil:
       return CommandPage(tr("Read the log of \(name) on \(host)")) {
         [.open(HostDetailScreen(host, tab: .logs, unit: name))]
@@ -141,6 +144,12 @@ struct CommandPage {
     return CommandPage(title) { WorkflowActions.open(command.verb, on: cluster, machine: machine?.name, site) }
   }
 
+  private static func upgradeTitle(of cluster: String, _ words: [String]) -> String {
+    let target = words.drop { !["--version", "--image", "--profile"].contains($0) }.dropFirst().first
+    guard let target, target != "VALUE" else { return tr("Upgrade \(cluster)") }
+    return tr("Upgrade \(cluster) to \(target)")
+  }
+
   /// The verb's form, which asks for the placeholders.
   private static func form(_ advised: [String], _ surroundings: Surroundings) -> CommandPage? {
     let words = advised.map { isPlaceholder($0) ? "VALUE" : $0 == "-f" && advised[0] == "apply" ? "--file" : $0 }
@@ -153,9 +162,11 @@ struct CommandPage {
       let own = CommandCall.split(shortcut.line)
       return objects.isEmpty && !options.isEmpty && own.starts(with: command.path) && options.allSatisfy(own.contains)
     }
+    let subject = objects.joined(separator: " ")
+    let upgrade = command.path == ["upgrade", "cluster"] ? upgradeTitle(of: subject, words) : nil
     let title =
-      shortcut?.binding.help ?? String(command.summary.prefix { $0 != ":" && $0 != ";" })
-      + objects.joined(separator: " ").prefixed(": ")
+      shortcut?.binding.help ?? upgrade
+      ?? String(command.summary.prefix { $0 != ":" && $0 != ";" }) + subject.prefixed(": ")
     return CommandPage(title + (words.contains("VALUE") ? " ..." : "")) {
       Shortcut.open(words, title: title, surroundings).map { [.open($0)] } ?? []
     }

@@ -1,4 +1,4 @@
-internal import EaselModel
+package import EaselModel
 
 extension IntentRules {
   /// After an aborted upgrade the definition has the lowest version, so it alone does not tell what would be a downgrade.
@@ -10,6 +10,13 @@ extension IntentRules {
       .refused, .downgrade,
       "\(newest) already runs on \(list(names)), and Kubernetes cannot be downgraded to \(version)",
       advice: "complete that upgrade: \(easel: "upgrade cluster \(cluster.name) --version \(newest)")")
+  }
+}
+
+extension Cluster {
+  /// The version that completes an interrupted upgrade: the newest of its definition and its machines.
+  package func targetVersion(of machines: [Machine]) -> KubernetesVersion {
+    machines.compactMap { $0.version(above: spec.kubernetesVersion) }.max() ?? spec.kubernetesVersion
   }
 }
 

@@ -25,8 +25,7 @@ enum Reminders {
     if found.isEmpty, let ready = cluster.status.conditions["Ready"], ready.status == .no {
       reminders.append(reminder("it is not ready: \(ready.message.isEmpty ? ready.reason : ready.message)", describe))
     }
-    let defined = cluster.spec.kubernetesVersion
-    let desired = machines.compactMap { $0.version(above: defined) }.max() ?? defined
+    let desired = cluster.targetVersion(of: machines)
     if let lowest = cluster.status.kubernetesVersion, lowest < desired {
       let upgrade = Remedy(easel: "upgrade cluster \(name) --version \(desired)", "upgrades the remaining nodes")
       reminders.append(reminder("some nodes run \(lowest): upgrade to \(desired) again to complete them", upgrade))

@@ -341,6 +341,26 @@ struct OperationScenarios {
     await player.act("open")
     #expect(player.open is DiagnosisScreen && player.shows("apiserver on sim-1 expires at"), "\(player.screen)")
   }
+
+  @Test func `after an upgrade was aborted among the control planes, the form proposes to complete it`() async throws {
+    let (player, site) = try await Player.withCluster(controlPlane: 3, workers: 1)
+    let old = try #require(try site.cluster("edge")).spec.kubernetesVersion
+    await player.go("upgrade edge")
+    let next = player.open.plainForm?.text(of: "version")
+    await player.goOnToPlan()
+    await player.confirmPlan()
+    for _ in 0..<400 where try site.snapshot().machines.allSatisfy({ !$0.differs(from: old) }) { site.advance() }
+    let running = try #require(try site.snapshot().operations.first { !$0.status.phase.isFinal })
+    try site.elsewhere(.abort(operation: running.name))
+    site.finish()
+    await player.look()
+    try #require(try site.cluster("edge")?.spec.kubernetesVersion == old)
+
+    await player.go("upgrade edge")
+    #expect(player.open.plainForm?.text(of: "version") == next, "\(player.screen)")
+    await player.goOnToPlan()
+    #expect(player.plan?.awaitsConfirmation == true, "\(player.screen)")
+  }
 }
 
 /// The site in trouble, which notes what it is asked for and accepts it.

@@ -1,3 +1,4 @@
+internal import EaselEngine
 internal import EaselModel
 internal import EaselSiteAPI
 internal import EaselTerminal
@@ -7,7 +8,9 @@ struct UpgradeScreen: VersionForm {
   private let cluster: Cluster
   var form: Form
   var offer: VersionOffer
-  /// The nodes that an abort or a skip left at another version.
+  /// The newest version that its nodes run.
+  private let reached: KubernetesVersion
+  /// The nodes that an abort or a skip left at an earlier one.
   private let behind: [Machine]
   /// The range of the cluster's profile.
   private let allowed: KubernetesMinors?
@@ -18,7 +21,10 @@ struct UpgradeScreen: VersionForm {
   init(_ cluster: Cluster, _ surroundings: Surroundings) {
     self.cluster = cluster
     offer = VersionOffer(surroundings)
-    behind = surroundings.site?.snapshot.behind(cluster) ?? []
+    reached = cluster.targetVersion(of: surroundings.site?.snapshot.machines.of(cluster.uid) ?? [])
+    var completed = cluster
+    completed.spec.kubernetesVersion = reached
+    behind = surroundings.site?.snapshot.behind(completed) ?? []
     allowed = surroundings.site?.snapshot.profiles.minors(allowedBy: cluster.spec.profiles)
     form = Form([])
     showVersions()
@@ -27,8 +33,8 @@ struct UpgradeScreen: VersionForm {
   private var isChoice: Bool { !offer.catalog.all.isEmpty }
 
   mutating func showVersions() {
-    let unfinished = behind.isEmpty ? nil : cluster.spec.kubernetesVersion
-    let reachable = offer.catalog.upgrades(of: cluster.spec, allowed: allowed)
+    let unfinished = behind.isEmpty && reached == cluster.spec.kubernetesVersion ? nil : reached
+    let reachable = offer.catalog.upgrades(of: cluster.spec, allowed: allowed).filter { $0 > reached }
     let proposed = unfinished ?? offer.catalog.upgradeProposal(for: cluster.spec, allowed: allowed)
     let help =
       tr(
@@ -105,7 +111,7 @@ struct UpgradeScreen: VersionForm {
 
   private var head: [Span] {
     [
-      Span(tr("\(cluster.name) is at "), .heading), Span(cluster.spec.kubernetesVersion.description, .accent),
+      Span(tr("\(cluster.name) is at "), .heading), Span(reached.description, .accent),
     ]
       + (behind.first.map { first in
         let (name, words, count) = (first.name, first.versionWords, behind.count)
