@@ -7,7 +7,14 @@ extension Invocation {
   /// Runs the command after the checks that all verbs share.
   func run() throws {
     try requireWritable()
-    for path in paths(.newFiles) { try SiteFiles.protect(from: path) }
+    for path in paths(.newFiles) {
+      try SiteFiles.protect(from: path)
+      guard !paths(.files).contains(where: { OperatorFile.isSameFile($0, path) }) else {
+        throw EaselError(
+          .refused, .invalidPath, "\(path) is also an input of this command; nothing was written",
+          advice: "choose another file")
+      }
+    }
     try command.run?(self)
   }
 

@@ -16,6 +16,13 @@ package enum OperatorFile {
     "/" + absolute(path).split(separator: "/").joined(separator: "/")
   }
 
+  /// Whether both lead to one regular file, also through links.
+  package static func isSameFile(_ first: String, _ second: String) -> Bool {
+    var (a, b) = (stat(), stat())
+    guard stat(first, &a) == 0, stat(second, &b) == 0 else { return false }
+    return a.st_mode & S_IFMT == S_IFREG && a.st_dev == b.st_dev && a.st_ino == b.st_ino
+  }
+
   /// What a shell would complete a path to: hidden files only where a dot was typed.
   package static func completions(of text: String) -> [String] {
     if text == "~" { return ["~/"] }

@@ -6,10 +6,13 @@ package protocol TextCodable: Codable, CustomStringConvertible {
   static var expectedText: String { get }
   /// Whether a mistyped value can contain a token, so that errors must not repeat it.
   static var mayContainSecret: Bool { get }
+  /// Why a valid value cannot be what the user means; nil for most.
+  var inputProblem: String? { get }
 }
 
 extension TextCodable {
   package static var mayContainSecret: Bool { false }
+  package var inputProblem: String? { nil }
 
   private static func complaint(about text: String) -> String {
     "\(mayContainSecret ? "the value" : "\"\(text)\"") is not \(expectedText)"
@@ -34,6 +37,7 @@ extension TextCodable {
     guard let value = Self(text) else {
       throw EaselError(.usage, .usage, "--\(option): \(Self.complaint(about: text))")
     }
+    if let problem = value.inputProblem { throw EaselError(.usage, .usage, "--\(option): \(problem)") }
     self = value
   }
 }

@@ -10,6 +10,8 @@ struct GuardTests {
       #expect(run.status == 3 && run.errors.contains("without --read-only"), "\(line)")
     }
     try await site.output(of: "--read-only delete cluster edge --dry-run")
+    try await site.output(of: "--read-only scale edge --workers 0 --dry-run")
+    #expect(try await site.output(of: "--read-only cluster list").contains("Running"))
     #expect(try await site.output(of: "--read-only get clusters").contains("Running"))
   }
 
@@ -37,5 +39,26 @@ struct GuardTests {
     try await site.output(of: "create cluster edge --workers 0 --version 1.33.4 --yes --wait")
     try await site.output(of: "site set --downloads forbid")
     #expect(try await site.output(of: "create cluster shop --workers 0 --dry-run").contains("v1.33."))
+  }
+
+  @Test func `no output replaces an input of the same command`() async throws {
+    let site = try await TestSite.simulated(hosts: 1)
+    let file = site.parent + "/passphrase"
+    try "a long passphrase".write(toFile: file, atomically: false, encoding: .utf8)
+    let run = try await site.easel("site", "backup", "\(site.parent)/./passphrase", "--passphrase-file", file)
+    #expect(run.status == 3 && run.errors.contains("also an input"))
+    #expect(try String(contentsOfFile: file, encoding: .utf8) == "a long passphrase")
+  }
+
+  @Test func `an address that is shown without its token replaces no receiver`() async throws {
+    let site = try await TestSite.simulated(hosts: 1)
+    let run = try await site.easel("site", "set", "--notify", "http://127.0.0.1:1/...")
+    #expect(run.status == 2 && run.errors.contains("without its token"))
+  }
+
+  @Test func `a missing folder for copies is named at once`() async throws {
+    let site = try await TestSite.simulated(hosts: 1)
+    let run = try await site.easel("site", "set", "--backup-to", site.parent + "/missing")
+    #expect(run.status == 0 && run.errors.contains("/missing does not exist"))
   }
 }

@@ -63,4 +63,20 @@ extension TerminalCycleTests {
       try expect($0, "From now on:")
     }
   }
+
+  @Test func `a missing folder for copies is created on request`() throws {
+    let folder = "/tmp/easel-copies-\(UUID().uuidString.prefix(8))"
+    defer { try? FileManager.default.removeItem(atPath: folder) }
+    try withSite("copies-folder") { terminal in
+      try terminal.type(":site set --backup-to \(folder)")
+      try terminal.press("Enter", "C-n")
+      try expect(terminal, "This will change")
+      try terminal.press("Tab", "Enter")
+      try expect(terminal, "does not exist")
+      #expect(!FileManager.default.fileExists(atPath: folder))
+      try terminal.press("Tab", "Enter")
+      try expect(terminal, "Type its last group")
+      #expect(FileManager.default.fileExists(atPath: folder))
+    }
+  }
 }

@@ -158,3 +158,8 @@ class SecretTests(unittest.TestCase):
         ]:
             self.assertNotIn(MARK, fleet.hq(line + MARK, status=None))
         self.assertIn("later sites can still", fleet.hq("seal edge lyon --remove reg.example.registry-login"))
+
+    def test_a_receiver_that_is_given_as_shown_keeps_its_token(self):
+        self.assertIn("http://127.0.0.1:1/...", self.fleet.hq(f"notify --to {RECEIVERS[0]}"))
+        self.fleet.hq("notify --to http://127.0.0.1:1/... --to /bin/true")
+        self.assertEqual((self.fleet.clone / ".git/receivers").read_text().split(), [RECEIVERS[0], "/bin/true"])

@@ -7,26 +7,33 @@ struct ArgumentParser {
 
   /// Parses the arguments after the program name, in any spelling. The declared one takes precedence.
   func parse(_ words: [String]) throws -> Invocation {
-    let (leading, options) = split(words)
+    let (flags, leading, options) = split(words)
     let hasFleet = options.prefix { $0 != "--" }.contains { $0 == "--fleet" || $0.hasPrefix("--fleet=") }
-    if hasFleet, let declared = grammar.declaredForFleet(leading) { return try parseDeclared(declared + options) }
+    if hasFleet, let declared = grammar.declaredForFleet(leading) {
+      return try parseDeclared(flags + declared + options)
+    }
     var invocation: Invocation
     do { invocation = try parseDeclared(words) } catch {
       guard let declared = grammar.declared(leading) else { throw error }
-      invocation = try parseDeclared(declared + options)
+      invocation = try parseDeclared(flags + declared + options)
     }
     invocation.arguments = grammar.addingType(to: invocation.arguments, of: invocation.command)
     return invocation
   }
 
-  /// Separates the plain words before the command's first own option from all the rest.
-  private func split(_ words: [String]) -> (leading: [String], options: [String]) {
+  /// Separates the plain words before the command's first own option from the root's flags before them, and from all the rest.
+  private func split(_ words: [String]) -> (flags: [String], leading: [String], options: [String]) {
+    var flags: [String] = []
     var leading: [String] = []
     var options: [String] = []
     var rest = words[...]
     while let word = rest.popFirst() {
       guard word.hasPrefix("-") else {
         leading.append(word)
+        continue
+      }
+      if leading.isEmpty, root.options.contains(where: { $0.value == nil && word == "--\($0.name)" }) {
+        flags.append(word)
         continue
       }
       options.append(word)
@@ -37,7 +44,7 @@ struct ArgumentParser {
       guard let global else { break }
       if global.value != nil, name == word, let value = rest.popFirst() { options.append(value) }
     }
-    return (leading, options + rest)
+    return (flags, leading, options + rest)
   }
 
   /// Parses the spelling that help shows. Options can be anywhere; `--` ends them.

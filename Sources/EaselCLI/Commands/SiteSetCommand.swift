@@ -1,4 +1,6 @@
+import EaselAppliance
 import EaselConsole
+import EaselContent
 import EaselModel
 import EaselSiteAPI
 
@@ -50,6 +52,7 @@ let siteSetCommand = CommandDefinition(
     throw invocation.usage("easel site set needs --content DIR, --backup-to TARGET or another option")
   }
   let console = Terminal.embedded
+  try checkTargetFolders(invocation)
   if let console, let key = unattended?.recoveryKey, console.ask(.recoveryKey(key)) == nil {
     throw EaselError(.interrupted, .notConfirmed, "the recovery key was not kept; nothing was changed")
   }
@@ -61,6 +64,21 @@ let siteSetCommand = CommandDefinition(
   Terminal.out(
     "\nThe recovery key is: \(key.text)\n\nKeep it away from this site. It is shown only now, and no copy can be restored without it."
   )
+}
+
+/// The engine creates no folder for copies, as its disk may not be mounted. The console offers to, and a script gets a warning.
+private func checkTargetFolders(_ invocation: Invocation) throws {
+  guard invocation.site.url == nil else { return }
+  let known = try invocation.snapshot.site.spec.backupTargets ?? []
+  for target in invocation.all("backup-to").compactMap({ BackupTarget($0) }) where !known.contains(target) {
+    guard case .folder(let path) = target.location, !TextFile.exists(path) else { continue }
+    guard Terminal.embedded != nil else {
+      Terminal.err("warning: \(path) does not exist; no copy arrives there until you create or mount it")
+      continue
+    }
+    try confirm("\(path) does not exist. If it belongs on another disk, cancel and mount that first. Create it?")
+    try makeFolder(path)
+  }
 }
 
 /// What the options of `SiteSetting` ask for.

@@ -21,12 +21,18 @@ package struct FleetNotifier {
 
   package init(_ fleet: Fleet) { self.fleet = fleet }
 
-  package var receivers: [Receiver] {
-    (TextFile.read(receiversFile) ?? "").split(whereSeparator: \.isNewline).compactMap { Receiver(String($0).trimmed) }
+  package var receivers: [Receiver] { receiverTexts.compactMap { Receiver($0) } }
+
+  private var receiverTexts: [String] {
+    (TextFile.read(receiversFile) ?? "").split(whereSeparator: \.isNewline).map { String($0).trimmed }
   }
 
-  /// - Parameter texts: each must be a receiver.
-  package func setReceivers(_ texts: [String]) throws {
+  /// - Parameter given: each must be a receiver. One that is written as it is shown, without its token, stays as it is.
+  package func setReceivers(_ given: [String]) throws {
+    var stored = receiverTexts
+    let texts = given.map { text in
+      stored.firstIndex { Receiver($0)?.description == text }.map { stored.remove(at: $0) } ?? text
+    }
     for text in texts { _ = try Receiver(option: "to", text) }
     try TextFile.write(texts.map { $0 + "\n" }.joined(), to: receiversFile, mode: 0o600)
   }

@@ -19,6 +19,9 @@ package struct Receiver: TextCodable, Sendable, Hashable, CustomReflectable {
   package func encode(to encoder: any Encoder) throws { try text.encode(to: encoder) }
 
   package var description: String { hasSecret ? origin + "/..." : text }
+  package var inputProblem: String? {
+    hasSecret && text == description ? "\(text) is how Easel shows an address without its token; give all of it" : nil
+  }
   package var customMirror: Mirror { Mirror(self, children: [:]) }
 
   package var kind: Kind {
