@@ -125,4 +125,20 @@ struct OverviewTests {
       #expect(player.shows("[x] \(step)"), "\(player.screen)")
     }
   }
+
+  @Test func `the form for an adoption has values that a simulated site accepts`() async throws {
+    let (player, _) = try await Player.withSample { $0.commandLine = EmbeddedCommandLine(site: SiteSession()) }
+    await player.act("site.adopt-cluster")
+    #expect(["NAME", "via"].map { player.open.plainForm?.text(of: $0) } == ["legacy-1", "legacy-1-cp"])
+  }
+
+  @Test func `the palette finds a cluster's action while no cluster is selected`() async throws {
+    let (player, _) = try await Player.withSample { $0.commandLine = EmbeddedCommandLine(site: SiteSession()) }
+    await player.press(.c("5"), .c("a"))
+    #expect(!player.shows("Restore a volume"))
+    await player.type("restore a volume")
+    #expect(player.user.app.menu?.items.map(\.group) == ["sample"])
+    await player.press(.enter)
+    #expect(player.shows("[Volumes]"), "\(player.screen)")
+  }
 }

@@ -22,6 +22,11 @@ extension EmbeddedCommandLine {
         known.proposed[setting.name] = setting.get(spec)
       }
     }
+    if command.name == "adopt cluster", site.site.spec.simulation != nil {
+      // Such a site finds a cluster behind any new name.
+      let name = (1...).lazy.map { "legacy-\($0)" }.first { site.clusters.first(named: $0) == nil } ?? ""
+      known.proposed = ["NAME": [name], "via": ["\(name)-cp"]]
+    }
     for definition in rootCommand.command(at: command.path)?.valueDefinitions ?? [] {
       // The name of something new is none of those that exist.
       if definition is ArgumentDefinition, command.path.contains(where: ["create", "add", "init"].contains) {

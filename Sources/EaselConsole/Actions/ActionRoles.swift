@@ -27,6 +27,11 @@ extension Surroundings {
     return user.role < role ? role.requirement : nil
   }
 
+  /// Why this user or this console may not run an action.
+  func blocker(of binding: Binding) -> String? {
+    missingRole(for: binding.action) ?? (binding.changes && isReadOnly ? tr("read-only") : nil)
+  }
+
   /// The message for a key or a word of such an action.
   func refusal(of action: ActionID) -> String? {
     missingRole(for: action).map { tr("this \($0); you are \(site?.details.user?.title ?? "")") }

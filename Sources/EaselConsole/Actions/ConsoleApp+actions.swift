@@ -60,6 +60,9 @@ extension ConsoleApp {
   mutating func perform(_ action: ActionID) -> [ConsoleEffect] {
     let number = stack[stack.count - 1].number
     let surroundings = surroundings
+    if let other = UnselectedAction(action) {
+      return run(ObjectActions.requests(other.action, on: other.subject, surroundings), from: number)
+    }
     if let subject = top.subject, isOfObject(action, subject), !isOfScreen(action) {
       return run(ObjectActions.requests(action, on: subject, marked: marks, surroundings), from: number)
     }
@@ -85,17 +88,17 @@ extension ConsoleApp {
     }
     let items = entries.map { entry in
       let action = entry.binding.action
-      let readOnly = entry.binding.changes && environment.isReadOnly ? tr("read-only") : nil
       var item = Menu.Item(
         action, entry.binding.help, key: keys.keys(for: action).first,
-        disabledReason: surroundings.missingRole(for: action) ?? readOnly ?? entry.refusal?.reason)
+        disabledReason: surroundings.blocker(of: entry.binding) ?? entry.refusal?.reason)
       item.group = entry.group.title
       item.isDestructive = entry.group == .destructive
       return item
     }
-    let hasOtherActions = environment.hasSite && ![.cluster, .machine].contains(top.subject?.kind)
-    let noMatch = hasOtherActions ? tr("no action matches; a selected cluster has more") : tr("no action matches")
-    return .palette(paletteTitle, items, placeholder: tr("type to filter"), noMatch: noMatch)
+    let hasCluster = [.cluster, .machine].contains(top.subject?.kind)
+    return .palette(
+      paletteTitle, items, fallbacks: hasCluster || top.isFlow ? [] : UnselectedAction.items(surroundings),
+      placeholder: tr("type to filter"), noMatch: tr("no action matches"))
   }
 
   private struct PaletteEntry {

@@ -120,7 +120,7 @@ extension Cluster {
         return (tr("etcd degraded"), EtcdHealth(status.observed).margin > 0 ? .warning : .critical)
       }
       if !bad.isEmpty || status.phase == .failed { return (tr("Degraded"), .warning) }
-      return isPaused ? (tr("Paused"), .info) : (tr("Running"), .ok)
+      return isPaused ? (tr("Paused"), .info) : (isWatched ? tr("Watched") : tr("Running"), .ok)
     default: return (Words.word(status.phase), .info)
     }
   }

@@ -66,9 +66,11 @@ package enum SimulatedFleet {
       (report.order.digest, report.order.state, report.byStick) = (
         order.digest, .applied, number % 20 == 0 && number % 47 != 0
       )
+      let hasDeadHost = number % 61 == 0
       report.clusters = try order.clusters().map { defined in
         var cluster = defined
-        (cluster.status.phase, cluster.status.kubernetesVersion) = (.running, cluster.spec.kubernetesVersion)
+        cluster.status.phase = hasDeadHost ? .failed : .running
+        cluster.status.kubernetesVersion = cluster.spec.kubernetesVersion
         cluster.status.backedUpAt = report.at.adding(seconds: -Double(number * 601 % 86_400))
         return SiteReport.ClusterState(cluster)
       }
@@ -80,7 +82,7 @@ package enum SimulatedFleet {
             cause: "DiskFull", severity: "warning", summary: "shop: the disk of host1 is full",
             remedies: ["easel repair cluster shop"]))
       }
-      if number % 61 == 0 {
+      if hasDeadHost {
         report.findings.append(
           .init(
             cause: "HostDown", severity: "critical", summary: "shop: host1 does not respond",

@@ -75,7 +75,8 @@ extension FleetSession {
     guard !sites.isEmpty else {
       let reason =
         selected.isEmpty
-        ? "no accepted site is selected" : "no selected site has a cluster in its order that can move to \(target)"
+        ? selector.map { "no accepted site has labels that match \($0.text)" } ?? "the fleet has no accepted site"
+        : "no selected site has a cluster in its order that can move to \(target)"
       throw EaselError(
         .refused, .invalidRollout, reason,
         advice: selected.isEmpty || target.image != nil ? "" : "boxes get their Kubernetes with --image")

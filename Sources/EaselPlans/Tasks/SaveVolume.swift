@@ -68,8 +68,8 @@ extension TaskDefinition<SaveVolumeInput, SaveVolumeResult> {
       guard let backup = result.backup else { return }
       status.add(Record(backup))
       let message =
-        "volume \(volume.title) (\(backup.status.sizeBytes.asBytes)) was copied \(backup.spec.mode.words) "
-        + "to \(backup.status.targets.joined(separator: ", "))"
+        "volume \(volume.title) (\(backup.status.sizeBytes.asBytes)) was copied "
+        + "to \(backup.status.targets.joined(separator: ", ")) \(backup.spec.mode.words)"
       status.clusterEvent("VolumeSaved", message)
     })
 }

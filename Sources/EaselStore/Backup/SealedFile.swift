@@ -215,7 +215,7 @@ final class SealedFileReader {
       guard isFirst else { throw Self.damaged(path, "it was changed or truncated") }
       throw EaselError(
         .refused, .wrongPassphrase,
-        "opening \(path): the passphrase is wrong, or the file's header was changed",
+        "opening \(path): the passphrase is wrong, or the file was changed or truncated",
         advice: "try again; nothing was restored")
     }
     (header, isFirst, isLast, block) = ([], false, tag == SealedFile.lastTag, opened[...])

@@ -5,16 +5,20 @@ extension Menu {
 
     package internal(set) var text = ""
     let all: [Item]
+    let fallbacks: [Item]
     let placeholder: String
     let noMatch: String
   }
 
   /// - Parameters:
+  ///   - fallbacks: searched only if none of the items matches.
   ///   - placeholder: shown until something is typed.
   ///   - noMatch: shown in place of an empty list.
-  package static func palette(_ title: String, _ items: [Item], placeholder: String, noMatch: String) -> Menu {
+  package static func palette(
+    _ title: String, _ items: [Item], fallbacks: [Item] = [], placeholder: String, noMatch: String
+  ) -> Menu {
     var menu = Menu(title, items)
-    menu.search = Search(all: items, placeholder: placeholder, noMatch: noMatch)
+    menu.search = Search(all: items, fallbacks: fallbacks, placeholder: placeholder, noMatch: noMatch)
     return menu
   }
 
@@ -46,11 +50,13 @@ extension Menu {
     search?.text = text
     let words = text.lowercased().split(separator: " ")
     func hasKey(_ item: Item) -> Bool { item.key?.typed.map(String.init) == text }
-    items = all.filter { item in
+    func matches(_ item: Item) -> Bool {
       let name = item.action.rawValue.split(separator: ".").last ?? ""
       let terms = "\(item.group) \(item.label) \(name)".lowercased()
       return hasKey(item) || words.allSatisfy { terms.contains($0) }
     }
+    items = all.filter(matches)
+    if items.isEmpty { items = search?.fallbacks.filter(matches) ?? [] }
     let best =
       items.firstIndex(where: hasKey) ?? items.firstIndex { $0.label.lowercased().hasPrefix(text.lowercased()) }
       ?? items.firstIndex { $0.disabledReason == nil }
@@ -59,7 +65,9 @@ extension Menu {
 
   /// The width and the top edge follow from all items, so that nothing moves while the user types.
   mutating func drawPalette(_ search: Search, on canvas: Canvas) {
-    func widest(_ text: (Item) -> String) -> Int { search.all.map { CellText.width(of: text($0)) }.max() ?? 0 }
+    func widest(_ text: (Item) -> String) -> Int {
+      (search.all + search.fallbacks).map { CellText.width(of: text($0)) }.max() ?? 0
+    }
     let keyX = canvas.width < 60 ? 2 : widest(\.group) + 4
     let labelX = keyX + widest { $0.key?.label ?? "" } + 2
     let textWidth = widest { "\($0.label)  \($0.disabledReason ?? "")" }
