@@ -79,4 +79,25 @@ extension TerminalCycleTests {
       #expect(FileManager.default.fileExists(atPath: folder))
     }
   }
+
+  @Test func `a setting that someone else has changed under a form is not replaced unseen`() throws {
+    let signal = FileManager.default.temporaryDirectory.appending(path: "easel-\(UUID().uuidString)").path
+    defer { for suffix in ["", ".done"] { try? FileManager.default.removeItem(atPath: signal + suffix) } }
+    func command(_ easel: String) -> String {
+      let wait = "for i in $(seq 600); do test -e \(signal) && break; sleep 0.1; done"
+      let other = "\(wait); \(easel) site set --notify /bin/false; touch \(signal).done"
+      return "\(easel) site init --simulated 2 >/dev/null; (\(other)) >/dev/null 2>&1 & \(easel)"
+    }
+    try open("meanwhile", command: command, first: "SIMULATED") { terminal in
+      try terminal.type(":site set --notify /bin/true")
+      try terminal.press("Enter", "C-n")
+      try expect(terminal, "nobody  ->  /bin/true")
+      try Data().write(to: URL(filePath: signal))
+      for _ in 0..<600 where !FileManager.default.fileExists(atPath: signal + ".done") { usleep(100_000) }
+      try terminal.press("Tab", "Enter")
+      try expect(terminal, "/bin/false  ->  /bin/true")
+      try terminal.press("Tab", "Enter")
+      try expect(terminal, "From now on:")
+    }
+  }
 }

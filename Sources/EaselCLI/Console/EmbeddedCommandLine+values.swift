@@ -9,6 +9,10 @@ import EaselTerminal
 
 /// Finds the current values and the choices for the console's forms.
 extension EmbeddedCommandLine {
+  struct Outdated: Error {
+    let current: [String: [String]]
+  }
+
   /// A longer list helps nobody, and any other name can still be typed.
   private static let suggestionLimit = 200
 
@@ -35,6 +39,16 @@ extension EmbeddedCommandLine {
       known.suggestions[definition.name] = suggestions(for: definition, subject: subject ?? "", in: site)
     }
     return known
+  }
+
+  /// A form sends the whole value of a setting, so it would undo what someone else has made of it.
+  func requireUnchanged(_ replaced: ReplacedValues) throws {
+    var current = lookUpValues(of: replaced.command, subject: replaced.subject).current
+    if site.fleet == nil {
+      let snapshot = try site.send(GetSnapshot()).snapshot
+      current.merge(currentValues(of: replaced.command.name, subject: replaced.subject ?? "", in: snapshot)) { $1 }
+    }
+    if replaced.values.contains(where: { current[$0.key] != $0.value }) { throw Outdated(current: current) }
   }
 
   private func currentValues(of verb: String, subject: String, in site: SiteSnapshot) -> [String: [String]] {

@@ -70,6 +70,7 @@ struct EmbeddedCommandLine: CommandLineRunner {
     do {
       var invocation = try ArgumentParser(root: rootCommand).parse(words)
       invocation.site = site
+      try session.replaced.map(requireUnchanged)
       let (read, written) = (
         invocation.paths(.files), invocation.paths(.newFiles) + (session.outputPath.map { [$0] } ?? [])
       )
@@ -91,6 +92,8 @@ struct EmbeddedCommandLine: CommandLineRunner {
       end = .finished(note: note)
     } catch let proposal as Proposal {
       end = .proposed(proposal)
+    } catch let outdated as Outdated {
+      end = .outdated(current: outdated.current)
     } catch is Ending {
       end = .foundProblems
     } catch {

@@ -66,6 +66,12 @@ struct CommandForm {
     }
   }
 
+  mutating func replaceCurrentValues(by current: [String: [String]]) {
+    var values = known
+    values.current = current
+    take(values, adding: false)
+  }
+
   /// The command for the input; nil if a field is wrong, which is then marked.
   mutating func read() -> CommandCall? {
     var call = given
@@ -110,6 +116,12 @@ struct CommandForm {
         label: parameter.label, old: current(parameter).map(parameter.words),
         new: parameter.words(for: parameter.shown(values)))
     }
+  }
+
+  /// Nil if the command replaces no known value.
+  func replacedValues(in call: CommandCall) -> ReplacedValues? {
+    let values = known.current.filter { call.values[$0.key]?.isEmpty == false }
+    return values.isEmpty ? nil : ReplacedValues(command: call.command, subject: subject, values: values)
   }
 
   /// Marks the field that an error names; false if it names none.

@@ -28,7 +28,8 @@ extension CommandScreen {
 
   mutating func start(_ surroundings: Surroundings) -> [Request] {
     guard let runner = surroundings.environment.commandLine else { return [] }
-    let session = CommandSession(outputPath: outputPath, isReadOnly: surroundings.isReadOnly)
+    let session = CommandSession(
+      outputPath: outputPath, isReadOnly: surroundings.isReadOnly, replaced: input.replacedValues(in: call))
     self.session = session
     state = CommandSession.State()
     confirmedLength = 0
@@ -94,6 +95,10 @@ extension CommandScreen {
         log, .replace(result([[Span(tr("Done.") + note.prefixed(" "), .ok)], []] + now)),
         .say("$ " + commandText, isProblem: false),
       ]
+    case .outdated(let current):
+      input.replaceCurrentValues(by: current)
+      let warning = tr("someone else has changed a value meanwhile, so nothing was applied; compare it with yours")
+      return [.say(warning, isProblem: true)] + submit(surroundings)
     case .foundProblems: return [.replace(result([[Span(tr("It found problems."), .critical)], []]))]
     case .failed(let error): return requests(after: error, surroundings)
     case .proposed(let proposal):

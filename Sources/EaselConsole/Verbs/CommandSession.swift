@@ -14,6 +14,14 @@ package struct Proposal: Error {
   }
 }
 
+/// The old values of the settings that a command replaces, as its form knew them.
+package struct ReplacedValues: Sendable {
+  package let command: Command
+  package let subject: String?
+  /// By the names of the parameters.
+  package let values: [String: [String]]
+}
+
 /// What stands between a running command and its page: its output, its questions, and its end.
 package final class CommandSession: Sendable {
   package enum End: Sendable {
@@ -23,6 +31,8 @@ package final class CommandSession: Sendable {
     case foundProblems
     case failed(EaselError)
     case proposed(Proposal)
+    /// It has not run, because a value that it would replace has changed.
+    case outdated(current: [String: [String]])
   }
 
   package enum Question: Sendable {
@@ -50,8 +60,14 @@ package final class CommandSession: Sendable {
   /// The file that gets the output.
   package let outputPath: String?
   package let isReadOnly: Bool
+  /// The command must not run if one of these has changed.
+  package let replaced: ReplacedValues?
 
-  init(outputPath: String?, isReadOnly: Bool) { (self.outputPath, self.isReadOnly) = (outputPath, isReadOnly) }
+  init(outputPath: String?, isReadOnly: Bool, replaced: ReplacedValues? = nil) {
+    self.outputPath = outputPath
+    self.isReadOnly = isReadOnly
+    self.replaced = replaced
+  }
 
   package var output: String { state.withLock { $0.output } }
   package var isCancelled: Bool { state.withLock { $0.isCancelled } }

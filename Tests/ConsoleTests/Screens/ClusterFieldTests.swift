@@ -129,4 +129,18 @@ struct ClusterFieldTests {
         && settings.loginSecrets == ["registry.example.registry-login"])
     #expect(site.secrets.withLock { $0["edge"] } == Set(settings.loginSecrets))
   }
+
+  @Test func `the plan of a section has the stored value and the new one`() async throws {
+    let (player, site) = try await Player.withCluster()
+    await player.go("cluster edge")
+    await player.act("cluster.windows")
+    await player.fill("maintenance.patchCommand", "mine")
+    var spec = try #require(try site.cluster("edge")).spec
+    spec.maintenance.patchCommand = "theirs"
+    try site.elsewhere(.changeCluster(name: "edge", spec: spec, expecting: nil))
+    site.finish()
+    await player.look()
+    await player.act("form.next")
+    #expect(player.shows("Patch command   theirs  ->  mine"), "\(player.screen)")
+  }
 }

@@ -104,16 +104,27 @@ struct ClusterSectionScreen: FormScreen {
     return changes
   }
 
+  /// The old values are those that are stored now, as someone else may have changed them since the form opened.
+  private func oldAndNewValues(_ site: SiteView) -> [[Span]] {
+    let stored = (site.cluster(cluster.name) ?? cluster).spec.json
+    func words(_ text: String) -> String { text.trimmed.isEmpty ? tr("none") : text.trimmed }
+    let changes = section.fields.filter { form.text(of: $0.path) != initial.text(of: $0.path) }.map { field in
+      let old = field.syntax.text(of: section.value(field.path, in: stored))
+      return ValueChange(
+        label: field.label, old: isNew || field.syntax == .file ? nil : words(old),
+        new: words(form.text(of: field.path)))
+    }
+    return changes.isEmpty ? [] : [[Span(tr("This will change:"), .heading)]] + changes.lines() + [[]]
+  }
+
   mutating func perform(_ action: ActionID, _ surroundings: Surroundings) -> [Request] {
     if action == "form.clear" { return startOver() }
     guard action == "form.next", let site = surroundings.site else { return [] }
     do {
-      return [
-        .open(
-          PlanScreen(
-            try changes(site, surroundings.files), title: tr("Change \(cluster.name)"), confirm: tr("Change"), tab: tab)
-        )
-      ]
+      let changes = try changes(site, surroundings.files)
+      let plan = PlanScreen(
+        changes, title: tr("Change \(cluster.name)"), confirm: tr("Change"), tab: tab, preface: oldAndNewValues(site))
+      return [.open(plan)]
     } catch {
       if form[error.path] == nil {
         problem = error.text
