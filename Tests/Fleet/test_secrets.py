@@ -163,3 +163,5 @@ class SecretTests(unittest.TestCase):
         self.assertIn("http://127.0.0.1:1/...", self.fleet.hq(f"notify --to {RECEIVERS[0]}"))
         self.fleet.hq("notify --to http://127.0.0.1:1/... --to /bin/true")
         self.assertEqual((self.fleet.clone / ".git/receivers").read_text().split(), [RECEIVERS[0], "/bin/true"])
+        self.fleet.hq(f"notify --to {RECEIVERS[0]} --to {RECEIVERS[0]}2")
+        self.assertIn("without its token", self.fleet.hq("notify --to http://127.0.0.1:1/...", status=2))

@@ -82,9 +82,6 @@ extension Command.Parameter {
       if let unit = field.unit, values.contains(where: { unit.count(in: $0) ?? -1 < 0 }) {
         throw EaselError(.usage, .usage, "enter a time in whole \(unit.rawValue), such as \(field.example)")
       }
-      if let masked = values.first(where: { $0.hasSuffix("/...") }) {
-        throw EaselError(.usage, .usage, "a part of \(masked) is hidden: enter the whole address")
-      }
       try field.check?(values.map(definition.canonical))
     }
   }

@@ -29,10 +29,10 @@ package struct FleetNotifier {
 
   /// - Parameter given: each must be a receiver. One that is written as it is shown, without its token, stays as it is.
   package func setReceivers(_ given: [String]) throws {
-    var stored = receiverTexts
-    let texts = given.map { text in
-      stored.firstIndex { Receiver($0)?.description == text }.map { stored.remove(at: $0) } ?? text
-    }
+    // Of several that look alike, nobody can tell which one was left out.
+    var kept = Dictionary(grouping: receiverTexts) { Receiver($0)?.description ?? $0 }
+      .filter { shown, stored in given.count { $0 == shown } == stored.count }
+    let texts = given.map { kept[$0]?.removeFirst() ?? $0 }
     for text in texts { _ = try Receiver(option: "to", text) }
     try TextFile.write(texts.map { $0 + "\n" }.joined(), to: receiversFile, mode: 0o600)
   }
