@@ -30,7 +30,10 @@ package struct FleetFeed: Sendable {
     for (mark, own) in byMark { counts[mark] = own.count }
     var mildest: [String: SiteMark] = [:]
     for site in sites { for cause in site.causes { mildest[cause] = SiteMark(site) } }
-    findings = FindingGroup.all(of: sites).map { .init(group: $0, mark: mildest[$0.cause] ?? .warning) }
+    let groups = FindingGroup.all(of: sites).map {
+      FleetLists.FindingRow(group: $0, mark: mildest[$0.cause] ?? .warning)
+    }
+    findings = groups.filter { $0.mark == .critical } + groups.filter { $0.mark != .critical }
     maps = SiteMap.all(of: sites)
     versions = [
       VersionBar("Kubernetes", sites.flatMap(\.versions)),
@@ -53,11 +56,12 @@ package struct FleetFeed: Sendable {
     ].compactMap(\.self)
     if !alarms.isEmpty { return Span(" !! \(alarms.joined(separator: ", ")) ", .alert) }
     if case let count = counts.troubled, count > 0 {
-      return Span(
-        "! " + tr(count, one: "\(count) site needs attention", other: "\(count) sites need attention"), .warning)
+      let text = tr(count, one: "\(count) site needs attention", other: "\(count) sites need attention")
+      return Span(" ! \(text) ", Style(.warning, .reverse))
     }
     if sites.isEmpty { return Span(tr("no sites yet"), .muted) }
-    return counts[.healthy] == sites.count ? Span(tr("all well"), .ok) : Span(counts.text, .info)
+    return counts[.healthy] == sites.count
+      ? Span(" \(tr("all well")) ", Style(.ok, .reverse)) : Span(counts.text, .info)
   }
 
   /// Where the rollout is, and what to press.

@@ -68,7 +68,7 @@ struct EtcdHealth: Sendable {
   var sentence: String {
     switch margin {
     case _ where !isKnown: tr("unknown: no member could be asked")
-    case ..<0: tr("quorum is lost: \(healthy) of \(voters) members respond, \(needed) are needed")
+    case ..<0: tr("quorum is lost: \(healthy) of \(voters) members are healthy, \(needed) are needed")
     case 0 where voters <= 1: tr("a single member: its loss stops the cluster")
     case 0: tr("no further member may fail")
     default: tr(margin, one: "tolerates the loss of \(margin) member", other: "tolerates the loss of \(margin) members")

@@ -25,6 +25,10 @@ package struct Choice: Sendable {
   package var allowsSeveral: Bool
   /// Whether it takes one line, in which Left, Right and Space choose.
   package var isInline = false
+  /// Whether typing a name moves to its entry.
+  package var isSearchable = false
+  /// The letters that were typed since the last other key.
+  private var typed = ""
   /// Whether the selection was moved since the list got the focus.
   private var hasMoved = false
 
@@ -40,6 +44,8 @@ package struct Choice: Sendable {
 
   /// The arrows move, and Space or a digit chooses. Returns whether the key was used.
   package mutating func handle(_ key: Key) -> Bool {
+    if isSearchable, search(key) { return true }
+    typed = ""
     if let digit = key.typed?.wholeNumberValue, let index = index(of: digit) {
       scroll.selected = index
       choose()
@@ -57,6 +63,22 @@ package struct Choice: Sendable {
     return true
   }
 
+  /// Moves to the first entry that begins with the typed text, or else contains it. Returns whether the key was used.
+  private mutating func search(_ key: Key) -> Bool {
+    guard let character = key.typed, character.isLowercase || !typed.isEmpty && character != " " else { return false }
+    for text in [typed + String(character), String(character)] {
+      guard
+        let index = options.firstIndex(where: { $0.label.hasPrefix(text) })
+          ?? options.firstIndex(where: { $0.label.contains(text) })
+      else { continue }
+      typed = text
+      scroll.selected = index
+      hasMoved = true
+      break
+    }
+    return true
+  }
+
   /// Chooses the entry that the user has moved to, if only one can be chosen. Returns whether the value has changed.
   mutating func accept() -> Bool {
     let before = chosen
@@ -67,6 +89,7 @@ package struct Choice: Sendable {
   /// Puts the selection back on the chosen entry.
   mutating func loseFocus() {
     hasMoved = false
+    typed = ""
     if !allowsSeveral { scroll.selected = options.firstIndex { chosen.contains($0.id) } ?? 0 }
   }
 

@@ -48,15 +48,17 @@ struct PictureTests {
   private func addSample(to gallery: Gallery, isBroken: Bool) async throws {
     let drafts = try TemporaryFolder()
     defer { withExtendedLifetime(drafts) {} }
+    let deadHosts = isBroken ? ["sim-2", "sim-3"] : []
     let (player, site) = try await Player.withSample(size: Player.laptop, hosts: 12) { environment in
       environment.fake.reply = { request in
-        request is CheckNetwork ? ["gateway", "DNS", "time"].map { NetworkCheck($0, .ok, "simulated") } : nil
+        guard let check = request as? CheckNetwork, !deadHosts.contains(check.host) else { return nil }
+        return ["gateway", "DNS", "time"].map { NetworkCheck($0, .ok, "simulated") }
       }
       environment.files = LocalFiles(site: environment.client, draftFolder: drafts.path)
       environment.commandLine = EmbeddedCommandLine(site: SiteSession(FakeBackend(client: environment.client)))
       environment.blocking = { work in Thread.detachNewThread(work) }
     }
-    if isBroken { for host in ["sim-2", "sim-3"] { await player.kill(host, on: site) } }
+    for host in deadHosts { await player.kill(host, on: site) }
     try await gallery.explore(player)
     for (name, key): (String, Key) in [("palette", .c("a")), ("go to", .c(":")), ("commands", .c("@"))] {
       let next = Player(copying: player)
@@ -114,7 +116,6 @@ struct PictureTests {
       command, list, differences,
       UpgradeImageScreen(cluster, surroundings), ProfileFolderScreen(folder),
       AddOnLogScreen("logs", of: "sample"),
-
     ]
   }
 

@@ -178,6 +178,10 @@ struct ProfileTabScenarios {
     await player.focus("packs")
     await player.press(.down, .down, .space, .up, .up, .space)
     #expect(player.open.plainForm?.text(of: "order") == "traefik cilium")
+    for (typed, order) in [("lon ", "traefik cilium longhorn"), ("horn ", "traefik cilium")] {
+      await player.type(typed)
+      #expect(player.open.plainForm?.text(of: "order") == order)
+    }
     await player.fill("order", "traefik longhorn@2")
     #expect(player.open.plainForm?.text(of: "packs") == "longhorn,traefik")
     try Golden.compare(player.user.grid, with: "profile-builder.80x24")

@@ -16,7 +16,7 @@ struct FleetScreenTests {
     let player = await pages.player(at: [.escape], size: Size(width: 80, height: 24), glyphs: .ascii)
     expect(player, shows: "SIMULATED", "[Overview]", "south 50 X?!!!*" + String(repeating: "o", count: 44) + " ")
     await player.press(.c("2"))
-    expect(player, shows: "[Sites]", "200 sites 3 critical 4 silent", "11 sites: disk full")
+    expect(player, shows: "[Sites]", "200 sites 3 critical 4 silent", "3 sites: host down 11 sites: disk full")
     await player.press(.c("3"), .end, .enter)
     #expect(player.shows("shop-89") && !player.shows("shop-61") && player.shows("= decide"), "\(player.screen)")
     await player.press(.enter)

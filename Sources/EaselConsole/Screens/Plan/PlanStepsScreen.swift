@@ -1,4 +1,5 @@
 internal import EaselModel
+internal import EaselPlans
 internal import EaselSimulation
 internal import EaselSiteAPI
 internal import EaselTerminal
@@ -65,7 +66,7 @@ struct PlanStepsScreen: ConsoleScreen {
           TreeItem(
             id, depth: depth + 1, hasChildren: !step.inside.isEmpty,
             [.padded(step.host, 14), Span(" \(step.action)")],
-            trailing: [Span(Words.word(step.impact), PlanLines.style(step.impact))]))
+            trailing: step.impact == .none ? [] : [Span(Words.word(step.impact), PlanLines.style(step.impact))]))
         for (number, title) in step.inside.enumerated() {
           items.append(
             TreeItem("\(id)/\(number)", depth: depth + 2, [Span("\(number + 1). ", .muted), Span(title)]))

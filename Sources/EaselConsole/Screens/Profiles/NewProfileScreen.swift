@@ -29,12 +29,14 @@ struct NewProfileScreen: FormScreen {
       + packs.filter { clouds.contains($0.name) }.map {
         Option($0.name, $0.name, detail: tr("cloud: \($0.description)"))
       }
+    var choice = Choice(options, allowsSeveral: true)
+    choice.isSearchable = true
     form = Form([
       Field("name", tr("Name"), .text(TextField("", limit: 40)), help: tr("The profile's name."), placeholder: "shop"),
       Field(
-        "packs", tr("Packs"), .choice(Choice(options, allowsSeveral: true)),
+        "packs", tr("Packs"), .choice(choice),
         help: tr("Mark them in the order of their installation."),
-        keys: tr("Space marks.")),
+        keys: tr("Typing a name moves to it, and Space marks.")),
       Field(
         "order", tr("Order"), .text(TextField("", limit: 1000)),
         help: tr(
