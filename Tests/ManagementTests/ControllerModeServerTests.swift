@@ -173,7 +173,7 @@ struct ControllerModeServerTests {
           ]
         ]))
     #expect(try await easel("get", "pods", "--cluster", "sky").contains(/default +web +0\/1 +Pending/))
-    #expect(try await easel("status").contains("pods 1/1"))
+    #expect(try await easel("status").contains(#/sky .* \d+/\d+ +1/1 /#))
     try await easel("drain", machine.name, "--yes", "--wait", "--timeout", "90")
     #expect(try await own.controllers.list(.pod).objects.isEmpty)
     #expect(try await own.controllers.get(.node, machine.name).spec.unschedulable == true)
