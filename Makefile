@@ -77,7 +77,7 @@ $(STATIC): Makefile
 # The same options for every product, so that they share their modules.
 # Functions that are the same to the byte are kept once; nobody links against a program, so it exports nothing.
 RELEASE := swift build -c release --scratch-path $(OPTIMIZED) $(FLAGS) --static-swift-stdlib \
-	-Xlinker -L$(CURDIR)/$(STATIC) -Xlinker --icf=safe -Xlinker --no-export-dynamic
+	-Xlinker -L$(CURDIR)/$(STATIC) -Xlinker --icf=safe -Xlinker --no-export-dynamic -Xlinker -T$(CURDIR)/packaging/text-order.ld
 
 bin/easel bin/easel-agent: FORCE $(STATIC)
 	@$(RELEASE) --product $(@F)

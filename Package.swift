@@ -81,7 +81,7 @@ let package = Package(
       "EaselConsole",
       [
         "EaselSiteAPI", "EaselTerminal", "EaselModel", "EaselPlans", "EaselEngine", "EaselSimulation",
-        "EaselClusterAPI", "EaselAppliance", "EaselAgentProtocol", "EaselContent", "EaselFleet",
+        "EaselClusterAPI", "EaselAppliance", "EaselAgentProtocol", "EaselContent", "EaselFleet", "CSys",
       ], small),
     library(
       "EaselSiteAPI",

@@ -1,3 +1,4 @@
+internal import CSys
 internal import EaselModel
 internal import EaselSiteAPI
 
@@ -26,6 +27,8 @@ package struct SiteFeed: Sendable {
       update.snapshot, events: Array((update.events.reversed() + (last?.view.events ?? [])).prefix(keptEvents)),
       audit: Array((update.audit.reversed() + (last?.view.audit ?? [])).prefix(keptEvents)), after: last?.view)
     view.details = details
+    // The first diagnosis of a large site leaves holes in the heap.
+    if last == nil, update.snapshot.hosts.count > 1000 { csys_trim_memory() }
     var position = FeedPosition(
       event: update.events.last?.sequence ?? known.event, audit: update.audit.last?.sequence ?? known.audit)
     position.monitoring = update.monitoringVersion

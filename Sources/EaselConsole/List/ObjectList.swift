@@ -128,15 +128,27 @@ struct ListRows<Row>: RandomAccessCollection {
 
 /// Cached cells of the current rows, so that moving the selection creates nothing. Copies of a list share the cache.
 private final class MadeRows<Row> {
-  private var made: [Int: (row: Row, cells: [TableCell])] = [:]
+  private var rows: [Int: Row] = [:]
+  /// Apart from the rows, as a drawing would otherwise copy each of them.
+  private var cells: [Int: [TableCell]] = [:]
 
-  /// A row with its cells; rows that are no longer visible are removed from time to time.
-  func row(_ index: Int, _ rows: ListRows<Row>, _ columns: [ListColumn<Row>]) -> (row: Row, cells: [TableCell]) {
-    if let known = made[index] { return known }
-    if made.count > 400 { made.removeAll(keepingCapacity: true) }
-    let row = rows[index]
-    let new = (row: row, cells: columns.map { $0.cell(row) })
-    made[index] = new
+  /// Rows that are no longer visible are removed from time to time.
+  func row(_ index: Int, of all: ListRows<Row>) -> Row {
+    if let known = rows[index] { return known }
+    if rows.count > 400 {
+      rows.removeAll(keepingCapacity: true)
+      cells.removeAll(keepingCapacity: true)
+    }
+    let row = all[index]
+    rows[index] = row
+    return row
+  }
+
+  func cells(_ index: Int, of all: ListRows<Row>, _ columns: [ListColumn<Row>]) -> [TableCell] {
+    if let known = cells[index] { return known }
+    let row = row(index, of: all)
+    let new = columns.map { $0.cell(row) }
+    cells[index] = new
     return new
   }
 }
@@ -177,7 +189,7 @@ struct ObjectList<Row>: FilterableList {
 
   var selected: Row? {
     guard shown.indices.contains(table.scroll.selected) else { return nil }
-    return made.row(shown[table.scroll.selected], rows, columns).row
+    return made.row(shown[table.scroll.selected], of: rows)
   }
 
   /// The marked rows, or the selected one when none is marked.
@@ -350,7 +362,7 @@ struct ObjectList<Row>: FilterableList {
     Table(
       columns.map(\.shownLayout), count: shown.count, empty: none,
       identity: { identity(rows[shown[$0]]) },
-      row: { made.row(shown[$0], rows, columns).cells }
+      row: { made.cells(shown[$0], of: rows, columns) }
     ).draw(&table, on: body)
     guard hasLine else { return }
     for (row, spans) in offered.enumerated() { canvas.spans(spans, x: 1, y: body.height + row) }

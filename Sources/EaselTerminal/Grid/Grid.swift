@@ -4,6 +4,8 @@ import Glibc
 package struct Cell: Hashable, Sendable {
   package var glyph: TextCell
   package var style: Style
+  /// It leaves no byte of an array undefined, so that whole rows can be compared as memory.
+  private let padding: UInt8 = 0
 
   /// A blank in the plain role.
   package static let blank = Cell(glyph: CellText.blank, style: .plain)
@@ -45,13 +47,11 @@ package final class Grid {
       old.cells.withUnsafeBufferPointer { old in
         let offset = y * size.width
         // Equal bytes are equal cells, and most rows do not change.
-        if let a = new.baseAddress, let b = old.baseAddress,
-          (offset..<offset + size.width).allSatisfy({ memcmp(a + $0, b + $0, MemoryLayout<Cell>.size) == 0 })
-        {
+        let rowBytes = size.width * MemoryLayout<Cell>.stride
+        if let a = new.baseAddress, let b = old.baseAddress, memcmp(a + offset, b + offset, rowBytes) == 0 {
           return 0..<0
         }
         var start = 0
-
         var end = size.width
         while start < end, new[offset + start] == old[offset + start] { start += 1 }
         while start < end, new[offset + end - 1] == old[offset + end - 1] { end -= 1 }

@@ -278,7 +278,11 @@ package struct Table {
   private func measure(_ rows: [[TableCell]], _ state: inout TableState, glyphs: GlyphSet) {
     if state.texts.count != columns.count { state.texts = columns.map { _ in 0 } }
     for (index, column) in columns.enumerated() where column.flex > 0 {
-      let widest = rows.map { index < $0.count ? CellText.width(of: $0[index].text) : 0 }.max() ?? 0
+      // Except for tabs, a text has no more columns than bytes.
+      var widest = 0
+      for cells in rows where index < cells.count && cells[index].text.utf8.count > widest {
+        widest = max(widest, CellText.width(of: cells[index].text))
+      }
       let title = CellText.width(of: column.title + arrow(column, state, glyphs))
       state.texts[index] = max(state.texts[index], widest == 0 ? 0 : max(widest, title))
     }
@@ -296,6 +300,7 @@ package struct Table {
       }
       return Column.fit(columns, width: width, texts: state.texts)
     }
+    guard state.sortColumn != nil else { return fit(false) }
     let (tight, roomy) = (fit(false), fit(true))
     let isFree =
       roomy.count == tight.count

@@ -83,10 +83,11 @@ enum HostPages {
     if inventory.rebootRequired == true { page.fact(tr("Updates"), tr("reboot required")) }
     if let leased = inventory.leasedAddresses { page.fact(tr("Leased by DHCP"), leased.joined(separator: ", ")) }
     if let module = inventory.securityModule { page.fact(tr("Security module"), module) }
-    if case let names = HostNeeds(inventory).names, !names.isEmpty {
+    let needs = HostNeeds(inventory)
+    if case let names = needs.names, !names.isEmpty {
       page.fact(tr("Missing"), names.joined(separator: ", "), .warning)
     }
-    for warning in HostNeeds(inventory).warnings(host: inventory.hostname) { page.text(warning, .warning) }
+    for warning in needs.warnings(host: inventory.hostname) { page.text(warning, .warning) }
     if let skew = inventory.clockSkewSeconds {
       let tenths = Double(Int(skew * 10)) / 10
       page.fact(tr("Clock offset"), "\(tenths)s", abs(skew) > 1 ? .warning : .plain)
