@@ -77,7 +77,11 @@ extension Command.Parameter {
       path = placeholder == "DIR" ? .outputFolder : .newFile(verb.joined(separator: "-"))
     }
     if field.source == .copyTargets { path = .outputFolder }
-    normalize = { text in field.unit.flatMap { $0.count(in: text).map($0.text) } ?? definition.canonical(text) }
+    normalize = { text in
+      // Plans and the wizard write labels with commas.
+      if field.source == .labels, text.hasSuffix(",") { return String(text.dropLast()) }
+      return field.unit.flatMap { $0.count(in: text).map($0.text) } ?? definition.canonical(text)
+    }
     check = { values in
       if let unit = field.unit, values.contains(where: { unit.count(in: $0) ?? -1 < 0 }) {
         throw EaselError(.usage, .usage, "enter a time in whole \(unit.rawValue), such as \(field.example)")

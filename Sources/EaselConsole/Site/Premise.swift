@@ -12,6 +12,8 @@ struct Premise: Sendable {
     var words: String
     /// Whether nothing of it can be done any more.
     var isFinal = false
+    /// What to do, if the same intent must not simply be planned again.
+    var advice: String?
   }
 
   private let intent: Intent
@@ -37,7 +39,7 @@ struct Premise: Sendable {
     case .createCluster(let name, _, _): newCluster = name
     case .addHost(let name, _, _): newHost = name
     case .changeCluster(let name, _, _, _), .deleteCluster(let name), .forgetCluster(let name),
-      .rollOut(_, let name, _, _):
+      .rollOut(_, let name, _, _), .setLabels(let name, _):
       names.clusters = [name]
     case .run(_, let cluster, let machine, _):
       (names.clusters, names.machines) = ([cluster], machine.map { [$0] } ?? [])
@@ -53,7 +55,7 @@ struct Premise: Sendable {
     case .retry(let name, _, _), .skip(let name, _, _), .abort(let name), .approve(let name):
       operation = site.operation(name)
     case .adoptCluster, .adoptObjects, .adoptHost, .setContent, .setDownloads, .setHistory, .setBackupInterval,
-      .configureSite, .setLabels, .scheduled,
+      .configureSite, .scheduled,
       .importProfile,
       .deleteProfile, .addAccount, .removeAccount, .addManagement, .removeManagement, .setKubeconfig:
       break
@@ -104,6 +106,13 @@ struct Premise: Sendable {
     if now.uid != cluster.uid {
       return Change(
         words: tr("cluster \(cluster.name) was deleted, and another one of that name was created"), isFinal: true)
+    }
+    if case .setLabels = intent {
+      // The intent has all labels, so it would remove new ones.
+      guard now.metadata.labels != cluster.metadata.labels else { return nil }
+      return Change(
+        words: tr("the labels of \(cluster.name) were changed by someone else"), isFinal: true,
+        advice: tr("Go back and continue again, to compare theirs with yours."))
     }
     if let started = started(on: cluster.uid, site) { return started }
     if isPlanned, now.metadata.generation != cluster.metadata.generation {

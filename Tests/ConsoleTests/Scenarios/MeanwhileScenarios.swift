@@ -100,6 +100,19 @@ struct MeanwhileScenarios {
     #expect(try site.snapshot().operations.filter { $0.spec.verb == .deleteCluster }.count == 1)
   }
 
+  @Test func `a plan for labels does not remove one that is added meanwhile`() async throws {
+    let (first, site) = try await Player.withCluster(workers: 1)
+    let intent = Intent.setLabels(cluster: "edge", labels: ["mine": "1"])
+    let player = Player(copying: first, opening: PlanScreen(intent, title: "Plan", confirm: "Go", tab: .clusters))
+    await player.user.settle()
+    try #require(player.plan?.awaitsConfirmation == true, "\(player.screen)")
+    try site.elsewhere(.setLabels(cluster: "edge", labels: ["theirs": "1"]))
+    await player.look()
+    #expect(player.shows("the labels of edge were changed by someone else") && !player.shows("r refresh"))
+    await player.confirmPlan()
+    #expect(try site.cluster("edge")?.metadata.labels == ["theirs": "1"])
+  }
+
   @Test func `a plan made again keeps what somebody else has changed`() async throws {
     let (player, site) = try await Player.withCluster(workers: 1)
     await player.go("scale edge")

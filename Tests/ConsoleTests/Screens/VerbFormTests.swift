@@ -57,4 +57,9 @@ struct VerbFormTests {
       }
     }
   }
+
+  @Test func `labels may be separated by commas`() throws {
+    let label = try #require(commands.first { $0.name == "set cluster" }?.parameters.first { $0.name == "label" })
+    #expect(label.values(in: Field("label", "Labels", .text(TextField("a=1, b=2", limit: 40)))) == ["a=1", "b=2"])
+  }
 }

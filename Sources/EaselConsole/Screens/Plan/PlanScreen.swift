@@ -207,7 +207,7 @@ struct PlanScreen: ConsoleScreen {
       let next =
         stale.isFinal
         ? tr("There is nothing left to plan.") : tr("It no longer applies. Refresh the plan with r.")
-      lines = [[Span(why, .warning)], [Span("  " + next)], []] + lines
+      lines = [[Span(why, .warning)], [Span("  " + (stale.advice ?? next))], []] + lines
     }
     if let refusal { lines = refusal.lines + (lines.isEmpty ? [] : [[]]) + lines }
     guard case .success(let plans) = plans else { return lines }
@@ -278,7 +278,7 @@ struct PlanScreen: ConsoleScreen {
       return [.submit(changes)]
     case "plan.again":
       guard isOutdated, let site = surroundings.site else {
-        return [.say(tr("this plan is up to date"), isProblem: false)]
+        return [.say(stale?.advice ?? tr("this plan is up to date"), isProblem: false)]
       }
       if let again = remake?(site) { return [.replace(again)] }
       return replanning { $0.unscheduled.onto(site, from: before).at($0.schedule) }
