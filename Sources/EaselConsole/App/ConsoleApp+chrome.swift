@@ -14,7 +14,7 @@ extension ConsoleApp {
 
   /// - Parameter height: of all that is above the messages.
   /// - Returns: the place of the screen.
-  mutating func drawChrome(on canvas: Canvas, height: Int) -> Canvas {
+  mutating func drawChrome(on canvas: Canvas, height: Int, _ surroundings: Surroundings) -> Canvas {
     regions.tabBars = []
     var area = Rect(y: 1, width: canvas.width, height: height - 1)
     func takeRow() -> Rect {

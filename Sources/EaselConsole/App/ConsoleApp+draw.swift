@@ -15,7 +15,8 @@ extension ConsoleApp {
     let messages = messageLines(width: canvas.width)
     let reserved = canvas.height >= 16 ? max(1, messages.count) : messages.count
     let bottom = min(reserved + 1, canvas.height - (canvas.height > 7 ? 4 : 2))
-    drawBody(on: drawChrome(on: canvas, height: canvas.height - bottom))
+    let surroundings = surroundings
+    drawBody(on: drawChrome(on: canvas, height: canvas.height - bottom, surroundings), surroundings)
     for (index, message) in messages.prefix(bottom - 1).enumerated() {
       drawMessage(message, on: canvas.part(Rect(y: canvas.height - bottom + index, width: canvas.width, height: 1)))
     }
@@ -46,7 +47,7 @@ extension ConsoleApp {
     question?.dialog.draw(on: over)
   }
 
-  private mutating func drawBody(on canvas: Canvas) {
+  private mutating func drawBody(on canvas: Canvas, _ surroundings: Surroundings) {
     if feed == nil, stale == nil, let glance, var screen = top as? OverviewScreen {
       var surroundings = surroundings
       surroundings.site = glance.view
@@ -58,7 +59,6 @@ extension ConsoleApp {
         text, stale == nil ? .muted : .warning)
       return
     }
-    let surroundings = surroundings
     top.draw(on: canvas, surroundings)
   }
 

@@ -4,7 +4,8 @@ internal import EaselTerminal
 extension ConsoleApp {
   mutating func handle(_ key: Key) -> [ConsoleEffect] {
     if key == .interrupt { return interrupt() }
-    if keys.action(for: key) != "leave" { isQuitArmed = false }
+    let bound = keys.action(for: key)
+    if bound != "leave" { isQuitArmed = false }
     if key == .control("l") { return [] }
     if question != nil { return answer(key) }
     if menu != nil { return choose(key) }
@@ -16,7 +17,7 @@ extension ConsoleApp {
       if let requests = top.handle(key, surroundings) { return run(requests, from: number) }
       if key.typed != nil, top.takesText { return [] }
     }
-    if let action = keys.action(for: key) {
+    if let action = bound {
       if refuses(action, on: top.subject) { return [] }
       return noticed(key, action) { $0.perform(action) }
     }

@@ -27,7 +27,11 @@ package final class Grid {
   package init(size: Size, glyphs: GlyphSet = .unicode) {
     self.size = size
     self.glyphs = glyphs
-    cells = [Cell](repeating: .blank, count: size.width * size.height)
+    // Copying a row is faster than setting the fields of each cell.
+    let row = [Cell](repeating: .blank, count: size.width)
+    cells = []
+    cells.reserveCapacity(size.width * size.height)
+    for _ in 0..<size.height { cells += row }
   }
 
   /// The whole grid to draw on.

@@ -30,20 +30,19 @@ package struct Phrase: ExpressibleByStringInterpolation, Sendable {
   /// The text with its arguments inserted. Numbers without an argument stay unchanged.
   static func fill(_ text: String, with arguments: [String]) -> String {
     guard !arguments.isEmpty else { return text }
-    var filled = ""
-    var rest = Substring(text)
-    while let open = rest.firstIndex(of: "{") {
-      filled += rest[..<open]
-      rest = rest[open...]
-      guard let close = rest.firstIndex(of: "}"), let number = Int(rest[rest.index(after: open)..<close]),
-        arguments.indices.contains(number - 1)
+    var filled: [UInt8] = []
+    filled.reserveCapacity(text.utf8.count + 16 * arguments.count)
+    var rest = Substring(text).utf8
+    while let byte = rest.popFirst() {
+      guard byte == UInt8(ascii: "{"), let close = rest.firstIndex(of: UInt8(ascii: "}")),
+        let number = Int(Substring(rest[..<close])), arguments.indices.contains(number - 1)
       else {
-        filled.append(rest.removeFirst())
+        filled.append(byte)
         continue
       }
-      filled += arguments[number - 1]
-      rest = rest[rest.index(after: close)...]
+      filled += arguments[number - 1].utf8
+      rest = rest[close...].dropFirst()
     }
-    return filled + rest
+    return String(decoding: filled, as: UTF8.self)
   }
 }

@@ -113,7 +113,7 @@ package struct Pager {
     let rows = shown.rows
     state.fit(count: rows.count, height: canvas.height, starts: shown.starts)
     let visible = rows.dropFirst(state.top).prefix(canvas.height)
-    state.fit(widest: visible.map(\.cellWidth).max() ?? 0, width: width)
+    state.fit(widest: state.wraps ? 0 : visible.map(\.cellWidth).max() ?? 0, width: width)
     for row in 0..<canvas.height where state.top + row < rows.count {
       let line = canvas.part(Rect(x: -state.left, y: row, width: width + state.left, height: 1))
       let visible = Canvas(grid: canvas.grid, frame: line.frame, within: canvas.visible)
@@ -127,17 +127,18 @@ package struct Pager {
   /// The lines in rows, and the row at which each starts.
   private func wrapped(_ width: Int) -> (rows: [[Span]], starts: [Int]) {
     var (rows, starts): ([[Span]], [Int]) = ([], [])
+    rows.reserveCapacity(lines.count)
+    starts.reserveCapacity(lines.count)
     for line in lines {
       starts.append(rows.count)
-      rows += Self.wrap(line, width)
+      if line.cellWidth <= width { rows.append(line) } else { rows += Self.wrap(line, width) }
     }
     return (rows, starts)
   }
 
   /// Wrapped rows start below the last column of the line, or two columns further in.
   private static func wrap(_ line: [Span], _ width: Int) -> [[Span]] {
-    guard line.cellWidth > width else { return [line] }
-    return CellText.wrap(line, width: width, hang: hang(of: line.plainText, width))
+    CellText.wrap(line, width: width, hang: hang(of: line.plainText, width))
   }
 
   /// Columns are separated by at least two blanks, and the last one needs enough space.

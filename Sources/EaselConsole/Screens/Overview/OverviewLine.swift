@@ -66,7 +66,12 @@ extension Span {
   /// Truncates or pads a text to a width.
   static func padded(_ text: String, _ width: Int, _ style: Style = .plain, cutting side: Truncation = .end) -> Span {
     if case let count = text.utf8.count, count <= width, text.utf8.allSatisfy({ $0 >= 0x20 && $0 < 0x7F }) {
-      return Span(text + String(repeating: " ", count: width - count), style)
+      let padded = String(unsafeUninitializedCapacity: width) { buffer in
+        buffer.initialize(repeating: UInt8(ascii: " "))
+        _ = buffer.update(fromContentsOf: text.utf8)
+        return width
+      }
+      return Span(padded, style)
     }
     let cells = CellText.cells(of: text).truncated(to: width, side, ellipsis: 0x7E)
     return Span(cells.text + String(repeating: " ", count: max(0, width - cells.cellWidth)), style)
