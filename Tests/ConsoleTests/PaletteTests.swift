@@ -142,4 +142,12 @@ struct PaletteTests {
     for entry in WorkflowActions.all { intents[entry.binding.action] = .run(entry.verb, cluster: cluster.name) }
     return intents
   }
+
+  @Test func `power selects the power cut of a simulated host, and not its shutdown`() async throws {
+    let (player, _) = try await Player.withSample()
+    await player.press(.c("3"), .c("a"))
+    await player.type("power")
+    let menu = try #require(player.user.app.menu)
+    #expect(menu.items[menu.scroll.selected].action == "host.power-off")
+  }
 }

@@ -143,9 +143,10 @@ extension EmbeddedCommandLine {
     case .trustedHosts: return try options(site.send(GetContentSettings()).trust.sources ?? [])
     case .copyTargets:
       let sticks = site.url == nil ? (try? Sticks.list()) ?? [] : []
-      return options(sticks.map { "stick:\($0.label)".shellWord }) + [
-        Option("control-planes", "The control planes of its clusters")
-      ]
+      // Simulated hosts store no files.
+      let isSimulated = (try? site.send(GetSnapshot()))?.snapshot.site.spec.simulation != nil
+      return options(sticks.map { "stick:\($0.label)".shellWord })
+        + (isSimulated ? [] : [Option("control-planes", "The control planes of its clusters")])
     case .labels, .fleetSites, .words: return nil
     }
   }

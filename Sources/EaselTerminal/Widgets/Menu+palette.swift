@@ -50,15 +50,16 @@ extension Menu {
     search?.text = text
     let words = text.lowercased().split(separator: " ")
     func hasKey(_ item: Item) -> Bool { item.key?.typed.map(String.init) == text }
+    func name(_ item: Item) -> Substring { item.action.rawValue.split(separator: ".").last ?? "" }
     func matches(_ item: Item) -> Bool {
-      let name = item.action.rawValue.split(separator: ".").last ?? ""
-      let terms = "\(item.group) \(item.label) \(name)".lowercased()
+      let terms = "\(item.group) \(item.label) \(name(item))".lowercased()
       return hasKey(item) || words.allSatisfy { terms.contains($0) }
     }
     items = all.filter(matches)
     if items.isEmpty { items = search?.fallbacks.filter(matches) ?? [] }
     let best =
       items.firstIndex(where: hasKey) ?? items.firstIndex { $0.label.lowercased().hasPrefix(text.lowercased()) }
+      ?? items.firstIndex { $0.disabledReason == nil && name($0).hasPrefix(text.lowercased()) }
       ?? items.firstIndex { $0.disabledReason == nil }
     scroll = Scroll(selected: best ?? 0)
   }

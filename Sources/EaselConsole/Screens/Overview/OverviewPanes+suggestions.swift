@@ -22,7 +22,8 @@ extension OverviewPanes {
       .action("cluster.create", on: nil))
     if let cluster = site.tourCluster {
       let subject = Subject(kind: .cluster, name: cluster.name)
-      suggest(tr("Upgrade \(cluster.name)"), isDone: hasRun(.upgradeCluster), .action("cluster.upgrade", on: subject))
+      let isUpgraded = done.contains { $0.spec.verb == .upgradeCluster && $0.spec.target.uid == cluster.uid }
+      suggest(tr("Upgrade \(cluster.name)"), isDone: isUpgraded, .action("cluster.upgrade", on: subject))
       if let victim = site.tourVictim {
         suggest(
           tr("Break it: cut the power of a control plane"), isDone: hasRun(.powerOffHost),
