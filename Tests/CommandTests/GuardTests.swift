@@ -56,9 +56,12 @@ struct GuardTests {
     #expect(run.status == 2 && run.errors.contains("without its token"))
   }
 
-  @Test func `a missing folder for copies is named at once`() async throws {
+  @Test(arguments: ["--backup-to", "--notify", "--heartbeat"])
+  func `a missing folder or program is named each time that it is set`(option: String) async throws {
     let site = try await TestSite.simulated(hosts: 1)
-    let run = try await site.easel("site", "set", "--backup-to", site.parent + "/missing")
-    #expect(run.status == 0 && run.errors.contains("/missing does not exist"))
+    for _ in 1...2 {
+      let run = try await site.easel("site", "set", option, site.parent + "/missing")
+      #expect(run.status == 0 && run.errors.contains("/missing does not exist"))
+    }
   }
 }

@@ -5,6 +5,7 @@ import EaselSiteAPI
 import EaselTerminal
 import Testing
 
+@testable import EaselCLI
 @testable import EaselConsole
 
 struct PaletteTests {
@@ -149,5 +150,16 @@ struct PaletteTests {
     await player.type("power")
     let menu = try #require(player.user.app.menu)
     #expect(menu.items[menu.scroll.selected].action == "host.power-off")
+  }
+
+  @Test(arguments: ["1", "2", "3", "5"])
+  func `typing finds each action of the whole site on every tab`(tab: Character) async throws {
+    let (player, _) = try await Player.withSample { $0.commandLine = EmbeddedCommandLine(site: SiteSession()) }
+    await player.press(.c(tab))
+    for shortcut in Shortcut.all where shortcut.binding.action.rawValue.hasPrefix("site.") {
+      var menu = player.user.app.palette
+      menu.paste(shortcut.binding.help)
+      #expect(menu.items.map(\.action).contains(shortcut.binding.action), "\(shortcut.binding.help)")
+    }
   }
 }

@@ -22,7 +22,7 @@ struct WatchedClusterPageTests {
     let player = try await player()
     await player.press(.c("a"))
     #expect(player.user.app.menu?.items.first?.label == "Manage it")
-    for label in ClusterActions.changes.map(\.help) + ["Restore a backup"] {
+    for label in ClusterActions.changes.map(\.help) + ["Restore a backup", "Delete the cluster"] {
       #expect(player.shows("\(label)  only watched"), "\(player.screen)")
     }
     #expect(player.shows("Back up etcd") && !player.shows("keys and volumes  only watched"))

@@ -52,7 +52,11 @@ let siteSetCommand = CommandDefinition(
     throw invocation.usage("easel site set needs --content DIR, --backup-to TARGET or another option")
   }
   let console = Terminal.embedded
-  try checkTargetFolders(invocation)
+  // The paths of a remote site are not on this machine.
+  if invocation.site.url == nil {
+    try checkTargetFolders(invocation)
+    try checkPrograms(invocation)
+  }
   if let console, let key = unattended?.recoveryKey, console.ask(.recoveryKey(key)) == nil {
     throw EaselError(.interrupted, .notConfirmed, "the recovery key was not kept; nothing was changed")
   }
@@ -68,16 +72,29 @@ let siteSetCommand = CommandDefinition(
 
 /// The engine creates no folder for copies, as its disk may not be mounted. The console offers to, and a script gets a warning.
 private func checkTargetFolders(_ invocation: Invocation) throws {
-  guard invocation.site.url == nil else { return }
-  let known = try invocation.snapshot.site.spec.backupTargets ?? []
-  for target in invocation.all("backup-to").compactMap({ BackupTarget($0) }) where !known.contains(target) {
+  for target in invocation.all("backup-to").compactMap({ BackupTarget($0) }) {
     guard case .folder(let path) = target.location, !TextFile.exists(path) else { continue }
     guard Terminal.embedded != nil else {
       Terminal.err("warning: \(path) does not exist; no copy arrives there until you create or mount it")
       continue
     }
+    // Its disk may be away while another target is added.
+    if try invocation.snapshot.site.spec.backupTargets?.contains(target) == true { continue }
     try confirm("\(path) does not exist. If it belongs on another disk, cancel and mount that first. Create it?")
     try makeFolder(path)
+  }
+}
+
+/// A program may be installed later, so a missing one is no error.
+private func checkPrograms(_ invocation: Invocation) throws {
+  let receivers = (invocation.all("notify") + invocation.all("heartbeat")).compactMap { Receiver($0) }
+  for receiver in receivers where receiver.kind == .program && !TextFile.exists(receiver.address.text) {
+    let warning = "\(receiver) does not exist; nothing is sent to it until you install it"
+    if Terminal.embedded == nil {
+      Terminal.err("warning: \(warning)")
+    } else {
+      try confirm("\(warning). Continue?")
+    }
   }
 }
 

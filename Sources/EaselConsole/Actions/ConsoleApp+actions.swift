@@ -95,10 +95,24 @@ extension ConsoleApp {
       item.isDestructive = entry.group == .destructive
       return item
     }
-    let hasCluster = [.cluster, .machine].contains(top.subject?.kind)
     return .palette(
-      paletteTitle, items, fallbacks: hasCluster || top.isFlow ? [] : UnselectedAction.items(surroundings),
-      placeholder: tr("type to filter"), noMatch: tr("no action matches"))
+      paletteTitle, items, fallbacks: top.isFlow ? [] : otherActions, placeholder: tr("type to filter"),
+      noMatch: tr("no action matches"))
+  }
+
+  /// The actions of clusters that are not selected, and those that the site has on other pages.
+  private var otherActions: [Menu.Item] {
+    let surroundings = surroundings
+    let hasCluster = [.cluster, .machine].contains(top.subject?.kind)
+    let ofClusters = hasCluster ? [] : UnselectedAction.items(surroundings)
+    guard environment.commandLine != nil, environment.hasSite, !environment.isStartPage else { return ofClusters }
+    let ofSite = Shortcut.all.map(\.binding).filter { $0.action.rawValue.hasPrefix("site.") }
+    return ofClusters
+      + ofSite.map { binding in
+        var item = Menu.Item(binding.action, binding.help, disabledReason: surroundings.blocker(of: binding))
+        item.group = ActionGroup.site.title
+        return item
+      }
   }
 
   private struct PaletteEntry {

@@ -51,6 +51,8 @@ enum ObjectActions {
     switch action {
     case "host.shutdown": HostActions.hint(action, site.host(subject.name))
     case "node.remove" where subject.cluster(in: site)?.spec.has(.clusterAPI) == true: tr("replace")
+    case "profile.rollout":
+      site.snapshot.profiles.first(named: subject.name).flatMap { ProfileActions.rolloutHint(for: $0, site) }
     case "operation.target": subject.operation(in: site)?.spec.target.kind == .host ? tr("host") : tr("cluster")
     default: nil
     }

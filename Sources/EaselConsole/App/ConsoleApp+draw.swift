@@ -141,13 +141,16 @@ extension ConsoleApp {
       let top = top
       let map = FormKeys.of(book[top.keyMap.name], top)
       let own = (top.takesText ? map.untyped : map).hints(top.hint, where: top.offers)
-      let completes = top.plainForm?.focused?.completes == true
-      let keeps = own.isEmpty && !(top is any FormScreen)
-      let enter =
-        completes
-        ? [KeyHint(key: "Tab", text: tr("complete"))] : keeps ? [KeyHint(key: "Enter", text: tr("keep"))] : []
       let global = top.takesText ? book["global"].untyped : book["global"]
-      hints = enter + [KeyHint(key: "Esc", text: tr("leave"))] + own + global.hints
+      hints = [KeyHint(key: "Esc", text: tr("leave"))] + own
+      if top.plainForm?.focused?.completes == true {
+        hints.insert(KeyHint(key: "Tab", text: tr("complete")), at: 0)
+      } else if own.isEmpty, !(top is any FormScreen) {
+        hints.insert(KeyHint(key: "Enter", text: tr("keep")), at: 0)
+      } else if let form = top.plainForm, form.fields.count > 1 {
+        hints.insert(KeyHint(key: "Tab", text: tr("next field")), at: min(2, hints.count))
+      }
+      hints += global.hints
     } else if stack.count > 1 {
       hints.insert(KeyHint(key: book["global"].keys(for: "back").first?.label ?? "", text: tr("back")), at: 0)
     }

@@ -218,11 +218,13 @@ extension ConsoleApp {
         forgetMarks(of: asker)
       }
       guard stack.last?.number == number, top.isFlow else { return effects }
+      let intents = (top as? PlanScreen)?.changes.intents ?? []
       while stack.count > 1, top.isFlow, stack.last?.remedy == nil {
         if let draft = top.draft { environment.files.saveDraft(nil, named: draft.name) }
         stack.removeLast()
       }
       forgetMarks(of: stack.count - 1)
+      for case .createCluster(let name, _, _) in intents { top.select(cluster: name) }
       let operations = submissions.compactMap(\.operation)
       let isRemedy = stack.last?.remedy != nil
       switch operations.count {

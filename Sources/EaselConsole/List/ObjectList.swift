@@ -167,6 +167,8 @@ struct ObjectList<Row>: FilterableList {
   /// The rows for which `shown` was computed.
   private var serial: Int?
   var table = TableState()
+  /// The identity of the row to select when the rows change next.
+  var awaited: String?
   var filter = FilterLine(prompt: "/")
   /// The completions for Tab; nil after any other key.
   var completion: Completion?
@@ -208,7 +210,7 @@ struct ObjectList<Row>: FilterableList {
       self.rows = ListRows(rows)
       return
     }
-    let kept = selected.map(identity)
+    let kept = awaited.take() ?? selected.map(identity)
     self.rows = ListRows(rows)
     if !table.marked.isEmpty { table.marked.formIntersection(rows.map(identity)) }
     arrange(keeping: kept)

@@ -85,7 +85,7 @@ enum OperationOutline {
       TreeItem(
         step.name, depth: 0, hasChildren: !step.items.isEmpty || !step.message.isEmpty,
         [Span(step.title, step.state == .waiting ? .muted : .heading)] + count(step),
-        trailing: clock.trailing(step.state, step.startedAt, step.finishedAt))
+        trailing: clock.trailing(step.shownState, step.startedAt, step.finishedAt))
     ]
     // Stopped items show the message themselves.
     if !step.message.isEmpty, step.state != .done, clock.state == nil, !step.items.contains(where: \.state.isObstacle) {
@@ -143,6 +143,13 @@ enum OperationOutline {
   static func parts(of id: String) -> (step: String, item: String?) {
     let parts = id.split(separator: "/", maxSplits: 2, omittingEmptySubsequences: false).map(String.init)
     return (parts.first ?? "", parts.count > 1 && !parts[1].isEmpty ? parts[1] : nil)
+  }
+}
+
+extension Operation.Step {
+  /// The engine calls a step done when all its items are over, even if they were all skipped.
+  var shownState: Operation.StepState {
+    state == .done && !items.isEmpty && items.allSatisfy { $0.state == .skipped } ? .skipped : state
   }
 }
 

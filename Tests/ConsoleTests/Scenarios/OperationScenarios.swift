@@ -361,6 +361,15 @@ struct OperationScenarios {
     await player.goOnToPlan()
     #expect(player.plan?.awaitsConfirmation == true, "\(player.screen)")
   }
+
+  @Test func `a step whose parts were all skipped is not called done`() throws {
+    var step = Operation.Step(name: "upgrade-workers", title: "Upgrade the workers")
+    step.state = .done
+    step.items = [Operation.Item(name: "lab-workers-1", state: .skipped)]
+    #expect(step.shownState == .skipped)
+    step.items.append(Operation.Item(name: "lab-workers-2", state: .done))
+    #expect(step.shownState == .done)
+  }
 }
 
 /// The site in trouble, which notes what it is asked for and accepts it.

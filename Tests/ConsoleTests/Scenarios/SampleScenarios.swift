@@ -57,4 +57,38 @@ struct SampleScenarios {
     await player.press(.c("2"))
     #expect(player.shows("10m") && !player.shows(" old") && !player.shows("stale"), "\(player.screen)")
   }
+
+  @Test(arguments: ["1", "2"])
+  func `after a creation, the page below has the new cluster selected`(tab: Character) async throws {
+    let (player, site) = try await Player.withSample()
+    await player.press(.c(tab))
+    try await player.create("yard", on: site, workers: 1)
+    await player.press(.escape)
+    #expect(player.open.subject == Subject(kind: .cluster, name: "yard"), "\(player.screen)")
+  }
+
+  @Test(arguments: [Size(width: 80, height: 24), Size(width: 120, height: 35)])
+  func `one key selects the first task of the tour that is not done`(size: Size) async throws {
+    let (player, site) = try await Player.withSample(size: size)
+    try await player.create("yard", on: site, workers: 1)
+    await player.press(.escape)
+    await player.press(.c("n"), .enter)
+    #expect(player.open is UpgradeScreen, "\(player.screen)")
+    #expect(player.shows("Tab next field"), "\(player.screen)")
+  }
+
+  @Test func `a profile that no cluster has is assigned, and nothing calls that an upgrade`() async throws {
+    let (player, _) = try await Player.withSample(hosts: 3)
+    await player.press(.c("5"))
+    #expect(player.shows("u assign"), "\(player.screen)")
+    await player.press(.c("u"))
+    #expect(player.open.title.hasPrefix("Assign edge"))
+    await player.goOnToPlan()
+    #expect(player.open.title.hasPrefix("Assign edge") && player.shows("[ Assign ]"), "\(player.screen)")
+  }
+
+  @Test func `the keys of a cluster name its kubeconfig before its deletion`() async throws {
+    let (player, _) = try await Player.withSample(size: Size(width: 120, height: 35))
+    #expect(player.shows("K kubeconfig"), "\(player.screen)")
+  }
 }

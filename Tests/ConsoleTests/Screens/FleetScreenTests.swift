@@ -90,4 +90,9 @@ struct FleetScreenTests {
       #expect(widths.reduce(0, +) == width && !widths.contains(0))
     }
   }
+
+  @Test func `an empty form for a rollout is refused without the names of fields that it lacks`() async throws {
+    let player = try await FleetPages(isBroken: false, hasRollout: false).player(at: [.c("u"), .control("n")])
+    #expect(player.shows("fill in what to roll out") && !player.shows("Release of Easel"), "\(player.screen)")
+  }
 }

@@ -45,6 +45,8 @@ let fleetRolloutCommand = CommandDefinition(
   let actions = ["version", "image", "profile", "easel", "changes", "abort"].filter(invocation.has)
   let budget = try invocation.integer("max-failures")
   guard actions.count == 1 || actions.isEmpty && budget != nil else {
+    // Each form of the console has only some of these options.
+    guard Terminal.embedded == nil else { throw invocation.usage("fill in what to roll out, and only one such field") }
     throw invocation.usage("give one of --version, --image, --profile, --easel, --changes and --abort")
   }
   if invocation.has("changes"), invocation.has("selector") {

@@ -26,10 +26,11 @@ enum ClusterActions {
     Binding(
       "cluster.settings", [.character(",")], tr("Change its pools, registries, proxy and other settings"),
       group: tr("Cluster"), changes: true),
-    Binding(
-      "cluster.delete", [.character("D")], tr("Delete the cluster"), hint: tr("delete"), group: tr("Cluster"),
-      changes: true),
   ]
+
+  private static let delete = Binding(
+    "cluster.delete", [.character("D")], tr("Delete the cluster"), hint: tr("delete"), group: tr("Cluster"),
+    changes: true)
 
   static let restoreVolume = Binding(
     "cluster.restore-volume", [], tr("Restore a volume from its backup"), changes: true)
@@ -54,13 +55,12 @@ enum ClusterActions {
     Binding("cluster.compare", [.character("=")], tr("Compare with the previous definition")),
   ]
 
-  /// With those that control its current operation.
+  /// With those that control its current operation. A narrow terminal has hints only for the first ones.
   static let bindings = Array(
     [
       OperationActions.bindings.filter { $0.changes && $0.action != "operation.skip" }, [diagnose], changes,
-      [workloads],
-      others,
-      WorkflowActions.all.map(\.binding), Shortcut.bindings(of: .cluster),
+      Shortcut.bindings(of: .cluster).filter { !$0.keys.isEmpty }, [workloads, delete], others,
+      WorkflowActions.all.map(\.binding), Shortcut.bindings(of: .cluster).filter(\.keys.isEmpty),
       ObjectActions.shortcuts("site.backup-every", "site.verify-backups"),
     ].joined())
 

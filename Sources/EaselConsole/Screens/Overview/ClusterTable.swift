@@ -202,7 +202,7 @@ struct ClusterTable {
     return OverviewLine(
       spans: spans, trailing: [Span(note.text.prefixed(" "), note.style)],
       place: .cluster(cluster.name, tab: source.cluster == nil ? "overview" : "nodes"),
-      identity: "cluster \(cluster.name)", cluster: cluster.name)
+      identity: Self.identity(of: cluster.name), cluster: cluster.name)
   }
 
   private func line(of node: NodeRow, in cluster: Cluster) -> OverviewLine {
@@ -224,6 +224,8 @@ struct ClusterTable {
       powersOn: node.host?.canBePoweredOn == true ? node.host?.name : nil, identity: "node \(node.machine.name)",
       cluster: cluster.name)
   }
+
+  static func identity(of cluster: String) -> String { "cluster \(cluster)" }
 }
 
 extension NodeRow {

@@ -65,6 +65,19 @@ struct Dashboard {
     if position?.pane == 0 || kept?.cluster != before?.cluster { refresh(surroundings) }
   }
 
+  mutating func select(cluster name: String) {
+    kept = OverviewLine(spans: [], identity: ClusterTable.identity(of: name), cluster: name)
+    followsSelection = true
+  }
+
+  /// The first task of the tour that is not done; nil if there is none on the page.
+  private var nextTask: Int? { choices.firstIndex { line(at: $0)?.isOpenTask == true } }
+  var hasNextTask: Bool { nextTask != nil }
+
+  mutating func selectNextTask(_ surroundings: Surroundings) {
+    if let nextTask { select(nextTask, surroundings) }
+  }
+
   private mutating func scroll(_ pane: OverviewPane.Kind, by lines: Int) {
     tops[pane, default: 0] += lines
     followsSelection = false

@@ -15,6 +15,8 @@ struct OverviewLine {
   var identity = ""
   /// The cluster whose nodes are shown first while it is selected.
   var cluster: String?
+  /// Whether it is a task of the tour that is not done.
+  var isOpenTask = false
 }
 
 /// Lines under a title: framed on a large terminal, and one below the other on a small one.

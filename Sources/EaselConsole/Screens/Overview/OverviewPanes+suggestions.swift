@@ -15,7 +15,7 @@ extension OverviewPanes {
         OverviewLine(
           spans: [isDone ? Span("[x] ", .ok) : Span("[ ] ", .muted), Span(text, place == nil ? .muted : .plain)],
           place: place,
-          full: text, identity: "suggestion \(lines.count)"))
+          full: text, identity: "suggestion \(lines.count)", isOpenTask: !isDone))
     }
     suggest(
       tr("Create a cluster"), isDone: done.contains { $0.hasCreatedCluster && $0.spec.target.name != "sample" },
@@ -42,7 +42,8 @@ extension OverviewPanes {
     suggest(
       tr("Adopt a cluster that kubeadm has made"), isDone: hasRun(.adoptCluster), .action("site.adopt-cluster", on: nil)
     )
-    return OverviewPane(.suggestions, tr("Try next"), isLinear ? "" : tr("move here with Down, and press Enter"), lines)
+    let key = surroundings?.keys["overview"].keys(for: "overview.next").first?.label ?? Key.down.label
+    return OverviewPane(.suggestions, tr("Try next"), isLinear ? "" : tr("\(key) moves here, and Enter begins"), lines)
   }
 }
 

@@ -16,6 +16,9 @@ struct OverviewScreen: ConsoleScreen {
     "overview",
     [
       Binding("open", [.enter], tr("Open what is selected"), hint: tr("open"), group: tr("Overview")),
+      Binding(
+        "overview.next", [.character("n")], tr("Select the next task of the simulated site's tour"),
+        group: tr("Overview")),
       PodScreen.logs,
       Binding(
         "overview.diagnose", [.character("i")], tr("Diagnose the selected cluster or host"), hint: tr("diagnose"),
@@ -44,6 +47,7 @@ struct OverviewScreen: ConsoleScreen {
     case ("pod.logs", _), ("open", nil): false
     case ("host.shutdown", _): dashboard.selected?.powersOn != nil
     case ("overview.diagnose", _): subject != nil
+    case ("overview.next", _): dashboard.hasNextTask
     case ("overview.power-off", _): victim != nil && subject?.kind != .host
     default: true
     }
@@ -60,6 +64,8 @@ struct OverviewScreen: ConsoleScreen {
     dashboard.refresh(surroundings)
     victim = surroundings.site?.tourVictim
   }
+
+  mutating func select(cluster name: String) { dashboard.select(cluster: name) }
 
   mutating func handle(_ key: Key, _ surroundings: Surroundings) -> [Request]? {
     dashboard.handle(key, surroundings) ? [] : nil
@@ -89,6 +95,10 @@ struct OverviewScreen: ConsoleScreen {
       return ObjectActions.requests(action, on: Subject(kind: .host, name: host), surroundings)
     case ("overview.power-off", _):
       return victim.map { ObjectActions.requests("host.power-off", on: $0, surroundings) } ?? []
+    case ("overview.next", _):
+      guard dashboard.hasNextTask else { return [.say(tr("no task of the tour is open here"), isProblem: false)] }
+      dashboard.selectNextTask(surroundings)
+      return []
     case ("overview.clusters", _): return [.root(.clusters)]
     case ("overview.hosts", _): return [.root(.hosts)]
     case ("overview.operations", _): return [.root(.operations)]

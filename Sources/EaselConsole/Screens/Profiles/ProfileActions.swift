@@ -7,7 +7,8 @@ enum ProfileActions {
     Binding(
       "profile.version", [.character("e")], tr("Edit its values as a new version"), hint: tr("edit"), changes: true),
     Binding(
-      "profile.rollout", [.character("u")], tr("Roll this version out, or give it to a cluster"), hint: tr("roll out"),
+      "profile.rollout", [.character("u")], tr("Roll this version out, or assign it to a cluster"),
+      hint: tr("roll out"),
       changes: true),
     Binding(
       "profile.clusters", [.character("t")], tr("Clusters that use it"), hint: tr("clusters")),
@@ -20,6 +21,14 @@ enum ProfileActions {
 
   static func version(before profile: Profile, _ site: SiteView) -> Profile? {
     site.snapshot.profiles.versions(of: profile.stack).prefix { $0.name != profile.name }.last
+  }
+
+  /// Nil if a cluster has another version of it.
+  static func rolloutHint(for profile: Profile, _ site: SiteView) -> String? {
+    let isOutdated = site.snapshot.clusters.contains { cluster in
+      cluster.spec.profiles.contains { $0.name == profile.stack && $0 != profile.reference }
+    }
+    return isOutdated ? nil : tr("assign")
   }
 
   static func requests(_ action: ActionID, _ profile: Profile, _ surroundings: Surroundings) -> [Request] {

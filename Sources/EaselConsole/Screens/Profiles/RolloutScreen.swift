@@ -9,7 +9,9 @@ struct RolloutScreen: FormScreen {
   private let users: Set<String>
   var form: Form
 
-  var title: String { tr("Roll out \(profile.name) \(profile.version)") }
+  var title: String {
+    users.isEmpty ? tr("Assign \(profile.name) \(profile.version)") : tr("Roll out \(profile.name) \(profile.version)")
+  }
   var tab: RootTab { .profiles }
   var steps: FormSteps { .only(tr("plan")) }
   var plainIntro: String? {
@@ -78,8 +80,7 @@ struct RolloutScreen: FormScreen {
       var screen = UpgradeProfileScreen(cluster, adding: added, site)
     else { return [.say(tr("the cluster or the profile no longer exists"), isProblem: true)] }
     screen.validate()
-    let needsInput = !added.spec.variables.isEmpty || screen.form.fields.contains { $0.error != nil }
-    return needsInput ? [.open(screen)] : screen.perform("form.next", surroundings)
+    return screen.form.fields.isEmpty ? screen.perform("form.next", surroundings) : [.open(screen)]
   }
 
   mutating func draw(on canvas: Canvas, _ surroundings: Surroundings) {

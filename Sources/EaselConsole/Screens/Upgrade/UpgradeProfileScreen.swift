@@ -9,11 +9,16 @@ struct UpgradeProfileScreen: FormScreen {
   private let current: Profile?
   /// The versions to choose from, newest first.
   private let versions: [Cluster.ProfileReference]
+  /// The profile that the cluster gets; nil if the user chooses here.
+  private let added: Cluster.ProfileReference?
   var form = Form([])
   /// With the chosen profiles.
   private var spec: Cluster.Spec
 
-  var title: String { tr("Upgrade the profile of \(cluster.name)") }
+  var title: String {
+    added.map { tr("Assign \($0.name) \($0.version) to \(cluster.name)") }
+      ?? tr("Upgrade the profile of \(cluster.name)")
+  }
   var tab: RootTab { .clusters }
   var steps: FormSteps { .only(tr("plan")) }
 
@@ -25,6 +30,7 @@ struct UpgradeProfileScreen: FormScreen {
     (self.cluster, spec, profiles) = (
       cluster, cluster.spec, (cluster.spec.has(.hosts) ? site.offeringEdge : site.snapshot).profiles
     )
+    self.added = added?.reference
     current = site.profile(of: cluster.spec)
     let hasAddOns = AddOnProfileField.field(profiles, chosen: spec.addOnProfiles, besides: reference.name) != nil
     versions = profiles.versions(of: reference.name).map(\.reference).filter { hasAddOns || $0 != cluster.spec.profile }
@@ -55,15 +61,13 @@ struct UpgradeProfileScreen: FormScreen {
         other.spec.version, other.spec.version,
         detail: other.reference == cluster.spec.profile ? tr("unchanged") : Self.changes(from: current, to: other))
     }
-    var fields = [
-      Field(
-        "version", tr("Version"), .choice(Choice(options, chosen: [spec.profile.version])),
-        help: tr("The plan shows what changes in each layer and on each node."))
-    ]
+    let version = Field(
+      "version", tr("Version"), .choice(Choice(options, chosen: [spec.profile.version])),
+      help: tr("The plan shows what changes in each layer and on each node."))
     let addOns =
       form[AddOnProfileField.id]
       ?? AddOnProfileField.field(profiles, chosen: spec.addOnProfiles, besides: spec.profile.name)
-    if let addOns { fields.append(addOns) }
+    var fields = added == nil ? [version, addOns].compactMap(\.self) : []
     fields += VariableFields.fields(newVariables(profile), values: [:], secrets: [:])
     let leaving = leaving(profile)
     if !leaving.isEmpty {
@@ -92,8 +96,10 @@ struct UpgradeProfileScreen: FormScreen {
 
   mutating func validate() {
     let shown = spec.profiles
-    spec.profile = versions.first { $0.version == form.text(of: "version") } ?? spec.profile
-    spec.addOnProfiles = AddOnProfileField.take(&form, profiles, after: spec.addOnProfiles)
+    if added == nil {
+      spec.profile = versions.first { $0.version == form.text(of: "version") } ?? spec.profile
+      spec.addOnProfiles = AddOnProfileField.take(&form, profiles, after: spec.addOnProfiles)
+    }
     if spec.profiles != shown { show() }
     guard let chosen else { return }
     let variables = newVariables(chosen)
@@ -130,16 +136,14 @@ struct UpgradeProfileScreen: FormScreen {
       .changeCluster(
         name: cluster.name, spec: spec, expecting: cluster.metadata.generation, deleteData: data))
     changes.secrets = secrets.sealed(for: cluster.name)
-    return [
-      .open(
-        PlanScreen(
-          changes, title: tr("Upgrade \(cluster.name) to \(names)"),
-          confirm: tr("Upgrade"), tab: .clusters))
-    ]
+    guard added == nil else { return [.open(PlanScreen(changes, title: title, confirm: tr("Assign"), tab: .clusters))] }
+    let heading = tr("Upgrade \(cluster.name) to \(names)")
+    return [.open(PlanScreen(changes, title: heading, confirm: tr("Upgrade"), tab: .clusters))]
   }
 
   private var head: String {
-    tr(
+    if let added { return tr("The profile \(added.name) asks for these values.") }
+    return tr(
       "\(cluster.name) has the profile \(cluster.spec.profile.name) \(cluster.spec.profile.version). Choose its version and the add-on profiles."
     )
   }
