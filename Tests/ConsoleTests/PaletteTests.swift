@@ -162,4 +162,12 @@ struct PaletteTests {
       #expect(menu.items.map(\.action).contains(shortcut.binding.action), "\(shortcut.binding.help)")
     }
   }
+
+  @Test(arguments: [("2", "remove", "cluster.delete"), ("3", "delete", "host.remove")])
+  func `delete and remove find each other`(tab: Character, word: String, action: ActionID) async throws {
+    let (player, _) = try await Player.withSample()
+    await player.press(.c(tab), .end, .c("a"))
+    await player.type(word)
+    #expect(player.user.app.menu?.items.map(\.action).contains(action) == true, "\(player.screen)")
+  }
 }

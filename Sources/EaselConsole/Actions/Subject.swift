@@ -37,3 +37,15 @@ extension ActionID {
     }
   }
 }
+
+extension Subject {
+  /// Nil unless the intent creates a cluster or a profile.
+  init?(createdBy intent: Intent) {
+    switch intent {
+    case .createCluster(let name, _, _): self.init(kind: .cluster, name: name)
+    case .importProfile(let name, let spec):
+      self.init(kind: .profile, name: Cluster.ProfileReference(name: name, version: spec.version).text)
+    default: return nil
+    }
+  }
+}

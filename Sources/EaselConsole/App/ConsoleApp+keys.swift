@@ -66,6 +66,7 @@ extension ConsoleApp {
     case "back": tr("this is the first page")
     case "tab.next" where !isOwn, "tab.previous" where !isOwn: tr("this page has no tabs")
     case "form.previous": tr("this is the first step")
+    case _ where environment.hasSite && feed == nil: tr("the site has not been read yet")
     default: tr("\(key.label) is not available now")
     }
   }

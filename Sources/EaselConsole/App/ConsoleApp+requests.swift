@@ -224,7 +224,7 @@ extension ConsoleApp {
         stack.removeLast()
       }
       forgetMarks(of: stack.count - 1)
-      for case .createCluster(let name, _, _) in intents { top.select(cluster: name) }
+      if let created = intents.compactMap(Subject.init(createdBy:)).last { top.select(created) }
       let operations = submissions.compactMap(\.operation)
       let isRemedy = stack.last?.remedy != nil
       switch operations.count {

@@ -162,8 +162,8 @@ protocol ConsoleScreen {
   var endsWithNewest: Bool { get }
   /// Selects a row by the number of its line, for linear mode.
   mutating func select(_ row: Int, _ surroundings: Surroundings)
-  /// Selects a cluster as soon as it is shown, if it lists clusters.
-  mutating func select(cluster name: String)
+  /// Selects a new object as soon as it is shown, if it lists such objects.
+  mutating func select(_ created: Subject)
   /// Whether an action applies only to the selected row.
   func actsOnRow(_ action: ActionID) -> Bool
   /// Its list, for linear mode; nil if it has none.
@@ -198,7 +198,7 @@ extension ConsoleScreen {
   mutating func handle(_ key: Key, _ surroundings: Surroundings) -> [Request]? { nil }
   mutating func perform(_ action: ActionID, _ surroundings: Surroundings) -> [Request] { [] }
   mutating func paste(_ text: String) {}
-  mutating func select(cluster name: String) {}
+  mutating func select(_ created: Subject) {}
   mutating func handle(_ mouse: Mouse, _ surroundings: Surroundings) -> [Request] { [] }
   mutating func receive(_ reply: Reply, _ surroundings: Surroundings) -> [Request] { [] }
   func left(_ surroundings: Surroundings) -> [Request] { [] }

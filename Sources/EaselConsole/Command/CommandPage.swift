@@ -145,7 +145,7 @@ struct CommandPage {
   }
 
   private static func upgradeTitle(of cluster: String, _ words: [String]) -> String {
-    let target = words.drop { !["--version", "--image", "--profile"].contains($0) }.dropFirst().first
+    let target = words.drop { !["--version", "--image", "--profile", "--addon-profile"].contains($0) }.dropFirst().first
     guard let target, target != "VALUE" else { return tr("Upgrade \(cluster)") }
     return tr("Upgrade \(cluster) to \(target)")
   }

@@ -54,6 +54,8 @@ extension ListScreen {
     surroundings.site.flatMap { site in list.selected.flatMap { detail(of: $0, site) } } ?? list.detail
   }
 
+  mutating func select(_ created: Subject) { list.awaited = created.name }
+
   mutating func paste(_ text: String) { list.filter.paste(text) }
 
   mutating func handle(_ mouse: Mouse, _ surroundings: Surroundings) -> [Request] {

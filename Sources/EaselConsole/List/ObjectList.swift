@@ -167,7 +167,7 @@ struct ObjectList<Row>: FilterableList {
   /// The rows for which `shown` was computed.
   private var serial: Int?
   var table = TableState()
-  /// The identity of the row to select when the rows change next.
+  /// The identity of a row to select as soon as it appears, unless the user moves first.
   var awaited: String?
   var filter = FilterLine(prompt: "/")
   /// The completions for Tab; nil after any other key.
@@ -210,7 +210,8 @@ struct ObjectList<Row>: FilterableList {
       self.rows = ListRows(rows)
       return
     }
-    let kept = awaited.take() ?? selected.map(identity)
+    let hasAwaited = awaited.map { name in rows.contains { identity($0) == name } } ?? false
+    let kept = hasAwaited ? awaited.take() : selected.map(identity)
     self.rows = ListRows(rows)
     if !table.marked.isEmpty { table.marked.formIntersection(rows.map(identity)) }
     arrange(keeping: kept)
@@ -272,6 +273,7 @@ struct ObjectList<Row>: FilterableList {
 
   /// Handles keys of the filter line and movement; nil if the key is not used.
   mutating func handle(_ key: Key) -> Bool {
+    awaited = nil
     if filter.isEditing {
       let kept = selected.map(identity)
       let outcome = filter.handle(key)

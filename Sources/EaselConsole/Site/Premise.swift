@@ -157,11 +157,13 @@ struct Premise: Sendable {
 extension Intent {
   /// The change of a definition, rebased onto the current one; other intents unchanged.
   func onto(_ site: SiteView, from old: Cluster.Spec?) -> Intent {
-    guard case .changeCluster(let name, let wanted, _, _) = self, let old, let now = site.cluster(name) else {
+    guard case .changeCluster(let name, let wanted, _, let deleteData) = self, let old, let now = site.cluster(name)
+    else {
       return self
     }
     return .changeCluster(
-      name: name, spec: wanted.moved(from: old, onto: now.spec), expecting: now.metadata.generation)
+      name: name, spec: wanted.moved(from: old, onto: now.spec), expecting: now.metadata.generation,
+      deleteData: deleteData)
   }
 }
 

@@ -73,7 +73,7 @@ extension IntentRules {
     do { admitted = try change(name, to: spec, expecting: nil, operationUID: operationUID) } catch let error
       as EaselError
     {
-      throw error.wrapped("cluster \(name)")
+      throw advisingUpgrade(error, of: name, to: profile, spec: spec).wrapped("cluster \(name)")
     }
     guard wave.map({ (0...1_000_000).contains($0.index) && $0.maxFailures >= 0 }) ?? true else {
       throw EaselError(.usage, .invalidRollout, "a wave and a number of failures cannot be negative")
@@ -137,5 +137,25 @@ extension IntentRules {
         .refused, .notLeaving, "the layer \"\(name)\" does not leave the profile with this change, so its data stays",
         advice: leaving.isEmpty ? "no layer leaves it" : "these leave it: \(leaving.joined(separator: ", "))")
     }
+  }
+
+  /// A rollout takes no values, so a cluster that needs some is upgraded on its own.
+  private func advisingUpgrade(
+    _ error: EaselError, of name: String, to profile: Cluster.ProfileReference, spec: Cluster.Spec
+  ) -> EaselError {
+    let fields = error.each.compactMap(\.field)
+    let variables = site.profiles.composed(for: spec)?.spec.variables ?? []
+    let values = variables.filter { fields.contains("spec.variables[\($0.name)]") }.map {
+      $0.masked ? "--set-file \($0.name)=FILE" : "--set \($0.name)=VALUE"
+    }
+    guard !values.isEmpty else { return error }
+    let option = spec.profile == profile ? "--profile" : "--addon-profile"
+    let command = "upgrade cluster \(name) \(option) \(profile.text) \(values.joined(separator: " "))"
+    var problems = error.each
+    for index in problems.indices where problems[index].field?.hasPrefix("spec.variables[") == true {
+      problems[index].remedy = ""
+    }
+    problems[0].remedy = "a rollout takes no values; upgrade this cluster on its own first: \(easel: command)"
+    return EaselError.all(problems) ?? error
   }
 }

@@ -22,6 +22,9 @@ extension Menu {
     return menu
   }
 
+  /// Other words for the names of actions.
+  private static let synonyms: [Substring: String] = ["delete": "remove", "remove": "delete"]
+
   /// Appends to the filter of a palette.
   package mutating func paste(_ text: String) {
     let words = text.prefix(Search.maxLength).split(whereSeparator: \.isWhitespace)
@@ -52,7 +55,8 @@ extension Menu {
     func hasKey(_ item: Item) -> Bool { item.key?.typed.map(String.init) == text }
     func name(_ item: Item) -> Substring { item.action.rawValue.split(separator: ".").last ?? "" }
     func matches(_ item: Item) -> Bool {
-      let terms = "\(item.group) \(item.label) \(name(item))".lowercased()
+      let synonym = Self.synonyms[name(item)] ?? ""
+      let terms = "\(item.group) \(item.label) \(name(item)) \(synonym)".lowercased()
       return hasKey(item) || words.allSatisfy { terms.contains($0) }
     }
     items = all.filter(matches)

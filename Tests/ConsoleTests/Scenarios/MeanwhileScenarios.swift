@@ -189,4 +189,21 @@ struct MeanwhileScenarios {
     #expect(player.shows("the definition of edge was changed by someone else"), "\(player.screen)")
     #expect(player.shows("refresh") && !player.shows("Downgrade"), "\(player.screen)")
   }
+
+  @Test func `a plan is not refreshed below old values that no longer hold`() async throws {
+    let (player, site) = try await Player.withCluster(workers: 1)
+    await player.press(.escape, .c("2"))
+    await player.act("cluster.windows")
+    await player.fill("maintenance.patchCommand", "mine")
+    await player.act("form.next")
+    var spec = try #require(try site.cluster("edge")).spec
+    spec.maintenance.patchCommand = "theirs"
+    try site.elsewhere(.changeCluster(name: "edge", spec: spec, expecting: nil))
+    site.finish()
+    await player.look()
+    await player.act("plan.again")
+    try #require(player.open is ClusterSectionScreen, "\(player.screen)")
+    await player.act("form.next")
+    #expect(player.shows("theirs  ->  mine"), "\(player.screen)")
+  }
 }

@@ -4,6 +4,7 @@ import EaselTerminal
 import Synchronization
 import Testing
 
+@testable import EaselCLI
 @testable import EaselConsole
 @testable import EaselModel
 
@@ -203,4 +204,67 @@ struct ProfileTabScenarios {
   }
 
   private final class Calls: Sendable { let all = Mutex<[String]>([]) }
+
+  /// The cluster a with the add-on profile web in one of the versions 1 and 2, and a console at the other.
+  private func playerAtOtherVersion(than used: String, second: Profile.Spec) async throws -> Player {
+    try site.elsewhere(.importProfile(name: "base", spec: profile("base", "1")))
+    try site.elsewhere(.importProfile(name: "web", spec: profile("web", "1")))
+    try site.elsewhere(.importProfile(name: "web", spec: second))
+    var spec = spec(addOns: ["web"])
+    spec.addOnProfiles[0].version = used
+    try site.elsewhere(.createCluster(name: "a", spec: spec, labels: [:]))
+    site.finish()
+    let player = Player(site) { $0.commandLine = EmbeddedCommandLine(site: SiteSession()) }
+    await player.user.settle()
+    await player.go("profile web@\(used == "1" ? "2" : "1")")
+    return player
+  }
+
+  @Test func `a rollout that lacks a value leads to the upgrade that can set it`() async throws {
+    var second = profile("web", "2")
+    second.variables = [.init(name: "domain", required: true), .init(name: "port", required: true)]
+    let player = try await playerAtOtherVersion(than: "1", second: second)
+    await player.act("profile.rollout", "form.next")
+    #expect(player.shows("> Upgrade a to web@2 ... <"), "\(player.screen)")
+    let rollout = try site.snapshot().rollout(of: .init(name: "web", version: "2"))
+    let error = #expect(throws: EaselError.self) { try site.elsewhere(rollout[0]) }
+    #expect(
+      error?.commands == ["easel upgrade cluster a --addon-profile web@2 --set domain=VALUE --set port=VALUE"])
+  }
+
+  @Test func `the plan of a rollout says which clusters go back to an older version`() async throws {
+    let player = try await playerAtOtherVersion(than: "2", second: profile("web", "2"))
+    await player.act("profile.rollout", "form.next")
+    #expect(player.shows("This is an older version than that of a."), "\(player.screen)")
+  }
+
+  @Test func `a profile's form keeps what someone else has changed since it opened`() async throws {
+    let player = try await playerAtOtherVersion(than: "1", second: profile("web", "2"))
+    await player.go("cluster a")
+    await player.act("cluster.change-profile")
+    var spec = try #require(try site.cluster("a")).spec
+    spec.maintenance.patchCommand = "true"
+    try site.elsewhere(.changeCluster(name: "a", spec: spec, expecting: nil))
+    site.finish()
+    await player.look()
+    await player.choose("addOnProfiles", "web@2")
+    await player.act("form.next")
+    await player.confirmPlan()
+    let stored = try #require(try site.cluster("a")).spec
+    #expect(stored.addOnProfiles.map(\.text) == ["web@2"] && stored.maintenance.patchCommand == "true")
+  }
+
+  @Test func `a new profile is selected in the list`() async throws {
+    let first = Player(site)
+    await first.user.settle()
+    try site.elsewhere(.importProfile(name: "base", spec: profile("base", "1")))
+    await first.look()
+    await first.press(.c("5"))
+    let intent = Intent.importProfile(name: "web", spec: profile("web", "1"))
+    let player = Player(copying: first, opening: PlanScreen(intent, title: "Plan", confirm: "Go", tab: .profiles))
+    await player.user.settle()
+    await player.confirmPlan()
+    await player.look()
+    #expect(player.open.subject?.name == "web@1", "\(player.screen)")
+  }
 }

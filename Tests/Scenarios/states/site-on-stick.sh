@@ -7,6 +7,7 @@ PASSPHRASE="lab passphrase"
 
 build() {
   open_site
+  see box1 'Hosts 3, 3 ready' $((2 * BOOT_LIMIT))
   press box1 c
   see box1 'Step 1 of 5'
   press box1 C-n

@@ -32,8 +32,6 @@ struct ClustersScreen: ListScreen {
     return []
   }
 
-  mutating func select(cluster name: String) { list.awaited = name }
-
   /// - Parameter filter: the initial filter; empty for all.
   init(filter: String = "") {
     if !filter.isEmpty { list.narrow(filter) }

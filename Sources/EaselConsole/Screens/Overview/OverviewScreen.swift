@@ -65,7 +65,9 @@ struct OverviewScreen: ConsoleScreen {
     victim = surroundings.site?.tourVictim
   }
 
-  mutating func select(cluster name: String) { dashboard.select(cluster: name) }
+  mutating func select(_ created: Subject) {
+    if created.kind == .cluster { dashboard.select(cluster: created.name) }
+  }
 
   mutating func handle(_ key: Key, _ surroundings: Surroundings) -> [Request]? {
     dashboard.handle(key, surroundings) ? [] : nil

@@ -281,6 +281,15 @@ struct PlanScreen: ConsoleScreen {
         return [.say(stale?.advice ?? tr("this plan is up to date"), isProblem: false)]
       }
       if let again = remake?(site) { return [.replace(again)] }
+      if !preface.isEmpty, case .changeCluster(let name, _, let expecting?, _)? = changes.only?.unscheduled,
+        expecting != site.cluster(name)?.metadata.generation
+      {
+        // The text above the plan has the old values of the earlier definition.
+        return [
+          .back,
+          .say(tr("\(name) was changed meanwhile: plan again to compare its values with yours"), isProblem: true),
+        ]
+      }
       return replanning { $0.unscheduled.onto(site, from: before).at($0.schedule) }
     case "plan.schedule":
       guard isSchedulable else {

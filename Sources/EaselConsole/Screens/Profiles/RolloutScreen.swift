@@ -68,7 +68,16 @@ struct RolloutScreen: FormScreen {
     guard !intents.isEmpty else {
       return [.back, .say(tr("no cluster has another version of \(profile.name)"), isProblem: false)]
     }
-    return [.open(PlanScreen(ChangeSet(intents), title: title, confirm: tr("Roll out"), tab: .operations))]
+    let plan = PlanScreen(
+      ChangeSet(intents), title: title, confirm: tr("Roll out"), tab: .operations, preface: downgradeWarning(site))
+    return [.open(plan)]
+  }
+
+  private func downgradeWarning(_ site: SiteView) -> [[Span]] {
+    let newer = site.snapshot.profiles.versions(of: profile.name).map(\.reference).drop { $0 != profile }.dropFirst()
+    let names = site.snapshot.clusters.filter { $0.spec.profiles.contains(where: newer.contains) }.map(\.name)
+    guard !names.isEmpty else { return [] }
+    return [[Span(tr("This is an older version than that of \(abridged(names, limit: 5))."), .warning)], []]
   }
 
   /// Opens the plan, or first the form if the profile has variables.

@@ -132,9 +132,9 @@ struct UpgradeProfileScreen: FormScreen {
     spec.variables = values
     let names = spec.profiles.map { "\($0.name) \($0.version)" }.joined(separator: ", ")
     let data = form.text(of: "deleteData").split(separator: ",").map(String.init)
-    var changes = ChangeSet(
-      .changeCluster(
-        name: cluster.name, spec: spec, expecting: cluster.metadata.generation, deleteData: data))
+    let intent = Intent.changeCluster(
+      name: cluster.name, spec: spec, expecting: cluster.metadata.generation, deleteData: data)
+    var changes = ChangeSet(surroundings.site.map { intent.onto($0, from: cluster.spec) } ?? intent)
     changes.secrets = secrets.sealed(for: cluster.name)
     guard added == nil else { return [.open(PlanScreen(changes, title: title, confirm: tr("Assign"), tab: .clusters))] }
     let heading = tr("Upgrade \(cluster.name) to \(names)")
