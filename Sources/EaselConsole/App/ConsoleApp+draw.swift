@@ -148,7 +148,7 @@ extension ConsoleApp {
       } else if own.isEmpty, !(top is any FormScreen) {
         hints.insert(KeyHint(key: "Enter", text: tr("keep")), at: 0)
       } else if let form = top.plainForm, form.fields.count > 1 {
-        hints.insert(KeyHint(key: "Tab", text: tr("next field")), at: min(2, hints.count))
+        hints.append(KeyHint(key: "Tab", text: tr("next field")))
       }
       hints += global.hints
     } else if stack.count > 1 {
