@@ -104,7 +104,7 @@ extension ConsoleApp {
     var screen = screen
     if var page = screen as? any FormScreen, page.restore(environment.files.draft) {
       screen = page
-      let key = surroundings.keys["form"].keys(for: "form.clear").first?.label ?? ":clear"
+      let key = surroundings.keys.label(of: "form.clear")
       note = (tr("your earlier input is restored: \(key) starts over"), false)
     }
     stack.append(Entry(number: take(), screen: screen))

@@ -141,6 +141,12 @@ struct KeyBook: Sendable {
 
   subscript(_ name: String) -> KeyMap { maps[name] ?? KeyMap(name, []) }
 
+  /// What a text tells the user to press for an action, in whichever map it is. Without a key, that is its name after `:`.
+  func label(of action: ActionID) -> String {
+    let key = maps.keys.sorted().lazy.compactMap { self[$0].keys(for: action).first }.first
+    return key?.label ?? ":\(action.rawValue.split(separator: ".").last ?? "")"
+  }
+
   /// The keys of a screen and of its subject.
   func own(_ name: String, subject kind: Kind?) -> KeyMap { screenMaps(name, subject: kind).own }
 

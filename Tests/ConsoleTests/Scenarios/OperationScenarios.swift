@@ -1,3 +1,4 @@
+import EaselEngine
 import EaselModel
 import EaselSimulation
 import EaselTerminal
@@ -369,6 +370,20 @@ struct OperationScenarios {
     #expect(step.shownState == .skipped)
     step.items.append(Operation.Item(name: "lab-workers-2", state: .done))
     #expect(step.shownState == .done)
+  }
+
+  @Test func `the page of an operation names the keys that follow it`() async throws {
+    let (_, site) = try await Player.withCluster(workers: 1)
+    try site.elsewhere(.run(.renewCertificates, cluster: "edge").at(.approval))
+    site.finish()
+    var snapshot = try site.snapshot()
+    snapshot.site.spec.simulation = nil
+    let player = Player(FrozenSite(SiteView(snapshot)))
+    await player.user.settle()
+    for operation in snapshot.operations where operation.spec.target.name == "edge" {
+      await player.go("operation \(operation.name)")
+      #expect(player.shows(operation.hasCreatedCluster ? "Press K to save" : "Press & to approve"), "\(player.screen)")
+    }
   }
 }
 

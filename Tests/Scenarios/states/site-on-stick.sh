@@ -50,7 +50,8 @@ build() {
   mkdir "$WORK/stick"
   mcopy -i "$STICK" '::*' "$WORK/stick"
   tar -tzf "$WORK/stick/$CLUSTER"-support-*.tar.gz | grep -c .
-  in_lab "$KUBECTL" --kubeconfig "$WORK/stick/$CLUSTER.kubeconfig" get nodes | grep 'box2 *Ready'
+  # The boxes' clocks are ahead, so their certificates are not yet valid on this machine. box3 is not in the cluster.
+  on box3 'cat >/run/kubeconfig && kubectl --kubeconfig /run/kubeconfig get nodes' <"$WORK/stick/$CLUSTER.kubeconfig" | grep 'box2 *Ready'
 
   vm_power_cut box1
   rm -r "$WORK/box1"

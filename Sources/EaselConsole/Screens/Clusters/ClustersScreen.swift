@@ -27,7 +27,7 @@ struct ClustersScreen: ListScreen {
   }
 
   mutating func begin(_ surroundings: Surroundings) -> [Request] {
-    createKey = surroundings.keys["clusters"].keys(for: "cluster.create").first?.label ?? ":create"
+    createKey = surroundings.keys.label(of: "cluster.create")
     hasDraft = !surroundings.isReadOnly && surroundings.files.draft(named: WizardDraft.key) != nil
     return []
   }

@@ -61,7 +61,7 @@ struct CreateWizardScreen: VersionForm {
 
   func left(_ surroundings: Surroundings) -> [Request] {
     guard draft?.text != nil else { return [] }
-    let key = surroundings.keys["clusters"].keys(for: "cluster.create").first?.label ?? ":create"
+    let key = surroundings.keys.label(of: "cluster.create")
     return [.say(tr("your draft is kept: \(key) on the Clusters page continues it"), isProblem: false)]
   }
 

@@ -120,7 +120,7 @@ struct InviteScreen: ConsoleScreen {
       say(issued.code, .accent)
       if let refusal = invitations.first(where: { $0.id == issued.id })?.refusal { say(refusal, .warning) }
     } else {
-      let key = surroundings.keys["invite"].keys(for: "invite.new").first?.label ?? ""
+      let key = surroundings.keys.label(of: "invite.new")
       say(tr("Press \(key) for a code with which a box, or any other Linux, registers itself."))
     }
     if let problem { say(problem.description, .critical) }

@@ -60,7 +60,7 @@ enum OperationHead {
 
   /// Why it waits, has stopped or has ended.
   static func message(of operation: Operation, _ surroundings: Surroundings) -> String {
-    let key = surroundings.keys["operation"].keys(for: "operation.approve").first?.label ?? ":approve"
+    var key: String { surroundings.keys.label(of: "operation.approve") }
     if operation.activity == .awaitsApproval { return tr("It waits for approval. Press \(key) to approve it.") }
     guard operation.activity == .awaitsWindow, let opening = operation.currentWait?.opening else {
       return operation.status.message
@@ -83,7 +83,7 @@ enum OperationHead {
     guard operation.hasCreatedCluster, surroundings.site?.isSimulated == false,
       surroundings.missingRole(for: "cluster.save-kubeconfig") == nil
     else { return nil }
-    let key = surroundings.keys["operation"].keys(for: "cluster.save-kubeconfig").first?.label ?? ":kubeconfig"
+    let key = surroundings.keys.label(of: "cluster.save-kubeconfig")
     return tr("\(operation.spec.target.name) is ready. Press \(key) to save its kubeconfig to a folder or a stick.")
   }
 }
