@@ -64,7 +64,16 @@ import Testing
     cluster.status.conditions.set("MembersConsistent", .no, reason: "StrayMember", at: site.now)
     site.clusters.put(cluster)
     #expect(Diagnosis(of: cluster, in: site).findings.map(\.cause) == [.clockSkew, .condition])
-    #expect(Attention.list(site).contains { $0.text.hasPrefix("MembersConsistent") })
+    #expect(Attention.list(site).contains { $0.text.hasPrefix("etcd's members are not as expected") })
+  }
+
+  @Test(arguments: ["MembersConsistent", "ControlPlaneReady", "WorkersReady", "AddOnsReady"])
+  func `a condition that no rule explains is said in words`(type: String) throws {
+    var (cluster, site) = try broken(.agent, by: .clockSkew)
+    cluster.status.conditions.set(type, .no, reason: "Odd", message: "odd", at: site.now)
+    site.clusters.put(cluster)
+    let finding = try #require(Diagnosis(of: cluster, in: site).findings.first { $0.evidence == ["odd"] })
+    #expect(!finding.summary.contains(type) && !finding.summary.contains("False"))
   }
 
   @Test(arguments: [Finding.Cause.agentDown, .providerDown])

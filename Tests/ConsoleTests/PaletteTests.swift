@@ -163,8 +163,11 @@ struct PaletteTests {
     }
   }
 
-  @Test(arguments: [("2", "remove", "cluster.delete"), ("3", "delete", "host.remove")])
-  func `delete and remove find each other`(tab: Character, word: String, action: ActionID) async throws {
+  @Test(arguments: [
+    ("2", "remove", "cluster.delete"), ("3", "delete", "host.remove"), ("2", "add worker", "cluster.scale"),
+    ("2", "update", "cluster.upgrade"),
+  ])
+  func `another common word finds the action`(tab: Character, word: String, action: ActionID) async throws {
     let (player, _) = try await Player.withSample()
     await player.press(.c(tab), .end, .c("a"))
     await player.type(word)

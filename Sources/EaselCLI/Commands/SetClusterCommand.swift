@@ -59,7 +59,8 @@ private func setCluster(_ invocation: Invocation) throws {
   var intents: [Intent] =
     spec == cluster.spec ? [] : [.changeCluster(name: cluster.name, spec: spec, expecting: cluster.metadata.generation)]
   if ["label", "add-label", "remove-label"].contains(where: invocation.has) {
-    intents.append(.setLabels(cluster: cluster.name, labels: try labels(of: cluster, invocation)))
+    let wanted = try labels(of: cluster, invocation)
+    intents.append(.setLabels(cluster: cluster.name, labels: wanted, expecting: cluster.metadata.labels))
   }
   guard !intents.isEmpty else { return invocation.say("cluster \(cluster.name) is unchanged") }
   try invocation.perform(intents, asks: false)

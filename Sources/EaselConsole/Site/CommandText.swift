@@ -33,7 +33,7 @@ enum CommandText {
         apply(Metadata(name: name, uid: "", createdAt: .zero), spec, definition)
       }
     case .removeMachine(_, let machine): "easel remove machine \(machine)"
-    case .setLabels(let name, let labels):
+    case .setLabels(let name, let labels, _):
       "easel set cluster \(name)"
         + (labels.isEmpty ? ["none"] : labels.map { "\($0)=\($1)" }.sorted()).map { " --label \($0.shellWord)" }
         .joined()

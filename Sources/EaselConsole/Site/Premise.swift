@@ -39,7 +39,7 @@ struct Premise: Sendable {
     case .createCluster(let name, _, _): newCluster = name
     case .addHost(let name, _, _): newHost = name
     case .changeCluster(let name, _, _, _), .deleteCluster(let name), .forgetCluster(let name),
-      .rollOut(_, let name, _, _), .setLabels(let name, _):
+      .rollOut(_, let name, _, _), .setLabels(let name, _, _):
       names.clusters = [name]
     case .run(_, let cluster, let machine, _):
       (names.clusters, names.machines) = ([cluster], machine.map { [$0] } ?? [])

@@ -63,7 +63,8 @@ package enum Admission {
         name, to: spec, expecting: expecting, deletingDataOf: deleteData, operationUID: newUID())
     case .removeMachine(let cluster, let machine):
       return try rules.remove(machine, from: cluster, operationUID: newUID())
-    case .setLabels(let cluster, let labels): return try rules.setLabels(of: cluster, labels)
+    case .setLabels(let cluster, let labels, let expecting):
+      return try rules.setLabels(of: cluster, labels, expecting: expecting)
     case .deleteCluster(let name): return try rules.delete(name, operationUID: newUID())
     case .run(let verb, let cluster, let machine, let arguments):
       return try rules.run(verb, on: cluster, about: machine, arguments, operationUID: newUID())

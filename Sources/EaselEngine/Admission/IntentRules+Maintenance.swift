@@ -48,8 +48,13 @@ extension IntentRules {
     return admitted
   }
 
-  func setLabels(of name: String, _ labels: [String: String]) throws -> Admitted {
+  func setLabels(of name: String, _ labels: [String: String], expecting: [String: String]?) throws -> Admitted {
     var cluster = try cluster(name)
+    guard expecting == nil || expecting == cluster.metadata.labels || labels == cluster.metadata.labels else {
+      throw EaselError(
+        .conflict, .conflict, "the labels of cluster \(name) were changed since they were read",
+        advice: "reload them and repeat the change")
+    }
     try throwAll(LabelValidation.check(labels))
     cluster.metadata.labels = labels
     let text = labels.isEmpty ? "none" : labels.map { "\($0)=\($1)" }.sorted().joined(separator: ", ")

@@ -153,19 +153,27 @@ struct ClusterDiagnosis {
       ])
   }
 
+  /// The conditions that become findings: what each is about, and what it means if it is false.
+  private static let shownConditions: [(type: String, subject: String, failure: String)] = [
+    ("APIServing", "the API", "the API is not serving"),
+    ("EtcdQuorum", "etcd's quorum", "etcd has no quorum"),
+    ("MembersConsistent", "etcd's members", "etcd's members are not as expected"),
+    ("ControlPlaneReady", "the control planes", "control plane not ready"),
+    ("WorkersReady", "the workers", "worker not ready"),
+    ("AddOnsReady", "the add-ons", "add-on not healthy"),
+    (Host.owned, "its ownership", "another site has adopted it"),
+  ]
+
   /// What no rule above explains, and all that is known of a cluster without hosts.
   private var conditions: [Finding] {
-    let status = cluster.status
-    let shown = [
-      "APIServing", "EtcdQuorum", "MembersConsistent", "ControlPlaneReady", "WorkersReady", "AddOnsReady", Host.owned,
-    ]
     let objects = cluster.spec.has(.clusterAPI) ? " --objects" : ""
-    return shown.compactMap { status.conditions[$0] }.filter {
-      ($0.status == .no || $0.reason == "NotObserved") && $0.reason != Condition.awayOnRequest
-    }.map {
-      Finding(
-        cause: .condition, summary: "\($0.type) is \($0.status.rawValue)",
-        evidence: [$0.message.isEmpty ? $0.reason : $0.message], since: $0.since,
+    return Self.shownConditions.compactMap { type, subject, failure in
+      guard let condition = cluster.status.conditions[type], condition.reason != Condition.awayOnRequest,
+        condition.status == .no || condition.reason == "NotObserved"
+      else { return nil }
+      return Finding(
+        cause: .condition, summary: condition.status == .no ? failure : "the state of \(subject) is unknown",
+        evidence: [condition.message.isEmpty ? condition.reason : condition.message], since: condition.since,
         remedies: [Remedy(easel: "describe cluster \(name)\(objects)", "shows the details")])
     }
   }

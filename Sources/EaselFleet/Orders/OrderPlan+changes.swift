@@ -60,7 +60,9 @@ extension OrderPlan {
     guard value != current, part.named != .null || part.kind != .host else { return }
     switch part.kind {
     case .site: add(.configureSite(spec: try unmasked(value.decoded()), expecting: site.site.metadata.generation), part)
-    case .labels: add(.setLabels(cluster: part.name, labels: try value.decoded()), part)
+    case .labels:
+      let old = site.clusters.first(named: part.name)?.metadata.labels
+      add(.setLabels(cluster: part.name, labels: try value.decoded(), expecting: old), part)
     default: try part.manifest?.record.object.change(in: site, generation: nil).map { add($0, part) }
     }
     note(part, from: current, to: value)

@@ -12,7 +12,7 @@ package struct DefinedChange: Sendable {
     let change = try record.object.change(in: site, generation: generation)
     let old = record.kind == .cluster ? site.clusters.first(named: record.name)?.metadata.labels : nil
     let new = old?.merging(record.object.metadata.labels) { $1 }
-    let labelling = new == old ? nil : new.map { Intent.setLabels(cluster: record.name, labels: $0) }
+    let labelling = new == old ? nil : new.map { Intent.setLabels(cluster: record.name, labels: $0, expecting: old) }
     intents = [change, labelling].compactMap(\.self)
   }
 }

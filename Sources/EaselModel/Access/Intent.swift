@@ -7,8 +7,8 @@ package enum Intent: Codable, Sendable, Hashable {
   case changeCluster(name: String, spec: Cluster.Spec, expecting: Int64?, deleteData: [String] = [])
   case removeMachine(cluster: String, machine: String)
   case deleteCluster(name: String)
-  /// Replaces a cluster's labels.
-  case setLabels(cluster: String, labels: [String: String])
+  /// Replaces a cluster's labels. `expecting` is the labels that were edited, if known.
+  case setLabels(cluster: String, labels: [String: String], expecting: [String: String]? = nil)
   /// Runs a workflow that declares a command, on a cluster or one of its machines; `machine` can also name a volume.
   /// `arguments` are the command's, by name.
   case run(Operation.Verb, cluster: String, machine: String? = nil, arguments: [String: String] = [:])

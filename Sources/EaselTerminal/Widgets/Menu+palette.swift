@@ -23,7 +23,9 @@ extension Menu {
   }
 
   /// Other words for the names of actions.
-  private static let synonyms: [Substring: String] = ["delete": "remove", "remove": "delete"]
+  private static let synonyms: [Substring: [String]] = [
+    "delete": ["remove"], "remove": ["delete"], "scale": ["add", "workers", "nodes"], "upgrade": ["update"],
+  ]
 
   /// Appends to the filter of a palette.
   package mutating func paste(_ text: String) {
@@ -55,8 +57,8 @@ extension Menu {
     func hasKey(_ item: Item) -> Bool { item.key?.typed.map(String.init) == text }
     func name(_ item: Item) -> Substring { item.action.rawValue.split(separator: ".").last ?? "" }
     func matches(_ item: Item) -> Bool {
-      let synonym = Self.synonyms[name(item)] ?? ""
-      let terms = "\(item.group) \(item.label) \(name(item)) \(synonym)".lowercased()
+      let synonyms = Self.synonyms[name(item), default: []].joined(separator: " ")
+      let terms = "\(item.group) \(item.label) \(name(item)) \(synonyms)".lowercased()
       return hasKey(item) || words.allSatisfy { terms.contains($0) }
     }
     items = all.filter(matches)

@@ -113,6 +113,17 @@ struct MeanwhileScenarios {
     #expect(try site.cluster("edge")?.metadata.labels == ["theirs": "1"])
   }
 
+  @Test func `labels that arrive just after someone else's are refused`() async throws {
+    let (_, site) = try await Player.withCluster(workers: 1)
+    var cluster = try #require(try site.cluster("edge"))
+    cluster.metadata.labels = ["mine": "1"]
+    let change = try DefinedChange(Record(cluster), generation: nil, in: site.snapshot())
+    let intent = try #require(change.intents.last)
+    try site.elsewhere(.setLabels(cluster: "edge", labels: ["theirs": "1"]))
+    #expect(#expect(throws: EaselError.self) { try site.elsewhere(intent) }?.category == .conflict)
+    #expect(try site.cluster("edge")?.metadata.labels == ["theirs": "1"])
+  }
+
   @Test func `a plan made again keeps what somebody else has changed`() async throws {
     let (player, site) = try await Player.withCluster(workers: 1)
     await player.go("scale edge")
