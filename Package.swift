@@ -108,7 +108,7 @@ let package = Package(
       "EaselAppliance",
       [
         "CSodium", "CAssets", "CSys", "EaselContent", "EaselFiles", "EaselHostPlan", "EaselHosts", "EaselModel",
-        "EaselPlans", "EaselProcess", "EaselYAML", "EaselSiteAPI", "EaselAgentProtocol",
+        "EaselPlans", "EaselProcess", "EaselYAML", "EaselSiteAPI", "EaselAgentProtocol", "EaselEngine",
       ], small),
     library("EaselTerminal", ["CNcurses", "CSys", "CAssets"], hot),
     library(

@@ -87,7 +87,7 @@ struct BoxTests {
 
   @Test func `without a login no key changes anything, and a login ends when it is idle`() async {
     let box = FakeBox {
-      ($0.hasPassword, $0.hasShell, $0.role) = (true, true, .site(["shop: Running"]))
+      ($0.hasPassword, $0.hasShell, $0.role) = (true, true, .site([SiteLine(text: "shop: Running")]))
       $0.system?.secureBoot = false
       $0.system?.encrypted = false
     }

@@ -1,3 +1,4 @@
+import EaselAppliance
 import EaselFleet
 import EaselModel
 import EaselSimulation
@@ -22,6 +23,11 @@ struct OneAccountTests {
     #expect(rows.map(\.text) == all.map(\.summary) && rows.map(\.severity) == all.map(\.severity))
     let ofCluster = Diagnosis(of: try site.require(Cluster.self, "sample"), in: site).entries
     #expect(Set(ofCluster.map(\.summary)) == Set(all.filter { $0.cluster != nil }.map(\.summary)))
+
+    let onBox = SiteLine.all(of: site)
+    #expect(onBox.first { $0.text.hasPrefix("sample: ") }?.severity == ofCluster.map(\.severity).min())
+    #expect(!onBox.contains { $0.text.hasPrefix("sample: Failed") })
+    #expect(onBox.last?.text.hasPrefix("\(all.count { $0.severity != .notice }) problems") == true)
 
     var tracker = AlertTracker()
     _ = tracker.update(SiteFindings(site), in: site) { _ in }
@@ -58,6 +64,14 @@ struct OneAccountTests {
       site.strike(host) { $0.kill($1) }
       try expectOneAccount(of: site)
     }
+  }
+
+  @Test func `a box's screen does not call a cluster running that nobody observes`() async throws {
+    let (_, play) = try await Player.withCluster(workers: 1)
+    var site = try play.snapshot()
+    #expect(SiteLine.all(of: site) == [SiteLine(text: "edge: Running, 2 of 2 nodes ready")])
+    (site.site.spec.simulation, site.now) = (nil, site.now.adding(seconds: 600))
+    #expect(SiteLine.all(of: site).first == SiteLine(text: "edge: not observed", severity: .warning))
   }
 
   @Test func `nothing of a cluster without hosts reads as healthy`() async throws {

@@ -75,8 +75,7 @@ package enum BoxAction: Sendable, Hashable {
 package struct BoxStatus: Sendable, Hashable {
   package enum Role: Sendable, Hashable {
     case none
-    /// With a line for each cluster and each running operation.
-    case site([String])
+    case site([SiteLine])
     case member(message: String, isProblem: Bool)
   }
 

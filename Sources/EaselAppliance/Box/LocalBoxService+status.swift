@@ -1,3 +1,4 @@
+import EaselEngine
 import EaselModel
 import EaselProcess
 import FoundationEssentials
@@ -76,16 +77,7 @@ extension LocalBoxService {
 
   private func role(_ site: SiteSnapshot?) -> BoxStatus.Role {
     if TextFile.exists(Self.state + "/site") {
-      guard let site else { return .site([]) }
-      let clusters = site.clusters.map { cluster in
-        let ready = cluster.status.controlPlaneReady + cluster.status.workersReady
-        return "\(cluster.name): \(cluster.status.phase.words), \(ready) of \(cluster.spec.machineCount) nodes ready"
-      }
-      return .site(
-        clusters
-          + site.operations.filter { !$0.status.phase.isFinal }.map {
-            "\($0.name): \($0.waitWords ?? $0.status.phase.words)"
-          })
+      return .site(site.map(SiteLine.all) ?? [SiteLine(text: "its state cannot be read", severity: .warning)])
     }
     guard TextFile.exists("/etc/easel-join/site") else { return .none }
     let words = (TextFile.read("/run/easel-join/status")?.trimmed ?? "pending dialling the site").split(

@@ -1,4 +1,5 @@
 internal import EaselAppliance
+internal import EaselEngine
 internal import EaselModel
 package import EaselTerminal
 
@@ -134,7 +135,7 @@ extension BoxApp {
       case .member(let message, let isProblem): fact(tr("Site"), message, isProblem ? .critical : .plain)
       case .site(let lines):
         fact(tr("Site"), lines.isEmpty ? tr("on this box; it has no cluster yet") : tr("on this box"))
-        for line in lines { fact("", line) }
+        for line in lines { fact("", line.text, line.severity?.mark.style ?? .plain) }
       }
     }
     y += 1

@@ -1,4 +1,4 @@
-internal import EaselModel
+package import EaselModel
 
 /// What is said of a cluster without being asked. Reads its machines, how they stand, and its last observation; alone writes
 /// `Cluster.status.phase`, `.conditions` and the counts.
@@ -100,7 +100,8 @@ struct ClusterHealth {
         message: phase == .running ? "" : trouble(conditions), at: now)
     }
     if phase != cluster.status.phase {
-      state.event(.normal, "Phase", "cluster \(cluster.name) is \(word(phase))", about: ObjectReference(cluster))
+      let word = phase.word(during: state.operation)
+      state.event(.normal, "Phase", "cluster \(cluster.name) is \(word)", about: ObjectReference(cluster))
     }
   }
 
@@ -214,12 +215,6 @@ struct ClusterHealth {
       && standings.values.allSatisfy { $0.isReachable || $0.isAway }
   }
 
-  /// As people are told: who fails is degraded, or stands because its operation has stopped.
-  private func word(_ phase: Cluster.Phase) -> String {
-    guard phase == .failed else { return phase.words }
-    return state.operation?.status.phase == .stopped ? "Stopped" : "Degraded"
-  }
-
   /// A real cluster is looked at again and again; a simulated one only when something about it is news.
   private func look() {
     guard let cluster = state.cluster, cluster.status.initializedAt != nil else { return }
@@ -269,5 +264,13 @@ extension DecisionState {
     operation?.spec.before.map {
       $0.kubernetesVersion != cluster?.spec.kubernetesVersion || $0.image != cluster?.spec.image
     } ?? false
+  }
+}
+
+extension Cluster.Phase {
+  /// The word that people read: a failed cluster is degraded, unless its operation has stopped.
+  package func word(during operation: Operation?) -> String {
+    guard self == .failed else { return words }
+    return operation?.status.phase == .stopped ? "Stopped" : "Degraded"
   }
 }

@@ -135,9 +135,14 @@ struct PictureTests {
   }
 
   private func addBox(to gallery: Gallery, isBroken: Bool) async throws {
+    let (_, site) = try await Player.withCluster(workers: 1)
+    if isBroken { try site.elsewhere(.host(.powerOff, names: ["sim-2"])) }
+    site.finish()
+    site.wait(seconds: 60)
+    let lines = try SiteLine.all(of: site.snapshot())
     let box = FakeBox {
       $0.hasPassword = true
-      $0.role = .site([isBroken ? "shop: Degraded" : "shop: Running"])
+      $0.role = .site(lines)
       $0.system?.secureBoot = !isBroken
     }
     box.state.withLock { $0.password = "long enough" }
