@@ -33,6 +33,13 @@ int csys_lock_file(int fd, bool exclusive, bool wait) {
   return result;
 }
 
+void csys_close_locked(int fd) {
+  struct flock all = {.l_type = F_UNLCK, .l_whence = SEEK_SET};
+  fcntl(fd, F_OFD_SETLK, &all);
+  flock(fd, LOCK_UN);
+  close(fd);
+}
+
 int csys_open_read(const char *path, bool follow_links) {
   return open(path, O_RDONLY | O_CLOEXEC | O_NOCTTY | (follow_links ? 0 : O_NOFOLLOW));
 }

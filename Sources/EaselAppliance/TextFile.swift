@@ -21,7 +21,7 @@ package enum TextFile {
 
   package static func exists(_ path: String) -> Bool { access(path, F_OK) == 0 }
 
-  /// Opens and locks a file; closing the result unlocks it. Nil while another process has it.
+  /// Opens and locks a file; `csys_close_locked` unlocks it. Nil while another process has it.
   package static func lock(_ path: String) throws -> Int32? {
     let file = csys_open_append(path, 0o600)
     guard file >= 0 else { throw EaselError(.failed, .fileNotWritten, SystemError("open \(path)").description) }

@@ -1,3 +1,4 @@
+import CSys
 import EaselModel
 import Glibc
 
@@ -65,7 +66,7 @@ struct StoreFolder {
   func exclusively<T>(_ body: () throws -> T) throws -> T {
     let directory = open(path, O_RDONLY | O_DIRECTORY | O_CLOEXEC)
     guard directory >= 0 else { throw StoreFailure.system("locking", path) }
-    defer { close(directory) }
+    defer { csys_close_locked(directory) }
     var waited: Int32 = 0
     while flock(directory, LOCK_EX | LOCK_NB) != 0 {
       guard errno == EWOULDBLOCK || errno == EINTR else { throw StoreFailure.system("locking", path) }

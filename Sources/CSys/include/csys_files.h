@@ -11,6 +11,9 @@ int csys_duplicate(int fd);
 
 /// Takes an exclusive (or shared) lock on an open file; -1 and EWOULDBLOCK when another has it and `wait` is false.
 int csys_lock_file(int fd, bool exclusive, bool wait);
+/// Releases the locks of an open file and closes it. After close(2) alone, they would live on in the copy of the
+/// descriptor that a child process has until its exec.
+void csys_close_locked(int fd);
 
 /// open(2) with O_CLOEXEC.
 int csys_open_read(const char *_Nonnull path, bool follow_links);

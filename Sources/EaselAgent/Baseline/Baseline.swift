@@ -40,7 +40,7 @@ final class Baseline {
     saved = stored
   }
 
-  deinit { _ = close(lock) }
+  deinit { csys_close_locked(lock) }
 
   var items: [String: HostState.Item] { stored.state.items }
   var copies: SavedCopies { SavedCopies(root: host.root) }

@@ -50,7 +50,7 @@ package struct ContentReceiver: Sendable {
     try checkSpace(size - (Files.status(path)?.size ?? 0))
     let fd = csys_open_update(path, 0o600)
     guard fd >= 0 else { throw SystemError("open \(path)") }
-    defer { _ = close(fd) }
+    defer { csys_close_locked(fd) }
     guard csys_lock_file(fd, true, false) == 0 else {
       throw StepFailure("ContentBusy", "\(digest) is already being received")
     }

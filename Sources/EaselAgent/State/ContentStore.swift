@@ -72,7 +72,7 @@ package struct ContentStore: Sendable {
     for name in Files.names(in: state.partial) ?? [] where !keep.contains(name) {
       let fd = csys_open_update(partialPath(name), 0o600)
       guard fd >= 0 else { continue }
-      defer { _ = close(fd) }
+      defer { csys_close_locked(fd) }
       guard csys_lock_file(fd, true, false) == 0 else { continue }
       let size = Files.status(partialPath(name))?.size ?? 0
       if unlink(partialPath(name)) == 0 { (removed, bytes) = (removed + 1, bytes + size) }

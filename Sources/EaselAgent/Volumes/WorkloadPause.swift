@@ -22,7 +22,7 @@ package struct WorkloadPause: Sendable {
     while true {
       if Files.status(marker) != nil, let lock = try? lock() {
         try? await resume()
-        close(lock)
+        csys_close_locked(lock)
       }
       try await Task.sleep(for: .seconds(10))
     }
@@ -33,7 +33,7 @@ package struct WorkloadPause: Sendable {
   /// - Throws: also if a container has used the volume meanwhile.
   func run(claim: String, users: VolumeUsers) async throws {
     let lock = try await waitForLock()
-    defer { close(lock) }
+    defer { csys_close_locked(lock) }
     try await resume()
     do {
       try await stop(claim, users)

@@ -1,3 +1,4 @@
+import CSys
 import EaselContent
 import EaselHosts
 import EaselModel
@@ -58,7 +59,7 @@ package final class LocalBoxService: BoxService {
         throw EaselError(
           .conflict, .boxBusy, "another console is changing this box", advice: "wait until it has finished")
       }
-      defer { _ = close(lock) }
+      defer { csys_close_locked(lock) }
       _ = unlink(Self.runtime + "/failure")
       return try change(action, as: user ?? .first, progress: progress)
     }

@@ -47,7 +47,7 @@ final class ForgeTools: Sendable {
 
   deinit {
     _ = close(log)
-    _ = close(lock)
+    csys_close_locked(lock)
   }
 
   /// Runs a command with `work` at /forge and `keys` at /keys.

@@ -34,7 +34,7 @@ final class ContentWriter: Sendable {
     state = Mutex(isNew ? ContentIndex(version: ContentFormat.current) : try ContentDirectory(path: path).index)
   }
 
-  deinit { _ = close(lock) }
+  deinit { csys_close_locked(lock) }
 
   var index: ContentIndex { state.withLock { $0 } }
 

@@ -1,3 +1,4 @@
+import CSys
 import EaselAppliance
 import EaselContent
 import EaselModel
@@ -20,5 +21,5 @@ package final class FolderLock: Sendable {
     throw EaselError(.conflict, .fleetBusy, "another sync is still running", advice: "try again when it has ended")
   }
 
-  deinit { close(descriptor) }
+  deinit { csys_close_locked(descriptor) }
 }

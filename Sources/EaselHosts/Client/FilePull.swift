@@ -140,7 +140,7 @@ private actor TargetFile {
     }
   }
 
-  deinit { _ = close(fd) }
+  deinit { csys_close_locked(fd) }
 
   private static func failed(_ doing: String) -> EaselError {
     EaselError(.failed, .fileNotWritten, SystemError(doing).description)

@@ -49,7 +49,7 @@ package struct Gateway: Sendable {
   /// Changes the records under a lock. What the change has done before it throws is kept.
   func change<T>(_ body: (inout Records) throws -> T) throws -> T {
     let lock = try self.lock("records")
-    defer { _ = close(lock) }
+    defer { csys_close_locked(lock) }
     var records = try records()
     let result = Result { try body(&records) }
     let encoder = JSONEncoder()
@@ -86,7 +86,7 @@ package struct Gateway: Sendable {
 
   func startOrStop(now: Timestamp) async throws {
     let lock = try self.lock("sshd")
-    defer { _ = close(lock) }
+    defer { csys_close_locked(lock) }
     let records = try records()
     let isNeeded =
       !LocalFile.text(folder + "/hosts.keys").isEmpty

@@ -69,7 +69,7 @@ package struct HostKeyScan: Sendable {
   private func change(_ edit: (inout [String]) -> Void) throws {
     let lock = open(settings.knownHosts + ".lock", O_RDWR | O_CREAT | O_CLOEXEC | O_NOFOLLOW, 0o600)
     guard lock >= 0 else { throw SystemError("lock \(settings.knownHosts)") }
-    defer { close(lock) }
+    defer { csys_close_locked(lock) }
     while flock(lock, LOCK_EX) != 0 {
       guard csys_errno() == EINTR else { throw SystemError("lock \(settings.knownHosts)") }
     }

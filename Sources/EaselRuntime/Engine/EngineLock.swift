@@ -1,3 +1,4 @@
+import CSys
 import EaselModel
 import Glibc
 
@@ -29,7 +30,7 @@ final class EngineLock: Sendable {
     }
   }
 
-  deinit { if descriptor >= 0 { close(descriptor) } }
+  deinit { if descriptor >= 0 { csys_close_locked(descriptor) } }
 
   /// Whether the process that leads under an epoch lives.
   static func isHeld(_ directory: StateDirectory, epoch: Int64) -> Bool {

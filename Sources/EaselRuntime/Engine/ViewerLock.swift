@@ -1,3 +1,4 @@
+import CSys
 import EaselModel
 import FoundationEssentials
 import Glibc
@@ -21,13 +22,13 @@ package final class ViewerLock: Sendable {
     }
   }
 
-  deinit { close(descriptor) }
+  deinit { csys_close_locked(descriptor) }
 
   /// Whether somebody looks at the site now.
   package static func isHeld(_ directory: StateDirectory, cluster: UID? = nil) -> Bool {
     let descriptor = open(directory, cluster, O_RDWR)
     guard descriptor >= 0 else { return false }
-    defer { close(descriptor) }
+    defer { csys_close_locked(descriptor) }
     return flock(descriptor, LOCK_EX | LOCK_NB) != 0 && errno == EWOULDBLOCK
   }
 
