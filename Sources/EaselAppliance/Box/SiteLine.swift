@@ -11,9 +11,10 @@ package struct SiteLine: Sendable, Hashable {
 
   /// A line for each cluster and each running operation, and one that counts what needs attention.
   package static func all(of site: SiteSnapshot) -> [SiteLine] {
-    let entries = SiteFindings(site).entries
+    let findings = SiteFindings(site)
+    let entries = findings.entries
     var lines = site.clusters.map { cluster in
-      let severities = entries.filter { $0.cluster?.uid == cluster.uid }.map(\.finding.severity)
+      let severities = findings.entriesOf[cluster.name, default: []].map(\.finding.severity)
       return line(of: cluster, severity: severities.min(), in: site)
     }
     for operation in site.operations where !operation.status.phase.isFinal {

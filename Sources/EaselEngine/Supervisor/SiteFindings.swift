@@ -20,7 +20,7 @@ package struct SiteFindings {
   /// Those that are only shown: notices, and what a running operation or a starting engine may be about to end.
   private var quiet: [Entry] = []
   /// `entries` by the name of their cluster.
-  private(set) var entriesOf: [String?: [Entry]] = [:]
+  package private(set) var entriesOf: [String?: [Entry]] = [:]
   /// The clusters that are being changed, are starting or were not observed. Their findings are unknown.
   package private(set) var undecided: Set<String> = []
   /// Of each cluster that no operation is changing.

@@ -70,9 +70,7 @@ package struct HostKeyScan: Sendable {
     let lock = open(settings.knownHosts + ".lock", O_RDWR | O_CREAT | O_CLOEXEC | O_NOFOLLOW, 0o600)
     guard lock >= 0 else { throw SystemError("lock \(settings.knownHosts)") }
     defer { csys_close_locked(lock) }
-    while flock(lock, LOCK_EX) != 0 {
-      guard csys_errno() == EINTR else { throw SystemError("lock \(settings.knownHosts)") }
-    }
+    guard csys_lock_file(lock, true, true) == 0 else { throw SystemError("lock \(settings.knownHosts)") }
     var lines = LocalFile.text(settings.knownHosts).split(separator: "\n").map(String.init)
     edit(&lines)
     try LocalFile.replace(settings.knownHosts, lines.isEmpty ? "" : lines.joined(separator: "\n") + "\n")
