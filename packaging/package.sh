@@ -41,7 +41,7 @@ files() {
   bin/easel completion bash >"$to/share/bash-completion/completions/easel"
   bin/easel completion zsh >"$to/share/zsh/vendor-completions/_easel"
   bin/easel completion fish >"$to/share/fish/vendor_completions.d/easel.fish"
-  for file in docs/{agent,content,keys,roles}.md; do put 0644 "$file" "$to/share/doc/easel/${file#docs/}"; done
+  for file in docs/{internals/agent,reference/{content,keys,roles}}.md; do put 0644 "$file" "$to/share/doc/easel/${file#docs/}"; done
   licences >"$to/share/doc/easel/copyright"
 }
 

@@ -1,6 +1,6 @@
 import EaselModel
 
-/// Fields of the public output that are computed from stored ones: see docs/output.md. They are added when an object is printed and
+/// Fields of the public output that are computed from stored ones: see docs/reference/output.md. They are added when an object is printed and
 /// dropped when it is read, so they are never stored.
 enum DerivedFields {
   /// An object's JSON with its derived fields.

@@ -132,7 +132,7 @@ def comparable(value, key=""):
     if value.get("kind") == "Secret" and "data" in value:
         value = value | {"data": sorted(value["data"])}
     if "start.ps1" in value:
-        # It ends its template, and so differs by the last newline (docs/profiles.md).
+        # It ends its template, and so differs by the last newline (docs/reference/profiles.md).
         value = value | {"start.ps1": value["start.ps1"].rstrip("\n")}
     if "aggregationRule" in value:
         value = value | {"rules": None}

@@ -36,7 +36,7 @@ import Testing
   }
 
   @Test func `the documentation lists the fields of every environment`() throws {
-    let file = URL(filePath: #filePath).appending(path: "../../../docs/environments.md").standardized
+    let file = URL(filePath: #filePath).appending(path: "../../../docs/reference/environments.md").standardized
     let text = try String(contentsOf: file, encoding: .utf8)
     let start = try #require(text.range(of: Self.begin)).upperBound
     let end = try #require(text.range(of: Self.end)).lowerBound

@@ -1,7 +1,7 @@
 import EaselModel
 import Testing
 
-/// The commands of docs/appliance.md on a simulated site; `make appliance-test` runs them on virtual machines.
+/// The commands of docs/reference/appliance.md on a simulated site; `make appliance-test` runs them on virtual machines.
 @Suite struct ApplianceCommandTests {
   @Test func `a cluster of simulated boxes is created and upgraded`() async throws {
     let site = try TestSite()

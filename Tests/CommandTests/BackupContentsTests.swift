@@ -60,7 +60,7 @@ import Testing
     #expect(copied.keys.allSatisfy { original[$0] != nil || $0.hasPrefix("state.db-") })
     #expect(try await copy.easel("content", "add", Fixtures.path("content/v2")).status == 3)
 
-    let manual = try String(contentsOfFile: Fixtures.checkout + "/docs/store.md", encoding: .utf8)
+    let manual = try String(contentsOfFile: Fixtures.checkout + "/docs/reference/store.md", encoding: .utf8)
     let made = Set(original.keys.map { $0.prefix { $0 != "/" } }).subtracting(["later", ".hidden", "restoring-edge-1"])
     for name in made where !name.hasPrefix("state.db-") { #expect(manual.contains("`\(name)"), "\(name)") }
   }

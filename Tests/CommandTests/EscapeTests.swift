@@ -60,7 +60,7 @@ import Testing
   }
 
   @Test func `no string of the manual's cluster file is printed raw`() async throws {
-    let example = try source("docs/cluster-settings.md").split(separator: "```")[1].trimmingPrefix("yaml")
+    let example = try source("docs/reference/cluster-settings.md").split(separator: "```")[1].trimmingPrefix("yaml")
     try await walk(String(example), with: ["plan", "-f"], in: try await TestSite.simulated(hosts: 3))
   }
 

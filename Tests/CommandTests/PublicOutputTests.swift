@@ -2,7 +2,7 @@ import EaselModel
 import FoundationEssentials
 import Testing
 
-/// Scripts depend on the fields of `-o json` and `-o yaml`: see docs/output.md.
+/// Scripts depend on the fields of `-o json` and `-o yaml`: see docs/reference/output.md.
 @Suite struct PublicOutputTests {
   /// The path and type of every scalar, list and empty object.
   private func fields(_ value: JSON, at path: String = "") -> [String] {

@@ -3,7 +3,7 @@ import EaselProcess
 import FoundationEssentials
 import Testing
 
-/// The commands of docs/recovery.md on a simulated site; `make disaster-test` runs them on real hosts.
+/// The commands of docs/guides/recovery.md on a simulated site; `make disaster-test` runs them on real hosts.
 @Suite struct RepairCommandTests {
   private func site() async throws -> TestSite {
     let site = try await TestSite.simulated(hosts: 4)

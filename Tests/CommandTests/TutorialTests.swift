@@ -1,11 +1,11 @@
 import Foundation
 import Testing
 
-/// Runs the blocks of docs/tutorial.md that are marked `sh`. A block marked `text` has parts of what the commands before it print.
+/// Runs the blocks of docs/start/tutorial.md that are marked `sh`. A block marked `text` has parts of what the commands before it print.
 @Suite struct TutorialTests {
   @Test func `the tutorial's commands print what it says`() async throws {
     let site = try TestSite()
-    let blocks = try String(contentsOfFile: Fixtures.checkout + "/docs/tutorial.md", encoding: .utf8).components(
+    let blocks = try String(contentsOfFile: Fixtures.checkout + "/docs/start/tutorial.md", encoding: .utf8).components(
       separatedBy: "```")
     var (output, count) = ("", 0)
     func words(_ text: some StringProtocol) -> String {

@@ -20,7 +20,7 @@ import Testing
   }
 
   @Test func `every verb in the reference has a command`() throws {
-    let reference = try String(contentsOfFile: Fixtures.checkout + "/docs/cli.md", encoding: .utf8)
+    let reference = try String(contentsOfFile: Fixtures.checkout + "/docs/reference/cli.md", encoding: .utf8)
     let verbs = reference.split(separator: "\n").filter { $0.hasPrefix("usage: easel ") && !$0.contains(" VERB") }.map {
       $0.split(separator: " ").dropFirst(2).prefix { $0.first?.isLowercase == true }.map(String.init)
     }

@@ -42,17 +42,17 @@ struct DocsTests {
       }
       lines.append("")
     }
-    try compare(lines.joined(separator: "\n"), with: "docs/keys.md")
+    try compare(lines.joined(separator: "\n"), with: "docs/reference/keys.md")
   }
 
   @Test func `the list of error codes is complete`() throws {
     let page = String(
-      decoding: FileManager.default.contents(atPath: Self.root + "docs/errors.md") ?? Data(), as: UTF8.self)
+      decoding: FileManager.default.contents(atPath: Self.root + "docs/reference/errors.md") ?? Data(), as: UTF8.self)
     let codes = Dictionary(grouping: ErrorCode.allCases.map(\.text).sorted(), by: { $0.prefix(1) })
     let list = codes.sorted { $0.key < $1.key }.map { $0.value.map { "`\($0)`" }.joined(separator: ", ") + "\n" }
     try compare(
       page.components(separatedBy: "## Codes\n")[0] + "## Codes\n\n" + list.joined(separator: "\n"),
-      with: "docs/errors.md")
+      with: "docs/reference/errors.md")
   }
 
   // Command line
@@ -97,7 +97,7 @@ struct DocsTests {
     }
     add([])
     #expect(count > 30, "help names the verbs")
-    try compare(lines.joined(separator: "\n") + "\n", with: "docs/cli.md")
+    try compare(lines.joined(separator: "\n") + "\n", with: "docs/reference/cli.md")
   }
 
   // Screens
@@ -113,7 +113,7 @@ struct DocsTests {
       lines += ["", "## \(name.replacing("-", with: " "))", ""] + block(player.screen)
     }
     lines += ["", "## start", ""] + block(Player(nil).screen)
-    try compare(lines.joined(separator: "\n") + "\n", with: "docs/screens.md")
+    try compare(lines.joined(separator: "\n") + "\n", with: "docs/reference/screens.md")
   }
 
   @Test func `the picture of the dashboard is what the console draws`() async throws {
@@ -147,6 +147,6 @@ struct DocsTests {
       "`infrastructure`. [Cluster settings](cluster-settings.md) has a whole example.", "",
       "| field | meaning | action in the console |", "| --- | --- | --- |",
     ]
-    try compare((head + rows).joined(separator: "\n") + "\n", with: "docs/cluster-fields.md")
+    try compare((head + rows).joined(separator: "\n") + "\n", with: "docs/reference/cluster-fields.md")
   }
 }

@@ -87,7 +87,7 @@ class SecretTests(unittest.TestCase):
 
     def test_every_option_for_secrets_in_the_reference_is_tried(self):
         # The help of an option continues on indented lines.
-        reference = re.sub(r"\n {8,}(?=\S)", " ", (ROOT / "docs/cli.md").read_text())
+        reference = re.sub(r"\n {8,}(?=\S)", " ", (ROOT / "docs/reference/cli.md").read_text())
         options = re.findall(r"^ +(?:-., )?--([a-z-]+) ([A-Z].*)", reference, re.MULTILINE)
         secret = {name for name, rest in options if re.search(r"URL|RECEIVER|TARGET|standard input|[Ss]ecret", rest)}
         self.assertEqual(secret - ELSEWHERE, {*AT_SITE, *AT_HEADQUARTERS})

@@ -1,10 +1,10 @@
 import Testing
 
-/// The texts that people read use the terms of `docs/words.md`, and none of the words in its last column.
+/// The texts that people read use the terms of `docs/internals/words.md`, and none of the words in its last column.
 @Suite struct WordTests {
-  private static let list = "docs/words.md"
+  private static let list = "docs/internals/words.md"
   /// The list itself, and drawn screens, whose texts are checked in the sources.
-  private static let drawn = [list, "docs/screens.md"]
+  private static let drawn = [list, "docs/reference/screens.md"]
 
   /// One word with its line; punctuation is an empty word, so that no phrase continues across it.
   private struct Word {

@@ -5,7 +5,7 @@ The comment above a step's function names its parameters. Three names have a mea
 - PATTERN is a regular expression for a text of Easel's. Its phrases must occur in the sources. Parentheses, variables,
   the key Enter, and words with a digit or a sign such as `-` separate phrases, and are not looked up.
 - CAUSES are names of findings.
-- WORD... is a command line of Easel's, whose verbs and options must be in docs/cli.md.
+- WORD... is a command line of Easel's, whose verbs and options must be in docs/reference/cli.md.
 """
 
 import re
@@ -26,7 +26,7 @@ class Program:
         files = [*checkout.glob("Sources/**/*.swift"), *checkout.glob("assets/appliance/**/*.sh")]
         code = "\n".join(file.read_text() for file in files)
         self.texts = re.sub(r"^\s*(//|# ).*$", "", code, flags=re.MULTILINE).replace('\\"', '"')
-        sections = re.split(r"^#+ easel ?(.*)\n", (checkout / "docs/cli.md").read_text(), flags=re.MULTILINE)[1:]
+        sections = re.split(r"^#+ easel ?(.*)\n", (checkout / "docs/reference/cli.md").read_text(), flags=re.MULTILINE)[1:]
         self.options = {
             command: set(re.findall(r"(?:^  |, |^      )(--?[a-z][a-z-]*)", help, re.MULTILINE))
             for command, help in zip(sections[::2], sections[1::2], strict=True)

@@ -2,7 +2,7 @@ import EaselContent
 import EaselModel
 import EaselPlans
 
-/// Tests an image against the contract in docs/appliance-image.md. It runs programs of the image.
+/// Tests an image against the contract in docs/reference/appliance-image.md. It runs programs of the image.
 package struct ImageCheck: Codable, Sendable {
   package struct Rule: Codable, Sendable {
     package var rule: String

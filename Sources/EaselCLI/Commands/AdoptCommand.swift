@@ -16,7 +16,7 @@ let adoptCommand = CommandDefinition(
       discussion:
         "A cluster that someone has made with kubeadm is only watched: Easel installs its agent on each node's host, and changes\n"
         + "nothing of Kubernetes. Repeat the command after nodes have joined or left. With --manage, Easel then keeps its settings,\n"
-        + "and can upgrade, scale and repair it. See docs/adopt.md.\n\n"
+        + "and can upgrade, scale and repair it. See docs/guides/adopt.md.\n\n"
         + "Of a cluster that another site manages, the definition is read from the cluster itself. A majority of the control planes\n"
         + "must respond; other hosts are adopted when they come back. From then on the former owner is refused, and shows who\n"
         + "adopted the cluster.\n\n"
@@ -102,7 +102,7 @@ let forgetCommand = CommandDefinition(
     CommandDefinition(
       name: "cluster", summary: "Remove the cluster and its hosts from this site; it keeps running",
       discussion:
-        "From the hosts of a cluster that kubeadm has made, Easel also uninstalls its agent. See docs/adopt.md.",
+        "From the hosts of a cluster that kubeadm has made, Easel also uninstalls its agent. See docs/guides/adopt.md.",
       arguments: [
         ArgumentDefinition(
           name: "NAME", help: "The cluster's name", completes: .clusters, field: FormField("Cluster", example: "edge"))

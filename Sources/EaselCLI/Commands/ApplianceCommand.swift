@@ -12,7 +12,7 @@ private let cacheOption = OptionDefinition.value(
 let applianceCommand = CommandDefinition(
   name: "appliance", summary: "Build the operating system of boxes: installer and updates",
   discussion:
-    "A box runs one signed image with Kubernetes and Easel in it, which is replaced whole. See docs/appliance.md.",
+    "A box runs one signed image with Kubernetes and Easel in it, which is replaced whole. See docs/reference/appliance.md.",
   subcommands: [
     CommandDefinition(
       name: "init", summary: "Create the definition of an image, and its signing keys outside it",
@@ -53,7 +53,7 @@ let applianceCommand = CommandDefinition(
     CommandDefinition(
       name: "check", summary: "Test an image of your own, or a box.yaml, before a box gets it",
       discussion:
-        "The contract is in docs/appliance-image.md. Testing an image needs root, and runs its kubelet and kubeadm.",
+        "The contract is in docs/reference/appliance-image.md. Testing an image needs root, and runs its kubelet and kubeadm.",
       arguments: [
         ArgumentDefinition(
           name: "PATH", help: "A folder with boot.efi, root.raw and verity.raw, a build's output, or a box.yaml",

@@ -7,7 +7,7 @@ let checkClusterCommand = CommandDefinition(
   summary: "Show that pods start, reach each other, reach a Service and resolve names",
   discussion:
     "It starts a pod on each Ready node, with an image that the nodes have, and deletes all that it has created. Exit status 1\n"
-    + "unless the cluster was shown to work. See docs/health.md.",
+    + "unless the cluster was shown to work. See docs/reference/health.md.",
   arguments: [
     ArgumentDefinition(
       name: "CLUSTER", help: "The cluster's name", completes: .clusters, field: FormField("Cluster", example: "edge"))

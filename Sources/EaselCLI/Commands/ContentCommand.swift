@@ -23,7 +23,7 @@ let contentCommand = CommandDefinition(
   name: "content", summary: "Fetch, copy, verify and sign what Kubernetes needs",
   discussion:
     "Content is a folder with Kubernetes binaries and images, listed in content.json with their digests. Fetch it where\n"
-    + "there is a network, copy it on any medium, and add it to a site without one. See docs/content.md.",
+    + "there is a network, copy it on any medium, and add it to a site without one. See docs/reference/content.md.",
   subcommands: [
     CommandDefinition(
       name: "pull", summary: "Fetch everything that a Kubernetes version or a management cluster needs",

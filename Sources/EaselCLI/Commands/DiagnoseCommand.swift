@@ -10,7 +10,7 @@ let diagnoseCommand = CommandDefinition(
   discussion:
     "It observes the cluster now, also while its API is down, runs the test pods of `check cluster`, and repairs nothing.\n"
     + "For that it starts the site's engine, unless that would continue an interrupted operation.\n"
-    + "The exit status is 0 whatever it finds; with -o json, read the field healthy. See docs/recovery.md.",
+    + "The exit status is 0 whatever it finds; with -o json, read the field healthy. See docs/guides/recovery.md.",
   arguments: [
     ArgumentDefinition(
       name: "NAME",

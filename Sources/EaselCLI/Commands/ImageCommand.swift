@@ -6,7 +6,7 @@ let imageCommand = CommandDefinition(
   name: "image", summary: "Pack this program as the container image of the agent in clusters",
   discussion:
     "The archive is for `ctr images import`; `easel content push` uploads the image to a registry. No Docker is needed.\n"
-    + "See docs/cluster-agent.md.",
+    + "See docs/reference/cluster-agent.md.",
   options: [
     .value(
       "output", "FILE", "The archive to write", completes: .newFiles,

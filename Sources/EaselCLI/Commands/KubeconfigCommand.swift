@@ -10,7 +10,7 @@ let kubeconfigCommand = CommandDefinition(
     + "or else a control plane that answers here. Each control plane also has a context of its own, named after its machine.\n"
     + "In controller mode, --import gives the site a new kubeconfig when its own no longer works.\n\n"
     + "With --personal, the cluster signs a short-lived certificate with your name and the rights of your role. With --exec, kubectl\n"
-    + "runs this command again, also over ssh, whenever it needs a new one. See docs/roles.md.",
+    + "runs this command again, also over ssh, whenever it needs a new one. See docs/reference/roles.md.",
   arguments: [
     ArgumentDefinition(
       name: "CLUSTER", help: "The cluster's name", completes: .clusters, field: FormField("Cluster", example: "edge"))

@@ -5,7 +5,7 @@ let serveCommand = CommandDefinition(
   name: "serve", summary: "Serve the site to one client on standard input and output",
   discussion:
     "You need not run it yourself: `easel --site ssh://USER@HOST` starts it over ssh, and easel.socket starts it for the members of the\n"
-    + "groups easel-viewer and easel-operator. See docs/roles.md.",
+    + "groups easel-viewer and easel-operator. See docs/reference/roles.md.",
   options: [
     .value("user", "NAME", "With --role: the name for the audit log, as in a forced command of authorized_keys"),
     .value("role", "ROLE", "Give the client only this role", choices: UserRole.allCases.map(\.rawValue)),

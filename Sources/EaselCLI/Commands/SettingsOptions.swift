@@ -17,7 +17,7 @@ let proxyLoginOption = OptionDefinition.value(
   field: FormField(
     "Login of the proxy", example: "login.txt", help: "A file with a line such as alice:secret; - asks for it"))
 
-/// The common settings of a new cluster. A file has all of them: docs/cluster-settings.md.
+/// The common settings of a new cluster. A file has all of them: docs/reference/cluster-settings.md.
 let settingsOptions: [OptionDefinition] = [
   .value(
     "schedulable", "BOOL", "Whether workloads run on control planes (default: only without workers)",

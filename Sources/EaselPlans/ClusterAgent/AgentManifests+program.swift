@@ -1,7 +1,7 @@
 internal import EaselModel
 
 extension AgentManifests {
-  /// What the agent may do. `docs/cluster-agent.md` gives the reason of each rule.
+  /// What the agent may do. `docs/reference/cluster-agent.md` gives the reason of each rule.
   static let permissions = """
     apiVersion: v1
     kind: ServiceAccount

@@ -21,7 +21,7 @@ package struct Hello: Codable, Sendable {
   package var options: SessionOptions
 }
 
-/// One line between a client and `easel serve`: a number, a word and JSON, separated by blanks. See docs/site-api.md.
+/// One line between a client and `easel serve`: a number, a word and JSON, separated by blanks. See docs/internals/site-api.md.
 package struct Frame: Sendable {
   /// The request that it belongs to; 0 for none.
   package var id: Int

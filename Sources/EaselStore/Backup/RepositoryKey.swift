@@ -5,7 +5,7 @@ import EaselModel
 ///
 /// The site must be able to write there, and the recovery key to read, although the site knows only the public half of that key. So the
 /// password is the X25519 secret that two key pairs share: the recovery key's, and one that the site derives for the cluster. The public
-/// half of the latter is in the repository's name. docs/volumes.md computes the password with `openssl`.
+/// half of the latter is in the repository's name. docs/reference/volumes.md computes the password with `openssl`.
 package struct RepositoryKey: Sendable {
   /// `CLUSTER.PUBLIC-KEY`.
   package let name: String

@@ -68,7 +68,8 @@ import Testing
   }
 
   @Test func `the example in the manual is valid, and is read back as it is printed`() throws {
-    let manual = "/" + #filePath.split(separator: "/").dropLast(4).joined(separator: "/") + "/docs/cluster-settings.md"
+    let manual =
+      "/" + #filePath.split(separator: "/").dropLast(4).joined(separator: "/") + "/docs/reference/cluster-settings.md"
     let page = try String(contentsOfFile: manual, encoding: .utf8)
     let example = try #require(page.split(separator: "```").first { $0.hasPrefix("yaml\n") }).dropFirst(5)
     var cluster = try #require(try ManifestReader.read(text: String(example), file: "t").first?.record.as(Cluster.self))

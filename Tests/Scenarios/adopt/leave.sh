@@ -5,7 +5,7 @@
 # state: kubeadm-packaged
 # deadline: 20
 # load: all
-# files: docs/adopt.md
+# files: docs/guides/adopt.md
 # shellcheck disable=SC2016 # hosts expand what is in single quotes
 
 kubelet_is() { equal "the kubelet of $1" "$(on "$1" '/proc/$(systemctl show -P MainPID kubelet)/exe --version')" "Kubernetes $2"; }
@@ -48,7 +48,7 @@ easel forget cluster "$CLUSTER" --yes --wait
 not on lab2 test -e /usr/local/bin/easel-agent
 on lab2 kubeadm certs check-expiration
 on lab2 kubeadm upgrade node --patches /etc/easel/patches
-sed -n '/^rm \/usr\/local/,/^systemctl/p' "$LAB_CHECKOUT/docs/adopt.md" | on lab2 bash -e
+sed -n '/^rm \/usr\/local/,/^systemctl/p' "$LAB_CHECKOUT/docs/guides/adopt.md" | on lab2 bash -e
 equal "the kubelet's program" "$(on lab2 'readlink /proc/$(systemctl show -P MainPID kubelet)/exe')" /usr/bin/kubelet
 eventually 240 "the nodes" nodes_are_ready 4
 eventually 240 "the pods" pods_are_ready

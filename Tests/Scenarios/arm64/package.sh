@@ -2,7 +2,7 @@
 # The package for arm64 installs on an emulated Debian, and plays the tutorial.
 # state: hosts
 # deadline: 30
-# files: packaging docs/tutorial.md
+# files: packaging docs/start/tutorial.md
 # real: an emulated Debian 13 for arm64, with its own kernel and pages of 16 KiB; dpkg
 # stand-ins: simulated hosts, in the tutorial
 . "$STEPS/arm64.sh"

@@ -29,5 +29,5 @@ play_tutorial() {
       sh:easel*) on -n "$1" "$line 2>&1" >>"$WORK/printed" || [[ $line == 'easel diagnose'* ]] || fail "$line: $(<"$WORK/printed")" || return 1 ;;
       text:*) tr -s ' \n' ' ' <"$WORK/printed" | contains "$(tr -s ' ' <<<"$line")" && echo "    $line" || return 1 ;;
     esac
-  done <"$LAB_CHECKOUT/docs/tutorial.md"
+  done <"$LAB_CHECKOUT/docs/start/tutorial.md"
 }

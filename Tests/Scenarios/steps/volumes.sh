@@ -85,7 +85,7 @@ restic_alone() {
     RECOVERY_KEY=$(<"$WORK/recovery-key")
     RESTIC_REPOSITORY=$(echo "$1"/easel-*-volumes/"$CLUSTER".*)
     export RECOVERY_KEY RESTIC_REPOSITORY
-    eval "$(sed -n '/^bytes()/,/^export RESTIC_PASSWORD/p' "$LAB_CHECKOUT/docs/volumes.md")"
+    eval "$(sed -n '/^bytes()/,/^export RESTIC_PASSWORD/p' "$LAB_CHECKOUT/docs/reference/volumes.md")"
     "$RESTIC" --no-cache "${@:2}"
   )
 }

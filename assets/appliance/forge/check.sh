@@ -1,5 +1,5 @@
 #!/bin/bash
-# check.sh: in the tree of tools. Tests boot.efi, root.raw and verity.raw in /forge against the contract of docs/appliance-image.md.
+# check.sh: in the tree of tools. Tests boot.efi, root.raw and verity.raw in /forge against the contract of docs/reference/appliance-image.md.
 # Prints a line for each rule: "ok" or "failed", a tab, and the rule. Then "release", a tab, and each line of the image's os-release.
 set -uo pipefail
 root=/forge/root

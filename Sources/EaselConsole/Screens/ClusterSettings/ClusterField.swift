@@ -1,6 +1,6 @@
 internal import EaselTerminal
 
-/// A field of a cluster's spec, and how the console changes it. The forms and docs/cluster-fields.md are made from these.
+/// A field of a cluster's spec, and how the console changes it. The forms and docs/reference/cluster-fields.md are made from these.
 struct ClusterField: Sendable {
   enum Editor {
     /// It has a page of its own; nil if Easel sets it.
