@@ -36,9 +36,11 @@ kube-test-servers:
 	@$(call add_ons,$(SCRATCH)/debug/easel) -m unittest discover --start-directory Tests/AddOns
 	@$(MAKE) lives LIVES=4
 
+# Without Cluster API's definitions these tests are skipped, which must not count as a pass of their scenario.
 move-sweep-tests: TEST_TIMEOUT = 3600
 move-sweep-tests: test-build
 	@$(call tested,move-sweep,--no-parallel --filter MoveKillTests,EASEL_FULL_SWEEP=1 $(LAB_DIR)/kube-test.sh)
+	@$(PYTHON) Tests/Runner/check_skips.py /dev/null $(RESULTS)/move-sweep.jsonl
 
 cloud-test: build ## A cluster's life in controller mode in your own account, at your cost (ENVIRONMENT=aws; see Tests/Lab/controller/README.md)
 	@$(LAB_DIR)/cloud-test.sh

@@ -1,11 +1,16 @@
 """Tests the deadlines and the skip check, with a shell script in place of the test program."""
 
 import json
+import os
+import re
 import subprocess
 import sys
 import tempfile
 import unittest
 from pathlib import Path
+from unittest import mock
+
+from check_skips import read_expected
 
 HERE = Path(__file__).resolve().parent
 SKIPPED = [{"kind": "function", "id": "Suite/a"}, {"kind": "testSkipped", "testID": "Suite/a"}, {"kind": "runEnded"}]
@@ -66,3 +71,26 @@ class RunnerTests(unittest.TestCase):
         self.assertEqual(self.check_skips("", SKIPPED, PASSED)[0], 0)
         self.assertEqual(self.check_skips("Suite/", SKIPPED)[0], 0)
         self.assert_fails(self.check_skips("Other/", PASSED), "unknown test: Other/")
+
+    def test_a_test_may_be_skipped_only_while_its_data_is_missing(self) -> None:
+        data = self.directory / "data"
+        expected = f"Suite/ needs TEST_DATA={data}"
+        reason = f"skipped, as {data} does not exist and TEST_DATA is not set:\n  Suite/a\n"
+        self.assertEqual(self.check_skips(expected, SKIPPED), (0, reason + "0 tests ran, 1 skipped\n"))
+        self.assert_fails(self.check_skips(expected, SKIPPED, [{"kind": "function", "id": "Other/b"}]), "skip: Other/b")
+        with mock.patch.dict(os.environ, TEST_DATA="mistyped"):
+            self.assert_fails(self.check_skips(expected, SKIPPED), "unexpected skip: Suite/a")
+        data.mkdir()
+        self.assert_fails(self.check_skips(expected, SKIPPED), "unexpected skip: Suite/a")
+
+    def test_ci_lists_exactly_the_suites_that_need_data_of_other_projects(self) -> None:
+        conditions = {"canMove|Definitions.areThere": "EASEL_TEST_CRDS", r"\(recordings\)": "EASEL_TEST_RECORDINGS"}
+        suites = {
+            (f"{path.parent.name}.{name}/", variable)
+            for path in HERE.parent.glob("*/*.swift")
+            for traits, name in re.findall(r"@Suite\(([^{]*?)\sstruct (\w+)", path.read_text())
+            for condition, variable in conditions.items()
+            if re.search(condition, traits)
+        }
+        listed = read_expected(HERE.parents[1] / ".ci/expected-skips.txt")
+        self.assertEqual({(each.prefix, each.variable) for each in listed if each.variable}, suites)
