@@ -100,9 +100,8 @@ let package = Package(
     library(
       "EaselFleet",
       [
-        "CSys", "EaselAppliance", "EaselContent", "EaselEngine", "EaselFiles", "EaselHostPlan", "EaselHosts",
-        "EaselModel",
-        "EaselPlans", "EaselProcess", "EaselYAML",
+        "CSys", "EaselContent", "EaselEngine", "EaselFiles", "EaselHostPlan", "EaselHosts", "EaselModel", "EaselPlans",
+        "EaselProcess", "EaselYAML",
       ], small),
     library(
       "EaselAppliance",
@@ -138,7 +137,7 @@ let package = Package(
       "EaselClusterAgent",
       ["EaselKube", "EaselModel", "EaselYAML", "EaselFiles", "EaselHostPlan", "EaselProcess", "CSys"],
       small),
-    library("EaselFiles", ["EaselModel", "CArchive"], small),
+    library("EaselFiles", ["EaselModel", "EaselProcess", "CArchive", "CSys"], small),
     library("EaselManagement", ["EaselClusterAPI", "EaselClusterAgent", "EaselKube", "EaselModel"], small),
     library("EaselStore", ["EaselModel", "CSQLite", "CSodium", "CSys"]),
     library("EaselYAML", ["EaselModel", "CYAML"], small),

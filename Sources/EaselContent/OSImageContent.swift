@@ -1,3 +1,4 @@
+internal import EaselFiles
 internal import EaselHostPlan
 package import EaselModel
 package import EaselPlans

@@ -1,5 +1,6 @@
 internal import CCurl
 internal import CSys
+internal import EaselFiles
 internal import EaselHostPlan
 internal import EaselModel
 internal import EaselPlans

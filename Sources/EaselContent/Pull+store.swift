@@ -1,4 +1,5 @@
 internal import CSys
+internal import EaselFiles
 internal import EaselModel
 internal import EaselPlans
 internal import FoundationEssentials

@@ -1,6 +1,6 @@
-import EaselAppliance
 import EaselContent
 import EaselEngine
+import EaselFiles
 import EaselModel
 
 /// Delivers notices to one receiver, for a site or for headquarters. It blocks, and its errors do not contain the URL.

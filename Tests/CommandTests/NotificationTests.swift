@@ -1,5 +1,6 @@
 import EaselAppliance
 import EaselContent
+import EaselFiles
 import EaselModel
 import EaselSimulation
 import TestServers

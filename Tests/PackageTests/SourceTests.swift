@@ -19,13 +19,12 @@ import Testing
   }
 
   /// A lock that is only closed lives on in a child process that is being started, and refuses the next holder.
-  @Test func `code that locks a file unlocks it`() throws {
-    // The agent's runner keeps its lock until it exits, and `TextFile` hands its lock to the caller.
-    let exempt = ["/AgentServer.swift", "/TextFile.swift"]
-    let locking = ["csys_lock_file(", "flock(", "TextFile.lock("]
-    for file in Checkout.files(below: "Sources", ending: ".swift") where !exempt.contains(where: file.hasSuffix) {
+  @Test func `only the types of locks lock a file, and they unlock it`() throws {
+    let locks = ["/FileLock.swift", "/EngineLock.swift", "/ViewerLock.swift", "/StoreFolder.swift"]
+    for file in Checkout.files(below: "Sources", ending: ".swift") {
       let lines = try Checkout.text(file).split(separator: "\n").filter { !$0.contains("///") }
-      guard lines.contains(where: { line in locking.contains { line.contains($0) } }) else { continue }
+      guard lines.contains(where: { $0.contains("csys_lock_file(") || $0.contains("flock(") }) else { continue }
+      #expect(locks.contains(where: file.hasSuffix), "\(file) should use FileLock")
       let unlocks = lines.contains { $0.contains("csys_close_locked(") }
       #expect(unlocks, "\(file)")
     }

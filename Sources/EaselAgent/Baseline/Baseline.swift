@@ -27,20 +27,17 @@ final class Baseline {
   /// `HostState.unobserved` of the last search for defects.
   var unobserved: [String] = []
   private var saved: Stored
-  private let lock: Int32
+  private let lock: FileLock
 
   /// Other processes wait until it is released.
   init(_ host: HostReader = HostReader()) throws {
     self.host = host
     directory = host.root + MemberDeclaration.baseline
     try Files.makeDirectories(directory, mode: 0o700)
-    lock = csys_open_directory(directory)
-    guard lock >= 0, csys_lock_file(lock, true, true) == 0 else { throw SystemError("lock \(directory)") }
+    lock = try FileLock.acquire(csys_open_directory(directory), path: directory)
     stored = Files.load("\(directory)/state.json") ?? Stored()
     saved = stored
   }
-
-  deinit { csys_close_locked(lock) }
 
   var items: [String: HostState.Item] { stored.state.items }
   var copies: SavedCopies { SavedCopies(root: host.root) }

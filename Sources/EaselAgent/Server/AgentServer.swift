@@ -24,14 +24,12 @@ package final class AgentServer: Sendable {
   /// - Throws: `SystemError`; EWOULDBLOCK if another runner holds the state directory.
   package init(_ configuration: AgentConfiguration, socketPath: String) throws {
     try configuration.state.prepare()
-    let lock = csys_open_update(configuration.state.lock, 0o600)
-    guard lock >= 0 else { throw SystemError("open \(configuration.state.lock)") }
-    guard csys_lock_file(lock, true, false) == 0 else {
-      let error = SystemError("lock the state directory \(configuration.state.path)")
-      _ = close(lock)
-      throw error
+    let lockPath = configuration.state.lock
+    guard let lock = try FileLock.tryAcquire(csys_open_update(lockPath, 0o600), path: lockPath) else {
+      throw SystemError("lock the state directory \(configuration.state.path)", number: EWOULDBLOCK)
     }
-    // The lock is held until the process exits: its descriptor is never closed.
+    // The lock is held until the process exits.
+    _ = Unmanaged.passRetained(lock)
     runner = try PlanRunner(configuration)
     try Files.makeDirectories(Files.parent(of: socketPath), mode: 0o700)
     listener = csys_unix_listen(socketPath, 0o600)

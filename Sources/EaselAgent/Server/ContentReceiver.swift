@@ -48,12 +48,11 @@ package struct ContentReceiver: Sendable {
     if store.missing(digest) == nil { return say("offset \(size)", output) }
     let path = store.partialPath(digest)
     try checkSpace(size - (Files.status(path)?.size ?? 0))
-    let fd = csys_open_update(path, 0o600)
-    guard fd >= 0 else { throw SystemError("open \(path)") }
-    defer { csys_close_locked(fd) }
-    guard csys_lock_file(fd, true, false) == 0 else {
+    guard let lock = try FileLock.tryAcquire(csys_open_update(path, 0o600), path: path) else {
       throw StepFailure("ContentBusy", "\(digest) is already being received")
     }
+    defer { lock.release() }
+    let fd = lock.descriptor
     // After waiting for the lock of another receiver, the open file may have been renamed.
     if store.missing(digest) == nil { return say("offset \(size)", output) }
     var offset = Files.status(path)?.size ?? 0

@@ -70,12 +70,11 @@ package struct ContentStore: Sendable {
       if unlink(path(name)) == 0 { (removed, bytes) = (removed + 1, bytes + size) }
     }
     for name in Files.names(in: state.partial) ?? [] where !keep.contains(name) {
-      let fd = csys_open_update(partialPath(name), 0o600)
-      guard fd >= 0 else { continue }
-      defer { csys_close_locked(fd) }
-      guard csys_lock_file(fd, true, false) == 0 else { continue }
-      let size = Files.status(partialPath(name))?.size ?? 0
-      if unlink(partialPath(name)) == 0 { (removed, bytes) = (removed + 1, bytes + size) }
+      let partial = partialPath(name)
+      guard let lock = try? FileLock.tryAcquire(csys_open_update(partial, 0o600), path: partial) else { continue }
+      defer { lock.release() }
+      let size = Files.status(partial)?.size ?? 0
+      if unlink(partial) == 0 { (removed, bytes) = (removed + 1, bytes + size) }
     }
     return (removed, bytes)
   }

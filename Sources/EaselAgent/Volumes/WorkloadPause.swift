@@ -22,7 +22,7 @@ package struct WorkloadPause: Sendable {
     while true {
       if Files.status(marker) != nil, let lock = try? lock() {
         try? await resume()
-        csys_close_locked(lock)
+        lock.release()
       }
       try await Task.sleep(for: .seconds(10))
     }
@@ -33,7 +33,7 @@ package struct WorkloadPause: Sendable {
   /// - Throws: also if a container has used the volume meanwhile.
   func run(claim: String, users: VolumeUsers) async throws {
     let lock = try await waitForLock()
-    defer { csys_close_locked(lock) }
+    defer { lock.release() }
     try await resume()
     do {
       try await stop(claim, users)
@@ -127,18 +127,16 @@ package struct WorkloadPause: Sendable {
     try await NodeAPI().kubectl(["patch", "node", node, "--type=merge", "-p", patch.text])
   }
 
-  private func lock() throws -> Int32 {
-    let file = csys_open_append(marker + ".lock", 0o600)
-    guard file >= 0 else { throw SystemError("open \(marker).lock") }
-    guard csys_lock_file(file, true, false) == 0 else {
-      close(file)
+  private func lock() throws -> FileLock {
+    let path = marker + ".lock"
+    guard let lock = try FileLock.tryAcquire(csys_open_append(path, 0o600), path: path) else {
       throw StepFailure("Busy", "another copy has paused a workload on its node")
     }
-    return file
+    return lock
   }
 
   /// A copy that was cancelled may still be ending.
-  private func waitForLock() async throws -> Int32 {
+  private func waitForLock() async throws -> FileLock {
     for _ in 0..<2 * VolumeRequest.silenceSeconds {
       if let file = try? lock() { return file }
       try await Task.sleep(for: .seconds(1))

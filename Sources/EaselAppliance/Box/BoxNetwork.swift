@@ -1,3 +1,4 @@
+import EaselFiles
 import EaselModel
 import EaselProcess
 

@@ -1,4 +1,5 @@
 import CSodium
+import EaselFiles
 import EaselModel
 import FoundationEssentials
 import Glibc

@@ -1,5 +1,6 @@
 import EaselAgentProtocol
 import EaselContent
+import EaselFiles
 import EaselModel
 import EaselProcess
 import EaselSiteAPI

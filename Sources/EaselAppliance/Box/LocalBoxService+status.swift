@@ -1,4 +1,5 @@
 import EaselEngine
+import EaselFiles
 import EaselModel
 import EaselProcess
 import FoundationEssentials

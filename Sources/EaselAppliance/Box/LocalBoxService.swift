@@ -1,5 +1,6 @@
 import CSys
 import EaselContent
+import EaselFiles
 import EaselHosts
 import EaselModel
 import EaselPlans
@@ -59,7 +60,7 @@ package final class LocalBoxService: BoxService {
         throw EaselError(
           .conflict, .boxBusy, "another console is changing this box", advice: "wait until it has finished")
       }
-      defer { csys_close_locked(lock) }
+      defer { lock.release() }
       _ = unlink(Self.runtime + "/failure")
       return try change(action, as: user ?? .first, progress: progress)
     }

@@ -1,4 +1,5 @@
 import EaselContent
+import EaselFiles
 import EaselHosts
 import EaselModel
 import EaselProcess

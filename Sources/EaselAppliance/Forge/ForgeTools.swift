@@ -1,5 +1,6 @@
 import CSys
 import EaselContent
+import EaselFiles
 import EaselHostPlan
 import EaselModel
 import EaselProcess
@@ -13,7 +14,7 @@ final class ForgeTools: Sendable {
   let cache: String
   private let tree: String
   private let script: String
-  private let lock: Int32
+  private let lock: FileLock
   private let log: Int32
 
   /// Sets the tree up if it is missing.
@@ -45,10 +46,7 @@ final class ForgeTools: Sendable {
     try logged(["bash", script, "setup", tree, mirror]) { _ in }
   }
 
-  deinit {
-    _ = close(log)
-    csys_close_locked(lock)
-  }
+  deinit { _ = close(log) }
 
   /// Runs a command with `work` at /forge and `keys` at /keys.
   @discardableResult

@@ -1,3 +1,4 @@
+import EaselFiles
 import EaselFleet
 import EaselAgentProtocol
 import EaselConsole

@@ -1,6 +1,6 @@
-import EaselAppliance
 import EaselConsole
 import EaselContent
+import EaselFiles
 import EaselModel
 import EaselSiteAPI
 

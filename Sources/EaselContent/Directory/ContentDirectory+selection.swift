@@ -1,3 +1,4 @@
+internal import EaselFiles
 internal import EaselModel
 package import EaselPlans
 internal import FoundationEssentials

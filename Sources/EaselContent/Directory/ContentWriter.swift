@@ -1,6 +1,8 @@
 internal import CSys
+internal import EaselFiles
 internal import EaselModel
 internal import EaselPlans
+internal import EaselProcess
 internal import FoundationEssentials
 internal import Glibc
 internal import Synchronization
@@ -15,26 +17,29 @@ final class ContentWriter: Sendable {
   private let state: Mutex<ContentIndex>
   /// The partial files of this command.
   private let partials = Mutex<Set<String>>([])
-  private let lock: Int32
+  /// Nil on a file system without locks.
+  private let lock: FileLock?
 
   /// Opens a directory, and creates it if necessary.
   init(path: String) throws {
     self.path = path
     let partial = path + "/partial"
     try makeFolder(partial)
-    let lock = csys_open_directory(partial)
-    guard lock >= 0 else { throw diskError("opening", partial) }
-    if csys_lock_file(lock, true, false) != 0, csys_errno() == EWOULDBLOCK {
-      _ = close(lock)
-      throw EaselError(
-        .conflict, .contentBusy, "another easel is writing to \(path)", advice: "wait until it has ended")
-    }
-    self.lock = lock
+    lock = try Self.lock(partial, of: path)
     let isNew = access("\(path)/\(ContentDirectory.indexName)", F_OK) != 0
     state = Mutex(isNew ? ContentIndex(version: ContentFormat.current) : try ContentDirectory(path: path).index)
   }
 
-  deinit { csys_close_locked(lock) }
+  private static func lock(_ partial: String, of path: String) throws -> FileLock? {
+    let descriptor = csys_open_directory(partial)
+    guard descriptor >= 0 else { throw diskError("opening", partial) }
+    do {
+      if let lock = try FileLock.tryAcquire(descriptor, path: partial) { return lock }
+    } catch {
+      return nil
+    }
+    throw EaselError(.conflict, .contentBusy, "another easel is writing to \(path)", advice: "wait until it has ended")
+  }
 
   var index: ContentIndex { state.withLock { $0 } }
 

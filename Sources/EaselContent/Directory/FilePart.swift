@@ -1,3 +1,4 @@
+internal import EaselFiles
 internal import EaselHostPlan
 internal import EaselModel
 

@@ -1,3 +1,4 @@
+internal import EaselFiles
 internal import EaselModel
 internal import EaselYAML
 internal import FoundationEssentials
@@ -45,7 +46,7 @@ package struct ProfileDraft {
       guard !path.split(separator: "/").contains("..") else {
         throw EaselError(.usage, .outsideFolder, "the path \(path) leaves the profile's folder")
       }
-      try makeFolder(EaselContent.folder(of: "\(folder)/\(path)"))
+      try makeFolder(EaselFiles.folder(of: "\(folder)/\(path)"))
       try writeDurably(bytes, to: "\(folder)/\(path)")
     }
   }

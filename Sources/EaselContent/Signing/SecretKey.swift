@@ -1,4 +1,5 @@
 internal import CSodium
+internal import EaselFiles
 internal import EaselModel
 internal import FoundationEssentials
 

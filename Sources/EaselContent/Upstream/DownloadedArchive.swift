@@ -1,4 +1,5 @@
 internal import CArchive
+internal import EaselFiles
 internal import EaselHostPlan
 internal import EaselModel
 

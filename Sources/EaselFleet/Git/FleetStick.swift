@@ -1,4 +1,3 @@
-import EaselAppliance
 import EaselContent
 import EaselFiles
 import EaselModel

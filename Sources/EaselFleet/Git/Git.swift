@@ -1,5 +1,5 @@
-import EaselAppliance
 import EaselContent
+import EaselFiles
 import EaselModel
 import EaselProcess
 import FoundationEssentials

@@ -1,4 +1,4 @@
-import EaselAppliance
+import EaselFiles
 import EaselHosts
 import EaselModel
 import EaselYAML

@@ -1,5 +1,4 @@
 import EaselPlans
-import EaselAppliance
 import EaselContent
 import EaselModel
 import EaselProcess

@@ -116,7 +116,8 @@ private actor TargetFile {
   private static let executor = ThreadExecutor(name: "files")
   nonisolated var unownedExecutor: UnownedSerialExecutor { TargetFile.executor.asUnownedSerialExecutor() }
 
-  private let fd: Int32
+  private let lock: FileLock
+  private var fd: Int32 { lock.descriptor }
   private let path: String
   private let partial: String
   private(set) var size: Int64 = 0
@@ -125,11 +126,12 @@ private actor TargetFile {
   /// Opens a partial file, or creates one, exclusively for this process.
   init(_ path: String) async throws {
     (self.path, partial) = (path, "\(path).partial")
-    fd = csys_open_update(partial, 0o600)
-    guard fd >= 0 else { throw TargetFile.failed("open \(partial)") }
-    guard csys_lock_file(fd, true, false) == 0 else {
+    let descriptor = csys_open_update(partial, 0o600)
+    guard descriptor >= 0 else { throw TargetFile.failed("open \(partial)") }
+    guard let lock = try? FileLock.tryAcquire(descriptor, path: partial) else {
       throw EaselError(.conflict, .fileBusy, "\(partial) is being written by another process")
     }
+    self.lock = lock
     var piece = [UInt8](repeating: 0, count: 1 << 20)
     while true {
       let count = read(fd, &piece, piece.count)
@@ -139,8 +141,6 @@ private actor TargetFile {
       size += Int64(count)
     }
   }
-
-  deinit { csys_close_locked(fd) }
 
   private static func failed(_ doing: String) -> EaselError {
     EaselError(.failed, .fileNotWritten, SystemError(doing).description)

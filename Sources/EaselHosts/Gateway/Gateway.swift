@@ -49,7 +49,7 @@ package struct Gateway: Sendable {
   /// Changes the records under a lock. What the change has done before it throws is kept.
   func change<T>(_ body: (inout Records) throws -> T) throws -> T {
     let lock = try self.lock("records")
-    defer { csys_close_locked(lock) }
+    defer { lock.release() }
     var records = try records()
     let result = Result { try body(&records) }
     let encoder = JSONEncoder()
@@ -86,7 +86,7 @@ package struct Gateway: Sendable {
 
   func startOrStop(now: Timestamp) async throws {
     let lock = try self.lock("sshd")
-    defer { csys_close_locked(lock) }
+    defer { lock.release() }
     let records = try records()
     let isNeeded =
       !LocalFile.text(folder + "/hosts.keys").isEmpty
@@ -175,13 +175,14 @@ package struct Gateway: Sendable {
     if LocalFile.text("\(folder)/\(name)") != text { try LocalFile.replace("\(folder)/\(name)", text) }
   }
 
-  private func lock(_ name: String) throws -> Int32 {
+  private func lock(_ name: String) throws -> FileLock {
     _ = mkdir(folder, 0o700)
-    let file = csys_open_append("\(folder)/\(name).lock", 0o600)
-    guard file >= 0, csys_lock_file(file, true, true) == 0 else {
-      throw EaselError(.failed, .fileNotWritten, SystemError("lock \(folder)").description)
+    let path = "\(folder)/\(name).lock"
+    do {
+      return try FileLock.acquire(csys_open_append(path, 0o600), path: path)
+    } catch {
+      throw EaselError(.failed, .fileNotWritten, "\(error)")
     }
-    return file
   }
 }
 

@@ -67,10 +67,9 @@ package struct HostKeyScan: Sendable {
 
   /// Edits the site's file under a lock, because several hosts can be added at the same time.
   private func change(_ edit: (inout [String]) -> Void) throws {
-    let lock = open(settings.knownHosts + ".lock", O_RDWR | O_CREAT | O_CLOEXEC | O_NOFOLLOW, 0o600)
-    guard lock >= 0 else { throw SystemError("lock \(settings.knownHosts)") }
-    defer { csys_close_locked(lock) }
-    guard csys_lock_file(lock, true, true) == 0 else { throw SystemError("lock \(settings.knownHosts)") }
+    let path = settings.knownHosts + ".lock"
+    let lock = try FileLock.acquire(open(path, O_RDWR | O_CREAT | O_CLOEXEC | O_NOFOLLOW, 0o600), path: path)
+    defer { lock.release() }
     var lines = LocalFile.text(settings.knownHosts).split(separator: "\n").map(String.init)
     edit(&lines)
     try LocalFile.replace(settings.knownHosts, lines.isEmpty ? "" : lines.joined(separator: "\n") + "\n")

@@ -1,5 +1,6 @@
 import EaselAgentProtocol
 import EaselContent
+import EaselFiles
 import EaselHosts
 import EaselModel
 import EaselProcess

@@ -1,4 +1,5 @@
 import EaselContent
+import EaselFiles
 import EaselModel
 import EaselProcess
 import Glibc

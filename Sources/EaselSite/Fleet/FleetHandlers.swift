@@ -1,4 +1,3 @@
-import EaselAppliance
 import EaselFleet
 import EaselHosts
 import EaselModel

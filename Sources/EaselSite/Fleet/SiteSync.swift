@@ -1,6 +1,6 @@
 import EaselAgentProtocol
-import EaselAppliance
 import EaselContent
+import EaselFiles
 import EaselFleet
 import EaselHosts
 import EaselModel

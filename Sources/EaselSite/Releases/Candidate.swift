@@ -1,6 +1,6 @@
 import CSys
-import EaselAppliance
 import EaselContent
+import EaselFiles
 import EaselModel
 import EaselProcess
 import EaselRuntime

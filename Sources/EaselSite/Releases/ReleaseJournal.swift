@@ -1,5 +1,4 @@
 import EaselAgentProtocol
-import EaselAppliance
 import EaselContent
 import EaselFiles
 import EaselModel

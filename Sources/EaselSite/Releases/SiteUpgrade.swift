@@ -1,6 +1,7 @@
 import EaselAgentProtocol
 import EaselAppliance
 import EaselContent
+import EaselFiles
 import EaselFleet
 import EaselModel
 import EaselPlans

@@ -1,5 +1,5 @@
-import EaselAppliance
 import EaselContent
+import EaselFiles
 import EaselHosts
 import EaselModel
 import EaselProcess

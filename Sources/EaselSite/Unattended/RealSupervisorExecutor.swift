@@ -1,6 +1,7 @@
 import CSys
 import EaselContent
 import EaselEngine
+import EaselFiles
 import EaselFleet
 import EaselModel
 import EaselProcess

@@ -1,5 +1,6 @@
 import CSys
 import EaselContent
+import EaselFiles
 import EaselModel
 import EaselRuntime
 import Glibc

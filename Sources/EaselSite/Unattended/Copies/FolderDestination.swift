@@ -1,4 +1,5 @@
 import EaselContent
+import EaselFiles
 import EaselModel
 
 /// A folder of this machine. Programs access it, as a network file system can hang.

@@ -1,9 +1,7 @@
-import CSys
-import EaselContent
-import EaselFiles
-import EaselModel
-import EaselProcess
-import Glibc
+internal import CSys
+internal import EaselModel
+package import EaselProcess
+internal import Glibc
 
 /// Small text files of this machine.
 package enum TextFile {
@@ -21,12 +19,12 @@ package enum TextFile {
 
   package static func exists(_ path: String) -> Bool { access(path, F_OK) == 0 }
 
-  /// Opens and locks a file; `csys_close_locked` unlocks it. Nil while another process has it.
-  package static func lock(_ path: String) throws -> Int32? {
-    let file = csys_open_append(path, 0o600)
-    guard file >= 0 else { throw EaselError(.failed, .fileNotWritten, SystemError("open \(path)").description) }
-    if csys_lock_file(file, true, false) == 0 { return file }
-    _ = close(file)
-    return nil
+  /// Creates and locks a file. Nil while another process has it.
+  package static func lock(_ path: String) throws -> FileLock? {
+    do {
+      return try FileLock.tryAcquire(csys_open_append(path, 0o600), path: path)
+    } catch {
+      throw EaselError(.failed, .fileNotWritten, "\(error)")
+    }
   }
 }

@@ -1,9 +1,9 @@
 internal import CSys
-internal import EaselModel
+package import EaselModel
 internal import Glibc
 
-/// The error for a failed system call on a content directory, with advice by errno.
-func diskError(_ doing: String, _ path: String) -> EaselError {
+/// The error for a failed system call on a file or a folder, with advice by errno.
+package func diskError(_ doing: String, _ path: String) -> EaselError {
   let number = csys_errno()
   let reason = String(cString: strerror(number))
   let again = "then repeat the command: it resumes where it stopped"
@@ -27,7 +27,7 @@ package func makeFolder(_ path: String) throws {
   guard mkdir(path, 0o755) == 0 || csys_errno() == EEXIST else { throw diskError("creating the folder", path) }
 }
 
-func folder(of path: String) -> String {
+package func folder(of path: String) -> String {
   guard let slash = path.lastIndex(of: "/") else { return "." }
   return slash == path.startIndex ? "/" : String(path[..<slash])
 }

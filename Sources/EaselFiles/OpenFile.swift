@@ -2,17 +2,17 @@ internal import CSys
 internal import Glibc
 
 /// A file that is open for reading and writing, or for reading alone.
-final class OpenFile {
-  let path: String
+package final class OpenFile {
+  package let path: String
   private var descriptor: Int32
 
-  init(_ path: String, mode: UInt32 = 0o644) throws {
+  package init(_ path: String, mode: UInt32 = 0o644) throws {
     self.path = path
     descriptor = csys_open_update(path, mode)
     guard descriptor >= 0 else { throw diskError("writing", path) }
   }
 
-  init(reading path: String) throws {
+  package init(reading path: String) throws {
     self.path = path
     descriptor = csys_open_read(path, true)
     guard descriptor >= 0 else { throw diskError("reading", path) }
@@ -20,18 +20,18 @@ final class OpenFile {
 
   deinit { close() }
 
-  func close() {
+  package func close() {
     if descriptor >= 0 { _ = Glibc.close(descriptor) }
     descriptor = -1
   }
 
-  func size() throws -> Int64 {
+  package func size() throws -> Int64 {
     var status = csys_status()
     guard csys_status_of_fd(descriptor, &status) == 0 else { throw diskError("reading", path) }
     return status.size
   }
 
-  func write(_ bytes: UnsafeRawBufferPointer, at offset: Int64) throws {
+  package func write(_ bytes: UnsafeRawBufferPointer, at offset: Int64) throws {
     var done = 0
     while done < bytes.count {
       let count = pwrite(descriptor, bytes.baseAddress?.advanced(by: done), bytes.count - done, off_t(offset) + done)
@@ -42,7 +42,7 @@ final class OpenFile {
   }
 
   /// Passes on the bytes from an offset, `length` of them or all up to the end.
-  func read(from offset: Int64, length: Int64 = .max, _ sink: (UnsafeRawBufferPointer) throws -> Void) throws {
+  package func read(from offset: Int64, length: Int64 = .max, _ sink: (UnsafeRawBufferPointer) throws -> Void) throws {
     let buffer = UnsafeMutableRawBufferPointer.allocate(byteCount: 1 << 20, alignment: 16)
     defer { buffer.deallocate() }
     var done: Int64 = 0
@@ -57,9 +57,9 @@ final class OpenFile {
     }
   }
 
-  func truncate(to size: Int64) throws {
+  package func truncate(to size: Int64) throws {
     guard ftruncate(descriptor, off_t(size)) == 0 else { throw diskError("writing", path) }
   }
 
-  func sync() throws { guard csys_sync_file(descriptor) == 0 else { throw diskError("writing", path) } }
+  package func sync() throws { guard csys_sync_file(descriptor) == 0 else { throw diskError("writing", path) } }
 }
