@@ -138,12 +138,13 @@ let package = Package(
       ["EaselKube", "EaselModel", "EaselYAML", "EaselFiles", "EaselHostPlan", "EaselProcess", "CSys"],
       small),
     library("EaselFiles", ["EaselModel", "EaselProcess", "CArchive", "CSys"], small),
-    library("EaselManagement", ["EaselClusterAPI", "EaselClusterAgent", "EaselKube", "EaselModel"], small),
+    library(
+      "EaselManagement", ["EaselClusterAPI", "EaselClusterAgent", "EaselKube", "EaselModel", "EaselProcess"], small),
     library("EaselStore", ["EaselModel", "CSQLite", "CSodium", "CSys"]),
     library("EaselYAML", ["EaselModel", "CYAML"], small),
     library("EaselModel", ["CVersions"], hot),
     library("EaselHostPlan", ["COpenSSL"], small),
-    library("EaselAgentProtocol", ["EaselHostPlan", "EaselProcess"], small),
+    library("EaselAgentProtocol", ["EaselHostPlan", "EaselModel", "EaselProcess"], small),
     library(
       "EaselAgent", ["EaselHostPlan", "EaselAgentProtocol", "EaselModel", "EaselProcess", "EaselYAML", "CSys", "CTLS"],
       small),

@@ -1,4 +1,5 @@
 import EaselHostPlan
+import EaselModel
 
 /// Requests the state of a plan by its key.
 package struct KeyRequest: Codable, Sendable, Hashable {
@@ -184,28 +185,6 @@ package struct AdoptReply: Codable, Sendable, Hashable {
 
 /// The host's inventory and owner. `EaselHosts` converts it to the model's inventory.
 package struct InventoryReply: Codable, Sendable, Hashable {
-  package struct Disk: Codable, Sendable, Hashable {
-    package var mountPoint: String
-    package var totalBytes: Int64
-    package var freeBytes: Int64
-
-    package init(mountPoint: String, totalBytes: Int64, freeBytes: Int64) {
-      (self.mountPoint, self.totalBytes, self.freeBytes) = (mountPoint, totalBytes, freeBytes)
-    }
-  }
-
-  package struct Interface: Codable, Sendable, Hashable {
-    package var name: String
-    package var hardwareAddress: String
-    /// With prefix length: `10.0.0.5/24`.
-    package var addresses: [String]
-    package var up: Bool
-
-    package init(name: String, hardwareAddress: String, addresses: [String], up: Bool) {
-      (self.name, self.hardwareAddress, self.addresses, self.up) = (name, hardwareAddress, addresses, up)
-    }
-  }
-
   /// The contents of /etc/easel/member.json on a cluster member.
   package struct Member: Codable, Sendable, Hashable {
     /// The cluster's uid.
@@ -239,8 +218,8 @@ package struct InventoryReply: Codable, Sendable, Hashable {
   package var machineID = ""
   package var productUUID = ""
   package var bootID = ""
-  package var disks: [Disk] = []
-  package var interfaces: [Interface] = []
+  package var disks: [Inventory.Disk] = []
+  package var interfaces: [Inventory.Interface] = []
   /// Milliseconds since 1970 on the host's clock.
   package var clockMilliseconds: Int64 = 0
   package var member: Member?

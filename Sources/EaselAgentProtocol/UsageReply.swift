@@ -1,3 +1,5 @@
+import EaselModel
+
 /// What the host uses now.
 package struct UsageReply: Codable, Sendable, Hashable {
   /// The busy share of all CPUs during the request, from 0 to 1; nil if /proc/stat is unreadable.
@@ -5,11 +7,11 @@ package struct UsageReply: Codable, Sendable, Hashable {
   package var memoryBytes: Int64
   /// `MemAvailable`: free memory and the caches that the kernel can reclaim.
   package var availableMemoryBytes: Int64
-  package var disks: [InventoryReply.Disk]
+  package var disks: [Inventory.Disk]
   /// The averages of the last minutes, oldest first; nil from agents that keep none.
   package var history: [LoadSample]?
 
-  package init(cpu: Double?, memoryBytes: Int64, availableMemoryBytes: Int64, disks: [InventoryReply.Disk]) {
+  package init(cpu: Double?, memoryBytes: Int64, availableMemoryBytes: Int64, disks: [Inventory.Disk]) {
     (self.cpu, self.memoryBytes, self.availableMemoryBytes, self.disks) = (
       cpu, memoryBytes, availableMemoryBytes, disks
     )

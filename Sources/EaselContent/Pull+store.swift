@@ -30,7 +30,7 @@ extension Pull {
     .stream(
       FilePart.Stream(name: title, sources: sources, sha256: sha256, size: size) {
         addresses, offset, sink in
-        try patience.read(title, from: addresses, offset: offset, size: size, sink: sink) {
+        try reader.read(title, from: addresses, offset: offset, size: size, sink: sink) {
           address, offset, sink in
           let response = try http.send(HTTPClient.Request(url: address, offset: offset), sink: sink)
           // 416: the file is already complete.
@@ -78,7 +78,7 @@ extension Pull {
     private func download(_ reference: ImageReference, _ arch: String, _ release: String) throws -> Download {
       let image = try RegistryImage(
         reference, arch: arch, addresses: pull.sources.addresses(of: "\(reference.registry)/\(reference.repository)"),
-        registry: pull.registry, patience: pull.patience, belongsTo: release)
+        registry: pull.registry, reader: pull.reader, belongsTo: release)
       try pull.checkPins([image.item])
       return Download(source: .image(image), items: [image.item])
     }
@@ -100,7 +100,7 @@ extension Pull {
       let here = Download(source: .file(file, sha256: sha256, size: nil), items: items)
       if isHere(here) { return here }
       var length: Int64?
-      try pull.patience.read(file.title, from: pull.sources.addresses(of: file.place), sink: { _ in }) {
+      try pull.reader.read(file.title, from: pull.sources.addresses(of: file.place), sink: { _ in }) {
         address, _, _ in
         let response = try pull.http.send(HTTPClient.Request(url: address, isHead: true))
         // Some signed addresses and proxies allow only GET: then the length is unknown.

@@ -36,7 +36,7 @@ package struct Pull: Sendable {
   let sources: Sources
   let http: HTTPClient
   let registry: RegistryClient
-  var patience = Patience()
+  var reader = ResumingReader()
   package let progress = Progress()
   /// Reports the progress; called a few times a second on the calling thread.
   package var tick: @Sendable () -> Void = {}
@@ -62,10 +62,10 @@ package struct Pull: Sendable {
   init(versions: [VersionWish], architectures: [String], sources: Sources, http: HTTPClient, logins: RegistryLogins) {
     (self.versions, self.architectures, self.sources, self.http) = (versions, architectures, sources, http)
     registry = RegistryClient(http: http, logins: logins)
-    patience.note = { [progress] failure, pause in
+    reader.note = { [progress] failure, pause in
       progress.tell("\(failure); retrying in \(Int(pause.rounded(.up))) s")
     }
-    patience.wait = { [progress] seconds in
+    reader.wait = { [progress] seconds in
       let end = csys_boot_milliseconds() + Int64(seconds * 1000)
       while csys_boot_milliseconds() < end {
         try progress.check()
@@ -212,7 +212,7 @@ package struct Pull: Sendable {
   /// For somebody who waits for an answer, not for a file.
   var hasty: Pull {
     var pull = self
-    pull.patience.attempts = 2
+    pull.reader.retry.maxAttempts = 2
     return pull
   }
 
@@ -259,7 +259,7 @@ package struct Pull: Sendable {
   /// A small text that is published somewhere.
   func text(_ place: String, what: String) throws -> String {
     var bytes: [UInt8] = []
-    try patience.read(what, from: sources.addresses(of: place), sink: { bytes += $0 }) { address, _, sink in
+    try reader.read(what, from: sources.addresses(of: place), sink: { bytes += $0 }) { address, _, sink in
       bytes = []
       let token =
         address.hasPrefix("https://api.github.com/") ? ProcessEnvironment.current()["EASEL_GITHUB_TOKEN"] : nil

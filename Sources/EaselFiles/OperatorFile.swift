@@ -39,23 +39,33 @@ package enum OperatorFile {
 
   /// Writes a new file; one that is there already is left alone.
   package static func write(_ text: String, to path: String, mode: UInt32 = 0o644) throws {
-    let file = open(absolute(path), O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, mode)
+    try create(absolute(path), with: Array(text.utf8), mode: mode, shownAs: path)
+  }
+
+  /// Writes a file, or replaces it. It is never left half written.
+  package static func replace(_ path: String, with bytes: [UInt8], mode: UInt32 = 0o644) throws {
+    let partial = "\(absolute(path)).\(getpid()).partial"
+    defer { unlink(partial) }
+    try create(partial, with: bytes, mode: mode, shownAs: path)
+    guard rename(partial, absolute(path)) == 0 else { throw notWritten(path, advice: "choose another name") }
+  }
+
+  private static func notWritten(_ path: String, advice: Advice = "") -> EaselError {
+    EaselError(.failed, .fileNotWritten, "writing \(path): \(String(cString: strerror(errno)))", advice: advice)
+  }
+
+  private static func create(_ target: String, with content: [UInt8], mode: UInt32, shownAs path: String) throws {
+    let file = open(target, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, mode)
     guard file >= 0 else {
-      let code = errno
-      throw EaselError(
-        .failed, .fileNotWritten, "writing \(path): \(String(cString: strerror(code)))",
-        advice: code == EEXIST ? "choose another name" : "choose a folder that you can write to")
+      throw notWritten(path, advice: errno == EEXIST ? "choose another name" : "choose a folder that you can write to")
     }
     defer { close(file) }
-    var bytes = Array(text.utf8)[...]
+    var bytes = content[...]
     while !bytes.isEmpty {
       let count = bytes.withUnsafeBytes { Glibc.write(file, $0.baseAddress, $0.count) }
       if count < 0, errno == EINTR { continue }
-      guard count > 0 else {
-        throw EaselError(.failed, .fileNotWritten, "writing \(path): \(String(cString: strerror(errno)))")
-      }
+      guard count > 0 else { throw notWritten(path) }
       bytes = bytes.dropFirst(count)
     }
   }
-
 }

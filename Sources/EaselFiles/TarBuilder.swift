@@ -1,7 +1,7 @@
 internal import CArchive
 internal import EaselModel
 
-/// Creates a gzipped tar archive in memory. It has no times or owners, so the same files give the same bytes.
+/// Creates a gzipped tar archive in memory. It has no owners and only the given times, so the same files give the same bytes.
 package final class TarBuilder {
   /// `S_IFREG`, which libarchive defines as a macro with a cast.
   static let regularFile: UInt32 = 0o100000
@@ -32,13 +32,15 @@ package final class TarBuilder {
     archive_write_free(archive)
   }
 
-  package func add(_ path: String, _ bytes: [UInt8]) throws {
+  /// - Parameter modified: seconds since 1970.
+  package func add(_ path: String, _ bytes: [UInt8], modified: Int = 0) throws {
     let entry = archive_entry_new()
     defer { archive_entry_free(entry) }
     archive_entry_set_pathname(entry, path)
     archive_entry_set_filetype(entry, Self.regularFile)
     archive_entry_set_perm(entry, 0o644)
     archive_entry_set_size(entry, Int64(bytes.count))
+    archive_entry_set_mtime(entry, modified, 0)
     try check(archive_write_header(archive, entry))
     try check(archive_write_data(archive, bytes, bytes.count) == bytes.count ? ARCHIVE_OK : ARCHIVE_FATAL)
   }

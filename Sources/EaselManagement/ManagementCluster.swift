@@ -1,6 +1,7 @@
 import EaselClusterAPI
 import EaselKube
 import EaselModel
+import EaselProcess
 
 /// A cluster in which Cluster API runs, with the kinds that it defines there.
 package struct ManagementCluster: Sendable {
@@ -16,9 +17,7 @@ package struct ManagementCluster: Sendable {
     self.name = name
     // A wrong address is reported soon. Later the server may be away for a minute or two, as when it is upgraded.
     uid = try await KubeClient(access).get(.namespace, "kube-system").uid
-    var backoff = Backoff()
-    (backoff.attempts, backoff.longestPause) = (30, 5)
-    client = try KubeClient(access, backoff: backoff)
+    client = try KubeClient(access, retry: RetryPolicy(maxAttempts: 30, maxDelay: 5))
     var kinds: [MovableKind] = []
     for selector in ["clusterctl.cluster.x-k8s.io"] + Environment.all.compactMap(\.provider.moves?.definitionSelector) {
       let found = try await client.list(.customResourceDefinition, labels: selector).objects.compactMap {

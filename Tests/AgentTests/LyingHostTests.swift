@@ -2,6 +2,7 @@ import EaselAgentProtocol
 import EaselHostPlan
 import EaselHosts
 import EaselModel
+import EaselProcess
 import FoundationEssentials
 import Testing
 
@@ -213,7 +214,7 @@ import Testing
       exec cat > /dev/null
       """)
     let notes = Events<ProgressNote>()
-    let end = try await client.run(request("k", [script("s", "true")]), patience: .none) { notes.add($0) }
+    let end = try await client.run(request("k", [script("s", "true")]), retry: .never) { notes.add($0) }
     #expect(end.state == .failed && end.step == 0 && end.stepCount == 10_000 && end.failure?.message == " [2J")
     let note = try #require(await notes.first { _ in true })
     #expect(note.step == 0 && note.stepCount == 10_000 && note.line == "a b" && note.stepTitle == " [1m")

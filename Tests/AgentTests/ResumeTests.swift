@@ -17,7 +17,7 @@ import Testing
   private func killWhileWaiting(_ asked: RunRequest) async throws {
     let client = localClient(folder)
     let notes = Events<ProgressNote>()
-    let run = Task { try await client.run(asked, patience: .none) { notes.add($0) } }
+    let run = Task { try await client.run(asked, retry: .never) { notes.add($0) } }
     _ = await notes.first { $0.line == "waiting" }
     let pid = await client.openConnection!.process.child.pid
     #expect(kill(pid, SIGKILL) == 0)
@@ -213,7 +213,7 @@ import Testing
       "k", [script("s", "\(block) \(folder("gate")); "), script("t", "echo x >> \(folder("t"))")])
     let first = localClient(folder)
     let notes = Events<ProgressNote>()
-    let run = Task { try await first.run(asked, patience: .none) { notes.add($0) } }
+    let run = Task { try await first.run(asked, retry: .never) { notes.add($0) } }
     _ = await notes.first { $0.line == "waiting" }
     await first.close()
     await #expect(throws: EaselError.self) { try await run.value }

@@ -1,6 +1,7 @@
 import EaselHostPlan
 import EaselModel
 import EaselPlans
+import EaselProcess
 import FoundationEssentials
 import TestServers
 import Testing
@@ -13,12 +14,12 @@ import Testing
   private func image(at port: some CustomStringConvertible, name: String = "pause:3.10.1", arch: String = "amd64")
     throws -> RegistryImage
   {
-    var patience = Patience()
-    patience.attempts = 1
+    var reader = ResumingReader()
+    reader.retry.maxAttempts = 1
     let reference = try ImageReference("registry.k8s.io/\(name)")
     return try RegistryImage(
       reference, arch: arch, addresses: ["http://127.0.0.1:\(port)/k8s/\(reference.repository)"],
-      registry: RegistryClient(http: HTTPClient(), logins: RegistryLogins()), patience: patience, belongsTo: "")
+      registry: RegistryClient(http: HTTPClient(), logins: RegistryLogins()), reader: reader, belongsTo: "")
   }
 
   private func entries(_ upstream: Upstream) throws -> [JSON] {

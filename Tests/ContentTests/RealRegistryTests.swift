@@ -31,7 +31,7 @@ struct RealRegistryTests {
   /// - Returns: its address.
   private func waitForRegistry(port: Int) throws -> String {
     let address = "http://127.0.0.1:\(port)"
-    try Patience(attempts: 100, firstPause: 0.05, longestPause: 0.1)
+    try ResumingReader(retry: RetryPolicy(maxAttempts: 100, firstDelay: 0.05, maxDelay: 0.1))
       .read("the registry", from: [address + "/v2/"], sink: { _ in }) { url, _, _ in
         let response = try http.send(HTTPClient.Request(url: url))
         guard response.isSuccess else { throw HTTPFailure(url: url, response) }
@@ -105,7 +105,7 @@ struct RealRegistryTests {
     for arch in ["amd64", "arm64"] {
       let pulled = try RegistryImage(
         ImageReference("registry.k8s.io/pause:3.10.1"), arch: arch, addresses: [door.address + "/k8s/pause"],
-        registry: client, patience: .none, belongsTo: "")
+        registry: client, reader: .none, belongsTo: "")
       _ = try PartialFile(path: "\(folder.path)/\(arch).tar").complete(pulled.parts, Progress())
     }
     #expect(door.requests.contains { $0.path == layer.path && $0.start == 21_000 })

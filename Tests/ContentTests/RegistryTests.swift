@@ -26,7 +26,7 @@ import Testing
     let pull = try upstream.pull("v1.35.6", logins: logins)
     return try RegistryImage(
       ImageReference("registry.k8s.io/pause:3.10.1"), arch: "amd64",
-      addresses: pull.sources.addresses(of: "registry.k8s.io/pause"), registry: pull.registry, patience: pull.patience,
+      addresses: pull.sources.addresses(of: "registry.k8s.io/pause"), registry: pull.registry, reader: pull.reader,
       belongsTo: "")
   }
 

@@ -17,13 +17,13 @@ import TestServers
 
   private var file: PartialFile { PartialFile(path: folder.path + "/file") }
 
-  private func part(_ addresses: [String]? = nil, size: Int64? = 100_000, patience: Patience = .none) -> FilePart {
+  private func part(_ addresses: [String]? = nil, size: Int64? = 100_000, reader: ResumingReader = .none) -> FilePart {
     let http = HTTPClient(limits: HTTPClient.Limits(connectSeconds: 5, stallSeconds: 1))
     return .stream(
       FilePart.Stream(
         name: "a file", sources: addresses ?? [server.address + "/file"], sha256: SHA256.hex(Self.content), size: size
       ) { addresses, offset, sink in
-        try patience.read("a file", from: addresses, offset: offset, size: size, sink: sink) { address, offset, sink in
+        try reader.read("a file", from: addresses, offset: offset, size: size, sink: sink) { address, offset, sink in
           let response = try http.send(HTTPClient.Request(url: address, offset: offset), sink: sink)
           guard response.isSuccess || response.status == 416 else { throw HTTPFailure(url: address, response) }
         }
@@ -86,12 +86,12 @@ import TestServers
 
   @Test func `a server that is busy is asked again after the time that it names`() throws {
     let pauses = Shared()
-    var patience = Patience.none
-    patience.wait = { seconds in pauses.values.withLock { $0.append(seconds) } }
+    var reader = ResumingReader.none
+    reader.wait = { seconds in pauses.values.withLock { $0.append(seconds) } }
     server.spoil("/file", .status(429, headers: ["Retry-After: 7"]), .status(503))
-    _ = try file.complete([part(patience: patience)], Progress())
+    _ = try file.complete([part(reader: reader)], Progress())
     let waited = pauses.values.withLock { $0 }
-    #expect(waited.count == 2 && waited[0] == 7 && (1...2).contains(waited[1]))
+    #expect(waited.count == 2 && (7...8).contains(waited[0]) && (1...2).contains(waited[1]))
   }
 
   @Test func `what does not pass is not tried again, and what does pass is not tried for ever`() throws {
@@ -120,7 +120,7 @@ import TestServers
   private final class Shared: Sendable { let values = Mutex<[Double]>([]) }
 }
 
-extension Patience {
+extension ResumingReader {
   /// Does not wait.
-  static var none: Patience { Patience(wait: { _ in }) }
+  static var none: ResumingReader { ResumingReader(wait: { _ in }) }
 }

@@ -108,7 +108,7 @@ import Testing
             provideClusterInfo: true
             interactiveMode: Never
       """)
-    let client = try KubeClient(Access(Kubeconfig(files: [file]), context: "a"), backoff: cluster.backoff)
+    let client = try KubeClient(Access(Kubeconfig(files: [file]), context: "a"), retry: cluster.retry)
     try await withThrowingTaskGroup { group in
       for _ in 0..<10 { group.addTask { _ = try await client.get(.node, "n1") } }
       try await group.waitForAll()

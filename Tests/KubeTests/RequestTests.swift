@@ -39,7 +39,7 @@ import Testing
   }
 
   @Test func `nobody at the address is an error that says so`() async throws {
-    let client = try KubeClient(Access(server: "http://127.0.0.1:1"), backoff: cluster.backoff)
+    let client = try KubeClient(Access(server: "http://127.0.0.1:1"), retry: cluster.retry)
     let error = await #expect(throws: EaselError.self) { try await client.get(.node, "n1") }
     #expect(error?.code == "Unreachable")
     #expect(error?.message.contains("http://127.0.0.1:1 does not respond") == true)

@@ -1,4 +1,5 @@
 import CSys
+import EaselModel
 import EaselProcess
 import FoundationEssentials
 import Glibc
@@ -29,6 +30,6 @@ extension Files {
 
   /// Nil if the file is missing or malformed.
   static func load<Value: Decodable>(_ path: String) -> Value? {
-    (try? read(path)).flatMap { try? JSONDecoder().decode(Value.self, from: Data($0)) }
+    (try? read(path)).flatMap { try? Value(json: $0) }
   }
 }

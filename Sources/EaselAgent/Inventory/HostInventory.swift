@@ -1,6 +1,7 @@
 import EaselHostPlan
 import CSys
 import EaselAgentProtocol
+import EaselModel
 import FoundationEssentials
 import Glibc
 
@@ -31,12 +32,12 @@ package struct HostInventory: Sendable {
     reply.interfaces = NetworkInterfaces.read()
     reply.clockMilliseconds = csys_wall_milliseconds()
     if let bytes = try? Files.read(memberFile, limit: 1 << 16) {
-      reply.member = try? JSONDecoder().decode(InventoryReply.Member.self, from: Data(bytes))
+      reply.member = try? InventoryReply.Member(json: bytes)
     }
     // A host that has lost only this file has not been reinstalled.
     if reply.member == nil, memberFile == Baseline.memberFile, Files.status("/etc/kubernetes/kubelet.conf") != nil {
       reply.member = Baseline.copy(of: memberFile).flatMap {
-        try? JSONDecoder().decode(InventoryReply.Member.self, from: Data($0))
+        try? InventoryReply.Member(json: $0)
       }
     }
     reply.installPrefix = InstallLayout.ofKubernetes(isMember: reply.member != nil).rawValue
@@ -104,7 +105,7 @@ package struct HostInventory: Sendable {
   }
 
   /// The file systems on devices, and the root in any case, each once.
-  func disks() -> [InventoryReply.Disk] {
+  func disks() -> [Inventory.Disk] {
     var found: [FileSystem] = []
     // The root of a box is read-only and always full, and all that is writable is a part of /var.
     let isBox = InstallLayout.ofAgent() == .image
@@ -117,7 +118,7 @@ package struct HostInventory: Sendable {
       found.append(
         FileSystem(
           device: status.device, source: mount.source,
-          disk: InventoryReply.Disk(mountPoint: mount.point, totalBytes: total, freeBytes: free)))
+          disk: Inventory.Disk(mountPoint: mount.point, totalBytes: total, freeBytes: free)))
     }
     return FileSystem.distinct(found)
   }
@@ -129,10 +130,10 @@ struct FileSystem {
   var device: UInt64
   /// The mounted device, for example `/dev/vda1`.
   var source: String
-  var disk: InventoryReply.Disk
+  var disk: Inventory.Disk
 
   /// Each file system once, at its first mount point.
-  static func distinct(_ mounted: [FileSystem]) -> [InventoryReply.Disk] {
+  static func distinct(_ mounted: [FileSystem]) -> [Inventory.Disk] {
     var devices: Set<UInt64> = []
     var sources: Set<String> = []
     var kept: [FileSystem] = []

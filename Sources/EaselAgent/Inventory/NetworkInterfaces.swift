@@ -1,13 +1,14 @@
 import CSys
 import EaselAgentProtocol
+import EaselModel
 import Glibc
 
 /// The host's network interfaces except the loopback, by name.
 enum NetworkInterfaces {
-  static func read() -> [InventoryReply.Interface] {
+  static func read() -> [Inventory.Interface] {
     let addresses = addresses()
     return (Files.names(in: "/sys/class/net") ?? []).filter { $0 != "lo" }.map { name in
-      InventoryReply.Interface(
+      Inventory.Interface(
         name: name, hardwareAddress: Files.text("/sys/class/net/\(name)/address") ?? "",
         addresses: addresses[name] ?? [], up: Files.text("/sys/class/net/\(name)/operstate") != "down")
     }

@@ -1,6 +1,7 @@
 import CSys
 import EaselAgentProtocol
 import EaselHostPlan
+import EaselModel
 import EaselProcess
 import FoundationEssentials
 import Glibc
@@ -88,7 +89,7 @@ final class Journal {
     guard let bytes = try? Files.read("\(folder)/journal"), let end = bytes.lastIndex(of: 10) else { return [] }
     var entries: [JournalEntry] = []
     for line in bytes[...end].split(separator: 10) {
-      guard let entry = try? JSONDecoder().decode(JournalEntry.self, from: Data(line)) else { break }
+      guard let entry = try? JournalEntry(json: Array(line)) else { break }
       entries.append(entry)
     }
     return entries

@@ -1,5 +1,6 @@
 import CSys
 import EaselAgentProtocol
+import EaselModel
 import EaselProcess
 import FoundationEssentials
 
@@ -24,7 +25,7 @@ struct OwnerRecord {
   init(_ state: StateFolder) throws {
     path = state.fence
     guard Files.status(path) != nil else { return }
-    let content = try JSONDecoder().decode(Content.self, from: Data(try Files.read(path, limit: 1 << 16)))
+    let content = try Content(json: try Files.read(path, limit: 1 << 16))
     fence = Fence(site: content.site, epoch: content.epoch)
     note = content.note
   }

@@ -12,7 +12,7 @@ package struct VolumeCommand {
   package init(state: StateFolder) { self.state = state }
 
   package func run() async throws {
-    let request = try JSONDecoder().decode(VolumeRequest.self, from: Data(firstLine()))
+    let request = try VolumeRequest(json: firstLine())
     do { try OwnerRecord(state).confirm(request.fence) } catch { throw StepFailure(error) }
     try Files.write(1, Array(VolumeRequest.greeting.utf8), "standard output")
     switch request.action {

@@ -46,7 +46,7 @@ package struct BoxUsers: Sendable {
 
   /// If the file is damaged, the first administrator can still log in.
   private var stored: Stored {
-    TextFile.read(folder + "/users.json").flatMap { try? JSONDecoder().decode(Stored.self, from: Data($0.utf8)) }
+    TextFile.read(folder + "/users.json").flatMap { try? Stored(json: Array($0.utf8)) }
       ?? Stored()
   }
 

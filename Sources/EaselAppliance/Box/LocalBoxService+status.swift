@@ -57,7 +57,7 @@ extension LocalBoxService {
 
   var storedSettings: BoxSettings {
     TextFile.read(Self.state + "/settings.json").flatMap {
-      try? JSONDecoder().decode(BoxSettings.self, from: Data($0.utf8))
+      try? BoxSettings(json: Array($0.utf8))
     }
       ?? BoxSettings()
   }

@@ -125,7 +125,7 @@ package struct Forge: Sendable {
       var packages: [Package]
     }
     let text = TextFile.read(work + "/output/image.manifest") ?? ""
-    return try JSONDecoder().decode(Manifest.self, from: Data(text.utf8)).packages.map { "\($0.name) \($0.version)" }
+    return try Manifest(json: Array(text.utf8)).packages.map { "\($0.name) \($0.version)" }
       .sorted()
   }
 

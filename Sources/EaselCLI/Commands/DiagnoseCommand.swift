@@ -1,5 +1,4 @@
 import EaselAgentProtocol
-import EaselContent
 import EaselEngine
 import EaselFiles
 import EaselModel
@@ -57,7 +56,11 @@ private func diagnose(_ invocation: Invocation) throws {
     "version.txt": "easel \(Build.current)\n",
   ]
   let files = try invocation.site.send(CollectSupportFiles(cluster: cluster, suspects: suspects, reports: reports))
-  try TarWriter.write(files.sorted { $0.key < $1.key }.map { ($0.key, $0.value) }, to: file)
+  let archive = try TarBuilder()
+  for (name, text) in files.sorted(by: { $0.key < $1.key }) {
+    try archive.add(name, Array(text.utf8), modified: Int(Timestamp.wallClock().milliseconds / 1000))
+  }
+  try OperatorFile.replace(file, with: archive.finish(), mode: 0o600)
   Terminal.err("wrote \(files.count) files to \(file); secrets were removed, but names and addresses were not")
 }
 

@@ -1,4 +1,3 @@
-import FoundationEssentials
 internal import EaselAgentProtocol
 package import EaselAppliance
 package import EaselModel
@@ -212,7 +211,7 @@ package struct BoxApp: Application {
     case .restoreSite, .adoptCluster: page = .report(tr("Taken over"), [[Span(text)]], PagerState(wraps: true))
     case .checkNetwork:
       let checks = Result(doing: tr("reading the checks")) {
-        try JSONDecoder().decode([NetworkCheck].self, from: Data(text.utf8))
+        try [NetworkCheck](json: Array(text.utf8))
       }
       page = .report(tr("Network"), NetworkPage.lines(checks, host: status.hostname), PagerState(wraps: true))
     case .findDisks:

@@ -1,3 +1,4 @@
+internal import EaselModel
 internal import EaselTerminal
 import FoundationEssentials
 
@@ -32,7 +33,7 @@ extension FormScreen {
   /// - Returns: whether there was one.
   mutating func restore(_ kept: (String) -> String?) -> Bool {
     guard let text = draftName.flatMap(kept),
-      let typed = try? JSONDecoder().decode([String: String].self, from: Data(text.utf8))
+      let typed = try? [String: String](json: Array(text.utf8))
     else { return false }
     form.take(typed)
     return !form.typed.isEmpty

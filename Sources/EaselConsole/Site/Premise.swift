@@ -170,11 +170,9 @@ extension Intent {
 extension Cluster.Spec {
   var json: JSON { (try? JSON(parsing: JSONWriter.encode(self))) ?? .null }
 
-  init(json: JSON) throws { self = try JSONDecoder().decode(Self.self, from: Data(json.text.utf8)) }
-
   /// Applies the differences between `old` and this to `new`.
   func moved(from old: Cluster.Spec, onto new: Cluster.Spec) -> Cluster.Spec {
-    (try? Cluster.Spec(json: json.moved(from: old.json, onto: new.json))) ?? self
+    (try? json.moved(from: old.json, onto: new.json).decoded()) ?? self
   }
 }
 

@@ -116,7 +116,7 @@ final class RegistryClient: Sendable {
         case accessToken = "access_token"
       }
     }
-    let answer = try? JSONDecoder().decode(Answer.self, from: Data(bytes))
+    let answer = try? Answer(json: bytes)
     return (answer?.token ?? answer?.accessToken).map { "Bearer " + $0 }
   }
 

@@ -19,7 +19,7 @@ struct RegistryImage: Sendable {
 
   /// - Parameter belongsTo: the Kubernetes version that the image belongs to, if it is only one.
   init(
-    _ reference: ImageReference, arch: String, addresses: [String], registry: RegistryClient, patience: Patience,
+    _ reference: ImageReference, arch: String, addresses: [String], registry: RegistryClient, reader: ResumingReader,
     belongsTo release: String
   ) throws {
     func wrong(_ why: String, advice: Advice) -> EaselError {
@@ -28,7 +28,7 @@ struct RegistryImage: Sendable {
     func manifest(_ version: String) throws -> (bytes: [UInt8], manifest: ImageManifest, type: String) {
       var bytes: [UInt8] = []
       var type = ""
-      try patience.read("\(reference)", from: addresses, sink: { bytes += $0 }) { address, _, sink in
+      try reader.read("\(reference)", from: addresses, sink: { bytes += $0 }) { address, _, sink in
         bytes = []
         let response = try registry.get(address, "manifests/\(version)") { part in
           guard bytes.count + part.count <= 4 << 20 else {
@@ -46,7 +46,7 @@ struct RegistryImage: Sendable {
           "\(reference) from \(addresses.map(\.withoutLogin).joined(separator: ", ")): the manifest's digest is "
             + "\(found), expected \(version)", advice: "the registry or a proxy changes files")
       }
-      guard let manifest = try? JSONDecoder().decode(ImageManifest.self, from: Data(bytes)) else {
+      guard let manifest = try? ImageManifest(json: bytes) else {
         throw wrong("its manifest cannot be read", advice: "images in Docker's schema 1 format must be pushed again")
       }
       return (bytes, manifest, manifest.mediaType ?? type)
@@ -66,7 +66,7 @@ struct RegistryImage: Sendable {
       images = try found.map { try manifest($0.digest) }
     } else if let config = top.manifest.config, config.size <= 4 << 20 {
       var bytes: [UInt8] = []
-      try patience.read("\(reference)", from: addresses, sink: { if bytes.count < config.size { bytes += $0 } }) {
+      try reader.read("\(reference)", from: addresses, sink: { if bytes.count < config.size { bytes += $0 } }) {
         address, _, sink in
         bytes = []
         _ = try registry.get(address, "blobs/\(config.digest)", sink: sink)
@@ -104,7 +104,7 @@ struct RegistryImage: Sendable {
       archive.add(
         FilePart.Stream(name: "\(reference) \(arch)", sources: addresses, sha256: sha256, size: blob.size) {
           addresses, offset, sink in
-          try patience.read("\(reference)", from: addresses, offset: offset, size: blob.size, sink: sink) {
+          try reader.read("\(reference)", from: addresses, offset: offset, size: blob.size, sink: sink) {
             address, offset, sink in
             _ = try registry.get(address, "blobs/\(blob.digest)", offset: offset, sink: sink)
           }

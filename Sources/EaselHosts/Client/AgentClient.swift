@@ -7,17 +7,8 @@ import FoundationEssentials
 /// The client of one host's agent. It connects on demand, reconnects, and repeats requests that are safe to repeat.
 /// Every failure is an `EaselError` with the code of a `HostFailure` or of the agent.
 package actor AgentClient {
-  /// How long to retry a lost connection.
-  package struct Patience: Sendable, Hashable {
-    /// The pauses between attempts, in seconds; after the last one the failure is thrown.
-    package var pauses: [Double]
-
-    package init(pauses: [Double]) { self.pauses = pauses }
-
-    package static let none = Patience(pauses: [])
-    /// About two minutes: a reboot.
-    package static let reboot = Patience(pauses: [0.5, 1, 2, 4, 8, 10, 10, 10, 15, 15, 20, 20])
-  }
+  /// Retries a lost connection for two minutes or more, as a reboot takes.
+  package static let untilRebooted = RetryPolicy(maxAttempts: 20, firstDelay: 0.5, maxDelay: 15)
 
   package nonisolated let transport: any HostTransport
   package nonisolated var host: String { transport.host }
@@ -51,16 +42,16 @@ package actor AgentClient {
   /// - Throws: `KeyReused` when the host has a plan under the key that is none of these; `PlanSuperseded` when an
   ///   earlier one waits for secrets, which go only with a plan that is the same.
   package func run(
-    _ request: RunRequest, sent: [String] = [], patience: Patience = .reboot,
+    _ request: RunRequest, sent: [String] = [], retry: RetryPolicy = AgentClient.untilRebooted,
     progress: @escaping @Sendable (ProgressNote) -> Void = { _ in }
   ) async throws -> RunReport {
     do {
-      return try await persisting(patience) { connection in
+      return try await persisting(retry) { connection in
         try await connection.follow(.run, key: request.key, request, progress: progress)
       }
     } catch let error as EaselError where error.is(.keyReused) && !sent.isEmpty {
       let report = try await attach(
-        request.key, fence: request.fence, sent: sent, patience: patience, progress: progress)
+        request.key, fence: request.fence, sent: sent, retry: retry, progress: progress)
       guard report.state == .needsSecrets else { return report }
       throw EaselError(
         .failed, .planSuperseded,
@@ -73,10 +64,10 @@ package actor AgentClient {
   ///
   /// - Parameter sent: the digests that the plan may have; nil for any.
   package func attach(
-    _ key: String, fence: Fence, sent: [String]? = nil, patience: Patience = .reboot,
+    _ key: String, fence: Fence, sent: [String]? = nil, retry: RetryPolicy = AgentClient.untilRebooted,
     progress: @escaping @Sendable (ProgressNote) -> Void = { _ in }
   ) async throws -> RunReport {
-    try await persisting(patience) { connection in
+    try await persisting(retry) { connection in
       try await connection.follow(
         .attach, key: key, KeyRequest(key: key, fence: fence, digests: sent), progress: progress)
     }
@@ -172,17 +163,18 @@ package actor AgentClient {
   }
 
   private func persisting(
-    _ patience: Patience, _ attempt: @Sendable (AgentConnection) async throws -> RunReport
+    _ retry: RetryPolicy, _ attempt: @Sendable (AgentConnection) async throws -> RunReport
   ) async throws -> RunReport {
-    var pauses = patience.pauses[...]
+    var failures = 0
     while true {
       do {
         return try await attempt(connected())
       } catch let error as EaselError {
-        let passes = HostFailure(error)?.passes ?? error.is(.agentRestarting)
-        guard passes, let pause = pauses.popFirst() else { throw error }
+        let isTemporary = HostFailure(error)?.passes ?? error.is(.agentRestarting)
+        failures += 1
+        guard isTemporary, failures < retry.maxAttempts else { throw error }
         connection = nil
-        try await Task.sleep(for: .seconds(pause))
+        try await retry.wait(afterFailures: failures)
       }
     }
   }

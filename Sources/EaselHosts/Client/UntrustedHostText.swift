@@ -88,7 +88,7 @@ extension LinesReply {
   }
 }
 
-extension InventoryReply.Disk {
+extension Inventory.Disk {
   var bounded: Inventory.Disk {
     let total = UntrustedHostText.bytes(totalBytes)
     return Inventory.Disk(

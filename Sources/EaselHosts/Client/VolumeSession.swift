@@ -56,7 +56,7 @@ package struct VolumeSession: Sendable {
     var bytes: [UInt8] = []
     while bytes.count < 1 << 16, let more = try? await process.output.read(), !more.isEmpty { bytes += more }
     try await finish(graceSeconds: Task.isCancelled ? 0 : 60)
-    guard let reply = try? JSONDecoder().decode(type, from: Data(bytes)) else {
+    guard let reply = try? type.init(json: bytes) else {
       throw HostFailure.agentError.error(host, "its response about a volume is invalid")
     }
     return reply

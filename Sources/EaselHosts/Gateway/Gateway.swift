@@ -39,7 +39,7 @@ package struct Gateway: Sendable {
   func records() throws -> Records {
     let text = LocalFile.text(folder + "/invitations.json")
     guard !text.isEmpty else { return Records() }
-    do { return try JSONDecoder().decode(Records.self, from: Data(text.utf8)) } catch {
+    do { return try Records(json: Array(text.utf8)) } catch {
       throw EaselError(
         .failed, .gatewayUnreadable, "\(folder)/invitations.json is damaged",
         advice: "delete it, and invite pending hosts again")

@@ -1,4 +1,5 @@
 import EaselModel
+import EaselProcess
 import FoundationEssentials
 
 /// A client of one cluster's API server.
@@ -13,14 +14,14 @@ import FoundationEssentials
 package final class KubeClient: Sendable {
   /// Where things are that name no namespace.
   package let namespace: String
-  let backoff: Backoff
+  let retry: RetryPolicy
   private let login: Login
   private let discovery = Discovery()
 
-  package init(_ access: Access, backoff: Backoff = Backoff()) throws {
+  package init(_ access: Access, retry: RetryPolicy = RetryPolicy()) throws {
     namespace = access.namespace
     login = try Login(access)
-    self.backoff = backoff
+    self.retry = retry
   }
 
   /// Sends a request until it succeeds.
@@ -52,8 +53,8 @@ package final class KubeClient: Sendable {
       }
       failures += 1
       let isUnknown = !isRepeatable && !error.is(.tooManyRequests)
-      guard error.isPassing, !isUnknown, failures < backoff.attempts else { throw error }
-      try await backoff.pause(failures: failures, least: wait)
+      guard error.isPassing, !isUnknown, failures < retry.maxAttempts else { throw error }
+      try await retry.wait(afterFailures: failures, requested: wait)
     }
   }
 

@@ -1,4 +1,5 @@
 import EaselModel
+import EaselProcess
 
 /// All that happens to the objects of a kind, without end: first each object that is there, then each change.
 ///
@@ -55,7 +56,7 @@ package struct Watch: AsyncSequence, Sendable {
       while true {
         if let event = events.popLast() { return event }
         do {
-          if isPauseDue { try await client.backoff.pause(failures: failures) }
+          if isPauseDue { try await client.retry.wait(afterFailures: failures) }
           isPauseDue = false
           if list != nil {
             try await readList()

@@ -1,6 +1,5 @@
 internal import EaselHostPlan
 internal import EaselModel
-internal import FoundationEssentials
 
 /// Reads a cluster's definition from the cluster, for a site that adopts it.
 enum PublishedDefinition {
@@ -31,7 +30,7 @@ enum PublishedDefinition {
       struct Item: Decodable { var data: [String: String]? }
       var items: [Item]
     }
-    let list = try? JSONDecoder().decode(List.self, from: Data(file.utf8))
+    let list = try? List(json: Array(file.utf8))
     return list?.items.lazy.compactMap { $0.data?["definition.json"] }.first ?? ""
   }
 
@@ -45,7 +44,7 @@ enum PublishedDefinition {
         advice: "add other control-plane hosts with --via: one whose API server responds or that has a copy")
     }
     let cluster: PublishedCluster
-    do { cluster = try JSONDecoder().decode(PublishedCluster.self, from: Data(text.utf8)) } catch {
+    do { cluster = try PublishedCluster(json: Array(text.utf8)) } catch {
       throw EaselError(
         .failed, .definitionUnreadable, "reading the cluster's definition through \(host): \(error)",
         advice: "it was written by another version of Easel, or edited; any change by its owner writes it again")

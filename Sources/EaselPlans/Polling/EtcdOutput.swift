@@ -1,5 +1,4 @@
 internal import EaselModel
-internal import FoundationEssentials
 
 /// Parses the JSON that etcdctl prints.
 enum EtcdOutput {
@@ -75,6 +74,6 @@ enum EtcdOutput {
   }
 
   static func decode<T: Decodable>(_ type: T.Type, _ text: String?) -> T? {
-    text.flatMap { try? JSONDecoder().decode(type, from: Data($0.utf8)) }
+    text.flatMap { try? type.init(json: Array($0.utf8)) }
   }
 }

@@ -136,7 +136,7 @@ struct TaskRun: Sendable {
     let throttle = ProgressThrottle { self.show(step: $0.step, of: $0.stepCount, title: $0.stepTitle, line: $0.line) }
     let end: Result<RunReport, any Error>
     do {
-      end = .success(try await client.run(request, sent: sent, patience: .none) { throttle.take($0) })
+      end = .success(try await client.run(request, sent: sent, retry: .never) { throttle.take($0) })
     } catch {
       end = .failure(error)
     }

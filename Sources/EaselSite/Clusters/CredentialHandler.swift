@@ -18,9 +18,7 @@ extension IssueCredential: HandledRequest {
     // The prefix keeps a Unix user from being taken for one that the cluster knows.
     let user = "easel:\(call.user.name)"
     let request = try CertificateRequest(user: user, group: role.kubernetesGroup)
-    var backoff = Backoff()
-    backoff.attempts = 2
-    let client = try KubeClient(Access(kubeconfig: admin, name: cluster.name), backoff: backoff)
+    let client = try KubeClient(Access(kubeconfig: admin, name: cluster.name), retry: RetryPolicy(maxAttempts: 2))
     let certificate = try blocking { [text = request.request] in
       for object in role.rbac { try await client.apply(object, as: "easel", force: true) }
       return try await sign(text, through: client)

@@ -14,9 +14,7 @@ extension ListClusterObjects: HandledRequest {
       throw EaselError(.refused, .notApplicable, "cluster \(name) is in agent mode: it has no Cluster API objects")
     }
     if site.site.spec.simulation != nil { return ManagedObject.simulated(of: cluster, in: site) }
-    var backoff = Backoff()
-    backoff.attempts = 1
-    let objects = try ControllerCluster(cluster.uid, in: call.store).objects(backoff)
+    let objects = try ControllerCluster(cluster.uid, in: call.store).objects(retry: .never)
     return try blocking { try await objects.tree() }
   }
 }

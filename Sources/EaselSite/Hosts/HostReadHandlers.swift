@@ -3,7 +3,6 @@ import EaselModel
 import EaselRuntime
 import EaselSimulation
 import EaselSiteAPI
-import FoundationEssentials
 
 extension ListUnits: HandledRequest {
   func handle(_ call: Call) throws -> [HostUnit] {
@@ -76,7 +75,7 @@ extension Call {
       return SimulatedHost(uid: host.uid, name: host.name, address: host.spec.address)
     }
     do {
-      var simulated = try JSONDecoder().decode(SimulatedHost.self, from: Data(bytes))
+      var simulated = try SimulatedHost(json: bytes)
       let machine = try host.status.machine.flatMap { name in try store.read { try $0.object(Machine.self, name: name) }
       }
       if let machine, machine.isControlPlane, let joined = machine.status.joinedAt {

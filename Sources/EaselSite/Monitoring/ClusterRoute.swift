@@ -25,10 +25,9 @@ struct ClusterRoute: Equatable, Sendable {
       throw EaselError(.notFound, .noKubeconfig, "the cluster has no kubeconfig yet")
     }
     @Sendable func client(_ text: String) throws -> KubeClient {
-      var (access, backoff) = (try Access(kubeconfig: text, name: "the kubeconfig of \(cluster.name)"), Backoff())
-      backoff.attempts = 1
+      var access = try Access(kubeconfig: text, name: "the kubeconfig of \(cluster.name)")
       if cluster.spec.has(.hosts) { access.bypassProxy() }
-      return try KubeClient(access, backoff: backoff)
+      return try KubeClient(access, retry: .never)
     }
     guard cluster.spec.has(.hosts) else { return try await work(client(kubeconfig)) }
     // The address of a host that dials the site is one of its own network, and may be another machine's here.

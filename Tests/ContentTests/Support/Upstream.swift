@@ -65,7 +65,7 @@ final class Upstream: Sendable {
     var pull = Pull(
       versions: try versions.map(VersionWish.init), architectures: architectures, sources: try sources,
       http: HTTPClient(limits: HTTPClient.Limits(connectSeconds: 5, stallSeconds: 5)), logins: logins)
-    pull.patience.wait = { _ in }
+    pull.reader.wait = { _ in }
     return pull
   }
 

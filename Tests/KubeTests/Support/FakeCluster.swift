@@ -1,4 +1,5 @@
 import EaselModel
+import EaselProcess
 import Synchronization
 import TestServers
 
@@ -57,16 +58,16 @@ final class FakeCluster: Sendable {
   func client(_ change: (inout Access) throws -> Void = { _ in }) throws -> KubeClient {
     var access = try Access(server: server.address)
     try change(&access)
-    return try KubeClient(access, backoff: backoff)
+    return try KubeClient(access, retry: retry)
   }
 
-  var backoff: Backoff {
-    var backoff = Backoff()
-    backoff.sleep = { [state] pause in
+  var retry: RetryPolicy {
+    var retry = RetryPolicy()
+    retry.sleep = { [state] pause in
       state.value.withLock { $0.pauses.append(pause) }
       await Task.yield()
     }
-    return backoff
+    return retry
   }
 }
 

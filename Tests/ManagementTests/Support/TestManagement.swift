@@ -1,4 +1,5 @@
 import EaselModel
+import EaselProcess
 import EaselYAML
 import FoundationEssentials
 import SimulatedClusterAPI
@@ -35,10 +36,9 @@ struct TestManagement: Sendable {
     let config = try Self.config
     self.context = context
     client = try KubeClient(Access(config, context: context))
-    var backoff = Backoff()
-    (backoff.attempts, backoff.longestPause) = (60, 1)
+    let retry = RetryPolicy(maxAttempts: 60, maxDelay: 1)
     controllers = try KubeClient(
-      Access(config, context: context == "admin" ? "controllers" : "target-controllers"), backoff: backoff)
+      Access(config, context: context == "admin" ? "controllers" : "target-controllers"), retry: retry)
   }
 
   static var config: Kubeconfig {

@@ -92,7 +92,7 @@ struct ClusterSection {
     } else {
       json = entry
     }
-    return try Cluster.Spec(json: json)
+    return try json.decoded()
   }
 }
 

@@ -42,7 +42,7 @@ struct ContentMarks: Codable {
   init() {}
 
   init(text: String?) {
-    guard let text, let kept = try? JSONDecoder().decode(ContentMarks.self, from: Data(text.utf8)) else { return }
+    guard let text, let kept = try? ContentMarks(json: Array(text.utf8)) else { return }
     self = kept
   }
 

@@ -68,7 +68,7 @@ struct WizardDraft: Codable, Sendable, Hashable {
   init() {}
 
   init?(text: String?) {
-    guard let text, let draft = try? JSONDecoder().decode(WizardDraft.self, from: Data(text.utf8)) else { return nil }
+    guard let text, let draft = try? WizardDraft(json: Array(text.utf8)) else { return nil }
     self = draft
   }
 

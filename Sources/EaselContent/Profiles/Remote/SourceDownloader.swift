@@ -111,7 +111,7 @@ struct SourceDownloader {
   ) throws -> [UInt8] {
     try trust?.check(hosts: addresses.map { host(of: $0) })
     var bytes: [UInt8] = []
-    try pull.patience.read(
+    try pull.reader.read(
       name, from: addresses,
       sink: { part in
         guard bytes.count + part.count <= ProfileFiles.mostBytes else {

@@ -1,6 +1,7 @@
 import EaselKube
 import EaselManagement
 import EaselModel
+import EaselProcess
 
 extension ControllerCluster {
   /// The administrator's kubeconfig of a cluster, renewed if it is about to expire; nil before it has one.
@@ -16,9 +17,7 @@ extension ControllerCluster {
   {
     let given = SiteKubeconfig(kubeconfig)
     let known = try store.read { try ControllerCluster(cluster, in: $0) }
-    var backoff = Backoff()
-    backoff.attempts = 2
-    let client = try KubeClient(Access(kubeconfig: given.secret.text, name: file), backoff: backoff)
+    let client = try KubeClient(Access(kubeconfig: given.secret.text, name: file), retry: RetryPolicy(maxAttempts: 2))
     _ = try await client.list(.node).objects
     let hasSameAuthority = given.authorityData == known.siteKubeconfig?.authorityData
     var isSame = hasSameAuthority

@@ -4,6 +4,7 @@ import EaselKube
 import EaselManagement
 import EaselModel
 import EaselPlans
+import EaselProcess
 import FoundationEssentials
 
 /// A cluster in controller mode with everything that the site knows of the way to it. Read anew for each task, because any of it may have
@@ -121,12 +122,12 @@ package struct ControllerCluster: Sendable {
   var namespace: String { cluster.status.adopted?.namespace ?? Blueprint.namespace }
 
   /// The Cluster API objects, where they are now.
-  package func objects(_ backoff: Backoff = Backoff()) throws -> ManagedCluster {
-    try objects(cluster.status.pivotedAt == nil ? management() : own(), backoff)
+  package func objects(retry: RetryPolicy = RetryPolicy()) throws -> ManagedCluster {
+    try objects(cluster.status.pivotedAt == nil ? management() : own(), retry)
   }
 
-  private func objects(_ access: Access, _ backoff: Backoff) throws -> ManagedCluster {
-    ManagedCluster(cluster.name, in: namespace, on: try KubeClient(access, backoff: backoff))
+  private func objects(_ access: Access, _ retry: RetryPolicy) throws -> ManagedCluster {
+    ManagedCluster(cluster.name, in: namespace, on: try KubeClient(access, retry: retry))
   }
 
   /// The Cluster; nil if it was not created yet.

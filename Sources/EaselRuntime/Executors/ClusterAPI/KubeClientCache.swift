@@ -1,6 +1,7 @@
 import EaselHostPlan
 import EaselKube
 import EaselModel
+import EaselProcess
 import Synchronization
 
 /// One client for each kubeconfig while somebody holds it, so that polls keep their connections and what they have discovered.
@@ -13,9 +14,7 @@ final class KubeClientCache: Sendable {
     let key = SHA256.hex((kubeconfig?.text ?? "").utf8)
     if let client = entries.withLock({ $0[key]?.client }) { return client }
     // The next poll comes soon.
-    var backoff = Backoff()
-    backoff.attempts = 2
-    let client = try KubeClient(access(), backoff: backoff)
+    let client = try KubeClient(access(), retry: RetryPolicy(maxAttempts: 2))
     entries.withLock { entries in
       for (old, entry) in entries where entry.client == nil { entries[old] = nil }
       entries[key] = Entry(client: client)

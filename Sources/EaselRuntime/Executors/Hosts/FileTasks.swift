@@ -14,11 +14,11 @@ extension HostTask {
     result.backupBytes = Quoted(try await run.backups.take(result.backup, from: run.session.client(), fence: run.fence))
     let (name, plan) = (result.backup, try result.discardPlan())
     let discard = RunRequest(key: "\(run.task.key)/discard", digest: try plan.digest(), fence: run.fence, plan: plan)
-    if run.task.spec.context?.isWatched == true { _ = try? await run.session.client().run(discard, patience: .none) }
+    if run.task.spec.context?.isWatched == true { _ = try? await run.session.client().run(discard, retry: .never) }
     do {
       try await onOwnThread { try run.backups.accept(name, kubeconfig: run.kubeconfig) }
     } catch let error as EaselError {
-      _ = try? await run.session.client().run(discard, patience: .none)
+      _ = try? await run.session.client().run(discard, retry: .never)
       throw DurableTask.Failure(code: error.code, message: error.message, retryable: false)
     }
   }

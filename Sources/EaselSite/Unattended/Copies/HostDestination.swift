@@ -49,7 +49,7 @@ struct HostDestination: CopyDestination, Sendable {
       title: title, readOnly: !action.changesHost, steps: [PlanStep("copy", title, action, timeLimitSeconds: 600)])
     let request = RunRequest(key: "copy-site/\(UID.fresh())", digest: try plan.digest(), fence: fence, plan: plan)
     let report = try blocking {
-      try await plan.readOnly ? client.query(plan, fence: fence) : client.run(request, patience: .none)
+      try await plan.readOnly ? client.query(plan, fence: fence) : client.run(request, retry: .never)
     }
     guard report.state == .succeeded else {
       throw EaselError(.failed, .copyFailed, report.failure?.message ?? "its agent was restarted")

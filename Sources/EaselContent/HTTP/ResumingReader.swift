@@ -1,16 +1,13 @@
 internal import CSys
 internal import EaselModel
+internal import EaselProcess
 internal import Glibc
 
-/// The retry policy for temporary failures.
-struct Patience: Sendable {
-  /// The number of consecutive failures without progress.
-  var attempts = 6
-  /// The first pause. It doubles with each failure, up to the maximum; half of it is random, so that clients do not
-  /// retry together.
-  var firstPause = 1.0
-  var longestPause = 30.0
-  /// Waits for so many seconds; what it throws ends it all.
+/// Reads downloads, and resumes them after temporary failures.
+struct ResumingReader: Sendable {
+  /// Only failures without progress in between count.
+  var retry = RetryPolicy(maxAttempts: 6, firstDelay: 1)
+  /// Blocks between attempts. Throw to cancel.
   var wait: @Sendable (Double) throws -> Void = { usleep(UInt32($0 * 1_000_000)) }
   /// Called with the reason and length of each pause.
   var note: @Sendable (HTTPFailure, Double) -> Void = { _, _ in }
@@ -58,10 +55,9 @@ struct Patience: Sendable {
           continue
         }
         failures += 1
-        if failures >= attempts * left.count { throw error() }
+        if failures >= retry.maxAttempts * left.count { throw error() }
         guard failures % left.count == 0 else { continue }
-        let longest = min(longestPause, firstPause * Double(1 << min(failures / left.count - 1, 10)))
-        let pause = max(min(failure.retryAfter ?? 0, 120), longest * Double.random(in: 0.5...1))
+        let pause = retry.delay(afterFailures: failures / left.count, requested: failure.retryAfter)
         note(failure, pause)
         try wait(pause)
       }
