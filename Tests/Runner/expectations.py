@@ -26,7 +26,8 @@ class Program:
         files = [*checkout.glob("Sources/**/*.swift"), *checkout.glob("assets/appliance/**/*.sh")]
         code = "\n".join(file.read_text() for file in files)
         self.texts = re.sub(r"^\s*(//|# ).*$", "", code, flags=re.MULTILINE).replace('\\"', '"')
-        sections = re.split(r"^#+ easel ?(.*)\n", (checkout / "docs/reference/cli.md").read_text(), flags=re.MULTILINE)[1:]
+        reference = (checkout / "docs/reference/cli.md").read_text()
+        sections = re.split(r"^#+ easel ?(.*)\n", reference, flags=re.MULTILINE)[1:]
         self.options = {
             command: set(re.findall(r"(?:^  |, |^      )(--?[a-z][a-z-]*)", help, re.MULTILINE))
             for command, help in zip(sections[::2], sections[1::2], strict=True)
