@@ -6,7 +6,6 @@ SHELL := /bin/bash
 MAKEFLAGS += --no-print-directory
 
 ARCH      := $(shell uname -m)
-LIBDIR    := /usr/lib/$(ARCH)-linux-gnu
 SCRATCH   := .build
 # SwiftPM locks its folder: with one of its own, a release builds beside the tests.
 OPTIMIZED := $(SCRATCH)/optimized
@@ -31,8 +30,7 @@ TEST_TIMEOUT ?= 1200
 PYTHON    := env PYTHONCOERCECLOCALE=0 PYTHONDONTWRITEBYTECODE=1 /usr/bin/python3
 
 # What the compiler needs, and what the tests drive.
-BUILD_PACKAGES := ca-certificates git pkg-config binutils libc6-dev libgcc-12-dev libstdc++-12-dev zlib1g-dev libbz2-dev \
-	libncurses-dev libsqlite3-dev libyaml-dev libsodium-dev libssl-dev libarchive-dev libcurl4-openssl-dev
+BUILD_PACKAGES := ca-certificates git pkg-config binutils $(shell awk -F '\t' '/^[a-z]/ && $$2 != "-" { print $$2 }' packaging/libraries.tsv)
 BENCH_PACKAGES := htop btop strace rsync
 LINT_PACKAGES := shellcheck shfmt python3-venv
 TEST_PACKAGES := bzip2 tmux openssh-server openssh-client sqlite3 procps iproute2 ncurses-term python3 libvterm-dev minisign tzdata e2fsprogs $(LINT_PACKAGES)
@@ -41,10 +39,10 @@ TEST_PACKAGES := bzip2 tmux openssh-server openssh-client sqlite3 procps iproute
 export SWIFT_BACKTRACE := enable=no
 
 .PHONY: help build package test test-units test-engine test-commands test-more-commands test-terminals lint format bench run soak lives texts docs clean packages test-packages bench-packages swift FORCE
-.PHONY: cross portable release-test binary-test check check-skips test-build lint-packages
+.PHONY: cross release compare-packages portable release-test binary-test check check-skips test-build lint-packages
 
 help: ## Show this list
-	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "  %-14s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
+	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "  %-16s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
 
 run: portable ## Build without optimization and open the console (STATE=DIR for another site)
 	@$(PORTABLE)/easel $(if $(STATE),--state '$(STATE)')
@@ -63,24 +61,24 @@ $(PORTABLE)/%: $(SCRATCH)/debug/% packaging/StaticRuntime.swift
 	  -lncursesw -ltinfo -lssl -Xlinker --defsym=main=$(subst -,_,$*)_main -Xlinker --build-id=sha1 -Xlinker --gc-sections -Xlinker --strip-all
 
 build: packages ## Build bin/easel and bin/easel-agent, in release
+	@$(call install,python3)
 	@sources=$$(packaging/hash-sources.sh); rm -f bin/sources; $(MAKE) bin/easel bin/easel-agent; echo $$sources >bin/sources
 
-# The C and C++ libraries are linked in: a folder that holds only their archives comes first, so the linker finds no shared ones.
-$(STATIC): Makefile
-	@mkdir -p $(STATIC)
-	@runtime=$$(ls -d /usr/lib/gcc/$(ARCH)-linux-gnu/*/libstdc++.a 2>/dev/null | sort -V | tail -1); \
-	for archive in $(patsubst %,$(LIBDIR)/lib%.a,ncursesw tinfo sqlite3 yaml sodium crypto ssl archive z bz2) "$${runtime:-libstdc++.a}"; do \
-	  test -e "$$archive" || { echo "make: $$archive is missing: is its -dev package whole?" >&2; exit 1; }; \
-	  ln -sfn "$$archive" $(STATIC)/$${archive##*/}; done
+$(STATIC): packaging/libraries.tsv packaging/static-libraries.sh
+	@packaging/static-libraries.sh $(ARCH) $@
 	@touch $(STATIC)
 
 # The same options for every product, so that they share their modules.
 # Functions that are the same to the byte are kept once; nobody links against a program, so it exports nothing.
-RELEASE := swift build -c release --scratch-path $(OPTIMIZED) $(FLAGS) --static-swift-stdlib \
-	-Xlinker -L$(CURDIR)/$(STATIC) -Xlinker --icf=safe -Xlinker --no-export-dynamic -Xlinker -T$(CURDIR)/packaging/text-order.ld
+# SwiftPM and the compiler iterate over sets, whose order would otherwise differ in each process.
+RELEASE := SWIFT_DETERMINISTIC_HASHING=1 swift build -c release --scratch-path $(OPTIMIZED) $(FLAGS) --static-swift-stdlib \
+	-Xlinker -L$(CURDIR)/$(STATIC) -Xlinker --icf=safe -Xlinker --no-export-dynamic \
+	-Xlinker -T$(CURDIR)/packaging/text-order.ld -Xlinker -T$(CURDIR)/packaging/no-module-hashes.ld
 
+# SwiftPM does not notice upgraded libraries, so a product is linked again when Debian's packages have changed.
 bin/easel bin/easel-agent: FORCE $(STATIC)
-	@$(RELEASE) --product $(@F)
+	@test $(OPTIMIZED)/release/$(@F) -nt /var/lib/dpkg/status || rm -f $(OPTIMIZED)/release/$(@F)
+	@$(RELEASE) --product $(@F) -Xlinker -Map=$(abspath $(OPTIMIZED))/$(@F).map
 	@$(call publish,$(OPTIMIZED)/release/$(@F),$@)
 
 package: build ## Make a package for Debian and Ubuntu, and an archive for any Linux, in bin/
@@ -91,9 +89,17 @@ cross: build ## Make the packages of x86-64 and arm64, each with the agents of b
 	@packaging/cross.sh
 	@packaging/package.sh
 
-# Strips a product into bin/ by rename, only when it is newer than what lies there.
+release: lint-packages ## Check the evidence, and write the signed packages of both architectures into dist/ (KEY=FILE, a secret key of minisign)
+	@$(call install,git minisign)
+	@packaging/release.sh '$(KEY)'
+
+compare-packages: ## Build the packages of the last commit in two fresh clones, and compare them (WITH=package for only this architecture)
+	@packaging/compare-packages.sh $(WITH)
+
+# Strips a product into bin/ by rename, only when it is newer than what lies there, and records its libraries beside it.
 define publish
-if ! test $(2) -nt $(1); then mkdir -p bin; strip -o $(2).new $(1); mv -f $(2).new $(2); ls -l $(2) | awk '{print $$9, $$5}'; fi
+if ! test $(2) -nt $(1) -a -s $(2).libraries; then mkdir -p bin; packaging/libraries.py --map $(OPTIMIZED)/$(notdir $(1)).map >$(2).libraries; \
+  strip -o $(2).new $(1); mv -f $(2).new $(2); ls -l $(2) | awk '{print $$9, $$5}'; fi
 endef
 
 # Tests that drive processes and terminals mostly wait: they run one by one, in three rows. The others get the processors that these leave.

@@ -7,7 +7,10 @@ cd "$(dirname "$0")/.."
 machine=$1 programs=$(programs_of "$1") root=$(root_of "$1")
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
+export LC_ALL=C
+unset TAR_OPTIONS
 umask 022
+libraries=()
 
 add_needs_of() {
   local name
@@ -18,6 +21,7 @@ add_library() {
   [[ ! -e $copy ]] || return 0
   [[ -e $file ]] || file=$root/usr/lib/$machine-linux-gnu/$1
   install -D "$file" "$copy"
+  libraries+=("$file")
   add_needs_of "$copy"
 }
 
@@ -27,4 +31,6 @@ add_needs_of "$programs/easel"
 add_library libcurl.so.4
 loader=$(readelf -lW "$programs/easel" | sed -n 's/.*interpreter: \(.*\)\]/\1/p')
 install -D "$work/lib/$machine-linux-gnu/${loader##*/}" "$work$loader"
+packaging/libraries.py "${libraries[@]}" >"$programs/cluster-agent.tar.libraries"
+chmod -R u=rwX,go=rX,a-s "$work"
 (cd "$work" && tar --format=ustar --sort=name --owner=0 --group=0 --numeric-owner --mtime=@0 -cf - -- *) >"$programs/cluster-agent.tar"

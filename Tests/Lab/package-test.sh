@@ -68,6 +68,22 @@ manual_is_clean() {
     [[ -z $output ]] || { echo "$page: $output"; return 1; }
   done
 }
+# docs_are_whole FOLDER PROGRAM: it has each page that the program names, and what the pages link to, except for tests and sources.
+docs_are_whole() (
+  cd "$1" || exit 1
+  {
+    printf '%s\n' README.md CHANGELOG.md SECURITY.md docs/tested.md examples/edge-stack/README.md
+    grep -aoE 'docs/(start|guides|reference|internals)/[a-z-]+\.md' "$2"
+    grep -roP --include='*.md' '\]\(\K[^):#]+(?=[)#])' . | sed -E 's|[^/]*\.md:||'
+  } | xargs -d '\n' realpath --canonicalize-missing --relative-to=. | grep -vE '^(Tests|Sources)/' | sort -u | xargs -d '\n' ls -d >/dev/null
+)
+# libraries_are_listed FOLDER
+libraries_are_listed() {
+  local name
+  for name in glibc openssl sqlite3 swift swift-foundation; do
+    grep -q "\"name\": \"$name\"" "$1/easel.spdx.json" && grep -qE "^====.* $name [0-9]" "$1/copyright" || { echo "$name is missing"; return 1; }
+  done
+}
 
 [[ $EUID == 0 ]] || die "needs root, to change the root of processes"
 install_missing "${LAB_COMMANDS[@]}" busybox:busybox-static tmux:tmux groff:groff-base
@@ -85,6 +101,8 @@ for suite in bookworm trixie; do
   check "$suite: a cluster lives and ends" lives "$tree" easel
   check "$suite: the agent is found" finds_its_agent "$tree" easel
   [[ $suite != bookworm ]] || check "$suite: the manual pages are clean" manual_is_clean "$tree"
+  check "$suite: the documentation is whole" docs_are_whole "$tree/usr/share/doc/easel" "$tree/usr/bin/easel"
+  check "$suite: the libraries are listed" libraries_are_listed "$tree/usr/share/doc/easel"
   check "$suite: nothing is left when the package is removed" is_removed "$tree"
 done
 
@@ -97,5 +115,7 @@ tar -C "$tree/opt" -xzf "$archive"
 check "archive, no other file but a shell: a cluster lives and ends" lives "$tree" "$program"
 check "archive, no other file but a shell: the agent is found" finds_its_agent "$tree" "$program"
 check "archive, no other file but a shell: the console opens" console_opens "$tree" "$program" "${program%/bin/easel}/share/easel"
+check "archive: the documentation is whole" docs_are_whole "$tree${program%/bin/easel}/share/doc/easel" "$tree$program-program"
+check "archive: the libraries are listed" libraries_are_listed "$tree${program%/bin/easel}/share/doc/easel"
 echo "$passed passed, $failed failed"
 [[ $failed == 0 ]]
