@@ -81,7 +81,7 @@ package enum Admission {
     case .setSiteKey(let host, let on): return try rules.setSiteKey(host, on)
     case .setMaintenance(let host, let on): return try rules.setMaintenance(host, on)
     case .setContent(let folder): return try rules.setContent(folder)
-    case .setDownloads(let downloads): return rules.setDownloads(downloads)
+    case .setDownloads(let downloads): return try rules.setDownloads(downloads)
     case .setHistory(let operations, let days): return try rules.setHistory(operations, days)
     case .setBackupInterval(let hours): return try rules.setBackupInterval(hours: hours)
     case .configureSite(let spec, let expecting): return try rules.configureSite(spec, expecting: expecting)

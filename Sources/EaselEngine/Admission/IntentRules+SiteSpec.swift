@@ -1,6 +1,6 @@
 internal import EaselModel
 
-/// The intent that replaces the site's spec.
+/// The intents that change the site's spec.
 extension IntentRules {
   func configureSite(_ given: Site.Spec, expecting: Int64?) throws -> Admitted {
     let old = site.site
@@ -34,6 +34,79 @@ extension IntentRules {
       admitted.newSecrets[receiver.masked(in: old).secretName(in: old)] = receiver.address
     }
     return admitted
+  }
+
+  func setContent(_ folder: String) throws -> Admitted {
+    guard site.site.spec.simulation == nil else {
+      throw EaselError(
+        .refused, .simulatedSite, "a simulated site needs no content folder", field: "spec.contentDirectory")
+    }
+    guard folder.hasPrefix("/") else {
+      throw EaselError(
+        .usage, .notAbsolute, "the content folder must be an absolute path, not \"\(folder)\"",
+        field: "spec.contentDirectory")
+    }
+    let before = site.site.spec.contentDirectory
+    let message =
+      before == folder
+      ? "the content folder is already \(folder)"
+      : "the content folder is now \(folder)" + (before.map { ", before: \($0)" } ?? "")
+    var admitted = try set(\.contentDirectory, to: folder, verb: "site-content") { _ in message }
+    if before != folder {
+      admitted.events = [Event(at: now, reason: "Content", message: message, object: ObjectReference(site.site))]
+    }
+    return admitted
+  }
+
+  func setDownloads(_ downloads: Site.Downloads) throws -> Admitted {
+    let words =
+      switch downloads {
+      case .ask: "content is downloaded for confirmed operations"
+      case .allow: "content is downloaded for operations, and the console checks for new versions"
+      case .forbid: "nothing is downloaded"
+      }
+    return try set(\.downloads, to: downloads, verb: "site-downloads") { "\(words) \($0)" }
+  }
+
+  func setBackupInterval(hours: Int) throws -> Admitted {
+    let words = hours == 0 ? "scheduled backups are off" : "each cluster is backed up every \(count(hours, "hour"))"
+    return try set(\.backupHours, to: hours, verb: "site-backups") { "\(words) \($0)" }
+  }
+
+  func setHistory(_ operations: Int?, _ days: Int?) throws -> Admitted {
+    let old = site.site.spec.history
+    let history = Site.History(operations: operations ?? old.operations, days: days ?? old.days)
+    let words = "at most \(count(history.operations, "ended operation")), for \(count(history.days, "day"))"
+    return try set(\.history, to: history, verb: "site-history") { _ in
+      history == old ? "the site already keeps \(words)" : "the site keeps \(words) from now on"
+    }
+  }
+
+  /// Sets one field, with its own verb in the audit log.
+  ///
+  /// - Parameter message: gets "already" or "from now on".
+  private func set<Value: Equatable>(
+    _ field: WritableKeyPath<Site.Spec, Value>, to value: Value, verb: String, message: (String) -> String
+  ) throws -> Admitted {
+    var new = site.site
+    guard new.spec[keyPath: field] != value else { return nothing(ObjectReference(new), verb, message("already")) }
+    new.spec[keyPath: field] = value
+    try validateRetention(new.spec)
+    new.metadata.generation += 1
+    var admitted = nothing(ObjectReference(new), verb, message("from now on"))
+    admitted.writes = [Record(new)]
+    return admitted
+  }
+
+  private func validateRetention(_ spec: Site.Spec) throws {
+    guard (0...8760).contains(spec.backupHours) else {
+      throw EaselError(
+        .usage, .badInterval, "backups are made every 1 to 8760 hours, or never with 0", field: "spec.backupHours")
+    }
+    guard spec.history.operations >= 0, spec.history.days >= 0 else {
+      throw EaselError(
+        .usage, .negativeNumber, "the number of operations and days must not be negative", field: "spec.history")
+    }
   }
 
   private func validate(_ spec: Site.Spec, receivers: [Receiver]) throws {
@@ -74,7 +147,6 @@ extension IntentRules {
         "give the whole URL")
     }
     try throwAll(problems)
-    _ = try setBackupInterval(hours: spec.backupHours)
-    _ = try setHistory(spec.history.operations, spec.history.days)
+    try validateRetention(spec)
   }
 }

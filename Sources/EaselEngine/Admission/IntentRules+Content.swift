@@ -1,66 +1,8 @@
 internal import EaselModel
 internal import EaselPlans
 
-/// Intents about the site itself.
+/// The content that a change needs.
 extension IntentRules {
-  func setContent(_ folder: String) throws -> Admitted {
-    var site = site.site
-    let reference = ObjectReference(site)
-    guard site.spec.simulation == nil else {
-      throw EaselError(
-        .refused, .simulatedSite, "a simulated site needs no content folder",
-        field: "spec.contentDirectory")
-    }
-    guard folder.hasPrefix("/") else {
-      throw EaselError(
-        .usage, .notAbsolute, "the content folder must be an absolute path, not \"\(folder)\"",
-        field: "spec.contentDirectory")
-    }
-    let before = site.spec.contentDirectory
-    if before == folder { return nothing(reference, "site-content", "the content folder is already \(folder)") }
-    site.spec.contentDirectory = folder
-    site.metadata.generation += 1
-    let message = "the content folder is now \(folder)" + (before.map { ", before: \($0)" } ?? "")
-    var admitted = nothing(reference, "site-content", message)
-    admitted.writes = [Record(site)]
-    admitted.events = [Event(at: now, reason: "Content", message: message, object: reference)]
-    return admitted
-  }
-
-  func setDownloads(_ downloads: Site.Downloads) -> Admitted {
-    var site = site.site
-    let reference = ObjectReference(site)
-    let words =
-      switch downloads {
-      case .ask: "content is downloaded for confirmed operations"
-      case .allow: "content is downloaded for operations, and the console checks for new versions"
-      case .forbid: "nothing is downloaded"
-      }
-    if site.spec.downloads == downloads { return nothing(reference, "site-downloads", "\(words) already") }
-    site.spec.downloads = downloads
-    site.metadata.generation += 1
-    var admitted = nothing(reference, "site-downloads", "\(words) from now on")
-    admitted.writes = [Record(site)]
-    return admitted
-  }
-
-  func setBackupInterval(hours: Int) throws -> Admitted {
-    var site = site.site
-    let reference = ObjectReference(site)
-    guard (0...8760).contains(hours) else {
-      throw EaselError(
-        .usage, .badInterval, "backups are made every 1 to 8760 hours, or never with 0", field: "spec.backupHours")
-    }
-    let words =
-      hours == 0 ? "scheduled backups are off" : "each cluster is backed up every \(count(hours, "hour"))"
-    if site.spec.backupHours == hours { return nothing(reference, "site-backups", "\(words) already") }
-    site.spec.backupHours = hours
-    site.metadata.generation += 1
-    var admitted = nothing(reference, "site-backups", "\(words) from now on")
-    admitted.writes = [Record(site)]
-    return admitted
-  }
-
   /// What must be fetched first, as items of the step `fetch-content`: what the version lacks that is staged on the hosts, and
   /// `helm` for the charts of the profile. Nil when all is there, or when neither they nor the architectures change.
   ///
