@@ -12,7 +12,7 @@ private let cacheOption = OptionDefinition.value(
 let applianceCommand = CommandDefinition(
   name: "appliance", summary: "Build the operating system of boxes: installer and updates",
   discussion:
-    "A box runs one signed image with Kubernetes and Easel in it, which is replaced whole. See docs/reference/appliance.md.",
+    "A box runs one signed image with Kubernetes and Easel in it, which is replaced whole. See docs/guides/boxes.md.",
   subcommands: [
     CommandDefinition(
       name: "init", summary: "Create the definition of an image, and its signing keys outside it",

@@ -1,3 +1,4 @@
+import EaselFiles
 import EaselModel
 import EaselProcess
 import EaselSiteAPI
@@ -5,6 +6,11 @@ import EaselSiteAPI
 let doctorCommand = CommandDefinition(
   name: "doctor",
   summary: "Check this machine and the site: files, database, ssh, agent, content, engine, clock, terminal",
+  options: [
+    .value(
+      "report", "FILE", "Also write what Easel runs on and what it has done, without secrets, names or addresses",
+      completes: .newFiles, field: FormField("Report", example: "easel-report.json"))
+  ],
   formats: OutputFormat.structures
 ) { invocation in
   var checks = try invocation.site.send(CheckSite())
@@ -14,6 +20,12 @@ let doctorCommand = CommandDefinition(
     for item in items {
       Terminal.out("\(item.result)\(String(repeating: " ", count: 8 - item.result.count))\(item.name): \(item.message)")
     }
+  }
+  if let file = invocation.value("report") {
+    // The checks say why a site cannot be read.
+    let report = ExperienceReport(checks: checks, site: try? invocation.snapshot)
+    try OperatorFile.replace(file, with: Array((jsonText(report) + "\n").utf8))
+    Terminal.err("wrote \(file); it has no secrets, names or addresses, and you can read it before you send it")
   }
   if checks.contains(where: { $0.result == .wrong }) { throw Ending(status: 1) }
 }

@@ -8,7 +8,7 @@ let siteSetCommand = CommandDefinition(
   name: "set", summary: "Change the site's settings",
   discussion:
     "A running engine applies the change at once, and reloads content.json whenever it changes. The targets or receivers\n"
-    + "of an option replace those that it had. The site acts automatically only while an engine runs: see docs/reference/unattended.md.",
+    + "of an option replace those that it had. The site acts automatically only while an engine runs: see docs/guides/unattended.md.",
   options: [
     .value(
       "content", "DIR", "The folder with content.json", completes: .files,

@@ -8,7 +8,7 @@ let statusCommand = CommandDefinition(
   name: "status",
   summary: "Show what the console's Overview shows: findings, clusters, nodes with their load, and failing pods",
   discussion:
-    "Of a large site, load and pods are shown for \(Monitoring.clusterLimit) clusters and \(Monitoring.nodeLimit) nodes. See docs/start/dashboard.md.",
+    "Of a large site, load and pods are shown for \(Monitoring.clusterLimit) clusters and \(Monitoring.nodeLimit) nodes. See docs/reference/console.md.",
   options: [
     .value(
       "cluster", "NAME", "Include the load and the pods of this cluster", completes: .clusters,
