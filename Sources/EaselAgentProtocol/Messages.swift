@@ -8,7 +8,7 @@ package enum AgentProtocol {
   /// Easel's version, for both programs. Raise it after each release.
   package static let release = String(marked.description.dropFirst(markLength))
   /// As what(1) finds it in a program. The tests of upgrades change it there.
-  private static let marked: StaticString = "@(#)Easel release 0.3.0"
+  private static let marked: StaticString = "@(#)Easel release 1.0.0"
   private static let markLength = 18
   /// The maximum length of a line in bytes, including the line feed. A longer one closes the connection with
   /// `LineTooLong`.

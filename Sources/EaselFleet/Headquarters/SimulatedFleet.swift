@@ -58,7 +58,7 @@ package enum SimulatedFleet {
       var report = SiteReport(
         fleet: view.id, site: order.site, key: key.publicKey, serial: now.milliseconds, at: now, simulated: true)
       report.orderFormat = 2
-      report.build = order.member.easel?.description ?? "0.3.0"
+      report.build = order.member.easel?.description ?? "1.0.0"
       report.order.actions = order.member.actions?.map {
         .init(id: $0.id, hasFailed: false, message: "\($0.title): simulated")
       }
