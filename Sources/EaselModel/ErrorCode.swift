@@ -1,4 +1,4 @@
-/// The codes of Easel's own errors. Scripts depend on them: add one, but never rename one. docs/reference/errors.md is generated from this.
+/// The codes of Easel's own errors. Scripts depend on them: add one, but never rename one. docs/reference/errors.md explains each.
 package enum ErrorCode: String, Sendable, CaseIterable {
   case accountExists, accountInUse, addressInUse, addressNotOnHost, addressTaken, adopted, adoptedByAnotherSite
   case agentBinaryMismatch, agentBinaryMissing, agentError, agentMissing, agentNotRestarted, agentOfImage

@@ -45,14 +45,12 @@ struct DocsTests {
     try compare(lines.joined(separator: "\n"), with: "docs/reference/keys.md")
   }
 
-  @Test func `the list of error codes is complete`() throws {
-    let page = String(
-      decoding: FileManager.default.contents(atPath: Self.root + "docs/reference/errors.md") ?? Data(), as: UTF8.self)
-    let codes = Dictionary(grouping: ErrorCode.allCases.map(\.text).sorted(), by: { $0.prefix(1) })
-    let list = codes.sorted { $0.key < $1.key }.map { $0.value.map { "`\($0)`" }.joined(separator: ", ") + "\n" }
-    try compare(
-      page.components(separatedBy: "## Codes\n")[0] + "## Codes\n\n" + list.joined(separator: "\n"),
-      with: "docs/reference/errors.md")
+  @Test func `each error code is explained once`() throws {
+    let page = try String(contentsOfFile: Self.root + "docs/reference/errors.md", encoding: .utf8)
+    let rows = page.matches(of: /\n\| `(\w+)` \| [^\n]+\. \| [^\n]+\. \|/).map { String($0.1) }
+    let codes = ErrorCode.allCases.map(\.text)
+    #expect(Set(rows).symmetricDifference(codes) == [])
+    #expect(rows.count == codes.count)
   }
 
   // Command line

@@ -45,8 +45,6 @@ package enum Reply: Sendable {
   case unitLog(Result<HostLogPage, EaselError>, unit: String)
   case hostKey(Result<String, EaselError>)
   case login(Result<[Host.Spec], EaselError>)
-  /// The spec of a host under its new address.
-  case relocated(Result<Host.Spec, EaselError>)
   /// All invitations, and the one that was just created.
   case invitations(Result<(issued: IssuedInvitation?, all: [Invitation]), EaselError>)
   case site(Result<String, EaselError>)

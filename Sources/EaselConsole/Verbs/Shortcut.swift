@@ -81,6 +81,9 @@ struct Shortcut: Sendable {
     Shortcut("site.upgrade", nil, tr("Upgrade Easel"), on: "settings content", "upgrade site --version VERSION"),
     Shortcut("site.doctor", "C", tr("Check the site and its machine"), on: "settings", sends: CheckSite.self, "doctor"),
     Shortcut(
+      "site.report", nil, tr("Save a report for Easel's developers"), on: "settings", sends: CheckSite.self,
+      "doctor --report {path}", path: .newFile("easel-report-{date}.json")),
+    Shortcut(
       "site.adopt-cluster", nil, tr("Adopt a cluster of kubeadm, or of another site"), on: "overview clusters",
       adoption),
     Shortcut(
@@ -89,6 +92,7 @@ struct Shortcut: Sendable {
     Shortcut(
       "site.management", nil, tr("Add a management cluster"), on: "clusters accounts",
       "management init NAME --environment NAME --host HOST --kubeconfig FILE"),
+    Shortcut("host.set-address", "I", tr("Set the address that it has now"), "host set {name} --address IP"),
     Shortcut(
       "host.trust", nil, tr("Confirm its new key after a reinstallation"), "host trust {name}"),
     Shortcut("host.install-key", nil, tr("Install the site's key on it"), "host key install {name}"),
@@ -113,6 +117,8 @@ struct Shortcut: Sendable {
       "content.wanted", ">", tr("Save what the site lacks, for a connected machine"), hint: tr("wanted"), on: "content",
       sends: GetWantedContent.self,
       "content wanted --version VERSION --profile NAME >", path: .newFile("wanted.json")),
+    Shortcut(
+      "content.folder", nil, tr("Set another folder that hosts install from"), on: "content", "site set --content DIR"),
     Shortcut(
       "site.content-remove", "D", tr("Remove a Kubernetes version or a system image"), on: "content",
       "content remove VERSION"),

@@ -9,6 +9,7 @@ import Foundation
 import Synchronization
 import Testing
 
+@testable import EaselCLI
 @testable import EaselConsole
 
 extension Player {
@@ -79,7 +80,7 @@ struct DashboardScenarios {
   }
 
   @Test func `each remedy for a dead host opens its page, and what loses the machine is the last`() async throws {
-    let (player, site) = try await Player.withSample()
+    let (player, site) = try await Player.withSample { $0.commandLine = EmbeddedCommandLine(site: SiteSession()) }
     site.strike("sim-2") { $0.kill($1) }
     site.wait(seconds: 40)
     await player.look()
@@ -92,7 +93,10 @@ struct DashboardScenarios {
       if remedy.command.hasPrefix("easel diagnose") {
         #expect(player.shows("checked"))
       } else {
-        #expect(remedy.intent == nil ? player.open is AddressScreen : player.plan?.changes.only == remedy.intent)
+        #expect(
+          remedy.intent == nil
+            ? (player.open as? CommandScreen)?.call.command.name == "host set"
+            : player.plan?.changes.only == remedy.intent)
         await player.press(.escape)
       }
       await player.press(.down)

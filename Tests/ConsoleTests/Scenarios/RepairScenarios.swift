@@ -4,6 +4,7 @@ import EaselSimulation
 import EaselTerminal
 import Testing
 
+@testable import EaselCLI
 @testable import EaselConsole
 
 /// From a failure on the overview to its repair, at 80x24.
@@ -22,7 +23,9 @@ struct RepairScenarios {
     }
     for host in hosts { site.strike(host) { $0.kill($1) } }
     site.wait(seconds: 40)
-    let player = Player(site, size: Size(width: 80, height: 24))
+    let player = Player(site, size: Size(width: 80, height: 24)) {
+      $0.commandLine = EmbeddedCommandLine(site: SiteSession())
+    }
     await player.user.settle()
     return player
   }
@@ -99,9 +102,8 @@ struct RepairScenarios {
     let player = try await play()
     await player.go("set-address sim-2")
     await player.type("192.168.77.50")
-    await player.press(.enter, .tab, .enter)
-    site.finish()
-    #expect(try site.snapshot().machines.first(named: "edge-cp-2")?.address == "192.168.77.50", "\(player.screen)")
+    var screen = try #require(player.open as? CommandScreen)
+    #expect(screen.input.read()?.words == ["host", "set", "sim-2", "--address", "192.168.77.50"])
   }
 
   @Test func `a backup that cannot be exported says why`() async throws {

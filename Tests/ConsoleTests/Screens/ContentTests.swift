@@ -106,10 +106,10 @@ struct ContentTests {
     #expect(player.shows("was stopped"), "\(player.screen)")
   }
 
-  @Test func `a folder is read before it is brought in, or named`() async throws {
+  @Test func `a folder is read before it is imported`() async throws {
     let begun = Shared()
     let index = ContentIndex.synthetic(versions: [Self.new])
-    let (player, frozen) = await player(Size(width: 80, height: 24), []) { _ in
+    let (player, _) = await player(Size(width: 80, height: 24), []) { _ in
     } _: { environment in
       environment.fake.readContent = { path in
         if path != "/media/stick" {
@@ -133,11 +133,6 @@ struct ContentTests {
     try Golden.compare(player.user.grid, with: "content-import.80x24")
     await player.press(.tab, .enter)
     #expect(begun.value.withLock { $0 } == "/media/stick")
-    await player.act("content.folder")
-    for _ in 0..<40 { await player.press(.backspace) }
-    await player.type("/media/stick")
-    await player.press(.enter, .tab, .enter)
-    #expect(frozen.submitted == [.setContent(folder: "/media/stick")])
   }
 
   @Test func `the wizard offers what is here, and what is published once somebody asks`() async throws {

@@ -34,9 +34,6 @@ struct ContentScreen: ConsoleScreen {
         "content.halt", [.character("A")], tr("Stop the running transfer"), hint: tr("stop"), group: tr("Content")),
       Binding("content.files", [.character("*")], tr("All files, with their digests"), group: tr("Content")),
       Binding("content.again", [.character("r")], tr("Reload the index"), group: tr("Content")),
-      Binding(
-        "content.folder", [], tr("Set another folder that hosts install from"), hint: tr("folder"),
-        group: tr("Content"), changes: true),
     ] + ObjectList<ContentVersion>.bindings)
 
   var isTyping: Bool { list.filter.isEditing }
@@ -119,14 +116,13 @@ struct ContentScreen: ConsoleScreen {
     case "content.files": return content.map { [.open(ContentFilesScreen($0))] } ?? []
     case "content.download", "content.import":
       if isMoving { return [.say(tr("a transfer is already running: A stops it"), isProblem: false)] }
-      return [.open(action == "content.import" ? ContentFolderScreen(.bringIn) : ContentDownloadScreen())]
+      return [.open(action == "content.import" ? ContentImportScreen() : ContentDownloadScreen())]
     case "content.halt":
       surroundings.environment.transfers.current.withLock { $0?.isCancelled = true }
       return [.say(tr("stopped; repeat it to resume"), isProblem: false)]
     case "content.again":
       asked = nil
       return begin(surroundings)
-    case "content.folder": return [.open(ContentFolderScreen(.supply(folder)))]
     default: return []
     }
   }

@@ -59,7 +59,8 @@ enum RemedyPage {
     case _ where surroundings.isReadOnly: return [.say(tr("read-only"), isProblem: true)]
     case .startEngine: return [.startEngine]
     case .addHost: return HostActions.requests("host.add", hosts: [], surroundings)
-    case .setAddress(let host): return surroundings.site?.host(host).map { [.open(AddressScreen($0))] } ?? []
+    case .setAddress(let name):
+      return Shortcut.named("host.set-address")?.requests(for: Subject(kind: .host, name: name), surroundings) ?? []
     case .abort(let name):
       guard let operation = surroundings.site?.operation(name) else { return [] }
       return OperationActions.requests("operation.abort", operation: operation, line: nil, surroundings)

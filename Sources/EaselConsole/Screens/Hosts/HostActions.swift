@@ -36,8 +36,6 @@ enum HostActions {
     check,
     Binding("host.operation", [.character("o")], tr("Its latest operation, or the running one of its cluster")),
     Binding(
-      "host.set-address", [.character("I")], tr("Set the address that it has now"), changes: true),
-    Binding(
       "host.power-off", [.character("!")], tr("Cause a failure: cut the power of a simulated host"),
       changes: true),
   ]
@@ -86,7 +84,6 @@ enum HostActions {
         return [.say(tr("\(first.name) has no operations yet"), isProblem: false)]
       }
       return [.open(OperationDetailScreen(name))]
-    case "host.set-address": return [.open(AddressScreen(first))]
     case "host.power-off":
       let changes = ChangeSet(hosts.map { .host(.powerOff, names: [$0.name]) })
       return [

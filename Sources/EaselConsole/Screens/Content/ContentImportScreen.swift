@@ -3,37 +3,18 @@ internal import EaselPlans
 internal import EaselSiteAPI
 internal import EaselTerminal
 
-/// A folder with content; its index is read before anything is changed.
-struct ContentFolderScreen: FormScreen {
-  enum Purpose {
-    /// The site's hosts are supplied from it; with the folder from which they are now.
-    case supply(String?)
-    /// What it holds is copied into the site's content.
-    case bringIn
-  }
-
-  private let purpose: Purpose
-  var form: Form
+/// Asks for a folder with content, shows what its index lists, and starts a transfer that continues on other pages.
+struct ContentImportScreen: FormScreen {
+  var form = Form([
+    Field(
+      "folder", tr("Folder"), .text(TextField("", limit: 4096)),
+      help: tr("A folder on this machine: content.json, and the Kubernetes binaries and images that it lists."),
+      placeholder: "/media/stick", path: .input)
+  ])
   private var isReading = false
   private var problem: EaselError?
 
-  init(_ purpose: Purpose) {
-    self.purpose = purpose
-    var (now, example) = ("", "/media/stick")
-    if case .supply(let folder) = purpose { (now, example) = (folder ?? "", "/srv/content") }
-    form = Form([
-      Field(
-        "folder", tr("Folder"), .text(TextField(now, limit: 4096)),
-        help: tr(
-          "A folder on this machine: content.json, and the Kubernetes binaries and images that it lists."),
-        placeholder: example, path: .input)
-    ])
-  }
-
-  var title: String {
-    if case .bringIn = purpose { return tr("Import content") }
-    return tr("Set the content folder")
-  }
+  var title: String { tr("Import content") }
   var tab: RootTab { .content }
   var steps: FormSteps { .only(tr("continue")) }
 
@@ -75,23 +56,12 @@ struct ContentFolderScreen: FormScreen {
         versions.isEmpty
         ? tr("It is not complete for any Kubernetes version yet.")
         : tr("It is complete for Kubernetes \(versions.joined(separator: ", ")).")
-      let intro: [[Span]] = [
+      let body: [[Span]] = [
         [Span(found.path, .accent)], [], [Span("\(count) \(offers)", versions.isEmpty ? .warning : .plain)],
+        [Span(tr("Missing files are copied and verified."))], [],
       ]
-      if case .bringIn = purpose {
-        let body = intro + [[Span(tr("Missing files are copied and verified."))], []]
-        return [
-          .ask(
-            Dialog(tr("Import this?"), body: body, confirm: tr("Import")),
-            [.transfer(.folder(found.path)), .back])
-        ]
-      }
-      let body = intro + [[Span(tr("From now on, hosts install from it; what they already have stays."))], []]
-      return [
-        .ask(
-          Dialog(tr("Use this folder?"), body: body, confirm: tr("Use it")),
-          [.submit(ChangeSet(.setContent(folder: found.path)))])
-      ]
+      let dialog = Dialog(tr("Import this?"), body: body, confirm: tr("Import"))
+      return [.ask(dialog, [.transfer(.folder(found.path)), .back])]
     case .content(.failure(let error)), .refused(let error): problem = error
     default: break
     }
