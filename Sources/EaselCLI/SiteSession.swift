@@ -71,7 +71,7 @@ final class SiteSession: Sendable {
     guard let error = update.writeError else { return update.snapshot }
     if toChange { throw error }
     if !hasWarned.exchange(true, ordering: .relaxed) {
-      Terminal.err("warning: this is a read-only copy:  \(error.message)")
+      Terminal.err("warning: this is a read-only copy: \(error.message)")
     }
     return update.snapshot
   }

@@ -26,6 +26,9 @@ package enum Console {
     return try UILoop.run(ConsoleApp(environment), mailbox: mailbox, options: options).status
   }
 
+  /// A text of the engine, with its times as people read them.
+  package static func prose(_ text: String) -> String { Words.prose(text) }
+
   /// The overview as text, for `easel status`.
   package static func overview(
     of update: SiteUpdate, _ monitoring: Monitoring, width: Int, isUnicode: Bool, program: String

@@ -50,8 +50,10 @@ extension ContentIndex {
   /// Whether all its files are in a folder with the right size, and a summary.
   package func checkSizes(in folder: String) -> (isWhole: Bool, summary: String) {
     let missing = items.filter { !$0.isThere(in: folder) }.prefix(5).map(\.path)
+    let versions =
+      kubernetesVersions.isEmpty ? "no Kubernetes" : "Kubernetes \(kubernetesVersions.joined(separator: ", "))"
     return missing.isEmpty
-      ? (true, "\(folder): \(items.count) files, Kubernetes \(kubernetesVersions.joined(separator: ", "))")
+      ? (true, "\(folder): \(items.count) files, \(versions)")
       : (false, "\(folder): missing or of another size: \(missing.joined(separator: ", "))")
   }
 }

@@ -1,6 +1,9 @@
 /// What Easel and kubeadm put on a member's host. The agent records these items as plans write them, compares them at each poll, and
 /// restores them in a repair. A test fails for a plan that writes a path which is not covered here.
 package enum MemberDeclaration {
+  /// admin.conf has all its rights from this object.
+  package static let adminBinding = "ClusterRoleBinding kubeadm:cluster-admins"
+
   /// The recorded state, with copies of the files.
   package static let baseline = "/var/lib/easel-baseline"
   /// Earlier versions of the recorded items, under their paths.
@@ -112,7 +115,7 @@ package enum MemberDeclaration {
     let optional = ["/super-admin.conf", "/crictl", "/NetworkManager/conf.d/90-easel.conf", "/90-easel-proxy.conf"]
     let others = [
       hostsBlock, "/etc/systemd/system/containerd.service",
-      "ClusterRoleBinding kubeadm:cluster-admins", "ClusterRoleBinding kubeadm:node-autoapprove-certificate-rotation",
+      adminBinding, "ClusterRoleBinding kubeadm:node-autoapprove-certificate-rotation",
       "ConfigMap kube-system/kubeadm-config", "ConfigMap kube-system/kubelet-config",
       "ConfigMap easel-system/easel-cluster",
     ]
@@ -146,7 +149,7 @@ package enum MemberVerb: String, Sendable, CaseIterable {
   /// With the chosen items and their digests as a JSON object. For objects, the address of an API server follows.
   case restoreItems = "restore-items"
   case acceptItems = "accept-items"
-  /// For all items, as sites and agents before 0.3.0 have them.
+  /// For all items, as sites and agents before 1.0.0 have them.
   case restore, accept
   case restoreObjects = "restore-objects"
   case acceptObjects = "accept-objects"

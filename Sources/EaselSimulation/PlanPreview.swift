@@ -226,7 +226,7 @@ extension PlanPreview {
     var sentences: [String] = []
     if operation == .deleteCluster {
       sentences.append("The cluster stops.")
-    } else if !interruptions.isEmpty {
+    } else if !interruptions.isEmpty, operation != .createCluster {
       sentences.append(
         pause > 0 ? "The API pauses for about \(Double(pause).asElapsed)." : "Parts of the cluster are interrupted.")
     }

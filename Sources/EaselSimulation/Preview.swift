@@ -294,12 +294,14 @@ package enum Preview {
       operation.status.finishedAt.map { Int($0.seconds(since: operation.spec.requestedAt)) }
       ?? steps.map { $0.startsAfterSeconds + $0.lastsSeconds }.max() ?? 0
     let present = site.clusters.first(operation.spec.target.uid)
-    var cluster = try copy.snapshot().clusters.first(operation.spec.target.uid) ?? present
-    // The simulation has no applications.
-    cluster?.status.observed?.services = present?.status.observed?.services
+    let after = try copy.snapshot()
+    let cluster = after.clusters.first(operation.spec.target.uid) ?? present
+    // The change may import its profile, and the simulation has no applications.
+    var known = site
+    known.profiles = after.profiles
     return PlanPreview(
       summary: message, operation: operation.spec.verb, steps: steps,
-      permanent: WorkflowIndex.permanent(operation, cluster) + backupLeft(operation, site),
+      permanent: WorkflowIndex.permanent(operation, cluster, in: known) + backupLeft(operation, site),
       interruptions: interruptions, obstacles: obstacles,
       hosts: Set(tasks.compactMap(\.spec.target.host?.name)).sorted(by: NaturalOrder.precedes),
       credentials: credentials(for: steps, hosts: hosts),

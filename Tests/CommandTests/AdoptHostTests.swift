@@ -55,6 +55,7 @@ struct AdoptHostTests {
   func `a cluster that nobody names a host of is not adopted`() async throws {
     let real = try await site("real")
     #expect(try await real.easel("adopt", "cluster", "edge", "--yes").status == 2)
+    #expect(try await real.easel("adopt", "cluster", "edge", "--manage").errors.contains("watches no cluster edge"))
     #expect(try await real.easel("forget", "cluster", "edge", "--yes").status == 4)
   }
 }

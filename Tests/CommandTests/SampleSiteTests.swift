@@ -22,6 +22,15 @@ struct SampleSiteTests {
     #expect(try client.send(GetUsage(host: host)) == load?.usage)
   }
 
+  @Test func `diagnose prints times as people read them, and check upgrade takes a minor`() async throws {
+    let site = try TestSite()
+    try await site.output(of: "site init --simulated 4 --sample")
+    #expect(try await site.easel("check", "upgrade", "sample", "--version", "v1.38").status != 2)
+    try await site.output(of: "host power-off host1 --yes --wait")
+    let text = try await site.output(of: "diagnose sample")
+    #expect(text.contains("HostDown") && text.firstMatch(of: /T\d\d:\d\d:\d\d/) == nil, "\(text)")
+  }
+
   @Test func `a simulated kubeadm cluster is watched, forgotten, watched again and managed`() async throws {
     let site = try await TestSite.simulated(hosts: 1)
     #expect(try await site.output(of: "adopt cluster old --via old-cp --dry-run").contains("no real host"))

@@ -27,6 +27,12 @@ import Testing
     return (run.output, "\(condition?["status"]?.string ?? "") \(condition?["message"]?.string ?? "")")
   }
 
+  @Test func aRecoveryKeyThatCannotBeShownIsNotUsed() async throws {
+    let line = "\"$0\" --state \"$1\" site set --backup-to \"$2\" >/dev/full"
+    #expect(try Shell.run(["sh", "-c", line, TestSite.program, site.path, folder]).status != 0)
+    #expect(try await !site.output(of: "site show -o json").contains("backupKey"))
+  }
+
   @Test func eachBackupIsCopiedAndOnlyTheRecoveryKeyRestoresIt() async throws {
     try await run("create", "cluster", "edge", "--yes", "--wait")
     let (output, condition) = try await run(

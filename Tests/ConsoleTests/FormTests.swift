@@ -70,6 +70,14 @@ struct FormTests {
     #expect(drafts.kept.withLock { $0[WizardDraft.key] } == nil)
   }
 
+  @Test func `a draft is kept soon after typing, as a killed console cannot keep it`() async {
+    let drafts = Player.Drafts()
+    let player = await wizard(drafts)
+    await player.type("south")
+    player.user.advance(by: .seconds(3))
+    #expect(drafts.kept.withLock { $0[WizardDraft.key] }?.contains("south") == true)
+  }
+
   @Test func `a draft is spoken of where there is one`() async {
     let drafts = Player.Drafts()
     let player = await wizard(drafts)

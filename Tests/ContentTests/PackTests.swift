@@ -16,6 +16,13 @@ import Testing
     String(decoding: try folder.run("cat '\(name)'"), as: UTF8.self)
   }
 
+  @Test func `a folder that could not be written whole is left empty`() throws {
+    var draft = try ProfileDraft(name: "shop", version: "1", packs: ["cilium"], from: library)
+    draft.files += [("a/first.yaml", [1]), ("../second.yaml", [1])]
+    #expect(throws: EaselError.self) { try draft.write(to: folder.path + "/shop") }
+    #expect(try FileManager.default.contentsOfDirectory(atPath: folder.path + "/shop") == [])
+  }
+
   @Test func `every file in assets is a built-in pack that makes a profile`() throws {
     let assets = "/" + #filePath.split(separator: "/").dropLast(3).joined(separator: "/") + "/assets/packs"
     let files = try FileManager.default.contentsOfDirectory(atPath: assets)

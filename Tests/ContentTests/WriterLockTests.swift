@@ -15,6 +15,13 @@ import Testing
     #expect(error?.message == "another easel is writing to \(first.path)")
   }
 
+  @Test func `a writer that fails to open leaves no lock`() throws {
+    try Data("{".utf8).write(to: URL(filePath: folder.path + "/content.json"))
+    #expect(throws: EaselError.self) { try ContentWriter(path: folder.path) }
+    unlink(folder.path + "/content.json")
+    #expect(throws: Never.self) { try ContentWriter(path: folder.path) }
+  }
+
   /// A child process has a copy of every descriptor until its exec.
   @Test func `the lock ends with its writer, although its descriptor was copied`() throws {
     var writer: ContentWriter? = try ContentWriter(path: folder.path)

@@ -43,7 +43,7 @@ import Testing
     scene.site.world.editByHand(.runtimeSetting, on: "host-2")
     scene.site.world.setDefect(.fileMissing, on: "host-2")
     try site.run(days: 1)
-    #expect(site.submitted.isEmpty && site.firing.first?.automation?.first?.contains("older than 0.3.0") == true)
+    #expect(site.submitted.isEmpty && site.firing.first?.automation?.first?.contains("of an earlier release") == true)
     #expect(
       scene.refusal(.run(.repairCluster, cluster: "edge", arguments: ["item": "00-easel.conflist"])) == "DataAtRisk")
     #expect(try scene.run(.run(.repairCluster, cluster: "edge")).status.phase == .succeeded)

@@ -1,7 +1,8 @@
-import EaselEngine
 import EaselModel
 import EaselSimulation
 import Testing
+
+@testable import EaselEngine
 
 @Suite struct AlertTests {
   private func site() throws -> UnattendedSite { try UnattendedSite(Scene.running(3, 1, free: 0), ["repair": "off"]) }
@@ -25,6 +26,23 @@ import Testing
     site.site.world.revive("host-3")
     try site.run(seconds: 600)
     #expect(site.firing.map(\.hosts) == [["h2"]] && site.received.count == 3)
+  }
+
+  @Test func `a host that is back is resolved while an operation waits`() throws {
+    let site = try site()
+    site.site.world.kill("host-4")
+    try site.run(seconds: 600)
+    #expect(site.firing.map(\.cause) == ["HostDown"])
+    var snapshot = try site.site.snapshot()
+    let alert = try #require(snapshot.objects[Alert.self].first)
+    var host = try site.scene.host("h4")
+    var operation = try #require(snapshot.operations.first)
+    operation.status.phase = .running
+    snapshot.operations.put(operation)
+    #expect(!SiteFindings(snapshot).hasEnded(alert.spec, in: snapshot))
+    host.status.phase = .ready
+    snapshot.hosts.put(host)
+    #expect(SiteFindings(snapshot).hasEnded(alert.spec, in: snapshot))
   }
 
   @Test func `certificates that expire have not stopped expiring`() throws {

@@ -70,6 +70,22 @@ import Testing
     #expect(try scene.condition("Working") == .yes)
   }
 
+  @Test func `a check that fails on one node is not explained by a defect of another`() throws {
+    let scene = try Scene.running(1, 1)
+    try edit(scene) { $0.failingPart = .pods }
+    try scene.run(.run(.checkCluster, cluster: "edge"))
+    try scene.damage("h2", .fileMissing)
+    try scene.site.settle(seconds: 60)
+    #expect(try Set(scene.diagnosis().findings.map(\.cause)) == [.missing, .checkFailed])
+  }
+
+  @Test func `the event of a degraded cluster is a warning`() throws {
+    let scene = try Scene.running(1, 1)
+    try scene.kill("h2")
+    let events = try scene.site.store.read { try $0.events(after: 0, object: nil, limit: 1000) }
+    #expect(events.last { $0.message == "cluster edge is Degraded" }?.severity == .warning)
+  }
+
   @Test func `a node whose API server hangs is left out of a check, unless an operation depends on that`() throws {
     let scene = try Scene.running(3, 1)
     try scene.damage("h2", .apiServerHung)

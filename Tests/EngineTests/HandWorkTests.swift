@@ -46,6 +46,29 @@ import Testing
     #expect(try scene.cluster().status.phase == .failed && scene.refusal(intent(.acceptChanges)) == "NothingToAccept")
   }
 
+  @Test func `a repair of one file restarts no API server that another edit would keep from starting`() throws {
+    let scene = try scene()
+    let policy = "/etc/kubernetes/audit-policy.yaml"
+    let kubeconfig = "/etc/kubernetes/scheduler.conf"
+    scene.site.world.edit(cluster: try scene.cluster().uid) {
+      $0.objectDefects = [
+        .init(.changed, kubeconfig, on: "h1"), .init(.changed, policy, on: "h1"), .init(.unusable, policy, on: "h1"),
+      ]
+    }
+    try scene.site.settle(seconds: 60)
+    #expect(scene.refusal(intent(.repairCluster, kubeconfig)) == "DataAtRisk")
+    #expect(try scene.site.submit(intent(.repairCluster, kubeconfig, policy)).operation != nil)
+  }
+
+  @Test func `after the signing key is restored, the workers get new tokens too`() throws {
+    let scene = try scene()
+    let key = "/etc/kubernetes/pki/sa.key"
+    scene.site.world.edit(cluster: try scene.cluster().uid) { $0.objectDefects = [.init(.changed, key, on: "h1")] }
+    try scene.site.settle(seconds: 60)
+    let repair = try scene.run(intent(.repairCluster, key, force: true))
+    #expect(repair.spec.repair?[.restartServices] == ["edge-workers-1"])
+  }
+
   @Test func `a whole repair leaves moved data alone, and a forced one says what is lost and backs it up`() throws {
     let scene = try scene(.dataDirectory, .runtimeSetting)
     #expect(try plan(intent(.repairCluster), scene).contains("that stays, as undoing that returns to the old data"))

@@ -46,16 +46,43 @@ import Testing
     #expect(refusal == code)
   }
 
+  @Test func `a plan names the Service that loses an address of the profile's default range`() throws {
+    let scene = try Scene(hosts: 2)
+    var profile = Scene.stack("1.0.0")
+    profile.variables[1] = Profile.Variable(name: "addresses", default: "192.168.77.240-192.168.77.245")
+    profile.variables[1].format = .addressRange
+    try scene.site.submit(.importProfile(name: "stack", spec: profile))
+    var spec = scene.spec(1, 0)
+    spec.profile = .init(name: "stack", version: "1.0.0")
+    try scene.run(.createCluster(name: "edge", spec: spec, labels: [:]))
+    var service = ClusterServices.Entrance(.loadBalancer, "shop/web")
+    service.addresses = ["192.168.77.240"]
+    var site = try scene.site.snapshot()
+    var cluster = try scene.cluster()
+    cluster.status.observed?.services = ClusterServices()
+    cluster.status.observed?.services?.entrances = [service]
+    site.clusters.put(cluster)
+    let change = try scene.change { $0.variables["addresses"] = "192.168.77.246-192.168.77.250" }
+    let plan = try Preview.of(change, as: Actor(name: "test"), in: site)
+    #expect(plan.permanent.contains { $0.hasPrefix("the Service shop/web loses its address") })
+  }
+
   @Test func `each operation that ends with a check also checks what the profile promises`() throws {
-    let scene = try Scene(hosts: 3)
+    let scene = try Scene(hosts: 4)
     var profile = Scene.stack("1.0.0")
     profile.layers[1].promises = [.volumes]
     try scene.site.submit(.importProfile(name: "stack", spec: profile))
     try scene.createStack(1, 1)
     try scene.run(.run(.backupCluster, cluster: "edge"))
-    let upgrade = try scene.change { $0.kubernetesVersion = KubernetesVersion(major: 1, minor: 32, patch: 1) }
-    for intent in [.run(.restoreCluster, cluster: "edge"), upgrade] {
-      let operation = try scene.run(intent)
+    let intents: [() throws -> Intent] = [
+      { .run(.restoreCluster, cluster: "edge") },
+      { try scene.change { $0.kubernetesVersion = KubernetesVersion(major: 1, minor: 32, patch: 1) } },
+      { try scene.change { $0.pools[0].replicas = 2 } },
+      { .run(.replaceMachine, cluster: "edge", machine: "edge-workers-1") },
+      { try scene.change { $0.variables["greeting"] = "hi" } },
+    ]
+    for intent in intents {
+      let operation = try scene.run(intent())
       let last = try scene.site.snapshot().tasks.of(operation.uid).max { $0.metadata.createdAt < $1.metadata.createdAt }
       #expect((last?.input as? CheckInput)?.promises == [.volumes], "\(operation.name)")
     }

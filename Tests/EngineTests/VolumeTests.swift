@@ -59,6 +59,23 @@ import Testing
     #expect(try Set(copies(scene).map(\.spec.backup)).count == 2)
   }
 
+  @Test func `the targets are tested and cleaned up although the last volume cannot be saved`() throws {
+    let scene = try shop(node: "h1")
+    try edit(scene) { $0.volumes?.append(ObservedVolume(name: "pv-z", claim: "shop/z", node: "h2", path: "/srv/z")) }
+    try scene.kill("h2")
+    let operation = try scene.run(backup)
+    let saves = try scene.site.snapshot().tasks.of(operation.uid).compactMap { $0.input as? SaveVolumeInput }
+    #expect(saves.map(\.cleansUp) == [true])
+  }
+
+  @Test func `a restore says that it replaces the folder of a claim that the cluster has lost`() throws {
+    let scene = try shop()
+    _ = try succeed(backup, scene)
+    try edit(scene) { $0.volumes?.removeFirst() }
+    let plan = try succeed(.run(.restoreCluster, cluster: "edge", arguments: ["keep-volumes": "true"]), scene)
+    #expect(plan.contains("if the folder of shop/db still exists, it is replaced"), "\(plan)")
+  }
+
   @Test func `a volume is restored while an upgrade waits, which then still succeeds`() throws {
     let scene = try shop()
     _ = try succeed(backup, scene)

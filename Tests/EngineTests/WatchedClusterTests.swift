@@ -43,6 +43,16 @@ import Testing
     }
   }
 
+  @Test func `a kubelet that is newer than its API server is named`() throws {
+    let scene = try Watching().scene
+    scene.site.world.edit(cluster: try scene.cluster().uid) {
+      $0.nodes["h4"]?.kubelet = KubernetesVersion(major: 1, minor: 32, patch: 1)
+    }
+    try scene.site.settle(seconds: 120)
+    let summaries = SiteFindings(try scene.site.snapshot()).all.map(\.finding.summary)
+    #expect(summaries.contains { $0.hasPrefix("the kubelet of h4 is newer than the API server") }, "\(summaries)")
+  }
+
   @Test func `whatever a user asks for is refused, or gives the hosts only harmless tasks`() throws {
     let watching = try Watching()
     let scene = watching.scene

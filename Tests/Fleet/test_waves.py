@@ -1,10 +1,13 @@
 """Any change can go in waves."""
 
+import os
+import pty
 import shutil
+import subprocess
 import time
 import unittest
 
-from harness import ROOT, Fleet, cluster, eventually, settings
+from harness import EASEL, ROOT, Fleet, cluster, eventually, settings
 
 FILE = "groups/all/site.yaml"
 
@@ -43,6 +46,23 @@ class WaveTests(unittest.TestCase):
         self.assertIn("done", self.exchange())
         self.assertEqual(self.hours(), [6, 6, 6])
         self.assertEqual([path for path in fleet.git("ls-files").split() if "rollout/" in path or "z.yaml" in path], [])
+
+    def test_a_command_that_is_killed_at_its_question_gives_the_change_to_no_site(self):
+        fleet = self.fleet
+        fleet.commit({FILE: settings("backupHours: 6")})
+        near, far = pty.openpty()
+        self.addCleanup(os.close, near)
+        command = [EASEL, "--fleet", "shops", "fleet", "rollout", "--changes"]
+        with subprocess.Popen(command, cwd=fleet.root, env=fleet.environment, stdin=far, stdout=far, stderr=far) as run:
+            os.close(far)
+            shown = b""
+            while b"Sign and start it?" not in shown:
+                shown += os.read(near, 4096)
+            run.kill()
+        self.assertIn("was never confirmed", fleet.hq("sync", status=3))
+        fleet.hq("rollout --changes --waves 1,100% --soak 1h --yes")
+        self.exchange()
+        self.assertEqual(self.hours(), [6, 24, 24])
 
     def test_reverting_the_first_wave_of_a_file_gives_it_to_no_site(self):
         fleet = self.fleet

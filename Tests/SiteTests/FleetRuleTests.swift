@@ -56,14 +56,14 @@ struct FleetRuleTests {
 
   @Test func `waves have each site once`() throws {
     #expect(try Rollout.sizes("1, 10%,100%", total: 200) == [1, 19, 180])
-    for text in ["", "0", "1,,2", "101%", "-1", "1.5%", "100%,1"] {
+    for text in ["", "0", "1,,2", "101%", "-1", "1.5%", "100%,1", "50%,10%", "20,5"] {
       #expect(throws: EaselError.self) { try Rollout.sizes(text, total: 9) }
     }
     var random = RandomSource(seed: 1)
     for total in 1...300 {
-      let sizes = try Rollout.sizes(
-        (0...random.below(4)).map { _ in "\(1 + random.below(99))\(random.chance() < 0.5 ? "%" : "")" }.joined(
-          separator: ","), total: total)
+      let numbers = (0...random.below(4)).map { _ in 1 + random.below(99) }.sorted()
+      let steps = numbers.map { "\($0)\(random.chance() < 0.5 ? "%" : "")" }
+      let sizes = try Rollout.sizes(steps.joined(separator: ","), total: total)
       #expect(sizes.reduce(0, +) == total && !sizes.contains(0))
     }
   }

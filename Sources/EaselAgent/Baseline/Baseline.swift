@@ -7,7 +7,7 @@ import Glibc
 final class Baseline {
   struct Stored: Codable, Equatable {
     var state = HostState()
-    /// Items that may be missing: the images from before an upgrade by hand, and files that were accepted before 0.3.0.
+    /// Items that may be missing: the images from before an upgrade by hand, and files that were accepted before 1.0.0.
     var waived: [String] = []
     /// The items whose recorded version is a person's.
     var accepted: Set<String>?

@@ -4,7 +4,7 @@ import EaselModel
 /// The items that a site has chosen to restore or accept, in the state in which it has observed them.
 struct ItemSelection {
   /// By subject; empty for an item that was missing, and `*` for one that could not be read.
-  /// Nil from a site before 0.3.0, which cannot choose.
+  /// Nil from a site before 1.0.0, which cannot choose.
   var digests: [String: String]?
 
   func toRestore(among defects: [Defect]) throws -> [Defect] {

@@ -1,4 +1,5 @@
 import CSys
+import EaselHostPlan
 import EaselModel
 import Glibc
 
@@ -50,8 +51,7 @@ struct APIInspection {
           rows.append(["error", "\(error)"])
           continue
         }
-        // admin.conf has all its rights from this object.
-        return [Row(.init(.missing, "ClusterRoleBinding kubeadm:cluster-admins", detail: "\(error)"))]
+        return [Row(.init(.missing, MemberDeclaration.adminBinding, detail: "or it was changed: \(error)"))]
       }
     }
     return rows + (isComplete ? [["inspected", "all"]] : [])

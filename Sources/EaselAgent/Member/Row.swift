@@ -11,7 +11,7 @@ struct Row: ExpressibleByArrayLiteral, Equatable {
     fields = ["defect", defect.kind.rawValue, defect.node ?? "", defect.subject, defect.detail ?? ""]
   }
 
-  /// The row of a defect, and rows with the details that sites before 0.3.0 do not know.
+  /// The row of a defect, and rows with the details that sites before 1.0.0 do not know.
   static func all(of defect: Defect) -> [Row] {
     let details: [[String]?] = [
       defect.successor.map { ["successor", $0] }, defect.digest.map { ["digest", $0] },

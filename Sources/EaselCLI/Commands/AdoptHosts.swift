@@ -28,7 +28,10 @@ func adoptThroughHosts(_ invocation: Invocation, in site: SiteSnapshot) throws {
 private func adoptionRequest(_ invocation: Invocation, in site: SiteSnapshot) throws -> SurveyCluster {
   let known = site.clusters.first(named: invocation.arguments[0])
   guard invocation.has("via") || invocation.has("local") || known?.isWatched == true else {
-    guard let known, invocation.has("manage") else { throw invocation.usage("\(invocation.path) needs --via HOST") }
+    guard invocation.has("manage") else { throw invocation.usage("\(invocation.path) needs --via HOST") }
+    guard let known else {
+      throw invocation.usage("the site watches no cluster \(invocation.arguments[0]), so it needs --via HOST")
+    }
     throw EaselError(.refused, .cannotManage, "Easel already manages cluster \(known.name)")
   }
   if let problem = ClusterValidation.check(name: invocation.arguments[0]) { throw problem }

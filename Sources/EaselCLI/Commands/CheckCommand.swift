@@ -40,9 +40,11 @@ let checkCommand = CommandDefinition(
       ],
       formats: OutputFormat.structures
     ) { invocation in
-      guard let version = invocation.value("version").flatMap({ KubernetesVersion($0) }) else {
-        throw invocation.usage("\(invocation.path) needs --version, for example --version v1.35.6")
+      guard let text = invocation.value("version") else {
+        throw invocation.usage("\(invocation.path) needs --version, for example --version v1.35")
       }
+      let version =
+        try KubernetesVersion(text) ?? kubernetesVersion(invocation, for: invocation.named(Cluster.self).spec.profiles)
       let checkup = try invocation.site.send(CheckUpgrade(cluster: invocation.arguments[0], version: version))
       try invocation.print(checkup) { tell(checkup) }
       if !checkup.isPossible { throw Ending(status: 3) }

@@ -1,4 +1,5 @@
 import EaselAgentProtocol
+import EaselConsole
 import EaselEngine
 import EaselFiles
 import EaselModel
@@ -98,14 +99,14 @@ extension Diagnosis {
     for finding in entries {
       let place = cluster == nil ? finding.cluster.map { "\($0): " } ?? "" : ""
       lines += ["", "\(finding.severity.rawValue): \(place)\(finding.summary) [\(finding.cause.rawValue)]"]
-      lines += finding.evidence.map { $0.hasPrefix(" ") ? "    \($0)" : "  - \($0)" }
+      lines += finding.evidence.map(Console.prose).map { $0.hasPrefix(" ") ? "    \($0)" : "  - \($0)" }
       for (index, remedy) in finding.remedies.enumerated() {
         lines += [
           "  \(index == 0 ? "run:" : "or: ") \(remedy.command(for: program))",
           "       \(Advice(remedy.advice, commands: finding.commands).addressed(to: program))",
         ]
       }
-      lines += (finding.automation ?? []).map { "  \($0.replacing(": easel ", with: ": \(program) "))" }
+      lines += (finding.automation ?? []).map { "  \(Console.prose($0).replacing(": easel ", with: ": \(program) "))" }
     }
     if !verified.isEmpty, findings.allSatisfy({ $0.severity == .notice }) {
       lines += ["", "shown to work:"] + verified.map { "  - \($0)" }

@@ -6,7 +6,7 @@ let engineCommand = CommandDefinition(
   name: "engine", summary: "Run the engine in the foreground, or show its status",
   discussion:
     "You rarely need to start it yourself: every change starts one, which runs until nothing is left to do.\n"
-    + "To keep one running all the time, use the systemd unit assets/easel-engine.service.",
+    + "To keep one running all the time, enable the systemd unit easel-engine.service of the package.",
   options: [
     .flag("until-idle", "Exit when every host has been checked, no operation can continue and no console is open"),
     .value("pace", "PACE", "On a simulated site: max, or how many times faster than real time (default max)"),

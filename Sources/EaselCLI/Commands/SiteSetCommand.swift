@@ -3,6 +3,7 @@ import EaselContent
 import EaselFiles
 import EaselModel
 import EaselSiteAPI
+import Synchronization
 
 let siteSetCommand = CommandDefinition(
   name: "set", summary: "Change the site's settings",
@@ -57,17 +58,25 @@ let siteSetCommand = CommandDefinition(
     try checkTargetFolders(invocation)
     try checkPrograms(invocation)
   }
-  if let console, let key = unattended?.recoveryKey, console.ask(.recoveryKey(key)) == nil {
-    throw EaselError(.interrupted, .notConfirmed, "the recovery key was not kept; nothing was changed")
-  }
+  if let key = unattended?.recoveryKey { try handOver(key) }
   let submissions = try invocation.site.send(SubmitChanges(Changes(intents)))
   // The console shows the new values in the words of its form.
   for submission in submissions where console == nil { Terminal.out(submission.message) }
   if unattended?.needsEngine == true { Terminal.err("note: \(Site.Spec.engineAdvice)") }
-  guard console == nil, let key = unattended?.recoveryKey else { return }
-  Terminal.out(
-    "\nThe recovery key is: \(key.text)\n\nKeep it away from this site. It is shown only now, and no copy can be restored without it."
-  )
+}
+
+/// Before the site uses its public key: copies for a key that nobody has are worthless.
+private func handOver(_ key: Secret) throws {
+  if let console = Terminal.embedded {
+    guard console.ask(.recoveryKey(key)) == nil else { return }
+    throw EaselError(.interrupted, .notConfirmed, "the recovery key was not kept; nothing was changed")
+  }
+  Terminal.out("The recovery key is: \(key.text)\n")
+  Terminal.out("Keep it away from this site. It is shown only now, and no copy can be restored without it.")
+  Terminal.out("It applies only if this command succeeds.\n")
+  guard Terminal.outputError.load(ordering: .relaxed) == 0 else {
+    throw EaselError(.failed, .fileNotWritten, "the recovery key could not be printed; nothing was changed")
+  }
 }
 
 /// The engine creates no folder for copies, as its disk may not be mounted. The console offers to, and a script gets a warning.

@@ -91,18 +91,23 @@ package struct ConsoleApp: Application {
       self.size = size
       return []
     case .resumed: return look() + idleTimer
-    case .key(let key): return guardingRecoveryKey { $0.handle(key) } + idleTimer
+    case .key(let key): return guardingRecoveryKey { $0.handle(key) } + idleTimer + draftTimer
     case .paste(let text):
       // A form trims for itself, as it knows which fields are secret.
       paste(top.plainForm != nil && question == nil && !prompt.isOpen ? text : text.trimmed)
-      return []
+      return draftTimer
     case .mouse(let mouse): return guardingRecoveryKey { $0.handle(mouse) }
     case .timer(let name): return timer(name)
     case .message(let message): return handle(message)
     case .ending:
-      for entry in stack { keepDraft(of: entry.screen, now: true) }
+      for entry in stack { keepDraft(of: entry.screen) }
       return []
     }
+  }
+
+  /// A console that is killed cannot keep its draft any more.
+  private var draftTimer: [ConsoleEffect] {
+    stack.last?.screen.draft == nil ? [] : [.startTimer("draft", after: .seconds(2))]
   }
 
   private var idleTimer: [ConsoleEffect] {
@@ -268,6 +273,9 @@ package struct ConsoleApp: Application {
       if stale == nil, !isRemote || feed != nil { stale = (freshUntil, silence) }
       return isRemote ? [.startTimer("stale", after: .seconds(1))] : []
     case "tick": return begin(again: true)
+    case "draft":
+      if let screen = stack.last?.screen { keepDraft(of: screen) }
+      return []
     case "quit":
       isQuitArmed = false
       return []
@@ -348,8 +356,7 @@ package struct ConsoleApp: Application {
     return top.wantsTicks ? effects + [.startTimer("tick", after: .milliseconds(500))] : effects
   }
 
-  func keepDraft(of screen: any ConsoleScreen, now: Bool = false) {
+  func keepDraft(of screen: any ConsoleScreen) {
     if let draft = screen.draft { environment.files.saveDraft(draft.text, named: draft.name) }
   }
-
 }

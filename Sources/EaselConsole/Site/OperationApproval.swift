@@ -11,7 +11,7 @@ enum OperationApproval {
       : tr("It continues now, to its end: \(operation.title).")
     guard let site, let cluster = site.cluster(operation.spec.target.name) else { return [[Span(start)], []] }
     let warnings = window(of: cluster, at: site.now) + disruptions(by: operation, of: cluster)
-    let permanent = WorkflowIndex.permanent(operation, cluster).map { tr("Permanent: \($0).") }
+    let permanent = WorkflowIndex.permanent(operation, cluster, in: site.snapshot).map { tr("Permanent: \($0).") }
     return [[Span(start)], []] + (warnings + permanent).map { [Span($0, .warning)] } + [[]]
   }
 

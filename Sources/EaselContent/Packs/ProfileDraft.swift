@@ -42,7 +42,19 @@ package struct ProfileDraft {
     }
     let form = ProfileForm(version: version, variables: variables, layers: layers)
     let definition = Array(try ManifestWriter.definition(ofProfile: name, form).utf8)
-    for (path, bytes) in files + [(ProfileFolder.definition, definition)] {
+    do {
+      try Self.write(files + [(ProfileFolder.definition, definition)], to: folder)
+    } catch {
+      // The folder was empty, and a second attempt needs it so.
+      for name in (try? FileManager.default.contentsOfDirectory(atPath: folder)) ?? [] {
+        try? FileManager.default.removeItem(atPath: "\(folder)/\(name)")
+      }
+      throw error
+    }
+  }
+
+  private static func write(_ files: [(String, [UInt8])], to folder: String) throws {
+    for (path, bytes) in files {
       guard !path.split(separator: "/").contains("..") else {
         throw EaselError(.usage, .outsideFolder, "the path \(path) leaves the profile's folder")
       }

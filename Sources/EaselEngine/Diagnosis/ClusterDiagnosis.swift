@@ -124,7 +124,7 @@ struct ClusterDiagnosis {
       cause: .dnsDown, summary: "cluster DNS is down", evidence: ["no pod of CoreDNS is ready", problem],
       since: cluster.status.conditions["DNSReady"]?.since,
       remedies: [
-        Remedy(.repairCluster, on: name, "restarts the kubelets and CoreDNS, or shows its log if it still fails")
+        Remedy(.repairCluster, on: name, "restarts the kubelets and CoreDNS, or shows CoreDNS's log if it still fails")
       ],
       fixes: [(.restartDNS, [name])])
   }

@@ -28,7 +28,7 @@ struct DefectDiagnosis {
     found += keyFindings + others + observed.defects(.oldCertificate).map(oldCertificate)
     found += [deadEndpoint].compactMap(\.self)
     for symptom in symptoms {
-      let index = found.firstIndex { $0.explainsSymptoms && (symptom.hosts.isEmpty || $0.hosts == symptom.hosts) }
+      let index = found.firstIndex { explains($0, symptom) }
       guard let index else {
         found.append(symptom)
         continue
@@ -43,6 +43,21 @@ struct DefectDiagnosis {
           remedies: [Remedy(diagnose: cluster.name, "check again in a minute")]))
     }
     return found + notices
+  }
+
+  private func explains(_ finding: Finding, _ symptom: Finding) -> Bool {
+    guard finding.explainsSymptoms else { return false }
+    guard symptom.hosts.isEmpty else { return finding.hosts == symptom.hosts }
+    guard symptom.cause == .checkFailed, cluster.status.check?.failures.first?.part == .pods else { return true }
+    // A test pod depends on its own node, and on the control planes.
+    let failed = membersNamedByCheck
+    let relevant = (failed + members.filter(\.isControlPlane)).compactMap(\.host?.name)
+    return failed.isEmpty || finding.hosts.isEmpty || finding.hosts.contains(where: relevant.contains)
+  }
+
+  private var membersNamedByCheck: [Machine] {
+    let words = (cluster.status.check?.failures ?? []).flatMap { $0.message.split(whereSeparator: " :".contains) }
+    return members.filter { words.contains($0.spec.nodeName[...]) }
   }
 
   func machine(with defect: ClusterObservation.Defect) -> Machine? { members.first { $0.spec.nodeName == defect.node } }
@@ -254,12 +269,7 @@ struct DefectDiagnosis {
     guard cluster.status.conditions[ClusterHealth.working]?.reason == "CheckFailed", let check = cluster.status.check,
       let part = check.failures.first?.part
     else { return nil }
-    let named = members.filter { machine in
-      isReady(machine)
-        && check.failures.contains {
-          $0.message.split(whereSeparator: " :".contains).contains(machine.spec.nodeName[...])
-        }
-    }
+    let named = membersNamedByCheck.filter(isReady)
     var finding = Finding(
       cause: .checkFailed, summary: "", evidence: check.failures.map(\.message), since: check.checkedAt, remedies: [])
     switch part {
@@ -292,7 +302,7 @@ struct DefectDiagnosis {
       finding.remedies = [repair("restarts kube-proxy")]
     case .dns:
       (finding.summary, finding.fixes) = ("pods cannot resolve names", [(.restartDNS, [cluster.name])])
-      finding.remedies = [repair("restarts the kubelets and CoreDNS, or shows its log if it still fails")]
+      finding.remedies = [repair("restarts the kubelets and CoreDNS, or shows CoreDNS's log if it still fails")]
     }
     return finding
   }

@@ -30,6 +30,13 @@ enum Reminders {
       let upgrade = Remedy(easel: "upgrade cluster \(name) --version \(desired)", "upgrades the remaining nodes")
       reminders.append(reminder("some nodes run \(lowest): upgrade to \(desired) again to complete them", upgrade))
     }
+    if let api = machines.filter(\.isControlPlane).compactMap(\.status.componentVersion).min(),
+      let ahead = machines.first(where: { $0.status.kubeletVersion?.minor ?? 0 > api.minor })
+    {
+      let text =
+        "the kubelet of \(ahead.spec.nodeName) is newer than the API server (\(api)), which Kubernetes does not support"
+      reminders.append(reminder(text, describe))
+    }
     if case let planes = cluster.spec.controlPlane.replicas, planes > 1, planes % 2 == 0, !cluster.isWatched {
       let scale = Remedy(easel: "scale cluster \(name) --control-plane \(planes + 1)", "adds one")
       reminders.append(

@@ -101,7 +101,8 @@ struct ClusterHealth {
     }
     if phase != cluster.status.phase {
       let word = phase.word(during: state.operation)
-      state.event(.normal, "Phase", "cluster \(cluster.name) is \(word)", about: ObjectReference(cluster))
+      let severity: Event.Severity = phase == .failed ? .warning : .normal
+      state.event(severity, "Phase", "cluster \(cluster.name) is \(word)", about: ObjectReference(cluster))
     }
   }
 

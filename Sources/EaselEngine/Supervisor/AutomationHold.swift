@@ -74,7 +74,7 @@ struct AutomationHold {
     if host?.spec.maintenance == true { return "\(node) is in maintenance" }
     guard verb == .repairCluster, let host, host.status.phase == .ready else { return nil }
     if probe?.error != nil { return "\(node) is not observed" }
-    return host.comparesItems(in: site) ? nil : "the agent on \(node) is older than 0.3.0"
+    return host.comparesItems(in: site) ? nil : "the agent on \(node) is of an earlier release"
   }
 }
 

@@ -4,17 +4,17 @@ internal import EaselModel
 extension SiteFindings {
   /// Whether the cause of an alert without a finding is known to have ended.
   func hasEnded(_ alert: Alert.Spec, in site: SiteSnapshot) -> Bool {
-    guard !undecided.contains(alert.cluster ?? "") else { return false }
     guard let cause = Finding.Cause(rawValue: alert.cause) else { return true }
+    if cause == .hostDown, alert.hosts.contains(where: { site.hosts.first(named: $0)?.status.phase == .ready }) {
+      return true
+    }
+    guard !undecided.contains(alert.cluster ?? "") else { return false }
     let others = entriesOf[alert.cluster, default: []].map(\.finding)
     if cause == .certificatesExpiring { return !others.contains { $0.cause == .certificatesExpired } }
     guard cause.isOfPoll, alert.cluster != nil || !alert.hosts.isEmpty else { return true }
     let status = alert.cluster.flatMap { site.clusters.first(named: $0) }?.status
     if alert.hosts.isEmpty, status?.observed?.inspectionError != nil { return false }
     if cause == .checkFailed, status?.check?.problems.isEmpty == false { return false }
-    if cause == .hostDown, alert.hosts.contains(where: { site.hosts.first(named: $0)?.status.phase == .ready }) {
-      return true
-    }
     return !others.contains { $0.mayHide(cause, on: alert.hosts) }
   }
 }

@@ -8,7 +8,7 @@ extension Operation.Verb {
 extension Workflow {
   /// Another version of the profile, or other values of its variables. The cluster's agent changes the add-ons.
   static let changeProfile = Workflow(
-    .changeProfile, changes: .definition, phase: { _ in .running }, permanent: lostAddresses,
+    .changeProfile, changes: .definition, phase: { _ in .running },
     steps: [
       .fetchContent,
       .checkCluster,
@@ -22,12 +22,15 @@ extension Workflow {
     ])
 
   /// Of the load balancers whose range changes.
-  @Sendable private static func lostAddresses(_ operation: Operation, _ cluster: Cluster?) -> [String] {
+  static func lostAddresses(by operation: Operation, of cluster: Cluster?, in site: SiteSnapshot) -> [String] {
+    guard operation.spec.verb == .changeProfile else { return [] }
     func ranges(_ spec: Cluster.Spec?) -> [AddressRange] {
-      (spec?.variables ?? [:]).values.compactMap { AddressRange($0) }
+      spec.flatMap { site.profiles.composed(for: $0)?.spec.addressRanges(in: $0.variables) }?.map(\.range) ?? []
     }
-    let (old, new) = (ranges(operation.spec.before), ranges(cluster?.spec))
-    let balancers = (cluster?.status.observed?.services?.entrances ?? []).filter { $0.kind == .loadBalancer }
+    let old = ranges(operation.spec.before)
+    let new = ranges(cluster?.spec)
+    let present = site.clusters.first(operation.spec.target.uid)
+    let balancers = (present?.status.observed?.services?.entrances ?? []).filter { $0.kind == .loadBalancer }
     return balancers.flatMap { service in
       service.addresses.filter { address in
         old.contains { $0.contains(address) } && !new.contains { $0.contains(address) }

@@ -57,7 +57,7 @@ extension RepairRequest {
       return "\(node) has failed"
     }
     guard host(of: machine)?.comparesItems(in: rules.site.site) == true else {
-      return "the agent on \(node) is older than 0.3.0"
+      return "the agent on \(node) is of an earlier release"
     }
     guard rules.site.site.spec.simulation != nil || probe.encryptionFile == NodeSettings.encryptionFile else {
       return "that of \(node) does not read \(NodeSettings.encryptionFile)"

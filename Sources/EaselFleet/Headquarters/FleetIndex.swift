@@ -80,9 +80,13 @@ struct FleetIndex {
     if known?.isReplaced(by: report, now: .wallClock()) == false { return false }
     let path = fleet.reportPath(name, key: report.key)
     try makeFolder(fleet.cache + "/reports")
-    // Not flushed: after a power cut, the next heartbeat replaces it.
-    try Data(commit).write(to: URL(filePath: path + ".new"))
-    rename(path + ".new", path)
+    if report.byStick {
+      try writeDurably(commit, to: path)
+    } else {
+      // Not flushed: after a power cut, the next heartbeat replaces it.
+      try Data(commit).write(to: URL(filePath: path + ".new"))
+      guard rename(path + ".new", path) == 0 else { throw diskError("replacing", path) }
+    }
     if report.key != site.key {
       if let old = site.claimant, old != report.key { unlink(fleet.reportPath(name, key: old)) }
       site.claimant = report.key

@@ -193,15 +193,6 @@ package final class FleetSession {
 
   func follow() throws { view = try index.current() }
 
-  /// Takes back what the work has committed, if it fails or is not confirmed.
-  package func takingBackOnFailure<Value>(_ work: () throws -> Value) throws -> Value {
-    let head = try fleet.head()
-    do { return try work() } catch {
-      if try fleet.head() != head { try git.run("reset", "--quiet", "--keep", head) }
-      throw error
-    }
-  }
-
   /// Runs work that needs the git host, unless that is known to be out of reach.
   func atRemote(_ work: (String) throws -> Void) {
     do { if let remote, isReachable { try work(remote) } } catch {
@@ -214,6 +205,7 @@ package final class FleetSession {
   ///
   /// - Parameter overwrites: also over a commit at the git host that is not trusted.
   package func finish(overwrites: Bool = false) throws {
+    try requireConfirmedCommits()
     let (head, published) = (try fleet.verifiedHead(), git.resolve(Fleet.published))
     if head != tip, head != published { notes += try checkedPlan(of: head, since: published ?? tip).lines(limit: 8) }
     if let rejected = rejection.take(), !overwrites {

@@ -227,7 +227,7 @@ extension Member {
     // A revert brings back actions that have run.
     let newest = earlier?.actions?.map(\.issuedAt).max() ?? .zero
     return (actions ?? []).filter { $0.issuedAt >= newest && earlier?.actions?.contains($0) != true }.map {
-      "it gets the action \($0.verb)"
+      "it gets the action \($0.verb)" + (newest == .zero && earlier != nil ? ", unless that has run before" : "")
     }
       + new.changes(since: old).sorted().map { "the sealed address for \($0) changes" }
       + (easel.map { $0 == earlier?.easel ? [] : ["Easel is upgraded to \($0)"] } ?? [])

@@ -82,10 +82,16 @@ package struct Rollout: Codable, Sendable, Equatable {
 
   /// The sizes of the waves for `1,10%,100%`. Each step is how many sites have the order by then; the rest forms a last wave.
   package static func sizes(_ steps: String, total: Int) throws -> [Int] {
-    var (sizes, reached) = ([Int](), 0)
-    if steps.split(separator: ",").dropLast().contains(where: { String($0).trimmed == "100%" }) {
+    var sizes: [Int] = []
+    var reached = 0
+    let given = steps.split(separator: ",").map { String($0).trimmed }
+    // Whether a number is above a percentage depends on the fleet, so each unit is compared with itself.
+    let units = [given.compactMap { Int($0) }, given.filter { $0.hasSuffix("%") }.compactMap { Int($0.dropLast()) }]
+    if given.dropLast().contains("100%") || units.contains(where: { $0 != $0.sorted() }) {
       throw EaselError(
-        .usage, .invalidRollout, "no wave can follow 100%", advice: "put the smallest first, such as 1,10%,100%")
+        .usage, .invalidRollout,
+        "each wave counts all sites so far, so none can be smaller than an earlier one or follow 100%",
+        advice: "put the smallest first, such as 1,10%,100%")
     }
     for step in steps.split(separator: ",", omittingEmptySubsequences: false).map({ String($0).trimmed }) + ["100%"] {
       guard let number = Int(step.hasSuffix("%") ? step.dropLast() : step[...]), number > 0,

@@ -54,7 +54,7 @@ extension ClusterObservation {
     /// A path, or a kind and a name: `DaemonSet kube-system/kube-proxy`.
     package var subject: String
     package var detail: String?
-    /// Identifies the present state of a file or an object. Nil if it is missing, and from agents before 0.3.0.
+    /// Identifies the present state of a file or an object. Nil if it is missing, and from agents before 1.0.0.
     package var digest: String?
     /// What someone has written: removed lines begin with `-`, added ones with `+`. A missing item has it if it was edited before.
     package var difference: [String]?

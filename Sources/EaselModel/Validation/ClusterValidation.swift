@@ -83,7 +83,9 @@ package enum ClusterValidation {
         advice: "use a version of \(minors.words), or another version of the profile")
     }
     if profile.spec.version == wanted.version {
-      findings.add(VariableValidation.check(spec.variables, masked: masked, of: profile))
+      findings.add(
+        VariableValidation.check(
+          spec.variables, masked: masked, of: profile, hasAddOnProfiles: !spec.addOnProfiles.isEmpty))
     }
   }
 

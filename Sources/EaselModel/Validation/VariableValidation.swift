@@ -7,7 +7,7 @@ package enum VariableValidation {
   ///
   /// - Parameter masked: the masked variables that have a value; nil if that is not known, then it is not checked.
   package static func check(
-    _ values: [String: String], masked: Set<String>?, of profile: Profile
+    _ values: [String: String], masked: Set<String>?, of profile: Profile, hasAddOnProfiles: Bool = false
   ) -> [EaselError] {
     var findings = Findings()
     let variables = profile.spec.variables
@@ -15,8 +15,9 @@ package enum VariableValidation {
       let field = "spec.variables[\(name)]"
       guard let variable = variables.first(where: { $0.name == name }) else {
         let known = variables.map(\.name)
+        let subject = hasAddOnProfiles ? "and the add-on profiles have" : "has"
         findings.add(
-          field, .unknownVariable, "the profile \(profile.stack) has no variable \"\(name)\"",
+          field, .unknownVariable, "the profile \(profile.stack) \(subject) no variable \"\(name)\"",
           advice: known.isEmpty ? "remove it" : "use one of: \(known.joined(separator: ", "))")
         continue
       }

@@ -14,10 +14,11 @@ extension KubeadmPlan {
   }
 
   /// After `$1` more KiB in `$2`. Passes if the kubelet has thresholds of its own, in `$3` or as a flag, or if the images are elsewhere.
-  static let staysAboveEvictionThreshold = Script(
-    #"""
+  static let staysAboveEvictionThreshold = Script(evictionThresholdTest)
+
+  static let evictionThresholdTest = #"""
     ! { cat "$3"; pgrep -ax kubelet; } 2>/dev/null | grep -qE '^evictionHard:|--eviction-hard' || exit 0
     df -Pk -- "$2" 2>/dev/null | awk -v added="$1" -v path="$2" 'NR == 2 && (short = $2 * 0.15 + added - $4) > 0 {
       printf "free %d MiB on the disk of %s, then retry\n", short / 1024 + 1, path; exit 1 }' >&2
-    """#)
+    """#
 }

@@ -53,7 +53,7 @@ struct InspectionOutput {
         Self.add(row.dropFirst().map(ProbeOutput.plain), to: &defect)
       }
       if kind == .changed, defect.digest == nil, defect.mayHoldData {
-        defect.mismatch = Mismatch(.unknown, "an agent before 0.3.0 cannot tell what depends on that")
+        defect.mismatch = Mismatch(.unknown, "an agent before 1.0.0 cannot tell what depends on that")
       }
       return defect
     }

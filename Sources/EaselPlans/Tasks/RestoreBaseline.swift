@@ -14,7 +14,7 @@ extension TaskVerb {
 package struct RestoreInput: TaskInput {
   /// The subjects of the defects, which choose among the plan's steps. Nil in an acceptance of an earlier release.
   package var items: [String]?
-  /// By subject, and empty for an item that is missing. Nil for an agent before 0.3.0, which takes all of its differences.
+  /// By subject, and empty for an item that is missing. Nil for an agent before 1.0.0, which takes all of its differences.
   package var digests: [String: String]?
   /// True if only the services restart that read a restored file.
   package var keepsRunning: Bool?

@@ -87,7 +87,8 @@ package struct ConfirmCopyInput: TaskInput {
 
 extension TaskDefinition<ConfirmCopyInput, NoResult> {
   package static let confirmCopy = TaskDefinition(
-    .confirmCopy, words: "look for later writes to", impact: .none, isCancellable: true, timeLimitSeconds: 3600)
+    .confirmCopy, words: "look for later writes to", impact: .none, isCancellable: true, timeLimitSeconds: 3600,
+    risk: { _, _ in "stops its containers if the kubelet is down" })
 }
 
 extension Cluster {

@@ -44,7 +44,7 @@ package struct VerifiedBackup: Codable, Sendable {
   package var objects: Int
   /// By the first part of their keys below /registry: a resource, or an API group.
   package var resources: [String: Int]
-  /// How many objects the backup's own keys have decrypted; nil from a site before 0.3.0.
+  /// How many objects the backup's own keys have decrypted; nil from a site before 1.0.0.
   package var decrypted: Int?
   /// How many could not be read, because a key management service has their keys.
   package var externallyEncrypted: Int?

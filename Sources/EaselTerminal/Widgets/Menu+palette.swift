@@ -6,6 +6,8 @@ extension Menu {
     package internal(set) var text = ""
     let all: [Item]
     let fallbacks: [Item]
+    /// The fallbacks are not about what the title names.
+    var showsFallbacks = false
     let placeholder: String
     let noMatch: String
   }
@@ -62,6 +64,7 @@ extension Menu {
       return hasKey(item) || words.allSatisfy { terms.contains($0) }
     }
     items = all.filter(matches)
+    search?.showsFallbacks = items.isEmpty
     if items.isEmpty { items = search?.fallbacks.filter(matches) ?? [] }
     let best =
       items.firstIndex(where: hasKey) ?? items.firstIndex { $0.label.lowercased().hasPrefix(text.lowercased()) }
@@ -84,7 +87,7 @@ extension Menu {
       Rect(x: full.x, y: full.y, width: full.width, height: min(full.height, max(1, items.count) + 3)))
     outer.fill(nil, Style(.dialog))
     let isFramed = outer.height >= 4
-    if isFramed { outer.box(title: title) }
+    if isFramed { outer.box(title: search.showsFallbacks && !items.isEmpty ? "" : title) }
     let inner = isFramed ? outer.part(outer.bounds.inset(horizontal: 1, vertical: 1)) : outer
     let end = inner.text(search.text + "_", x: 2, y: 0, .accent)
     if search.text.isEmpty { inner.text(search.placeholder, x: end + 1, y: 0, .muted) }

@@ -35,6 +35,18 @@ struct MeanwhileScenarios {
     #expect(player.user.app.question == nil && site.submitted.isEmpty)
   }
 
+  @Test func `a scale form without input follows the cluster`() async throws {
+    let (player, site) = await frozen()
+    let cluster = try #require(Fixture.site.snapshot.clusters.first { $0.status.operation == nil })
+    await player.go("cluster \(cluster.name)")
+    await player.act("cluster.scale")
+    var scaled = cluster
+    scaled.spec.controlPlane.replicas = 7
+    scaled.metadata.generation += 1
+    await change(site, player) { $0.clusters.put(scaled) }
+    #expect((player.open as? ScaleScreen)?.form.text(of: "controlPlane") == "7")
+  }
+
   @Test func `nothing is retried that goes on already`() async {
     let (player, site) = await frozen()
     await player.go("operation upgrade-lab-2")

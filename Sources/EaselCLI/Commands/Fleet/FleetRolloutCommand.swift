@@ -54,7 +54,10 @@ let fleetRolloutCommand = CommandDefinition(
   }
   let options = try invocation.rolloutOptions
   try invocation.atHeadquarters(publishes: !invocation.has("dry-run")) { session in
-    if invocation.has("changes") { return try invocation.start(session.planChanges(options), in: session) }
+    if invocation.has("changes") {
+      let start = { try invocation.start(session.planChanges(options), in: session) }
+      return try invocation.has("dry-run") ? start() : session.awaitingConfirmation(start)
+    }
     let target =
       try invocation.value("version").map { try session.target(version: VersionWish($0)) }
       ?? invocation.value("image").map(session.target(image:))
@@ -107,13 +110,15 @@ extension Invocation {
     try atHeadquarters { session in
       let done = try session.takingBackOnFailure {
         let done = try work(session)
-        if has("waves") {
-          try start(session.planChanges(options), in: session)
-        } else if confirms, case let plan = try session.plan(),
-          plan.outcomes.contains(where: { $0.result != .unchanged })
-        {
-          Terminal.print(plan.page(limit: 8))
-          try confirmChange("Order that?")
+        try session.awaitingConfirmation {
+          if has("waves") {
+            try start(session.planChanges(options), in: session)
+          } else if confirms, case let plan = try session.plan(),
+            plan.outcomes.contains(where: { $0.result != .unchanged })
+          {
+            Terminal.print(plan.page(limit: 8))
+            try confirmChange("Order that?")
+          }
         }
         return done
       }

@@ -26,7 +26,7 @@ extension OverviewPanes {
       suggest(tr("Upgrade \(cluster.name)"), isDone: isUpgraded, .action("cluster.upgrade", on: subject))
       if let victim = site.tourVictim {
         suggest(
-          tr("Break it: cut the power of a control plane"), isDone: hasRun(.powerOffHost),
+          tr("Break it: cut the power of a host"), isDone: hasRun(.powerOffHost),
           .action("host.power-off", on: victim))
       }
       let failure = site.attention.first { $0.entry?.cluster != nil && $0.severity != .notice }

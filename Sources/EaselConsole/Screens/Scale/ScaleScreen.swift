@@ -56,6 +56,13 @@ struct ScaleScreen: FormScreen {
 
   mutating func refresh(_ surroundings: Surroundings) {
     guard let site = surroundings.site else { return }
+    if let current = site.cluster(cluster.name), current.uid == cluster.uid,
+      current.metadata.generation != cluster.metadata.generation, form.fields.allSatisfy({ $0.text == $0.standard })
+    {
+      let focused = form.focused?.id
+      self = ScaleScreen(current)
+      if let focused { form.focus(on: focused) }
+    }
     let hadShortage = shortage > 0
     defer { if hadShortage { validate() } }
     free = site.capacity.free

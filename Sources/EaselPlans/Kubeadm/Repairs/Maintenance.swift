@@ -92,6 +92,8 @@ extension KubeadmPlan {
       new=$((size * 2 > 2147483648 ? size * 2 : 2147483648))
       new=$((new > 8589934592 ? 8589934592 : new))
       test "$new" -gt "$quota" || { echo "etcd holds $size bytes of live data: restore a backup with less" >&2; exit 1; }
+      (set -- 0 /var/lib/containerd /var/lib/kubelet/config.yaml
+      \#(evictionThresholdTest)) || exit 1
       echo "the data has $size bytes: raising the quota from $quota to $new"
       sed -e '/^ *- --quota-backend-bytes=/d' -e "s|^\( *- \)--data-dir=.*|&\n\1--quota-backend-bytes=$new|" $manifest >/etc/kubernetes/etcd.new &&
         chmod 600 /etc/kubernetes/etcd.new && mv /etc/kubernetes/etcd.new $manifest || exit 1

@@ -64,7 +64,7 @@ extension KubeadmPlan {
 
   /// The kubelet has its pods' tokens from its own API server, and would keep those of a replaced key for most of an hour.
   private func renewTokens(after input: RestoreInput) -> [PlanStep] {
-    guard input.digests?["/etc/kubernetes/pki/sa.key"]?.isEmpty == false else { return [] }
+    guard input.digests?[HandEdits.signingKey]?.isEmpty == false else { return [] }
     return [
       PlanStep(
         "renew-tokens", "Restart the kubelet, which gives its pods new tokens",
@@ -75,10 +75,7 @@ extension KubeadmPlan {
 
   /// A static pod reads its keys and configuration when it starts, so it may still run with the version that was replaced.
   private func restartReaders(of input: RestoreInput) -> [PlanStep] {
-    let replaced = (input.digests ?? [:]).filter { !$0.value.isEmpty }.keys.filter { path in
-      path.hasPrefix("/etc/kubernetes/") && !path.hasPrefix(Paths.manifests)
-        && !["admin.conf", "kubelet.conf"].contains(where: path.hasSuffix)
-    }
+    let replaced = (input.digests ?? [:]).filter { !$0.value.isEmpty }.keys.filter(HandEdits.isReadAtStart)
     guard !replaced.isEmpty else { return [] }
     // etcd reads its own certificates again for each connection.
     let hasAuthority = replaced.contains("/etc/kubernetes/pki/etcd/ca.crt")
@@ -98,7 +95,7 @@ extension KubeadmPlan {
       return (readAtStart + [workload.name]).contains(where: input.subjects.contains)
     }
     // Without that binding's rights, a poll cannot tell whether it is missing or was changed. Only a person overwrites it.
-    let binding = "ClusterRoleBinding kubeadm:cluster-admins"
+    let binding = MemberDeclaration.adminBinding
     var chosen = input
     if context.isAutomatic != true, input.digests?[binding] == "" { chosen.digests?[binding] = "*" }
     let restore = chosen.command(.restoreItems, orAll: .restoreObjects) + [member.address, "/dev/stdin"]

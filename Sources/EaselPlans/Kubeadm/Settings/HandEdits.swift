@@ -6,6 +6,15 @@ internal import EaselModel
 /// A file counts as edited if it differs from the checksum recorded after the last write. Clusters of earlier builds have no
 /// checksums: there, a file of kubeadm or containerd counts if it is newer than both the join and the last upgrade.
 package enum HandEdits {
+  /// It signs the tokens of service accounts.
+  package static let signingKey = "/etc/kubernetes/pki/sa.key"
+
+  /// Whether the static pods read a file only when they start, so that restoring it restarts them.
+  package static func isReadAtStart(_ path: String) -> Bool {
+    path.hasPrefix("/etc/kubernetes/") && !path.hasPrefix(Paths.manifests)
+      && !["admin.conf", "kubelet.conf"].contains(where: path.hasSuffix)
+  }
+
   /// Where the copies are on the host.
   package static let directory = Paths.savedEdits
   static let output = "saved-edits"

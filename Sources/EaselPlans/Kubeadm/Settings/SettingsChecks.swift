@@ -12,8 +12,8 @@ extension KubeadmPlan {
       require(
         "stored-settings", "Check that the ConfigMap kubeadm-config has the definition's settings",
         Self.findsNothing.reading(MemberVerb.checkConfig.command([text])), "SettingsRejected",
-        "kubeadm would drop settings of the definition that its ConfigMap kubeadm-config lacks. Put them back and retry, "
-          + "or abort and run easel repair cluster \(context.clusterName) --item kubeadm-config. The check found")
+        "kubeadm would drop settings of the definition: its ConfigMap kubeadm-config lacks them, or cannot be read. "
+          + "Mend that and retry, or abort and run easel repair cluster \(context.clusterName) --item kubeadm-config")
     ]
   }
 

@@ -103,7 +103,9 @@ extension ClusterObservation.Defect {
     }
     if isDamaged == true, isEssential { return "the cluster cannot start with it" }
     if let unusable = cluster.status.observed?.defects(.unusable).first(where: isAbout) { return unusable.text }
-    if subject == NodeSettings.encryptionFile, detail != nil { return "the definition asks for encrypted Secrets" }
+    if subject == NodeSettings.encryptionFile, let detail {
+      return "the definition asks for encrypted Secrets, and \(detail)"
+    }
     if mismatch?.kind == .replacedEncryptionKey { return "the stored Secrets need the old key of that name" }
     let differing = cluster.status.observed?.defects(.keysDiffer) ?? []
     if mismatch != nil, differing.contains(where: { $0.subject.dropLast(4) == subject.dropLast(4) }) {
@@ -122,7 +124,7 @@ extension Intent {
   package func expectingDifferences(of site: SiteSnapshot) -> Intent {
     guard case .run(let verb, let name, let machine, let arguments) = self,
       WorkflowCommand.of(verb)?.choosesItems == true,
-      // A site before 0.3.0 observes no such revision, and does not know the argument.
+      // A site before 1.0.0 observes no such revision, and does not know the argument.
       let cluster = site.clusters.first(named: name), cluster.status.observed?.lastRevision != nil
     else { return self }
     var choice = ItemChoice(arguments)

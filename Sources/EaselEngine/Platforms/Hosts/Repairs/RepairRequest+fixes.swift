@@ -15,8 +15,10 @@ extension RepairRequest {
     }
     try admitRejoining(observed)
     let defects = chosen.flatMap(\.defects)
-    try requireAgents(
-      toLeave: drift.filter { !defects.contains($0) }, of: repair[.restoreHost] + repair[.restoreObjects])
+    let left = drift.filter { !defects.contains($0) }
+    try requireAgents(toLeave: left, of: repair[.restoreHost] + repair[.restoreObjects])
+    try requireRestartable(restoring: defects, leaving: left, observed)
+    renewTokensOfWorkers(restoring: defects)
     planRestarts(for: chosen, observed)
     repair.fixes = repair.fixes.filter { !$0.value.isEmpty }
     note(defects)
@@ -42,7 +44,7 @@ extension RepairRequest {
   /// The name of its machine, or of the cluster.
   func place(of defect: Defect) -> String { machines.first { $0.spec.nodeName == defect.node }?.name ?? name }
 
-  /// An agent before 0.3.0 takes all of its differences at once.
+  /// An agent before 1.0.0 takes all of its differences at once.
   func requireAgents(toLeave left: [Defect], of places: [String]) throws {
     for defect in left where defect.kind != .nodeMark && defect.isInBaseline && places.contains(place(of: defect)) {
       let hosts = machines.touched(by: [place(of: defect)], in: cluster).compactMap(host(of:))
@@ -52,6 +54,29 @@ extension RepairRequest {
         advice: old.appliance == nil
           ? "upgrade it first: \(easel: "host upgrade --all")" : "name each of its differences with --item")
     }
+  }
+
+  /// A restored file restarts the components of its control plane, which then also read the files that were left out.
+  private func requireRestartable(restoring defects: [Defect], leaving left: [Defect], _ observed: ClusterObservation)
+    throws
+  {
+    guard !choice.names.isEmpty, !choice.isForced else { return }
+    let restarted = defects.filter { $0.kind == .changed && HandEdits.isReadAtStart($0.subject) }.map(\.node)
+    for unusable in observed.defects(.unusable) where restarted.contains(unusable.node) {
+      guard unusable.subject.hasPrefix("/etc/kubernetes/"), !defects.contains(where: { $0.isAbout(unusable) }),
+        let cause = left.first(where: { $0.isAbout(unusable) })
+      else { continue }
+      throw EaselError(
+        .refused, .dataAtRisk, "\(unusable.sentence), and this repair restarts the control plane there",
+        advice: "restore that too, with --item \(cause.item.shellWord)")
+    }
+  }
+
+  /// A kubelet keeps its pods' tokens for most of an hour, also those that a replaced key has signed.
+  private mutating func renewTokensOfWorkers(restoring defects: [Defect]) {
+    guard defects.contains(where: { $0.kind == .changed && $0.subject == HandEdits.signingKey }) else { return }
+    let workers = machines.filter { !$0.isControlPlane && host(of: $0)?.status.phase == .ready }.map(\.name)
+    repair[.restartServices] += workers.filter { !repair[.restartServices].contains($0) }
   }
 
   /// A member's own data gives way only to that of a majority.

@@ -123,7 +123,7 @@ extension DecisionState {
 
   fileprivate var needsAgentImage: Bool {
     guard let image = cluster?.status.agent?.image, operation?.spec.verb != .upgradeAgent else { return true }
-    // An agent before 0.3.0 would install a layer whatever its `onlyIf` says.
+    // An agent before 1.0.0 would install a layer whatever its `onlyIf` says.
     if changesAddOns, let spec = cluster?.spec,
       before.profiles.composed(spec.profile, spec.addOnProfiles)?.spec.layers.contains(where: { $0.onlyIf != nil })
         == true

@@ -37,6 +37,11 @@ extension RepairRequest {
       let earlier = own.first { $0.spec.takenAt <= backup.spec.takenAt }
       if !exists {
         bring(volume, to: host, from: isNewest ? own.first : linked ?? earlier ?? own.last)
+        if keepsExisting, host == volume.node, deleted.contains(volume) {
+          repair.consequences.append(
+            "if the folder of \(volume.title) still exists, it is replaced, as the cluster has lost its claim; its data is kept beside it"
+          )
+        }
       } else if let linked, !keepsExisting, volume.nested == nil {
         bring(volume, to: host, from: linked, replacesPresent: true)
         replacesExisting = true

@@ -12,7 +12,8 @@ extension WorkflowStep {
         isDone: { state, item in state.volumeToSave(item).map { state.attempt(toSave: $0) != nil } ?? true },
         act: { state, item in
           guard let volume = state.volumeToSave(item), !state.noteObstacle(toSaving: volume) else { return .done }
-          let isLast = state.volumesToSave.count { state.attempt(toSave: $0) == nil } == 1
+          let isLast =
+            state.volumesToSave.count { state.attempt(toSave: $0) == nil && state.obstacle(toSaving: $0) == nil } == 1
           let etcd = state.attempts(item: state.cluster?.name ?? "", stage: "backup").last
           let backup = etcd.flatMap(TaskDefinition.backup.result)?.backup
           return state.saveRequest(volume, backup: backup, cleansUp: isLast).map(Act.task) ?? .done

@@ -62,13 +62,17 @@ extension DecisionState {
     machines.values.first { $0.spec.nodeName == volume.node }.flatMap(host(of:))
   }
 
+  /// Why a volume cannot be saved now; nil if it can.
+  func obstacle(toSaving volume: ObservedVolume) -> String? {
+    guard let host = host(of: volume) else { return "its node \(volume.node ?? "") is no member of the cluster" }
+    return host.status.phase == .ready ? volume.problem : host.silence
+  }
+
   /// Records a failed attempt if the volume's node cannot even try.
   ///
   /// - Returns: whether it cannot.
   func noteObstacle(toSaving volume: ObservedVolume) -> Bool {
-    var obstacle: String? = "its node \(volume.node ?? "") is no member of the cluster"
-    if let host = host(of: volume) { obstacle = host.status.phase == .ready ? volume.problem : host.silence }
-    guard let obstacle else { return false }
+    guard let obstacle = obstacle(toSaving: volume) else { return false }
     note(obstacle, about: volume, at: now)
     return true
   }
