@@ -186,7 +186,7 @@ let package = Package(
       [
         "TestFiles",
         "EaselAgent", "EaselHosts", "EaselModel", "EaselPlans", "EaselHostPlan", "EaselAgentProtocol", "EaselProcess",
-        "CSys", "easel-agent",
+        "CSys", "easel-agent", "EaselYAML",
       ]),
     tests(
       "ContentTests",

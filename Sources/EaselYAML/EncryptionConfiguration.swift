@@ -20,7 +20,7 @@ package struct EncryptionConfiguration {
 
   /// A malformed file has no keys.
   package init(_ bytes: [UInt8]) {
-    json = (try? YAMLReader.documents(bytes: bytes, file: "", dialect: .kubernetes))?.first?.root.json ?? .null
+    json = JSON(yaml: bytes) ?? .null
   }
 
   /// Whether an API server knows its kind. The second form is an older one that it still reads.

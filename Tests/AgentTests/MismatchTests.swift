@@ -1,5 +1,6 @@
 import EaselHostPlan
 import EaselModel
+import EaselYAML
 import Glibc
 import Synchronization
 import Testing

@@ -205,7 +205,7 @@ final class EmulatedTerminal {
     return mode.c_lflag & tcflag_t(ICANON) != 0 && mode.c_lflag & tcflag_t(ECHO) != 0
   }
 
-  /// Memory that the program holds, in KiB.
+  /// Memory that the program holds, in KiB, without the pages of its own file.
   var residentKiB: Int {
     guard let file = fopen("/proc/\(process)/statm", "r") else { return 0 }
     defer { fclose(file) }
@@ -213,6 +213,6 @@ final class EmulatedTerminal {
     guard fgets(&buffer, 128, file) != nil else { return 0 }
     let words = String(decoding: buffer.prefix { $0 != 0 }.map(UInt8.init(bitPattern:)), as: UTF8.self).split(
       separator: " ")
-    return words.count > 1 ? (Int(words[1]) ?? 0) * 4 : 0
+    return words.count > 2 ? ((Int(words[1]) ?? 0) - (Int(words[2]) ?? 0)) * 4 : 0
   }
 }

@@ -166,3 +166,12 @@ class Site:
             eventually(lambda: not journal.exists() or '"next"' not in journal.read_text())
             self.settle()
         return text
+
+
+class FleetTest(unittest.TestCase):
+    """Starts with a new fleet without sites."""
+
+    def setUp(self) -> None:
+        self.fleet = Fleet()
+        self.addCleanup(self.fleet.temporary.cleanup)
+        self.fleet.create()

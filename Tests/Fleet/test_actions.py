@@ -1,18 +1,15 @@
 """Headquarters steers without a trip."""
 
 import re
-import unittest
 
-from harness import Fleet, cluster
+from harness import FleetTest, cluster
 
 MEMBER = "sites/lyon/member.yaml"
 
 
-class ActionTests(unittest.TestCase):
+class ActionTests(FleetTest):
     def setUp(self):
-        self.fleet = Fleet()
-        self.addCleanup(self.fleet.temporary.cleanup)
-        self.fleet.create()
+        super().setUp()
         self.lyon = self.fleet.add_site("lyon", by_stick=True)
 
     def exchange(self):

@@ -4,17 +4,14 @@ import email.utils
 import http.server
 import json
 import time
-import unittest
 from datetime import datetime
 
-from harness import Fleet, Site, eventually, settings
+from harness import FleetTest, Site, eventually, settings
 
 
-class AlertTests(unittest.TestCase):
+class AlertTests(FleetTest):
     def setUp(self):
-        self.fleet = Fleet()
-        self.addCleanup(self.fleet.temporary.cleanup)
-        self.fleet.create()
+        super().setUp()
         self.posts, self.status, self.offset = [], 200, 0
         test = self
 

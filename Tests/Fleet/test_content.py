@@ -4,9 +4,8 @@ import functools
 import hashlib
 import http.server
 import json
-import unittest
 
-from harness import Fleet
+from harness import FleetTest
 
 CLUSTER = """{apiVersion: easel.internal/v1, kind: Cluster, metadata: {name: edge},
   spec: {profile: {name: absent, version: 1.0.0}, kubernetesVersion: v1.33.1}}"""
@@ -16,11 +15,10 @@ def digest(text):
     return hashlib.sha256(text.encode()).hexdigest()
 
 
-class ContentTests(unittest.TestCase):
+class ContentTests(FleetTest):
     def setUp(self):
-        self.fleet = fleet = Fleet()
-        self.addCleanup(fleet.temporary.cleanup)
-        fleet.create()
+        super().setUp()
+        fleet = self.fleet
         arch = fleet.run("dpkg --print-architecture").strip()
         versions = {"old": "v1.33.1", "new": "v1.34.2", "shared": "v1.0.0"}
         items = [

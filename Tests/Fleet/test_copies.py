@@ -3,9 +3,8 @@
 import json
 import re
 import shutil
-import unittest
 
-from harness import EASEL, ROOT, Fleet
+from harness import EASEL, ROOT, FleetTest
 
 RCLONE = """#!/bin/sh
 shift 2
@@ -22,11 +21,9 @@ esac
 """
 
 
-class CopyTests(unittest.TestCase):
+class CopyTests(FleetTest):
     def setUp(self):
-        self.fleet = Fleet()
-        self.addCleanup(self.fleet.temporary.cleanup)
-        self.fleet.create()
+        super().setUp()
         self.lyon = self.fleet.add_site("lyon", by_stick=True)
 
     def test_a_new_folder_that_allows_no_deletion_gets_copies_which_open_without_a_site(self):

@@ -2,19 +2,13 @@
 
 import json
 import shutil
-import unittest
 
-from harness import Fleet, Site
+from harness import FleetTest, Site
 
 REF = "refs/easel/reports/lyon"
 
 
-class HealthTests(unittest.TestCase):
-    def setUp(self):
-        self.fleet = Fleet()
-        self.addCleanup(self.fleet.temporary.cleanup)
-        self.fleet.create()
-
+class HealthTests(FleetTest):
     def status(self, site):
         self.fleet.hq("sync", *site.route)
         return self.fleet.status("lyon")

@@ -1,19 +1,13 @@
 """Many shops join at once, and the way to the fleet changes by order."""
 
 import shutil
-import unittest
 
-from harness import EASEL, ROOT, Fleet, Site, cluster
+from harness import EASEL, ROOT, FleetTest, Site, cluster
 
 WEB = cluster("profile: {name: edge-stack, version: 1.0.0}, kubernetesVersion: v1.32.2", "web")
 
 
-class JoiningTests(unittest.TestCase):
-    def setUp(self):
-        self.fleet = Fleet()
-        self.addCleanup(self.fleet.temporary.cleanup)
-        self.fleet.create()
-
+class JoiningTests(FleetTest):
     def test_a_thousand_invited_shops_get_files_sealed_values_and_current_versions(self):
         fleet, lyon = self.fleet, self.fleet.add_site("lyon")
         shutil.copytree(ROOT / "examples/edge-stack", fleet.clone / "profiles/edge-stack")

@@ -2,19 +2,16 @@
 
 import json
 import shutil
-import unittest
 
-from harness import ROOT, Fleet, eventually
+from harness import ROOT, FleetTest, eventually
 
 FILE = "sites/lyon/cluster-edge.yaml"
 HEAD = "apiVersion: easel.internal/v1\nkind: Cluster\nmetadata: {name: edge}\n"
 
 
-class OrderTests(unittest.TestCase):
+class OrderTests(FleetTest):
     def setUp(self):
-        self.fleet = Fleet()
-        self.addCleanup(self.fleet.temporary.cleanup)
-        self.fleet.create()
+        super().setUp()
         self.lyon = self.fleet.add_site("lyon")
 
     def test_a_local_change_waits_for_a_decision_on_either_side(self):

@@ -2,18 +2,15 @@
 
 import json
 import shutil
-import unittest
 
-from harness import ROOT, Fleet, cluster, settings
+from harness import ROOT, FleetTest, cluster, settings
 
 STACK = "profile: {name: edge-stack, version: 1.0.0}, kubernetesVersion: v1.32.2"
 
 
-class PlanTests(unittest.TestCase):
+class PlanTests(FleetTest):
     def setUp(self):
-        self.fleet = Fleet()
-        self.addCleanup(self.fleet.temporary.cleanup)
-        self.fleet.create()
+        super().setUp()
         self.lyon = self.fleet.add_site("lyon")
         self.lyon.sync()
 

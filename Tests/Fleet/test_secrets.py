@@ -5,9 +5,8 @@ import http.server
 import json
 import re
 import tarfile
-import unittest
 
-from harness import EASEL, ROOT, Fleet, Site, cluster, eventually, settings
+from harness import EASEL, ROOT, FleetTest, Site, cluster, eventually, settings
 
 MARK = "MARKED7x0123456789"
 # Nothing listens on port 1.
@@ -47,11 +46,10 @@ exit 1
 """
 
 
-class SecretTests(unittest.TestCase):
+class SecretTests(FleetTest):
     def setUp(self):
-        self.fleet = fleet = Fleet()
-        self.addCleanup(fleet.temporary.cleanup)
-        fleet.create()
+        super().setUp()
+        fleet = self.fleet
         self.lyon = fleet.add_site("lyon", hosts=5)
         (fleet.root / "login").write_text(f"me:{MARK}\n")
         (fleet.root / "rclone").write_text(RCLONE)

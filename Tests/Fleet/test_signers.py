@@ -1,18 +1,14 @@
 """Which commits count, and that the answer is the same everywhere."""
 
-import unittest
-
-from harness import EASEL, Fleet, Site
+from harness import EASEL, FleetTest, Site
 
 FILE = "sites/lyon/cluster-edge.yaml"
 SIGNERS = "allowed_signers"
 
 
-class SignerTests(unittest.TestCase):
+class SignerTests(FleetTest):
     def setUp(self):
-        self.fleet = Fleet()
-        self.addCleanup(self.fleet.temporary.cleanup)
-        self.fleet.create()
+        super().setUp()
         self.lyon = self.fleet.add_site("lyon")
         self.listed = (self.fleet.clone / SIGNERS).read_text()
 

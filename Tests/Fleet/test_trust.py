@@ -5,19 +5,16 @@ import http.server
 import json
 import shutil
 import subprocess
-import unittest
 
-from harness import EASEL, Fleet, Site
+from harness import EASEL, FleetTest, Site
 
 FILE = "sites/lyon/cluster-edge.yaml"
 REF = "refs/easel/reports/lyon"
 
 
-class TrustTests(unittest.TestCase):
+class TrustTests(FleetTest):
     def setUp(self):
-        self.fleet = Fleet()
-        self.addCleanup(self.fleet.temporary.cleanup)
-        self.fleet.create()
+        super().setUp()
         self.lyon = self.fleet.add_site("lyon")
         self.lyon.sync()
 

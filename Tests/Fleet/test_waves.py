@@ -5,18 +5,15 @@ import pty
 import shutil
 import subprocess
 import time
-import unittest
 
-from harness import EASEL, ROOT, Fleet, cluster, eventually, settings
+from harness import EASEL, ROOT, FleetTest, cluster, eventually, settings
 
 FILE = "groups/all/site.yaml"
 
 
-class WaveTests(unittest.TestCase):
+class WaveTests(FleetTest):
     def setUp(self):
-        self.fleet = Fleet()
-        self.addCleanup(self.fleet.temporary.cleanup)
-        self.fleet.create()
+        super().setUp()
         self.sites = [self.fleet.add_site(name) for name in ("a", "b", "c")]
         self.exchange()
 

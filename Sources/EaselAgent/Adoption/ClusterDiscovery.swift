@@ -1,6 +1,7 @@
 import EaselAgentProtocol
 import EaselHostPlan
 import EaselModel
+import EaselYAML
 
 /// Describes the cluster of which this host is a control plane. It only reads.
 struct ClusterDiscovery {
@@ -17,7 +18,7 @@ struct ClusterDiscovery {
       found.createdAt = Timestamp(namespace.metadata.creationTimestamp.orEmpty) ?? .zero
       let servers = try api.list("\(Self.system)/pods?labelSelector=component%3Dkube-apiserver")
       found.nodes = try api.list("/api/v1/nodes").map { Self.node($0, servers: servers) }
-      found.configuration = try Self.document("ClusterConfiguration", in: "kubeadm-config", api)
+      found.configuration = try Self.configuration(api)
       found.proxyMode = try Self.document("config.conf", in: "kube-proxy", api).map { $0.mode.orEmpty }
       found.networkDaemonSet = try api.list("/apis/apps/v1/daemonsets").first(where: Self.configuresNetwork)?
         .qualifiedName
@@ -68,6 +69,10 @@ struct ClusterDiscovery {
   /// A YAML document in a ConfigMap of kube-system; nil if there is none.
   static func document(_ key: String, in configMap: String, _ api: APIClient) throws -> JSON? {
     try api.get("\(system)/configmaps/\(configMap)")?.data[key].string.flatMap { JSON(yaml: Array($0.utf8)) }
+  }
+
+  static func configuration(_ api: APIClient) throws -> JSON? {
+    try document("ClusterConfiguration", in: "kubeadm-config", api)
   }
 
   static func configuresNetwork(_ daemonSet: JSON) -> Bool {

@@ -11,7 +11,7 @@ enum ConfigCompletion {
     if parts.isEmpty {
       clusters = KeptPatches.documents(in: try Files.read(InheritedFiles.configuration))
     } else if let api = try ControlPlaneLayout()?.api() {
-      clusters = try ClusterDiscovery.document("ClusterConfiguration", in: "kubeadm-config", api).map { [$0] } ?? []
+      clusters = try ClusterDiscovery.configuration(api).map { [$0] } ?? []
     }
     let documents = try merge(own, clusters, parts: parts.isEmpty ? ClusterConfiguration.components : parts)
     try Files.replace(path, mode: 0o600, bytes: Array(documents.map(\.yamlDocument).joined(separator: "---\n").utf8))

@@ -1,5 +1,6 @@
 import EaselHostPlan
 import EaselModel
+import EaselYAML
 
 /// Why a discovery has no result.
 struct DiscoveryProblem: Error, CustomStringConvertible {

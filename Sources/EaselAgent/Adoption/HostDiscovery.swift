@@ -1,6 +1,7 @@
 import CTLS
 import EaselHostPlan
 import EaselModel
+import EaselYAML
 
 /// Finds what a member of a watched cluster has beyond kubeadm's defaults, and what of it Easel could not keep. It only reads.
 struct HostDiscovery {
@@ -121,9 +122,7 @@ struct HostDiscovery {
   static func secondManifests(in directory: String = MemberDeclaration.manifests) -> [Defect] {
     var files: [String: [String]] = [:]
     for name in (Files.names(in: directory) ?? []).sorted() where !name.hasPrefix(".") {
-      guard let manifest = (try? Files.read("\(directory)/\(name)")).flatMap(JSON.init(yaml:)),
-        let pod = manifest.metadata.name.string
-      else { continue }
+      guard let pod = (try? Files.read("\(directory)/\(name)")).flatMap(PodManifest.podName) else { continue }
       files[pod, default: []].append(name)
     }
     return files.sorted { $0.key < $1.key }.flatMap { pod, names in
@@ -147,7 +146,7 @@ struct HostDiscovery {
       ("the controller manager's port", port("kube-controller-manager"), "10257"),
       ("etcd's folder", etcd?.dataDirectory, MemberDeclaration.etcdData),
       ("etcd's name", etcd?.value(of: "name"), node),
-      ("etcd's address for peers", etcd?.value(of: "initial-advertise-peer-urls"), "https://\(address):2380"),
+      ("etcd's address for peers", etcd?.value(of: "initial-advertise-peer-urls"), etcdPeerURL(at: address)),
       ("etcd's address for clients", isLocal ? nil : clients, "https://127.0.0.1:2379"),
       ("the API server's --anonymous-auth", layout.server.value(of: "anonymous-auth"), "true"),
     ]

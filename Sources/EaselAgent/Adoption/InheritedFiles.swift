@@ -134,7 +134,7 @@ struct InheritedFiles {
       files.append(file(path, bytes))
     }
     guard role == .controlPlane, let api = try ControlPlaneLayout()?.api() else { return files }
-    guard let cluster = try ClusterDiscovery.document("ClusterConfiguration", in: "kubeadm-config", api),
+    guard let cluster = try ClusterDiscovery.configuration(api),
       let version = KubernetesVersion(cluster.kubernetesVersion.orEmpty)
     else { throw APIError("the ConfigMap kube-system/kubeadm-config is missing or damaged") }
     let documents = [cluster, try KeptPatches.kubeletConfiguration(of: version, api)]

@@ -33,7 +33,7 @@ struct KeptPatches {
     guard let api = try await Kubeconfig(at: "/etc/kubernetes/kubelet.conf")?.client() else {
       throw DiscoveryProblem("/etc/kubernetes/kubelet.conf is missing or damaged", advice: "join the host again")
     }
-    guard let configuration = try ClusterDiscovery.document("ClusterConfiguration", in: "kubeadm-config", api),
+    guard let configuration = try ClusterDiscovery.configuration(api),
       let version = KubernetesVersion(configuration.kubernetesVersion.orEmpty)
     else {
       throw DiscoveryProblem(
@@ -70,12 +70,15 @@ struct KeptPatches {
   }
 
   /// The patches of the static pods in Easel's directory, by their names.
-  static var installed: [String: [UInt8]] {
+  static var installed: [String: [UInt8]] { files(in: MemberDeclaration.patches).filter { !isForKubelet($0.key) } }
+
+  /// Those whose names begin with a target.
+  private static func files(in directory: String) -> [String: [UInt8]] {
     var files: [String: [UInt8]] = [:]
-    for name in Files.names(in: MemberDeclaration.patches) ?? [] where targets.contains(where: name.hasPrefix) {
-      files[name] = try? Files.read("\(MemberDeclaration.patches)/\(name)", limit: HostReader.copyLimit)
+    for name in Files.names(in: directory) ?? [] where targets.contains(where: name.hasPrefix) {
+      files[name] = try? Files.read("\(directory)/\(name)", limit: HostReader.copyLimit)
     }
-    return files.filter { !isForKubelet($0.key) }
+    return files
   }
 
   static func isForKubelet(_ name: String) -> Bool { name.hasPrefix(kubelet) }
@@ -95,12 +98,11 @@ struct KeptPatches {
 
   private static func patches(in directory: String) -> [String: [UInt8]] {
     var patches: [String: [UInt8]] = [:]
-    for name in Files.names(in: directory) ?? [] where name.hasSuffix(".yaml") || name.hasSuffix(".json") {
+    for (name, bytes) in files(in: directory) where name.hasSuffix(".yaml") || name.hasSuffix(".json") {
       guard let target = targets.first(where: name.hasPrefix) else { continue }
       let isOurs = directory == MemberDeclaration.patches
       guard !isOurs || name.hasPrefix(target + usersMark) else { continue }
-      patches[isOurs ? name : target + usersMark + name.dropFirst(target.count)] =
-        try? Files.read("\(directory)/\(name)", limit: HostReader.copyLimit)
+      patches[isOurs ? name : target + usersMark + name.dropFirst(target.count)] = bytes
     }
     return patches
   }

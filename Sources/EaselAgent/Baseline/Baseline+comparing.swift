@@ -185,9 +185,9 @@ extension Baseline {
     }
     return strays.sorted { $0.key < $1.key }.map { path, item in
       let bytes = host.content(path) ?? []
-      let lines = String(decoding: bytes, as: UTF8.self).split(whereSeparator: \.isNewline)
+      let name = PodManifest.podName(in: bytes)
       let pod = (MemberDeclaration.staticPods + ["kube-vip"]).first {
-        lines.contains("  name: \($0)"[...]) && items[PodManifest.path(of: $0)] != nil
+        $0 == name && items[PodManifest.path(of: $0)] != nil
       }
       var defect = Defect(pod == nil ? .foreignManifest : .duplicateManifest, path, detail: pod)
       defect.digest = digest(of: item)

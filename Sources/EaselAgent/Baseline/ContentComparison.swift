@@ -1,5 +1,6 @@
 import EaselHostPlan
 import EaselModel
+import EaselYAML
 import FoundationEssentials
 
 /// Compares what data depends on in two versions of a file or an object: cluster, versions, keys and directories.
@@ -148,7 +149,7 @@ struct ContentComparison {
 }
 
 extension Mismatch {
-  /// - Parameters: as in `HostState.Item.version`. Agents before 0.3.0 have recorded none.
+  /// - Parameters: as in `HostState.Item.version`. Agents before 1.0.0 have recorded none.
   init?(program path: String, version: String?, recorded: String?) {
     let name = String(path.split(separator: "/").last ?? "")
     guard let version else {

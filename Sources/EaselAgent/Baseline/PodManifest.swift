@@ -19,6 +19,9 @@ struct PodManifest {
   /// As the host has it.
   init?(pod: String) { self.init((try? Files.read(Self.path(of: pod), limit: HostReader.copyLimit)) ?? []) }
 
+  /// The pod that the kubelet would run for a file.
+  static func podName(in bytes: [UInt8]) -> String? { JSON(yaml: bytes)?.metadata.name.string }
+
   static func path(of pod: String) -> String { "\(MemberDeclaration.manifests)/\(pod).yaml" }
 
   var image: String { container.image.orEmpty }
@@ -61,15 +64,5 @@ struct PodManifest {
     else { return nil }
     let parts = "\(outside)/\(mount.json.subPath.orEmpty)".split(separator: "/") + inside.dropFirst(mount.point.count)
     return "/" + parts.joined(separator: "/")
-  }
-}
-
-extension JSON {
-  /// The first document, as Kubernetes reads it; nil if it is malformed.
-  init?(yaml bytes: [UInt8]) {
-    guard let document = try? YAMLReader.documents(bytes: bytes, file: "", dialect: .kubernetes).first else {
-      return nil
-    }
-    self = document.root.json
   }
 }

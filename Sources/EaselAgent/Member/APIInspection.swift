@@ -42,7 +42,8 @@ struct APIInspection {
     func volumes() throws -> [Row] { listed.isEmpty ? [] : try VolumeInspection.rows(api, nodes: listed) }
     let parts =
       [nodes, definition, volumes]
-      + (includesPods ? [dns, pendingPods, objects, extensions, leases, writes, secrets, services] : [])
+      + (includesPods
+        ? [{ try dns(nodes: listed) }, pendingPods, objects, extensions, leases, writes, secrets, services] : [])
     var (rows, isComplete) = ([Row](), includesPods)
     for part in parts {
       do { rows += try part() } catch {
@@ -84,7 +85,7 @@ struct APIInspection {
     } ?? []
   }
 
-  private func dns() throws -> [Row] {
+  private func dns(nodes: [JSON]) throws -> [Row] {
     let objects = try ["Service", "Pod"].flatMap { kind in
       try api.list("/api/v1/namespaces/kube-system/\(kind.lowercased())s?labelSelector=k8s-app%3Dkube-dns").map {
         (kind, $0)
@@ -92,7 +93,7 @@ struct APIInspection {
     }
     let pods = objects.filter { $0.0 == "Pod" }.map(\.1)
     let corefile = CorefileInspection(api: api, pods: pods).defect
-    let placement = try DNSPlacement(pods: pods) { try api.list("/api/v1/nodes?resourceVersion=0") }
+    let placement = DNSPlacement(pods: pods) { nodes }
     let rows: [Row] = objects.map { kind, object in
       let container = object.status.containerStatuses.array?.first ?? .null
       return [

@@ -1,5 +1,6 @@
 import CTLS
 import EaselModel
+import EaselYAML
 
 /// Tests that kubeadm would write the definition's settings. It takes them from its ConfigMap and then applies the patches, and
 /// people can change both.
@@ -40,7 +41,7 @@ enum SettingsCheck {
   /// While this host's API server is down, kubeadm still reads it through the endpoint.
   private static func storedConfiguration(_ layout: ControlPlaneLayout) async throws -> JSON? {
     func read(_ api: APIClient) throws -> JSON? {
-      try ClusterDiscovery.document("ClusterConfiguration", in: "kubeadm-config", api)
+      try ClusterDiscovery.configuration(api)
     }
     do { return try read(layout.api()) } catch {
       guard let kubeconfig = Kubeconfig(at: APIClient.adminConfig) else { throw error }

@@ -1,6 +1,7 @@
 import CSys
 import EaselHostPlan
 import EaselModel
+import EaselYAML
 
 /// containerd and the kubelet are asked themselves whether they can load their configuration.
 extension RestartInspection {

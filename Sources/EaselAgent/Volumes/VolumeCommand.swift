@@ -16,8 +16,8 @@ package struct VolumeCommand {
     do { try OwnerRecord(state).confirm(request.fence) } catch { throw StepFailure(error) }
     try Files.write(1, Array(VolumeRequest.greeting.utf8), "standard output")
     switch request.action {
-    case .describe(let path, let time):
-      try reply(try await VolumeFolder(path).report(changedAfter: time))
+    case .describe(let path, let time, let measures):
+      try reply(try await VolumeFolder(path).report(changedAfter: time, measures: measures != false))
     case .runCommand(let claim): try reply(try await ClaimCommand(claim: claim).run())
     case .pause(let claim, let volume, let path):
       try await WorkloadPause(state: state).run(claim: claim, users: VolumeUsers(volume: volume, path: path))

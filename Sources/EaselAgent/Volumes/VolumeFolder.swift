@@ -36,7 +36,7 @@ struct VolumeFolder {
 
   // MARK: Reading
 
-  func report(changedAfter time: String?) async throws -> VolumeFolderReport {
+  func report(changedAfter time: String?, measures: Bool = true) async throws -> VolumeFolderReport {
     guard Files.status(path)?.is_directory == true else {
       throw StepFailure("VolumeMissing", "its node has no folder \(path)", retryable: false)
     }
@@ -50,7 +50,7 @@ struct VolumeFolder {
     let changed = await Subprocess.run(["find", path, "-newerct", "@\(time)", "-print", "-quit"], seconds: 3600)
     // find also fails if a file vanishes. Only a complete search shows that nothing was written.
     report.hasChanged = changed?.succeeded(.reading([])) != true || changed?.output.isEmpty == false
-    report.usedBytes = await usedBytes(seconds: 3600)
+    if measures { report.usedBytes = await usedBytes(seconds: 3600) }
     return report
   }
 

@@ -82,6 +82,8 @@ extension Invocation {
     try first?()
     let request = SubmitChanges(Changes(intents), secrets: secrets.mapValues { $0.mapValues(SentSecret.init) })
     let submissions = try locating(locate) { try site.send(request) }
+    // From here on, Ctrl-C must say that the operation continues.
+    if has("wait") { Interrupts.catchThem() }
     // The import of a built-in profile comes first. Programs get one result for each change that they have asked for.
     for (index, submission) in submissions.enumerated() {
       say(submission.message)
@@ -134,7 +136,7 @@ extension Invocation {
     // Their time begins for all of them now.
     let start = OperationFollower(
       site: site, timeoutSeconds: timeoutSeconds, stream: format.isForPrograms ? 2 : 1, aborts: aborts, isNew: true)
-    let deadline = timeoutSeconds.map { MonotonicClock.milliseconds() + Int64($0) * 1000 }
+    let deadline = start.deadline
     for reference in operations {
       var follower = start
       let (ended, snapshot) = (try follower.follow(reference), try snapshot)

@@ -31,6 +31,8 @@ struct OperationFollower {
   private let live: Bool
   /// When the waiting began.
   private let start = MonotonicClock.milliseconds()
+  /// On the monotonic clock; nil without a timeout.
+  var deadline: Int64? { timeoutSeconds.map { start + Int64($0) * 1000 } }
   /// When it was last made sure that an engine runs.
   private var engineCheckedAt: Int64
   private var hasStartedEngine = false
@@ -75,7 +77,7 @@ struct OperationFollower {
         if !isDisconnected, !Interrupts.pending { print("-- \(error.message); the operation continues, retrying --") }
         isDisconnected = true
       }
-      if let timeoutSeconds, now - start > Int64(timeoutSeconds) * 1000 {
+      if let timeoutSeconds, let deadline, now > deadline {
         throw EaselError(
           .timedOut, .timedOut, "\(reference.name) has not ended within \(timeoutSeconds) s; it continues",
           advice: "see its progress with: \(easel: "describe operation \(reference.name)")")

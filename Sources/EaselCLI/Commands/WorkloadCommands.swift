@@ -56,7 +56,7 @@ func printWorkloads(_ type: WorkloadType, named names: [String], _ invocation: I
     }
     try print(pods, ["READY", "STATUS", "RESTARTS", "AGE", "NODE", "REASON"]) {
       [
-        $0.namespace, $0.name, "\($0.readyContainers)/\($0.containerCount)", $0.status, "\($0.restarts)",
+        $0.namespace, $0.name, $0.readiness, $0.status, "\($0.restarts)",
         age($0.createdAt), $0.node, $0.isFailing(at: site.now) ? $0.reason : "",
       ]
     }

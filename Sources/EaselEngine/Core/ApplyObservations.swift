@@ -51,7 +51,7 @@ extension DecisionState {
     var seen = seen
     // A member that has never started has no name yet, only the address of its machine.
     for index in seen.etcd.indices where seen.etcd[index].name.hasPrefix("https://") {
-      let machine = machines.values.first { seen.etcd[index].name == "https://\($0.address):2380" }
+      let machine = machines.values.first { seen.etcd[index].name == etcdPeerURL(at: $0.address) }
       if let machine { seen.etcd[index].name = machine.spec.nodeName }
     }
     if cluster?.spec.has(.hosts) == true {

@@ -25,7 +25,8 @@ extension ClusterDiagnosis {
 
   /// The member keeps working over the connections that it makes itself, so nothing else shows it.
   func wrongPeerURL(of member: MemberDiagnosis, _ observed: ClusterObservation) -> Finding? {
-    let (node, expected) = (member.machine.spec.nodeName, "https://\(member.machine.address):2380")
+    let node = member.machine.spec.nodeName
+    let expected = etcdPeerURL(at: member.machine.address)
     guard cluster.status.operation == nil, member.machine.status.hasStaleAddress != true, observed.etcd.count > 1,
       let listed = member.probe?.peerURLs, !listed.split(separator: ",").contains(expected[...]),
       let id = member.member?.id

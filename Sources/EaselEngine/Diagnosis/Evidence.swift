@@ -2,12 +2,17 @@ internal import EaselClusterAPI
 package import EaselModel
 
 extension SiteSnapshot {
-  /// False also while a poll that a user has asked for is overdue. A command gives up on it after 45 seconds.
+  /// False also while a poll that a user has asked for is overdue. A command gives up on it then.
   func hasCurrentObservation(of cluster: Cluster) -> Bool {
     guard !isStale(observedAt(cluster)) else { return false }
     guard site.spec.simulation == nil, let requested = cluster.status.pollRequestedAt else { return true }
-    return cluster.status.observedAt ?? .zero > requested || now.seconds(since: requested) < 45
+    return cluster.status.observedAt ?? .zero > requested || now.seconds(since: requested) < Cluster.pollTimeoutSeconds
   }
+}
+
+extension Cluster {
+  /// How long a poll may take that a user has asked for.
+  package static let pollTimeoutSeconds = 45.0
 }
 
 extension ClusterObservation {

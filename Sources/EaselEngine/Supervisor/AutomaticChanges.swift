@@ -31,7 +31,7 @@ struct AutomaticChanges {
     for cluster in site.clusters where cluster.spec.has(.hosts) && !cluster.isWatched {
       let own = findings.entriesOf[cluster.name] ?? []
       // Admission would refuse all else, and a large rollout has a thousand of these.
-      if moved.isEmpty, [.pending, .running].contains(findings.operations[cluster.uid]?.status.phase) {
+      if moved.isEmpty, findings.operations[cluster.uid]?.status.phase.isMoving == true {
         candidates.append(release(cluster, own))
         continue
       }

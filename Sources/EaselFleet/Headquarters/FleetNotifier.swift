@@ -48,10 +48,11 @@ package struct FleetNotifier {
   /// - Returns: the deliveries that have failed; the next sync tries them again.
   func notify(_ view: FleetView, at now: Timestamp) throws -> [EaselError] {
     guard case let receivers = receivers, !receivers.isEmpty else { return [] }
-    let current = findings(of: view, at: now)
+    let statuses = view.statuses(at: now)
+    let current = findings(of: view, statuses, at: now)
     // A finding also disappears when a worse one explains it, or while an operation changes its cluster.
     let unclear = Set(
-      view.statuses(at: now).filter { [.critical, .silent, .changing].contains($0.health) }.map(\.name))
+      statuses.filter { [.critical, .silent, .changing].contains($0.health) }.map(\.name))
     let known =
       (try? InputFile.read(sentFile, limit: 1 << 30)).flatMap { try? [String: [String: Sent]](json: $0) } ?? [:]
     var all: [String: [String: Sent]] = [:]
@@ -104,7 +105,7 @@ package struct FleetNotifier {
   }
 
   /// The most urgent first.
-  private func findings(of view: FleetView, at now: Timestamp) -> [Sent] {
+  private func findings(of view: FleetView, _ statuses: [SiteStatus], at now: Timestamp) -> [Sent] {
     func entry(_ site: String?, _ cause: String, _ severity: String, _ summary: String, evidence: [String] = []) -> Sent
     {
       var spec = Alert.Spec()
@@ -126,7 +127,7 @@ package struct FleetNotifier {
       found.append(
         entry(nil, "FleetSyncFailed", "warning", "the sync at headquarters has failed", evidence: view.problems))
     }
-    for site in view.statuses(at: now) {
+    for site in statuses {
       found += site.alarms.map { cause in
         let summary =
           cause == "Silent"

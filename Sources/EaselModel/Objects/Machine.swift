@@ -190,10 +190,11 @@ extension Kind {
 extension Machine {
   /// Its phase, which reads Running only while its host and its node are.
   package func phaseWords(in site: SiteSnapshot) -> String {
+    guard status.phase == .running else { return status.phase.words }
     let nodes = site.clusters.first(spec.cluster.uid)?.status.observed?.nodes ?? []
     let isDown =
       host.flatMap { site.hosts.first($0.uid) }?.status.phase == .notReady
-      || nodes.contains { $0.name == spec.nodeName && !$0.ready }
-    return isDown && status.phase == .running ? "NotReady" : status.phase.words
+      || nodes.contains { !$0.ready && $0.name == spec.nodeName }
+    return isDown ? "NotReady" : status.phase.words
   }
 }

@@ -184,7 +184,7 @@ extension KubeadmPlan {
   /// member, and the one that responds, are never removed.
   func removeEtcdMember(_ input: NodeInput) -> [PlanStep] {
     let arguments =
-      [input.subject.nodeName, "https://\(input.subject.address):2380"] + layout.etcdctl([], commandTimeoutSeconds: 20)
+      [input.subject.nodeName, etcdPeerURL(at: input.subject.address)] + layout.etcdctl([], commandTimeoutSeconds: 20)
     return [
       PlanStep(
         "check-other-member", "Check that the member belongs to another host",

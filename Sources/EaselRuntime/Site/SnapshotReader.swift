@@ -19,11 +19,19 @@ struct SnapshotReader {
   /// Passes the whole file in pieces.
   let read: ((ArraySlice<UInt8>) throws -> Void) throws -> Void
 
+  /// Ends a read early.
+  private struct HasEnough: Error {}
+
   /// In no order.
   func forEachRevision(_ visit: (Revision) throws -> Void) throws {
     // In a snapshot the first of the two meta pages is the current one.
     var meta: Bytes = []
-    try read { meta += $0.prefix(64 - meta.count) }
+    do {
+      try read { bytes in
+        meta += bytes.prefix(64 - meta.count)
+        if meta.count == 64 { throw HasEnough() }
+      }
+    } catch is HasEnough {}
     let pageBytes = try meta.number(at: 24, bytes: 4)
     guard try meta.number(at: 16, bytes: 4) == 0xED0C_DAED, (512...1 << 20).contains(pageBytes) else {
       throw Malformed()

@@ -16,7 +16,8 @@ extension HostTask {
     let input = try TaskDefinition.confirmCopy.input(of: run.task)
     let (volume, path) = (input.transfer.volume, input.transfer.path)
     let isUnused = try await context.ask(.release(volume: volume, path: path), Bool.self)
-    let report = try await context.ask(.describe(path: path, changedAfter: input.hostTime), VolumeFolderReport.self)
+    let report = try await context.ask(
+      .describe(path: path, changedAfter: input.hostTime, measures: false), VolumeFolderReport.self)
     guard !isUnused || report.hasChanged == true else { return Completion(outcome: DurableTask.Outcome()) }
     throw DurableTask.Failure(
       code: ErrorCode.volumeNotSaved.text,

@@ -46,14 +46,11 @@ extension CheckUpgrade: HandledRequest {
         found.append(
           Problem(host: host.name, code: "ContentMissing", message: "\(what) (easel content pull \(version))"))
       }
+      let member = TaskContext.Member(
+        nodeName: machine.spec.nodeName, address: machine.address, podCIDR: machine.podCIDR, role: machine.spec.role)
       var context = TaskContext(
-        clusterName: cluster.name, clusterUID: cluster.uid, distribution: distribution.name, version: version,
-        endpoint: cluster.endpointOrDefault,
-        clusterPodCIDR: cluster.spec.network.podCIDR, serviceCIDR: cluster.spec.network.serviceCIDR,
-        member: TaskContext.Member(
-          nodeName: machine.spec.nodeName, address: machine.address, podCIDR: machine.podCIDR,
-          role: machine.spec.role), endpointAddress: machine.address)
-      context.origin = cluster.spec.origin
+        cluster, distribution: distribution.name, member: member, endpointAddress: machine.address)
+      context.version = version
       context.settings = NodeSettings(cluster.spec)
       questions.append(
         (

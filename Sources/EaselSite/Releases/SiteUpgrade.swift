@@ -15,6 +15,8 @@ package final class SiteUpgrade {
   private let directory: StateDirectory
   private var checkedAt: Int64 = 0
   private var agentsCheckedAt: Int64?
+  /// By host, when its last upgrade was requested, as far as the events were read.
+  private var agentsRequestedAt: [UID: Timestamp] = [:]
 
   package init(_ directory: StateDirectory) { self.directory = directory }
 
@@ -105,9 +107,11 @@ package final class SiteUpgrade {
     let outdated = snapshot.hostsWithOlderAgents
     let busy = snapshot.busyHosts
     for host in outdated where host.takesChanges && !busy.contains(host.uid) {
+      guard agentsRequestedAt[host.uid] ?? .zero < since else { continue }
       let last = try site.store.read { try $0.events(after: 0, object: host.uid, limit: 100_000) }.last {
         $0.reason == "Requested" && $0.operation?.hasPrefix("upgrade") == true
       }
+      agentsRequestedAt[host.uid] = last?.at
       guard last?.at ?? .zero < since else { continue }
       _ = try? site.submit([.host(.upgrade, names: [host.name])], as: Actor(name: release.actor))
     }

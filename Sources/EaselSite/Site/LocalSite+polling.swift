@@ -5,7 +5,6 @@ import EaselProcess
 
 /// Observations on request, for a user who is about to diagnose or repair.
 extension LocalSite {
-  private static let pollTimeoutSeconds = 45.0
   /// A check whose pods do not start takes this long.
   private static let checkTimeoutSeconds = 180.0
 
@@ -37,7 +36,7 @@ extension LocalSite {
     }
     guard try !wait(seconds: 10) else { return }
     onDelay()
-    guard try !wait(seconds: Self.pollTimeoutSeconds),
+    guard try !wait(seconds: Cluster.pollTimeoutSeconds),
       try snapshot().tasks.contains(where: {
         $0.scope == known.uid && $0.spec.verb == .checkCluster && !$0.status.state.isFinal
       })

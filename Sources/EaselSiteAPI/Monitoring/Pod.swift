@@ -134,3 +134,8 @@ extension JSON {
     return end.signal.int ?? 0 != 0 ? "Signal:\(end.signal.int ?? 0)" : "ExitCode:\(end.exitCode.int ?? 0)"
   }
 }
+
+extension Pod {
+  /// For example `1/2`.
+  package var readiness: String { "\(readyContainers)/\(containerCount)" }
+}

@@ -55,8 +55,6 @@ struct PodScreen: ConsoleScreen {
 }
 
 extension Pod {
-  var readiness: String { "\(readyContainers)/\(containerCount)" }
-
   /// For a row of the overview.
   var summary: String {
     tr("pod \(id): \(status == "Running" ? crashedAt == nil ? tr("not ready") : tr("keeps crashing") : status)")

@@ -50,14 +50,10 @@ extension DecisionState {
   func context(on machine: Machine) -> TaskContext? {
     guard let cluster, let distribution else { return nil }
     var context = TaskContext(
-      clusterName: cluster.name, clusterUID: cluster.uid, distribution: distribution.name,
-      version: cluster.spec.kubernetesVersion, endpoint: cluster.endpointOrDefault,
-      clusterPodCIDR: cluster.spec.network.podCIDR, networkLayer: networkLayer,
-      serviceCIDR: cluster.spec.network.serviceCIDR, member: member(machine), others: others(than: machine),
-      endpointAddress: endpointAddress(for: machine))
+      cluster, distribution: distribution.name, member: member(machine), endpointAddress: endpointAddress(for: machine))
+    context.networkLayer = networkLayer
+    context.others = others(than: machine)
     if nodeSettings != NodeSettings() { context.settings = nodeSettings }
-    context.origin = cluster.spec.origin
-    if cluster.isWatched { context.isWatched = true }
     if isAutomatic { context.isAutomatic = true }
     if isAutomatic || repair != nil && operation?.spec.verb == .repairCluster { context.keepsEdits = true }
     return context

@@ -12,7 +12,7 @@ extension KubeadmPlan {
   /// Below the data directory, which can be a file system of its own.
   func savedDirectory(_ input: EtcdInput) -> String { "/var/lib/etcd/saved-\(input.stamp)" }
   private func isMoved(_ input: EtcdInput) -> StepCheck { .exists(savedDirectory(input) + "/.moved") }
-  var peerURL: String { "https://\(member.address):2380" }
+  var peerURL: String { etcdPeerURL(at: member.address) }
 
   /// Unpacks a backup beside the running etcd, which changes nothing of the cluster.
   func stageSnapshot(_ input: SnapshotInput) -> [PlanStep] {
