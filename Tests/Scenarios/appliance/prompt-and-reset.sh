@@ -4,14 +4,16 @@
 # deadline: 60
 
 boot_entries() { mdir -b -i "$WORK/box4/disk.raw@@1M" ::EFI/Linux | grep -oE 'easel_[0-9]+\+[0-9]+' | sort | xargs; }
+has_all_boots() { equal "the boots left" "$(boot_entries)" easel_1+3; }
 is_blank() { [[ -z $(wipefs --noheadings "$1") ]]; }
 
 key=$(on box4 cat /var/lib/easel-box/recovery-key)
-entries=$(boot_entries)
+# Each boot uses one up, and gets it back only some time after the console has appeared.
+eventually "$BOOT_LIMIT" "the blessing" has_all_boots
 touch "$WORK/box4/plain"
 restart box4
 see box4 'the data of box4.*Recovery key:' "$BOOT_LIMIT"
-equal "the boots left" "$(boot_entries)" "$entries"
+has_all_boots
 answer box4 "$key"
 see box4 'needed the recovery key.*Data disks /var/lib/longhorn.*Enter log in' "$BOOT_LIMIT"
 
@@ -23,4 +25,5 @@ answer box4 box4 ""
 eventually 180 "the data disk being erased" is_blank "$WORK/box4/data.raw"
 see box4 'Data +encrypted to the TPM +Data disks /var/lib/longhorn .*Enter log in' $((2 * BOOT_LIMIT))
 equal "the files on the data disk" "$(on box4 ls /var/lib/longhorn)" lost+found
-[[ $(on box4 cat /etc/iscsi/initiatorname.iscsi) != "$name" ]]
+new_name=$(on box4 grep ^InitiatorName= /etc/iscsi/initiatorname.iscsi)
+[[ $new_name != "$name" ]]

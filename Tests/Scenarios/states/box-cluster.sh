@@ -11,6 +11,7 @@ build() {
   press box1 C-n
   see box1 'Step 2 of 5'
   type_in box1 "$CLUSTER"
+  choose_kubeadm
   for number in 3 4 5; do
     press box1 C-n
     see box1 "Step $number of 5"
@@ -24,10 +25,7 @@ build() {
   equal "the files that were sent" "$(on box1 'ls /var/lib/easel-agent/content | grep -xFf <(ls /usr/share/easel/sha256)')" ""
   equal "the files that hide the image's" "$(on box1 '/usr/lib/easel/etc-changes check && cat /run/easel-box/hidden-files')" ""
 
-  echo "$RANDOM$RANDOM" | tee "$WORK/proof" | on box1 'cat >/var/lib/proof && sync'
-  kubectl create configmap proof
-  kubectl create deployment probe --image "$(on box1 "ctr -n k8s.io images ls -q | grep -m 1 /pause:")"
-  data_survived
+  data_written
 }
 resume() {
   boxes_resumed

@@ -12,7 +12,7 @@ build() {
   press box1 u
   see box1 'shop-os@2 Kubernetes'
   press box1 C-n
-  see box1 'cannot go back' 180
+  plan_says 'cannot go back'
   confirm_plan Upgrade
   see box1 "upgrade cluster $CLUSTER Running" 120
   ends_as Succeeded

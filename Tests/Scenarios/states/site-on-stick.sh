@@ -13,6 +13,7 @@ build() {
   press box1 C-n
   see box1 'Step 2 of 5'
   type_in box1 "$CLUSTER"
+  choose_kubeadm
   press box1 C-n C-n
   see box1 'Step 4 of 5'
   press box1 Tab Down Space

@@ -25,14 +25,17 @@ menu_of() {
 
 # choose BOX PATTERN: moves down to the row, and presses Enter.
 choose() {
-  local count
-  for ((count = 0; count < 40; count++)); do
-    if screen_of "$1" | grep -qE -- "> +.? *$2"; then press "$1" Enter; return; fi
-    press "$1" Down
-    sleep 1.5
+  local row
+  see "$1" "$2" || return 1
+  until row=$(selected_row "$1") && grep -qE -- "> +.? *$2" <<<"$row"; do
+    press "$1" Down && eventually 60 "a move to the row '$2'" has_left_row "$1" "$row" || return 1
   done
-  screen_of "$1" >&2
-  fail "$1 has no row '$2'"
+  press "$1" Enter
+}
+selected_row() { screen_of "$1" | grep -F '> '; }
+has_left_row() {
+  local row
+  row=$(selected_row "$1") && [[ $row != "$2" ]]
 }
 
 # run_action BOX LABEL: finds an action in the palette, and runs it.
@@ -46,9 +49,27 @@ confirm_plan() {
   local box=${2:-box1}
   see "$box" "\(operation .*> Cancel < \[ $1 \]" 180 && press "$box" Tab && see "$box" "> $1 <" && press "$box" Enter
 }
+# plan_says PATTERN: scrolls down to it, and back.
+plan_says() { see box1 '> Cancel <' 180 && eventually 180 "'$1' in the plan" scrolls_to "$1" && press box1 Home; }
+scrolls_to() { screen_has box1 "$1" || { press box1 Down && false; }; }
+
+# In the wizard's second step. Its default is the profile edge if the forge's cache had its files.
+choose_kubeadm() { press box1 Tab End Space && see box1 '> \(\*\) kubeadm'; }
+
+# --- sticks --------------------------------------------------------------------------------------------------------------
+
+# insert_stick BOX FILE [writable]: one with the label EASEL.
+insert_stick() { vm_plug "$@" && eventually 120 "the stick appearing" on "$1" test -e /dev/disk/by-label/EASEL; }
+pull_stick() { vm_unplug "$1" && eventually 120 "the stick disappearing" on "$1" test ! -e /dev/disk/by-label/EASEL; }
+# read_stick FILE FOLDER: into a new folder.
+read_stick() { rm -rf "$2" && mkdir "$2" && mcopy -s -i "$1" '::*' "$2"; }
 
 # --- data ----------------------------------------------------------------------------------------------------------------
 
+data_written() {
+  echo "$RANDOM$RANDOM" | tee "$WORK/proof" | on box1 'cat >/var/lib/proof && sync' && kubectl create configmap proof &&
+    kubectl create deployment probe --image "$(on box1 "ctr -n k8s.io images ls -q | grep -m 1 /pause:")" && data_survived
+}
 data_survived() {
   eventually "$BOOT_LIMIT" "the API responding" kubectl get configmap proof &&
     equal "the file on the data partition" "$(on box1 cat /var/lib/proof)" "$(<"$WORK/proof")" &&

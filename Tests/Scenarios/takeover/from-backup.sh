@@ -10,15 +10,14 @@ press box2 C
 see box2 'FAILED +site' 300
 answer box2 ""
 
-vm_plug box2 "$STICK"
+insert_stick box2 "$STICK"
 menu_of box2
 press box2 t
 see box2 'From a backup on a stick'
-sleep 20
 press box2 s
 see box2 'site-.*backup' 120
 answer box2 "" wrong
-see box2 passphrase 300
+see box2 'the passphrase is wrong' 300
 press box2 C-u
 answer box2 "$PASSPHRASE"
 is_the_site
