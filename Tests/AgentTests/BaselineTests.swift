@@ -76,8 +76,8 @@ import Testing
 
   @Test func `a plan that rolls back to an edited file has not written that edit`() async throws {
     let member = try await MemberHost()
-    try member.write(MemberHost.scheduler, "name: mine")
-    for text in ["name: rejected", "name: mine"] {
+    try member.write(MemberHost.scheduler, "metadata:\n  name: mine")
+    for text in ["metadata:\n  name: rejected", "metadata:\n  name: mine"] {
       try await member.baseline().beginStep(WriteScope(.writes, [MemberHost.scheduler]))
       try member.write(MemberHost.scheduler, text)
       _ = try await member.baseline().endStep()

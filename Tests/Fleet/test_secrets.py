@@ -39,7 +39,7 @@ AT_HEADQUARTERS = {
     "remote": (["init other --signer bob"], URLS),
 }
 # They name a file whose secrets go the way of another option's, or stay with the caller.
-ELSEWHERE = {"filename", "key", "bundle", "encrypt-secrets"}
+ELSEWHERE = {"filename", "key", "bundle", "report", "encrypt-secrets"}
 RCLONE = f"""#!/bin/sh
 echo 'Failed: GET https://shop.blob.example/box?sv=1&sig={MARK}: PROPFIND https://dav.example/s/{MARK}/a' >&2
 exit 1

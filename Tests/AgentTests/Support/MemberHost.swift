@@ -20,7 +20,8 @@ final class MemberHost: Sendable {
   init() async throws {
     try await baseline().beginPlan()
     for path in MemberDeclaration.owned where path != "/etc/easel" {
-      try write(path, "  name: \(path.split(separator: "/").last!.dropLast(5))\n")
+      let header = path.hasPrefix(MemberDeclaration.manifests) ? "metadata:\n" : ""
+      try write(path, "\(header)  name: \(path.split(separator: "/").last!.dropLast(5))\n")
     }
     try write(Baseline.memberFile, "{}")
     try write("/etc/easel/member-complete", "uid")
