@@ -1,12 +1,12 @@
 #!/bin/bash
 # build-minimal.sh OUT: OUT/root is a Debian 13 with little more than systemd, sshd and sudo-rs. Its only repository is a folder with
-# the packages that a node may need.
+# the packages that a node or a site may need.
 set -euo pipefail
 out=$1
 here=$(cd "$(dirname "$0")" && pwd)
 root=$out/root
 installed=(systemd systemd-sysv dbus openssh-server sudo sudo-rs)
-offered=(iproute2 iptables iputils-ping procps conntrack)
+offered=(iproute2 iptables iputils-ping procps conntrack curl minisign)
 "$BASH" "$here/build-base.sh" "$out" trixie "${installed[@]}"
 
 mkdir -p "$root/srv/packages"
