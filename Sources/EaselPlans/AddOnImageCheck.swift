@@ -28,7 +28,7 @@ package struct AddOnImageCheck: Sendable {
     if case let absent = (missing + others).sorted(), !absent.isEmpty {
       warnings.append(
         "not in the site's content, so hosts need the registry: \(absent.joined(separator: ", ")) "
-          + "(bring them with: easel content pull --profile DIR)")
+          + "(bring them with: easel content pull --profile PROFILE)")
     }
     for layer in images.incomplete {
       let remedy = layer.content == nil ? "import it as a new version" : "apply its folder again"

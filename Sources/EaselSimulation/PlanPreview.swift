@@ -170,7 +170,7 @@ extension PlanPreview {
       lines += items.map { "  - \($0)" }
     }
     for found in sections ?? [] { section(found.title, found.lines) }
-    section("Hosts to reset (all data is lost)", losses.map { "\($0.host) (\($0.machine))" })
+    section("Hosts to reset (Kubernetes and its data are removed)", losses.map { "\($0.host) (\($0.machine))" })
     section("Edited by hand", handEdits ?? [])
     section("Settings", settings ?? [])
     section("Layers", layers.map(\.text))

@@ -96,7 +96,7 @@ import Testing
     let fresh = try await site.easel("get", "hosts")
     #expect(fresh.status == 0 && !fresh.errors.contains("note:"), "\(fresh.errors)")
     try seen(7320)
-    for words in [["get", "hosts"], ["describe", "host", "one"]] {
+    for words in [["get", "hosts"], ["describe", "host", "one"], ["status"]] {
       let old = try await site.easel(words)
       #expect(
         old.status == 0 && old.errors.contains("this data is 2h2m old, and no engine is running"), "\(old.errors)")

@@ -36,6 +36,16 @@ extension Player {
 }
 
 struct OverviewTests {
+  @Test func `without an engine, the overview does not say that all is well now`() async throws {
+    var snapshot = try await Player.withCluster().1.snapshot()
+    snapshot.site.spec.simulation = nil
+    snapshot.site.spec.automation = Site.Automation()
+    snapshot.engineRuns = false
+    snapshot.now = snapshot.now.adding(seconds: 45)
+    let pane = OverviewPanes(site: SiteView(snapshot)).attention(width: 100)
+    #expect(pane?.title.plainText.hasPrefix("No engine is running") == true)
+  }
+
   @Test(arguments: [Size(width: 80, height: 24), Player.laptop])
   func `every page has the verdict, and the selected finding keeps its colour`(size: Size) async throws {
     let (player, site) = try await Player.withSample(size: size)

@@ -86,7 +86,7 @@ struct TerminalCycleTests {
       try terminal.type(":delete edge")
       try terminal.press("Enter")
       try expect(terminal, "cannot be undone")
-      try expect(terminal, "all data is lost)  3")
+      try expect(terminal, "its data are removed)  3")
       try terminal.type("edge")
       try terminal.press("Enter", "Enter")
       try expect(terminal, "delete cluster edge")

@@ -45,6 +45,23 @@ import Testing
     #expect(SiteFindings(snapshot).hasEnded(alert.spec, in: snapshot))
   }
 
+  @Test func `a new cluster does not inherit the alerts of a deleted one of its name`() throws {
+    let site = try site()
+    site.site.world.editByHand(.runtimeSetting, on: "host-1")
+    try site.run(seconds: 600)
+    var snapshot = try site.site.snapshot()
+    var successor = try site.scene.cluster()
+    successor.metadata.createdAt = snapshot.now
+    successor.status.initializedAt = nil
+    successor.status.observed = nil
+    snapshot.clusters.put(successor)
+    var tracker = AlertTracker()
+    let before = tracker.update(SiteFindings(snapshot), in: snapshot) { _ in }.filter(\.isFiring).map(\.name)
+    snapshot.now = snapshot.now.adding(seconds: 61)
+    let after = tracker.update(SiteFindings(snapshot), in: snapshot) { _ in }.filter(\.isFiring).map(\.name)
+    #expect(!before.isEmpty && Set(after).isDisjoint(with: before))
+  }
+
   @Test func `certificates that expire have not stopped expiring`() throws {
     let site = try UnattendedSite(Scene.running(1, 0, free: 0), ["renew-certificates": "off"])
     let end = site.now.adding(seconds: 100_000)

@@ -8,7 +8,8 @@ let doctorCommand = CommandDefinition(
   summary: "Check this machine and the site: files, database, ssh, agent, content, engine, clock, terminal",
   options: [
     .value(
-      "report", "FILE", "Also write what Easel runs on and what it has done, without secrets, names or addresses",
+      "report", "FILE",
+      "Also write what Easel runs on and what it has done, without secrets, names or addresses; it replaces FILE",
       completes: .newFiles, field: FormField("Report", example: "easel-report.json"))
   ],
   formats: OutputFormat.structures

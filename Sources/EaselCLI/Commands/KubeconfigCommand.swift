@@ -1,7 +1,9 @@
 import EaselFiles
 import EaselModel
 import EaselSiteAPI
+import EaselYAML
 import FoundationEssentials
+import Glibc
 
 let kubeconfigCommand = CommandDefinition(
   name: "kubeconfig", summary: "Print a cluster's administrator kubeconfig, or a personal one",
@@ -17,7 +19,8 @@ let kubeconfigCommand = CommandDefinition(
   ],
   options: [
     .value(
-      "file", "FILE", "Write it to a file that only you can read, instead of printing it", completes: .newFiles,
+      "file", "FILE", "Write it to a file that only you can read; one with other content is kept as a copy",
+      completes: .newFiles,
       field: FormField("Save as", example: "edge.kubeconfig")),
     .value(
       "import", "FILE", "Try this kubeconfig, and store it in the place of the site's", completes: .files,
@@ -45,9 +48,27 @@ let kubeconfigCommand = CommandDefinition(
     try invocation.has("personal")
     ? personalKubeconfig(invocation) : invocation.site.send(GetKubeconfig(cluster: invocation.arguments[0])).secret.text
   guard let file = invocation.value("file") else { return Terminal.outFile(text) }
+  try keepOtherContent(of: file, besides: text)
   guard FileManager.default.createFile(atPath: file, contents: Data(text.utf8), attributes: [.posixPermissions: 0o600])
   else { throw EaselError(.failed, .fileNotWritten, "writing \(file) failed", advice: "choose another --file") }
   Terminal.out("written to \(file)")
+}
+
+/// The file may be kubectl's own, with the only credentials of other clusters. An earlier kubeconfig of the same cluster needs no copy.
+func keepOtherContent(of file: String, besides text: String) throws {
+  func names(in text: String) -> Set<String> {
+    let config = JSON(yaml: Array(text.utf8)) ?? .null
+    return Set(["clusters", "contexts", "users"].flatMap { config[$0].array ?? [] }.compactMap(\.["name"].string))
+  }
+  guard OperatorFile.isSameFile(file, file), let old = TextFile.read(file), !old.isEmpty, old != text else { return }
+  if case let known = names(in: old), !known.isEmpty, known.isSubset(of: names(in: text)) { return }
+  let copy = "\(file).before-\(Timestamp.wallClock().milliseconds)"
+  guard rename(file, copy) == 0 else {
+    throw EaselError(
+      .failed, .fileNotWritten, "\(file) has other content, and no copy of it can be kept",
+      advice: "choose another --file")
+  }
+  Terminal.err("note: \(file) had other content, which is now in \(copy)")
 }
 
 private func importKubeconfig(_ file: String, _ invocation: Invocation) throws {

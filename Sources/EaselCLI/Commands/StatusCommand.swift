@@ -27,6 +27,7 @@ let statusCommand = CommandDefinition(
         of: update, monitoring, width: Terminal.outputIsTerminal ? Terminal.width : 110, isUnicode: isUnicode,
         program: invocation.site.program))
   }
+  warnOfAge(of: Array(update.snapshot.clusters) + Array(update.snapshot.hosts), in: update.snapshot, invocation.site)
 }
 
 private struct SiteStatus: Encodable {

@@ -41,7 +41,9 @@ struct AlertTracker {
       alerts.map { ($0.spec.fingerprint, $0.status.resolvedAt ?? .zero) }, uniquingKeysWith: max)
     for (index, alert) in alerts.enumerated() where alert.isFiring {
       let key = alert.spec.fingerprint
-      guard presentSince[key] == nil, findings.hasEnded(alert.spec, in: site) else { continue }
+      let cluster = alert.spec.cluster.flatMap { site.clusters.first(named: $0) }
+      let isOfDeletedCluster = cluster.map { $0.metadata.createdAt > alert.metadata.createdAt } ?? false
+      guard presentSince[key] == nil, isOfDeletedCluster || findings.hasEnded(alert.spec, in: site) else { continue }
       let since = absentSince[key] ?? site.now
       let isFlapping = lastResolved[key] ?? .zero > alert.metadata.createdAt.adding(seconds: -Self.flappingSeconds)
       absent[key] = since

@@ -85,7 +85,7 @@ struct ChangeScenarios {
     await scale(player, ("pool0", "0"))
     let lines = player.open.lineTexts(player)
     #expect(lines.first?.hasPrefix("scale cluster edge: pool workers from 2 to 0") == true, "\(lines)")
-    let lost = try #require(lines.firstIndex { $0.hasPrefix("Hosts to reset (all data is lost)") })
+    let lost = try #require(lines.firstIndex { $0.hasPrefix("Hosts to reset (Kubernetes and its data are removed)") })
     #expect(lines[lost + 1].contains("edge-workers-1") && lines[lost + 2].contains("edge-workers-2"))
     #expect(
       lines.contains { $0.contains("sim-1") && $0.contains("edge-cp-1") }, "each host by its own machine: \(lines)")

@@ -15,6 +15,7 @@ on lab1 'apt-get -qqy install ./easel_*.deb curl >/dev/null && easel doctor'
 
 as_written 'easel host add n1 n2 n3 --site-key --install-packages --wait' --yes
 as_written 'systemctl enable --now easel-engine'
+as_written 'easel content pull --profile edge'
 as_written 'easel create cluster shop --profile edge --control-plane 3 --version v1.35 --wait' --yes
 as_written 'easel check cluster shop' | has "the ingress serves a new page"
 

@@ -27,11 +27,20 @@ struct OverviewPanes {
 
   var mayChange: Bool { surroundings?.isReadOnly == false }
 
+  /// Without an engine, nobody would notice a failure.
+  private var withoutFindings: OverviewPane {
+    let snapshot = site.snapshot
+    guard !site.isSimulated, !snapshot.engineRuns, let oldest = snapshot.clusters.compactMap(snapshot.observedAt).min()
+    else { return OverviewPane(.attention, tr("Nothing needs your attention"), style: .ok) }
+    let age = max(0, snapshot.now.seconds(since: oldest)).asDuration
+    return OverviewPane(.attention, tr("No engine is running; nothing was wrong \(age) ago"), style: .warning)
+  }
+
   func attention(width: Int) -> OverviewPane? {
     guard !site.snapshot.isGlance else { return OverviewPane(.attention, tr("Reading the hosts ...")) }
     let all = cluster.map { cluster in site.attention.filter { $0.subject == cluster.name } } ?? site.attention
     guard let worst = all.first else {
-      return cluster == nil ? OverviewPane(.attention, tr("Nothing needs your attention"), style: .ok) : nil
+      return cluster == nil ? withoutFindings : nil
     }
     let shown = all.prefix(50)
     let nameWidth = CellText.widest(of: shown.map(\.subject), least: 4, most: max(10, width - 62))

@@ -15,7 +15,10 @@ enum PlanLines {
     }
 
     if !plan.losses.isEmpty {
-      lines.append([Span(tr("Hosts to reset (all data is lost)"), .critical), Span("  \(plan.losses.count)", .muted)])
+      lines.append([
+        Span(tr("Hosts to reset (Kubernetes and its data are removed)"), .critical),
+        Span("  \(plan.losses.count)", .muted),
+      ])
       lines += plan.losses.map { [Span("  "), .padded($0.host, 14), Span(" "), Span($0.machine, .muted)] } + [[]]
     }
     list(tr("Blocked by"), plan.obstacles, .critical)
