@@ -9,7 +9,7 @@ let doctorCommand = CommandDefinition(
   options: [
     .value(
       "report", "FILE",
-      "Also write what Easel runs on and what it has done, without secrets, names or addresses; it replaces FILE",
+      "Also write what Easel runs on and what it has done, without secrets, names or addresses; it replaces an existing file",
       completes: .newFiles, field: FormField("Report", example: "easel-report.json"))
   ],
   formats: OutputFormat.structures
