@@ -44,6 +44,11 @@ package enum OperatorFile {
 
   /// Writes a file, or replaces it. It is never left half written.
   package static func replace(_ path: String, with bytes: [UInt8], mode: UInt32 = 0o644) throws {
+    // The rename would also replace a device, or a link such as /dev/stdout.
+    var status = stat()
+    if lstat(absolute(path), &status) == 0, status.st_mode & S_IFMT != S_IFREG {
+      throw EaselError(.failed, .fileNotWritten, "\(path) is not a regular file", advice: "choose another name")
+    }
     let partial = "\(absolute(path)).\(getpid()).partial"
     defer { unlink(partial) }
     try create(partial, with: bytes, mode: mode, shownAs: path)

@@ -32,6 +32,14 @@ import Testing
     #expect(text.firstMatch(of: /[0-9a-f]{2}(:[0-9a-f]{2}){5}|[0-9a-f]{32}|[0-9a-f]{8}-[0-9a-f]{4}-/) == nil)
   }
 
+  @Test func `it takes the place of no link or device, such as that of standard output`() async throws {
+    let site = try TestSite()
+    let link = site.parent + "/link"
+    try FileManager.default.createSymbolicLink(atPath: link, withDestinationPath: "target")
+    #expect(try await site.easel("doctor", "--report", link).errors.contains("is not a regular file"))
+    #expect(try FileManager.default.destinationOfSymbolicLink(atPath: link) == "target")
+  }
+
   @Test func `it is also written where there is no site`() async throws {
     let report = try JSON(try await report(of: TestSite()))
     #expect(report["hosts"]?.array.isEmpty == true && report["checks"]?.array.isEmpty == false)
