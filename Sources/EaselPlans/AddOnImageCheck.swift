@@ -6,15 +6,23 @@ package struct AddOnImageCheck: Sendable {
   package private(set) var missing: [String]
   /// Layers whose charts could not be rendered when the profile was imported.
   package private(set) var unrendered: [Profile.Layer]
+  /// Those of `fetchable(_:for:)` that the site lacks.
+  package let fetchable: [String]
   private let others: [String]
   private let images: ProfileImages
 
-  package init(_ profile: Profile, for spec: Cluster.Spec, content: ContentIndex, arch: String) {
-    images = profile.spec.images(values: spec.variables)
+  /// The images that an operation brings to the site: all but those of registries that the cluster's settings name.
+  package static func fetchable(_ profile: Profile, for spec: Cluster.Spec) -> [String] {
     let registries = Set(spec.settings.registries.map(\.host))
-    let missing = content.missing(images: images.required, arch: arch).filter {
+    return profile.spec.images(values: spec.variables).all.filter {
       !registries.contains(String($0.prefix { $0 != "/" }))
     }
+  }
+
+  package init(_ profile: Profile, for spec: Cluster.Spec, content: ContentIndex, arch: String) {
+    images = profile.spec.images(values: spec.variables)
+    fetchable = content.missing(images: Self.fetchable(profile, for: spec), arch: arch)
+    let missing = fetchable.filter(images.required.contains)
     self.missing = missing
     others = content.missing(images: images.all, arch: arch).filter { !missing.contains($0) }
     unrendered = images.incomplete.filter { $0.content != nil }
@@ -22,10 +30,13 @@ package struct AddOnImageCheck: Sendable {
 
   /// For a plan that is not refused.
   ///
-  /// - Parameter isOffline: the site may not download.
-  package func warnings(isOffline: Bool) -> [String] {
+  /// - Parameters:
+  ///   - isOffline: the site may not download.
+  ///   - isFetching: the operation fetches the images first.
+  package func warnings(isOffline: Bool, isFetching: Bool) -> [String] {
     var warnings: [String] = []
-    if case let absent = (missing + others).sorted(), !absent.isEmpty {
+    let absent = (missing + others).filter { !isFetching || !fetchable.contains($0) }.sorted()
+    if !absent.isEmpty {
       warnings.append(
         "not in the site's content, so hosts need the registry: \(absent.joined(separator: ", ")) "
           + "(bring them with: easel content pull --profile PROFILE)")

@@ -37,7 +37,20 @@ extension Preview {
     let machine = plan.hosts.lazy.compactMap { site.hosts.first(named: $0)?.status.inventory?.architecture }.first
     let check = AddOnImageCheck(
       profile, for: cluster.spec, content: content, arch: ContentIndex.architecture(of: machine))
-    return check.warnings(isOffline: site.site.spec.downloads == .forbid) + needs
+    let isFetching = plan.fetches.contains { FetchItem($0).isAddOnImages }
+    return check.warnings(isOffline: site.site.spec.downloads == .forbid, isFetching: isFetching) + needs
+  }
+
+  /// The add-ons' images that a plan fetches, in a sentence for each architecture.
+  static func addOnDownloads(_ plan: PlanPreview, of cluster: Cluster?, in site: SiteSnapshot, content: ContentIndex?)
+    -> [String]
+  {
+    guard let cluster, let content, let profile = site.profiles.composed(for: cluster.spec) else { return [] }
+    return plan.fetches.map { FetchItem($0) }.filter(\.isAddOnImages).map { item in
+      let images = AddOnImageCheck(profile, for: cluster.spec, content: content, arch: item.arch).fetchable
+      return "the add-ons' images for \(item.arch): \(images.joined(separator: ", ")); "
+        + "hosts need the registry for those that the site cannot get"
+    }
   }
 
   private static func nodes(

@@ -125,6 +125,7 @@ package enum Preview {
     plan.permanent += lostManagements(operation, in: site) + networkLimits(operation, in: after)
     let joining = plan.hosts.compactMap { site.hosts.first(named: $0) }.filter { $0.status.cluster == nil }
     let changed = after.clusters.first(operation.spec.target.uid)
+    plan.downloads = addOnDownloads(plan, of: changed, in: after, content: content)
     var warnings: [String] = joining.flatMap { host -> [String] in
       [host.duplicateMachineID(among: site.hosts), leaseWarning(host, site.site)].compactMap(\.self)
         + HostNeeds(host.status.inventory).warnings(host: host.name)

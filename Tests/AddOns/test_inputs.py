@@ -198,7 +198,7 @@ class ImageTests(UserCase):
         self.easel("site", "init")
         self.user.add_stand_ins(VERSION)
         self.easel("apply", "-f", "chart-images")
-        self.assertIn("hosts need the registry: registry.example/till:1.0", self.user.plan("chart-images", VERSION))
+        self.assertIn("images for amd64: registry.example/till:1.0", self.user.plan("chart-images", VERSION))
         self.easel("site", "set", "--downloads", "forbid")
         self.assertIn("registry.example/till:1.0", self.user.plan("chart-images", VERSION, status=3))
         self.user.write("wanted.json", self.easel("content", "wanted", "--profile", "chart-images"))

@@ -160,6 +160,41 @@ import TestServers
     #expect(try !easel("create cluster other --dry-run").contains("Downloads"))
   }
 
+  @Test func `an operation fetches the images of add-ons, and goes on without those that it cannot get`() throws {
+    let upstream = try Upstream(architectures: ["amd64"])
+    try upstream.image(ImageReference("registry.k8s.io/till:1"), ["amd64"])
+    try folder.run("mkdir -p .config/easel shop")
+    try put(".config/easel/sources.yaml", upstream.sourcesText)
+    try put(
+      "shop/profile.yaml",
+      """
+      apiVersion: easel.internal/v1
+      kind: Profile
+      metadata: {name: shop}
+      spec:
+        version: 1.0.0
+        layers:
+          - name: till
+            kind: addon
+            version: 1.0.0
+            manifests: [till.yaml]
+            images: [registry.k8s.io/till:1, registry.k8s.io/private:1]
+      """)
+    try put("shop/till.yaml", "{apiVersion: v1, kind: Namespace, metadata: {name: till}}")
+    _ = try easel("site init")
+    _ = try easel("apply -f shop --yes")
+    let create = "create cluster edge --version v1.35 --profile shop"
+    let plan = try easel("\(create) --dry-run")
+    #expect(plan.contains("images for amd64: registry.k8s.io/private:1, registry.k8s.io/till:1"), "\(plan)")
+    #expect(!plan.contains("not in the site's content"), "\(plan)")
+
+    _ = try easel("\(create) --yes")
+    defer { _ = try? easel("abort create-edge-1 --yes --wait") }
+    for _ in 0..<600 where try !easel("get operation create-edge-1").contains("Blocked") { usleep(100_000) }
+    #expect(try easel("content list").contains("till"))
+    #expect(try easel("logs create-edge-1").contains("registry.k8s.io/private:1 was not fetched"))
+  }
+
   @Test func `a pull that is killed leaves a good folder and goes on`() async throws {
     let upstream = try Upstream()
     try put("sources.yaml", upstream.sourcesText)

@@ -148,7 +148,7 @@ struct ClusterDiagnosis {
       remedies: [
         Remedy(
           easel: "content pull --image \(pull.image.shellWord)",
-          "if the name is right: fetches it; then list it in spec.settings.images, and the nodes get it with: \(easel: "apply -f FILE")"
+          "if the name is right: fetches it. The nodes get an add-on's image with: \(easel: "upgrade agent \(name)"), and another one once it is listed in spec.settings.images"
         )
       ])
   }

@@ -10,8 +10,17 @@ extension WorkflowStep {
       Stage(
         name: "fetch", title: "fetching", isDone: { state, item in state.succeeded(item: item.name, stage: "fetch") },
         act: { state, item in
-          guard FetchItem(item.name).isImages else { return .task(TaskRequest(.fetchContent, on: .site)) }
-          return .task(TaskRequest(.fetchImages, FetchImagesInput(images: state.nodeSettings.images()), on: .site))
+          let item = FetchItem(item.name)
+          guard item.isImages else { return .task(TaskRequest(.fetchContent, on: .site)) }
+          let images = item.isAddOnImages ? state.addOnImagesToFetch : state.nodeSettings.images()
+          return .task(TaskRequest(.fetchImages, FetchImagesInput(images: images), on: .site))
         })
     ])
+}
+
+extension DecisionState {
+  fileprivate var addOnImagesToFetch: [String] {
+    guard let spec = cluster?.spec, let profile = before.profile else { return [] }
+    return AddOnImageCheck.fetchable(profile, for: spec)
+  }
 }

@@ -1,7 +1,7 @@
 package import EaselModel
 
 extension TaskVerb {
-  /// Bring the images of a cluster's settings into the site's content store. Its item is a `FetchItem`.
+  /// Bring the images of a cluster's settings or add-ons into the site's content store. Its item is a `FetchItem`.
   package static let fetchImages = TaskVerb("fetch-images")
 }
 
@@ -14,7 +14,11 @@ package struct FetchImagesInput: TaskInput {
 extension FetchItem {
   package static func images(arch: String) -> FetchItem { FetchItem("images", arch: arch) }
 
-  package var isImages: Bool { self == .images(arch: arch) }
+  /// They are optional: a host pulls from its registry what the site cannot get.
+  package static func addOnImages(arch: String) -> FetchItem { FetchItem("add-on-images", arch: arch) }
+
+  package var isImages: Bool { self == .images(arch: arch) || isAddOnImages }
+  package var isAddOnImages: Bool { self == .addOnImages(arch: arch) }
 }
 
 extension ContentIndex {

@@ -41,13 +41,13 @@ struct Upstream: Sendable {
     }
   }
 
-  /// How much the `fetches` of an operation are and where they come from, a sentence each.
+  /// How much the `fetches` of an operation are and where they come from, a sentence each. The add-ons' images are left out: they
+  /// are optional, and their registries need not be reachable from here.
   ///
   /// - Parameter images: what the item of images stands for.
   /// - Throws: `SourceNotTrusted` (refused) or `DownloadFailed`: then the operation could not fetch them either.
   func downloads(_ fetches: [String], images: [String] = []) throws -> [String] {
-    try fetches.map { item in
-      let item = FetchItem(item)
+    try fetches.map { FetchItem($0) }.filter { !$0.isAddOnImages }.map { item in
       let images = item.isImages ? missing(images, arch: item.arch) : []
       let what = "\(title(of: item, images)) for \(item.arch)"
       if site.spec.simulation != nil {

@@ -30,7 +30,8 @@ extension PlanChanges: HandledRequest {
         }
         guard asksOthers else { continue }
         do {
-          plans[index].downloads = try upstream.downloads(plans[index].fetches, images: intents[index].images)
+          let sized = try upstream.downloads(plans[index].fetches, images: intents[index].images)
+          plans[index].downloads.insert(contentsOf: sized, at: 0)
           let edits = try HandEditCheck.warnings(for: plans[index], in: snapshot, directory: directory)
           plans[index].handEdits = edits.isEmpty ? nil : edits
         } catch let error as EaselError { throw indexed(index, error) }

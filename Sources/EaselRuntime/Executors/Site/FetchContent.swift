@@ -28,9 +28,16 @@ extension SiteTask {
   private static func fetch(_ item: FetchItem, images: [String] = [], in run: SiteTaskRun) async throws -> FetchResult {
     let environment = ProcessEnvironment.current()
     var pull = try Pull(item, sources: Sources(file: nil, environment: environment), environment: environment)
-    pull.images = images
-    try TrustList(state: run.directory.path).check(hosts: pull.hosts)
-    run.log("asks \(pull.hosts.joined(separator: ", "))")
+    let trust = try TrustList(state: run.directory.path)
+    if item.isAddOnImages {
+      pull.likelyImages = images
+      pull.admitsImages = { try trust.check(hosts: $0) }
+      run.log("asks for \(images.joined(separator: ", "))")
+    } else {
+      pull.images = images
+      try trust.check(hosts: pull.hosts)
+      run.log("asks \(pull.hosts.joined(separator: ", "))")
+    }
     let progress = pull.progress
     let shownAt = Mutex(Int64(0))
     pull.tick = {
@@ -51,6 +58,9 @@ extension SiteTask {
         try await onOwnThread { [pull] in try pull.run(to: folder) }
       } onCancel: {
         progress.stop()
+      }
+      for (name, reason) in (result.skipped ?? [:]).sorted(by: { $0.key < $1.key }) {
+        run.log("\(name) was not fetched: \(reason)")
       }
       return FetchResult(fetchedBytes: Quoted(result.size))
     } catch let error as EaselError where error.is(.downloadFailed, .contentDigest, .contentBusy) {

@@ -51,15 +51,15 @@ struct HostAdmission: PlatformAdmission {
   func fetches(
     for spec: Cluster.Spec, insteadOf old: Cluster.Spec?, _ cluster: Cluster?, _ profile: Profile?, _ rules: IntentRules
   ) throws -> [String]? {
-    let items = try rules.fetches(for: spec, insteadOf: old, cluster, profile)
+    var items = try rules.fetches(for: spec, insteadOf: old, cluster, profile) ?? []
     if let profile {
       let isChanged = old?.profiles != spec.profiles || old?.variables != spec.variables
       for arch in rules.architectures(for: spec, cluster).affected(by: isChanged) {
-        try rules.requireAddOnImages(of: profile, for: spec, on: arch)
+        items += try rules.addOnImageFetches(of: profile, for: spec, on: arch)
       }
     }
-    let images = try rules.imageFetches(for: spec, insteadOf: old, cluster)
-    return images.isEmpty ? items : (items ?? []) + images
+    items += try rules.imageFetches(for: spec, insteadOf: old, cluster)
+    return items.isEmpty ? nil : items
   }
 
   func prepare(_ verb: Operation.Verb, on cluster: Cluster, about machine: Machine?, _ rules: IntentRules) throws
@@ -72,10 +72,17 @@ struct HostAdmission: PlatformAdmission {
 }
 
 extension IntentRules {
-  /// Where nothing may be downloaded, hosts are taken to have no network either.
-  fileprivate func requireAddOnImages(of profile: Profile, for spec: Cluster.Spec, on arch: NeededArchitecture) throws {
-    guard let content, site.site.spec.downloads == .forbid, site.site.spec.simulation == nil else { return }
+  /// The item of the step `fetch-content` for the add-ons' images that the site lacks.
+  ///
+  /// - Throws: where nothing may be downloaded, as hosts are then taken to have no network either.
+  fileprivate func addOnImageFetches(of profile: Profile, for spec: Cluster.Spec, on arch: NeededArchitecture) throws
+    -> [String]
+  {
+    guard let content, site.site.spec.simulation == nil else { return [] }
     let check = AddOnImageCheck(profile, for: spec, content: content, arch: arch.name)
+    guard site.site.spec.downloads == .forbid else {
+      return check.fetchable.isEmpty ? [] : [FetchItem.addOnImages(arch: arch.name).description]
+    }
     if let layer = check.unrendered.first {
       throw EaselError(
         .refused, .imagesUnknown,
@@ -83,7 +90,7 @@ extension IntentRules {
         advice: "apply the profile's folder again now that the site has helm, or list them in the layer's images",
         field: "spec.profile")
     }
-    guard !check.missing.isEmpty else { return }
+    guard !check.missing.isEmpty else { return [] }
     throw EaselError(
       .refused, .contentMissing,
       "the site's content lacks \(check.missing.joined(separator: ", "))\(arch.words), and downloads are forbidden",
