@@ -12,7 +12,7 @@ struct Workflow: Sendable {
   /// What the cluster's phase is meanwhile; nil where that follows from how it stands.
   let phase: @Sendable (DecisionState) -> Cluster.Phase?
   /// What cannot be taken back, for the plan.
-  var permanent: @Sendable (Operation, Cluster?) -> [String]
+  var permanent: @Sendable (Operation, Cluster?, SiteSnapshot) -> [String]
   /// Nil for a workflow that an intent of its own starts.
   private(set) var command: WorkflowCommand?
   var steps: [WorkflowStep]
@@ -26,7 +26,7 @@ struct Workflow: Sendable {
   init(
     _ verb: Operation.Verb, changes: Changes = .nothing,
     phase: @escaping @Sendable (DecisionState) -> Cluster.Phase? = { _ in nil },
-    permanent: @escaping @Sendable (Operation, Cluster?) -> [String] = { _, _ in [] },
+    permanent: @escaping @Sendable (Operation, Cluster?, SiteSnapshot) -> [String] = { _, _, _ in [] },
     steps: [WorkflowStep]
   ) {
     (self.verb, self.changes, self.phase, self.permanent) = (verb, changes, phase, permanent)
@@ -36,7 +36,7 @@ struct Workflow: Sendable {
   /// A workflow that users start by name. Other platforms implement the same verb without declaring the command again.
   init(
     _ command: WorkflowCommand, phase: @escaping @Sendable (DecisionState) -> Cluster.Phase? = { _ in nil },
-    permanent: @escaping @Sendable (Operation, Cluster?) -> [String] = { _, _ in [] },
+    permanent: @escaping @Sendable (Operation, Cluster?, SiteSnapshot) -> [String] = { _, _, _ in [] },
     failure: @escaping @Sendable (DecisionState) -> String? = { _ in nil }, steps: [WorkflowStep]
   ) {
     self.init(command.verb, phase: phase, permanent: permanent, steps: steps)
@@ -59,7 +59,7 @@ struct Workflow: Sendable {
     self.command?.isRepair = true
   }
 
-  @Sendable static func consequences(of operation: Operation, _ cluster: Cluster?) -> [String] {
+  @Sendable static func consequences(of operation: Operation, _: Cluster?, _: SiteSnapshot) -> [String] {
     operation.spec.repair?.consequences ?? []
   }
 

@@ -11,8 +11,7 @@ package enum WorkflowIndex {
 
   /// What an operation cannot take back, in sentences.
   package static func permanent(_ operation: Operation, _ cluster: Cluster?, in site: SiteSnapshot) -> [String] {
-    let own = Platforms.of(cluster).workflow(operation.spec.verb)?.permanent(operation, cluster) ?? []
-    return own + Workflow.lostAddresses(by: operation, of: cluster, in: site)
+    Platforms.of(cluster).workflow(operation.spec.verb)?.permanent(operation, cluster, site) ?? []
   }
 
   /// Whether an abort sets the definition to what stands, and whether it cleans hosts that have not joined.

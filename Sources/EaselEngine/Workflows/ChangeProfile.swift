@@ -9,6 +9,7 @@ extension Workflow {
   /// Another version of the profile, or other values of its variables. The cluster's agent changes the add-ons.
   static let changeProfile = Workflow(
     .changeProfile, changes: .definition, phase: { _ in .running },
+    permanent: lostAddresses,
     steps: [
       .fetchContent,
       .checkCluster,
@@ -22,8 +23,8 @@ extension Workflow {
     ])
 
   /// Of the load balancers whose range changes.
-  static func lostAddresses(by operation: Operation, of cluster: Cluster?, in site: SiteSnapshot) -> [String] {
-    guard operation.spec.verb == .changeProfile else { return [] }
+  @Sendable static func lostAddresses(by operation: Operation, of cluster: Cluster?, in site: SiteSnapshot) -> [String]
+  {
     func ranges(_ spec: Cluster.Spec?) -> [AddressRange] {
       spec.flatMap { site.profiles.composed(for: $0)?.spec.addressRanges(in: $0.variables) }?.map(\.range) ?? []
     }

@@ -10,7 +10,7 @@ extension Workflow {
   static let createCluster = Workflow(
     .createCluster, changes: .members,
     phase: { $0.cluster?.status.initializedAt == nil && $0.machines.isEmpty ? .pending : .provisioning },
-    permanent: { _, cluster in
+    permanent: { _, cluster, _ in
       guard let cluster else { return [] }
       return [
         "endpoint \(cluster.endpointOrDefault)", "pod network \(cluster.spec.network.podCIDR)",

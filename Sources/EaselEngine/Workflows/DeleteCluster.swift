@@ -8,7 +8,7 @@ extension Workflow {
   /// No drains: everything goes. Workers first, so that nothing asks a control plane that is gone.
   static let deleteCluster = Workflow(
     .deleteCluster, changes: .definition, phase: { _ in .deleting },
-    permanent: { operation, _ in
+    permanent: { operation, _, _ in
       ["everything in cluster \(operation.spec.target.name) is lost, etcd and its keys included"]
     },
     steps: [

@@ -11,7 +11,7 @@ extension Workflow {
       .drainMachine, path: ["drain"], summary: "Cordon a machine's node and evict its pods", role: .operator,
       subject: .node,
       action: WorkflowAction(label: "Drain", title: "Drain {1}", confirm: "Drain")),
-    permanent: { _, _ in
+    permanent: { _, _, _ in
       [
         "bare pods, which have no controller, are deleted and do not come back; the emptyDir data of evicted pods is deleted"
       ]

@@ -9,7 +9,7 @@ extension Workflow {
   /// For a free box. It loses its identity too, so the site forgets it.
   static let factoryResetHost = Workflow(
     .factoryResetHost,
-    permanent: { operation, _ in
+    permanent: { operation, _, _ in
       [
         "all data on \(operation.spec.target.name) is lost, with its network settings and password; it needs a new invitation"
       ]

@@ -30,7 +30,7 @@ extension Workflow {
       .forgetAdopted,
     ])
 
-  @Sendable private static func leftBehind(_ operation: Operation, _ cluster: Cluster?) -> [String] {
+  @Sendable private static func leftBehind(_ operation: Operation, _ cluster: Cluster?, _: SiteSnapshot) -> [String] {
     let site = "the site no longer observes or backs up \(operation.spec.target.name); its backups stay"
     guard cluster?.isWatched == false else { return [site] }
     return [

@@ -8,7 +8,7 @@ extension Workflow {
   /// For a free host that holds what a cluster left on it.
   static let resetHost = Workflow(
     .resetHost,
-    permanent: { operation, _ in
+    permanent: { operation, _, _ in
       let name = operation.spec.target.name
       return [
         "all cluster data on \(name) is lost: etcd data, keys, containers, images, volumes below /var/lib/kubelet",

@@ -8,7 +8,7 @@ extension Workflow {
   /// Save, stage everywhere while the old version runs, control planes serially, workers in waves.
   static let upgradeCluster = Workflow(
     .upgradeCluster, changes: .definition, phase: { _ in .upgrading },
-    permanent: { _, _ in ["Kubernetes cannot be downgraded"] },
+    permanent: { _, _, _ in ["Kubernetes cannot be downgraded"] },
     steps: [
       .fetchContent,
       .checkCluster,

@@ -25,7 +25,9 @@ struct AppliancePlatform: Platform {
     return workflow
   }
 
-  @Sendable private static func pointsOfNoReturn(_ operation: Operation, _ cluster: Cluster?) -> [String] {
+  @Sendable private static func pointsOfNoReturn(_ operation: Operation, _ cluster: Cluster?, _: SiteSnapshot)
+    -> [String]
+  {
     guard let spec = cluster?.spec, let before = operation.spec.before, let image = spec.image,
       operation.spec.verb == .upgradeCluster || before.image != image
     else { return [] }

@@ -6,7 +6,7 @@ extension ClusterAPIPlatform {
   /// its full size without anyone's help.
   static let create = Workflow(
     .createCluster, changes: .members, phase: { $0.machines.isEmpty ? .pending : .provisioning },
-    permanent: { _, cluster in
+    permanent: { _, cluster, _ in
       guard let cluster, let infrastructure = cluster.spec.infrastructure else { return [] }
       return [
         "environment \(infrastructure.environment), account \(infrastructure.account)",
@@ -44,7 +44,7 @@ extension ClusterAPIPlatform {
   static let replaceMachine = Workflow(
     .replaceMachine,
     phase: { _ in .scaling },
-    permanent: { operation, _ in
+    permanent: { operation, _, _ in
       let machine = operation.spec.subject?.name ?? ""
       return ["machine \(machine) is deleted with the data on its disk; Cluster API creates another one"]
     },
@@ -69,7 +69,8 @@ extension ClusterAPIPlatform {
   /// Nothing is destroyed before the management cluster has the objects, with which it can finish.
   static let delete = Workflow(
     .deleteCluster, changes: .definition, phase: { _ in .deleting },
-    permanent: { operation, _ in ["everything in cluster \(operation.spec.target.name) is lost, with its machines"] },
+    permanent: { operation, _, _ in ["everything in cluster \(operation.spec.target.name) is lost, with its machines"]
+    },
     steps: [
       .checkDeletion,
       .pivotBack,
@@ -96,7 +97,7 @@ extension ClusterAPIPlatform {
 
   /// Another version of the profile, or other values of its variables.
   static let changeProfile = Workflow(
-    .changeProfile, phase: { _ in .running },
+    .changeProfile, phase: { _ in .running }, permanent: Workflow.lostAddresses,
     steps: [.checkChange, .handOverChangedValues]
       + [WorkflowStep.fullControlPlane, .handOverPools, .workerPools].map {
         $0.renamed($0.name) { !$0.replacedGroups.isEmpty }
