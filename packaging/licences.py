@@ -18,9 +18,10 @@ def main(*records: str) -> None:
             users.setdefault(library.copyright, set()).add(f"{library.name} {library.version}")
     sections = sorted((", ".join(sorted(names)), text) for text, names in users.items())
     # Debian's files only refer to these, and other systems do not have them.
-    referenced = {name for text in users for name in re.findall(r"common-licenses/([\w.-]*\w)", text)}
+    preface = (HERE / "copyright").read_text()
+    referenced = {name for text in [preface, *users] for name in re.findall(r"common-licenses/([\w.-]*\w)", text)}
     sections += [(str(file), file.read_text()) for file in sorted(COMMON.iterdir()) if file.name in referenced]
-    text = (HERE / "copyright").read_text() + (HERE.parent / "LICENSE").read_text()
+    text = preface + (HERE.parent / "LICENSE").read_text()
     text += "".join(f"\n==== {title} ====\n\n{body}" for title, body in sections)
     sys.stdout.buffer.write(text.encode())
 

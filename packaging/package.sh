@@ -92,6 +92,8 @@ manual() {
   mkdir -p "$1"
   cp -r --parents --no-preserve=mode README.md CHANGELOG.md SECURITY.md CONTRIBUTING.md LICENSE docs examples \
     assets/{easel-rules.yaml,kubernetes-versions.json,packs} "$1"
+  # A link into the source becomes its text.
+  find "$1" -name '*.md' -exec sed -Ei 's#\[([^][]*)\]\((\.\./)*(Tests|Sources|packaging|\.ci|Makefile)[^)]*\)#\1#g' {} +
   put 0644 "bin/$name.spdx.json" "$1/easel.spdx.json"
   put 0644 "$work/copyright" "$1/copyright"
 }
