@@ -201,7 +201,8 @@ extension PlanPreview {
     }
     lines.append("")
     if operation == nil, steps.isEmpty, obstacles.isEmpty { return lines.joined(separator: "\n") }
-    let count = "\(steps.count) step\(steps.count == 1 ? "" : "s") on \(order.count) host\(order.count == 1 ? "" : "s")"
+    let places = hosts.isEmpty ? "" : " on \(hosts.count) host\(hosts.count == 1 ? "" : "s")"
+    let count = "\(steps.count) step\(steps.count == 1 ? "" : "s")\(places)"
     if obstacles.isEmpty {
       lines.append("\(count), about \(Double(expectedSeconds).asElapsed)")
     } else {

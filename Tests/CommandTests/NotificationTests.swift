@@ -54,6 +54,24 @@ import Testing
     #expect(server.requests.map(\.path) == ["/T0KEN"])
   }
 
+  @Test func aTestNamesTheReceiverThatAcceptsBesideOneThatFails() async throws {
+    let site = try await TestSite.simulated(hosts: 1)
+    let good = try TestServer { _ in TestServer.Answer(status: 200) }
+    let bad = try TestServer { _ in TestServer.Answer(status: 403) }
+    _ = try await site.output(of: "site set --notify \(good.address)/a --notify \(bad.address)/b")
+    let test = try await site.easel("site", "test-notify")
+    #expect(test.status == 1 && test.errors.contains("accepted by \(good.address)"), "\(test.errors)")
+  }
+
+  @Test func copiesThatBeginAgainRecallTheEarlierRecoveryKey() async throws {
+    let site = try await TestSite.simulated(hosts: 1)
+    let first = try await site.easel("site", "set", "--backup-to", site.path + "-copies")
+    #expect(first.output.contains("The recovery key is") && !first.errors.contains("got earlier"))
+    _ = try await site.output(of: "site set --backup-to none")
+    let again = try await site.easel("site", "set", "--backup-to", site.path + "-copies")
+    #expect(again.errors.contains("the recovery key that you got earlier"), "\(again.errors)")
+  }
+
   @Test func onlyTheHostOfAURLIsShown() throws {
     let site = Site(metadata: Metadata(name: "site", uid: "site", createdAt: .zero))
     var random = RandomSource(seed: 1)

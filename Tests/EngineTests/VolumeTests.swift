@@ -101,6 +101,12 @@ import Testing
     let site = try scene.site.snapshot()
     let counts = site.objects[Backup.self].compactMap(site.volumeCount).map(\.text)
     #expect(counts.sorted() == ["0/1", "1/1"])
+
+    var cluster = try scene.cluster()
+    cluster.status.observed?.volumes = nil
+    try scene.site.store.write(epoch: nil) { try $0.put(cluster, expecting: nil) }
+    let withoutClaims = try scene.site.snapshot()
+    #expect(withoutClaims.objects[Backup.self].compactMap(withoutClaims.volumeCount).map(\.text) == ["1/1"])
   }
 
   @Test(arguments: [false, true])

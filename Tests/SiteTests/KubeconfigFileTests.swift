@@ -12,6 +12,7 @@ import Testing
 
   @Test(arguments: [
     (config("other"), true), (config("shop", "other"), true), ("my notes\n", true), ("{ malformed", true),
+    (config("shop") + "clusters:\n- {name: shop, cluster: {certificate-authority-data: b3RoZXI=}}\n", true),
     (config("shop", token: "old"), false), ("", false),
   ])
   func `a file is kept as a copy unless it is of the same cluster`(old: String, isKept: Bool) throws {

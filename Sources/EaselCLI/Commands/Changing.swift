@@ -77,7 +77,7 @@ extension Invocation {
       var names: [String] = []
       for case let name? in zip(planned.changes.intents, planned.plans).map({ $1.nameToType(for: $0) }) + [typedName]
       where !names.contains(name) { names.append(name) }
-      try confirm(planned.plans.count == 1 ? "Continue?" : "Continue with all \(planned.plans.count)?", typing: names)
+      try confirm(intents.count == 1 ? "Continue?" : "Continue with all \(planned.plans.count)?", typing: names)
     }
     try first?()
     let request = SubmitChanges(Changes(intents), secrets: secrets.mapValues { $0.mapValues(SentSecret.init) })

@@ -44,7 +44,7 @@ let checkCommand = CommandDefinition(
         throw invocation.usage("\(invocation.path) needs --version, for example --version v1.35")
       }
       let version =
-        try KubernetesVersion(text) ?? kubernetesVersion(invocation, for: invocation.named(Cluster.self).spec.profiles)
+        try KubernetesVersion(text) ?? kubernetesVersion(invocation, toUpgrade: invocation.named(Cluster.self))
       let checkup = try invocation.site.send(CheckUpgrade(cluster: invocation.arguments[0], version: version))
       try invocation.print(checkup) { tell(checkup) }
       if !checkup.isPossible { throw Ending(status: 3) }

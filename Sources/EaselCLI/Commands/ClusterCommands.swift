@@ -268,7 +268,7 @@ private func upgrade(_ invocation: Invocation) throws {
     }
     spec.use(try osImage(named: name, invocation))
   } else if invocation.has("version") {
-    spec.kubernetesVersion = try kubernetesVersion(invocation, for: spec.profiles)
+    spec.kubernetesVersion = try kubernetesVersion(invocation, toUpgrade: cluster)
     spec.takeUntested(of: invocation)
   }
   let intent = Intent.changeCluster(
@@ -373,6 +373,17 @@ func waitForHosts(_ count: Int, in site: SiteSession) throws {
     var follower = OperationFollower(site: site, timeoutSeconds: nil, stream: 2, isNew: false)
     _ = try follower.follow(ObjectReference(operation))
   }
+}
+
+/// The version that `--version` names for an upgrade. No source is asked about an older minor, which is refused anyway.
+func kubernetesVersion(_ invocation: Invocation, toUpgrade cluster: Cluster) throws -> KubernetesVersion {
+  if let wish = invocation.value("version").flatMap({ try? VersionWish($0) }),
+    let running = cluster.status.kubernetesVersion, wish.minor < running.minor,
+    let older = wish.exact ?? KubernetesVersion("v1.\(wish.minor).0")
+  {
+    return older
+  }
+  return try kubernetesVersion(invocation, for: cluster.spec.profiles)
 }
 
 /// The version that `--version` names; without the option, the proposal for the profiles.

@@ -220,6 +220,9 @@ private func addHosts(_ invocation: Invocation) throws {
     }
   }
   let hosts = zip(names, specs)
+  if invocation.has("install-packages"), invocation.has("dry-run") || !invocation.has("yes") {
+    invocation.say("After this plan, the packages that each host lacks are installed with its package manager.\n")
+  }
   // The hosts are touched only once all was answered.
   try invocation.perform(
     hosts.map { .addHost(name: $0, spec: $1, labels: labels) },

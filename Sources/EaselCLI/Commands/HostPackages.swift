@@ -28,8 +28,11 @@ func reportNeeds(ofNewHosts names: [String], _ invocation: Invocation) throws {
   var incomplete: [String] = []
   for name in names {
     let needs = HostNeeds(site.hosts.first(named: name)?.status.inventory)
-    for warning in needs.warnings(host: name) + [needs.report(host: name)].compactMap(\.self) {
-      Terminal.err("warning: \(warning)")
+    for warning in needs.warnings(host: name) { Terminal.err("warning: \(warning)") }
+    if invocation.has("install-packages"), needs.installation != nil {
+      Terminal.err("\(name) lacks \(needs.names.joined(separator: ", "))")
+    } else if let report = needs.report(host: name) {
+      Terminal.err("warning: \(report)")
     }
     if needs.installation != nil { incomplete.append(name) }
   }

@@ -56,12 +56,15 @@ let kubeconfigCommand = CommandDefinition(
 
 /// The file may be kubectl's own, with the only credentials of other clusters. An earlier kubeconfig of the same cluster needs no copy.
 func keepOtherContent(of file: String, besides text: String) throws {
-  func names(in text: String) -> Set<String> {
+  // Another site's cluster can have the same name, but not the same certificate authority.
+  func identities(in text: String) -> Set<String> {
     let config = JSON(yaml: Array(text.utf8)) ?? .null
-    return Set(["clusters", "contexts", "users"].flatMap { config[$0].array ?? [] }.compactMap(\.["name"].string))
+    let entries = ["clusters", "contexts", "users"].flatMap { config[$0].array ?? [] }
+    let names = entries.compactMap(\.["name"].string)
+    return Set(names + entries.compactMap { $0["cluster"]["certificate-authority-data"].string })
   }
   guard OperatorFile.isSameFile(file, file), let old = TextFile.read(file), !old.isEmpty, old != text else { return }
-  if case let known = names(in: old), !known.isEmpty, known.isSubset(of: names(in: text)) { return }
+  if case let known = identities(in: old), !known.isEmpty, known.isSubset(of: identities(in: text)) { return }
   let copy = "\(file).before-\(Timestamp.wallClock().milliseconds)"
   guard rename(file, copy) == 0 else {
     throw EaselError(

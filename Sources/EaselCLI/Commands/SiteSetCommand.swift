@@ -62,6 +62,11 @@ let siteSetCommand = CommandDefinition(
   let submissions = try invocation.site.send(SubmitChanges(Changes(intents)))
   // The console shows the new values in the words of its form.
   for submission in submissions where console == nil { Terminal.out(submission.message) }
+  if unattended?.reusesKey == true {
+    Terminal.err(
+      "note: the recovery key that you got earlier opens these copies. If it is lost, get another with: easel site set --backup-key new"
+    )
+  }
   if unattended?.needsEngine == true { Terminal.err("note: \(Site.Spec.engineAdvice)") }
 }
 
@@ -111,6 +116,8 @@ private func checkPrograms(_ invocation: Invocation) throws {
 private struct UnattendedChange {
   let intent: Intent
   let needsEngine: Bool
+  /// Copies begin again, for the key that the site already had.
+  let reusesKey: Bool
   /// Set if a key for the copies was created.
   private(set) var recoveryKey: Secret?
 
@@ -130,6 +137,7 @@ private struct UnattendedChange {
       let key = try invocation.site.send(CreateBackupKey())
       (spec.backupKey, recoveryKey) = (key.publicKey, key.recoveryKey.secret)
     }
+    reusesKey = site.spec.backupTargets == nil && spec.backupTargets != nil && spec.backupKey == site.spec.backupKey
     needsEngine = try spec.actsByItself && (site.status.needsEngine == true || !invocation.snapshot.engineRuns)
     intent = .configureSite(spec: spec, expecting: site.metadata.generation)
   }

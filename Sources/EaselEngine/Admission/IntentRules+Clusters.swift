@@ -93,7 +93,8 @@ extension IntentRules {
       {
         if operation.abortedAt != nil { throw busy(name, operation) }
         // Asked for again while it is being done: whoever waits, waits for that.
-        var joined = nothing(reference, "change", "operation \(operation.name) is already doing this")
+        var joined = nothing(
+          reference, "change", "operation \(operation.name) is already doing this, so no other is started")
         joined.submission.operation = ObjectReference(operation)
         return joined
       }

@@ -95,13 +95,12 @@ extension SiteSnapshot {
     VolumeBackup.ofVolume(volume.name, in: cluster, among: objects[VolumeBackup.self]).first
   }
 
-  /// How many volumes a backup of etcd has, and how many could be in it; nil for a cluster without volumes.
+  /// How many volumes a backup of etcd has, and how many could be in it; nil where neither it nor its cluster has any.
   package func volumeCount(of backup: Backup) -> Backup.VolumeCount? {
-    guard let cluster = backup.spec.clusterUID.flatMap({ clusters.first($0) }), !cluster.volumes.isEmpty else {
-      return nil
-    }
+    let volumes = backup.spec.clusterUID.flatMap { clusters.first($0) }?.volumes ?? []
     let saved = objects[VolumeBackup.self].filter { $0.spec.backup == backup.name }.map(\.spec.volume)
-    let expected = cluster.volumes.filter { $0.isIncluded && $0.createdAt <= backup.spec.takenAt }.map(\.name)
+    guard !volumes.isEmpty || !saved.isEmpty else { return nil }
+    let expected = volumes.filter { $0.isIncluded && $0.createdAt <= backup.spec.takenAt }.map(\.name)
     return Backup.VolumeCount(saved: Set(saved).count, all: Set(saved + expected).count)
   }
 

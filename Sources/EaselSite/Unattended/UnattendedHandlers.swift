@@ -18,15 +18,18 @@ extension TestNotifications: HandledRequest {
       throw EaselError(
         .refused, .notDelivered, "the site has no receiver", advice: "add one: \(easel: "site set --notify URL")")
     }
-    var (delivered, errors) = (0, [EaselError]())
+    var (delivered, accepting, errors) = (0, [String](), [EaselError]())
     for receiver in receivers {
       do {
         try NoticeSender(receiver, of: site, store: call.store).send([Notice(.test)], delivered: &delivered)
+        accepting.append(receiver.description)
       } catch {
         errors.append(EaselError(wrapping: error).wrapped("notifying \(receiver)"))
       }
     }
-    if let all = EaselError.all(errors) { throw all }
-    return "the test notice was accepted by \(receivers.map(\.description).joined(separator: ", "))"
+    let report = "the test notice was accepted by \(accepting.joined(separator: ", "))"
+    guard let all = EaselError.all(errors) else { return report }
+    if !accepting.isEmpty { call.say(report) }
+    throw all
   }
 }

@@ -51,7 +51,7 @@ see box1 'needs an operator.*(you are vera)'
 log_out box1
 remotely vera get hosts | contains box1
 exits 3 remotely vera host maintenance box1 on | has 'needs the role (operator)'
-is_audited 'vera +refuse'
+is_audited 'vera \(127.0.0.1\) +refuse'
 equal "the maintenance of box1" "$(maintenance)" false
 
 logs_in otto operator
@@ -67,7 +67,7 @@ log_out box1
 equal "the maintenance of box1" "$(maintenance)" true
 is_audited 'otto +maintenance +Host/box1'
 exits 3 remotely otto site set --repair off | has 'needs the role (administrator)'
-is_audited 'otto +refuse'
+is_audited 'otto \(127.0.0.1\) +refuse'
 equal "the site's repairs" "$(easel site show -o json | jq -r .spec.automation.repair)" drift
 
 logs_in admin administrator "$PASSWORD"
@@ -97,5 +97,5 @@ logs_in otto operator
 eventually "$BOOT_LIMIT" "sshd starting" on box1 true
 remotely otto get hosts | contains box1
 not remotely vera get hosts 2>&1 | contains 'Permission denied'
-is_audited 'vera +refuse'
+is_audited 'vera \(127.0.0.1\) +refuse'
 easel audit verify

@@ -15,7 +15,6 @@ on lab1 'apt-get -qqy install ./easel_*.deb curl >/dev/null && easel doctor'
 
 as_written 'easel host add n1 n2 n3 --site-key --install-packages --wait' --yes
 as_written 'systemctl enable --now easel-engine'
-as_written 'easel content pull --profile edge'
 as_written 'easel create cluster shop --profile edge --control-plane 3 --version v1.35 --wait' --yes
 as_written 'easel check cluster shop' | has "the ingress serves a new page"
 
@@ -30,6 +29,7 @@ as_written 'kubectl -n web rollout status deployment/page'
 as_written "kubectl -n web exec deployment/page -- sh -c 'echo Open today >/data/index.html'"
 eventually 30 "the page" page_reads "Open today"
 
+exits 3 on lab1 'easel upgrade cluster shop --version v1.30 --dry-run' | has "cannot be downgraded"
 as_written 'easel upgrade cluster shop --version v1.36 --wait' --yes
 as_written 'easel get clusters' | contains "Running  $SECOND"
 eventually 60 "the page after the upgrade" page_reads "Open today"

@@ -7,8 +7,8 @@ enum DeleteScreen {
   static func page(_ cluster: Cluster) -> PlanScreen {
     let preface: [[Span]] = [
       [Span(tr("Deleting \(cluster.name) cannot be undone."), .critical)],
-      [Span(tr("  Everything that runs or is stored in the cluster is lost:"))],
-      [Span(tr("  workloads, their data on these hosts, etcd, certificates, kubeconfig."))], [],
+      [Span(tr("  Its workloads, etcd, certificates and kubeconfig are lost."))],
+      [Span(tr("  Its volumes are no longer available."))], [],
     ]
     return PlanScreen(
       .deleteCluster(name: cluster.name), title: tr("Delete \(cluster.name)"), confirm: tr("Delete"), tab: .clusters,
@@ -28,7 +28,7 @@ enum ReplaceMachinePage {
       [
         Span(
           cluster.spec.has(.hosts)
-            ? tr("  Its pods move to other nodes; their data on its host is lost.")
+            ? tr("  Its pods move to other nodes; they lose their data on its host.")
             : tr("  It is drained and deleted with the data on its disk. Cluster API then creates another machine."))
       ],
       [],
@@ -42,7 +42,7 @@ enum RemoveMachinePage {
   static func page(_ machine: Machine, of cluster: String) -> PlanScreen {
     let preface: [[Span]] = [
       [Span(tr("Removing \(machine.name) from \(cluster) cannot be undone."), .critical)],
-      [Span(tr("  Its pods are evicted, their data on the host is lost, and the host is reset and free again."))], [],
+      [Span(tr("  Its pods are evicted and lose their data on the host, which is reset and free again."))], [],
     ]
     return PlanScreen(
       .removeMachine(cluster: cluster, machine: machine.name), title: tr("Remove \(machine.name)"),
