@@ -289,7 +289,7 @@ package struct ConsoleApp: Application {
   private mutating func handle(_ message: ConsoleMessage) -> [ConsoleEffect] {
     switch message {
     case .feed(let new, let isTold):
-      let isNews = stale != nil || feed?.isSame(as: new) != true
+      let (isFirst, isNews) = (feed == nil, stale != nil || feed?.isSame(as: new) != true)
       (feed, glance) = (new, nil)
       answeredAt = environment.clock()
       if new.view.details.writeError != nil { environment.isReadOnly = true }
@@ -298,9 +298,10 @@ package struct ConsoleApp: Application {
       stale = nil
       let wanted = top.wantsTicks
       if isNews { refresh() }
-      // New data may cause the screen to request more.
-      let asked = (!wanted || isNews && top is OperationDetailScreen) && top.wantsTicks ? begin(again: true) : []
-      return watchOver(new.view) + follow(isTold: isTold) + asked + returnFromRemedy()
+      // New data may cause the screen to request more. Keys that were typed ahead have opened it without a site.
+      let wantsMore = (!wanted || isNews && top is OperationDetailScreen) && top.wantsTicks
+      let begun = isFirst || wantsMore ? begin(again: !isFirst) : []
+      return watchOver(new.view) + follow(isTold: isTold) + begun + returnFromRemedy()
     case .glance(let first):
       if feed == nil { glance = first }
       return []

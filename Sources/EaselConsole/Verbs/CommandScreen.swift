@@ -130,6 +130,7 @@ struct CommandScreen: ConsoleScreen {
   private mutating func loadKnownValues(_ surroundings: Surroundings) -> [Request] {
     let subject = input.subject
     guard let runner = surroundings.environment.commandLine, knownSubject != subject ?? "" else { return [] }
+    guard surroundings.site != nil || !surroundings.environment.hasSite else { return [] }
     knownSubject = subject ?? ""
     let command = call.command
     let known = surroundings.site.map { runner.knownValues(of: command, subject: subject, in: $0.snapshot) }

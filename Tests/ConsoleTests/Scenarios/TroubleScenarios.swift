@@ -3,6 +3,7 @@ import EaselTerminal
 import Synchronization
 import Testing
 
+@testable import EaselCLI
 @testable import EaselConsole
 
 /// Things that go wrong around the console: it never ends because of them, and never pretends.
@@ -51,6 +52,19 @@ struct TroubleScenarios {
     site.fail(nil)
     await player.look()
     #expect(player.shows("upgrade-lab-2"))
+  }
+
+  @Test func `a form that is opened before the site has responded gets the current values`() async {
+    let site = FrozenSite(Fixture.site)
+    site.fail(EaselError(.failed, reported: "Locked", "the state file is locked"))
+    let player = Player(site) { $0.commandLine = EmbeddedCommandLine(site: SiteSession()) }
+    await player.user.settle()
+    await player.press(.c("8"), .c("a"))
+    await player.type("Choose what the site does automatically")
+    await player.press(.enter)
+    site.fail(nil)
+    await player.look()
+    #expect(player.screen.contains(/Wait before a repair +1h/), "\(player.screen)")
   }
 
   @Test func `keys work while the site hangs`() async {
