@@ -17,6 +17,7 @@ mformat -i "$stick" -F -v EASEL ::
 insert_stick box1 "$stick" writable
 open_site
 press box1 8
+see box1 'You are' 120
 run_action box1 'Choose what the site does automatically'
 see box1 'Wait before a repair'
 press box1 Tab Tab C-u

@@ -9,6 +9,7 @@ build() {
   vm_plug box1 "$STICK" writable
   open_site
   press box1 8
+  see box1 'You are' 120
   run_action box1 'Choose where copies of the site go'
   see box1 'Send copies to'
   type_in box1 stick:EASEL
