@@ -97,6 +97,8 @@ import Testing
     let plan = try Preview.of(restore, as: Actor(name: "operator"), in: scene.site.snapshot())
     #expect(plan.permanent.first?.hasPrefix("2h") == true && plan.obstacles == [], "\(plan.text)")
     #expect(try scene.tasks(of: scene.repair(restore)).first == "stage-snapshot h1")
+    let events = try scene.site.store.read { try $0.events(after: 0, object: nil, limit: 1000) }
+    #expect(events.contains { $0.message.hasSuffix("is Restoring") })
   }
 
   @Test func `a restore brings missing images back before it stops a control plane`() throws {

@@ -204,9 +204,9 @@ extension Operation.StepState {
 extension SiteView {
   /// The state of a cluster. A critical finding is not hidden behind the phase of an operation.
   func status(of cluster: Cluster) -> Span {
-    let hasStopped = cluster.status.operation.flatMap(operation)?.status.phase == .stopped
-    if cluster.status.phase == .failed, hasStopped { return Span(tr("Stopped"), .critical) }
-    let phrase = cluster.statusPhrase
+    let word = cluster.status.phase.word(during: cluster.status.operation.flatMap(operation))
+    if word == "Stopped" { return Span(tr("Stopped"), .critical) }
+    let phrase = word == "Restoring" ? (text: tr("Restoring"), style: .info) : cluster.statusPhrase
     let isCritical = attention.prefix { $0.severity == .critical }.contains { $0.entry?.cluster?.uid == cluster.uid }
     return Span(phrase.text, isCritical ? .critical : phrase.style)
   }

@@ -271,6 +271,7 @@ extension DecisionState {
 extension Cluster.Phase {
   /// The word that people read: a failed cluster is degraded, unless its operation has stopped.
   package func word(during operation: Operation?) -> String {
+    if self == .provisioning, operation?.spec.verb == .restoreCluster { return "Restoring" }
     guard self == .failed else { return words }
     return operation?.status.phase == .stopped ? "Stopped" : "Degraded"
   }
