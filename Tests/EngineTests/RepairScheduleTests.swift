@@ -54,6 +54,20 @@ import Testing
     #expect(try site.scene.diagnosis().healthy)
   }
 
+  @Test(arguments: [SimulatedHost.Defect.kubeletStopped, .runtimeStopped])
+  func `a repair does not wait for the only node, whose own repair is due next`(later: SimulatedHost.Defect) throws {
+    let site = try UnattendedSite(Scene.running(1))
+    site.site.checksStatus = false
+    try site.run(seconds: 300)
+    site.site.world.setDefect(.fileMissing, on: "host-1")
+    try site.run(seconds: 3540)
+    site.site.world.setDefect(later, on: "host-1")
+    try site.run(seconds: 3600)
+    let repairs = try site.site.snapshot().operations.filter { $0.spec.verb == .repairCluster }
+    #expect(repairs.map(\.status.phase) == [.succeeded, .succeeded], "\(repairs.map(\.status.message))")
+    #expect(try site.scene.diagnosis().healthy)
+  }
+
   @Test(arguments: [false, true])
   func `an outage shortens the wait only for its cause, and not beside an edit`(isEdited: Bool) throws {
     let site = try site(planes: 1)

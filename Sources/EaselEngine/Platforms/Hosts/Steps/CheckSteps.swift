@@ -32,10 +32,13 @@ extension WorkflowStep {
     let stage = Stage(
       name: name, title: "running the test pods", skip: .stage("the operation ends although pods may not work"),
       isDone: { state, item in
-        guard let check = state.checks(item, stage: name).last else { return false }
-        // The failure may be one that this operation does not address.
+        // What an automatic repair leaves for the next one may fail the check, or make it impossible.
+        let leavesFaults = state.isAutomatic && state.repair?.untouched != nil
+        guard let check = state.checks(item, stage: name).last else {
+          return leavesFaults && !state.hasOpenTask(item, name) && state.checkRequest(isRequired: isRequired) == nil
+        }
         return check.problems.isEmpty || !isRequired || state.joinedMachines.contains(where: state.isSkipped)
-          || state.isAutomatic && state.repair?.untouched != nil
+          || leavesFaults
       },
       act: { state, item in
         let retriedAt = state.lastRetry ?? .zero
