@@ -43,6 +43,7 @@ as_written 'easel repair cluster shop --wait' --yes
 as_written 'mkdir /srv/easel-copies'
 as_written 'easel site set --backup-to /srv/easel-copies' | has "The recovery key is"
 as_written 'easel backup cluster shop --wait'
+equal "the service's PrivateTmp" "$(on lab1 systemctl show --value -p PrivateTmp easel-engine)" no
 as_written 'easel get volumes' | contains shop/web/page
 
 as_written "kubectl -n web exec deployment/page -- sh -c 'echo Closed >/data/index.html'"
