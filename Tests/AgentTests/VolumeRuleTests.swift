@@ -149,4 +149,17 @@ import Testing
         "the Service inner has no port 8080", "there is no Service iner",
       ])
   }
+
+  @Test func `a backup that a target lacks is reported once, and can be found again`() {
+    let spec = VolumeBackup.Spec(
+      cluster: ObjectReference(kind: .cluster, name: "edge", uid: UID("1")), claim: "shop/db", volume: "pv", node: "n2",
+      path: "/srv/db", takenAt: .zero, mode: .running)
+    var backup = VolumeBackup(metadata: Metadata(name: "b", uid: UID("2"), createdAt: .zero), spec: spec)
+    backup.status.targets = ["/nas", "stick:A"]
+    #expect(backup.compare(with: ["/nas": ["b"], "/other": []]).isEmpty && backup.status.missingAt == nil)
+    #expect(backup.compare(with: ["stick:A": ["a"]]) == ["stick:A"] && !backup.isMissing)
+    #expect(backup.targetWords == ["/nas", "stick:A (missing)"])
+    #expect(backup.compare(with: ["/nas": []]) == ["/nas"] && backup.isMissing)
+    #expect(backup.compare(with: ["/nas": [], "stick:A": ["b"]]).isEmpty && backup.status.missingAt == ["/nas"])
+  }
 }

@@ -92,16 +92,17 @@ extension SiteSnapshot {
   }
 
   package func lastBackup(of volume: ObservedVolume, in cluster: UID) -> VolumeBackup? {
-    VolumeBackup.ofVolume(volume.name, in: cluster, among: objects[VolumeBackup.self]).first
+    VolumeBackup.ofVolume(volume.name, in: cluster, among: objects[VolumeBackup.self]).first { !$0.isMissing }
   }
 
   /// How many volumes a backup of etcd has, and how many could be in it; nil where neither it nor its cluster has any.
   package func volumeCount(of backup: Backup) -> Backup.VolumeCount? {
     let volumes = backup.spec.clusterUID.flatMap { clusters.first($0) }?.volumes ?? []
-    let saved = objects[VolumeBackup.self].filter { $0.spec.backup == backup.name }.map(\.spec.volume)
-    guard !volumes.isEmpty || !saved.isEmpty else { return nil }
+    let taken = objects[VolumeBackup.self].filter { $0.spec.backup == backup.name }
+    guard !volumes.isEmpty || !taken.isEmpty else { return nil }
+    let saved = taken.filter { !$0.isMissing }.map(\.spec.volume)
     let expected = volumes.filter { $0.isIncluded && $0.createdAt <= backup.spec.takenAt }.map(\.name)
-    return Backup.VolumeCount(saved: Set(saved).count, all: Set(saved + expected).count)
+    return Backup.VolumeCount(saved: Set(saved).count, all: Set(taken.map(\.spec.volume) + expected).count)
   }
 
   /// For a plan: `volume shop/db (1.2 GiB, last backup 3h0m ago)`.

@@ -42,6 +42,8 @@ package struct VolumeBackup: Resource {
     /// What was new to the targets, after compression.
     package var sentBytes: Int64 = 0
     package var targets: [String] = []
+    /// Those of them that lacked it when a later backup looked; nil for none.
+    package var missingAt: [String]?
     /// The site's key for copies at that time; nil if it had none.
     package var key: BackupKey?
     /// The folder in the snapshots, without symbolic links.
@@ -52,6 +54,23 @@ package struct VolumeBackup: Resource {
     package var wasChanging: Bool?
 
     package init() {}
+  }
+
+  /// Whether no target is known to have it. It stays listed, as another stick with the same label can still have it.
+  package var isMissing: Bool { status.missingAt.map { status.targets.allSatisfy($0.contains) } ?? false }
+
+  /// Its targets, for a list.
+  package var targetWords: [String] {
+    status.targets.map { status.missingAt?.contains($0) == true ? "\($0) (missing)" : $0 }
+  }
+
+  /// - Parameter found: the names of the backups at each target that was listed.
+  /// - Returns: the targets that have lost it since the last look.
+  package mutating func compare(with found: [String: Set<String>]) -> [String] {
+    let known = status.missingAt ?? []
+    let missing = status.targets.filter { found[$0].map { !$0.contains(name) } ?? known.contains($0) }
+    status.missingAt = missing.isEmpty ? nil : missing
+    return missing.filter { !known.contains($0) }
   }
 
   /// Those of one PersistentVolume, newest first.
@@ -102,7 +121,7 @@ package struct VolumeBackup: Resource {
   package static let columns: [PrintedColumn<VolumeBackup>] = [
     .name, PrintedColumn("SIZE") { backup, _ in backup.status.sizeBytes.asBytes },
     PrintedColumn("MODE") { backup, _ in backup.spec.mode.rawValue },
-    PrintedColumn("TARGETS") { backup, _ in backup.status.targets.joined(separator: ",") }, .age,
+    PrintedColumn("TARGETS") { backup, _ in backup.targetWords.joined(separator: ",") }, .age,
     PrintedColumn("SENT", wide: true) { backup, _ in backup.status.sentBytes.asBytes },
     PrintedColumn("NODE", wide: true) { backup, _ in backup.spec.node },
     PrintedColumn("BACKUP", wide: true) { backup, _ in backup.spec.backup ?? "-" },

@@ -60,8 +60,7 @@ final class VolumeSaver {
     let cleaner = RepositoryCleaner(context: context, restic: restic, cluster: input.cluster)
     for target in fullTargets { try? await cleaner.deleteUnusedData(at: target, repacks: false) }
     if input.cleansUp, !Task.isCancelled {
-      do { result.deleted = try await cleaner.deleteOutdated(besides: result.backup, at: targets + fullTargets) } catch
-      {
+      do { try await cleaner.clean(targets + fullTargets, &result) } catch {
         result.cleanUpError = error.volumeMessage
       }
     }

@@ -1,5 +1,5 @@
 #!/bin/bash
-# A target loses a file and damages another. Each is reported, and the backups after it can be restored.
+# A target loses a file, damages another, and then loses all. Each is reported, and the backups after it can be restored.
 # state: volumes
 # deadline: 15
 
@@ -20,3 +20,12 @@ dd if=/dev/urandom of="$(largest_pack)" bs=1k seek=100 count=1 conv=notrunc stat
 backup_fails 'it had damaged data'
 easel backup cluster "$CLUSTER" --wait
 is_restorable
+
+rm -r "$TARGET"/easel-*-volumes
+easel backup cluster "$CLUSTER" --wait
+diagnosed VolumeNotSaved "a target has lost data"
+diagnosis_has "of the backups that were copied there"
+easel get volumebackups | contains "(missing)"
+is_restorable
+easel backup cluster "$CLUSTER" --wait
+diagnosed ""

@@ -67,7 +67,7 @@ struct VolumeRow {
       Option(
         backup.name, tr("\(Words.age(backup.spec.takenAt, at: site.now)) ago"),
         detail:
-          "\(Words.bytes(backup.status.sizeBytes)), \(backup.spec.mode.rawValue), \(backup.status.targets.joined(separator: ", "))"
+          "\(Words.bytes(backup.status.sizeBytes)), \(backup.spec.mode.rawValue), \(backup.targetWords.joined(separator: ", "))"
       )
     }
     let field = Field(
