@@ -81,7 +81,11 @@ package final class ChildProcess: Sendable {
     pipes.closeTheirs()
     guard error == 0 else {
       pipes.closeOurs()
-      throw SystemError("start \(program)", number: error)
+      // The kernel also says that a file is missing if only its interpreter is.
+      let needed: [String] = [path, launch.directory ?? "/"]
+      let lacksInterpreter = error == ENOENT && needed.allSatisfy { access($0, X_OK) == 0 }
+      let subject = lacksInterpreter ? "the interpreter of \(program) (a script needs Unix line endings)" : program
+      throw SystemError("start \(subject)", number: error)
     }
     self.pid = pid
     input = pipes.channel(0, "standard input of \(program)")

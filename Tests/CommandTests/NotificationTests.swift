@@ -2,7 +2,9 @@ import EaselAppliance
 import EaselContent
 import EaselFiles
 import EaselModel
+import EaselProcess
 import EaselSimulation
+import Glibc
 import TestServers
 import Testing
 
@@ -61,6 +63,37 @@ import Testing
     _ = try await site.output(of: "site set --notify \(good.address)/a --notify \(bad.address)/b")
     let test = try await site.easel("site", "test-notify")
     #expect(test.status == 1 && test.errors.contains("accepted by \(good.address)"), "\(test.errors)")
+  }
+
+  @Test func aTestRunsInTheEnvironmentOfTheEngine() async throws {
+    let site = try await TestSite.simulated(hosts: 1)
+    let program = "\(site.parent)/notify"
+    _ = try Shell.sh(#"printf '#!/bin/sh\ntest -n "$SPOOL"\n' >"$1" && chmod +x "$1""#, program)
+    _ = try await site.output(of: "site set --notify \(program)")
+    try await site.eventually("the end of the engine") { site.enginePIDs().isEmpty }
+    func testAtLogin() throws -> Int32 {
+      try Shell.run(["env", "SPOOL=1", TestSite.program, "--state", site.path, "site", "test-notify"]).status
+    }
+    // The engine that this starts has the variable too.
+    #expect(try testAtLogin() == 0)
+    try await site.eventually("the end of the engine") { site.enginePIDs().isEmpty }
+
+    let service = try site.start(["engine"])
+    defer { service.signal(SIGTERM) }
+    try await site.eventually("the engine leads") {
+      try JSON(try await site.easel("engine", "status", "-o", "json").output)["running"] == .bool(true)
+    }
+    #expect(try testAtLogin() == 1)
+  }
+
+  @Test func aScriptWithTheLineEndingsOfWindowsIsNotCalledMissing() async throws {
+    let site = try await TestSite.simulated(hosts: 1)
+    let program = "\(site.parent)/notify"
+    _ = try Shell.sh(#"printf '#!/bin/sh\r\ntrue\r\n' >"$1" && chmod +x "$1""#, program)
+    let set = try await site.easel("site", "set", "--notify", program, "--backup-to", program)
+    #expect(set.errors.contains("\(program) is not a folder"), "\(set.errors)")
+    let test = try await site.easel("site", "test-notify")
+    #expect(test.status == 1 && test.errors.contains("needs Unix line endings"), "\(test.errors)")
   }
 
   @Test func copiesThatBeginAgainRecallTheEarlierRecoveryKey() async throws {

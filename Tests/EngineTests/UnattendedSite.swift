@@ -81,7 +81,7 @@ final class UnattendedSite: SupervisorExecutor {
     case .notify where !isReceiverUp: result.error = "connection refused"
     case .notify(_, let notices): (received, result.delivered) = (received + notices, notices.count)
     case .heartbeat: received.append(Notice(.heartbeat))
-    case .writeMetrics: break
+    case .writeMetrics, .test: break
     case .copy(let targets):
       copyCount += 1
       var (copy, retention) = (Site.Copy(), CopyRetention(of: snapshot.site))

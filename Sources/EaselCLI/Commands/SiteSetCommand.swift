@@ -87,7 +87,11 @@ private func handOver(_ key: Secret) throws {
 /// The engine creates no folder for copies, as its disk may not be mounted. The console offers to, and a script gets a warning.
 private func checkTargetFolders(_ invocation: Invocation) throws {
   for target in invocation.all("backup-to").compactMap({ BackupTarget($0) }) {
-    guard case .folder(let path) = target.location, !TextFile.exists(path) else { continue }
+    guard case .folder(let path) = target.location, !TextFile.exists(path + "/") else { continue }
+    if TextFile.exists(path) {
+      try warn("\(path) is not a folder, so no copy can arrive there")
+      continue
+    }
     guard Terminal.embedded != nil else {
       Terminal.err("warning: \(path) does not exist; no copy arrives there until you create or mount it")
       continue
@@ -103,12 +107,16 @@ private func checkTargetFolders(_ invocation: Invocation) throws {
 private func checkPrograms(_ invocation: Invocation) throws {
   let receivers = (invocation.all("notify") + invocation.all("heartbeat")).compactMap { Receiver($0) }
   for receiver in receivers where receiver.kind == .program && !TextFile.exists(receiver.address.text) {
-    let warning = "\(receiver) does not exist; nothing is sent to it until you install it"
-    if Terminal.embedded == nil {
-      Terminal.err("warning: \(warning)")
-    } else {
-      try confirm("\(warning). Continue?")
-    }
+    try warn("\(receiver) does not exist; nothing is sent to it until you install it")
+  }
+}
+
+/// The console asks, as a mere line would go unnoticed there.
+private func warn(_ warning: String) throws {
+  if Terminal.embedded == nil {
+    Terminal.err("warning: \(warning)")
+  } else {
+    try confirm("\(warning). Continue?")
   }
 }
 

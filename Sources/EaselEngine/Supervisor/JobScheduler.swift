@@ -45,6 +45,7 @@ struct JobScheduler {
       site.site.status.copies = copies
     // While its hosts stay silent, it has not helped.
     case .search: (found, hasFailed) = (result.found, true)
+    case .test(let number): site.site.status.lastTest = result.test ?? Site.NotificationTest(number: number)
     case .heartbeat, .writeMetrics, .syncFleet: break
     }
     var errors = site.site.status.deliveryErrors ?? [:]
@@ -63,6 +64,9 @@ struct JobScheduler {
       + [spec.metricsFile.map(SupervisorJob.writeMetrics)].compactMap(\.self)
     planned += periodic.map { ($0, time(of: $0, after: Self.repeatSeconds)) }
     planned += (spec.notify ?? []).map { notification(of: $0, site.objects[Alert.self]) }
+    if let number = site.site.status.testsRequested, number != site.site.status.lastTest?.number {
+      planned.append((.test(number: number), .zero))
+    }
     if site.site.restoredFrom == nil { planned += copy(of: site, now: now) + search(in: site) }
     if !isTemporary { planned += sync(of: site) }
     let names = Set(planned.map(\.job.name))

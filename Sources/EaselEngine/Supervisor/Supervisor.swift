@@ -134,7 +134,10 @@ package final class Supervisor {
       for alert in changed { try writer.put(alert, expecting: nil) }
       for case let alert? in notices.map(\.alert) { try writer.append(Self.event(of: alert, in: site)) }
       if site.site.status != before.site.status, var stored = try writer.object(Site.self, uid: site.site.uid) {
+        // A request can be newer than this pass.
+        let testsRequested = stored.status.testsRequested
         stored.status = site.site.status
+        stored.status.testsRequested = testsRequested
         if stored.status.simulatedNow != nil { stored.status.simulatedNow = site.now }
         try writer.put(stored, expecting: nil)
       }

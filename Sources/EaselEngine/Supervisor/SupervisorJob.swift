@@ -4,6 +4,8 @@ package import EaselModel
 package enum SupervisorJob: Sendable {
   case notify(Receiver, [Notice])
   case heartbeat(Receiver)
+  /// Send a test notice to each receiver of alerts.
+  case test(number: Int)
   case writeMetrics(String)
   case copy([BackupTarget])
   /// Look for hosts that do not respond at other addresses, and verify them there.
@@ -16,6 +18,7 @@ package enum SupervisorJob: Sendable {
     switch self {
     case .notify(let receiver, _): "notify \(receiver)"
     case .heartbeat(let receiver): "send the heartbeat to \(receiver)"
+    case .test: "send a test notice"
     case .writeMetrics: "write the metrics"
     case .copy: "copy the site"
     case .search: "search for hosts"
@@ -30,6 +33,7 @@ package enum SupervisorJob: Sendable {
     package var delivered = 0
     /// By target: the file, or the error.
     package var copies: [String: Site.Copy] = [:]
+    package var test: Site.NotificationTest?
     /// By the host's name.
     package var found: [String: Host.Spec] = [:]
 

@@ -77,6 +77,16 @@ package struct Site: Resource {
     package init() {}
   }
 
+  /// What the receivers have made of a test notice.
+  package struct NotificationTest: Codable, Sendable, Hashable {
+    /// The value of `testsRequested` that it was sent for.
+    package var number: Int
+    package var accepted: [String] = []
+    package var errors: [EaselError] = []
+
+    package init(number: Int) { self.number = number }
+  }
+
   package struct Status: ObjectStatus {
     package var conditions: [Condition]
     /// A simulated site's clock; nil on a real site, whose time is real time.
@@ -85,6 +95,9 @@ package struct Site: Resource {
     package var copies: [String: Copy]?
     /// The last error of each delivery that fails, by what it does: `notify https://example.com`.
     package var deliveryErrors: [String: String]?
+    /// Whoever wants the engine to send a test notice raises this number.
+    package var testsRequested: Int?
+    package var lastTest: NotificationTest?
     /// When the automation has tried something within the last day, by cluster and action.
     package var attempts: [String: [Timestamp]]?
     /// Since when the running engine has observed each fault that it may repair, by cluster and fault.

@@ -37,6 +37,7 @@ package final class RealSupervisorExecutor: SupervisorExecutor, Sendable {
       try NoticeSender(receiver, of: site, store: store).send(notices, delivered: &result.delivered)
     case .heartbeat(let receiver):
       try NoticeSender(receiver, of: site, store: store).send([Notice(.heartbeat)], delivered: &result.delivered)
+    case .test(let number): result.test = test(number, in: site)
     case .writeMetrics(let path):
       var measured = site
       measured.freeBytes = freeBytes
@@ -47,6 +48,20 @@ package final class RealSupervisorExecutor: SupervisorExecutor, Sendable {
     case .search(let hosts):
       if site.site.spec.simulation == nil { result.found = try HostSearch(directory: directory).find(hosts) }
     }
+  }
+
+  private func test(_ number: Int, in site: SiteSnapshot) -> Site.NotificationTest {
+    var test = Site.NotificationTest(number: number)
+    var delivered = 0
+    for receiver in site.site.spec.notify ?? [] {
+      do {
+        try NoticeSender(receiver, of: site, store: store).send([Notice(.test)], delivered: &delivered)
+        test.accepted.append(receiver.description)
+      } catch {
+        test.errors.append(EaselError(wrapping: error).wrapped("notifying \(receiver)"))
+      }
+    }
+    return test
   }
 
   package func takeResults() -> [SupervisorJob.Result] { results.withLock { exchange(&$0, with: []) } }

@@ -1,6 +1,5 @@
-import EaselEngine
-import EaselFleet
 import EaselModel
+import EaselProcess
 import EaselSiteAPI
 import EaselStore
 
@@ -11,25 +10,42 @@ extension CreateBackupKey: HandledRequest {
   }
 }
 
+/// The engine sends the notice, as it does the alerts: a service has neither the variables nor the proxy of a login.
 extension TestNotifications: HandledRequest {
+  /// Alertmanager gets two requests, and each can take 20 seconds.
+  private static let secondsPerReceiver = 45.0
+  private static let secondsToStart = 30.0
+
   func handle(_ call: Call) throws -> String {
-    let site = try call.snapshot
-    guard let receivers = site.site.spec.notify else {
+    guard let receivers = try call.snapshot.site.spec.notify else {
       throw EaselError(
         .refused, .notDelivered, "the site has no receiver", advice: "add one: \(easel: "site set --notify URL")")
     }
-    var (delivered, accepting, errors) = (0, [String](), [EaselError]())
-    for receiver in receivers {
-      do {
-        try NoticeSender(receiver, of: site, store: call.store).send([Notice(.test)], delivered: &delivered)
-        accepting.append(receiver.description)
-      } catch {
-        errors.append(EaselError(wrapping: error).wrapped("notifying \(receiver)"))
-      }
+    let number = try call.store.write(epoch: nil) { writer in
+      guard var site = try writer.objects(Site.self).first else { return 0 }
+      let number = (site.status.testsRequested ?? 0) + 1
+      site.status.testsRequested = number
+      try writer.put(site, expecting: nil)
+      return number
     }
-    let report = "the test notice was accepted by \(accepting.joined(separator: ", "))"
-    guard let all = EaselError.all(errors) else { return report }
-    if !accepting.isEmpty { call.say(report) }
+    let seconds = Self.secondsToStart + Self.secondsPerReceiver * Double(receivers.count)
+    let test = try Self.result(of: number, within: seconds, call)
+    let report = "the test notice was accepted by \(test.accepted.joined(separator: ", "))"
+    guard let all = EaselError.all(test.errors) else { return report }
+    if !test.accepted.isEmpty { call.say(report) }
     throw all
+  }
+
+  private static func result(of number: Int, within seconds: Double, _ call: Call) throws -> Site.NotificationTest {
+    let start = MonotonicClock.milliseconds()
+    try call.site.ensureEngine()
+    while Double(MonotonicClock.milliseconds() - start) < seconds * 1000 {
+      let test = try call.store.read { try $0.objects(Site.self).first?.status.lastTest }
+      if let test, test.number >= number { return test }
+      Wakeup().wait(milliseconds: 100)
+    }
+    throw EaselError(
+      .timedOut, .notDelivered, "the engine has not sent the test notice within \(seconds.asDuration)",
+      advice: "see whether it runs: \(easel: "engine status")")
   }
 }
