@@ -61,6 +61,15 @@ import Testing
     try scene.repair(findings.first?.intent)
   }
 
+  @Test func `a node that cannot report to a full etcd has no finding of its own`() throws {
+    let scene = try Scene.running(3)
+    scene.site.world.edit(cluster: try scene.cluster().uid) { $0.alarm = "NOSPACE" }
+    try scene.site.settle(seconds: 60)
+    var cluster = try scene.cluster()
+    cluster.status.observed?.nodes[2].ready = false
+    #expect(try Diagnosis(of: cluster, in: scene.site.snapshot()).findings.map(\.cause) == [.etcdNoSpace])
+  }
+
   @Test func `without a free host, the advice is one that works`() throws {
     let scene = try Scene.running(3)
     try scene.kill("h2")

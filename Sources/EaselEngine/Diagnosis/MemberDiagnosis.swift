@@ -183,6 +183,8 @@ struct MemberDiagnosis {
   }
 
   private var unreadyNode: Finding? {
+    // While etcd refuses writes, no kubelet can report.
+    guard observed.alarms.isEmpty else { return nil }
     guard observed.apiHealthy, observed.nodes.first?.observedAt == nil, !observed.nodes.isEmpty, node?.ready != true
     else { return nil }
     return repairable(
