@@ -7,22 +7,24 @@ package struct AddOnImageCheck: Sendable {
   /// Layers whose charts could not be rendered when the profile was imported.
   package private(set) var unrendered: [Profile.Layer]
   /// Those of `fetchable(_:for:)` that the site lacks.
-  package let fetchable: [String]
+  package let toFetch: [String]
   private let others: [String]
   private let images: ProfileImages
 
   /// The images that an operation brings to the site: all but those of registries that the cluster's settings name.
   package static func fetchable(_ profile: Profile, for spec: Cluster.Spec) -> [String] {
+    fetchable(profile.spec.images(values: spec.variables), for: spec)
+  }
+
+  private static func fetchable(_ images: ProfileImages, for spec: Cluster.Spec) -> [String] {
     let registries = Set(spec.settings.registries.map(\.host))
-    return profile.spec.images(values: spec.variables).all.filter {
-      !registries.contains(String($0.prefix { $0 != "/" }))
-    }
+    return images.all.filter { !registries.contains(String($0.prefix { $0 != "/" })) }
   }
 
   package init(_ profile: Profile, for spec: Cluster.Spec, content: ContentIndex, arch: String) {
     images = profile.spec.images(values: spec.variables)
-    fetchable = content.missing(images: Self.fetchable(profile, for: spec), arch: arch)
-    let missing = fetchable.filter(images.required.contains)
+    toFetch = content.missing(images: Self.fetchable(images, for: spec), arch: arch)
+    let missing = toFetch.filter(images.required.contains)
     self.missing = missing
     others = content.missing(images: images.all, arch: arch).filter { !missing.contains($0) }
     unrendered = images.incomplete.filter { $0.content != nil }
@@ -35,7 +37,7 @@ package struct AddOnImageCheck: Sendable {
   ///   - isFetching: the operation fetches the images first.
   package func warnings(isOffline: Bool, isFetching: Bool) -> [String] {
     var warnings: [String] = []
-    let absent = (missing + others).filter { !isFetching || !fetchable.contains($0) }.sorted()
+    let absent = (missing + others).filter { !isFetching || !toFetch.contains($0) }.sorted()
     if !absent.isEmpty {
       warnings.append(
         "not in the site's content, so hosts need the registry: \(absent.joined(separator: ", ")) "

@@ -47,7 +47,7 @@ extension Preview {
   {
     guard let cluster, let content, let profile = site.profiles.composed(for: cluster.spec) else { return [] }
     return plan.fetches.map { FetchItem($0) }.filter(\.isAddOnImages).map { item in
-      let images = AddOnImageCheck(profile, for: cluster.spec, content: content, arch: item.arch).fetchable
+      let images = AddOnImageCheck(profile, for: cluster.spec, content: content, arch: item.arch).toFetch
       return "the add-ons' images for \(item.arch): \(images.joined(separator: ", ")); "
         + "hosts need the registry for those that the site cannot get"
     }

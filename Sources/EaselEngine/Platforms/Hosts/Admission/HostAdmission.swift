@@ -81,7 +81,7 @@ extension IntentRules {
     guard let content, site.site.spec.simulation == nil else { return [] }
     let check = AddOnImageCheck(profile, for: spec, content: content, arch: arch.name)
     guard site.site.spec.downloads == .forbid else {
-      return check.fetchable.isEmpty ? [] : [FetchItem.addOnImages(arch: arch.name).description]
+      return check.toFetch.isEmpty ? [] : [FetchItem.addOnImages(arch: arch.name).description]
     }
     if let layer = check.unrendered.first {
       throw EaselError(
