@@ -5,7 +5,8 @@
 # deadline: 20
 
 on lab2 kubeadm certs renew all
-diagnosed "CertificatesExpiring CertificatesExpiring" "kube-scheduler on lab2 still uses its old certificate"
+diagnosed "CertificatesExpiring CertificatesExpiring" "kube-controller-manager on lab2 still uses its old certificate"
+diagnosis_has "kube-scheduler on lab2 still uses its old certificate"
 on lab2 "pkill -f '^kube-scheduler|^kube-controller-manager'"
 healthy
 

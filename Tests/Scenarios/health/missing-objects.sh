@@ -20,6 +20,5 @@ healthy
 
 for host in lab1 lab2 lab3; do on "$host" 'ctr -n k8s.io images ls -q | grep ^easel.dev/ | xargs ctr -n k8s.io images rm'; done
 kubectl -n easel-system delete pods --all
-diagnosed AgentDown
-repaired_by upgrade agent "$CLUSTER"
-healthy
+diagnosed "Missing Missing Missing AgentDown" "is missing on lab1"
+repaired
