@@ -27,6 +27,8 @@ runs_again 90
 backup_ends
 
 paused_for_backup
+# An engine that saw the agent's end would fail the backup.
+easel_processes engine | xargs kill -STOP
 on lab2 'pkill -KILL -f "easel-agent volumes$"'
 kill_easel engine
 runs_again 90
