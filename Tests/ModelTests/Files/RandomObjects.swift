@@ -89,6 +89,7 @@ final class RandomDecoder: Decoder {
     case is DurableTask.Target.Type:
       return pick([DurableTask.Target.host(reference()), .kubernetes(reference()), .site])
     case is DurableTask.State.Type: return pick([DurableTask.State.pending, .unknown])
+    case is EaselError.Type: return EaselError(pick([.failed, .timedOut]), reported: string(), string())
     case is TaskVerb.Type: return TaskVerb(pick(["drain", "reset"]))
     default: return nil
     }
