@@ -12,7 +12,7 @@ kubelet_is() { equal "the kubelet of $1" "$(on "$1" '/proc/$(systemctl show -P M
 
 DROP_IN=/etc/systemd/system/kubelet.service.d/30-memory.conf
 for host in lab1 lab2 lab3 lab4; do
-  on $host "mkdir -p ${DROP_IN%/*} && printf '[Service]\nEnvironment=GOGC=77\n' >$DROP_IN && systemctl daemon-reload"
+  on $host "mkdir -p ${DROP_IN%/*} && printf '[Service]\nEnvironment=GOGC=77\n' >$DROP_IN && systemctl daemon-reload && systemctl restart kubelet"
 done
 admin label node lab4 topology.kubernetes.io/zone=b
 watched
