@@ -38,10 +38,15 @@ extension TestNotifications: HandledRequest {
 
   private static func result(of number: Int, within seconds: Double, _ call: Call) throws -> Site.NotificationTest {
     let start = MonotonicClock.milliseconds()
-    try call.site.ensureEngine()
+    var engineCheckedAt: Int64?
     while Double(MonotonicClock.milliseconds() - start) < seconds * 1000 {
       let test = try call.store.read { try $0.objects(Site.self).first?.status.lastTest }
       if let test, test.number >= number { return test }
+      // The engine may be killed meanwhile.
+      if engineCheckedAt.map({ MonotonicClock.milliseconds() - $0 > 5000 }) ?? true {
+        try call.site.ensureEngine()
+        engineCheckedAt = MonotonicClock.milliseconds()
+      }
       Wakeup().wait(milliseconds: 100)
     }
     throw EaselError(
