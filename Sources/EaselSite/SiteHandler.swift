@@ -16,8 +16,8 @@ package final class SiteHandler: SiteClient {
   struct Session {
     var site: LocalSite?
     var monitor: SiteMonitor?
-    var viewerLock: ViewerLock?
-    var viewed: (cluster: UID, lock: ViewerLock?)?
+    var viewerLock: PresenceLock?
+    var viewed: (cluster: UID, lock: PresenceLock?)?
     var polledAt: [String: Int64] = [:]
     var versions: (key: [Int64], stored: StoredVersions)?
   }
@@ -84,7 +84,7 @@ package final class SiteHandler: SiteClient {
       let starter = EngineStarter(
         directory: directory, program: engineProgram, options: options.isConsole ? ["--pace", "20"] : [])
       let site = LocalSite(directory: directory, store: store, starter: starter)
-      (session.site, session.viewerLock) = (site, options.isConsole ? ViewerLock(directory) : nil)
+      (session.site, session.viewerLock) = (site, options.isConsole ? PresenceLock(.viewer, in: directory) : nil)
       return site
     }
   }

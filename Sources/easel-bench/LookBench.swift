@@ -61,7 +61,7 @@ enum LookBench {
 
   /// The node of all clusters fails at once.
   private static func measureFailure(_ client: KubeClient, _ gate: LocalSite, _ report: inout Report) throws {
-    let viewer = ViewerLock(gate.directory, cluster: UID("c0"))
+    let viewer = PresenceLock(.viewerOfCluster(UID("c0")), in: gate.directory)
     defer { withExtendedLifetime(viewer) {} }
     sleep(5)
     let start = monotonicSeconds()

@@ -12,15 +12,15 @@ import Testing
     let site = try TestSite()
     let directory = StateDirectory(given: site.path)
     mkdir(site.path, 0o700)
-    #expect(!ViewerLock.isHeld(directory))
-    var first = ViewerLock(directory)
-    var second = ViewerLock(directory)
+    #expect(!PresenceLock.isHeld(by: .viewer, in: directory))
+    var first = PresenceLock(.viewer, in: directory)
+    var second = PresenceLock(.viewer, in: directory)
     #expect(first != nil && second != nil)
-    #expect(ViewerLock.isHeld(directory))
+    #expect(PresenceLock.isHeld(by: .viewer, in: directory))
     first = nil
-    #expect(ViewerLock.isHeld(directory))
+    #expect(PresenceLock.isHeld(by: .viewer, in: directory))
     second = nil
-    #expect(!ViewerLock.isHeld(directory))
+    #expect(!PresenceLock.isHeld(by: .viewer, in: directory))
   }
 
   @Test(.timeLimit(.minutes(15)))
@@ -28,7 +28,7 @@ import Testing
     let site = try TestSite()
     let made = try await site.easel("site", "init", "--name", "real")
     try #require(made.status == 0, "\(made.errors)")
-    var watch = ViewerLock(StateDirectory(given: site.path))
+    var watch = PresenceLock(.viewer, in: StateDirectory(given: site.path))
     #expect(watch != nil)
     let engine = try site.start(["engine", "--until-idle"])
     try await site.eventually("the engine leads") {
@@ -41,6 +41,25 @@ import Testing
     }
     watch = nil
     #expect(try await TestSite.end(of: engine).status == 0)
+  }
+
+  @Test(.timeLimit(.minutes(15)))
+  func `a service that is started beside an open console takes over`() async throws {
+    let site = try TestSite()
+    try await site.output(of: "site init --name real")
+    let watch = PresenceLock(.viewer, in: StateDirectory(given: site.path))
+    defer { withExtendedLifetime(watch) {} }
+    func leads() async throws -> Bool {
+      try JSON(try await site.easel("engine", "status", "-o", "json").output)["running"] == .bool(true)
+    }
+    let temporary = try site.start(["engine", "--until-idle"])
+    try await site.eventually("the first engine leads") { try await leads() }
+
+    let service = try site.start(["engine"])
+    defer { service.signal(SIGTERM) }
+    try await site.eventually("only the service is left") { site.enginePIDs() == [service.pid] }
+    #expect(try await TestSite.end(of: temporary).status == 0)
+    try await site.eventually("the service leads") { try await leads() }
   }
 
   /// What an engine saw last stays written until another one looks. This machine's agent is the site's own child here, which works

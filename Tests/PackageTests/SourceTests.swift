@@ -20,7 +20,7 @@ import Testing
 
   /// A lock that is only closed lives on in a child process that is being started, and refuses the next holder.
   @Test func `only the types of locks lock a file, and they unlock it`() throws {
-    let locks = ["/FileLock.swift", "/EngineLock.swift", "/ViewerLock.swift", "/StoreFolder.swift"]
+    let locks = ["/FileLock.swift", "/EngineLock.swift", "/PresenceLock.swift", "/StoreFolder.swift"]
     for file in Checkout.files(below: "Sources", ending: ".swift") {
       let lines = try Checkout.text(file).split(separator: "\n").filter { !$0.contains("///") }
       guard lines.contains(where: { $0.contains("csys_lock_file(") || $0.contains("flock(") }) else { continue }

@@ -8,15 +8,22 @@ package final class Supervisor {
   private let store: any SiteStore
   private let executor: any SupervisorExecutor
   private let isTemporary: Bool
+  private let hasStandby: () -> Bool
   private var alerts = AlertTracker()
   private var jobs = JobScheduler()
   private var startedAt: Timestamp?
   private var last: (at: Timestamp, version: Int64)?
   private var changesDeadline: Timestamp?
 
-  /// - Parameter isTemporary: whether its engine ends when it is idle.
-  package init(loop: EngineLoop, store: any SiteStore, executor: any SupervisorExecutor, isTemporary: Bool = false) {
-    (self.loop, self.store, self.executor, self.isTemporary) = (loop, store, executor, isTemporary)
+  /// - Parameters:
+  ///   - isTemporary: whether its engine ends when it is idle.
+  ///   - hasStandby: whether an engine that stays will then take over.
+  package init(
+    loop: EngineLoop, store: any SiteStore, executor: any SupervisorExecutor, isTemporary: Bool = false,
+    hasStandby: @escaping () -> Bool = { false }
+  ) {
+    (self.loop, self.store, self.executor) = (loop, store, executor)
+    (self.isTemporary, self.hasStandby) = (isTemporary, hasStandby)
   }
 
   /// When it has something to decide, in the site's time. A real site is also evaluated without news, as findings depend on the time.
@@ -65,7 +72,7 @@ package final class Supervisor {
       if hasGap { site.site.status.faultsSince = nil }
       site.site.status.faultsSince = Self.faultTimes(findings, in: site).nilIfEmpty
       let relies = site.site.spec.actsByItself || site.membership != nil && site.site.spec.simulation == nil
-      site.site.status.needsEngine = isTemporary && relies && !site.clusters.isEmpty ? true : nil
+      site.site.status.needsEngine = isTemporary && relies && !site.clusters.isEmpty && !hasStandby() ? true : nil
       let kept = try alerts.update(findings, in: site) { try executor.redact(&$0, in: before) }
       // Sorting thousands of alerts again would be most of a pass.
       let known = site.objects[Alert.self]

@@ -3,7 +3,7 @@ import EaselModel
 
 /// How an engine process behaves.
 package struct EngineOptions: Sendable {
-  /// End when no operation can go on and nobody holds a `ViewerLock` on the site.
+  /// End when no operation can go on and nobody looks at the site, or an engine without this option stands by.
   package var untilIdle = false
   /// Write the reasons of every decision to the log.
   package var verbose = false

@@ -12,6 +12,8 @@ package final class EngineProcess {
   private let leadership: Leadership
   /// The database that was opened; nil of a site in memory.
   private let database: FileIdentity?
+  /// Held while this process waits for the lease, unless it would exit when it is idle.
+  private var standby: PresenceLock?
   private var spacePause = EngineProcess.firstPause
   private static let firstPause: Int64 = 250
   /// What this process has done while it led.
@@ -65,12 +67,14 @@ package final class EngineProcess {
         if !isRenewed { log.write("waiting: \(other.holder) leads under epoch \(other.epoch)") }
         seen = other
       }
+      if !options.untilIdle, standby == nil { standby = PresenceLock(.standby, in: directory) }
       Wakeup().wait(milliseconds: 100)
     }
   }
 
   /// - Returns: whether the process is to end.
   private func lead(until stop: () -> Bool) throws -> Bool {
+    standby = nil
     let epoch = leadership.epoch ?? 0
     log.write("leads under epoch \(epoch)")
     EngineEnd.forget(in: directory)

@@ -44,7 +44,9 @@ final class EngineRun {
       delegate: Duties(
         leadership: leadership, store: store, directory: directory, log: log, isVerbose: options.verbose))
     supervisor = options.supervisor.map { [loop] in
-      Supervisor(loop: loop, store: store, executor: $0(store), isTemporary: options.untilIdle)
+      Supervisor(loop: loop, store: store, executor: $0(store), isTemporary: options.untilIdle) {
+        PresenceLock.isHeld(by: .standby, in: directory)
+      }
     }
     let open = try loop.recover()
     if open > 0 { log.write("checking \(open) tasks of an earlier leader") }
@@ -73,8 +75,11 @@ final class EngineRun {
     return try pruning.prune(store, of: site, epoch: loop.epoch, at: executor.now, in: directory)
   }
 
-  /// Whether somebody looks at what this engine observes. A simulated site does not change by itself.
-  private var isWatched: Bool { loop.state.site?.spec.simulation == nil && ViewerLock.isHeld(directory) }
+  /// Whether somebody looks at what only this engine would observe. A simulated site does not change by itself.
+  private var isWatched: Bool {
+    loop.state.site?.spec.simulation == nil && PresenceLock.isHeld(by: .viewer, in: directory)
+      && !PresenceLock.isHeld(by: .standby, in: directory)
+  }
 
   /// Whether no open operation can go on: each waits for the operator, or nothing has moved for a long time.
   private var isIdle: Bool {

@@ -16,7 +16,7 @@ package enum SiteBackup {
     // The data of volumes, on a site without a target. It can be larger than any medium for one file.
     "volumes",
     // They belong to this machine and its processes.
-    "engine.lock", "watch.lock", "known_hosts.lock", "viewed", "ssh", "local-agent", "lost+found",
+    "engine.lock", "standby.lock", "watch.lock", "known_hosts.lock", "viewed", "ssh", "local-agent", "lost+found",
     // The engine derives them from the site; they contain this directory's path.
     "gateway/*.lock", "gateway/*.keys", "gateway/host_key", "gateway/sshd*",
     // Work in progress.

@@ -67,7 +67,7 @@ extension Ping: HandledRequest {
     let cluster = try viewing.flatMap { uid in try call.store.read { try $0.object(Cluster.self, uid: uid) } }?.uid
     call.handler.session.withLock { session in
       guard session.viewed?.cluster != cluster else { return }
-      session.viewed = cluster.map { ($0, ViewerLock(call.directory, cluster: $0)) }
+      session.viewed = cluster.map { ($0, PresenceLock(.viewerOfCluster($0), in: call.directory)) }
     }
     return try call.store.latestVersion()
   }

@@ -116,7 +116,7 @@ final class ClusterPollers: Sendable {
 
   private func watchScreens() async {
     while (try? await Task.sleep(for: .seconds(1))) != nil {
-      let shown = ViewerLock.clusters(in: directory)
+      let shown = PresenceLock.clusters(in: directory)
       state.withLock { state in
         for uid in shown.subtracting(state.onScreen) { pollNow(uid, &state) }
         state.onScreen = shown
