@@ -83,11 +83,21 @@ extension Preview {
     ]
   }
 
-  /// Says so if a control plane leaves an adopted cluster, as Easel does not know where its endpoint leads.
+  /// Says so if a control plane leaves while something outside the cluster may lead to its address.
   static func endpointWarnings(_ operation: Operation, from site: SiteSnapshot, to after: SiteSnapshot) -> [String] {
-    guard let cluster = after.clusters.first(operation.spec.target.uid), cluster.spec.origin != nil, !cluster.isWatched
-    else { return [] }
+    guard let cluster = after.clusters.first(operation.spec.target.uid), !cluster.isWatched else { return [] }
     let leaving = site.machines.of(cluster.uid).filter { $0.isControlPlane && after.machines.first($0.uid) == nil }
+    guard cluster.spec.origin != nil else {
+      let remaining = after.machines.of(cluster.uid).filter(\.isControlPlane).map(\.address)
+      let gone = leaving.map(\.address).filter { !$0.isEmpty && !remaining.contains($0) }
+      let namesOneHost =
+        cluster.spec.has(.hosts) && cluster.endpointIsMembersOwn && cluster.spec.controlPlane.virtualIP == nil
+      guard namesOneHost, !gone.isEmpty, !remaining.isEmpty else { return [] }
+      return [
+        "a kubeconfig whose server is \(gone.joined(separator: " or ")) stops working; get a new one afterwards: easel kubeconfig \(cluster.name)"
+      ]
+    }
+    // Easel does not know where the endpoint of an adopted cluster leads.
     return leaving.map { machine in
       "if your DNS or your load balancer leads \(cluster.endpointHost) to \(machine.address), change that first: \(machine.name) stops serving the API"
     }

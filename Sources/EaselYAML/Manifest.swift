@@ -126,8 +126,9 @@ package enum ManifestReader {
     }
     let (version, versionPlace) = try text("apiVersion")
     guard version == Manifest.apiVersion else {
+      let forOthers = version.hasPrefix("easel") ? "" : "; an object of Kubernetes is applied with kubectl"
       throw versionPlace.error(
-        .unknownVersion, "unknown version \"\(version)\"", advice: "use \(Manifest.apiVersion)")
+        .unknownVersion, "unknown version \"\(version)\"", advice: "use \(Manifest.apiVersion)\(forOthers)")
     }
     let (kindName, kindPlace) = try text("kind")
     if kindName == Manifest.listKind {

@@ -60,7 +60,7 @@ import Testing
     let site = try await TestSite.simulated(hosts: 1)
     let good = try TestServer { _ in TestServer.Answer(status: 200) }
     let bad = try TestServer { _ in TestServer.Answer(status: 403) }
-    _ = try await site.output(of: "site set --notify \(good.address)/a --notify \(bad.address)/b")
+    _ = try await site.output(of: "site set --yes --notify \(good.address)/a --notify \(bad.address)/b")
     let test = try await site.easel("site", "test-notify")
     #expect(test.status == 1 && test.errors.contains("accepted by \(good.address)"), "\(test.errors)")
   }

@@ -163,6 +163,22 @@ import Testing
     }
   }
 
+  @Test func `a notice does not advise aborting an operation`() throws {
+    let scene = try Scene.running(1, 1, free: 1)
+    try edit(scene) { $0.checkError = "the image is missing" }
+    let stopped = try scene.run(scene.change { $0.pools[0].replicas = 2 })
+    try #require(stopped.status.phase == .stopped)
+    try edit(scene) { $0.objectDefects = [.init(.onOneNode, "CoreDNS", on: "h1")] }
+    let notice = try #require(scene.diagnosis().findings.first { $0.severity == .notice })
+    #expect(!notice.command.contains("abort"))
+  }
+
+  @Test func `a missing image comes with its usual cause`() throws {
+    let scene = try Scene.running(1)
+    try edit(scene) { $0.objectDefects = [.init(.missing, "image registry.k8s.io/pause:3.10", on: "h1")] }
+    #expect(try scene.diagnosis().findings.first?.evidence.last?.contains("85 %") == true)
+  }
+
   @Test(arguments: ["the API server did not respond in time", "etcdserver: request timed out"])
   func `a check that the API server is too slow for says so, and not that pods fail`(error: String) throws {
     let scene = try Scene.running(1, 1)

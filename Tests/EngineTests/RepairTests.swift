@@ -111,6 +111,13 @@ import Testing
     #expect(plan.steps.first?.verb == .restoreHost, "\(plan.text)")
   }
 
+  @Test func `a plan says which kubeconfigs stop working when control planes leave`() throws {
+    let scene = try Scene.running(3)
+    let change = try scene.change { $0.controlPlane.replicas = 1 }
+    let plan = try Preview.of(change, as: Actor(name: "operator"), in: scene.site.snapshot())
+    #expect(plan.warnings?.count { $0.contains("easel kubeconfig edge") } == 1)
+  }
+
   @Test func `a cluster that an aborted restore has left without a control plane is not upgraded`() throws {
     let scene = try Scene.running(1)
     var site = try scene.site.snapshot()

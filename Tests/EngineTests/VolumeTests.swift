@@ -76,6 +76,15 @@ import Testing
     #expect(plan.contains("if the folder of shop/db still exists, it is replaced"), "\(plan)")
   }
 
+  @Test func `a restore names the copy of a volume that its own backup lacks`() throws {
+    let scene = try shop()
+    _ = try succeed(backup, scene)
+    try edit(scene) { $0.targetError = "it is full" }
+    _ = try scene.run(backup)
+    let plan = try succeed(.run(.restoreCluster, cluster: "edge"), scene)
+    #expect(plan.contains("shop/db keeps its present data") && plan.contains("easel restore volume edge/shop/db"))
+  }
+
   @Test func `a volume is restored while an upgrade waits, which then still succeeds`() throws {
     let scene = try shop()
     _ = try succeed(backup, scene)
@@ -107,6 +116,12 @@ import Testing
     try scene.site.store.write(epoch: nil) { try $0.put(cluster, expecting: nil) }
     let withoutClaims = try scene.site.snapshot()
     #expect(withoutClaims.objects[Backup.self].compactMap(withoutClaims.volumeCount).map(\.text) == ["1/1"])
+
+    var later = ObservedVolume(name: "pv-later", claim: "shop/db", node: "h2", path: "/srv/later")
+    later.createdAt = scene.site.now
+    try edit(scene) { $0.volumes = [later] }
+    let withNewClaim = try scene.site.snapshot()
+    #expect(withNewClaim.objects[Backup.self].compactMap(withNewClaim.volumeCount).map(\.text) == ["1/1"])
   }
 
   @Test(arguments: [false, true])

@@ -48,7 +48,9 @@ private struct CheckReport: Encodable {
     }
     if let refusal = current.status.check?.refusal { problems.append("a policy refuses the check: \(refusal)") }
     if cluster.status.phase != .running || current.status.check == nil {
-      problems += findings.filter { ![.checkFailed, .checkRefused].contains($0.cause) }.map(\.summary)
+      let others = findings.filter { ![.checkFailed, .checkRefused].contains($0.cause) }
+      let faults = others.filter { $0.severity != .notice }
+      problems += (faults.isEmpty && problems.isEmpty ? others : faults).map(\.summary)
     }
     if let operation = cluster.status.operation, current.status.check == nil {
       problems.append("no test pod was started, as operation \(operation) has not ended")

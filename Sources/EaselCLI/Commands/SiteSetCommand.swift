@@ -30,7 +30,7 @@ let siteSetCommand = CommandDefinition(
     .value(
       "backup-every", "HOURS", "Back up each cluster this often (default 24h), or never with 0",
       field: FormField("Back up clusters every", example: "12h", unit: .hours, empty: "never", emptyValue: "0")),
-  ] + SiteSetting.all.map(\.option)
+  ] + SiteSetting.all.map(\.option) + [.flag("yes", "Has no effect, as this command asks nothing", short: "y")]
 ) { invocation in
   let (operations, days) = (
     try invocation.integer("keep-operations", in: 0...1_000_000),

@@ -167,11 +167,13 @@ package struct Diagnosis: Encodable, Sendable {
       var idle = site
       idle.operations.remove(open.uid)
       guard isAdmitted(intent, idle) else { return nil }
-      return open.status.phase.isMoving
+      let first = open.status.phase.isMoving ? "wait for" : "finish"
+      // A notice is not worth giving up an operation.
+      return open.status.phase.isMoving || finding.severity == .notice
         ? Remedy(
           easel: "logs \(open.name) -f",
           Advice(
-            "wait for this operation; if the problem remains after it: \(remedy.command)",
+            "\(first) this operation; if the problem remains after it: \(remedy.command)",
             commands: [remedy.command]))
         : Remedy(
           .abort(operation: open.name), "easel abort \(open.name) --wait && \(remedy.command)", remedy.advice,

@@ -17,6 +17,9 @@ extension Finding {
       hosts: host.map { [$0] } ?? [], remedies: Self.remedies(for: drift, of: cluster),
       fixes: [(machine == nil ? .restoreObjects : .restoreHost, [machine?.name ?? cluster.name])], defects: drift)
     if drift[0].subject == Defect.revisionSubject { severity = .critical }
+    if drift.contains(where: { $0.kind == .missing && $0.isImage }) {
+      evidence.append("by default, the kubelet deletes unused images when their disk is more than 85 % full")
+    }
   }
 
   private static func remedies(for drift: [Defect], of cluster: Cluster) -> [Remedy] {

@@ -19,9 +19,13 @@ struct ServiceDiagnosis {
   private var promises: [Finding] {
     guard let promises = cluster.status.check?.promises else { return [] }
     guard promises.failures.isEmpty else {
+      let lacksPort = promises.failures.contains { $0.contains(", port 80, ") }
+      let hint =
+        "if that node's packet filter was flushed, delete the ingress controller's pod there: a new pod gets the rules of its ports again"
       return [
         Finding(
-          cause: .checkFailed, summary: "the add-ons do not do what the profile promises", evidence: promises.failures,
+          cause: .checkFailed, summary: "the add-ons do not do what the profile promises",
+          evidence: promises.failures + (lacksPort ? [hint] : []),
           since: promises.checkedAt,
           remedies: [
             Remedy(

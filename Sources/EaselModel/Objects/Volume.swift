@@ -95,13 +95,13 @@ extension SiteSnapshot {
     VolumeBackup.ofVolume(volume.name, in: cluster, among: objects[VolumeBackup.self]).first { !$0.isMissing }
   }
 
-  /// How many volumes a backup of etcd has, and how many could be in it; nil where neither it nor its cluster has any.
+  /// How many volumes a backup of etcd has, and how many could be in it; nil if no such volume is known.
   package func volumeCount(of backup: Backup) -> Backup.VolumeCount? {
     let volumes = backup.spec.clusterUID.flatMap { clusters.first($0) }?.volumes ?? []
     let taken = objects[VolumeBackup.self].filter { $0.spec.backup == backup.name }
-    guard !volumes.isEmpty || !taken.isEmpty else { return nil }
     let saved = taken.filter { !$0.isMissing }.map(\.spec.volume)
     let expected = volumes.filter { $0.isIncluded && $0.createdAt <= backup.spec.takenAt }.map(\.name)
+    guard !expected.isEmpty || !taken.isEmpty else { return nil }
     return Backup.VolumeCount(saved: Set(saved).count, all: Set(taken.map(\.spec.volume) + expected).count)
   }
 

@@ -5,7 +5,9 @@ package enum HostValidation {
     var findings = Findings()
     findings.form(
       "metadata.name", name, Syntax.subdomainProblem(name, limit: 63), code: .invalidName, what: "a host name",
-      advice: "use up to 63 lower-case letters, digits, \"-\" and \".\", such as node-1")
+      advice: name.contains(",")
+        ? "separate several hosts with spaces"
+        : "use up to 63 lower-case letters, digits, \"-\" and \".\", such as node-1")
     checkAddress(spec, &findings)
     if let port = spec.port, !(1...65_535).contains(port) {
       findings.add(

@@ -176,6 +176,8 @@ struct ManifestTests {
     }
     #expect(code("kind: Cluster") == "MissingField 1")
     #expect(code("apiVersion: v1\nkind: Pod") == "UnknownVersion 1")
+    let workload = failure { _ = try ManifestReader.read(text: "apiVersion: apps/v1\nkind: Deployment", file: "t") }
+    #expect(workload?.advice.contains("kubectl") == true)
     #expect(code("apiVersion: easel.internal/v1\nkind: Pod") == "UnknownKind 2")
     // As clusterctl prints it: said once, not for each object.
     let template = "apiVersion: v1\nkind: Secret\n---\napiVersion: cluster.x-k8s.io/v1beta1\nkind: Cluster"

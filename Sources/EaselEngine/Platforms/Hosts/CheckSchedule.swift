@@ -62,8 +62,10 @@ struct CheckSchedule {
       observed.defects(.leaseStalled, .writeRefused, .missing).isEmpty
     else { return nil }
     let last = state.cluster?.status.check?.promises
+    // What has flushed a host's packet filter has also taken the rules of the ingress's host ports.
     let isDue =
       state.cluster?.status.pollRequestedAt != nil || last?.failures.isEmpty != true
+      || !observed.defects(.restored).isEmpty
       || abs(state.now.seconds(since: last?.checkedAt ?? .zero)) >= promiseSeconds
     // So would the part about add-ons that are known to fail.
     return state.checkRequest(isRequired: false, coversPromises: isDue && state.failingPromisers.isEmpty)

@@ -47,7 +47,10 @@ extension RepairRequest {
         replacesExisting = true
       } else {
         add(transfer(of: volume, to: host))
-        let reason = linked == nil ? ", as this backup has no copy of it; see: easel get volumebackups -o wide" : ""
+        let otherCopy = own.first { !$0.isMissing }.map {
+          "; its copy of \(rules.site.ago($0.spec.takenAt)) returns with: easel restore volume \(cluster.name)/\(volume.title)"
+        }
+        let reason = linked == nil ? ", as this backup has no copy of it\(otherCopy ?? "")" : ""
         repair.consequences.append("volume \(volume.title) keeps its present data\(reason)")
       }
     }
