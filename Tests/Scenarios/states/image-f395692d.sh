@@ -6,10 +6,12 @@
 . "$STEPS/releases.sh"
 
 # Each release downloads Kubernetes itself, and has its own tools.
-earlier() { EASEL=$LAB_CACHE/release-f395692d/easel FORGE_CACHE=$LAB_CACHE/forge-f395692d "$@"; }
+earlier() { FORGE_CACHE=$LAB_CACHE/forge-f395692d as_release f395692d "$@"; }
+pulled() { in_lab "$EASEL" content pull "$FIRST" --to "$WORK/$FIRST"; }
 
 build() {
   build_release f395692d
+  earlier pulled
   earlier define 1 "$FIRST" "packages: []"
   earlier forge 1
   rm -r "${WORK:?}/$FIRST"
