@@ -68,7 +68,7 @@ package struct NoticeSender {
     request.headers = ["Content-Type: application/json"]
     let response = try send(request)
     // A redirect turns a POST into a GET, and a login portal answers that with success.
-    guard response.redirectedTo == nil else { throw EaselError(.failed, .notDelivered, "it redirects to another URL") }
+    guard !response.isRedirected else { throw EaselError(.failed, .notDelivered, "it redirects to another URL") }
     guard response.isSuccess else {
       throw EaselError(.failed, .notDelivered, "it responds with status \(response.status)")
     }

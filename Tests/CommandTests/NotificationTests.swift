@@ -65,6 +65,18 @@ import Testing
     #expect(test.status == 1 && test.errors.contains("accepted by \(good.address)"), "\(test.errors)")
   }
 
+  @Test(arguments: [301, 302, 303, 307, 308])
+  func aRedirectToALoginPageIsNoDelivery(status: Int) async throws {
+    let site = try await TestSite.simulated(hosts: 1)
+    let portal = try TestServer {
+      $0.path == "/login" ? .init(status: 200) : .init(status: status, headers: ["Location: /login"])
+    }
+    _ = try await site.output(of: "site set --yes --notify \(portal.address)/a --notify alertmanager+\(portal.address)")
+    let test = try await site.easel("site", "test-notify")
+    #expect(test.status == 1 && test.errors.contains("it redirects"), "\(test.errors)")
+    #expect(!test.errors.contains("accepted by"), "\(test.errors)")
+  }
+
   @Test func aTestRunsInTheEnvironmentOfTheEngine() async throws {
     let site = try await TestSite.simulated(hosts: 1)
     let program = "\(site.parent)/notify"

@@ -70,6 +70,8 @@ package final class HTTPClient: Sendable {
     package var headers: [String: String] = [:]
     /// The address that answered, if a redirect led to another server.
     package var redirectedTo: String?
+    /// Also by a redirect within the server.
+    package var isRedirected = false
 
     package var isSuccess: Bool { (200..<300).contains(status) }
     /// A login portal, or a proxy that blocks, sends a page whatever was asked for.
@@ -214,8 +216,10 @@ private final class Exchange {
     if line.hasPrefix("HTTP/") {
       // Each redirect brings headers of its own.
       let target = response.headers["location"].flatMap { $0.contains("://") ? $0 : nil } ?? response.redirectedTo
+      let isRedirected = response.isRedirected || (300..<400).contains(response.status)
       response = HTTPClient.Response(status: line.split(separator: " ").dropFirst().first.flatMap { Int($0) } ?? 0)
       response.redirectedTo = target
+      response.isRedirected = isRedirected
       surplus = response.status == 200 ? offset : 0
       return true
     }
