@@ -44,7 +44,7 @@ extension KubeadmPlan {
         .run(Self.replaceEtcdImage.command([Self.etcdManifest, image]).editing(Paths.etcdManifestFiles)),
         check: isNewEnough),
       PlanStep(
-        "wait-for-image", "Wait until it does",
+        "wait-for-image", "Wait until etcd runs that image",
         .run(Self.awaitManifestImage.command([Self.etcdManifest, "etcd-\(member.nodeName)"] + kubectl([]))),
         check: .idempotent(because: "it ends at once if etcd runs that image"), timeLimitSeconds: 600),
       PlanStep(

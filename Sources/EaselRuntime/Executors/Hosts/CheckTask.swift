@@ -18,6 +18,7 @@ extension HostTask {
     defer { for fetch in fetches { fetch.cancel() } }
     async let report = run.session.client().query(plan, fence: run.fence)
     var completion = try await run.runPlan()
+    if let failure = try await report.failure { run.log([failure.message]) }
     var promises = ClusterCheck.Promises(output: try await report.outputs["promises"], at: .wallClock())
     if promises.passed.contains(.ingress) {
       for fetch in fetches { fetch.cancel() }
