@@ -9,7 +9,8 @@ package struct VolumeRequest: Codable, Sendable {
 
   package enum Action: Codable, Sendable {
     /// Prints a `VolumeFolderReport`. With `changedAfter`, it also reads the folder, and measures it unless `measures` is false.
-    case describe(path: String, changedAfter: String?, measures: Bool? = nil)
+    /// With the name of the `volume`, it fails if a pod has another folder mounted in its place.
+    case describe(path: String, changedAfter: String?, measures: Bool? = nil, volume: String? = nil)
     /// Runs the claim's command in its pod, and prints whether it had one: `true` or `false`.
     case runCommand(claim: String)
     /// Stops the pods of a claim, and prints a line. They start again when the input ends. The site sends a byte now and then.

@@ -16,8 +16,10 @@ package struct VolumeCommand {
     do { try OwnerRecord(state).confirm(request.fence) } catch { throw StepFailure(error) }
     try Files.write(1, Array(VolumeRequest.greeting.utf8), "standard output")
     switch request.action {
-    case .describe(let path, let time, let measures):
-      try reply(try await VolumeFolder(path).report(changedAfter: time, measures: measures != false))
+    case .describe(let path, let time, let measures, let volume):
+      let report = try await VolumeFolder(path).report(changedAfter: time, measures: measures != false)
+      if let volume { try StaleMounts(volume: volume, path: path).requireNone() }
+      try reply(report)
     case .runCommand(let claim): try reply(try await ClaimCommand(claim: claim).run())
     case .pause(let claim, let volume, let path):
       try await WorkloadPause(state: state).run(claim: claim, users: VolumeUsers(volume: volume, path: path))
@@ -55,7 +57,8 @@ package struct VolumeCommand {
       }
       try await group.waitForAll()
     }
-    for (volume, folder, _) in folders {
+    for (volume, folder, isDue) in folders {
+      if isDue { try StaleMounts(volume: volume.name, path: volume.path).unmount() }
       if let kept = try await folder.exchange(stamp: stamp) { rows.append(["kept", volume.name, kept]) }
     }
     return rows

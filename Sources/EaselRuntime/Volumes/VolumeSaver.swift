@@ -101,7 +101,8 @@ final class VolumeSaver {
 
   private func copy() async throws {
     let path = backup.spec.path
-    let report = try await context.ask(.describe(path: path, changedAfter: nil), VolumeFolderReport.self)
+    let report = try await context.ask(
+      .describe(path: path, changedAfter: nil, volume: input.volume.name), VolumeFolderReport.self)
     (backup.status.folder, backup.status.mountPoint) = (report.folder, report.mountPoint)
     let last = try earlierBackups().first { $0.spec.node == backup.spec.node && $0.spec.path == path }
     try backup.requireDisk(chosen: input.volume.mountPoint, last: last)
