@@ -5,6 +5,7 @@
 
 responds_on_vlan() { in_lab arping -q -i br0 -c 3 -C 1 -V "$1" "$(vm_address box3)"; }
 
+eventually "$BOOT_LIMIT" "sshd starting" in_lab ssh-keyscan -T 30 -t ed25519 "$(vm_address box3)"
 vm_tmux new-session -d -s remote -x 80 -y 24 ip netns exec "$LAB_NETNS" ssh -tt "${SSH_OPTIONS[@]}" "root@$(vm_address box3)" id
 see remote 'Enter menu' 180
 answer remote ""
