@@ -294,11 +294,9 @@ import Testing
     #expect(site.times(of: .replaceMachine) == [])
   }
 
-  @Test func `retention keeps the newest backups of each volume, and those that belong to one of etcd`() throws {
-    let scene = try shop()
-    let cluster = ObjectReference(try scene.cluster())
-    let now = Scene.start.adding(seconds: 400 * 86_400)
-    let all = (0..<400).flatMap { day in
+  private func dailyBackups(days: Int) throws -> [VolumeBackup] {
+    let cluster = ObjectReference(try shop().cluster())
+    return (0..<days).flatMap { day in
       ["a", "b"].map { volume in
         let time = Scene.start.adding(seconds: Double(day) * 86_400)
         var spec = VolumeBackup.Spec(
@@ -309,6 +307,22 @@ import Testing
         return VolumeBackup(metadata: Metadata(name: name, uid: UID(name), createdAt: time), spec: spec)
       }
     }
+  }
+
+  @Test func `backups that a target has lost displace none that it still has`() throws {
+    var all = try dailyBackups(days: 12)
+    let older = Set(all.prefix(6).map(\.name))
+    for index in all.indices {
+      all[index].status.targets = ["/mnt/nas"]
+      _ = all[index].compare(with: ["/mnt/nas": older])
+    }
+    let now = Scene.start.adding(seconds: 12 * 86_400)
+    let outdated = VolumeBackup.outdated(all, linked: [], volumes: ["a", "b"], Site.History(), at: now)
+    #expect(outdated.map(\.spec.backup) == ["etcd-3", "etcd-3", "etcd-4", "etcd-4"])
+  }
+
+  @Test func `retention keeps the newest backups of each volume, and those that belong to one of etcd`() throws {
+    let (all, now) = (try dailyBackups(days: 400), Scene.start.adding(seconds: 400 * 86_400))
     let outdated = VolumeBackup.outdated(all, linked: ["etcd-5"], volumes: ["a", "b"], Site.History(), at: now)
     for volume in ["a", "b"] {
       let kept = all.filter { $0.spec.volume == volume && !outdated.map(\.name).contains($0.name) }.map(\.spec.backup)

@@ -109,8 +109,10 @@ package struct VolumeBackup: Resource {
     _ backups: [VolumeBackup], linked: Set<String>, volumes: Set<String>, _ history: Site.History, at now: Timestamp
   ) -> [VolumeBackup] {
     Dictionary(grouping: backups, by: \.spec.volume).flatMap { volume, backups -> [VolumeBackup] in
-      let kept = CopyRetention.kept(
-        among: backups.map(\.name), prefixLength: 0, until: name(ofClaim: "~", in: "~", at: now))
+      // Missing ones must not take the places of those that a target still has.
+      let kept = [backups, backups.filter { !$0.isMissing }].flatMap {
+        CopyRetention.kept(among: $0.map(\.name), prefixLength: 0, until: name(ofClaim: "~", in: "~", at: now))
+      }
       return backups.filter { backup in
         guard !linked.contains(backup.spec.backup ?? "") else { return false }
         return !kept.contains(backup.name) || !volumes.contains(volume) && backup.spec.takenAt < history.start(at: now)
