@@ -64,4 +64,22 @@ struct GuardTests {
       #expect(run.status == 0 && run.errors.contains("/missing does not exist"))
     }
   }
+
+  @Test func `a missing folder of the metrics file is named, and so is a program that cannot run`() async throws {
+    let site = try await TestSite.simulated(hosts: 1)
+    let metrics = try await site.easel("site", "set", "--metrics-file", site.parent + "/missing/easel.prom")
+    #expect(metrics.status == 0 && metrics.errors.contains("/missing does not exist"))
+    try "#!/bin/sh\n".write(toFile: site.parent + "/notify", atomically: false, encoding: .utf8)
+    let program = try await site.easel("site", "set", "--notify", site.parent + "/notify")
+    #expect(program.status == 0 && program.errors.contains("/notify is not executable"))
+    let good = try await site.easel("site", "set", "--notify", "/bin/true", "--metrics-file", site.parent + "/e.prom")
+    #expect(good.status == 0 && !good.errors.contains("warning"))
+  }
+
+  @Test(arguments: ["--backup-key", "--backup-to", "--notify", "--heartbeat"])
+  func `a recovery key that is given in the wrong place is not repeated`(option: String) async throws {
+    let site = try await TestSite.simulated(hosts: 1)
+    let run = try await site.easel("site", "set", option, "7Q2M-X4TD-9HBK-C3VW-R8NE-5ZAG-J6PS-1YF0")
+    #expect(run.status == 2 && run.errors.contains(option) && !run.errors.contains("X4TD"))
+  }
 }

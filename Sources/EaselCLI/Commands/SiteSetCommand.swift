@@ -3,6 +3,7 @@ import EaselContent
 import EaselFiles
 import EaselModel
 import EaselSiteAPI
+import Glibc
 import Synchronization
 
 let siteSetCommand = CommandDefinition(
@@ -57,6 +58,7 @@ let siteSetCommand = CommandDefinition(
   if invocation.site.url == nil {
     try checkTargetFolders(invocation)
     try checkPrograms(invocation)
+    try checkMetricsFolder(invocation)
   }
   if let key = unattended?.recoveryKey { try handOver(key) }
   let submissions = try invocation.site.send(SubmitChanges(Changes(intents)))
@@ -106,9 +108,19 @@ private func checkTargetFolders(_ invocation: Invocation) throws {
 /// A program may be installed later, so a missing one is no error.
 private func checkPrograms(_ invocation: Invocation) throws {
   let receivers = (invocation.all("notify") + invocation.all("heartbeat")).compactMap { Receiver($0) }
-  for receiver in receivers where receiver.kind == .program && !TextFile.exists(receiver.address.text) {
-    try warn("\(receiver) does not exist; nothing is sent to it until you install it")
+  for receiver in receivers where receiver.kind == .program {
+    if !TextFile.exists(receiver.address.text) {
+      try warn("\(receiver) does not exist; nothing is sent to it until you install it")
+    } else if access(receiver.address.text, X_OK) != 0 {
+      try warn("\(receiver) is not executable; nothing is sent to it until you change its mode")
+    }
   }
+}
+
+private func checkMetricsFolder(_ invocation: Invocation) throws {
+  guard let file = invocation.value("metrics-file"), file.hasPrefix("/") else { return }
+  let folder = "/" + file.split(separator: "/").dropLast().joined(separator: "/")
+  if !TextFile.exists(folder) { try warn("\(folder) does not exist; no metrics are written until you create it") }
 }
 
 /// The console asks, as a mere line would go unnoticed there.

@@ -50,6 +50,8 @@ package struct BackupTarget: TextCodable, Sendable, Hashable {
 /// The public key to which copies of a site are encrypted: X25519, in hexadecimal.
 package struct BackupKey: TextCodable, Sendable, Hashable {
   package static let expectedText = "a public key of 72 hexadecimal digits, copied exactly from another site"
+  /// The recovery key is easily mistaken for it.
+  package static let mayContainSecret = true
 
   package let bytes: [UInt8]
 
