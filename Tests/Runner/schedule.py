@@ -27,6 +27,7 @@ class Round:
     outcomes: dict[str, str] = field(default_factory=dict)
     is_verbose: bool = False
     running: list[Job] = field(default_factory=list)
+    failures: list[Scenario] = field(default_factory=list)
     poll_seconds: float = 0.5
     # From a postponement until the end of another job.
     is_crowded: bool = False
@@ -53,6 +54,8 @@ class Round:
                     postponed = self.postpone_newest()
                     waiting += [postponed] if postponed in selection else []
                 waiting = [each for each in waiting if self.is_waiting(each, end - time.monotonic())]
+                if waiting and not self.running and not self.machine.has_disk():
+                    self.discard_unneeded_states(waiting)
                 has_room = self.machine.has_room() and not self.is_crowded
                 for scenario in waiting:
                     step = self.next_step(scenario)
@@ -86,6 +89,12 @@ class Round:
     def next_step(self, scenario: Scenario) -> Scenario:
         """The scenario, or the oldest state that must be built for it."""
         return self.next_step(scenario.state) if scenario.state and not self.states.has(scenario.state) else scenario
+
+    def discard_unneeded_states(self, waiting: list[Scenario]) -> None:
+        """The state of a failure stays, as it may take hours to build again."""
+        steps = [*map(self.next_step, waiting), *self.failures]
+        if names := self.states.discard_all_but([step.state for step in steps if step.state]):
+            print(f"{'discarded':<10} {', '.join(names)}, as the disk is short of space", flush=True)
 
     def can_start(self, step: Scenario, has_room: bool) -> bool:
         others = [job.scenario for job in self.running]
@@ -123,6 +132,7 @@ class Round:
         restore = re.search(r"^restored in \d+ s$", job.log, re.MULTILINE)
         print(f"{outcome:<10} {scenario.name} after {job.seconds} s{f' ({restore[0]})' if restore else ''}", flush=True)
         if not has_passed:
+            self.failures.append(scenario)
             folder = job.keep_evidence()
             lines = job.log.splitlines()[-200 if self.is_verbose else -12 :]
             if self.is_verbose and (folder / "logs.txt").exists():

@@ -39,6 +39,15 @@ class SavedStates:
         (self.folder / self.name_of(state) / "key").write_text(self.key_of(state))
         self.known[state] = True
 
+    def discard_all_but(self, kept: list[Scenario]) -> list[str]:
+        """Returns the names of the others. A state needs none of those that it was built from."""
+        names = {self.name_of(state) for state in kept}
+        others = sorted(key.parent for key in self.folder.glob("*/key") if key.parent.name not in names)
+        for folder in others:
+            shutil.rmtree(folder)
+        self.known.clear()
+        return [folder.name for folder in others]
+
     def discard_old(self) -> None:
         for key in self.folder.glob("*/key"):
             if time.time() - key.stat().st_mtime > MAX_AGE_SECONDS:

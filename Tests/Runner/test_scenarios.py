@@ -29,8 +29,9 @@ echo "==> 1 s $name:7: a step"
 
 
 class Machine:
-    def __init__(self, has_room, is_disk_low=lambda: False):
+    def __init__(self, has_room, is_disk_low=lambda: False, has_disk=True):
         self.has_room = lambda: has_room
+        self.has_disk = lambda: has_disk
         self.is_disk_low = is_disk_low
 
     def note_start(self):
@@ -194,6 +195,24 @@ class RunnerTests(unittest.TestCase):
         played.play(Catalog(self.root).scenarios)
         self.assertEqual(played.outcomes, {"a/first": "passed", "a/second": "passed"})
         self.assertEqual((self.root / "played").read_text().split()[2:], ["down", "ended", "a/second"])
+
+    def test_a_short_disk_keeps_only_the_states_that_are_awaited_or_that_a_failure_began_with(self):
+        self.enterContext(mock.patch.dict(os.environ, self.environment))
+        self.write("played", "")
+        self.add("states/first")
+        self.add("states/second", state="first")
+        self.add("states/third", state="second")
+        self.add("states/fourth", state="third")
+        self.add("a/fails", "exit 1", state="third")
+        self.add("a/last", 'ls "$EASEL_LAB_STATE/saved-states" >kept', state="fourth")
+        self.add("a/returns", state="first")
+        self.add("a/unrelated", 'ls "$EASEL_LAB_STATE/saved-states" >>kept')
+        states = SavedStates(self.root / "lab/saved-states", "release", self.root / "bin")
+        played = Round(Results(self.root / "none.tsv"), states, "", {}, 1, machine=Machine(True, has_disk=False))
+        played.play(Catalog(self.root).select(["a"]))
+        kept = ["release-first", "release-fourth", "release-third", "release-third"]
+        self.assertEqual((self.root / "kept").read_text().split(), kept)
+        self.assertEqual((self.root / "played").read_text().count("states/"), 4)
 
     def test_scenarios_overlap_only_while_the_machine_has_room(self):
         # The first one ends when the second has begun beside it, or else after a moment.
