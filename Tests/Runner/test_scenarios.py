@@ -42,6 +42,9 @@ class RunnerTests(unittest.TestCase):
     def setUp(self):
         self.root = Path(self.enterContext(tempfile.TemporaryDirectory())).resolve()
         shutil.copytree(CHECKOUT / "Tests/Runner", self.root / "Tests/Runner")
+        # The free space of this machine must not decide which states are kept.
+        endless_disk = 'Machine.spare_bytes = lambda self: float("inf")\n'
+        self.write("Tests/Runner/machine.py", (CHECKOUT / "Tests/Runner/machine.py").read_text() + endless_disk)
         self.write("packaging/hash-sources.sh", (CHECKOUT / "packaging/hash-sources.sh").read_text())
         self.write("Tests/Scenarios/sandbox.sh", SANDBOX)
         self.write("Tests/Scenarios/report.md", "<!-- results -->\n")
