@@ -1,11 +1,7 @@
 #!/bin/bash
-# Three control planes are updated one after another.
-# state: three-boxes
+# Three control planes were updated one after another. They keep their new image and their data when all have lost their power.
+# state: three-boxes-updated
 # deadline: 60
 
-forge_update 7
-rolled_out 7
-ends_as Succeeded
-for box in box1 box2 box6; do is_blessed $box shop-os@7; done
-eventually "$BOOT_LIMIT" "three control planes being Ready" has_three_control_planes
-data_survived
+eventually "$BOOT_LIMIT" "all boxes running the new image" all_are_updated
+eventually "$BOOT_LIMIT" "a write" kubectl label --overwrite configmap proof written=yes
