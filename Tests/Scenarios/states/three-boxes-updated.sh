@@ -1,5 +1,5 @@
 #!/bin/bash
-# Two more boxes have become control planes, and all three were then updated one after another. On two cores, the update alone takes an hour.
+# Two more boxes have become control planes, and all three were then updated one after another. On two cores, the update of each takes about 14 minutes.
 # state: box-cluster
 # deadline: 180
 
