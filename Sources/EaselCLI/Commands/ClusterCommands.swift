@@ -301,7 +301,7 @@ let machineName = ArgumentDefinition(
 let machineWords = ["machines", "node", "nodes", "ma", "no"]
 
 let removeCommand = CommandDefinition(
-  name: "remove", summary: "Remove a machine from its cluster, or a host from the site",
+  name: "remove", summary: "Remove a machine from its cluster",
   subcommands: [
     CommandDefinition(
       name: "machine", aliases: machineWords, summary: "Drain a machine, remove it from its cluster and free its host",

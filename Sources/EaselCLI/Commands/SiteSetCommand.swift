@@ -119,8 +119,8 @@ private func checkPrograms(_ invocation: Invocation) throws {
 
 private func checkMetricsFolder(_ invocation: Invocation) throws {
   guard let file = invocation.value("metrics-file"), file.hasPrefix("/") else { return }
-  let folder = "/" + file.split(separator: "/").dropLast().joined(separator: "/")
-  if !TextFile.exists(folder) { try warn("\(folder) does not exist; no metrics are written until you create it") }
+  let parent = folder(of: file)
+  if !TextFile.exists(parent) { try warn("\(parent) does not exist; no metrics are written until you create it") }
 }
 
 /// The console asks, as a mere line would go unnoticed there.
