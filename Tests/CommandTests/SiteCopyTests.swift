@@ -33,6 +33,13 @@ import Testing
     #expect(try await !site.output(of: "site show -o json").contains("backupKey"))
   }
 
+  @Test func aTargetInTheStateDirectoryGetsAWarning() async throws {
+    for (suffix, isInside) in [("", true), ("/", true), ("/copies", true), ("-copies", false)] {
+      let set = try await site.easel("site", "set", "--backup-to", site.path + suffix)
+      #expect(set.status == 0 && set.errors.contains("lost with the site") == isInside, "\(suffix): \(set.errors)")
+    }
+  }
+
   @Test func eachBackupIsCopiedAndOnlyTheRecoveryKeyRestoresIt() async throws {
     try await run("create", "cluster", "edge", "--yes", "--wait")
     let (output, condition) = try await run(

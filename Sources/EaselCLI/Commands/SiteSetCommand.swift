@@ -56,6 +56,7 @@ let siteSetCommand = CommandDefinition(
   let console = Terminal.embedded
   // The paths of a remote site are not on this machine.
   if invocation.site.url == nil {
+    try checkTargetsAreElsewhere(invocation)
     try checkTargetFolders(invocation)
     try checkPrograms(invocation)
     try checkMetricsFolder(invocation)
@@ -83,6 +84,16 @@ private func handOver(_ key: Secret) throws {
   Terminal.out("It applies only if this command succeeds.\n")
   guard Terminal.outputError.load(ordering: .relaxed) == 0 else {
     throw EaselError(.failed, .fileNotWritten, "the recovery key could not be printed; nothing was changed")
+  }
+}
+
+/// A disk may be mounted there, so this is no error.
+private func checkTargetsAreElsewhere(_ invocation: Invocation) throws {
+  for target in invocation.all("backup-to").compactMap({ BackupTarget($0) }) {
+    guard case .folder(let path) = target.location, let state = try invocation.site.connect().stateDirectory,
+      (OperatorFile.normalized(path) + "/").hasPrefix(OperatorFile.normalized(state) + "/")
+    else { continue }
+    try warn("\(path) is in the site's state directory, so its copies can be lost with the site")
   }
 }
 
