@@ -12,7 +12,10 @@ OPTIMIZED := $(SCRATCH)/optimized
 # On a terminal SwiftPM adds a compiler flag for colour, so a piped build after one on a terminal would compile everything again.
 # Debug information takes time, and no test reads it. For a debugger, use `swift build --scratch-path DIR`.
 FLAGS     := --no-color-diagnostics -debug-info-format none
-SWIFTPM   := --scratch-path $(SCRATCH) $(FLAGS)
+# Each batch of files parses its whole module, so larger batches do less work. With many more than 50 files, a processor stays idle.
+# Only a release has LLVM verify the generated code. Tests/LinuxMain.swift makes the index unnecessary.
+QUICK     := -driver-batch-size-limit 50 -Xfrontend -disable-llvm-verify
+SWIFTPM   := --scratch-path $(SCRATCH) $(FLAGS) --disable-index-store $(addprefix -Xswiftc ,$(QUICK))
 STATIC    := .build/static-libraries
 # The debug build, linked like a release: these programs run on hosts without Swift.
 PORTABLE  := $(SCRATCH)/portable
@@ -102,21 +105,27 @@ if ! test $(2) -nt $(1) -a -s $(2).libraries; then mkdir -p bin; packaging/libra
   strip -o $(2).new $(1); mv -f $(2).new $(2); ls -l $(2) | awk '{print $$9, $$5}'; fi
 endef
 
-# Tests that drive processes and terminals mostly wait: they run one by one, in three rows. The others get the processors that these leave.
+# Tests that drive processes and terminals mostly wait: they run one by one, in four rows. The others get the processors that these leave.
 COMMANDS := CommandTests
-FIRST_COMMANDS := ^CommandTests\.[A-E]
+ENGINE_PROCESSES := ^CommandTests\.EngineProcessTests
+FIRST_COMMANDS := ^CommandTests\.[A-R]
 TERMINALS := AgentTests|TerminalTests|TerminalCycleTests
 # In one process, the unit tests leave a processor idle most of the time.
 ENGINE := ^EngineTests|^PlansTests
 
+# The tests start the programs that lie beside them, thousands of times. The portable ones start in about half the time.
+TESTS := $(PORTABLE)/easelPackageTests.xctest
 test-build: test-packages
 	@swift build --build-tests $(SWIFTPM)
+	@$(MAKE) portable
+	@ln -f $(SCRATCH)/debug/$(notdir $(TESTS)) $(TESTS)
 
 check: test-build ## Build in debug and run the unit tests (FILTER=REGEX for any other choice of tests)
 	@$(call tested,check,$(if $(FILTER),--filter '$(FILTER)',--skip 'BinaryTests|SoakTests|$(COMMANDS)|$(TERMINALS)'))
 
 test: test-build ## Run all tests that need no lab
-	@$(MAKE) --jobs --keep-going --output-sync=none test-commands test-more-commands test-terminals test-units test-engine test-fleet test-runner
+	@$(MAKE) --jobs --keep-going --output-sync=none test-commands test-more-commands test-engine-processes test-terminals \
+		test-units test-engine test-fleet test-runner
 
 .PHONY: test-runner
 test-runner: lint-packages
@@ -130,7 +139,7 @@ test-engine:
 	@$(call tested,soak,--filter SoakTests,nice)
 
 .PHONY: test-fleet fleet-soak fleet-bench
-FLEET_TESTS := EASEL=$(abspath $(SCRATCH))/debug/easel $(PYTHON) -m unittest discover --buffer --start-directory Tests/Fleet
+FLEET_TESTS := EASEL=$(abspath $(PORTABLE))/easel $(PYTHON) -m unittest discover --buffer --start-directory Tests/Fleet
 
 # Those that guard against harm. fleet-soak runs all.
 test-fleet:
@@ -138,7 +147,11 @@ test-fleet:
 		-k test_secrets -k cannot_start -k only_a_site -k 383e6d72
 
 test-commands:
-	@$(call tested,commands,--no-parallel --filter '$(FIRST_COMMANDS)')
+	@$(call tested,commands,--no-parallel --filter '$(FIRST_COMMANDS)' --skip '$(ENGINE_PROCESSES)')
+
+.PHONY: test-engine-processes
+test-engine-processes:
+	@$(call tested,engine-processes,--no-parallel --filter '$(ENGINE_PROCESSES)')
 
 test-more-commands:
 	@$(call tested,more-commands,--no-parallel --filter '$(COMMANDS)' --skip '$(FIRST_COMMANDS)')
@@ -150,7 +163,7 @@ test-terminals:
 # run at a time. Failures are repeated at the end.
 define tested
 NO_COLOR=1 PATH="$(CURDIR)/$(TOOLS):$$PATH" $(3) $(PYTHON) Tests/Runner/run_tests.py --timeout $(TEST_TIMEOUT) --events $(RESULTS)/$(1).jsonl \
-  $(abspath $(SCRATCH))/debug/easelPackageTests.xctest --testing-library swift-testing $(2) 2>&1 | (trap '' INT TERM; tee $(SCRATCH)/$(1).log)
+  $(abspath $(TESTS)) --testing-library swift-testing $(2) 2>&1 | (trap '' INT TERM; tee $(SCRATCH)/$(1).log)
 endef
 
 binary-test: build test-build ## Check the size and the linkage of the release
@@ -189,12 +202,11 @@ lives: TEST_TIMEOUT = $$((1200 + 30 * $(LIVES)))
 lives: test-build ## Let LIVES=N clusters in controller mode live among faults, with the seeds from LIFE=N on
 	@EASEL_LIVES=$(LIVES) EASEL_LIFE=$(LIFE) $(call tested,lives,--filter LifeTests)
 
-texts: packages ## Write assets/easel.pot, the list of the console's texts for translators, anew
-	@EASEL_UPDATE_TEXTS=1 swift test $(SWIFTPM) --filter LanguageTests >/dev/null && ls assets/easel.pot
+texts: test-build ## Write assets/easel.pot, the list of the console's texts for translators, anew
+	@EASEL_UPDATE_TEXTS=1 $(call tested,texts,--filter LanguageTests) >/dev/null && ls assets/easel.pot
 
-docs: packages tested ## Write the pages and pictures in docs/ that are made from the code
-	@swift build --build-tests $(SWIFTPM)
-	@EASEL_UPDATE_DOCS=1 swift test --skip-build $(SWIFTPM) --filter DocsTests >/dev/null && ls docs
+docs: test-build tested ## Write the pages and pictures in docs/ that are made from the code
+	@EASEL_UPDATE_DOCS=1 $(call tested,docs,--filter DocsTests) >/dev/null && ls docs
 
 .PHONY: pictures
 pictures: test-build ## Draw every page of the console into .build/pictures, in three sizes, dark and light, healthy and broken

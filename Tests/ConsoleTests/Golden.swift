@@ -2,7 +2,7 @@ import EaselTerminal
 import FoundationEssentials
 import Testing
 
-/// Text files beside the tests. `EASEL_UPDATE_GOLDENS=1 swift test --filter Golden` writes them anew.
+/// Text files beside the tests. `EASEL_UPDATE_GOLDENS=1 make check FILTER=Golden` writes them anew.
 enum Golden {
   static let folder = String(#filePath.dropLast("Golden.swift".count)) + "Goldens/"
   static let updates = ProcessInfo.processInfo.environment["EASEL_UPDATE_GOLDENS"] == "1"

@@ -5,7 +5,7 @@ import Testing
 
 @testable import EaselConsole
 
-/// Every screen as it looks, at three sizes. `EASEL_UPDATE_GOLDENS=1 swift test --filter Golden` writes the files anew.
+/// Every screen as it looks, at three sizes. `EASEL_UPDATE_GOLDENS=1 make check FILTER=Golden` writes the files anew.
 struct GoldenTests {
   static let sizes = [Size(width: 80, height: 24), Size(width: 200, height: 60), Size(width: 40, height: 10)]
 

@@ -57,10 +57,10 @@ final class Player {
     await user.settle()
   }
 
-  /// Goes somewhere by the command line.
+  /// Goes somewhere by the command line. The words are pasted, as each typed letter would start a search.
   func go(_ words: String) async {
     await press(.character(":"))
-    await type(words)
+    user.paste(words)
     await press(.enter)
   }
 }

@@ -33,7 +33,7 @@ kube-test-clusters:
 kube-test-servers:
 	@$(call tested,servers,--filter ServerTests --skip ControllerModeServerTests,$(LAB_DIR)/kube-test.sh)
 	@$(call tested,controller-mode,--filter ControllerModeServerTests,$(LAB_DIR)/kube-test.sh)
-	@$(call add_ons,$(SCRATCH)/debug/easel) -m unittest discover --start-directory Tests/AddOns
+	@$(call add_ons,$(PORTABLE)/easel) -m unittest discover --start-directory Tests/AddOns
 	@$(MAKE) lives LIVES=4
 
 # Without Cluster API's definitions these tests are skipped, which must not count as a pass of their scenario.

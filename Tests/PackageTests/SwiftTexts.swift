@@ -22,8 +22,7 @@ struct SwiftTexts {
   }
 
   private func at(_ word: String) -> Bool {
-    let letters = Array(word)
-    return place + letters.count <= source.count && Array(source[place..<(place + letters.count)]) == letters
+    place < source.count && source[place] == word.first && source[place...].starts(with: word)
   }
 
   private mutating func step(_ count: Int = 1) {

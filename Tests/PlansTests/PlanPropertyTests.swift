@@ -8,7 +8,9 @@ import Testing
 @Suite struct PlanPropertyTests {
   private let distribution = KubeadmDistribution()
 
-  private func everyPlan(_ use: (HostPlan, TaskVerb, TaskContext) throws -> Void) throws {
+  /// Built once for all tests.
+  private static let plans = Result {
+    var plans: [(HostPlan, TaskVerb, TaskContext)] = []
     let hosts: [Inventory?] = [nil, server(), server(cgroupMode: "v1", kernelModules: false, swap: 1)]
     for minor in 20...35 {
       let version = ContentIndex.syntheticVersions.last { $0.minor == minor } ?? goldenVersions[0]
@@ -16,12 +18,18 @@ import Testing
         for role in [Machine.Role.controlPlane, .worker] {
           for host in hosts {
             let context = context(version, role: role)
-            try use(
-              distribution.plan(for: verb, context: context, inventory: host, content: fullContent), verb, context)
+            let plan = try KubeadmDistribution().plan(
+              for: verb, context: context, inventory: host, content: fullContent)
+            plans.append((plan, verb, context))
           }
         }
       }
     }
+    return plans
+  }
+
+  private func everyPlan(_ use: (HostPlan, TaskVerb, TaskContext) throws -> Void) throws {
+    for (plan, verb, context) in try Self.plans.get() { try use(plan, verb, context) }
   }
 
   @Test("every plan is valid, and every step that changes the host says when it is done and has a limit")

@@ -44,7 +44,7 @@ def copy_programs(build: str) -> Path:
     if not (source / "sources").exists():
         raise UsageError(f"{source} has no programs; run: make {'build' if build == 'release' else 'portable'}")
     shutil.rmtree(copy, ignore_errors=True)
-    return Path(shutil.copytree(source, copy))
+    return Path(shutil.copytree(source, copy, ignore=shutil.ignore_patterns("*.xctest")))
 
 
 def lock_machine(home: Path) -> int:

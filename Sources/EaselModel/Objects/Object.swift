@@ -53,21 +53,22 @@ public protocol ObjectHolder {
   var object: Object<Spec, Status> { get set }
 }
 
+// The getters read from the box itself. Through `Boxed.value`, unspecialized code would copy all parts to read one.
 extension ObjectHolder {
   @inlinable public var metadata: Metadata {
-    get { object.parts.value.metadata }
+    get { object.parts.box.value.metadata }
     _modify { yield &object.parts.value.metadata }
   }
   @inlinable public var spec: Spec {
-    get { object.parts.value.spec }
+    get { object.parts.box.value.spec }
     _modify { yield &object.parts.value.spec }
   }
   @inlinable public var status: Status {
-    get { object.parts.value.status }
+    get { object.parts.box.value.status }
     _modify { yield &object.parts.value.status }
   }
-  @inlinable public var name: String { object.parts.value.metadata.name }
-  @inlinable public var uid: UID { object.parts.value.metadata.uid }
+  @inlinable public var name: String { object.parts.box.value.metadata.name }
+  @inlinable public var uid: UID { object.parts.box.value.metadata.uid }
 }
 
 /// A named object of a site. Each kind has its own file in this folder and is registered in `Kind.registered`.

@@ -114,9 +114,10 @@ final class TestSite: Sendable {
 
   /// Waits until something is so; the bound is only there so that a broken program does not hang the tests.
   func eventually(_ what: String, _ condition: () async throws -> Bool) async throws {
-    for _ in 0..<15_000 {
+    for attempt in 0..<1_500 {
       if try await condition() { return }
-      try await Task.sleep(for: .milliseconds(20))
+      // Most conditions start a program, so a long wait would take the processor from the other tests.
+      try await Task.sleep(for: .milliseconds(min(20 + 5 * attempt, 400)))
     }
     throw EaselError(.timedOut, reported: "TestTimedOut", "never came about: \(what)")
   }
