@@ -12,6 +12,8 @@ let settings: [SwiftSetting] = [
   .unsafeFlags(["-Xllvm", "-dse-memoryssa-otherbb-cost=1000"]),
   // The linker drops only whole sections. Without this, unused and repeated functions stay in the program, and in its memory.
   .unsafeFlags(["-Xfrontend", "-function-sections"], .when(configuration: .release)),
+  // The result of this pass depends on addresses in the compiler's memory, so two builds would differ. LLVM still unrolls loops.
+  .unsafeFlags(["-Xllvm", "-sil-disable-pass=loop-unroll"], .when(configuration: .release)),
 ]
 
 /// For targets that wait for people, hosts and disks: a release of them is made small instead of fast. What is not in the program

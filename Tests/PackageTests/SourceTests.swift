@@ -30,6 +30,11 @@ import Testing
     }
   }
 
+  /// The compiler writes the length of the file's path into such a call, so two clones would give different packages.
+  @Test func `shipped code does not let a closure escape for a while`() {
+    #expect(Checkout.output(of: "git grep -n withoutActuallyEscaping -- Sources; echo status $?") == "status 1\n")
+  }
+
   @Test func `shipped code forces nothing`() throws {
     for file in Checkout.files(below: "Sources", ending: ".swift") {
       let text = try Checkout.text(file)

@@ -15,7 +15,7 @@ enum FilePart: Sendable {
     var sha256: String
     var size: Int64?
     /// Reads from the first working source, from an offset on.
-    var read: @Sendable (_ sources: [String], Int64, (UnsafeRawBufferPointer) throws -> Void) throws -> Void
+    var read: @Sendable (_ sources: [String], Int64, @escaping (UnsafeRawBufferPointer) throws -> Void) throws -> Void
   }
 
   var size: Int64? {
@@ -51,8 +51,7 @@ struct PartialFile {
       case .stream(var stream):
         var tries = stream.sources.count
         while true {
-          var hash = whole
-          let (end, digest) = try fill(file, position, length, stream, &hash, progress)
+          let (end, digest, hash) = try fill(file, position, length, stream, whole, progress)
           last = digest
           if digest == stream.sha256 {
             (position, length, whole) = (end, max(length, end), hash)
@@ -81,12 +80,13 @@ struct PartialFile {
     return (whole?.finishHex() ?? last, position)
   }
 
-  /// Verifies the existing data of a part and fetches the rest.
+  /// Verifies the existing data of a part and fetches the rest. `earlier` hashes the file before this part, and `whole` up to its end.
   private func fill(
-    _ file: OpenFile, _ start: Int64, _ length: Int64, _ stream: FilePart.Stream, _ whole: inout SHA256?,
+    _ file: OpenFile, _ start: Int64, _ length: Int64, _ stream: FilePart.Stream, _ earlier: SHA256?,
     _ progress: Progress
-  ) throws -> (end: Int64, digest: String) {
+  ) throws -> (end: Int64, digest: String, whole: SHA256?) {
     var digest = SHA256()
+    var whole = earlier
     var end = start
     func take(_ bytes: UnsafeRawBufferPointer, found: Bool) {
       digest.update(bytes)
@@ -96,7 +96,7 @@ struct PartialFile {
     }
     let most = stream.size ?? .max
     try file.read(from: start, length: max(0, min(length - start, most))) { take($0, found: true) }
-    guard end - start < most else { return (end, digest.finishHex()) }
+    guard end - start < most else { return (end, digest.finishHex(), whole) }
     do {
       try stream.read(stream.sources, end - start) { bytes in
         try progress.check()
@@ -106,7 +106,7 @@ struct PartialFile {
         if wanted.count < bytes.count { throw Surplus() }
       }
     } catch is Surplus {}
-    return (end, digest.finishHex())
+    return (end, digest.finishHex(), whole)
   }
 }
 

@@ -93,22 +93,22 @@ package final class HTTPClient: Sendable {
   /// Sends a request. `sink` takes the bytes of the answer; what it throws ends the request and is thrown on.
   ///
   /// - Returns: the answer's status and headers, whatever the status.
-  package func send(_ request: Request, sink: (UnsafeRawBufferPointer) throws -> Void = { _ in }) throws -> Response {
+  package func send(_ request: Request, sink: @escaping (UnsafeRawBufferPointer) throws -> Void = { _ in }) throws
+    -> Response
+  {
     var request = request
     request.proxy = proxy?.url(for: request.url)
     let connection = try idle.withLock { $0.popLast() } ?? Connection()
     defer { idle.withLock { $0.append(connection) } }
-    return try withoutActuallyEscaping(sink) { sink in
-      let exchange = Exchange(offset: request.offset, takesErrors: request.takesErrors, sink: sink)
-      let (outcome, words) = connection.perform(request, certificates, limits, exchange)
-      if let error = exchange.error { throw error }
-      guard outcome == CCURL_DONE else {
-        throw HTTPFailure(
-          url: request.url, reason: words.isEmpty ? "the connection ended" : words,
-          isTransient: outcome == CCURL_TRANSIENT)
-      }
-      return exchange.response
+    let exchange = Exchange(offset: request.offset, takesErrors: request.takesErrors, sink: sink)
+    let (outcome, words) = connection.perform(request, certificates, limits, exchange)
+    if let error = exchange.error { throw error }
+    guard outcome == CCURL_DONE else {
+      throw HTTPFailure(
+        url: request.url, reason: words.isEmpty ? "the connection ended" : words,
+        isTransient: outcome == CCURL_TRANSIENT)
     }
+    return exchange.response
   }
 }
 

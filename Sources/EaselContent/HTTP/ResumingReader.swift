@@ -21,16 +21,8 @@ struct ResumingReader: Sendable {
   /// - Throws: what `read` throws and is no `HTTPFailure`, or `DownloadFailed` with the last failure of each address.
   func read(
     _ what: String, from addresses: [String], offset start: Int64 = 0, size: Int64? = nil,
-    sink: (UnsafeRawBufferPointer) throws -> Void,
+    sink: @escaping (UnsafeRawBufferPointer) throws -> Void,
     read: (String, Int64, @escaping (UnsafeRawBufferPointer) throws -> Void) throws -> Void
-  ) throws {
-    try withoutActuallyEscaping(sink) { try self.read(what, addresses, start, size, $0, read) }
-  }
-
-  private func read(
-    _ what: String, _ addresses: [String], _ start: Int64, _ size: Int64?,
-    _ sink: @escaping (UnsafeRawBufferPointer) throws -> Void,
-    _ read: (String, Int64, @escaping (UnsafeRawBufferPointer) throws -> Void) throws -> Void
   ) throws {
     var offset = start
     var failures = 0

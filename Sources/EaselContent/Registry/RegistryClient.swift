@@ -20,7 +20,7 @@ final class RegistryClient: Sendable {
   ///   - repository: its address, such as `https://registry.k8s.io/coredns/coredns`.
   ///   - part: `manifests/TAG`, `manifests/DIGEST` or `blobs/DIGEST`.
   func get(
-    _ repository: String, _ part: String, offset: Int64 = 0, sink: (UnsafeRawBufferPointer) throws -> Void
+    _ repository: String, _ part: String, offset: Int64 = 0, sink: @escaping (UnsafeRawBufferPointer) throws -> Void
   ) throws -> HTTPClient.Response {
     let request = HTTPClient.Request(
       url: part, headers: ["Accept: " + Self.manifestTypes.joined(separator: ", ")], offset: offset)
@@ -53,7 +53,7 @@ final class RegistryClient: Sendable {
 
   private func send(
     _ given: HTTPClient.Request, to repository: String, accepting status: Int?,
-    sink: (UnsafeRawBufferPointer) throws -> Void
+    sink: @escaping (UnsafeRawBufferPointer) throws -> Void
   ) throws -> HTTPClient.Response {
     let place = repository.split(separator: "://", maxSplits: 1).last ?? ""
     let host = host(of: repository)
