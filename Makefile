@@ -36,7 +36,7 @@ PYTHON    := env PYTHONCOERCECLOCALE=0 PYTHONDONTWRITEBYTECODE=1 /usr/bin/python
 BUILD_PACKAGES := ca-certificates git pkg-config binutils $(shell awk -F '\t' '/^[a-z]/ && $$2 != "-" { print $$2 }' packaging/libraries.tsv)
 BENCH_PACKAGES := htop btop strace rsync
 LINT_PACKAGES := shellcheck shfmt python3-venv
-TEST_PACKAGES := bzip2 tmux openssh-server openssh-client sqlite3 procps iproute2 ncurses-term python3 libvterm-dev minisign tzdata e2fsprogs $(LINT_PACKAGES)
+TEST_PACKAGES := bzip2 tmux openssh-server openssh-client sqlite3 procps iproute2 ncurses-term python3 libvterm-dev minisign tzdata e2fsprogs libfaketime $(LINT_PACKAGES)
 
 # A test must not stop to be debugged, nor its output be coloured by where it runs.
 export SWIFT_BACKTRACE := enable=no

@@ -61,7 +61,8 @@ let package = Package(
   ],
   targets: [
     executable(
-      "easel", ["EaselRuntime", "EaselStore", "EaselModel", "EaselSiteAPI", "EaselSite", "EaselCLI"], small),
+      "easel", ["EaselRuntime", "EaselStore", "EaselModel", "EaselProcess", "EaselSiteAPI", "EaselSite", "EaselCLI"],
+      small),
     executable(
       "easel-bench",
       [

@@ -1,3 +1,4 @@
+import CSys
 import Glibc
 
 /// An IPv4 address of a network interface.
@@ -13,13 +14,20 @@ package struct InterfaceAddress: Sendable, Hashable {
 
 /// The machine that this program runs on.
 package enum ThisMachine {
+  /// The running program's name and arguments. Swift's own list is empty beside some preloaded libraries, such as libfaketime.
+  package static func arguments() -> [String] {
+    var arguments: [String] = []
+    while let next = csys_argument(Int32(arguments.count)) { arguments.append(String(cString: next)) }
+    return arguments
+  }
+
   /// The running program's own file, or the script that started it with a C library of its own (`packaging/start.sh`).
   package static func program() -> String {
     var buffer = [CChar](repeating: 0, count: 4096)
     let count = readlink("/proc/self/exe", &buffer, buffer.count - 1)
     let path = String(decoding: buffer[..<max(0, count)].map { UInt8(bitPattern: $0) }, as: UTF8.self)
     // The kernel has started that library's loader, which was told to call itself like the script.
-    return path.isEmpty || path.contains("/ld-linux") ? CommandLine.arguments.first ?? "easel" : path
+    return path.isEmpty || path.contains("/ld-linux") ? arguments().first ?? "easel" : path
   }
 
   /// The running program's own file, also where a script has started it.

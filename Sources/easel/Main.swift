@@ -1,5 +1,6 @@
 import EaselCLI
 import EaselModel
+import EaselProcess
 import EaselRuntime
 import EaselSite
 import EaselSiteAPI
@@ -15,7 +16,7 @@ struct Easel: Backend {
   static func main() {
     // A closed pipe must not end an engine or hide an error: writes return the error instead.
     signal(SIGPIPE, SIG_IGN)
-    let status = runCommand(Array(CommandLine.arguments.dropFirst()), backend: Easel())
+    let status = runCommand(Array(ThisMachine.arguments().dropFirst()), backend: Easel())
     SQLiteStore.removeCopies()
     // exit() would free the TLS library's state while other threads still close their connections.
     _exit(status)

@@ -54,6 +54,12 @@ import Testing
     #expect(audit.output.split(separator: "\n").allSatisfy { $0.utf8.count < 1000 })
   }
 
+  @Test func `the arguments count under libfaketime`() async throws {
+    let preloaded = ["LD_PRELOAD": "/usr/$LIB/faketime/libfaketimeMT.so.1", "FAKETIME": "+2d"]
+    let hosts = try await easel(try await site(1), preloaded, "get", "hosts", "-o", "name")
+    #expect(hosts.status == 0 && hosts.output == "host/host1\n" && !hosts.errors.contains("LD_PRELOAD"), "\(hosts)")
+  }
+
   @Test(.enabled(if: access("/usr/bin/script", X_OK) == 0, "script (bsdutils) is not installed"))
   func `on a terminal no name moves the cursor`() async throws {
     let site = try await site()

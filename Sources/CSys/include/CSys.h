@@ -83,6 +83,9 @@ int64_t csys_boot_milliseconds(void);
 /// Milliseconds since 1970.
 int64_t csys_wall_milliseconds(void);
 
+/// One of this program's arguments, of which the first is its name. The one after the last is NULL.
+const char *_Nullable csys_argument(int index);
+
 // Unix sockets
 
 /// Listens at `path` (at most 107 bytes), not blocking; an old socket there is replaced. The mode is set before anyone can connect.

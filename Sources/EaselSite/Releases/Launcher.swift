@@ -50,7 +50,7 @@ package enum Launcher {
 
   /// With the same arguments, and the same process id, so that systemd notices nothing. It returns only if that fails.
   private static func replaceProcess(with program: String) {
-    let arguments = ([program] + CommandLine.arguments.dropFirst()).map { strdup($0) } + [nil]
+    let arguments = ([program] + ThisMachine.arguments().dropFirst()).map { strdup($0) } + [nil]
     execv(program, arguments)
   }
 }
