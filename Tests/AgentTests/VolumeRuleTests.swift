@@ -52,6 +52,12 @@ import Testing
     #expect(volume.problem != nil && volume.isIncluded)
   }
 
+  @Test(arguments: Volume.Annotation.all.filter { $0 != Volume.Annotation.mode }.sorted())
+  func `an annotation for claims is called misplaced on a namespace`(name: String) throws {
+    let volume = try observed(local(), namespace: .object([name: "x"]))
+    #expect(volume.problem == "its namespace has the annotation \(name), which belongs on a claim")
+  }
+
   @Test func `a volume whose folder contains another is not backed up`() {
     let paths: [JSON] = ["/srv/a/", "/srv/a/b/c", "/srv/ab", "/srv/ab"]
     let names = paths.indices.map { JSON.string("v\($0)") }

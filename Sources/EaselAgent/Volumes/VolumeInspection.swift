@@ -113,13 +113,13 @@ struct VolumeInspection {
     volume.mode = mode ?? .running
     volume.isModeChosen = given.map { _ in true }
     volume.mountPoint = own[Annotation.mountPoint].map { String($0.trimmed.prefix(1000)) }
-    let unknown =
-      own.keys.sorted().first { !Annotation.all.contains($0) }
-      ?? inherited.keys.sorted().first { $0 != Annotation.mode }
+    let unknown = (own.keys.sorted() + inherited.keys.sorted()).first { !Annotation.all.contains($0) }
     if mode == nil {
       volume.problem = "\(Annotation.mode) is \"\(given?.prefix(40) ?? "")\", not running, command, stopped or skip"
     } else if let unknown {
       volume.problem = "its claim or namespace has the unknown annotation \(unknown)"
+    } else if let misplaced = inherited.keys.sorted().first(where: { $0 != Annotation.mode }) {
+      volume.problem = "its namespace has the annotation \(misplaced), which belongs on a claim"
     } else if mode == .command, !hasCommand {
       volume.problem = "its claim lacks the annotation \(Annotation.command)"
     } else if hasCommand, mode == .running || mode == .stopped {
