@@ -40,6 +40,11 @@ import Testing
     }
   }
 
+  @Test func aShorterHistorySaysThatItDeletesBackups() async throws {
+    #expect(try await site.output(of: "site set --keep-days 7").contains("deletes older backups"))
+    #expect(try await !site.output(of: "site set --keep-days 30").contains("backups"))
+  }
+
   @Test func eachBackupIsCopiedAndOnlyTheRecoveryKeyRestoresIt() async throws {
     try await run("create", "cluster", "edge", "--yes", "--wait")
     let (output, condition) = try await run(

@@ -22,8 +22,9 @@ let siteSetCommand = CommandDefinition(
         help: "At most this many operations that have ended are kept, with their tasks and logs")),
     .value(
       "keep-days", "D",
-      "Keep them for this long; the last few of each cluster and host, and the audit log, are always kept",
-      field: FormField("Keep them for", example: "90d", unit: .days)),
+      "Delete operations and backups of clusters after this long. Each cluster keeps its newest backup, each cluster and host "
+        + "its last few operations, and the site its audit log",
+      field: FormField("Keep them and backups for", example: "90d", unit: .days)),
     .value(
       "downloads", "WHEN", "Download content on request (ask), always (allow) or never (forbid)",
       choices: Site.Downloads.allCases.map(\.rawValue),

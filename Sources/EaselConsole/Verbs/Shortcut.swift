@@ -76,7 +76,7 @@ struct Shortcut: Sendable {
       "site.verify-backups", nil, tr("Verify the newest backups"), on: "settings", sends: VerifyBackups.self,
       "backup verify"),
     Shortcut(
-      "site.history", nil, tr("Change how long operations are kept"), on: "operations settings",
+      "site.history", nil, tr("Change how long operations and backups are kept"), on: "operations settings",
       "site set --keep-operations N --keep-days D"),
     Shortcut("site.upgrade", nil, tr("Upgrade Easel"), on: "settings content", "upgrade site --version VERSION"),
     Shortcut("site.doctor", "C", tr("Check the site and its machine"), on: "settings", sends: CheckSite.self, "doctor"),

@@ -77,8 +77,9 @@ extension IntentRules {
     let old = site.site.spec.history
     let history = Site.History(operations: operations ?? old.operations, days: days ?? old.days)
     let words = "at most \(count(history.operations, "ended operation")), for \(count(history.days, "day"))"
+    let backups = history.days < old.days ? ", and deletes older backups too, except the newest of each cluster" : ""
     return try set(\.history, to: history, verb: "site-history") { _ in
-      history == old ? "the site already keeps \(words)" : "the site keeps \(words) from now on"
+      history == old ? "the site already keeps \(words)" : "the site keeps \(words) from now on\(backups)"
     }
   }
 
