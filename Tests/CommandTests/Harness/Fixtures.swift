@@ -43,7 +43,7 @@ extension TestSite {
   /// Runs a statement on the site's database with SQLite's own shell.
   @discardableResult
   func sqlite(_ statement: String) async throws -> String {
-    try await Self.tool(["sqlite3", "\(path)/state.db", statement])
+    try await Self.tool(["sqlite3", "-cmd", ".timeout 30000", "\(path)/state.db", statement])
   }
 
   @discardableResult

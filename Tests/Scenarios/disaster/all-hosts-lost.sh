@@ -28,7 +28,7 @@ scaled 1 1
 # the members changed.
 index=$WORK/site/content/content.json
 kill_easel engine
-sqlite3 "$WORK/site/state.db" "update objects set body = json_remove(body, '\$.spec.clusterUID', '\$.spec.kubernetesVersion') where kind = 'Backup'"
+sqlite3 -cmd '.timeout 30000' "$WORK/site/state.db" "update objects set body = json_remove(body, '\$.spec.clusterUID', '\$.spec.kubernetesVersion') where kind = 'Backup'"
 mv "$index" "$WORK/content.json"
 jq '(.items[] | select(.name == "etcdutl") | .name) = "unused"' "$WORK/content.json" >"$index"
 easel restore cluster "$CLUSTER" --from "$(newest_backup)" --yes --wait

@@ -5,7 +5,7 @@
 
 with_release f52f45e site_created
 # It takes a backup only when one is due, so the cluster is made older. It has kept no etcdutl in the content.
-sqlite3 "$WORK/site/state.db" "update objects set body = json_set(body, '\$.status.initializedAt', '2020-01-01T00:00:00Z') where kind = 'Cluster'"
+sqlite3 -cmd '.timeout 30000' "$WORK/site/state.db" "update objects set body = json_set(body, '\$.status.initializedAt', '2020-01-01T00:00:00Z') where kind = 'Cluster'"
 with_release f52f45e easel engine --until-idle
 with_release f52f45e backed_up
 write_data lost
