@@ -123,6 +123,17 @@ import Testing
     #expect(scene.site.violations == [])
   }
 
+  @Test func theHealthGateStartsNoPodsWhereTheyAreOff() throws {
+    let scene = try scene()
+    try scene.site.submit(scene.change { $0.maintenance.checkPods = false })
+    let operation = try scene.run(intent(.patchCluster, scene))
+    #expect(operation.status.phase == .succeeded)
+    #expect(
+      try !scene.site.snapshot().tasks.contains {
+        $0.spec.verb == .checkCluster && $0.metadata.createdAt > operation.spec.requestedAt
+      })
+  }
+
   @Test func whatCannotWaitIsRefused() throws {
     let scene = try scene()
     #expect(scene.refusal(try intent(.upgradeCluster, scene).at(.window)) == "NoWindow")

@@ -134,6 +134,7 @@ struct RollingGates {
     }
     // Older agents cannot run the check.
     guard state.standingControlPlanes.contains(where: state.canInspect) else { return nil }
+    guard state.cluster?.spec.runsCheckPods != false else { return nil }
     return state.checkRequest(isRequired: true).map(Act.task) ?? unhealthy("no control plane can run the test pods")
   }
 
