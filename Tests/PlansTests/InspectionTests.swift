@@ -18,6 +18,12 @@ import Testing
     #expect(check.failures.isEmpty == isRefusal && (check.refusal == message) == isRefusal)
   }
 
+  @Test func `a check whose pods have found no room has not passed`() {
+    var check = ClusterCheck(checkedAt: .zero, nodes: 0, passed: [])
+    check.separateRefusals()
+    #expect(check.refusal?.contains("limit of pods") == true)
+  }
+
   @Test func `every file that a plan writes is declared, or is temporary`() throws {
     let temporary = [Paths.run, Paths.archives, Paths.backups, "/run"] + InstallLayout.allCases.map(\.writable.library)
     for verb in plannedVerbs where ![.stageImage, .bootImage, .factoryReset].contains(verb) {

@@ -114,6 +114,8 @@ extension ClusterCheck {
       refusal = first.message
       failures = []
     }
+    // The agent leaves out the pods of full nodes, and has then tested nothing.
+    if passed.isEmpty, failures.isEmpty, refusal == nil { refusal = "each node has reached its limit of pods" }
     refusal = refusal.map { ProbeOutput.plain($0[...]) }
   }
 }
