@@ -286,6 +286,20 @@ import Testing
     #expect(try scene.site.snapshot().operations.first(stopped.uid)?.status.phase == .failed)
   }
 
+  @Test(arguments: [Operation.Verb.restoreVolume, .replaceMachine])
+  func `a backup that no target has is passed over`(verb: Operation.Verb) throws {
+    let scene = try shop()
+    for _ in 1...2 { _ = try succeed(backup, scene) }
+    let sorted = try copies(scene).sorted { $0.spec.takenAt < $1.spec.takenAt }
+    var newest = sorted[1]
+    newest.status.missingAt = newest.status.targets
+    try scene.site.store.write(epoch: nil) { try $0.put(newest, expecting: newest.metadata.resourceVersion) }
+    if verb == .replaceMachine { try scene.kill("h2") }
+    let operation = try scene.run(
+      .run(verb, cluster: "edge", machine: verb == .restoreVolume ? "edge/shop/db" : worker(scene)))
+    #expect(operation.spec.repair?.volumes?.compactMap(\.backup) == [sorted[0].name])
+  }
+
   @Test func `the automation does not replace a dead machine that has a volume`() throws {
     let scene = try shop()
     let site = try UnattendedSite(scene, ["replace-after": "5"])

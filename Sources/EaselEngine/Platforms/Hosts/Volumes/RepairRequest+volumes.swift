@@ -34,9 +34,11 @@ extension RepairRequest {
         continue
       }
       let exists = host == volume.node && volume.isMissing != true && !deleted.contains(volume)
-      let earlier = own.first { $0.spec.takenAt <= backup.spec.takenAt }
       if !exists {
-        bring(volume, to: host, from: isNewest ? own.first : linked ?? earlier ?? own.last)
+        let present = own.withoutMissing
+        let earlier =
+          present.first { $0.spec.backup == backup.name } ?? present.first { $0.spec.takenAt <= backup.spec.takenAt }
+        bring(volume, to: host, from: isNewest ? present.first : earlier ?? present.last)
         if keepsExisting, host == volume.node, deleted.contains(volume) {
           repair.consequences.append(
             "if the folder of \(volume.title) still exists, it is replaced, as the cluster has lost its claim; its data is kept beside it"
@@ -70,7 +72,7 @@ extension RepairRequest {
   mutating func admitVolumes(of machine: Machine, on own: Host, movingTo target: Host) {
     let copies = volumeBackups
     for volume in cluster.volumes where volume.node == machine.spec.nodeName && volume.claim != nil {
-      let last = copies.first { $0.spec.volume == volume.name }
+      let last = copies.filter { $0.spec.volume == volume.name }.withoutMissing.first
       if !own.takesChanges || volume.isMissing == true {
         bring(volume, to: target.name, from: last)
         continue
@@ -106,7 +108,7 @@ extension RepairRequest {
         advice: "restore its backup into another volume, with --from")
     }
     let named = arguments["from"].flatMap { rules.site.objects[VolumeBackup.self].first($0.uid) }
-    guard let copy = named ?? volumeBackups.first(where: { $0.spec.claim == claim }) else {
+    guard let copy = named ?? volumeBackups.filter({ $0.spec.claim == claim }).withoutMissing.first else {
       throw EaselError(
         .refused, .noBackup, "the site has no backup of volume \(claim) in cluster \(name)",
         advice: "--from takes the backup of any volume; list them with: \(easel: "get volumebackups")")
@@ -198,4 +200,9 @@ extension RepairRequest {
   }
 
   private func describe(_ volume: ObservedVolume) -> String { rules.site.describe(volume, in: cluster.uid) }
+}
+
+extension [VolumeBackup] {
+  /// If all are missing, all remain: another stick with the same label can still have them.
+  fileprivate var withoutMissing: [VolumeBackup] { allSatisfy(\.isMissing) ? self : filter { !$0.isMissing } }
 }
