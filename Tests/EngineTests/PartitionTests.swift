@@ -1,5 +1,6 @@
 import EaselEngine
 import EaselModel
+import EaselPlans
 import EaselSimulation
 import Testing
 
@@ -39,6 +40,20 @@ import Testing
     try scene.damage("h2", .etcdIsolated)
     let finding = try #require(try scene.diagnosis().findings.first { $0.hosts.contains("h3") || $0.hosts == ["h1"] })
     #expect(finding.intent == nil && finding.evidence.contains { $0.contains("cannot connect to port 2380") })
+  }
+
+  @Test func `a recovery resets no host before it has found a database, and its plan names that host`() throws {
+    let scene = try Scene.running(3)
+    try scene.damage("h1", .etcdDamaged)
+    try scene.kill("h3")
+    var cluster = try scene.cluster()
+    let probe = try #require(cluster.status.observed?.probes?.firstIndex { $0.node == "h2" })
+    cluster.status.observed?.probes?[probe].isIncomplete = true
+    try scene.site.store.write(epoch: nil) { try $0.put(cluster, expecting: cluster.metadata.resourceVersion) }
+    let operation = try scene.run(.run(.recoverCluster, cluster: "edge"))
+    #expect(operation.status.phase == .stopped && operation.status.message.contains("intact database"))
+    #expect(try !scene.site.snapshot().tasks.of(operation.uid).contains { $0.spec.verb == .reset })
+    #expect(operation.spec.repair?.consequences.contains { $0.hasPrefix("h2 is reset") } == true)
   }
 
   @Test func `the only member has no network to repair, and is recovered if it has no leader`() throws {

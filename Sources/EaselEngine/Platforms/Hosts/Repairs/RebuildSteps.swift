@@ -90,6 +90,8 @@ extension WorkflowStep {
         name: "retire", title: "marking it as lost",
         isDone: { state, item in state[item].map { $0.status.leftEtcd && $0.status.nodeDeleted } ?? true },
         act: { state, item in
+          // The reset could delete the only database that is left.
+          if state.backup == nil, state.seed == nil { return state.noData }
           if let uid = item.machine {
             state.updateMachine(uid) {
               ($0.status.phase, $0.status.leftEtcd, $0.status.nodeDeleted) = (.deleting, true, true)
@@ -116,13 +118,7 @@ extension WorkflowStep {
     "rebuild-etcd", "Start a new etcd", machines: { state in (state.seed ?? state.survivors.first).map { [$0] } ?? [] },
     [
       .task("rebuild-etcd", "starting a new etcd") { state, machine in
-        guard state.seed != nil else {
-          let name = state.cluster?.name ?? ""
-          return .blocked(
-            Block(
-              "NoData", "no control plane has an intact database; restore a backup: easel restore cluster \(name)",
-              needsOperator: true))
-        }
+        guard state.seed != nil else { return state.noData }
         for other in state.survivors where other.uid != machine.uid {
           state.updateMachine(other.uid) { $0.status.hasStaleEtcd = true }
         }
@@ -178,6 +174,14 @@ extension WorkflowStep {
             ReconcileInput(joinedNodes: joined, retiredNodes: retired, isFromBackup: state.backup != nil), on: speaker)
         })
     ])
+}
+
+extension DecisionState {
+  fileprivate var noData: Act {
+    let message =
+      "no control plane has an intact database; restore a backup: easel restore cluster \(cluster?.name ?? "")"
+    return .blocked(Block("NoData", message, needsOperator: true))
+  }
 }
 
 extension Stage {

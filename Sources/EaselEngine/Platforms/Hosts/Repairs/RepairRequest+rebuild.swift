@@ -81,6 +81,7 @@ extension RepairRequest {
     try requireKnownVersionAndKeys()
     try requireUsualDataDirectory(on: controlPlanes.filter { !isGone($0) })
     warnOfSecondCluster(lost)
+    warnOfReset(lost)
     for machine in lost {
       retire(machine)
       cluster.spec.forgetHost(of: machine)
@@ -115,6 +116,17 @@ extension RepairRequest {
     for index in cluster.spec.pools.indices {
       let pool = cluster.spec.pools[index].name
       cluster.spec.pools[index].replicas = machines.count { $0.spec.pool == pool && $0.status.phase != .deleting }
+    }
+  }
+
+  /// A control plane that lacks only some files can still have its database.
+  private mutating func warnOfReset(_ lost: [Machine]) {
+    for machine in lost where cluster.status.observed?.probe(of: machine.spec.nodeName)?.isIncomplete == true {
+      guard let host = host(of: machine), host.takesChanges, machine.status.conditions["HostOwned"]?.status != .no
+      else { continue }
+      repair.consequences.append(
+        "\(host.name) is reset, as it lacks files of a control plane; any etcd data on it is deleted, so copy /var/lib/etcd if you need it"
+      )
     }
   }
 
