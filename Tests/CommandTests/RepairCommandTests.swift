@@ -1,5 +1,6 @@
 import EaselModel
 import EaselProcess
+import EaselStore
 import FoundationEssentials
 import Testing
 
@@ -47,6 +48,21 @@ import Testing
       let run = try await site.easel(command.split(separator: " ").map(String.init))
       #expect(run.status == status && run.errors.contains(words), "\(command): \(run)")
     }
+  }
+
+  @Test func `the bundle of a whole site lacks the secrets of its clusters`() async throws {
+    let site = try await site()
+    // The secret is a text that the bundle would have.
+    let address = "198.18.0.2"
+    let store = try SQLiteStore.open(directory: site.path, create: false)
+    try store.write(epoch: nil) { writer in
+      let cluster = try #require(try writer.objects(Cluster.self).first)
+      try writer.setSecret(ObjectReference(cluster).secret("token"), Secret(address), expiresAt: nil)
+    }
+    try await site.output(of: "host power-off host1 --wait")
+    try await site.output(of: "diagnose --bundle \(site.path)/bundle.tar.gz")
+    let text = try await TestSite.end(of: Loopback.start(["tar", "-xzOf", "\(site.path)/bundle.tar.gz"])).output
+    #expect(text.contains("host1") && !text.contains(address))
   }
 
   @Test func `tar reads the support bundle`() async throws {

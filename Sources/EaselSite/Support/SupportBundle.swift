@@ -39,9 +39,10 @@ private struct SupportBundle {
   }
 
   private func secrets() throws -> [String] {
-    guard let cluster else { return [] }
+    // Without a cluster, the hosts can be members of any.
+    let clusters = cluster.map { [$0] } ?? Array(site.clusters)
     return try call.store.read { reader in
-      try reader.secrets(of: ObjectReference(cluster)).values.map(\.text)
+      try clusters.flatMap { try reader.secrets(of: ObjectReference($0)).values.map(\.text) }
     }
   }
 
