@@ -27,6 +27,18 @@ import Testing
     #expect(log.output.contains(/the agent stays at \d+\.\d+\.\d+\+[0-9a-f]{8}/), "\(log)")
   }
 
+  @Test func `--all leaves out the boxes of a site that has other hosts`() async throws {
+    let site = try TestSite()
+    try await site.output(of: "site init --simulated 2 --appliance")
+    #expect(try await site.easel("host", "upgrade", "--all", "--yes").status == 3)
+    try await site.sqlite(
+      "UPDATE objects SET body = json_remove(body, '$.status.inventory.appliance') WHERE kind = 'Host' AND name = 'host1'"
+    )
+    let run = try await site.easel("host", "upgrade", "--all", "--dry-run")
+    #expect(run.status == 0 && run.errors.contains("boxes are left out"), "\(run)")
+    #expect(run.output.contains("host1") && !run.output.contains("host2"), "\(run)")
+  }
+
   @Test func `--all upgrades the reachable hosts and names the others`() async throws {
     let site = try await TestSite.simulated(hosts: 2)
     #expect(try await site.easel("host", "upgrade", "--yes").status == 2)

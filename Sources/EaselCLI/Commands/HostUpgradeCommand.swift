@@ -22,8 +22,14 @@ let hostUpgradeCommand = CommandDefinition(
     let site = try invocation.snapshot
     if site.hosts.isEmpty { return Terminal.err("the site has no hosts") }
     let busy = Set(site.operations.filter { !$0.status.phase.isFinal }.map(\.spec.target.uid))
-    names = Set(site.hosts.filter { $0.takesChanges && !busy.contains($0.uid) }.map(\.name))
-    omitted = site.hosts.names.filter { !names.contains($0) }
+    // If the site has only boxes, the refusal says how their agents are upgraded.
+    let ordinary = site.hosts.filter { $0.appliance == nil }
+    let hosts = ordinary.isEmpty ? Array(site.hosts) : ordinary
+    if hosts.count < site.hosts.count {
+      Terminal.err("note: boxes are left out, as their agents are part of their images")
+    }
+    names = Set(hosts.filter { $0.takesChanges && !busy.contains($0.uid) }.map(\.name))
+    omitted = hosts.map(\.name).filter { !names.contains($0) }
   }
   if !names.isEmpty {
     try invocation.perform(names.sorted(by: NaturalOrder.precedes).map { .host(.upgrade, names: [$0]) })
