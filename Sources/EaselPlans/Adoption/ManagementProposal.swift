@@ -194,7 +194,8 @@ package struct ManagementProposal: Sendable {
       "members cannot change their addresses; replace them instead",
       "a new or replaced member gets only what is listed as kept: no other files, packages, mounts, kernel parameters or firewall rules, "
         + "no annotations of a node, and no labels or taints of a control plane",
-      "upgrades and new members do not get later edits of the manifests or of the kubelet's configuration: make those in \(Paths.patches) too",
+      "upgrades and new members do not get later edits of the manifests or of the kubelet's configuration: make those in \(Paths.patches) too, "
+        + "in files with 0a after the target, such as kube-apiserver0a-audit.yaml",
       "as with kubeadm by hand, an upgrade writes the Deployment coredns and the DaemonSet kube-proxy again, without your changes",
     ]
     if spec.origin?.lacksEndpoint == true {
