@@ -123,7 +123,7 @@ test-build: test-packages
 check: test-build ## Build in debug and run the unit tests (FILTER=REGEX for any other choice of tests)
 	@$(call tested,check,$(if $(FILTER),--filter '$(FILTER)',--skip 'BinaryTests|SoakTests|$(COMMANDS)|$(TERMINALS)'))
 
-test: test-build ## Run all tests that need no lab
+test: test-build ## Run the tests that need no lab
 	@$(MAKE) --jobs --keep-going --output-sync=none test-commands test-more-commands test-engine-processes test-terminals \
 		test-units test-engine test-fleet test-runner
 

@@ -45,7 +45,8 @@ struct AdoptHostTests {
     }
     // Whose it is already cannot be adopted; whose it was takes it back under a higher epoch.
     #expect(try await second.easel("adopt", "host", "one", "--yes").status == 3)
-    let back = try await first.easel("adopt", "host", "one", "--yes", "--wait")
+    let back = try await first.easel("adopt", "host", "one", "--label", "rack=2", "--yes", "--wait")
+    #expect(back.errors.contains("--label has no effect on a host that this site knows"), "\(back.errors)")
     #expect(back.status == 0, "\(back.output)\(back.errors)")
     #expect(back.errors.contains("site second (uid "))
     #expect(try await first.easel("audit", "verify").status == 0)

@@ -29,6 +29,8 @@ import Testing
     let objects = try await succeed("generate", "cluster", "cloud")
     #expect(objects.contains("\nkind: KubeadmControlPlane\n") && objects.contains("  replicas: 3\n"))
     #expect(objects.contains("maxUnavailable: 0\n"))
+    let unchanged = try await site.easel("generate", "cluster", "cloud", "--workers", "9")
+    #expect(unchanged.output == objects && unchanged.errors.contains("--workers has no effect without --environment"))
 
     _ = try await succeed("scale", "cluster", "cloud", "--workers", "5", "--yes", "--wait")
     cluster = try JSON(try await succeed("get", "cluster", "cloud", "-o", "json"))
@@ -72,6 +74,11 @@ import Testing
     #expect(types.output.contains("t3.large\n") && types.errors == "examples: a simulated site asks nobody\n")
     let wrong = try await site.easel("account", "choices", "demo", "diskGiB")
     #expect(wrong.status == 4 && wrong.errors.contains("region, controlPlaneInstanceType"), "\(wrong.errors)")
+  }
+
+  @Test func `a dry run does not abort a move`() async throws {
+    let run = try await TestSite().easel("move", "edge", "--to", "/dev/null", "--abort", "--dry-run")
+    #expect(run.status == 2 && run.errors.contains("--abort takes no --dry-run"), "\(run.errors)")
   }
 
   @Test func `a real site asks for credentials and a management cluster, and prints the objects without them`()

@@ -141,7 +141,7 @@ struct DocsTests {
     let head = [
       "# The fields of a cluster", "",
       "These are the fields below `spec` in a cluster's definition. `make docs` writes this page from the table that the console's forms use.",
-      "`[]` stands for an entry of a list. Only `profile` and `kubernetesVersion` are required. Controller mode refuses `settings`, and only it has",
+      "`[]` stands for an entry of a list. Only `profile` and `kubernetesVersion` are required. Controller mode refuses most `settings`, and only it has",
       "`infrastructure`. [Cluster settings](cluster-settings.md) has a whole example.", "",
       "| field | meaning | action in the console |", "| --- | --- | --- |",
     ]

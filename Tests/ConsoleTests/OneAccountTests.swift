@@ -66,6 +66,51 @@ struct OneAccountTests {
     }
   }
 
+  /// Gives the cluster `sample` a running operation, and returns its name.
+  @discardableResult
+  private func startOperation(in site: inout SiteSnapshot) throws -> String {
+    let cluster = try site.require(Cluster.self, "sample")
+    var operation = try #require(site.operations.first { $0.spec.target.uid == cluster.uid })
+    operation.status.phase = .running
+    site.operations.put(operation)
+    site.engineRuns = true
+    return operation.name
+  }
+
+  @Test func `an operation hides no finding that has raised an alert`() async throws {
+    for defect in SimulatedHost.Defect.allCases where defect != .keysMissing {
+      let (_, play) = try await Player.withSample()
+      play.strike("sim-2") { $0.setDefect(defect, on: $1) }
+      play.wait(seconds: 60)
+      var site = try play.snapshot()
+      var tracker = AlertTracker()
+      _ = tracker.update(SiteFindings(site), in: site) { _ in }
+      site.now = site.now.adding(seconds: 11)
+      site.objects[Alert.self] = Objects(tracker.update(SiteFindings(site), in: site) { _ in })
+      try startOperation(in: &site)
+      let alerts = site.objects[Alert.self].filter { $0.isFiring && $0.spec.cluster == "sample" }.map(\.spec)
+      try #require(!alerts.isEmpty, "\(defect)")
+      let diagnosis = Diagnosis(of: site)
+      let report = SiteReport.Finding.all(SiteFindings(site), in: site) { $0 }
+      #expect(!diagnosis.healthy)
+      #expect(Set(diagnosis.findings.map(\.cause.rawValue)).isSuperset(of: alerts.map(\.cause)))
+      #expect(Set(report.map(\.cause)).isSuperset(of: alerts.map(\.cause)))
+      #expect(alerts.allSatisfy { Metrics.text(of: site, now: site.now).contains("cause=\"\($0.cause)\"") })
+    }
+  }
+
+  @Test func `the site's diagnosis names a cluster whose new findings it leaves out`() async throws {
+    let (_, play) = try await Player.withSample()
+    #expect(try Diagnosis(of: play.snapshot()).limits == nil)
+    play.strike("sim-2") { $0.setDefect(.kubeletStopped, on: $1) }
+    play.wait(seconds: 60)
+    var site = try play.snapshot()
+    let operation = try startOperation(in: &site)
+    let diagnosis = Diagnosis(of: site)
+    #expect(!diagnosis.findings.contains { $0.cause == .kubeletStopped })
+    #expect(diagnosis.limits == ["new findings of sample during \(operation); diagnose that cluster by its name"])
+  }
+
   @Test func `a box's screen does not call a cluster running that nobody observes`() async throws {
     let (_, play) = try await Player.withCluster(workers: 1)
     var site = try play.snapshot()

@@ -45,6 +45,19 @@ import Testing
     #expect(SiteFindings(snapshot).hasEnded(alert.spec, in: snapshot))
   }
 
+  @Test(arguments: [Finding.Cause.operationStopped, .operationBlocked, .operationStalled])
+  func `the alert of an operation ends when that operation runs again`(cause: Finding.Cause) throws {
+    var snapshot = try site().site.snapshot()
+    var operation = try #require(snapshot.operations.first)
+    operation.status.phase = .running
+    snapshot.operations.put(operation)
+    var alert = Alert.Spec()
+    (alert.cause, alert.cluster) = (cause.rawValue, operation.spec.target.name)
+    let findings = SiteFindings(snapshot)
+    #expect(findings.undecided == [operation.spec.target.name])
+    #expect(findings.hasEnded(alert, in: snapshot))
+  }
+
   @Test func `a new cluster does not inherit the alerts of a deleted one of its name`() throws {
     let site = try site()
     site.site.world.editByHand(.runtimeSetting, on: "host-1")

@@ -138,6 +138,13 @@ final class BoxFileTests {
     #expect(error?.message.contains(folder) == true)
   }
 
+  @Test func `a stored image is removed only for later ones of its own name`() {
+    let used = ["shop@3", "shop@5", "depot@9"].compactMap { OSImage.Reference($0) }
+    let stored = ["shop@2", "shop@3", "shop@4", "depot@8", "kiosk@1"].compactMap { OSImage.Reference($0) }
+    #expect(stored.filter { $0.isSuperseded(by: used) }.map(\.description) == ["shop@2", "depot@8"])
+    #expect(!stored.contains { $0.isSuperseded(by: []) })
+  }
+
   @Test func `with a VLAN the address is on the VLAN alone`() throws {
     let files = try answers("password: long enough\nvlan: 20\naddress: 192.0.2.5/24").settings.files(
       firstInterface: "enp1s0"

@@ -87,6 +87,13 @@ import Testing
     output.add(Array("Save(<data/ab>) returned error, retrying after 13.5s: no space left\n".utf8))
     #expect(output.persistentError == "no space left")
     output.add(Array("{\"message_type\":\"exit_error\",\"message\":\"Fatal: wrong password\\nmore\"}\n".utf8))
-    #expect(output.failure == "wrong password")
+    #expect(output.failure == "wrong password" && output.lockHolder == nil)
+  }
+
+  @Test(arguments: ["locked", "locked exclusively"]) func `a refused run names the host of the lock`(words: String) {
+    var output = ResticOutput()
+    let message = "repository is already \(words) by PID 15792 on n3.shop by root (UID 0, GID 0)"
+    output.add(Array("{\"message_type\":\"exit_error\",\"message\":\"\(message)\"}\n".utf8))
+    #expect(output.lockHolder == "n3.shop")
   }
 }

@@ -199,9 +199,9 @@ package final class LocalBoxService: BoxService {
 
   /// Nobody has a shell here to remove them, and each takes a gigabyte.
   func removeOldImages(as user: BoxUser) throws {
-    guard let oldest = snapshot()?.clusters.compactMap({ $0.spec.image?.version }).min() else { return }
+    let used = snapshot()?.clusters.compactMap(\.spec.image) ?? []
     let stored = (try? ContentDirectory(path: Self.sitePath + "/content"))?.index.osImages ?? []
-    for image in stored where image.reference.version < oldest {
+    for image in stored where image.reference.isSuperseded(by: used) {
       try easel("content", "remove", image.reference.description, as: user)
     }
   }

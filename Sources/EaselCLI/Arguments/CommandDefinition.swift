@@ -153,4 +153,9 @@ struct Invocation: Sendable {
   func usage(_ message: String) -> EaselError {
     EaselError(.usage, .usage, message, advice: "see: \(path) --help")
   }
+
+  /// Names those of the options that were given, where this use of the command does not read them.
+  func warnOfIgnored(_ options: [String], _ reason: String) {
+    for option in options where has(option) { Terminal.err("warning: --\(option) has no effect \(reason)") }
+  }
 }

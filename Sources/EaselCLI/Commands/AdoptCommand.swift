@@ -117,6 +117,7 @@ private func adoptCluster(_ invocation: Invocation) throws {
   if invocation.has("via") || invocation.has("local") { try invocation.createSiteIfMissing() }
   let site = try invocation.snapshot
   guard invocation.has("management") || invocation.has("kubeconfig") else {
+    invocation.warnOfIgnored(objectOptions.map(\.name), "without --management or --kubeconfig")
     return try adoptThroughHosts(invocation, in: site)
   }
   guard site.site.spec.simulation == nil else {
@@ -124,12 +125,18 @@ private func adoptCluster(_ invocation: Invocation) throws {
       .refused, .simulatedSite, "a simulated site cannot adopt a cluster of Cluster API",
       advice: "use a site that is not simulated, or practise on a simulated kubeadm cluster with --via and any name")
   }
+  let usedOptions = (objectOptions + changeOptions).map(\.name)
+  invocation.warnOfIgnored(
+    invocation.command.options.map(\.name).filter { !usedOptions.contains($0) }, "on a cluster of Cluster API")
   try adoptObjects(invocation)
 }
 
 private func adoptHost(_ invocation: Invocation) throws {
   let (name, address) = (invocation.arguments[0], invocation.value("address"))
-  guard try invocation.snapshot.hosts.first(named: name) != nil || invocation.has("local") || address != nil else {
+  if try invocation.snapshot.hosts.first(named: name) != nil {
+    let options = ["address", "local", "user", "ssh-host", "host-key", "label"] + reachOptions.map(\.name)
+    invocation.warnOfIgnored(options, "on a host that this site knows")
+  } else if !invocation.has("local"), address == nil {
     throw invocation.usage("easel adopt host needs --address IP for a host that this site does not know")
   }
   let isLocal = invocation.has("local")

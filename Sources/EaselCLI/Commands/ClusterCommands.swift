@@ -11,7 +11,7 @@ private let clusterName = ArgumentDefinition(
 let definitionOptions: [OptionDefinition] = [
   .value(
     "version", "VERSION",
-    "v1.35.6, or v1.35 for its newest patch release (default: the newest in the site's content, otherwise upstream)",
+    "v1.35.6, or v1.35 for its newest patch (default: the newest); upstream is asked only if the content has none",
     completes: .versions, field: FormField("Kubernetes", example: "v1.35")),
   .value(
     "control-plane", "N", "Control-plane machines: 1, 3, 5 or 7 (default 1)",
@@ -149,7 +149,7 @@ let scaleCommand = CommandDefinition(
           "set", "NAME=VALUE", "In controller mode: a field of the environment, or POOL.FIELD for one pool",
           repeats: true,
           field: FormField(
-            "Values", example: "region=eu-central-1",
+            "Values", example: "diskGiB=100",
             help:
               "In controller mode: a field of the environment. For one pool, put its name and a dot before the field")),
       ] + hostOptions + clusterChangeOptions, formats: OutputFormat.all
@@ -213,7 +213,7 @@ let upgradeCommand = CommandDefinition(
       options: [
         .value(
           "version", "VERSION",
-          "v1.35.6, or v1.35 for its newest patch (without options: the one that the console proposes)",
+          "v1.35.6, or v1.35 for its newest patch in the content, else upstream (without options: the console's choice)",
           completes: .versions, field: FormField("Kubernetes", example: "v1.35")), profileOption,
         .value(
           "image", "NAME@NUMBER",

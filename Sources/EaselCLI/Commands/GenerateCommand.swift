@@ -3,6 +3,14 @@ import EaselModel
 import EaselSiteAPI
 import EaselYAML
 
+private let newClusterOptions: [OptionDefinition] =
+  definitionOptions + [
+    .value(
+      "set", "NAME=VALUE", "The value of one of the environment's fields", repeats: true,
+      field: FormField("Values", example: "region=eu-central-1")), variableOptions[1],
+    patchOption,
+  ]
+
 let generateCommand = CommandDefinition(
   name: "generate", summary: "Print the Cluster API objects of a cluster, or the settings of a machine image",
   subcommands: [
@@ -15,12 +23,7 @@ let generateCommand = CommandDefinition(
         ArgumentDefinition(
           name: "NAME", help: "The cluster's name", completes: .clusters, field: FormField("Cluster", example: "edge"))
       ],
-      options: [environmentOption] + definitionOptions + [
-        .value(
-          "set", "NAME=VALUE", "The value of one of the environment's fields", repeats: true,
-          field: FormField("Values", example: "region=eu-central-1")), variableOptions[1],
-        patchOption,
-      ], formats: OutputFormat.structures, run: generate),
+      options: [environmentOption] + newClusterOptions, formats: OutputFormat.structures, run: generate),
     CommandDefinition(
       name: "image-builder",
       summary: "Print the variables with which image-builder makes a machine image for a profile",
@@ -47,6 +50,7 @@ private func generate(_ invocation: Invocation) throws {
     blueprint = try newBlueprint(name, try Environment.named(environment), invocation)
   } else {
     let cluster = try snapshot.require(Cluster.self, name)
+    invocation.warnOfIgnored(newClusterOptions.map(\.name), "without --environment")
     if let adopted = cluster.status.adopted {
       throw EaselError(
         .refused, .adopted, "Easel did not create \(name), so it does not generate its objects",

@@ -44,9 +44,9 @@ let hostCommand = CommandDefinition(
           "install-packages", "Also install what the host lacks for Kubernetes, with its own package manager",
           field: FormField("Install missing packages")),
         .flag(
-          "ask-sudo-password", "Ask for the sudo password once; it is never stored",
+          "ask-sudo-password", "Ask for each host's sudo password; it is never stored",
           field: FormField("Sudo needs a password")),
-        .flag("sudo-password-stdin", "Read the sudo password from standard input"),
+        .flag("sudo-password-stdin", "Read the sudo password from standard input, a line for each host"),
         .value(
           "label", "KEY=VALUE", "A label of the host", short: "l", repeats: true,
           field: FormField("Labels", example: "region=south", source: .labels)),

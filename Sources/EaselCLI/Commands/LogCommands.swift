@@ -5,7 +5,7 @@ let eventsCommand = CommandDefinition(
   name: "events", aliases: ["ev"], summary: "Show events",
   arguments: [
     ArgumentDefinition(
-      name: "TYPE", help: "Only about objects of this type", required: false, completes: .types,
+      name: "TYPE", help: "With NAME: the type of that object", required: false, completes: .types,
       field: FormField("Kind of object", example: "clusters")),
     ArgumentDefinition(
       name: "NAME", help: "Only about this object", required: false, completes: .named,

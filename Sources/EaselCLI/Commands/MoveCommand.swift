@@ -35,6 +35,7 @@ let moveCommand = CommandDefinition(
   guard invocation.has("to") || invocation.has("to-context") else {
     throw invocation.usage("give the new management cluster: --to KUBECONFIG, --to-context NAME, or both")
   }
+  if invocation.has("abort"), invocation.has("dry-run") { throw invocation.usage("--abort takes no --dry-run") }
   let from = try access(invocation, "from")
   let namespace = invocation.value("namespace") ?? from.namespace
   let to = try access(invocation, "to")

@@ -11,7 +11,8 @@ private let formats: [OutputFormat] = [.json, .yaml, .name]
 let retryCommand = CommandDefinition(
   name: "retry", summary: "Retry a stopped step", arguments: [operationName],
   options: [
-    .value("step", "STEP", "Only this step, by its name or its title", field: FormField("Step", example: "drain")),
+    .value(
+      "step", "STEP", "Only this step, by its name or its title", field: FormField("Step", example: "upgrade-workers")),
     .value("item", "NAME", "Only this machine or host", field: FormField("Machine or host", example: "edge-workers-1")),
   ] + waitOptions, formats: formats
 ) { invocation in
@@ -25,7 +26,7 @@ let skipCommand = CommandDefinition(
   options: [
     .value(
       "step", "STEP", "If several have stopped: the step, by its name or its title",
-      field: FormField("Step", example: "drain")),
+      field: FormField("Step", example: "upgrade-workers")),
     .value(
       "item", "NAME", "If several have stopped: the machine or host",
       field: FormField("Machine or host", example: "edge-workers-1")),

@@ -5,8 +5,8 @@ import EaselYAML
 let planCommand = CommandDefinition(
   name: "plan", summary: "Show what a change would do, or the steps of an operation",
   discussion:
-    "easel plan OPERATION shows an operation's steps; easel plan -f FILE shows what applying a file would do. Every command that changes\n"
-    + "something shows its plan with --dry-run; -o wide adds the steps on each host.",
+    "easel plan OPERATION shows an operation's steps; easel plan -f FILE shows what applying a file would do. Most commands that change\n"
+    + "a cluster show their plan with --dry-run; -o wide adds the steps on each host.",
   arguments: [
     ArgumentDefinition(
       name: "OPERATION", help: "An operation's name", required: false, completes: .operations,

@@ -6,7 +6,7 @@ let setCommand = CommandDefinition(
     CommandDefinition(
       name: "cluster", aliases: ["clusters", "cl"],
       summary: "Set a cluster's maintenance windows, patch command, check and labels",
-      discussion: "The change applies at once and touches no host. The value none removes a setting.",
+      discussion: "The change applies at once and touches no host. The value none removes most settings.",
       arguments: [
         ArgumentDefinition(
           name: "NAME", help: "The cluster's name", completes: .clusters, field: FormField("Cluster", example: "edge"))
@@ -20,7 +20,8 @@ let setCommand = CommandDefinition(
           "time-zone", "ZONE", "The time zone of the windows, such as Europe/Berlin (default UTC)",
           field: FormField("Time zone", example: "Europe/Berlin", emptyValue: "none")),
         .value(
-          "patch-command", "COMMAND", "What easel patch cluster runs as root on each host",
+          "patch-command", "COMMAND",
+          "What easel patch cluster runs as root on each host, such as 'apt-get -y upgrade'",
           field: FormField("Patch command", example: "apt-get -y upgrade", emptyValue: "none")),
         .value(
           "check-pods", "ON", "Whether the check starts its test pods: on or off", choices: ["on", "off"],

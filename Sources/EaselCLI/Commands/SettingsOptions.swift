@@ -23,7 +23,7 @@ let settingsOptions: [OptionDefinition] = [
     "schedulable", "BOOL", "Whether workloads run on control planes (default: only without workers)",
     choices: ["true", "false"], field: FormField("Pods on control planes", names: ["true": "Yes", "false": "No"])),
   .value(
-    "encrypt-secrets", "BOOL", "Whether Secrets are encrypted in etcd (default true); it cannot be turned off later",
+    "encrypt-secrets", "BOOL", "Encrypt Secrets in etcd, for good (default true, but false in controller mode)",
     choices: ["true", "false"], field: FormField("Encrypt Secrets", standard: "true")),
   .flag("hardened", "Add the audit log and the other settings of the CIS benchmark", field: FormField("Hardened")),
   .value(

@@ -16,15 +16,15 @@ let siteSetCommand = CommandDefinition(
       "content", "DIR", "The folder with content.json", completes: .files,
       field: FormField("Content folder", example: "/srv/content")),
     .value(
-      "keep-operations", "N", "Keep at most N operations that have ended, with their tasks and logs",
+      "keep-operations", "N", "Keep N ended operations with their logs, and three of each cluster and host",
       field: FormField(
         "Operations to keep", example: "500",
-        help: "At most this many operations that have ended are kept, with their tasks and logs")),
+        help: "This many ended operations are kept with their logs, and three of each cluster and host")),
     .value(
       "keep-days", "D",
-      "Delete operations and backups of clusters after this long. Each cluster keeps its newest backup, each cluster and host "
-        + "its last few operations, and the site its audit log",
-      field: FormField("Keep them and backups for", example: "90d", unit: .days)),
+      "Delete operations and backups of clusters after this long. Each cluster keeps one to ten regular backups, each cluster "
+        + "and host its last few operations, and the site its audit log",
+      field: FormField("Oldest history or backup", example: "90d", unit: .days)),
     .value(
       "downloads", "WHEN", "Download content on request (ask), always (allow) or never (forbid)",
       choices: Site.Downloads.allCases.map(\.rawValue),

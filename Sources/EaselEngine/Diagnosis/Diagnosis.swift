@@ -64,14 +64,19 @@ package struct Diagnosis: Encodable, Sendable {
   /// What was shown to work, a sentence each.
   package private(set) var verified: [String]
   /// What Easel does not see of a cluster, a sentence each; nil for nothing.
-  package let limits: [String]?
+  package private(set) var limits: [String]?
 
   /// The findings, and then the reminders.
   package var entries: [Entry] { findings + (reminders ?? []) }
 
   package init(of site: SiteSnapshot, where isIncluded: (SiteFindings.Entry) -> Bool = { _ in true }) {
-    self.init(
-      nil, nil, SiteFindings(site).all.filter(isIncluded).map { Entry($0.finding, of: $0.cluster, in: site) }, site)
+    let found = SiteFindings(site)
+    self.init(nil, nil, found.all.filter(isIncluded).map { Entry($0.finding, of: $0.cluster, in: site) }, site)
+    limits =
+      site.clusters.compactMap { cluster in
+        guard found.undecided.contains(cluster.name), let operation = found.operations[cluster.uid] else { return nil }
+        return "new findings of \(cluster.name) during \(operation.name); diagnose that cluster by its name"
+      }.nilIfEmpty
   }
 
   package init(of cluster: Cluster, in site: SiteSnapshot) {

@@ -132,9 +132,7 @@ struct RollingGates {
         return unhealthy(failure.message)
       }
     }
-    // Older agents cannot run the check.
-    guard state.standingControlPlanes.contains(where: state.canInspect) else { return nil }
-    guard state.cluster?.spec.runsCheckPods != false else { return nil }
+    guard state.isChecked, !state.standingControlPlanes.isEmpty else { return nil }
     return state.checkRequest(isRequired: true).map(Act.task) ?? unhealthy("no control plane can run the test pods")
   }
 

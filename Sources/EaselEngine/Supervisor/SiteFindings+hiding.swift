@@ -4,7 +4,7 @@ internal import EaselModel
 extension SiteFindings {
   /// Whether the cause of an alert without a finding is known to have ended.
   func hasEnded(_ alert: Alert.Spec, in site: SiteSnapshot) -> Bool {
-    guard let cause = Finding.Cause(rawValue: alert.cause) else { return true }
+    guard let cause = Finding.Cause(rawValue: alert.cause), !cause.isOfOperation else { return true }
     if cause == .hostDown, alert.hosts.contains(where: { site.hosts.first(named: $0)?.status.phase == .ready }) {
       return true
     }
@@ -35,7 +35,7 @@ extension Finding {
 
 extension Finding.Cause {
   /// False for what the site knows without a current observation.
-  fileprivate var isOfPoll: Bool {
-    ![.operationStopped, .operationBlocked, .operationStalled, .certificatesExpiring].contains(self)
-  }
+  fileprivate var isOfPoll: Bool { !isOfOperation && self != .certificatesExpiring }
+
+  fileprivate var isOfOperation: Bool { [.operationStopped, .operationBlocked, .operationStalled].contains(self) }
 }

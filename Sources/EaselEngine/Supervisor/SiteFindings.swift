@@ -21,7 +21,7 @@ package struct SiteFindings {
   private var quiet: [Entry] = []
   /// `entries` by the name of their cluster.
   package private(set) var entriesOf: [String?: [Entry]] = [:]
-  /// The clusters that are being changed, are starting or were not observed. Their findings are unknown.
+  /// The clusters that are being changed, are starting or were not observed. Some of their findings are unknown.
   package private(set) var undecided: Set<String> = []
   /// Of each cluster that no operation is changing.
   private(set) var faults: [UID: [Fault]] = [:]
@@ -49,7 +49,11 @@ package struct SiteFindings {
       $0.active(on: $0[0].spec.target.uid)
     }
     let withSilentHosts = Set(site.hosts.lazy.filter { $0.status.phase == .notReady }.compactMap(\.status.cluster))
-    for cluster in site.clusters { diagnose(cluster, hasSilentHost: withSilentHosts.contains(cluster.name), in: site) }
+    let alerts = Dictionary(grouping: site.objects[Alert.self].filter(\.isFiring), by: \.spec.cluster)
+    for cluster in site.clusters {
+      let alerted = Set(alerts[cluster.name, default: []].map(\.spec.fingerprint))
+      diagnose(cluster, hasSilentHost: withSilentHosts.contains(cluster.name), alerted: alerted, in: site)
+    }
     let isCutOff = site.isCutOff
     for host in site.hosts {
       if let operation = operations[host.uid] {
@@ -66,18 +70,22 @@ package struct SiteFindings {
     entriesOf = Dictionary(grouping: entries, by: \.cluster?.name)
   }
 
-  private mutating func diagnose(_ cluster: Cluster, hasSilentHost: Bool, in site: SiteSnapshot) {
+  /// - Parameter alerted: the fingerprints of the cluster's firing alerts.
+  private mutating func diagnose(_ cluster: Cluster, hasSilentHost: Bool, alerted: Set<String>, in site: SiteSnapshot) {
     let operation = operations[cluster.uid]
     let members = machines[cluster.uid] ?? []
     add([operation.flatMap { OperationDiagnosis(operation: $0, site: site).finding }].compactMap(\.self), of: cluster)
     guard operation?.status.phase.isMoving != true, cluster.status.initializedAt != nil else {
       undecided.insert(cluster.name)
-      guard operation == nil || hasSilentHost else { return }
-      // An operation causes symptoms itself, but it announces the hosts that it takes away.
-      let found = Diagnosis.account(of: cluster, machines: members, in: site)
-      add(
-        found.filter { operation == nil || [.hostDown, .noAccess, .quorumLost].contains($0.cause) }, of: cluster,
-        isQuiet: true)
+      guard operation == nil || hasSilentHost || !alerted.isEmpty else { return }
+      // An operation causes symptoms itself. But they raise no alert, and it announces the hosts that it takes away.
+      for finding in Diagnosis.account(of: cluster, machines: members, in: site) {
+        if cluster.status.initializedAt != nil, alerted.contains(fingerprint(of: finding, in: cluster)) {
+          add([finding], of: cluster)
+        } else if operation == nil || hasSilentHost && [.hostDown, .noAccess, .quorumLost].contains(finding.cause) {
+          add([finding], of: cluster, isQuiet: true)
+        }
+      }
       return
     }
     let found = Diagnosis.account(of: cluster, machines: members, in: site)
@@ -95,14 +103,18 @@ package struct SiteFindings {
         quiet.append(Entry(finding: finding, cluster: cluster, fingerprint: ""))
         continue
       }
-      let subject = Self.causesNamedBySummary.contains(finding.cause) ? finding.summary : ""
-      let identity =
-        [cluster?.name ?? "", subject] + finding.hosts + [finding.cause.rawValue, finding.severity.rawValue]
-      let fingerprint = String(siteUID.derived(identity.joined(separator: "/")).text.suffix(16))
+      let fingerprint = fingerprint(of: finding, in: cluster)
       let entry = Entry(finding: finding, cluster: cluster, fingerprint: fingerprint)
       // Findings of one cause in one place share an alert.
       if fingerprints.insert(fingerprint).inserted { entries.append(entry) } else { quiet.append(entry) }
     }
+  }
+
+  private func fingerprint(of finding: Finding, in cluster: Cluster?) -> String {
+    let subject = Self.causesNamedBySummary.contains(finding.cause) ? finding.summary : ""
+    let identity =
+      [cluster?.name ?? "", subject] + finding.hosts + [finding.cause.rawValue, finding.severity.rawValue]
+    return String(siteUID.derived(identity.joined(separator: "/")).text.suffix(16))
   }
 }
 

@@ -25,6 +25,11 @@ package struct OSImage: Codable, Sendable, Hashable {
     /// Whether a box that runs this image runs the other one, or can be updated to it.
     package func canReach(_ other: Reference) -> Bool { name == other.name && version <= other.version }
 
+    /// Whether clusters use images of its name, and all of those are later ones.
+    package func isSuperseded(by used: [Reference]) -> Bool {
+      used.filter { $0.name == name }.map(\.version).min().map { version < $0 } ?? false
+    }
+
     package static let expectedText = "an image such as shop-os@2"
   }
 

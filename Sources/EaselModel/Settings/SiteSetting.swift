@@ -38,7 +38,7 @@ package struct SiteSetting: Sendable {
       get: { ["\($0.automation.replaceAfterMinutes)"] },
       set: { $0.automation.replaceAfterMinutes = Int($1[$1.count - 1]) ?? -1 }),
     toggle(
-      "health-gate", "Check quorum, test pods and add-ons between the nodes of every rolling operation",
+      "health-gate", "Check quorum, test pods and add-ons between the nodes of most rolling operations",
       \.automation.healthGate),
     toggle("backup-volumes", "Include the volumes on the nodes in the backups of clusters", \.includesVolumes),
     list("backup-to", "TARGET", "Copy the site to \(BackupTarget.expectedText)", \.backupTargets),

@@ -23,10 +23,12 @@ struct Restic: Sendable {
   private static let silenceMilliseconds: Int64 = 180_000
 
   let context: VolumeContext
+  /// Of the host on which it runs.
+  let client: AgentClient
   let program: ContentReference
   let key: RepositoryKey
 
-  /// A lock of a run that was killed is removed.
+  /// A lock of a run that was killed or interrupted is removed.
   ///
   /// - Parameter progress: gets the bytes that are done.
   @discardableResult
@@ -38,6 +40,11 @@ struct Restic: Sendable {
       where failure.status == .exited(Failure.locked)
     {
       _ = try await runOnce(["unlock"], target, writes, progress)
+      // Only on the host that has made a lock can restic tell that its process has ended.
+      if let holder = failure.output.lockHolder, let others = try? await context.restics(onHostsNamed: holder, key: key)
+      {
+        for other in others { _ = try? await other.runOnce(["unlock"], target, writes, progress) }
+      }
       return try await runOnce(arguments, target, writes, progress)
     }
   }
@@ -54,7 +61,10 @@ struct Restic: Sendable {
     do {
       let action = VolumeRequest.Action.restic(
         program, arguments: words, password: key.password.text, usesRclone: target.usesRclone)
-      restic = try await context.start(action) { bytes in relay.output.withLock { $0.add(bytes) } }.process
+      let request = VolumeRequest(action, fence: context.fence)
+      restic = try await VolumeSession(request, over: client.transport) { bytes in
+        relay.output.withLock { $0.add(bytes) }
+      }.process
     } catch {
       _ = await Task.detached { await server.finish() }.value
       throw error

@@ -25,6 +25,11 @@ struct ResticOutput: Sendable {
     return text.isEmpty ? nil : text
   }
 
+  /// The hostname in the lock that has refused this run.
+  var lockHolder: String? {
+    (failure?.firstMatch(of: #/ by PID [0-9]+ on (\S+) by /#)?.output.1).map(String.init)
+  }
+
   mutating func add(_ bytes: [UInt8]) {
     for line in (try? splitter.add(bytes)) ?? [] where !line.isEmpty {
       guard let message = try? JSON(parsing: line) else {

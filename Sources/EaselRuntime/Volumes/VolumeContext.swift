@@ -40,10 +40,8 @@ struct VolumeContext: Sendable {
     return current + others
   }
 
-  func start(_ action: VolumeRequest.Action, onErrors: @escaping @Sendable ([UInt8]) -> Void = { _ in }) async throws
-    -> VolumeSession
-  {
-    try await VolumeSession(VolumeRequest(action, fence: fence), over: client.transport, onErrors: onErrors)
+  func start(_ action: VolumeRequest.Action) async throws -> VolumeSession {
+    try await VolumeSession(VolumeRequest(action, fence: fence), over: client.transport)
   }
 
   @discardableResult
@@ -57,7 +55,24 @@ struct VolumeContext: Sendable {
 
   /// Brings restic into the host's content store.
   func restic(for cluster: ObjectReference, key: BackupKey?) async throws -> Restic {
-    let arch = ContentIndex.architecture(of: run.host.status.inventory?.architecture)
+    let key = try RepositoryKey(of: cluster, backupKey: key, state: directory.path)
+    return try await restic(on: run.host, client: client, key: key)
+  }
+
+  /// The same on the other members of the cluster that respond and have this hostname.
+  func restics(onHostsNamed hostname: String, key: RepositoryKey) async throws -> [Restic] {
+    var found: [Restic] = []
+    for host in try run.store.read({ try $0.objects(Host.self) })
+    where host.uid != run.host.uid && host.status.cluster == run.host.status.cluster && host.status.phase == .ready
+      && host.status.inventory?.hostname == hostname
+    {
+      found.append(try await restic(on: host, client: access.client(for: host), key: key))
+    }
+    return found
+  }
+
+  private func restic(on host: Host, client: AgentClient, key: RepositoryKey) async throws -> Restic {
+    let arch = ContentIndex.architecture(of: host.status.inventory?.architecture)
     guard let item = run.content.index.restic(arch: arch), let path = try run.content.file(sha256: item.sha256) else {
       let version = try run.store.read { try $0.objects(Cluster.self).first { $0.uid == run.task.scope } }?.spec
         .kubernetesVersion
@@ -68,7 +83,6 @@ struct VolumeContext: Sendable {
     }
     let program = ContentReference(sha256: item.sha256, size: item.size, name: item.path)
     _ = try await ContentPush(client).push([ContentPush.File(program, path: path)])
-    return Restic(
-      context: self, program: program, key: try RepositoryKey(of: cluster, backupKey: key, state: directory.path))
+    return Restic(context: self, client: client, program: program, key: key)
   }
 }

@@ -28,5 +28,7 @@ build() {
 resume() {
   internet_off
   cluster_resumed
+  # The labs of one state share the inodes of its links and pipes. Whenever another lab came or went, the volume would seem written.
+  on lab2 "cd $VOLUMES/files && for name in link dangling pipe; do cp -a \$name own && mv -T own \$name; done"
   eventually 120 "the workload's start" is_writing
 }

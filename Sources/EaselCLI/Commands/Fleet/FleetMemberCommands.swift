@@ -4,6 +4,9 @@ import EaselModel
 import EaselSiteAPI
 
 private let labelOption = OptionDefinition.value(
+  "label", "KEY=VALUE", "A label, which selects the site's groups. Earlier labels are dropped", repeats: true,
+  field: FormField("Labels", example: "region=south", source: .labels, help: "Labels select the site's groups"))
+private let changedLabelOption = OptionDefinition.value(
   "label", "KEY=VALUE", "A label, which selects the site's groups; KEY= removes one", repeats: true,
   field: FormField(
     "Labels", example: "region=south", source: .labels,
@@ -104,7 +107,7 @@ let fleetInviteCommand = CommandDefinition(
 
 let fleetSetCommand = CommandDefinition(
   name: "set", summary: "Change a site's labels, or its address for the live console", arguments: [fleetSiteArgument],
-  options: [labelOption, sshOption]
+  options: [changedLabelOption, sshOption]
 ) { invocation in
   let (name, labels, ssh) = (invocation.arguments[0], try pairs(invocation, "label"), try sshAddress(invocation))
   guard !labels.isEmpty || invocation.has("ssh") else { throw invocation.usage("give --label or --ssh") }

@@ -5,7 +5,7 @@ let fleetPlanCommand = CommandDefinition(
   name: "plan", summary: "Show what the sites would do with the changes that are not published",
   discussion:
     "It runs the sites' own rules on their last reports, and publishes nothing. The exit status is 3 if a site will refuse\n"
-    + "its order, or if sync would not publish it.",
+    + "its order. It also fails if sync would not publish it.",
   arguments: [
     ArgumentDefinition(
       name: "COMMIT", help: "A commit or a branch (default: the files in the folder)", required: false,

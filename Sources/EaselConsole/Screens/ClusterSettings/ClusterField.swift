@@ -188,7 +188,7 @@ struct ClusterField: Sendable {
       tr("control-plane or worker. The default is all hosts.")),
     ClusterField(
       "settings.encryptSecrets", .form(.security, tr("Encrypt Secrets"), .flag),
-      tr("Whether Secrets are encrypted in etcd. A new cluster has it; it can be turned on later, but not off.")),
+      tr("Encrypts Secrets in etcd, for good. On hosts it is the default; in controller mode, set it at creation.")),
     ClusterField(
       "settings.hardened", .form(.security, tr("Hardened"), .flag),
       tr("Adds the audit log and the other settings of the CIS benchmark.")),

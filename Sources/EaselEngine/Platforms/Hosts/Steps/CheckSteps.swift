@@ -69,17 +69,18 @@ extension WorkflowStep {
           state.now.seconds(since: since) < state.rules.patience
             ? .waiting(message) : Block("CheckImpossible", message, needsOperator: true))
       })
-    // A cluster of older agents cannot be checked; its diagnosis says so.
-    let applies: @Sendable (DecisionState) -> Bool = { state in
-      state.cluster?.spec.runsCheckPods != false
-        && (state.standingControlPlanes.isEmpty || state.standingControlPlanes.contains(where: state.canInspect))
-    }
     let title = "Check pods, Services and DNS" + (maySpreadDNS ? ", and spread DNS if needed" : "")
-    return WorkflowStep(name, title, items: { applies($0) ? Item.cluster($0) : [] }, expected: applies, [stage])
+    return WorkflowStep(name, title, items: { $0.isChecked ? Item.cluster($0) : [] }, expected: \.isChecked, [stage])
   }
 }
 
 extension DecisionState {
+  /// Whether operations test the cluster with pods. A cluster of older agents cannot be checked; its diagnosis says so.
+  var isChecked: Bool {
+    cluster?.spec.runsCheckPods != false
+      && (standingControlPlanes.isEmpty || standingControlPlanes.contains(where: canInspect))
+  }
+
   /// When the operator last said to retry anything of the running operation.
   var lastRetry: Timestamp? {
     operation?.spec.controls.compactMap { control -> Timestamp? in
