@@ -3,9 +3,10 @@
 # state: 3+0
 # deadline: 15
 
-log=/var/log/pods/default_full/0.log.20260101-000000
+# The folder is a running pod's, as the kubelet deletes the logs of unknown pods once a minute.
+log=$(on lab1 "ls -d /var/log/pods/kube-system_etcd-lab1_*/etcd" | head -n 1)/99.log.20260101-000000
 on lab1 "cp -a /var/log /root/log && mount -t tmpfs -o size=200m tmpfs /var/log && cp -a /root/log/. /var/log && rm -r /root/log &&
-  mkdir ${log%/*} && ! cat /dev/zero >$log 2>/dev/null"
+  ! cat /dev/zero >$log 2>/dev/null"
 diagnosed DiskFull lab1
 repaired
 data_is_kept
