@@ -10,8 +10,10 @@ kubectl cordon lab1
 on lab1 systemctl stop kubelet
 kubectl -n kube-system delete daemonset kube-proxy
 repaired_unasked
-backed_up_first
 diagnosed Changed coredns
+# If the site notices the two faults at different times, each gets a repair of its own.
+eventually 300 "the end of the last repair" has_repaired 0
+backed_up_first
 diagnosis_has '\+ shop.test:53 \{'
 easel repair cluster "$CLUSTER" --item coredns --yes --wait
 equal "the pods of CoreDNS" "$(running_dns_pods)" "$pods"
