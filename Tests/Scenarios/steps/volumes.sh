@@ -75,6 +75,11 @@ volume_backup() {
 volume_is_listed() { easel get volumes | grep -E "^$CLUSTER/shop/$1 +$2 +[0-9]"; }
 # restic_continues HOST: after a SIGSTOP, with which sudo has stopped too.
 restic_continues() { on "$1" 'pkill -CONT -f "^(restic|sudo .*easel-agent volumes)"'; }
+# backup_ends_as PHASE: `engine --until-idle` alone is no wait, as it exits while another engine leads.
+backup_ends_as() {
+  easel engine --until-idle && eventually 240 "the end of $OPERATION" not open_operation &&
+    equal "the backup" "$(operation_phase "$OPERATION")" "$1"
+}
 # backup_fails PATTERN: it ends, so that the cluster takes the next operation.
 backup_fails() { exits 1 easel backup cluster "$CLUSTER" --wait | has "$1" && not open_operation; }
 

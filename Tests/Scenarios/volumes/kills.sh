@@ -14,7 +14,7 @@ runs_again() { eventually "$1" "the start of the stopped workload" is_writing &&
 # The copy that was held has lost its site, and ends.
 backup_ends() {
   { restic_continues lab2 || true; } && eventually 30 "the end of restic" not on lab2 'pgrep -f "^restic"' &&
-    easel engine --until-idle && equal "the backup" "$(operation_phase "$OPERATION")" Succeeded && runs_again 60
+    backup_ends_as Succeeded && runs_again 60
 }
 
 easel backup cluster "$CLUSTER" --wait
@@ -36,8 +36,7 @@ backup_ends
 
 paused_for_backup
 power_cut lab2
-easel engine --until-idle
-equal "the backup" "$(operation_phase "$OPERATION")" Failed
+backup_ends_as Failed
 without_engine
 power_on lab2
 runs_again 180

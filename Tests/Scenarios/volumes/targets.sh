@@ -45,8 +45,7 @@ cp --sparse=always "$WORK/stick.img" "$WORK/pulled.img"
 truncate -s 0 "$WORK/stick.img"
 losetup --set-capacity "$stick"
 restic_continues lab2
-easel engine --until-idle
-equal "the backup" "$(operation_phase "$OPERATION")" Failed
+backup_ends_as Failed
 losetup --detach "$stick"
 stick=$(losetup --find --show "$WORK/pulled.img")
 easel restore volume "$CLUSTER/shop/files" --yes --wait
