@@ -44,4 +44,4 @@ done
 
 at lab2 systemctl restart easel-engine
 fleet backup lab2 --yes
-eventually 120 "an order to the new release" says 'alice \(fleet\) +backup' at lab2 easel audit list
+eventually 120 "an order to the new release" says 'alice \(fleet\) +back up' at lab2 easel audit list
