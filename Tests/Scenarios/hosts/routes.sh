@@ -6,11 +6,18 @@
 
 # reaches_service HOST [COMMAND]: connects to the API's Service, under the command if there is one.
 reaches_service() { on "$1" "${2:-} timeout 5 bash -c 'exec 3<>/dev/tcp/10.96.0.1/443'"; }
+# The namespace with the probe's address. The pods of a cluster check come and go beside it.
+probe_network() {
+  local address
+  address=$(kubectl get pod probe -o 'jsonpath={.status.podIP}') &&
+    quietly lab2 "for path in /run/netns/*; do nsenter --net=\$path ip -4 -o address | grep -qF ' $address/' && echo \$path && exit; done; false"
+}
 
 pod_runs "$FIRST"
 eventually 60 "a Service from the control plane" reaches_service lab1
 eventually 60 "a Service from the worker" reaches_service lab2
-eventually 60 "a Service from a pod" reaches_service lab2 "nsenter --net=/run/netns/$(quietly lab2 ls /run/netns | sed -n 1p)"
+network=$(probe_network)
+eventually 60 "a Service from a pod" reaches_service lab2 "nsenter --net=$network"
 easel backup cluster "$CLUSTER" --yes --wait
 backed_up
 
