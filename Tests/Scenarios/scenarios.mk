@@ -2,6 +2,7 @@
 
 # What the caller brings.
 BROUGHT = $(foreach name,PROGRAMS MIRROR TEMPLATES,$(if $($(name)),$(name)=$(abspath $($(name)))))
+BROUGHT += $(addprefix EASEL_TEST_CRDS=,$(abspath $(or $(EASEL_TEST_CRDS),$(wildcard ../shared/crds))))
 # $(call play,SELECTION): SCENARIOS and PHASES replace a target's own selection.
 play = $(BROUGHT) $(PYTHON) Tests/Runner/scenarios.py $(if $(MINUTES),--minutes $(MINUTES)) $(if $(SWEEP_ONLY),--unrecorded) $(OPTIONS) \
   $(foreach pattern,$(or $(SCENARIOS),$(PHASES),$(1)),'$(pattern)')
