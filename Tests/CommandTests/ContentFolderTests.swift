@@ -188,8 +188,7 @@ import Testing
     #expect(try await site.easel("host", "maintenance", "one", "on").status == 0)
     #expect(try await site.easel("site", "set", "--content", "relative").status != 0)
     #expect(try await site.easel("site", "set").status == 2)
-    let simulated = try TestSite()
-    try #require(try await simulated.easel("site", "init", "--simulated", "1").status == 0)
+    let simulated = try await TestSite.simulated(hosts: 1)
     try write(Array(#"{"version":1,"items":[\#(item())]}"#.utf8))
     #expect(try await simulated.easel("site", "set", "--content", folder).status == 3)
   }

@@ -12,9 +12,7 @@ import Testing
   /// A simulated site whose engine runs in the foreground of a test, slowly enough to be met in the middle of something, however busy
   /// the machine is.
   private func siteWithSlowEngine() async throws -> (TestSite, ChildProcess) {
-    let site = try TestSite()
-    let made = try await site.easel("site", "init", "--simulated", "6")
-    try #require(made.status == 0, "\(made.errors)")
+    let site = try await TestSite.simulated(hosts: 6)
     let engine = try site.start(["engine", "--pace", "4"])
     try await site.eventually("the engine leads") { try await leads(site, pid: engine.pid) }
     return (site, engine)
@@ -154,8 +152,7 @@ import Testing
 
   @Test(.timeLimit(.minutes(15)))
   func `what is blocked waits for no engine, and goes on when the host that it waits for is changed`() async throws {
-    let site = try TestSite()
-    try #require(try await site.easel("site", "init", "--simulated", "2").status == 0)
+    let site = try await TestSite.simulated(hosts: 2)
     try #require(try await site.easel("host", "maintenance", "host2", "on").status == 0)
     let made = try await site.easel(
       "create", "cluster", "edge", "--control-plane", "1", "--workers", "1", "--version", "v1.31.4", "--yes")

@@ -5,8 +5,7 @@ import Testing
 /// What is done with hosts, and what they say, by the command line on a simulated site.
 @Suite struct HostActionTests {
   private func site() async throws -> TestSite {
-    let site = try TestSite()
-    try #require(try await site.easel("site", "init", "--simulated", "4").status == 0)
+    let site = try await TestSite.simulated(hosts: 4)
     let run = try await site.easel(
       "create", "cluster", "edge", "--workers", "2", "--version", "v1.31.4", "--yes", "--wait")
     try #require(run.status == 0, "\(run.errors)")
@@ -73,8 +72,7 @@ import Testing
   }
 
   @Test func `a control plane that is off by request counts as missing, and is no incident`() async throws {
-    let site = try TestSite()
-    try #require(try await site.easel("site", "init", "--simulated", "3").status == 0)
+    let site = try await TestSite.simulated(hosts: 3)
     let run = try await site.easel(
       "create", "cluster", "edge", "--control-plane", "3", "--workers", "0", "--version", "v1.31.4", "--yes", "--wait")
     try #require(run.status == 0, "\(run.errors)")

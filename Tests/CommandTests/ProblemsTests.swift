@@ -31,8 +31,7 @@ import Testing
     """
 
   @Test func `a bad file's problems are all printed with line and column, and nothing changes`() async throws {
-    let site = try TestSite()
-    try await site.easel("site", "init", "--simulated", "1")
+    let site = try await TestSite.simulated(hosts: 1)
     let path = try file(site, "bad.yaml", wrong)
     let run = try await site.easel("apply", "-f", path, "--yes")
     #expect(run.status == 3, "\(run.errors)")
@@ -54,8 +53,7 @@ import Testing
   }
 
   @Test func `unknown fields of several files and documents are all found`() async throws {
-    let site = try TestSite()
-    try await site.easel("site", "init", "--simulated", "1")
+    let site = try await TestSite.simulated(hosts: 1)
     let host = "apiVersion: easel.internal/v1\nkind: Host\nmetadata: {name: h}\nspec:\n  address: 192.0.2.1\n"
     let one = try file(site, "one.yaml", host + "  colour: red\n  size: 3\n---\n" + host + "  shape: round\n")
     let two = try file(site, "two.yaml", host + "  taste: sweet\n")
@@ -67,8 +65,7 @@ import Testing
   }
 
   @Test func `flags that make a bad definition are told all at once`() async throws {
-    let site = try TestSite()
-    try await site.easel("site", "init", "--simulated", "1")
+    let site = try await TestSite.simulated(hosts: 1)
     let run = try await site.easel(
       "create", "cluster", "edge", "--control-plane", "2", "--version", "v1.99.0", "--pod-cidr", "nonsense", "--yes")
     #expect(run.status == 3)

@@ -109,8 +109,7 @@ import Testing
   }
 
   @Test func `a file with a host and a cluster on it is planned and applied as one`() async throws {
-    let site = try TestSite()
-    try #require(try await site.easel("site", "init", "--simulated", "1").status == 0)
+    let site = try await TestSite.simulated(hosts: 1)
     let text = host("one") + cluster("edge", on: "one")
     let plan = try await site.easel(["apply", "-f", "-", "--dry-run"], input: text)
     #expect(plan.status == 0 && plan.output.contains("initialize the first control plane edge-cp-1"), "\(plan)")
@@ -126,8 +125,7 @@ import Testing
   }
 
   @Test func `a file of which one object is refused changes nothing and says where it is`() async throws {
-    let site = try TestSite()
-    try #require(try await site.easel("site", "init", "--simulated", "1").status == 0)
+    let site = try await TestSite.simulated(hosts: 1)
     let text = host("one") + cluster("edge", on: "one") + cluster("far", on: "nowhere")
     let run = try await site.easel(["apply", "-f", "-", "--yes", "--wait"], input: text)
     #expect(run.status == 3 && run.errors.contains("error: standard input:21:"), "\(run.errors)")

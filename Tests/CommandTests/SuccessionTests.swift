@@ -12,8 +12,7 @@ import Testing
   private let store: SQLiteStore
 
   init() async throws {
-    site = try TestSite()
-    try #require(try await site.easel("site", "init", "--simulated", "4").status == 0)
+    site = try await TestSite.simulated(hosts: 4)
     store = try SQLiteStore.open(directory: site.path, create: false)
   }
 

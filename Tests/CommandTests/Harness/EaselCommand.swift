@@ -24,11 +24,15 @@ final class TestSite: Sendable {
     path = "\(parent)/\(directory)"
   }
 
-  /// One with simulated hosts.
+  /// One with simulated hosts, at rest: the engine that `site init` starts for them has come and gone.
   static func simulated(hosts: Int) async throws -> TestSite {
     let site = try TestSite()
     let made = try await site.easel("site", "init", "--simulated", "\(hosts)")
     try #require(made.status == 0, "\(made.errors)")
+    try await site.eventually("the first engine has ended") {
+      let log = (try? String(contentsOfFile: site.path + "/engine.log", encoding: .utf8)) ?? ""
+      return log.contains("exiting") && site.enginePIDs().isEmpty
+    }
     return site
   }
 
