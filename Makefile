@@ -12,9 +12,12 @@ OPTIMIZED := $(SCRATCH)/optimized
 # On a terminal SwiftPM adds a compiler flag for colour, so a piped build after one on a terminal would compile everything again.
 # Debug information takes time, and no test reads it. For a debugger, use `swift build --scratch-path DIR`.
 FLAGS     := --no-color-diagnostics -debug-info-format none
-# Each batch of files parses its whole module, so larger batches do less work. With many more than 50 files, a processor stays idle.
-# Only a release has LLVM verify the generated code. Tests/LinuxMain.swift makes the index unnecessary.
-QUICK     := -driver-batch-size-limit 50 -Xfrontend -disable-llvm-verify
+# A module is compiled in one piece, as each batch of its files would parse and specialize the same code again.
+# With INCREMENTAL=1, the first build takes longer, and later ones compile only the files that a change affects.
+BATCHES   := -driver-batch-size-limit 50
+MODULES   := -whole-module-optimization -num-threads $(shell nproc) -disable-batch-mode -no-emit-module-separately-wmo
+# Only a release has the compiler verify its own output. Tests/LinuxMain.swift makes the index unnecessary.
+QUICK     := $(if $(INCREMENTAL),$(BATCHES),$(MODULES)) -Xfrontend -disable-llvm-verify -Xfrontend -sil-verify-none
 SWIFTPM   := --scratch-path $(SCRATCH) $(FLAGS) --disable-index-store $(addprefix -Xswiftc ,$(QUICK))
 STATIC    := .build/static-libraries
 # The debug build, linked like a release: these programs run on hosts without Swift.
@@ -123,13 +126,16 @@ test-build: test-packages
 check: test-build ## Build in debug and run the unit tests (FILTER=REGEX for any other choice of tests)
 	@$(call tested,check,$(if $(FILTER),--filter '$(FILTER)',--skip 'BinaryTests|SoakTests|$(COMMANDS)|$(TERMINALS)'))
 
-test: test-build ## Run the tests that need no lab
-	@$(MAKE) --jobs --keep-going --output-sync=none test-commands test-more-commands test-engine-processes test-terminals \
-		test-units test-engine test-fleet test-runner
+# The runner's tests need no program, so they get the processor that the build leaves idle.
+test: test-packages ## Run the tests that need no lab
+	@$(MAKE) --jobs --keep-going --output-sync=none test-programs test-runner
 
-.PHONY: test-runner
+.PHONY: test-programs test-runner
+test-programs: test-build
+	@$(MAKE) test-commands test-more-commands test-engine-processes test-terminals test-units test-engine test-fleet
+
 test-runner: lint-packages
-	@$(PYTHON) -m unittest discover --start-directory Tests/Runner
+	@nice $(PYTHON) -m unittest discover --start-directory Tests/Runner
 
 test-units:
 	@$(call tested,units,--skip 'BinaryTests|SoakTests|$(COMMANDS)|$(TERMINALS)|$(ENGINE)',nice)
