@@ -154,7 +154,7 @@ import TestServers
     _ = try easel("create cluster edge --version v1.35 --yes")
     defer { _ = try? easel("abort create-edge-1 --yes --wait") }
     // There are no hosts: what comes before them is done all the same.
-    for _ in 0..<600 where try !easel("get operation create-edge-1").contains("Blocked") { usleep(100_000) }
+    for _ in 0..<180 where try !easel("get operation create-edge-1").contains("Blocked") { sleep(1) }
     #expect(try easel("describe operation create-edge-1").contains("Fetch content"))
     #expect(try easel("content verify").contains("match their digests"))
     #expect(try !easel("create cluster other --dry-run").contains("Downloads"))
@@ -190,7 +190,7 @@ import TestServers
 
     _ = try easel("\(create) --yes")
     defer { _ = try? easel("abort create-edge-1 --yes --wait") }
-    for _ in 0..<600 where try !easel("get operation create-edge-1").contains("Blocked") { usleep(100_000) }
+    for _ in 0..<180 where try !easel("get operation create-edge-1").contains("Blocked") { sleep(1) }
     #expect(try easel("content list").contains("till"))
     #expect(try easel("logs create-edge-1").contains("registry.k8s.io/private:1 was not fetched"))
   }
