@@ -115,6 +115,8 @@ FIRST_COMMANDS := ^CommandTests\.[A-R]
 TERMINALS := AgentTests|TerminalTests|TerminalCycleTests
 # In one process, the unit tests leave a processor idle most of the time.
 ENGINE := ^EngineTests|^PlansTests
+# These suites walk hundreds of simulated histories, every key of every screen, or every verb with every role.
+LONG := SoakTests|^EngineTests\.AdoptionTests|^ConsoleTests\.(HostileTests|KeySweepTests|ReadOnlyScenarios)|^CommandTests\.VerbTests
 
 # The tests start the programs that lie beside them, thousands of times. The portable ones start in about half the time.
 TESTS := $(PORTABLE)/easelPackageTests.xctest
@@ -127,22 +129,24 @@ check: test-build ## Build in debug and run the unit tests (FILTER=REGEX for any
 	@$(call tested,check,$(if $(FILTER),--filter '$(FILTER)',--skip 'BinaryTests|SoakTests|$(COMMANDS)|$(TERMINALS)'))
 
 # The runner's tests need no program, so they get the processor that the build leaves idle.
-test: test-packages ## Run the tests that need no lab
+test: test-packages ## Run the tests that need no lab, except those of test-long
 	@$(MAKE) --jobs --keep-going --output-sync=none test-programs test-runner
 
-.PHONY: test-programs test-runner
+.PHONY: test-programs test-runner test-long
 test-programs: test-build
 	@$(MAKE) test-commands test-more-commands test-engine-processes test-terminals test-units test-engine test-fleet
 
 test-runner: lint-packages
 	@nice $(PYTHON) -m unittest discover --start-directory Tests/Runner
 
+test-long: test-build ## Run the suites that take longest, on one processor
+	@$(call tested,long,--no-parallel --filter '$(LONG)',nice)
+
 test-units:
-	@$(call tested,units,--skip 'BinaryTests|SoakTests|$(COMMANDS)|$(TERMINALS)|$(ENGINE)',nice)
+	@$(call tested,units,--skip 'BinaryTests|$(LONG)|$(COMMANDS)|$(TERMINALS)|$(ENGINE)',nice)
 
 test-engine:
-	@$(call tested,engine,--filter '$(ENGINE)' --skip 'SoakTests|$(COMMANDS)|$(TERMINALS)',nice)
-	@$(call tested,soak,--filter SoakTests,nice)
+	@$(call tested,engine,--filter '$(ENGINE)' --skip '$(LONG)|$(COMMANDS)|$(TERMINALS)',nice)
 
 .PHONY: test-fleet fleet-soak fleet-bench
 FLEET_TESTS := EASEL=$(abspath $(PORTABLE))/easel $(PYTHON) -m unittest discover --buffer --start-directory Tests/Fleet
@@ -160,7 +164,7 @@ test-engine-processes:
 	@$(call tested,engine-processes,--no-parallel --filter '$(ENGINE_PROCESSES)')
 
 test-more-commands:
-	@$(call tested,more-commands,--no-parallel --filter '$(COMMANDS)' --skip '$(FIRST_COMMANDS)')
+	@$(call tested,more-commands,--no-parallel --filter '$(COMMANDS)' --skip '$(FIRST_COMMANDS)|$(LONG)')
 
 test-terminals:
 	@$(call tested,terminals,--no-parallel --filter '$(TERMINALS)')
@@ -179,7 +183,7 @@ release-test: ## Run CI's stages, and all scenarios that have not passed on thes
 	@$(if $(STAGES),,.ci/run && $(MAKE) binary-test)
 	@$(MAKE) scenarios SCENARIOS="$(STAGES)" OPTIONS="--missing $(OPTIONS)"
 
-check-skips: ## After test and kube-test: fail if a test ran in neither
+check-skips: ## After test, test-long and kube-test: fail if a test ran in none of them
 	@$(PYTHON) Tests/Runner/check_skips.py .ci/expected-skips.txt $(RESULTS)/*.jsonl
 
 lint: swift $(TOOLS)/lint/installed ## Check Swift's format, and scripts with shellcheck, ruff and mypy

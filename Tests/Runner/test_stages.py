@@ -38,7 +38,7 @@ class StageTests(unittest.TestCase):
             self.assertRegex(result.stdout, r"\na .*timed-out\n$")
 
     def test_a_stage_fails_if_any_of_its_targets_fails(self) -> None:
-        targets = ["box-scripts-test", "kube-test"]
+        targets = ["box-scripts-test", "kube-test", "test-long"]
         for target in targets:
             failure = self.root / f".build/fail-{target}"
             failure.touch()
