@@ -37,6 +37,14 @@ import TestServers
     try Data(text.utf8).write(to: URL(filePath: "\(folder.path)/\(name)"))
   }
 
+  private func waitUntilBlocked(_ operation: String) throws {
+    for _ in 0..<180 {
+      if try easel("get operation \(operation)").contains("Blocked") { return }
+      sleep(1)
+    }
+    Issue.record("\(operation) was not blocked after three minutes")
+  }
+
   @Test func `signed content brings a site a minor that its Easel does not know`() throws {
     let next = KubernetesMinor.newest.number + 1
     let upstream = try Upstream(releases: ["v1.\(next).0"], newest: [:], architectures: ["amd64"])
@@ -154,7 +162,7 @@ import TestServers
     _ = try easel("create cluster edge --version v1.35 --yes")
     defer { _ = try? easel("abort create-edge-1 --yes --wait") }
     // There are no hosts: what comes before them is done all the same.
-    for _ in 0..<180 where try !easel("get operation create-edge-1").contains("Blocked") { sleep(1) }
+    try waitUntilBlocked("create-edge-1")
     #expect(try easel("describe operation create-edge-1").contains("Fetch content"))
     #expect(try easel("content verify").contains("match their digests"))
     #expect(try !easel("create cluster other --dry-run").contains("Downloads"))
@@ -190,7 +198,7 @@ import TestServers
 
     _ = try easel("\(create) --yes")
     defer { _ = try? easel("abort create-edge-1 --yes --wait") }
-    for _ in 0..<180 where try !easel("get operation create-edge-1").contains("Blocked") { sleep(1) }
+    try waitUntilBlocked("create-edge-1")
     #expect(try easel("content list").contains("till"))
     #expect(try easel("logs create-edge-1").contains("registry.k8s.io/private:1 was not fetched"))
   }
