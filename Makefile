@@ -136,7 +136,7 @@ test: test-packages ## Run the tests that need no lab, except those of test-long
 test-programs: test-build
 	@$(MAKE) test-commands test-more-commands test-engine-processes test-terminals test-units test-engine test-fleet
 
-test-runner: lint-packages
+test-runner: test-packages
 	@nice $(PYTHON) -m unittest discover --start-directory Tests/Runner
 
 test-long: test-build ## Run the suites that take longest, on one processor
