@@ -1,15 +1,21 @@
 #!/bin/bash
-# Three boxes are control planes. The worker was removed for that, as two cores cannot emulate a fourth node.
-# state: two-boxes
+# Three boxes are control planes. One of them was a worker before, and was removed as such.
+# state: box-cluster
 # deadline: 120
 
 build() {
+  box_installed box2
+  box_joined box2
+  scaled --workers 1
+  equal "the Ready nodes" "$(kubectl get nodes --no-headers | grep -c ' Ready')" 2
+  scaled --workers 0
+  equal "the nodes" "$(kubectl get nodes -o name)" node/box1
+
   box_installed box6
   box_joined box6
-  easel scale cluster "$CLUSTER" --workers 0 --yes
-  ends_as Succeeded
-  equal "the nodes" "$(kubectl get nodes -o name)" node/box1
-  easel scale cluster "$CLUSTER" --control-plane 3 --yes
-  ends_as Succeeded
+  scaled --control-plane 3
   eventually "$BOOT_LIMIT" "three control planes being Ready" has_three_control_planes
 }
+
+# scaled OPTION...
+scaled() { easel scale cluster "$CLUSTER" "$@" --yes && ends_as Succeeded; }
