@@ -1,7 +1,7 @@
 #!/bin/bash
 # A box from an older stick is updated, with a single reboot, on its way to becoming a control plane of the next Kubernetes.
 # state: box
-# deadline: 90
+# deadline: 60
 
 boots=$(boots_of box1)
 define 2 "$SECOND"
