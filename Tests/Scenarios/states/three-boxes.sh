@@ -11,24 +11,11 @@ build() {
   scaled --workers 0
   equal "the nodes" "$(kubectl get nodes -o name)" node/box1
 
-  slow_clocks
   box_installed box6
   box_joined box6
   scaled --control-plane 3
   eventually "$BOOT_LIMIT" "three control planes being Ready" has_three_control_planes
 }
-# At the usual speed of their clocks, three idle control planes can use up two slow cores, which leaves the third no time to join.
-resume() {
-  VM_DILATION=10
-  boxes_resumed
-  data_survived
-}
 
-# A clock's speed is set when its box starts. Without a new epoch, the slower clocks would be behind the earlier ones.
-slow_clocks() {
-  suspend_lab
-  rm "$WORK/epoch"
-  resume
-}
 # scaled OPTION...
 scaled() { easel scale cluster "$CLUSTER" "$@" --yes && ends_as Succeeded; }
