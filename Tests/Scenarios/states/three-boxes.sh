@@ -1,5 +1,5 @@
 #!/bin/bash
-# Three boxes are control planes. One of them was a worker before, and was removed as such.
+# Three boxes are control planes. box2 first joined as a worker and was removed again.
 # state: box-cluster
 # deadline: 120
 
