@@ -88,6 +88,14 @@ vm_start() {
   record_process "$(<"$home/qemu.pid")" "$home/process"
 }
 
+# vm_batch_timers NAME: libfaketime stretches no timeout of ppoll below a second, so QEMU wakes early dozens of times for each timer
+# of a box. That takes up to a quarter of a core. A timer slack of 4 ms saves two thirds of it, and lasts until the box is off.
+vm_batch_timers() {
+  local slack
+  slack=/proc/$(<"$WORK/$1/qemu.pid")/timerslack_ns
+  eventually 20 "QEMU setting its own timer slack" grep -qx 1 "$slack" && echo 4000000 >"$slack"
+}
+
 # Its TPM ends with it.
 vm_power_cut() {
   end_recorded "$WORK/$1/process" KILL || fail "$1 is not running" || return 1

@@ -10,6 +10,7 @@ eventually "$BOOT_LIMIT" "three control planes being Ready" has_three_control_pl
 vm_power_cut box6
 eventually "$BOOT_LIMIT" "a write without box6" kubectl label --overwrite configmap proof written=yes
 vm_start box6
+vm_batch_timers box6
 eventually $((2 * BOOT_LIMIT)) "box6 coming back" on box6 true
 eventually $((2 * BOOT_LIMIT)) "three control planes being Ready" has_three_control_planes
 eventually $((2 * BOOT_LIMIT)) "the site seeing box6 again" site_has_three_control_planes
