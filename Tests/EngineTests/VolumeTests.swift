@@ -33,6 +33,11 @@ import Testing
     try scene.site.store.read { try $0.objects(VolumeBackup.self) }
   }
 
+  private func counts(_ scene: Scene) throws -> [String] {
+    let site = try scene.site.snapshot()
+    return site.objects[Backup.self].compactMap(site.volumeCount).map(\.text).sorted()
+  }
+
   private func node(_ scene: Scene) throws -> String? { try scene.cluster().volumes.first { $0.name == "pv-db" }?.node }
 
   private func worker(_ scene: Scene) throws -> String {
@@ -107,21 +112,53 @@ import Testing
     try edit(scene) { $0.targetError = nil }
     _ = try succeed(backup, scene)
     #expect(try scene.diagnosis().findings.map(\.summary) == [])
-    let site = try scene.site.snapshot()
-    let counts = site.objects[Backup.self].compactMap(site.volumeCount).map(\.text)
-    #expect(counts.sorted() == ["0/1", "1/1"])
+    #expect(try counts(scene) == ["0/1", "1/1"])
 
     var cluster = try scene.cluster()
     cluster.status.observed?.volumes = nil
     try scene.site.store.write(epoch: nil) { try $0.put(cluster, expecting: nil) }
-    let withoutClaims = try scene.site.snapshot()
-    #expect(withoutClaims.objects[Backup.self].compactMap(withoutClaims.volumeCount).map(\.text) == ["1/1"])
+    #expect(try counts(scene) == ["0/1", "1/1"])
+  }
 
-    var later = ObservedVolume(name: "pv-later", claim: "shop/db", node: "h2", path: "/srv/later")
-    later.createdAt = scene.site.now
-    try edit(scene) { $0.volumes = [later] }
-    let withNewClaim = try scene.site.snapshot()
-    #expect(withNewClaim.objects[Backup.self].compactMap(withNewClaim.volumeCount).map(\.text) == ["1/1"])
+  /// What can happen to the volume shop/db after a backup.
+  enum Fate: CaseIterable {
+    case deleted, released, replaced, optedOut
+
+    func apply(to cluster: inout SimulatedCluster, at time: Timestamp) {
+      switch self {
+      case .deleted: cluster.volumes?.removeFirst()
+      case .released: cluster.volumes?[0].claim = nil
+      case .replaced:
+        cluster.volumes?[0] = ObservedVolume(name: "pv-later", claim: "shop/db", node: "h2", path: "/srv/later")
+        cluster.volumes?[0].createdAt = time
+      case .optedOut: cluster.volumes?[0].mode = .skip
+      }
+    }
+  }
+
+  @Test(arguments: Fate.allCases)
+  func `a backup that lacks a volume says so, whatever has become of that volume`(fate: Fate) throws {
+    let scene = try shop()
+    _ = try succeed(backup, scene)
+    try edit(scene) { $0.targetError = "it is full" }
+    _ = try scene.run(backup)
+    try edit(scene) { $0.targetError = nil }
+    let now = scene.site.now
+    try edit(scene) { fate.apply(to: &$0, at: now) }
+    #expect(try counts(scene) == ["0/1", "1/1"])
+    let plan = try succeed(.run(.restoreCluster, cluster: "edge"), scene)
+    let warning = plan.split(separator: "\n").first { $0.hasPrefix("volume shop/db") && $0.contains("has no copy") }
+    #expect(warning?.hasSuffix("easel restore volume edge/shop/db") == true, "\(plan)")
+  }
+
+  @Test(arguments: Fate.allCases)
+  func `a restore returns a volume that its backup has, whatever has become of that volume`(fate: Fate) throws {
+    let scene = try shop()
+    _ = try succeed(backup, scene)
+    let now = scene.site.now
+    try edit(scene) { fate.apply(to: &$0, at: now) }
+    let plan = try succeed(.run(.restoreCluster, cluster: "edge"), scene)
+    #expect(plan.contains("volume shop/db (3 GiB) returns on h2 to its backup"), "\(plan)")
   }
 
   @Test(arguments: [false, true])

@@ -17,6 +17,8 @@ package struct Backup: Resource {
     package var isPrecaution: Bool?
     /// True if the site's schedule has taken it, and no operation.
     package var isScheduled: Bool?
+    /// The local volumes that had a claim at that time, whether or not they were saved. Nil for none, and in the backups of earlier releases.
+    package var volumes: [ObservedVolume]?
 
     package init(cluster: String, takenAt: Timestamp) { (self.cluster, self.takenAt) = (cluster, takenAt) }
   }

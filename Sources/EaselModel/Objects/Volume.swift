@@ -97,10 +97,12 @@ extension SiteSnapshot {
 
   /// How many volumes a backup of etcd has, and how many could be in it; nil if no such volume is known.
   package func volumeCount(of backup: Backup) -> Backup.VolumeCount? {
-    let volumes = backup.spec.clusterUID.flatMap { clusters.first($0) }?.volumes ?? []
+    // A claim can be newer than the last poll before the backup.
+    let present = backup.spec.clusterUID.flatMap { clusters.first($0) }?.volumes ?? []
+    let volumes = (backup.spec.volumes ?? []) + present.filter { $0.createdAt <= backup.spec.takenAt }
     let taken = objects[VolumeBackup.self].filter { $0.spec.backup == backup.name }
     let saved = taken.filter { !$0.isMissing }.map(\.spec.volume)
-    let expected = volumes.filter { $0.isIncluded && $0.createdAt <= backup.spec.takenAt }.map(\.name)
+    let expected = volumes.filter(\.isIncluded).map(\.name)
     guard !expected.isEmpty || !taken.isEmpty else { return nil }
     return Backup.VolumeCount(saved: Set(saved).count, all: Set(taken.map(\.spec.volume) + expected).count)
   }

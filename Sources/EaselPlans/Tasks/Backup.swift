@@ -63,11 +63,13 @@ extension TaskDefinition<BackupInput, BackupResult> {
   private static func noteBackup(_ task: FinishedTask<BackupInput, BackupResult>, _ status: any StatusWriter) {
     let hasQuorum = task.input?.requiresQuorum != false
     var version: KubernetesVersion?
+    var volumes: [ObservedVolume] = []
     var owner = (name: task.context?.clusterName, uid: task.context?.clusterUID)
     status.updateCluster {
       owner = ($0.name, $0.uid)
       // The context has the version of the spec, which an upgrade has already raised.
       version = $0.status.kubernetesVersion
+      volumes = $0.volumes.filter { $0.isLocal && $0.claim != nil }
       guard hasQuorum else { return }
       $0.status.backedUpAt = task.endedAt
       $0.status.backedUpVersion = version
@@ -81,6 +83,7 @@ extension TaskDefinition<BackupInput, BackupResult> {
     (spec.clusterUID, spec.kubernetesVersion) = (owner.uid, version)
     spec.isPrecaution = task.input?.isPrecaution
     spec.isScheduled = task.hasOperation ? nil : true
+    spec.volumes = volumes.isEmpty ? nil : volumes
     var backup = Backup(
       metadata: Metadata(name: name, uid: UID("backup-\(name)"), createdAt: task.endedAt), spec: spec,
       status: .init(sizeBytes: size))

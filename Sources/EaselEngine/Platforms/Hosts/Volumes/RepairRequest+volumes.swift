@@ -14,11 +14,20 @@ extension RepairRequest {
     let isNewest = !rules.site.objects[Backup.self].contains {
       $0.belongs(to: cluster) && $0.spec.takenAt > backup.spec.takenAt
     }
-    let deleted = copies.filter { copy in
-      copy.spec.backup == backup.name && !cluster.volumes.contains { $0.name == copy.spec.volume }
-    }.map { ObservedVolume(name: $0.spec.volume, claim: $0.spec.claim, node: $0.spec.node, path: $0.spec.path) }
+    let saved = copies.filter { $0.spec.backup == backup.name }.map {
+      ObservedVolume(name: $0.spec.volume, claim: $0.spec.claim, node: $0.spec.node, path: $0.spec.path)
+    }
+    let unsaved = (backup.spec.volumes ?? []).filter { volume in !saved.contains { $0.name == volume.name } }
+    let existing = cluster.volumes.filter(\.isLocal).map { volume in
+      // A volume can outlive its claim, which the restore brings back.
+      var volume = volume
+      volume.claim = volume.claim ?? (saved + unsaved).first { $0.name == volume.name }?.claim
+      return volume
+    }
+    let names = Set(cluster.volumes.map(\.name))
+    let deleted = saved.filter { !names.contains($0.name) }
     var replacesExisting = false
-    for volume in cluster.volumes.filter({ $0.isLocal && $0.claim != nil }) + deleted {
+    for volume in existing.filter({ $0.claim != nil }) + deleted {
       let own = copies.filter { $0.spec.volume == volume.name }
       let linked = own.first { $0.spec.backup == backup.name }
       guard linked != nil || volume.createdAt <= backup.spec.takenAt else {
@@ -49,12 +58,15 @@ extension RepairRequest {
         replacesExisting = true
       } else {
         add(transfer(of: volume, to: host))
-        let otherCopy = own.first { !$0.isMissing }.map {
-          "; its copy of \(rules.site.ago($0.spec.takenAt)) returns with: easel restore volume \(cluster.name)/\(volume.title)"
-        }
-        let reason = linked == nil ? ", as this backup has no copy of it\(otherCopy ?? "")" : ""
+        let reason = linked == nil ? lackOfCopy(of: volume, among: own) : ""
         repair.consequences.append("volume \(volume.title) keeps its present data\(reason)")
       }
+    }
+    // No other copy is brought unasked: the folder can still exist, with newer data.
+    for volume in unsaved where !names.contains(volume.name) {
+      let reason = lackOfCopy(of: volume, among: copies.filter { $0.spec.volume == volume.name })
+      repair.consequences.append(
+        "volume \(volume.title) was deleted, and returns without its data unless its folder still exists\(reason)")
     }
     if replacesExisting {
       repair.consequences.append("the present data of volumes is kept beside them; --keep-volumes leaves it in use")
@@ -140,6 +152,14 @@ extension RepairRequest {
   }
 
   // MARK: One volume
+
+  /// The end of a sentence about a volume that the chosen backup lacks.
+  private func lackOfCopy(of volume: ObservedVolume, among own: [VolumeBackup]) -> String {
+    let otherCopy = own.first { !$0.isMissing }.map {
+      "; its copy of \(rules.site.ago($0.spec.takenAt)) returns with: easel restore volume \(cluster.name)/\(volume.title)"
+    }
+    return ", as this backup has no copy of it\(otherCopy ?? "")"
+  }
 
   /// Nil for a worker that does not respond: it stays a member, and keeps its volumes.
   private mutating func destination(of volume: ObservedVolume) -> String? {
