@@ -7,15 +7,25 @@ extension Invocation {
   /// Runs the command after the checks that all verbs share.
   func run() throws {
     try requireWritable()
+    try checkOutputs()
+    try command.run?(self)
+  }
+
+  /// Refuses the paths that no verb may write to.
+  func checkOutputs() throws {
     for path in paths(.newFiles) {
       try SiteFiles.protect(from: path)
+      guard !OperatorFile.isSpecial(path) else {
+        throw EaselError(
+          .failed, .fileNotWritten, "\(path) is not a regular file or a folder; nothing was written",
+          advice: "choose another name")
+      }
       guard !paths(.files).contains(where: { OperatorFile.isSameFile($0, path) }) else {
         throw EaselError(
           .refused, .invalidPath, "\(path) is also an input of this command; nothing was written",
           advice: "choose another file")
       }
     }
-    try command.run?(self)
   }
 
   /// With `--read-only`, only the console and the verbs that are known to change nothing may run.

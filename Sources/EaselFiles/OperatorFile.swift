@@ -23,6 +23,13 @@ package enum OperatorFile {
     return a.st_mode & S_IFMT == S_IFREG && a.st_dev == b.st_dev && a.st_ino == b.st_ino
   }
 
+  /// Whether it leads to a device, a pipe, a socket, or a stream such as /dev/stdout. A rename would replace that, and not write to it.
+  package static func isSpecial(_ path: String) -> Bool {
+    if (try? FileManager.default.destinationOfSymbolicLink(atPath: path))?.hasPrefix("/proc/") == true { return true }
+    var status = stat()
+    return stat(path, &status) == 0 && ![S_IFREG, S_IFDIR].contains(status.st_mode & S_IFMT)
+  }
+
   /// What a shell would complete a path to: hidden files only where a dot was typed.
   package static func completions(of text: String) -> [String] {
     if text == "~" { return ["~/"] }

@@ -34,6 +34,18 @@ struct GuardTests {
     for _ in 0..<2 { try await site.output(of: "diagnose host1 --bundle \(link)/support.tar.gz") }
   }
 
+  @Test(arguments: [("mkfifo \"$1\"", "fifo"), ("ln -s /proc/self/fd/1 \"$1\"", "symbolic link")])
+  func `no output replaces a pipe or a link to a stream`(script: String, type: String) async throws {
+    let site = try await TestSite.simulated(hosts: 1)
+    let path = site.parent + "/special"
+    _ = try Shell.sh(script, path)
+    for verb in [["metrics", "--file"], ["image", "--output"]] {
+      let run = try await site.easel(verb + [path])
+      #expect(run.status == 1 && run.errors.contains("is not a regular file"), "\(verb)")
+      #expect(try Shell.sh("LC_ALL=C stat -c %F \"$1\"", path).hasPrefix(type), "\(verb)")
+    }
+  }
+
   @Test func `a simulated site without downloads proposes a version that it has`() async throws {
     let site = try await TestSite.simulated(hosts: 2)
     try await site.output(of: "create cluster edge --workers 0 --version 1.33.4 --yes --wait")

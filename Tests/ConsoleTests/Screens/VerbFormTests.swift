@@ -58,6 +58,27 @@ struct VerbFormTests {
     }
   }
 
+  @Test func `every output of every verb refuses a device`() {
+    func calls(_ definition: CommandDefinition) -> [Invocation] {
+      let bare = Invocation(path: definition.name, command: definition)
+      var own = definition.options.filter { $0.completes == .newFiles }.map { option in
+        var call = bare
+        call.values[option.name] = ["/dev/null"]
+        return call
+      }
+      if definition.arguments.contains(where: { $0.completes == .newFiles }) {
+        own.append(
+          Invocation(path: bare.path, command: definition, arguments: definition.arguments.map { _ in "/dev/null" }))
+      }
+      return own + definition.subcommands.flatMap(calls)
+    }
+    #expect(calls(rootCommand).count > 15)
+    for call in calls(rootCommand) {
+      let error = #expect(throws: EaselError.self) { try call.checkOutputs() }
+      #expect(error?.is(.fileNotWritten) == true, "\(call.path)")
+    }
+  }
+
   @Test func `labels may be separated by commas`() throws {
     let label = try #require(commands.first { $0.name == "set cluster" }?.parameters.first { $0.name == "label" })
     #expect(label.values(in: Field("label", "Labels", .text(TextField("a=1, b=2", limit: 40)))) == ["a=1", "b=2"])
