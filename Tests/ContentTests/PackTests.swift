@@ -60,6 +60,15 @@ import Testing
     #expect(draft.variables.map(\.required) == [false] && draft.notes == [])
   }
 
+  @Test(arguments: ["check the network", "check the network; or, \(Advice.carry("--profile PROFILE"))"] as [Advice])
+  func `a built-in profile that cannot be downloaded says once how to carry it`(advice: Advice) throws {
+    let draft = try #require(try ProfileDraft(builtIn: "edge", from: library))
+    let error = #expect(throws: EaselError.self) {
+      try draft.withFolder { _ in throw EaselError(.failed, .downloadFailed, "404", advice: advice) }
+    }
+    #expect(error?.advice.ranges(of: "content pull").count == 1 && error?.advice.contains("--profile edge") == true)
+  }
+
   @Test func `the pod network comes first and gets the cluster's addresses`() throws {
     let draft = try ProfileDraft(name: "shop", version: "1", packs: ["longhorn", "cilium", "argo-cd"], from: library)
     #expect(draft.layers.map(\.name) == ["kubernetes", "cilium", "longhorn", "argo-cd"])

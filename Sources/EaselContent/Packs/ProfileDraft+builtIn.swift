@@ -73,7 +73,7 @@ extension ProfileDraft {
       let offline: Advice = "without a network, \(Advice.carry("--profile \(name)"))"
       throw EaselError(
         first.category, reported: first.code, "preparing the profile \(name): \(first.message)",
-        advice: first.is(.downloadFailed)
+        advice: first.is(.downloadFailed) && !first.advice.contains("--profile PROFILE")
           ? "\(first.remedy); \(offline)"
           : Advice(first.advice.replacing("PROFILE", with: name), commands: first.commands))
     }
