@@ -12,12 +12,14 @@ shorten_certificates() {
 
 step_count() { easel get operation "$1" -o json | jq '[.status.steps[] | select(.state == "Done")] | length'; }
 is_past_step() { (($(step_count "$1") > $2)) || [[ ! $(operation_phase "$1") =~ ^(Pending|Running)$ ]]; }
-# under_kills WORD...: runs the command, and kills its ssh and its engine in up to four of its first steps, at least in two.
+has_begun() { [[ $(operation_phase "$1") != Pending ]]; }
+# under_kills WORD...: runs the command, and kills its ssh and its engine at least twice: at its beginning, and after up to four of its first steps.
+# Steps that run side by side can end at the same moment, so a short operation may leave time for only one of the later kills.
 under_kills() {
   local OPERATION kills=0
-  start_operation "$@" || return 1
-  while ((kills < 4)); do
-    eventually 300 "the next step of $OPERATION" is_past_step "$OPERATION" "$(step_count "$OPERATION")" || return 1
+  start_operation "$@" && eventually 300 "the beginning of $OPERATION" has_begun "$OPERATION" || return 1
+  while ((kills < 5)); do
+    ((kills == 0)) || eventually 300 "the next step of $OPERATION" is_past_step "$OPERATION" "$(step_count "$OPERATION")" || return 1
     sleep 1
     [[ $(operation_phase "$OPERATION") == Running ]] || break
     eventually 30 "a connection to kill" kill_easel ssh && kill_easel engine && keep_engine || return 1
