@@ -2,6 +2,7 @@
 # Three control planes and a worker are upgraded while the engine, ssh and an agent are killed and a host reboots.
 # state: air-gap
 # deadline: 20
+# load: all
 
 image_is() { grep -q "kube-apiserver:$2" "$(host_root "$1")$MANIFESTS/kube-apiserver.yaml"; }
 is_upgrading() { pgrep --ns "$(recorded_process "$(lab_host_dir "$1")/init.pid")" --nslist pid -f 'kubeadm upgrade'; }
